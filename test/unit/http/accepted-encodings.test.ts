@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { acceptedEncodings } from '../../../src/http/request/headers.ts'
 
-describe('what a reader takes, the most wanted first', () => {
+describe('acceptedEncodings', () => {
   test.each([
     ['gzip, deflate, br, zstd', 'br gzip identity'],
     ['', 'identity'],
@@ -19,7 +19,7 @@ describe('what a reader takes, the most wanted first', () => {
     ['identity;q=0', ''],
     ['*;q=0', ''],
     ['brotli, bro, unbr', 'identity'],
-  ])('%j: %s', (header, order) => {
+  ])('parses %j as %s', (header, order) => {
     expect(acceptedEncodings(header).join(' ')).toBe(order)
   })
 })

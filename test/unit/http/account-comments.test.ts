@@ -26,14 +26,14 @@ const read = async (headers?: Record<string, string>): Promise<string> => {
   return html
 }
 
-test('whoever is signed in is asked for the comment alone', async () => {
+test('the comment form omits the author fields for a signed-in user', async () => {
   const html = await read(mira)
   expect(html).toContain('Signed in as <b>Mira</b>')
   expect(html).not.toContain('name="email"')
   expect(await read()).toContain('name="email"')
 })
 
-test('it appears at once, marked, under the name of the account', async () => {
+test('a signed-in user’s comment is published immediately with their name and a badge', async () => {
   const answer = await send({ author: 'Somebody', body: 'Rye, mostly.' }, { ...mira, ...own })
   expect(answer.headers.get('location')).toContain('?comment=shown')
   const html = await read()
@@ -41,7 +41,7 @@ test('it appears at once, marked, under the name of the account', async () => {
   expect(html).not.toContain('Somebody')
 })
 
-test('and stays there when its author changes it', async () => {
+test('a signed-in user’s comment stays published after an edit', async () => {
   const sent = await send({ body: 'Rye, mostly.' }, { ...mira, ...own })
   const [cookie = ''] = (sent.headers.getSetCookie()[0] ?? '').split(';')
   const id = /comment-(\w+)/.exec(sent.headers.get('location') ?? '')?.[1] ?? ''
@@ -50,13 +50,13 @@ test('and stays there when its author changes it', async () => {
   expect(await read()).toContain('Rye, always.')
 })
 
-test('a name alone gives no mark to anybody', async () => {
+test('an anonymous comment using an author’s name gets no badge', async () => {
   await send({ author: 'Mira', body: 'I am her.' }, own)
   expect((await app.blog.comments.queue({ status: 'pending', limit: 9 })).comments).toHaveLength(1)
   expect(await read()).not.toContain('class="badge"')
 })
 
-test('a form that is not proven to be ours writes nothing under the name of an account', async () => {
+test('rejects a signed-in comment without proof of same origin', async () => {
   const answer = await send({ body: 'Forged.' }, { ...mira, 'sec-fetch-site': 'none' })
   expect(answer.status).toBe(403)
 })

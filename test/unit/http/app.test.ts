@@ -10,7 +10,7 @@ import type { PostPageJson } from '../../../src/http/api/post-schemas.ts'
 async function openSample(options: Parameters<typeof openTestApp>[0] = {}): Promise<TestApp> {
   const app = openTestApp(options)
   await fillSampleBlog(app.blog)
-  // Pages made right after a write live shortly: here the writes are long ago.
+  // Move past the period after a write in which pages are cached only briefly.
   app.clock.advance(limits.listingLagMs)
   return app
 }
@@ -19,8 +19,8 @@ const away = new OperationError('BLOG_UNAVAILABLE', 'no node answers')
 const storeReads = (app: TestApp): number =>
   [...app.blog.calls.values()].reduce((sum, each) => sum + each, 0)
 
-describe('a page asked for again', () => {
-  test('is 304 by its ETag, without rendering and without the store', async () => {
+describe('page caching', () => {
+  test('responds with 304 to a matching ETag without reading the store', async () => {
     const app = await openSample()
     const first = await app.get('/posts/everything')
     const etag = first.headers.get('etag') ?? ''
@@ -32,7 +32,7 @@ describe('a page asked for again', () => {
     expect(storeReads(app)).toBe(reads)
   })
 
-  test('is whole for whoever holds another one: of another page, or of before a change', async () => {
+  test('sends the full page for an outdated or unrelated ETag', async () => {
     const app = await openSample()
     const before = (await app.get('/posts/short')).headers.get('etag') ?? ''
     const other = (await app.get('/posts/everything')).headers.get('etag') ?? ''
@@ -57,13 +57,13 @@ describe('a page asked for again', () => {
     expect((await app.get('/')).headers.get('etag')).toBe(etag)
   })
 
-  test('may be kept by others while they ask again, and shown while we are away', async () => {
+  test('allows stale-while-revalidate and stale-if-error in downstream caches', async () => {
     const app = await openSample()
     const header = (await app.get('/')).headers.get('cache-control')
     expect(header).toMatch(/^public, max-age=0, stale-while-revalidate=\d+, stale-if-error=\d+$/)
   })
 
-  test('does not let others keep it past a scheduled publication', async () => {
+  test('disables stale-while-revalidate shortly before a scheduled publication', async () => {
     const app = await openSample()
     const publishedAt = new Date(app.clock.nowMs() + 10_000).toISOString()
     await app.blog.posts.create(
@@ -77,7 +77,7 @@ describe('a page asked for again', () => {
     expect(await (await app.get('/')).text()).toContain('Soon')
   })
 
-  test('is compressed as the reader wants it, with a tag for each form', async () => {
+  test('negotiates the encoding and uses a different ETag for each', async () => {
     const app = await openSample()
     const plain = await app.get('/archive')
     const zipped = await app.get('/archive', { 'accept-encoding': 'gzip, deflate' })
@@ -90,7 +90,7 @@ describe('a page asked for again', () => {
     expect(refused.headers.get('content-encoding')).toBeNull()
   })
 
-  test('is brotlied once, beside the requests', async () => {
+  test('compresses with Brotli in the background', async () => {
     const app = await openSample()
     const ask = async (): Promise<string | null> => {
       const response = await app.get('/archive', { 'accept-encoding': 'gzip, br' })
@@ -101,7 +101,7 @@ describe('a page asked for again', () => {
     await expect.poll(ask, { timeout: 5_000 }).toBe('br')
   })
 
-  test('has a head without a body (HEAD)', async () => {
+  test('responds to HEAD with the GET headers and no body', async () => {
     const app = await openSample()
     for (const path of ['/', '/posts/everything', '/feed.atom', '/api/posts', '/healthz']) {
       const get = await app.get(path)
@@ -112,7 +112,7 @@ describe('a page asked for again', () => {
     }
   })
 
-  test('is one page whatever trackers add to its address, and has nothing of the one who asked', async () => {
+  test('ignores tracking parameters and request headers', async () => {
     const app = await openSample()
     const first = await (await app.get('/posts/short', { 'user-agent': 'A', host: 'evil' })).text()
     const reads = storeReads(app)
@@ -123,8 +123,8 @@ describe('a page asked for again', () => {
   })
 })
 
-describe('a write', () => {
-  test('is on every page it concerns at once', async () => {
+describe('page invalidation', () => {
+  test('a new post appears immediately on every affected page', async () => {
     const app = await openSample()
     const paths = ['/', '/tags/fresh', '/feed.atom', '/archive/2026/11', '/posts/new-one']
     for (const path of paths) expect(await (await app.get(path)).text()).not.toContain('Brand new')
@@ -143,7 +143,7 @@ describe('a write', () => {
     }
   })
 
-  test('of a comment changes its page and no other', async () => {
+  test('a new comment invalidates only its post’s page', async () => {
     const app = await openSample()
     const before = await (await app.get('/posts/short')).text()
     await app.get('/posts/everything')
@@ -156,11 +156,11 @@ describe('a write', () => {
   })
 })
 
-describe('who goes past the cache', () => {
+describe('cache bypass', () => {
   test.each([
     ['a token', { authorization: 'Bearer W' }],
-    ['an own cookie', { cookie: 'a=b; ringpost_session=x' }],
-  ])('%s: the answer is private and made for this visitor', async (_who, headers) => {
+    ['a Ringpost cookie', { cookie: 'a=b; ringpost_session=x' }],
+  ])('a request with %s gets a private, uncached page', async (_who, headers) => {
     const app = await openSample()
     await app.get('/')
     const reads = storeReads(app)
@@ -169,7 +169,7 @@ describe('who goes past the cache', () => {
     expect(storeReads(app)).toBeGreaterThan(reads)
   })
 
-  test("another site's cookie does not", async () => {
+  test('an unrelated cookie does not bypass the cache', async () => {
     const app = await openSample()
     await app.get('/')
     const reads = storeReads(app)
@@ -178,8 +178,8 @@ describe('who goes past the cache', () => {
   })
 })
 
-describe('the store is away', () => {
-  test('pages seen before are shown with a notice; others say so with 503 and Retry-After', async () => {
+describe('store failures', () => {
+  test('serves cached pages with a notice, and 503 with Retry-After for the rest', async () => {
     const app = await openSample()
     await app.get('/')
     app.blog.failure = away
@@ -198,19 +198,19 @@ describe('the store is away', () => {
     expect((await app.get('/posts/note-1')).status).toBe(200)
   })
 
-  test('an unsettled "not found" is 503, never 404', async () => {
+  test('responds with 503 instead of 404 while absence cannot be confirmed', async () => {
     const app = await openSample()
     app.blog.failing.set('posts.bySlug', new OperationError('BLOG_UNSETTLED', 'just returned'))
     expect((await app.get('/posts/whatever')).status).toBe(503)
   })
 
-  test('a 404 is not remembered for longer than a second', async () => {
+  test('caches a 404 for at most a second', async () => {
     const app = await openSample()
     const missing = await app.get('/posts/later')
     expect(missing.status).toBe(404)
-    // Nor by a cache between us and the reader, which would serve it stale for much longer.
+    // Downstream caches must not serve it stale either.
     expect(missing.headers.get('cache-control')).toBe('public, max-age=1, must-revalidate')
-    // Stored by another server: no local write tells of it.
+    // Simulate a write on another server, which emits no local event.
     const tell = app.blog.change.bind(app.blog)
     app.blog.change = () => undefined
     await app.blog.posts.create(
@@ -222,7 +222,7 @@ describe('the store is away', () => {
     expect((await app.get('/posts/later')).status).toBe(200)
   })
 
-  test('one post of the front page that cannot be read leaves its place and its summary', async () => {
+  test('the home page shows the summary of an unreadable post', async () => {
     const app = await openSample()
     app.blog.failing.set('posts.read', away)
     const html = await (await app.get('/')).text()
@@ -230,7 +230,7 @@ describe('the store is away', () => {
     expect(html.match(/<article class="entry">/g)).toHaveLength(5)
   })
 
-  test('one post that may be on its way holds up neither feeds nor lists', async () => {
+  test('feeds and API listings skip a post that has not replicated yet', async () => {
     const app = await openSample()
     const listed = async () => (await (await app.get('/api/posts')).json()) as PostPageJson
     const { posts } = await listed()
@@ -244,7 +244,7 @@ describe('the store is away', () => {
     expect((await app.get('/feed.atom')).status).toBe(503)
   })
 
-  test('an error of our own is a page without inner words, and logged with them', async () => {
+  test('logs the details of an internal error but hides them from the page', async () => {
     const app = await openSample()
     app.blog.failing.set('posts.bySlug', new TypeError('undefined is not a secret'))
     const response = await app.get('/posts/short')
@@ -255,7 +255,7 @@ describe('the store is away', () => {
 })
 
 describe('operations', () => {
-  test('/healthz says the process is up though the store is away; /readyz does not', async () => {
+  test('/healthz stays 200 and /readyz becomes 503 during a store outage', async () => {
     const app = openTestApp()
     expect((await app.get('/readyz')).status).toBe(200)
     app.blog.failure = away
@@ -264,7 +264,7 @@ describe('operations', () => {
     expect([ready.status, ready.headers.get('retry-after')]).toEqual([503, '5'])
   })
 
-  test('/metrics counts requests and what the cache did', async () => {
+  test('/metrics counts requests, cache hits and cache misses', async () => {
     const app = await openSample()
     await app.get('/')
     await app.get('/')
@@ -276,7 +276,7 @@ describe('operations', () => {
     )
   })
 
-  test('/metrics says when the listings were verified and what differed, once it is known', async () => {
+  test('/metrics reports index verification results once they exist', async () => {
     const app = openTestApp()
     const before = await (await app.get('/metrics')).text()
     expect(before).not.toMatch(/^ringpost_index_/m)
@@ -294,7 +294,7 @@ describe('operations', () => {
     expect(text).toContain('ringpost_index_healed{site="blog"} 0')
   })
 
-  test('what only grows is a counter that ends in _total; its former name stays beside it', async () => {
+  test('/metrics exposes counters with a _total suffix and under their deprecated names', async () => {
     const app = openTestApp()
     app.blog.siblings = () => ({ largest: 3, merges: 17, refused: 2 })
     for (let time = 0; time < 2; time++) {
@@ -310,7 +310,7 @@ describe('operations', () => {
     }
   })
 
-  test('assets are named by their content and kept for ever', async () => {
+  test('assets have content-hashed URLs and are immutable', async () => {
     const app = openTestApp()
     const html = await (await app.get('/')).text()
     const path = /href="(\/assets\/icon[^"]*)"/.exec(html)?.[1] ?? ''
@@ -321,7 +321,7 @@ describe('operations', () => {
     expect((await app.get('/favicon.ico')).headers.get('location')).toBe(path)
   })
 
-  test('media are served by content, kept for ever, and cannot act', async () => {
+  test('media files are content-addressed, immutable and sandboxed', async () => {
     const app = openTestApp()
     const bytes = new TextEncoder().encode('<svg xmlns="http://www.w3.org/2000/svg"/>')
     const put = async (contentType: string): Promise<string> =>

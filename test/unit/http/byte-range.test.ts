@@ -14,11 +14,11 @@ test.each([
   ['bytes=-10', [90, 100]],
   ['bytes=-1000', [0, 100]],
   ['Bytes=99-99', [99, 100]],
-])('%s is a part', (range, expected) => {
+])('Range %s selects part of the file', (range, expected) => {
   expect(of(range)).toEqual(expected)
 })
 
-test.each(['bytes=100-', 'bytes=100-200', 'bytes=-0'])('%s is beyond the end', (range) => {
+test.each(['bytes=100-', 'bytes=100-200', 'bytes=-0'])('Range %s is not satisfiable', (range) => {
   expect(of(range)).toBe('beyond')
   expect(of('bytes=0-', undefined, 0)).toBe('beyond')
 })
@@ -32,11 +32,11 @@ test.each([
   'bytes=0-1,5-6',
   'lines=1-2',
   'bytes=a-b',
-])('%s is the whole file', (range) => {
+])('Range %s selects the whole file', (range) => {
   expect(of(range)).toBe('whole')
 })
 
-test('of another version it is the whole file', () => {
+test('a mismatched If-Range selects the whole file', () => {
   expect(of('bytes=1-2', '"tag"')).toEqual([1, 3])
   expect(of('bytes=1-2', '"older"')).toBe('whole')
   expect(of('bytes=1-2', 'W/"tag"')).toBe('whole')

@@ -7,22 +7,22 @@ const from = (remoteAddress: string): Parameters<typeof clientAddress>[1] => ({
 })
 const forwarded = (value: string): Headers => new Headers({ 'x-forwarded-for': value })
 
-describe('who is asking', () => {
-  test("without trusted proxies the header is nobody's word (TRUST_PROXY=0)", () => {
+describe('clientAddress', () => {
+  test('ignores X-Forwarded-For without trusted proxies (TRUST_PROXY=0)', () => {
     expect(clientAddress(forwarded('6.6.6.6'), from('10.0.0.1'), 0)).toBe('10.0.0.1')
   })
 
-  test('behind n proxies it is the nth address from the right (TRUST_PROXY=1, 2)', () => {
+  test('uses the nth address from the right behind n proxies (TRUST_PROXY=1, 2)', () => {
     const headers = forwarded('6.6.6.6, 1.2.3.4, 10.0.0.2')
     expect(clientAddress(headers, from('10.0.0.1'), 1)).toBe('10.0.0.2')
     expect(clientAddress(headers, from('10.0.0.1'), 2)).toBe('1.2.3.4')
   })
 
-  test('a proxy that sends no header leaves the peer', () => {
+  test('falls back to the socket peer without X-Forwarded-For', () => {
     expect(clientAddress(new Headers(), from('10.0.0.1'), 1)).toBe('10.0.0.1')
   })
 
-  test('a claim of the visitor moves nothing, however long or odd it is', () => {
+  test('ignores entries that the client prepended', () => {
     for (const claim of ['6.6.6.6', ',,,', 'x'.repeat(10_000), '"6.6.6.6', '::1, 6.6.6.6']) {
       const headers = forwarded(`${claim}, 1.2.3.4`)
       expect(clientAddress(headers, from('10.0.0.1'), 1)).toBe('1.2.3.4')
@@ -41,11 +41,11 @@ describe('who is asking', () => {
     ['1.2.3.4.5', '10.0.0.1'],
     ['999.1.1.1', '10.0.0.1'],
     ['[::1', '10.0.0.1'],
-  ])('what a proxy writes as %s is %s', (written, address) => {
+  ])('resolves the forwarded value %s to %s', (written, address) => {
     expect(clientAddress(forwarded(written), from('10.0.0.1'), 1)).toBe(address)
   })
 
-  test('a peer over IPv6 that is really IPv4 is one visitor however it came', () => {
+  test('converts an IPv4-mapped peer address to IPv4', () => {
     expect(clientAddress(new Headers(), from('::ffff:1.2.3.4'), 0)).toBe('1.2.3.4')
   })
 
@@ -58,7 +58,7 @@ describe('who is asking', () => {
     ['64:ff9b::1.2.3.4', '64:ff9b:0:0::/64'],
     ['unknown', 'unknown'],
     ['::1', '0:0:0:0::/64'],
-  ])('%s is one visitor as %s', (address, group) => {
+  ])('groups %s as %s for rate limiting', (address, group) => {
     expect(addressGroup(address)).toBe(group)
   })
 })

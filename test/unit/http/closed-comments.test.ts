@@ -1,4 +1,4 @@
-/** Comments can be closed: for a post, for all, and by themselves after so many days. */
+/** Comments can be closed per post, site-wide, or automatically after a number of days. */
 
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 
@@ -43,12 +43,12 @@ describe.each<[string, () => Promise<unknown>]>([
       await change('PATCH', { publishedAt: new Date(app.clock.nowMs() - 30 * dayMs).toISOString() })
     },
   ],
-])('comments that are closed %s', (_how, close) => {
+])('with comments closed %s', (_how, close) => {
   beforeEach(async () => {
     await close()
   })
 
-  test('can be read, and not answered', async () => {
+  test('shows existing comments without a form or reply links', async () => {
     const html = await show()
     expect(html).toContain('An early word.')
     expect(html).toContain('Comments are closed.')
@@ -56,7 +56,7 @@ describe.each<[string, () => Promise<unknown>]>([
     expect(await findHtmlErrors(html)).toEqual([])
   })
 
-  test('give a text that was being typed back to its writer, and say why', async () => {
+  test('rejects a submission with 403 and returns its text', async () => {
     for (const fields of [{ ticket, ...typed }, typed]) {
       const answer = await app.form(`${path}/comments`, fields)
       expect(answer.status).toBe(403)
@@ -67,7 +67,7 @@ describe.each<[string, () => Promise<unknown>]>([
     expect(await stored()).toBe(1)
   })
 
-  test('take none by the API or as a mention, but from a program that may write', async () => {
+  test('rejects anonymous API comments and webmentions, but accepts a write token', async () => {
     const refused = await app.send('POST', `/api/posts/${id}/comments`, typed, { token: '' })
     expect(await refused.json()).toMatchObject({ status: 403, code: 'BLOG_COMMENTS_CLOSED' })
     const mention = { source: 'https://other.example/1', target: `https://blog.example${path}` }
@@ -77,14 +77,14 @@ describe.each<[string, () => Promise<unknown>]>([
   })
 })
 
-test('a post takes comments until its last day is over', async () => {
+test('a post accepts comments until the last day has passed', async () => {
   await app.blog.changeSettings({ commentDays: 30 }, 'ed')
   await change('PATCH', { publishedAt: new Date(app.clock.nowMs() - 29.9 * dayMs).toISOString() })
   expect(await show()).toContain('name="ticket"')
   expect((await app.form(`${path}/comments`, { ticket, ...typed })).status).toBe(303)
 })
 
-test('while its post cannot be read a comment is taken, unless all are closed', async () => {
+test('accepts a comment on an unreadable post unless comments are closed site-wide', async () => {
   await change('PATCH', { commentsClosed: true })
   app.blog.posts.read = () => Promise.reject(new OperationError('BLOG_UNSETTLED', 'away'))
   expect((await app.form(`${path}/comments`, { ticket, ...typed })).status).toBe(303)
@@ -92,20 +92,20 @@ test('while its post cannot be read a comment is taken, unless all are closed', 
   expect((await app.form(`${path}/comments`, { ticket, ...typed })).status).toBe(403)
 })
 
-test('whether they are closed is found out without reading the lists of the sidebar', async () => {
+test('checking whether comments are closed does not load the sidebar', async () => {
   await change('PATCH', { title: 'Ships' })
   const tags = vi.spyOn(app.blog.listings, 'tags')
   expect((await app.form(`${path}/comments`, { ticket, ...typed })).status).toBe(303)
   expect(tags).not.toHaveBeenCalled()
 })
 
-test('a program that knows nothing of it opens no comments by sending the whole post', async () => {
+test('a PUT without commentsClosed does not reopen comments', async () => {
   await change('PATCH', { commentsClosed: true })
   const answer = await change('PUT', { title: 'Boats', body: 'More.', status: 'published' })
   expect(await answer.json()).toMatchObject({ commentsClosed: true })
 })
 
-test('the editor closes them, and opens them again', async () => {
+test('the editor can close and reopen comments', async () => {
   app.blog.addAccount('ed', 'admin')
   const headers = { 'sec-fetch-site': 'same-origin', ...(await app.blog.signIn('ed')) }
   for (const choice of ['closed', '']) {
@@ -117,6 +117,6 @@ test('the editor closes them, and opens them again', async () => {
   }
 })
 
-test.each([0, -1, 1.5, Number.NaN])('%s days are refused', async (commentDays) => {
+test.each([0, -1, 1.5, Number.NaN])('rejects commentDays = %s', async (commentDays) => {
   await expect(app.blog.changeSettings({ commentDays }, 'ed')).rejects.toThrow('commentDays')
 })

@@ -1,4 +1,4 @@
-/** What one address may ask of the comment forms in a short time, and what costs it nothing. */
+/** Rate limits on the comment forms. */
 
 import { beforeEach, describe, expect, test } from 'vitest'
 
@@ -36,8 +36,8 @@ async function sendOwn(): Promise<{ edit: string; cookie: string }> {
   return { edit: `${path}/${id}/edit`, cookie }
 }
 
-describe('previews', () => {
-  test('of a new comment and of a changed one have one budget for each address; beyond it the text comes back, with when to ask again', async () => {
+describe('preview rate limit', () => {
+  test('is shared by new and edited comments, and responds with 429, Retry-After and the text', async () => {
     const { edit, cookie } = await sendOwn()
     const preview = (address: string, where: 'edit' | 'new'): Promise<Response> =>
       where === 'edit'
@@ -61,14 +61,14 @@ describe('previews', () => {
     expect((await preview('192.0.2.2', 'edit')).status).toBe(200)
     app.clock.advance(previewRefillMs)
     expect((await preview('192.0.2.1', 'edit')).status).toBe(200)
-    // Saving is another matter.
+    // Saving has a separate limit.
     const saved = await app.form(edit, { body: 'Now *new*' }, from('192.0.2.1', cookie))
     expect(saved.status).toBe(303)
   })
 })
 
-describe('comments', () => {
-  test('to an address where no post is cost nothing: 404 with the text, however many, and the next one is taken', async () => {
+describe('comment rate limit', () => {
+  test('does not count comments on a missing post', async () => {
     for (let n = 0; n < commentBurstMax * 2; n++) {
       const lost = await app.form('/posts/nowhere/comments', typed, from('192.0.2.1'))
       expect([n, lost.status]).toEqual([n, 404])
@@ -77,7 +77,7 @@ describe('comments', () => {
     expect((await app.form(path, { ticket, ...typed }, from('192.0.2.1'))).status).toBe(303)
   })
 
-  test('whose post is not there are told so also by an address that has sent too many', async () => {
+  test('responds with 404 for a missing post even when the limit is exceeded', async () => {
     for (let n = 0; n < commentBurstMax; n++) {
       const body = `number ${n}`
       const sent = await app.form(path, { ticket, ...typed, body }, from('192.0.2.1'))
@@ -91,8 +91,8 @@ describe('comments', () => {
   })
 })
 
-describe('a changed comment', () => {
-  test('that was removed meanwhile cannot be saved, and its text is given back', async () => {
+describe('editing a comment', () => {
+  test('responds with 410 and the text if the comment was deleted', async () => {
     const { edit, cookie } = await sendOwn()
     const id = /comments\/(\w+)\/edit/.exec(edit)?.[1] ?? ''
     await app.blog.comments.moderate(id, 'deleted', 'ann')

@@ -1,4 +1,4 @@
-/** The edit window: what a comment's author may do with it for ten minutes, and nobody else ever. */
+/** A comment's author, and nobody else, can edit or delete it for ten minutes. */
 
 import { beforeEach, describe, expect, test } from 'vitest'
 
@@ -40,15 +40,15 @@ const textOf = async (answer: Promise<Response>): Promise<string> => (await answ
 const stored = async (id: string): Promise<{ body?: string; status?: string }> =>
   (await app.blog.comments.read(id)) ?? {}
 
-describe('within ten minutes', () => {
-  test('its author finds the way to change it on the post, until when, and nobody else does', async () => {
+describe('within the comment edit window', () => {
+  test('only the author sees the edit link and its deadline', async () => {
     const { cookie, edit } = await send()
     const own = await textOf(app.get('/posts/short', { cookie }))
     expect(own).toContain(`<a href="${edit}" rel="nofollow">Edit or delete</a> (until 12:10 UTC)`)
     expect(await textOf(app.get('/posts/short'))).not.toContain('/edit"')
   })
 
-  test('an approved one is offered for change in its place in the list', async () => {
+  test('an approved comment has its edit link in the thread', async () => {
     const { id, cookie, edit } = await send()
     await app.blog.comments.moderate(id, 'approved', 'moderator')
     const html = await textOf(app.get('/posts/short', { cookie }))
@@ -57,7 +57,7 @@ describe('within ten minutes', () => {
     expect(html).not.toContain('comment-notice')
   })
 
-  test('where the post is deleted by now, the changed text is given back, and the comment can be deleted', async () => {
+  test('on a deleted post, an edit returns the text and deletion still works', async () => {
     const { id, cookie, edit } = await send()
     const on = { ifMatch: '*', mode: 'change', by: 'ann' } as const
     await app.blog.posts.save(postId, { status: 'deleted' }, on)
@@ -68,7 +68,7 @@ describe('within ten minutes', () => {
     expect((await stored(id)).status).toBe('deleted')
   })
 
-  test('the changed text is stored, held again and shown to its author', async () => {
+  test('an edit is stored, held for moderation and shown to its author', async () => {
     const { id, cookie, edit } = await send()
     await app.blog.comments.moderate(id, 'approved', 'moderator')
     expect(await textOf(app.get(edit, { cookie }))).toContain('>First &amp; *best*</textarea>')
@@ -95,7 +95,7 @@ describe('within ten minutes', () => {
   test.each([
     [' \n', 'enter a comment'],
     ['x'.repeat(40_000), 'This comment is too long'],
-  ])('a text that cannot be taken is given back with what is wrong', async (body, words) => {
+  ])('an invalid edit is rejected with an error message', async (body, words) => {
     const { id, cookie, edit } = await send()
     const answer = await app.form(edit, { body }, { cookie })
     expect(answer.status).toBe(422)
@@ -104,7 +104,7 @@ describe('within ten minutes', () => {
   })
 
   test.each(['comments.read', 'comments.edit'])(
-    'with the store away (%s) the new text is given back, ready to be saved again',
+    'the form keeps the edited text when %s fails',
     async (verb) => {
       const { id, cookie, edit } = await send()
       app.blog.failing.set(verb, new OperationError('BLOG_UNAVAILABLE', 'no node'))
@@ -119,7 +119,7 @@ describe('within ten minutes', () => {
     },
   )
 
-  test('it can be deleted; answers to it stay, and its place is marked', async () => {
+  test('deleting a comment keeps its replies under a placeholder', async () => {
     const { id, cookie, edit } = await send()
     await app.blog.comments.moderate(id, 'approved', 'moderator')
     const answer = { author: 'Grace', body: 'An answer', parent: id }
@@ -133,7 +133,7 @@ describe('within ten minutes', () => {
     expect(html).toMatch(/This comment is not available\.<\/p><ol[^>]*>.*An answer/s)
   })
 
-  test('several comments of one visitor can each be changed', async () => {
+  test('a visitor can edit each of several comments', async () => {
     const first = await send()
     const second = await send({ body: 'Another' }, first.cookie)
     for (const { edit } of [first, second]) {
@@ -141,7 +141,7 @@ describe('within ten minutes', () => {
     }
   })
 
-  test('one that a moderator has removed meanwhile stays removed, and that is said', async () => {
+  test('editing a comment that a moderator deleted responds with 410', async () => {
     const { id, cookie, edit } = await send()
     await app.blog.comments.moderate(id, 'deleted', 'moderator')
     const answer = await app.form(edit, { body: 'Second' }, { cookie })
@@ -150,8 +150,8 @@ describe('within ten minutes', () => {
   })
 })
 
-describe('nobody changes a comment', () => {
-  test('after the window, which is said, and the text given back', async () => {
+describe('comment editing is denied', () => {
+  test('after the edit window, with an explanation and the submitted text', async () => {
     const { id, cookie, edit } = await send()
     app.clock.advance(commentEditMs)
     const answer = await app.form(edit, { body: 'Too late' }, { cookie })
@@ -163,7 +163,7 @@ describe('nobody changes a comment', () => {
     expect(await textOf(app.get('/posts/short', { cookie }))).not.toContain('/edit"')
   })
 
-  test('without the cookie, or with that of another comment', async () => {
+  test('without the cookie, or with the cookie of another comment', async () => {
     const mine = await send()
     const other = await send({ body: 'Another' })
     for (const cookie of ['', 'ringpost_own=x', other.cookie]) {
@@ -175,7 +175,7 @@ describe('nobody changes a comment', () => {
     expect(await stored(mine.id)).toMatchObject({ body: typed.body, status: 'pending' })
   })
 
-  test('by sending its words again from elsewhere, though it is the same comment', async () => {
+  test('to someone who resubmits the same comment from another browser', async () => {
     const { id } = await send()
     await app.blog.comments.moderate(id, 'approved', 'moderator')
     const again = await app.form(path, { ticket, ...typed }, { 'user-agent': 'another browser' })
@@ -183,7 +183,7 @@ describe('nobody changes a comment', () => {
     expect(again.headers.get('set-cookie')).toBeNull()
   })
 
-  test('from another site', async () => {
+  test('for a cross-site request', async () => {
     const { id, cookie, edit } = await send()
     const from = { cookie, 'sec-fetch-site': 'cross-site', origin: 'https://evil.example' }
     expect((await app.form(edit, { delete: '1' }, from)).status).toBe(403)
@@ -191,14 +191,14 @@ describe('nobody changes a comment', () => {
   })
 })
 
-describe('a comment that is sent twice', () => {
-  test('by the same visitor is one comment, and both answers let it be changed', async () => {
+describe('a comment submitted twice', () => {
+  test('is stored once, and both responses allow its author to edit it', async () => {
     const sent = await Promise.all([send(), send()])
     expect(new Set(sent.map(({ id }) => id)).size).toBe(1)
     for (const { edit, cookie } of sent) expect((await app.get(edit, { cookie })).status).toBe(200)
   })
 
-  test('does not open the window anew', async () => {
+  test('does not extend the edit window', async () => {
     await send()
     app.clock.advance(commentEditMs - 60_000)
     const { cookie, edit } = await send()
@@ -207,7 +207,7 @@ describe('a comment that is sent twice', () => {
     expect((await app.get(edit, { cookie })).status).toBe(403)
   })
 
-  test('after its author deleted it is given back with the reason', async () => {
+  test('is rejected with an explanation if its author deleted the first', async () => {
     const { cookie, edit } = await send()
     await app.form(edit, { delete: '1' }, { cookie })
     const again = await app.form(path, { ticket, ...typed })

@@ -29,7 +29,7 @@ const stored = async (): Promise<number> =>
   (await app.blog.comments.ofPost(postId, { limit: 100, all: true })).total
 
 describe('the comment form', () => {
-  test('labels every field and tells browsers what to fill in', async () => {
+  test('has labels and autocomplete attributes', async () => {
     const html = await (await app.get('/posts/short')).text()
     for (const [name, autocomplete] of [
       ['author', 'name'],
@@ -45,7 +45,7 @@ describe('the comment form', () => {
     expect(html).toMatch(/<div class="hp" aria-hidden="true">.*tabindex="-1"/)
   })
 
-  test('holds the comment, thanks its author and shows it to nobody else', async () => {
+  test('holds a comment for moderation and shows it only to its author', async () => {
     const sent = await app.form(path, { ticket, ...typed })
     expect(sent.status).toBe(303)
     expect(sent.headers.get('location')).toBe('/posts/short?comment=held#comment-notice')
@@ -65,7 +65,7 @@ describe('the comment form', () => {
     expect(plain).not.toContain('First &amp;')
   })
 
-  test('ends its notice once the comment is approved', async () => {
+  test('removes the moderation notice once the comment is approved', async () => {
     const sent = await app.form(path, { ticket, ...typed })
     const cookie = (sent.headers.get('set-cookie') ?? '').split(';')[0] ?? ''
     const id = /ringpost_own=([0-9A-Z]{26})-/.exec(cookie)?.[1] ?? ''
@@ -75,7 +75,7 @@ describe('the comment form', () => {
     expect(html).toContain('First &amp; <em>best</em>')
   })
 
-  test('sent twice is one comment', async () => {
+  test('stores one comment when submitted twice', async () => {
     await app.form(path, { ticket, ...typed })
     await app.form(path, { ticket, ...typed })
     expect(await stored()).toBe(1)
@@ -87,22 +87,19 @@ describe('the comment form', () => {
     [{ url: 'javascript:alert(1)' }, 'url', 'enter a valid URL'],
     [{ body: ' \n ' }, 'body', 'enter a comment'],
     [{ body: 'x'.repeat(40_000) }, 'body', 'This comment is too long'],
-  ])(
-    'keeps what was typed and says beside the field what is wrong: %j',
-    async (wrong, field, words) => {
-      const sent = await app.form(path, { ticket, ...typed, ...wrong })
-      const html = await sent.text()
-      expect(sent.status).toBe(422)
-      expect(html).toMatch(
-        new RegExp(`id="${field}"[^>]*aria-invalid="true"[^>]*aria-describedby="${field}-error`),
-      )
-      expect(html).toContain(words)
-      if (field !== 'body') expect(html).toContain('>First &amp; *best*</textarea>')
-      if (field !== 'author') expect(html).toContain('value="Ada &quot;Q&quot; &lt;Lovelace&gt;"')
-      expect(await findHtmlErrors(html)).toEqual([])
-      expect(await stored()).toBe(0)
-    },
-  )
+  ])('keeps the input and shows the error beside the field: %j', async (wrong, field, words) => {
+    const sent = await app.form(path, { ticket, ...typed, ...wrong })
+    const html = await sent.text()
+    expect(sent.status).toBe(422)
+    expect(html).toMatch(
+      new RegExp(`id="${field}"[^>]*aria-invalid="true"[^>]*aria-describedby="${field}-error`),
+    )
+    expect(html).toContain(words)
+    if (field !== 'body') expect(html).toContain('>First &amp; *best*</textarea>')
+    if (field !== 'author') expect(html).toContain('value="Ada &quot;Q&quot; &lt;Lovelace&gt;"')
+    expect(await findHtmlErrors(html)).toEqual([])
+    expect(await stored()).toBe(0)
+  })
 
   test('shows a preview and stores nothing', async () => {
     const sent = await app.form(path, { ticket, ...typed, preview: '1' })
@@ -118,7 +115,7 @@ describe('the comment form', () => {
     ['deleted', { preview: '1' }, 410],
     ['draft', {}, 404],
   ] as const)(
-    'sent to a post that is %s by now, gives the text back: %j',
+    'returns the text if the post’s status has become %s: %j',
     async (status, more, code) => {
       const on = { ifMatch: '*', mode: 'change', by: 'ann' } as const
       await app.blog.posts.save(postId, { status }, on)
@@ -132,7 +129,7 @@ describe('the comment form', () => {
     },
   )
 
-  test('thanks a robot that fills every field like everybody, and stores it as spam', async () => {
+  test('stores a comment with a filled honeypot as spam and responds as usual', async () => {
     const sent = await app.form(path, { ticket, ...typed, contact_me_by_fax: '555' })
     expect([sent.status, sent.headers.get('location')]).toEqual([
       303,
@@ -144,7 +141,7 @@ describe('the comment form', () => {
     expect([wrong.status, await stored()]).toEqual([303, 1])
   })
 
-  test('answers a comment where the page says so', async () => {
+  test('is set to reply to the comment in ?reply=', async () => {
     const added = await app.blog.comments.add(
       postId,
       { author: 'Grace', body: 'x' },
@@ -156,7 +153,7 @@ describe('the comment form', () => {
     expect(html).toContain(`name="parent" value="${id}"`)
   })
 
-  test('takes a comment while the post cannot be read, by its signed ticket', async () => {
+  test('accepts a comment with a signed ticket while the post is unreadable', async () => {
     const away = new OperationError('BLOG_UNAVAILABLE', 'no node')
     app.blog.failing.set('posts.bySlug', away)
     app.blog.failing.set('posts.read', away)
@@ -165,7 +162,7 @@ describe('the comment form', () => {
   })
 
   test.each(['', 'x', '01HZZZZZZZ0000000000000001.forged'])(
-    'without our ticket the post is looked up: %s',
+    'looks up the post if the ticket is invalid: %s',
     async (forged) => {
       expect((await app.form(path, { ticket: forged, ...typed })).status).toBe(303)
       expect(await stored()).toBe(1)
@@ -174,7 +171,7 @@ describe('the comment form', () => {
     },
   )
 
-  test('gives the text back when nothing can be stored, ready to be sent again', async () => {
+  test('keeps the text and ticket during a store outage', async () => {
     app.blog.failure = new OperationError('BLOG_UNAVAILABLE', 'no node', 'indefinite')
     const sent = await app.form(path, { ticket, ...typed })
     const html = await sent.text()
@@ -195,7 +192,7 @@ describe('the comment form', () => {
     ['BLOG_UNREADABLE_VALUE', 500],
     ['BLOG_TOO_LARGE', 413],
   ] as const)(
-    'gives every field back after %s (%i), and logs what is not its author’s fault',
+    'keeps every field after %s (%i), and logs only server errors',
     async (code, status) => {
       const all = {
         ...typed,
@@ -222,7 +219,7 @@ describe('the comment form', () => {
     },
   )
 
-  test('sent again and again while nothing can be stored is not slowed down for it', async () => {
+  test('does not rate-limit retries during a store outage', async () => {
     app.blog.failure = new OperationError('BLOG_UNAVAILABLE', 'no node')
     for (let n = 0; n < 8; n++) {
       expect((await app.form(path, { ticket, ...typed })).status).toBe(503)
@@ -235,7 +232,7 @@ describe('the comment form', () => {
     expect((await app.form(path, { ticket, ...typed })).status).toBe(303)
   })
 
-  test('a fault of ours and a post that is gone keep the text, too', async () => {
+  test('keeps the text after an internal error or for a missing post', async () => {
     app.blog.failing.set('comments.add', new TypeError('undefined is not a secret'))
     const fault = await app.form(path, { ticket, ...typed })
     const html = await fault.text()
@@ -247,7 +244,7 @@ describe('the comment form', () => {
     expect(await nowhere.text()).toContain('>First &amp; *best*</textarea>')
   })
 
-  test('a preview is shown without the store, above the form with the text', async () => {
+  test('shows a preview during a store outage', async () => {
     app.blog.failure = new OperationError('BLOG_UNAVAILABLE', 'no node')
     const shown = await app.form(path, { ticket, ...typed, preview: '1' })
     const html = await shown.text()
@@ -257,7 +254,7 @@ describe('the comment form', () => {
     expect(await findHtmlErrors(html)).toEqual([])
   })
 
-  test('slows down one address and keeps the text (TRUST_PROXY=0: the header is not believed)', async () => {
+  test('rate-limits by IP address and keeps the text (TRUST_PROXY=0 ignores X-Forwarded-For)', async () => {
     const send = (n: number): Promise<Response> =>
       app.form(path, { ticket, ...typed, body: `n${n}` }, { 'x-forwarded-for': `1.1.1.${n}` })
     for (let n = 0; n < 5; n++) expect((await send(n)).status).toBe(303)
@@ -281,11 +278,11 @@ describe('the comment form', () => {
     [{ 'sec-fetch-site': 'same-site' }, 403],
     [{ origin: 'https://evil.example' }, 403],
     [{ origin: 'null' }, 403],
-  ])('is taken from this site only: %j → %i', async (headers, status) => {
+  ])('accepts only same-origin submissions: %j → %i', async (headers, status) => {
     expect((await app.form(path, { ticket, ...typed }, headers)).status).toBe(status)
   })
 
-  test('of a megabyte is refused', async () => {
+  test('rejects a 1 MB body with 413', async () => {
     expect((await app.form(path, { ...typed, body: 'x'.repeat(1_000_000) })).status).toBe(413)
   })
 })

@@ -1,4 +1,4 @@
-/** Comments as readers find them: threads, long ones in pages, permalinks, their feed. */
+/** Comment threads, pagination, permalinks and feeds. */
 
 import { beforeEach, describe, expect, test } from 'vitest'
 
@@ -46,8 +46,8 @@ function nextOf(html: string): string {
 
 const page = async (path: string): Promise<string> => (await app.get(path)).text()
 
-describe('a thread on its page', () => {
-  test('is an ordered list of articles with an id each, answers in lists within', async () => {
+describe('a rendered comment thread', () => {
+  test('is an ordered list of articles with ids and nested replies', async () => {
     const first = await add('First')
     const second = await add('Second', { parent: first })
     const html = await page('/posts/short')
@@ -61,7 +61,7 @@ describe('a thread on its page', () => {
     expect(html).toContain(`<a class="when" href="#comment-${second}">`)
   })
 
-  test('nine answers deep says of the deepest whom they answer', async () => {
+  test('names the parent of replies beyond the depth limit', async () => {
     let parent = await add('Number 1', { author: 'Writer 1' })
     for (let n = 2; n <= 9; n++)
       parent = await add(`Number ${n}`, { parent, author: `Writer ${n}` })
@@ -70,7 +70,7 @@ describe('a thread on its page', () => {
     expect(html).toMatch(/in reply to <a href="#comment-\w+" dir="auto">Writer 8<\/a>/)
   })
 
-  test('marks the place of a comment that is held, and shows nothing of it', async () => {
+  test('shows only a placeholder for a pending parent', async () => {
     const held = await add('Secret words', { author: 'Mallory' })
     await add('An answer', { parent: held })
     await app.blog.comments.moderate(held, 'pending', 'x')
@@ -80,7 +80,7 @@ describe('a thread on its page', () => {
     expect(html).not.toMatch(/Secret words|Mallory/)
   })
 
-  test('lets names and texts run from right to left where they do', async () => {
+  test('supports right-to-left names and bodies', async () => {
     await add('هذا تعليق', { author: 'محمد' })
     const html = await page('/posts/short')
     expect(html).toContain('<b class="who" dir="auto">محمد</b>')
@@ -88,8 +88,8 @@ describe('a thread on its page', () => {
   })
 })
 
-describe('more comments than a page holds', () => {
-  test('lead on and back, every one is met once, and answers keep their form', async () => {
+describe('comment pagination', () => {
+  test('shows each comment once, with working navigation and reply links', async () => {
     const ids = await addMany(limits.pageComments + 3)
     const first = await page('/posts/short')
     const second = await page(nextOf(first))
@@ -101,7 +101,7 @@ describe('more comments than a page holds', () => {
     expect(await page(reply.split('#')[0] ?? '')).toContain('Reply to Ada</h2>')
   })
 
-  test('an answer to one of another page leads there', async () => {
+  test('links a reply to its parent on another page', async () => {
     const [first = ''] = await addMany(limits.pageComments)
     await add('Late answer', { parent: first })
     const rest = await page(nextOf(await page('/posts/short')))
@@ -115,7 +115,7 @@ describe('the permalink of a comment', () => {
     return [answer.status, answer.headers.get('location')]
   }
 
-  test('leads to the page it stands on', async () => {
+  test('redirects to the page that contains the comment', async () => {
     const ids = await addMany(limits.pageComments + 3)
     const near = ids[2] ?? ''
     const far = ids[limits.pageComments + 1] ?? ''
@@ -125,14 +125,14 @@ describe('the permalink of a comment', () => {
     expect(await page((place ?? '').split('#')[0] ?? '')).toContain(`<article id="comment-${far}"`)
   })
 
-  test('of one that is held, removed, of another post or not there is a 404', async () => {
+  test('is a 404 for a pending or unknown comment', async () => {
     const id = await add('First')
     await app.blog.comments.moderate(id, 'pending', 'x')
     expect(await leadsTo(id)).toEqual([404, null])
     expect(await leadsTo('01HZZZZZZZ0000000000000999')).toEqual([404, null])
   })
 
-  test('of one that is held leads its author, and nobody else, to the notice about it', async () => {
+  test('redirects only the author of a pending comment to the moderation notice', async () => {
     const html = await page('/posts/short')
     const ticket = /name="ticket" value="([^"]*)"/.exec(html)?.[1] ?? ''
     const typed = { ticket, author: 'Ada', body: 'Waiting' }
@@ -151,7 +151,7 @@ describe('the permalink of a comment', () => {
     expect(shown.headers.get('location')).toBe(`/posts/short#comment-${id}`)
   })
 
-  test('an answer to nothing is refused in words above the form, where no field shows it', async () => {
+  test('an invalid parent id is reported above the form', async () => {
     app.blog.failing.set(
       'comments.add',
       new InvalidInputError([{ field: 'parent', message: 'must be a comment id' }]),
@@ -164,14 +164,14 @@ describe('the permalink of a comment', () => {
     expect(html).toContain('>Two hours of work</textarea>')
   })
 
-  test('the address of the form, asked for by whoever reloads its answer, leads to the comments', async () => {
+  test('a GET of the form’s action URL redirects to the comments', async () => {
     const answer = await app.get('/posts/short/comments')
     expect([answer.status, answer.headers.get('location')]).toEqual([301, '/posts/short#comments'])
   })
 })
 
 describe('the feed of a post’s comments', () => {
-  test('has the newest of many, newest first, never one that is held', async () => {
+  test('lists the newest approved comments first', async () => {
     const ids = await addMany(feedComments + 20)
     await app.blog.comments.moderate(ids.at(-1) ?? '', 'pending', 'x')
     const feed = await page('/posts/short/comments.atom')
@@ -179,7 +179,7 @@ describe('the feed of a post’s comments', () => {
     expect(shown).toEqual(ids.slice(-feedComments - 1, -1).reverse())
   })
 
-  test('links each to where it stands, also on a later page, and to what it answers', async () => {
+  test('links each comment to its page and its parent', async () => {
     const first = await add('First', { author: 'Grace' })
     await add('Second', { parent: first })
     const feed = await page('/posts/short/comments.atom')

@@ -1,4 +1,4 @@
-/** One comment, however often its form is sent and to whichever server: over the real store. */
+/** Comment deduplication and editing across two servers that share a store. */
 
 import { describe, expect, test } from 'vitest'
 
@@ -39,9 +39,9 @@ interface Stage {
   readonly servers: readonly [Server, Server]
   readonly postId: string
   readonly fields: Record<string, string>
-  /** The next answers to puts of comments are lost, though they are stored. */
-  loseAnswers(count: number): void
-  /** Index queries fail from now on, as with two nodes of three away. */
+  /** The next comment puts are stored, but their responses are lost. */
+  dropResponses(count: number): void
+  /** Makes index queries fail, as when two of three nodes are down. */
   loseIndexes(): void
 }
 
@@ -75,7 +75,7 @@ async function stage(): Promise<Stage> {
     servers,
     postId: post.id,
     fields: { ticket, author: 'Ada', email: '', url: '', body: 'First words' },
-    loseAnswers(count) {
+    dropResponses(count) {
       left = count
     },
     loseIndexes() {
@@ -93,8 +93,8 @@ async function storedOf({ servers, postId }: Stage): Promise<readonly string[]> 
 const idIn = (answer: Response): string | undefined =>
   /ringpost_own=([0-9A-Z]{26})-/.exec(answer.headers.get('set-cookie') ?? '')?.[1]
 
-describe('a comment that is sent', () => {
-  test('twice at once to two servers is one comment, and both answers name it', async () => {
+describe('comment deduplication', () => {
+  test('concurrent submissions to two servers create one comment', async () => {
     const set = await stage()
     const answers = await Promise.all(set.servers.map((server) => server.post(path, set.fields)))
     expect(answers.map(({ status }) => status)).toEqual([303, 303])
@@ -102,14 +102,14 @@ describe('a comment that is sent', () => {
     expect(await storedOf(set)).toEqual(['First words'])
   })
 
-  test('again after a 503 that had stored it is one comment, on either server', async () => {
+  test('retrying a stored comment after a 503 creates no duplicate on either server', async () => {
     const set = await stage()
-    set.loseAnswers(10)
+    set.dropResponses(10)
     const failed = await set.servers[0].post(path, set.fields)
     expect(failed.status).toBeGreaterThanOrEqual(500)
     const html = await failed.text()
     expect(html).toContain('>First words</textarea>')
-    set.loseAnswers(0)
+    set.dropResponses(0)
     const stamp = /name="stamp" value="([^"]+)"/.exec(html)?.[1] ?? ''
     set.clock.advance(5_000)
     for (const server of set.servers) {
@@ -118,7 +118,7 @@ describe('a comment that is sent', () => {
     expect(await storedOf(set)).toEqual(['First words'])
   })
 
-  test('again by the back button, just before ten minutes are over, is one comment', async () => {
+  test('resubmitting just under ten minutes later creates no duplicate', async () => {
     const set = await stage()
     await set.servers[0].post(path, set.fields)
     set.clock.advance(sameCommentMs - 1_000)
@@ -127,7 +127,7 @@ describe('a comment that is sent', () => {
   })
 })
 
-describe('while no index can be asked, another server', () => {
+describe('while index queries fail, a second server', () => {
   test('shows a held comment to its sender', async () => {
     const set = await stage()
     set.loseIndexes()
@@ -137,7 +137,7 @@ describe('while no index can be asked, another server', () => {
     expect(await page.text()).toContain('First words')
   })
 
-  test('leads from the link of a comment to its page of a long thread', async () => {
+  test('redirects a comment permalink to the right page of a long thread', async () => {
     const set = await stage()
     let id = ''
     for (let n = 0; n <= limits.pageComments; n++) {
@@ -155,7 +155,7 @@ describe('while no index can be asked, another server', () => {
   })
 })
 
-describe('an edit beside a decision', () => {
+describe('comment edits across servers', () => {
   const mine = async (set: Stage): Promise<{ id: string; cookie: string; edit: string }> => {
     const sent = await set.servers[0].post(path, set.fields)
     const id = idIn(sent) ?? ''
@@ -163,7 +163,7 @@ describe('an edit beside a decision', () => {
     return { id, cookie, edit: `${path}/${id}/edit` }
   }
 
-  test('loses neither: the new text waits, for another one was approved', async () => {
+  test('an edit concurrent with an approval is kept and stays pending', async () => {
     const set = await stage()
     const { id, cookie, edit } = await mine(set)
     const [saved] = await Promise.all([
@@ -177,7 +177,7 @@ describe('an edit beside a decision', () => {
     expect((await set.servers[1].blog.comments.ofPost(set.postId, { limit: 10 })).total).toBe(0)
   })
 
-  test('on another server than the one that took the comment is the same window', async () => {
+  test('a comment can be edited on a server other than the one that accepted it', async () => {
     const set = await stage()
     const { id, cookie, edit } = await mine(set)
     expect((await set.servers[1].post(edit, { body: 'Second' }, cookie)).status).toBe(303)

@@ -13,7 +13,7 @@ const secret = 'a secret of tests'
 const judge = (stamp: string, atMs: number, postId = 'p'): string =>
   classifyStamp(stamp, postId, atMs, secret)
 
-describe('the stamp of a form', () => {
+describe('the comment form stamp', () => {
   test.each([
     [0, 'young'],
     [commentStampMsMin - 1, 'young'],
@@ -39,11 +39,11 @@ describe('the stamp of a form', () => {
     expect(judge(text, nowMs + 10_000)).toBe(state)
   })
 
-  test('of one post is nothing for another', () => {
+  test('is invalid for another post', () => {
     expect(judge(stamp, nowMs + 10_000, 'q')).toBe('forged')
   })
 
-  test('of a form given back counts from the first one, as long as that is any good', () => {
+  test('is reused in a redisplayed form while it is valid', () => {
     const again = (text: string, atMs: number): string =>
       reuseOrCreateStamp(text, 'p', atMs, secret)
     expect(again(stamp, nowMs + 1_000)).toBe(stamp)

@@ -21,7 +21,7 @@ const comment = (id: string, parent: string | null): CommentView => ({
   updatedAt: '2026-01-01T00:00:00.000Z',
 })
 
-/** `a(b c) ?x(d)`: answers in brackets, `?` where what is answered is not shown. */
+/** Formats a thread as `a(b c) ?x(d)`, with replies in parentheses and `?` for a hidden parent. */
 function drawn(nodes: readonly ThreadNode[]): string {
   return nodes
     .map(({ id, comment: shown, answers, inReplyTo, elsewhere }) => {
@@ -41,24 +41,24 @@ const arranged = (pairs: string, isWhole = true): string =>
     ),
   )
 
-describe('a thread', () => {
-  test('answers stand within what they answer, in the order of their times', () => {
+describe('arrangeThread', () => {
+  test('nests replies under their parents in chronological order', () => {
     expect(arranged('a b c<a d<b e<a f<c')).toBe('a(c(f) e) b(d)')
   })
 
-  test('an answer that is listed before what it answers stands within it all the same', () => {
+  test('nests a reply that precedes its parent', () => {
     expect(arranged('c<a a b')).toBe('a(c) b')
   })
 
-  test('what would stand too deep stands beside what it answers, and says so', () => {
+  test('flattens replies beyond the depth limit and records their parent', () => {
     expect(arranged('a b<a c<b d<c e<d f<e g<c')).toBe('a(b(c(d e→d f→e g)))')
   })
 
-  test('answers to a comment that is not shown stay, together, in its place', () => {
+  test('groups replies to a hidden comment under a placeholder', () => {
     expect(arranged('a b<x c d<x e<b')).toBe('a ?x(b(e) d) c')
   })
 
-  test('on one of several pages an answer to a comment of another stands at the top', () => {
+  test('puts a reply at the top level if its parent may be on another page', () => {
     expect(arranged('a b<x c<b', false)).toBe('a b→elsewhere x(c)')
   })
 
@@ -66,11 +66,11 @@ describe('a thread', () => {
     ['a<a', 'a'],
     ['a<b b<a', 'a(b)'],
     ['c<a a<b b<a', 'a(c b)'],
-  ])('comments that answer in a circle stand once: %s', (pairs, drawing) => {
+  ])('includes each comment of a reply cycle once: %s', (pairs, drawing) => {
     expect(arranged(pairs)).toBe(drawing)
   })
 
-  test('whoever answers whom: every comment stands exactly once, and never deeper than the bound', () => {
+  test('includes every comment once and within the depth limit, for any input', () => {
     const id = fc.integer({ min: 0, max: 14 }).map(String)
     const list = fc.uniqueArray(
       fc.record({ id, parent: fc.option(id) }).map((each) => comment(each.id, each.parent)),
@@ -92,7 +92,7 @@ describe('a thread', () => {
     )
   })
 
-  test('of five hundred, each answering the last, is arranged at once', () => {
+  test('handles a chain of 500 replies', () => {
     const chain = Array.from({ length: 500 }, (_each, n) =>
       comment(`${n}`, n === 0 ? null : `${n - 1}`),
     )

@@ -1,4 +1,4 @@
-/** What the form's traps and the spam check together do with a comment. */
+/** How the form's timestamp and honeypot combine with the spam check. */
 
 import { beforeEach, describe, expect, test } from 'vitest'
 
@@ -42,8 +42,8 @@ const statuses = async (): Promise<readonly string[]> => {
 const askStamp = async (forTicket = ticket): Promise<Response> =>
   app.get(`${path}/stamp?ticket=${encodeURIComponent(forTicket)}`)
 
-describe('a comment that the check finds good', () => {
-  test('is shown at once where its form was touched some seconds before: the script asked for a stamp', async () => {
+describe('a comment that passes the spam check', () => {
+  test('is published if its stamp was fetched a few seconds earlier', async () => {
     const stamp = await (await askStamp()).text()
     app.clock.advance(commentStampMsMin)
     const sent = await app.form(path, { ticket, ...typed, stamp })
@@ -56,7 +56,7 @@ describe('a comment that the check finds good', () => {
   test.each([
     ['a preview', { preview: '1' }],
     ['an error', { author: '' }],
-  ])('is shown at once after %s, without any script', async (_what, first) => {
+  ])('is published after %s, without JavaScript', async (_what, first) => {
     const page = await app.form(path, { ticket, ...typed, ...first })
     const stamp = /name="stamp" value="([^"]+)"/.exec(await page.text())?.[1] ?? ''
     app.clock.advance(commentStampMsMin)
@@ -64,7 +64,7 @@ describe('a comment that the check finds good', () => {
     expect(await statuses()).toEqual(['approved'])
   })
 
-  test('is shown at once where it answers another, without any script', async () => {
+  test('is published as a reply, without JavaScript', async () => {
     const added = await app.blog.comments.add(
       postId,
       { author: 'Grace', body: 'x' },
@@ -79,15 +79,15 @@ describe('a comment that the check finds good', () => {
 
   test.each([
     ['without a stamp', () => ''],
-    ['with a forged one', () => 'mwtr.xxxxxxxxxxxxxxxxxxxxxxxxxxx'],
+    ['with a forged stamp', () => 'mwtr.xxxxxxxxxxxxxxxxxxxxxxxxxxx'],
     ['too soon', async () => (await askStamp()).text()],
-  ])('%s is held, not refused', async (_what, stampOf) => {
+  ])('is held for moderation if submitted %s', async (_what, stampOf) => {
     const sent = await app.form(path, { ticket, ...typed, stamp: await stampOf() })
     expect(sent.headers.get('location')).toBe('/posts/short?comment=held#comment-notice')
     expect(await statuses()).toEqual(['pending'])
   })
 
-  test('long after its stamp is held, not refused', async () => {
+  test('is held for moderation if its stamp has expired', async () => {
     const stamp = await (await askStamp()).text()
     app.clock.advance(commentStampMsMax + 1)
     await app.form(path, { ticket, ...typed, stamp })
@@ -95,8 +95,8 @@ describe('a comment that the check finds good', () => {
   })
 })
 
-describe('a comment that the check finds bad', () => {
-  test('is kept for moderators, and its sender is thanked like everybody', async () => {
+describe('a comment that fails the spam check', () => {
+  test('is stored as spam but appears pending to its sender', async () => {
     verdict = { kind: 'spam' }
     const sent = await app.form(path, { ticket, ...typed })
     expect(sent.headers.get('location')).toBe('/posts/short?comment=held#comment-notice')
@@ -107,7 +107,7 @@ describe('a comment that the check finds bad', () => {
     expect(await statuses()).toEqual(['spam'])
   })
 
-  test('beyond doubt is thrown away, and its sender is thanked like everybody', async () => {
+  test('is discarded if it is blatant spam, with the usual response', async () => {
     verdict = { kind: 'discard' }
     const sent = await app.form(path, { ticket, ...typed })
     expect([sent.status, sent.headers.get('location')]).toEqual([
@@ -118,7 +118,7 @@ describe('a comment that the check finds bad', () => {
   })
 })
 
-test('the check is told who sent what about which post', async () => {
+test('the spam check receives the comment, client details and permalink', async () => {
   await app.form(
     path,
     { ticket, ...typed },
@@ -136,7 +136,7 @@ test('the check is told who sent what about which post', async () => {
   ])
 })
 
-test('a changed text is judged again: good stays shown, bad is taken off the page', async () => {
+test('an edited comment is checked again and unpublished if it is spam', async () => {
   const stamp = await (await askStamp()).text()
   app.clock.advance(commentStampMsMin)
   const sent = await app.form(path, { ticket, ...typed, stamp })
@@ -155,20 +155,20 @@ test('a changed text is judged again: good stays shown, bad is taken off the pag
   expect(await (await app.get('/posts/short')).text()).not.toContain('Buy now')
 })
 
-describe('the stamp that the script asks for', () => {
-  test('is kept by no cache', async () => {
+describe('the form stamp', () => {
+  test('is served with no-store', async () => {
     const answer = await askStamp()
     expect([answer.status, answer.headers.get('cache-control')]).toEqual([200, 'no-store'])
     expect(answer.headers.get('content-type')).toBe('text/plain; charset=utf-8')
   })
 
-  test('is for a ticket of ours only', async () => {
+  test('requires a valid ticket', async () => {
     for (const forged of ['', 'x', `${postId}.forged`]) {
       expect((await askStamp(forged)).status).toBe(404)
     }
   })
 
-  test('is in no page that is kept', async () => {
+  test('never appears in a cached page', async () => {
     for (const page of ['/posts/short', '/posts/everything', '/posts/short?utm_source=x']) {
       expect(await (await app.get(page)).text()).toContain('name="stamp" value=""')
     }

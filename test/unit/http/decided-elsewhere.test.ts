@@ -1,4 +1,4 @@
-/** Decided at one server, after another one has shown it, while a node has just stopped: then no index answers. */
+/** Moderating a comment on a second server while index queries fail, as they do just after a node stops. */
 
 import { beforeEach, expect, test } from 'vitest'
 
@@ -31,7 +31,7 @@ beforeEach(async () => {
 const statusNow = async (): Promise<string | undefined> =>
   (await blogs[0].comments.read(comment.id, comment.postId))?.status
 
-test('by the form of the queue', async () => {
+test('the moderation form works on another server while index queries fail', async () => {
   const moderator = await writerAt(createBlogServer(blogs[0]), blogs[0], 'eve')
   const html = await (await moderator.get('/admin/comments')).text()
   const value = /name="one" value="(approved [^"]+)"/.exec(html)?.[1] ?? ''
@@ -41,7 +41,7 @@ test('by the form of the queue', async () => {
   expect(await statusNow()).toBe('approved')
 })
 
-test('by a program that names the post, too', async () => {
+test('moderating through the API with a postId works while index queries fail', async () => {
   const { token } = await blogs[1].tokens.create({ name: 'program', scope: 'write' })
   isIndexAway = true
   const answer = await other.request(`/api/comments/${comment.id}?postId=${comment.postId}`, {

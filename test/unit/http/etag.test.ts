@@ -13,7 +13,7 @@ describe('If-None-Match', () => {
     ['"a', false],
     ['', false],
     [undefined, false],
-  ])('%s names the tag a: %s', (header, expected) => {
+  ])('%s matches the ETag "a": %s', (header, expected) => {
     expect(matchesIfNoneMatch(header, ['a'])).toBe(expected)
   })
 })
@@ -24,7 +24,7 @@ describe('If-Match', () => {
     [' "a1" ', ['a1']],
     ['"b.a"', ['a', 'b']],
     ['"a.a"', ['a']],
-  ])('%s names what a save is based on', (header, expected) => {
+  ])('parses %s into base revisions', (header, expected) => {
     expect(readIfMatch(header)).toEqual(expected)
   })
 
@@ -37,7 +37,7 @@ describe('If-Match', () => {
     ['"a..b"', 'BLOG_BAD_IF_MATCH'],
     ['"a b"', 'BLOG_BAD_IF_MATCH'],
     [`"${'a'.repeat(9_000)}"`, 'BLOG_BAD_IF_MATCH'],
-  ])('%s is refused', (header, code) => {
+  ])('rejects %s', (header, code) => {
     expect(() => readIfMatch(header)).toThrow(expect.objectContaining({ code }))
   })
 })

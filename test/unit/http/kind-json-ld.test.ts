@@ -1,4 +1,4 @@
-/** What search engines are told of a post with fields. The properties that they need are those of Google's pages on each type. */
+/** JSON-LD for custom content types. The required properties follow Google's documentation for each type. */
 
 import { beforeEach, expect, test } from 'vitest'
 
@@ -17,7 +17,7 @@ beforeEach(async () => {
   )
 })
 
-/** @returns the post and what it is about. */
+/** @returns the JSON-LD nodes for the post and its subject. */
 async function thingsOf(type: string, data: PostData, author = 'Ida'): Promise<readonly object[]> {
   const input = {
     title: 'Rye',
@@ -34,7 +34,7 @@ async function thingsOf(type: string, data: PostData, author = 'Ida'): Promise<r
   return (JSON.parse(json) as { '@graph': readonly object[] })['@graph']
 }
 
-test('a review names what is reviewed by a type that search engines know', async () => {
+test('a review gives the reviewed item a schema.org type', async () => {
   const data = { itemReviewed: 'The Mill', itemType: 'A film', reviewRating: 4 }
   const [, review] = await thingsOf('review', data)
   expect(review).toMatchObject({
@@ -46,7 +46,7 @@ test('a review names what is reviewed by a type that search engines know', async
   expect(review).not.toHaveProperty('itemType')
 })
 
-test('a product stands with its review inside: alone, search engines refuse it', async () => {
+test('a product review is nested inside its Product', async () => {
   const data = { itemReviewed: 'Oven 3', itemType: 'A product', reviewRating: 2 }
   const [, product] = await thingsOf('review', data)
   expect(product).toMatchObject({
@@ -57,13 +57,13 @@ test('a product stands with its review inside: alone, search engines refuse it',
   expect(product).not.toHaveProperty('review.itemReviewed')
 })
 
-test('an empty author is no person: the post is the blog’s', async () => {
+test('a post without an author is attributed to the site', async () => {
   const things = await thingsOf('review', { itemReviewed: 'The Mill', reviewRating: 4 }, '')
   const blog = { '@type': 'Organization', name: 'Crumbs' }
   expect(things).toMatchObject([{ author: blog }, { author: blog }])
 })
 
-test('a job has its whole text, its country, and hours by the name that schema.org gives them', async () => {
+test('a JobPosting has the full description, country and schema.org employment type', async () => {
   const [, job] = await thingsOf('job', {
     hiringOrganization: 'Oven Ltd',
     jobLocation: 'Graz',
@@ -83,7 +83,7 @@ test('a job has its whole text, its country, and hours by the name that schema.o
   })
 })
 
-test('a job that can be done from anywhere names the country of its applicants, and no place', async () => {
+test('a remote job has an applicant country and no location', async () => {
   const data = { hiringOrganization: 'Oven Ltd', addressCountry: 'Austria', jobLocationType: true }
   const [, job] = await thingsOf('job', data)
   expect(job).toMatchObject({
@@ -93,7 +93,7 @@ test('a job that can be done from anywhere names the country of its applicants, 
   expect(job).not.toHaveProperty('jobLocation')
 })
 
-test('an empty country is no country', async () => {
+test('a remote job without a country omits the location requirement', async () => {
   const [, job] = await thingsOf('job', { hiringOrganization: 'Oven Ltd', jobLocationType: true })
   expect(job).toHaveProperty('jobLocationType', 'TELECOMMUTE')
   expect(job).not.toHaveProperty('applicantLocationRequirements')
@@ -112,7 +112,7 @@ test('an event has an address', async () => {
   })
 })
 
-test('a recipe has its picture, times and steps', async () => {
+test('a recipe has an image, durations and steps', async () => {
   const [, recipe] = await thingsOf('recipe', {
     cookTime: 50,
     recipeInstructions: ['Knead.', 'Bake.'],

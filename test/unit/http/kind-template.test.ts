@@ -5,7 +5,7 @@ import { fillTemplate, type AroundText } from '../../../src/http/pages/custom-fi
 const filled = (template: string, data: Record<string, readonly string[]>): AroundText =>
   fillTemplate(template, (name) => data[name] ?? [])
 
-test('an address becomes a link, by itself and where the template names its words', () => {
+test('a URL field in a template works as an autolink and as a link target', () => {
   const { above } = filled('[Tickets]({{at}}) at {{at}}', {
     at: ['https://a.example/_b_(c)?d=e&f'],
   })
@@ -17,7 +17,7 @@ test.each([
   'javascript:alert(1)',
   'x) <img src=x onerror=alert(1)> [y](z',
   '"onmouseover="alert(1)',
-])('nothing that a post says runs: %s', (text) => {
+])('templates escape a malicious field value: %s', (text) => {
   const { above } = filled('[Buy]({{line}}) ![{{line}}](a.png "{{line}}") {{line}}', {
     line: [text],
   })
@@ -29,7 +29,7 @@ test.each([
   expect(above).not.toMatch(/(?:href|src)="javascript/)
 })
 
-test('a line is there for each entry of a list, and not where a field is empty', () => {
+test('a template line repeats per list item and is omitted for an empty field', () => {
   const data = { step: ['One', 'Two'], time: ['5'] }
   const { above, below } = filled('1. {{step}}\n\n{{text}}\n\nFor {{who}}\n\nIn {{time}} min', data)
   expect(above.match(/<li>\w+/g)).toEqual(['<li>One', '<li>Two'])

@@ -1,4 +1,4 @@
-/** Pages past the cache, for visitors whom we know: cheap where nothing has changed, and never older than they may be. */
+/** Pages that bypass the cache are cheap if nothing has changed, and stay up to date. */
 
 import { beforeEach, describe, expect, test } from 'vitest'
 
@@ -41,8 +41,8 @@ beforeEach(async () => {
 const save = (blog: Blog, body: string) =>
   blog.posts.save(postId, { body }, { ifMatch: '*', mode: 'change', by: 'ann' })
 
-describe('a page for a visitor whom we know', () => {
-  test('asked for again reads two listings, or the address of a post, the post, its relations and its comments', async () => {
+describe('a page for a visitor with a cookie', () => {
+  test('takes two store reads for the home page and five for a post when repeated', async () => {
     for (const [path, most] of [
       ['/', 2],
       ['/posts/talk', 5],
@@ -57,7 +57,7 @@ describe('a page for a visitor whom we know', () => {
     }
   })
 
-  test('shows at once what was saved, on this server and on another', async () => {
+  test('immediately shows a save from any server', async () => {
     for (const blog of [here, elsewhere]) {
       for (const path of ['/', '/posts/talk']) await ask(path)
       const text = blog === here ? 'Saved here' : 'Saved elsewhere'
@@ -68,7 +68,7 @@ describe('a page for a visitor whom we know', () => {
     }
   })
 
-  test('shows a comment at once below its post, and counts it in time', async () => {
+  test('shows a new comment immediately and updates the count within seconds', async () => {
     for (const path of ['/', '/posts/talk']) await ask(path)
     await elsewhere.comments.add(
       postId,
@@ -81,7 +81,7 @@ describe('a page for a visitor whom we know', () => {
     expect(await ask('/')).toContain('1 comment')
   })
 
-  test('follows an address that another post has got', async () => {
+  test('finds a post whose slug changed on another server', async () => {
     await ask('/posts/talk')
     await elsewhere.posts.save(
       postId,
@@ -92,15 +92,15 @@ describe('a page for a visitor whom we know', () => {
     expect(await ask('/posts/old-talk')).toContain('First text')
   })
 
-  test('is compressed once while it says the same', async () => {
+  test('reuses its compressed body while it is unchanged', async () => {
     const headers = { cookie: 'ringpost_test=1', 'accept-encoding': 'br, gzip' }
     const encoding = async () =>
       (await app.request('/', { headers })).headers.get('content-encoding')
-    // Brotli is made only of a body that has had many readers.
+    // Brotli is used only after many requests for the same body.
     await expect.poll(encoding, { timeout: 10_000 }).toBe('br')
   })
 
-  test('is gone with a post that was taken back elsewhere', async () => {
+  test('omits a post that another server unpublished', async () => {
     await ask('/')
     await elsewhere.posts.save(
       postId,

@@ -1,4 +1,4 @@
-/** Posts that other sites show: found, taken, corrected and withdrawn. */
+/** Finding, creating, updating and withdrawing crossposts. */
 
 import { readdirSync, readFileSync } from 'node:fs'
 import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
@@ -39,8 +39,8 @@ async function publish(title: string, body = `Words of ${title}.`): Promise<stri
 const take = (name: string, post: string): Promise<string> =>
   addFromLibrary(server, name, { site: 'blog', post })
 
-describe('a post that other sites show', () => {
-  test('is found in the library, taken with a click, and read there with the text of its home', async () => {
+describe('a crosspost', () => {
+  test('is created from the library and shows the original’s body', async () => {
     const post = await publish('Roses', 'Red ones.\n\n![A rose](/media/rose-0123456789ab.jpg)')
     await signIn(home, 'ada')
     const cookie = await signIn(garden, 'ada')
@@ -72,7 +72,7 @@ describe('a post that other sites show', () => {
     expect(await garden.blog.jobs.verify()).toEqual([])
   })
 
-  test('is corrected everywhere at once; a site keeps its own title, summary and tags', async () => {
+  test('follows edits to the original but keeps a local title, summary and tags', async () => {
     const post = await publish('Roses')
     const inGarden = await take('garden', post)
     await take('kitchen', post)
@@ -95,7 +95,7 @@ describe('a post that other sites show', () => {
     expect((await kitchen.read('/')).text).toContain('Corrected.')
   })
 
-  test('names the text that a refused form began with, not the one that others have saved since', async () => {
+  test('keeps the form’s base revision after a validation error', async () => {
     const id = await take('garden', await publish('Roses'))
     const { revision: was } = (await garden.blog.posts.read(id))!
     await save(garden, id, { summary: 'By somebody else.' })
@@ -105,7 +105,7 @@ describe('a post that other sites show', () => {
     expect(await refused.text()).toContain(`name="was" value="${was}"`)
   })
 
-  test('shows its fields, also where the site has no such kind', async () => {
+  test('shows custom fields even if the site lacks the content type', async () => {
     const properties = { makes: { type: 'string', title: 'Makes' } } as const
     const kind = {
       name: 'recipe',
@@ -119,7 +119,7 @@ describe('a post that other sites show', () => {
     expect((await garden.read('/feed.atom')).text).toContain('Four plates')
   })
 
-  test('is gone everywhere when its home withdraws it, and back when it is published again', async () => {
+  test('disappears when the original is withdrawn and returns when it is republished', async () => {
     const post = await publish('Roses')
     await publish('Tulips')
     await take('garden', post)
@@ -136,7 +136,7 @@ describe('a post that other sites show', () => {
     expect((await garden.read('/feed.atom')).text).toContain('Roses')
   })
 
-  test('is erased with its home, and not found while that site is not shown', async () => {
+  test('is a 410 if the original is erased and a 404 if its site is removed', async () => {
     const post = await publish('Roses')
     await take('garden', post)
     await home.blog.erasures.erase({ kind: 'post', id: post }, 'ada')
@@ -152,7 +152,7 @@ describe('a post that other sites show', () => {
     expect((await kitchen.read('/tags/green')).status).toBe(404)
   })
 
-  test('may be taken by those who have a role on both sites, and only from its home', async () => {
+  test('requires a role on both sites and a published original', async () => {
     const post = await publish('Roses')
     const draft = await home.blog.posts.create({ title: 'Secret' }, { by: 'ada' })
     const tried = async (site: TestSite, of: string, id: string): Promise<number> =>
@@ -163,14 +163,14 @@ describe('a post that other sites show', () => {
     const carried = await take('garden', post)
     await signIn(garden, 'bob')
     expect(await tried(kitchen, 'garden', carried)).toBe(404)
-    // By the address at a site that carries it, its home is found.
+    // Looking up a crosspost's URL finds the original.
     const cookie = await signIn(kitchen, 'bob')
     const at = encodeURIComponent('https://garden.example/posts/roses')
     const found = await kitchen.read(`/admin/library?address=${at}`, { cookie })
     expect(found.text).toContain('href="https://blog.example/posts/roses"')
   })
 
-  test('is a 503, never a 404, while its home cannot be read; lists go on without it', async () => {
+  test('is a 503 and omitted from listings while the original is unreadable', async () => {
     const hooks: Hooks = {}
     server = await severalSites(interceptRiak(memoryRiak(), hooks), ['garden'])
     home = server.site('blog')
@@ -193,7 +193,7 @@ describe('a post that other sites show', () => {
     expect((await garden.read('/posts/roses')).status).toBe(200)
   })
 
-  test('is found by its words, over all sites or at one of them', async () => {
+  test('can be found by searching one site or all sites', async () => {
     server = await severalSites(memoryRiak(), ['garden', 'kitchen'], { isSearched: true })
     home = server.site('blog')
     await publish('Roses', 'Red velvet.')
@@ -208,7 +208,7 @@ describe('a post that other sites show', () => {
     expect(await find('find=velvet&site=blog')).toContain('/posts/roses')
   })
 
-  test('is listed wherever its site stands among a great many', async () => {
+  test('can be chosen from the last of 70 sites', async () => {
     const names = Array.from({ length: 70 }, (_, at) => `s${String(at).padStart(2, '0')}`)
     server = await severalSites(memoryRiak(), names)
     const last = server.site('s69')
@@ -220,7 +220,7 @@ describe('a post that other sites show', () => {
     expect(library.text).toContain('href="https://s69.example/posts/late"')
   })
 
-  test('is in an export of the site, and shown again after its import', async () => {
+  test('survives export and import', async () => {
     const post = await publish('Roses')
     await take('garden', post)
     const folder = exportsFolder()
@@ -230,16 +230,16 @@ describe('a post that other sites show', () => {
     const [name = ''] = readdirSync(`${place}/posts`)
     const file = readFileSync(`${place}/posts/${name}/index.md`, 'utf8')
     expect(file).toContain(`home:\n    site: blog\n    post: ${post}`)
-    // Another site of the server, so that the home is there.
+    // Import into another site of the same server, so that the original exists.
     expect((await runTestRestore(kitchen.blog, place)).failed).toEqual([])
     expect((await kitchen.read('/posts/roses')).text).toContain('Words of Roses.')
     expect(await kitchen.blog.jobs.verify()).toEqual([])
   })
 
-  test('costs the same reads, however many sites there are and show it', async () => {
+  test('takes the same number of reads regardless of the number of sites', async () => {
     const costs: number[][] = []
     for (const count of [2, 12]) {
-      // The clock stands still, so that no look of the change feed is counted with a page.
+      // The clock is frozen, so change feed polls are not counted.
       const clock = createVirtualClock()
       const riak = memoryRiak(clock)
       const names = Array.from({ length: count }, (_, at) => `s${at}`)
@@ -255,7 +255,7 @@ describe('a post that other sites show', () => {
       costs.push(ofPages)
     }
     expect(costs[1]).toEqual(costs[0])
-    // One more for each post that is at home elsewhere.
+    // Each crosspost adds one read.
     expect(Math.max(...costs.flat())).toBeLessThan(16)
   })
 })

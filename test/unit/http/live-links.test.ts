@@ -1,4 +1,4 @@
-/** What people write in a tag, and every link that the site then shows: all of them are alive. */
+/** Tags with special characters produce no dead links. */
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
@@ -24,7 +24,7 @@ const decoded = (text: string): string =>
     .replaceAll('&#39;', "'")
     .replaceAll('&amp;', '&')
 
-/** Paths of this site that a page, a feed or a sitemap names. */
+/** Extracts the local paths from a page, feed or sitemap. */
 function linksIn(text: string, at: string): readonly string[] {
   const named = withoutEndpoints(text).matchAll(
     /(?:href="([^"]*)"|<(?:loc|link|comments)>([^<]*)<|"url":"([^"]*)")/g,
@@ -35,7 +35,7 @@ function linksIn(text: string, at: string): readonly string[] {
   })
 }
 
-describe('a post tagged with what people write', () => {
+describe('tags with special characters', () => {
   let blog: Blog
   let app: ReturnType<typeof createApp>
   let token: string
@@ -59,7 +59,7 @@ describe('a post tagged with what people write', () => {
     })
     expect(answer.status).toBe(201)
     ;({ id } = (await answer.json()) as { id: string })
-    // Imports bring pages with tags of their own.
+    // Imported static pages can have tags that no post has.
     const page = { title: 'About', body: 'x', kind: 'page', tags: ['of no post'] } as const
     await blog.posts.create({ ...page, status: 'published' }, { by: 'ann' })
   })
@@ -68,7 +68,7 @@ describe('a post tagged with what people write', () => {
     await blog.stop()
   })
 
-  test('every link that pages, feeds and sitemaps show leads to something', async () => {
+  test('produce no dead links in pages, feeds or sitemaps', async () => {
     const seen = new Set(['/', '/tags', '/archive', '/sitemap.xml', '/feed.atom', '/feed.rss'])
     const dead: string[] = []
     for (const path of seen) {
@@ -85,13 +85,13 @@ describe('a post tagged with what people write', () => {
     )
   }, 60_000)
 
-  test('each tag is shown as it was written, and the API finds its posts by that and by its key', async () => {
+  test('are displayed as written, and the API finds them by name and by key', async () => {
     const answer = await get('/api/tags')
     const { tags } = (await answer.json()) as { tags: readonly TagCount[] }
     expect(tags.map(({ name }) => name).sort()).toEqual([...written].sort())
     for (const { tag, name } of tags) {
       for (const spelling of [tag, name]) {
-        // No client can ask for a path that climbs.
+        // Clients normalise dot segments away.
         if (/^\.+$/.test(spelling)) continue
         const found = await get(`/api/tags/${encodeURIComponent(spelling)}`)
         expect(await found.json(), spelling).toMatchObject({ tag, posts: [{ id }] })
@@ -104,7 +104,7 @@ describe('a post tagged with what people write', () => {
     for (const name of written) expect(home).toContain(`>${name}</a>`)
   })
 
-  test('the ways in which others write the address of a tag lead to it', async () => {
+  test('resolve from other platforms’ spellings of their URLs', async () => {
     const to = async (path: string): Promise<string | null> =>
       (await get(path)).headers.get('location')
     expect(await to('/tags/CI%2FCD')).toBe('/tags/ci%2Fcd')
@@ -112,7 +112,7 @@ describe('a post tagged with what people write', () => {
     expect(await to('/tags/ci-cd/feed.rss')).toBe('/tags/ci%2Fcd/feed.rss')
     expect(await to('/tag/naive-cafe')).toBe('/tags/naive-cafe')
     expect(await to('/tags/naive-cafe')).toBe(`/tags/${encodeURIComponent('naïve-café')}`)
-    // A proxy in front of the server may take %2F for a slash.
+    // A reverse proxy may decode %2F to a slash.
     for (const path of ['/tags/ci/cd', '/tags/ci/cd/feed.atom']) {
       expect((await get(path)).status, path).toBe(200)
     }

@@ -1,4 +1,4 @@
-/** Themes: whatever is chosen can be read, and stays within the policy of the page. */
+/** Every theme has sufficient contrast and complies with the page's CSP. */
 
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
@@ -19,7 +19,7 @@ import { openTestApp } from '../../support/test-app.ts'
 
 const schemes = ['light', 'dark'] as const
 
-/** Colours of code and faults, which all presets share. */
+/** The code and error colours that all presets share. */
 const shared = (scheme: (typeof schemes)[number]): readonly string[] => {
   const css = ['palette', 'style'].map((name) =>
     readFileSync(new URL(`../../../src/http/assets/${name}.css`, import.meta.url), 'utf8'),
@@ -44,9 +44,9 @@ async function shown(look: ThemeSettings, path = '/'): Promise<{ html: string; p
   return { html: await answer.text(), policy: answer.headers.get('content-security-policy') ?? '' }
 }
 
-describe('colours', () => {
+describe('theme colours', () => {
   test.each(presetNames.flatMap((preset) => schemes.map((scheme) => [preset, scheme] as const)))(
-    'of %s can be read in the %s',
+    'the %s preset has sufficient contrast in %s mode',
     (preset, scheme) => {
       const { paper, raised, ink, soft, link } = buildPalette({ preset }, scheme)
       expect(shared(scheme)).toHaveLength(6)
@@ -58,7 +58,7 @@ describe('colours', () => {
     },
   )
 
-  test('an accent that nobody could read is made darker on light papers, lighter on dark ones', () => {
+  test('a low-contrast accent is darkened or lightened', () => {
     for (const accent of ['#ffff00', '#000000', '#ffffff', '#777777', '#ff0000', '#00ff88']) {
       for (const preset of presetNames) {
         for (const scheme of schemes) {
@@ -72,8 +72,8 @@ describe('colours', () => {
   })
 })
 
-describe('the page of a theme', () => {
-  test('allows its own style alone, with every preset and pair of fonts', async () => {
+describe('a themed page', () => {
+  test('allows its stylesheet by hash for every preset and font pair', async () => {
     for (const preset of presetNames) {
       for (const fonts of ['', deviceFonts, ...fontNames]) {
         const { html, policy } = await shown({ preset, fonts, css: 'h1 { color: red }' })
@@ -86,13 +86,13 @@ describe('the page of a theme', () => {
     }
   })
 
-  test('is that of before where nothing was chosen', async () => {
+  test('uses the base stylesheet with default settings', async () => {
     const { html } = await shown({})
     expect(html).toContain(loadAssets().inlineStyle.element)
     expect((await shown({ preset: 'quiet', home: 'full', accent: '' })).html).toBe(html)
   })
 
-  test('loads its fonts from here, and for ever', async () => {
+  test('loads immutable, self-hosted fonts', async () => {
     const app = openTestApp()
     const { html } = await shown({ fonts: 'book' })
     const paths = [...html.matchAll(/url\((\/assets\/[^)]+)\)/g)].map(([, path = '']) => path)
@@ -104,7 +104,7 @@ describe('the page of a theme', () => {
     }
   })
 
-  test('own rules end neither the style nor the page', async () => {
+  test('escapes custom CSS so that it cannot close the style element', async () => {
     const css =
       'a::after { content: "</style><script>x</script><!--visitor-->/>" } @media (width <40em) {}'
     const { html } = await shown({ css })
@@ -114,7 +114,7 @@ describe('the page of a theme', () => {
     expect(html.indexOf('<!--visitor-->')).toBeGreaterThan(html.indexOf('</head>'))
   })
 
-  test('has the blocks and the menu in their order, under their names, without the hidden ones', async () => {
+  test('applies the order, titles and visibility of sidebar blocks and menu entries', async () => {
     const { html } = await shown({
       blocks: [
         { id: 'stuff', title: 'My tools' },
@@ -137,7 +137,7 @@ describe('the page of a theme', () => {
     ])
   })
 
-  test('has a logo in place of the title, an icon, and a card for pages without a picture', async () => {
+  test('uses the custom logo, icon and default social image', async () => {
     const look = { logo: '/media/l.svg', icon: '/media/i.png', card: '/media/c.png' }
     const { html } = await shown(look)
     expect(html).toContain(
@@ -149,7 +149,7 @@ describe('the page of a theme', () => {
     expect(post.html).toContain('property="og:image" content="https://blog.example/boat.png"')
   })
 
-  test('keeps the place of an uploaded logo while it loads', async () => {
+  test('sets the dimensions of an uploaded logo', async () => {
     const app = openTestApp()
     const about = { name: 'logo.png', contentType: 'image/png', by: 'ann' }
     const { file } = await app.blog.media.put({ ...about, bytes: png })
@@ -169,7 +169,7 @@ describe('the page of a theme', () => {
       'class="entries"',
     ],
     ['list', ['<ol class="entries">', '>Boats</a>'], '<img src="/boat.png"'],
-  ])('shows posts on the front page as %s', async (home, has, hasNot) => {
+  ])('renders the home page in the %s layout', async (home, has, hasNot) => {
     const { html } = await shown({ home })
     for (const part of has) expect(html).toContain(part)
     expect(html).not.toContain(hasNot)
@@ -181,14 +181,17 @@ test.each([
   ['They float. '.repeat(30), true],
   ['They float.\n\n    float(boat)', true],
   ['![A boat](/boat.png)\n\n![A ship](/ship.png)', true],
-])('an excerpt says "Continue reading" only where something follows: %#', async (body, goesOn) => {
-  const app = openTestApp()
-  await app.blog.changeSettings({ look: { home: 'excerpts' } }, 'ann')
-  await app.blog.posts.create({ title: 'Boats', body, status: 'published' }, { by: 'ann' })
-  expect((await (await app.get('/')).text()).includes('Continue reading')).toBe(goesOn)
-})
+])(
+  'an excerpt has "Continue reading" only if the post has more content: %#',
+  async (body, goesOn) => {
+    const app = openTestApp()
+    await app.blog.changeSettings({ look: { home: 'excerpts' } }, 'ann')
+    await app.blog.posts.create({ title: 'Boats', body, status: 'published' }, { by: 'ann' })
+    expect((await (await app.get('/')).text()).includes('Continue reading')).toBe(goesOn)
+  },
+)
 
-test('the menu marks Tags on the page of all tags, and leaves it out where there are none', async () => {
+test('the Tags menu entry is current on /tags and hidden if there are no tags', async () => {
   expect(await (await openTestApp().get('/')).text()).not.toContain('<a href="/tags"')
   const app = openTestApp()
   await fillSampleBlog(app.blog)

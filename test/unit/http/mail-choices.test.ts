@@ -1,4 +1,4 @@
-/** Mail about answers, as whoever comments sees it: the box in the form, and the page behind the link in a mail. */
+/** Reply notifications: the checkbox in the comment form, and the preferences page. */
 
 import { beforeEach, describe, expect, test } from 'vitest'
 
@@ -20,7 +20,7 @@ beforeEach(async () => {
   postId = (await fillSampleBlog(app.blog)).get('short') ?? ''
 })
 
-/** What the comment form sends, with the box ticked. */
+/** The comment form's fields, with the checkbox checked. */
 async function formWith(fields: Readonly<Record<string, string>>): Promise<URLSearchParams> {
   const page = await (await app.get('/posts/short')).text()
   const form = sentForm(page, '/comments', { tick: ['1'] })
@@ -28,7 +28,7 @@ async function formWith(fields: Readonly<Record<string, string>>): Promise<URLSe
   return form
 }
 
-/** The comment that somebody sent with the box ticked, once it is published. */
+/** Submits and approves a comment with notifications enabled. */
 async function published(): Promise<MailedComment> {
   await app.form('/posts/short/comments', await formWith(typed))
   return approve(typed.body)
@@ -41,8 +41,8 @@ async function approve(body: string): Promise<MailedComment> {
   return (await app.blog.replyNotifications.read(`${postId}/${id}`))!.comment
 }
 
-describe('the box for mail about answers', () => {
-  test('is there where this server sends mail, and never ticked beforehand', async () => {
+describe('the reply notification checkbox', () => {
+  test('appears only if email is configured, and is unchecked by default', async () => {
     const html = await (await app.get('/posts/short')).text()
     expect(html).toContain('Email me about replies')
     expect(sentForm(html, '/comments').has('answers')).toBe(false)
@@ -51,7 +51,7 @@ describe('the box for mail about answers', () => {
     expect(await (await without.get('/posts/short')).text()).not.toContain('Email me about')
   })
 
-  test('asks for the address where that is missing, and stays ticked', async () => {
+  test('requires an email address and stays checked after the error', async () => {
     const sent = await app.form('/posts/short/comments', await formWith({ ...typed, email: '' }))
     expect(sent.status).toBe(422)
     const html = await sent.text()
@@ -60,7 +60,7 @@ describe('the box for mail about answers', () => {
     expect(await findHtmlErrors(html)).toEqual([])
   })
 
-  test('is the wish of that comment alone', async () => {
+  test('applies only to the submitted comment', async () => {
     expect((await published()).wantsAnswers).toBe(true)
     const fields = await formWith({ ...typed, body: 'Quietly.' })
     fields.delete('answers')
@@ -69,7 +69,7 @@ describe('the box for mail about answers', () => {
   })
 })
 
-describe('the link in a mail', () => {
+describe('the email preferences link', () => {
   let path: string
   let comment: MailedComment
   const wants = async () => (await app.blog.replyNotifications.choicesOf(comment.reader)).wants
@@ -81,7 +81,7 @@ describe('the link in a mail', () => {
     path = `/mail?key=${createMailKey({ reader: comment.reader, commentId: comment.id }, testSecret)}`
   })
 
-  test('changes nothing by being opened; its buttons do', async () => {
+  test('changes preferences only on POST', async () => {
     const opened = await app.get(path)
     const html = await opened.text()
     expect(await findHtmlErrors(html)).toEqual([])
@@ -100,7 +100,7 @@ describe('the link in a mail', () => {
     expect(await wants()).toBe(false)
   })
 
-  test('stops all mail while its comment cannot be looked up, and refuses a choice about its post', async () => {
+  test('can unsubscribe from everything, but not one post, while the comment is unreadable', async () => {
     await app.form(path, { choice: 'mail' })
     app.blog.failing.set('comments.read', new OperationError('BLOG_TIMEOUT', 'no index answers'))
     expect(await (await app.get(path)).text()).toContain('value="none"')
@@ -109,12 +109,12 @@ describe('the link in a mail', () => {
     expect(await wants()).toBe(false)
   })
 
-  test('gives nobody who reads a log a hash to try addresses on', () => {
+  test('does not expose the email hash', () => {
     const key = path.split('key=')[1] ?? ''
     expect(path + Buffer.from(key, 'base64url').toString()).not.toContain(comment.reader)
   })
 
-  test('names no address, is kept by no cache and listed by no search engine', async () => {
+  test('opens an uncached, noindex page that does not show the email address', async () => {
     const opened = await app.get(path)
     const html = await opened.text()
     expect(html).not.toContain('ana@')
@@ -123,7 +123,7 @@ describe('the link in a mail', () => {
     expect(opened.headers.get('referrer-policy')).toBe('strict-origin')
   })
 
-  test('ends all mail by the button of a mail program, wherever that sends it from', async () => {
+  test('supports one-click unsubscribe from any origin', async () => {
     const sent = await app.form(
       path,
       { 'List-Unsubscribe': 'One-Click' },
@@ -133,10 +133,10 @@ describe('the link in a mail', () => {
     expect(await wants()).toBe(false)
   })
 
-  test('works for the comment of one reader only', async () => {
+  test('rejects a missing or modified key', async () => {
     const [start = '', key = ''] = path.split('key=')
     const changed = Buffer.from(key, 'base64url')
-    // Behind 28 bytes, each change of a byte changes the same one of the address's hash.
+    // After the 28 bytes of IV and tag, flipping a ciphertext bit flips the same bit of the email hash.
     const other = comment.reader.startsWith('f') ? 'e' : 'f'
     changed[28]! ^= comment.reader.charCodeAt(0) ^ other.charCodeAt(0)
     const forged = `${start}key=${changed.toString('base64url')}`
@@ -146,7 +146,7 @@ describe('the link in a mail', () => {
     }
   })
 
-  test('still ends all mail when the comment was erased', async () => {
+  test('can still unsubscribe after the comment is erased', async () => {
     await app.blog.erasures.erase({ kind: 'comment', id: comment.id }, 'a test')
     const html = await (await app.get(path)).text()
     expect(html).not.toContain('/comments/')

@@ -11,14 +11,14 @@ import {
 const form = (lines: readonly string[]): Buffer => Buffer.from(lines.join('\r\n'), 'latin1')
 const head = 'Content-Disposition: form-data; name="file"; filename="a.png"'
 
-describe('a form with files', () => {
-  test('is what the platform wrote, for files and fields of any bytes and names', async () => {
+describe('the multipart parser', () => {
+  test('round-trips arbitrary FormData fields and files', async () => {
     const name = fc
       .string({ unit: 'grapheme', maxLength: 12 })
       .filter((text) => !/[\r\n%\\]/.test(text))
     const part = fc.record({
       field: name,
-      // An empty name is none to the platform.
+      // FormData omits an empty file name.
       file: fc.option(name.filter((text) => text !== '')),
       bytes: fc.oneof(
         fc.uint8Array({ maxLength: 60 }),
@@ -94,21 +94,21 @@ describe('a form with files', () => {
       ['--b', head, `X: ${'x'.repeat(17_000)}`, '', '', '--b', head, '', '', '--b--'],
     ],
     ['nothing', []],
-    ['no end', ['--b', head, '', 'x']],
-    ['headers without an end', ['--b', head]],
-    ['a part of no field', ['--b', 'Content-Type: x/y', '', 'x', '--b--']],
+    ['no closing boundary', ['--b', head, '', 'x']],
+    ['unterminated headers', ['--b', head]],
+    ['a part without Content-Disposition', ['--b', 'Content-Type: x/y', '', 'x', '--b--']],
     ['another boundary', ['--c', head, '', 'x', '--c--']],
-    ['headers that are a file', ['--b', head, 'x'.repeat(20_000), '', 'x', '--b--']],
+    ['20 kB of data in the headers', ['--b', head, 'x'.repeat(20_000), '', 'x', '--b--']],
     [
       'a thousand parts',
       [...Array.from({ length: 1_000 }, () => `--b\r\n${head}\r\n\r\n`), '--b--'],
     ],
-  ])('that is broken is refused in words: %s', async (_, lines) => {
-    await expect(parseMultipart(form(lines), 'b')).rejects.toThrow(/did not arrive whole/)
+  ])('rejects a malformed body: %s', async (_, lines) => {
+    await expect(parseMultipart(form(lines), 'b')).rejects.toThrow(/Incomplete form submission/)
   })
 })
 
-test('names as curl, Chrome and a path of Windows write them', () => {
+test('parses file names from curl and Chrome, and Windows paths', () => {
   expect(getDispositionParameter('; name="a"; filename="x\\"y.png"', 'filename')).toBe('x"y.png')
   expect(getDispositionParameter('; name="a"; filename="x%22y.png"', 'filename')).toBe('x"y.png')
   expect(getDispositionParameter('; filename="C:\\new\\a.png"', 'filename')).toBe('C:\\new\\a.png')

@@ -5,7 +5,7 @@ import { png } from '../../support/files.ts'
 import { fillSampleBlog } from '../../support/sample-blog.ts'
 import { openTestApp, type TestApp } from '../../support/test-app.ts'
 
-describe('old addresses', () => {
+describe('legacy URLs', () => {
   let app: TestApp
   beforeEach(async () => {
     app = openTestApp()
@@ -38,13 +38,13 @@ describe('old addresses', () => {
     ['/tags/Riak', '301 /tags/riak'],
     ['/tags/Riak/feed.json', '301 /tags/riak/feed.json'],
     ['/feed.ATOM', '301 /feed.atom'],
-    // As it was asked for, in letters that every header can hold.
+    // The redirect keeps the percent-encoding, so it is valid in a header.
     ['/tags/caf%C3%A9/', '301 /tags/caf%C3%A9'],
     ['/Tags/%D0%BC%D0%B8%D1%80?page=2', '301 /tags/%D0%BC%D0%B8%D1%80?page=2'],
     ['/posts/100%25/', '301 /posts/100%25'],
     ['/posts/a%2Fb/', '301 /posts/a%2Fb'],
     ['/posts/a%0D%0Ax:1/', '301 /posts/a%0D%0Ax:1'],
-  ])('slashes, and capitals in our own words, are no other page: %s', async (path, to) => {
+  ])('normalises trailing slashes and capitals: %s', async (path, to) => {
     expect(await leads(path)).toBe(to)
   })
 
@@ -54,7 +54,7 @@ describe('old addresses', () => {
     ['/posts/everything/amp', '301 /posts/everything'],
     ['/2017/12/amp', '301 /posts/amp'],
     ['/2017/12/feed', '301 /posts/feed'],
-  ])('the parts of a post are not taken for posts that are called so: %s', async (path, to) => {
+  ])('distinguishes a sub-resource suffix from a post with that slug: %s', async (path, to) => {
     for (const title of ['Feed', 'AMP', 'RSS2']) {
       await app.blog.posts.create({ title, status: 'published' }, { by: 'vilem' })
     }
@@ -69,7 +69,7 @@ describe('old addresses', () => {
     ['/posts/everything%C2%A0', '301 /posts/everything'],
     ['/posts/everything%E2%80%8B', '301 /posts/everything'],
     ['/posts/...', '404'],
-  ])('what stood behind an address and became a part of the link: %s', async (path, to) => {
+  ])('strips trailing punctuation and spaces: %s', async (path, to) => {
     expect(await leads(path)).toBe(to)
   })
 
@@ -104,11 +104,11 @@ describe('old addresses', () => {
     ['/tag/riak.html', '301 /tags/riak'],
     ['/blog-feed.xml', '301 /feed.rss'],
     ['/index.php?p=42', '301 /?p=42'],
-  ])('what readers of other programs ask for is found: %s', async (path, to) => {
+  ])('redirects another platform’s conventional URL: %s', async (path, to) => {
     expect(await leads(path)).toBe(to)
   })
 
-  test('also when the front page is in the cache', async () => {
+  test('redirects legacy queries while the home page is cached', async () => {
     await app.get('/')
     expect(await leads('/?feed=rss2')).toBe('301 /feed.rss')
     expect(await leads('/blog')).toBe('301 /')
@@ -129,11 +129,11 @@ describe('old addresses', () => {
     ['/2017/12/everything/a-picture/', '301 /posts/everything'],
     ['/2017/12/everything/feed/', '301 /posts/everything/comments.atom'],
     ['/2016/01/02/short.html/amp/', '301 /posts/moved-here'],
-  ])('a post is known by the last part of its old address: %s', async (path, to) => {
+  ])('finds a post by the slug in its old path: %s', async (path, to) => {
     expect(await leads(path)).toBe(to)
   })
 
-  test('a file leads from its address on the old site to that here', async () => {
+  test('redirects an imported file’s old path', async () => {
     const { media } = app.blog
     const upload = { bytes: png, name: 'cat.png', contentType: 'image/png', by: 'import' }
     const { file } = await media.put(upload)
@@ -148,7 +148,7 @@ describe('old addresses', () => {
     expect(await leads('/wp-content/uploads/2020/dog.png')).toBe('404')
   })
 
-  test('what an import brought goes before every guess', async () => {
+  test('prefers imported aliases to guesses', async () => {
     expect(await leads('/Posts/Old')).toBe('301 /posts/Old')
     expect(await leads('/blog/feed/')).toBe('301 /posts/moved-here')
     expect(await leads('/2016/01/02/short.html')).toBe('301 /posts/moved-here')
@@ -164,7 +164,7 @@ describe('old addresses', () => {
     '/nothing/at/all',
     '/api2/../%2e%2e/etc/passwd',
     '/%ff',
-  ])('nothing is nothing: %s', async (path) => {
+  ])('responds with 404 to %s', async (path) => {
     expect(await leads(path)).toBe('404')
   })
 
@@ -181,7 +181,7 @@ describe('old addresses', () => {
     '/archive//evil.example',
     '/posts/%0d%0aset-cookie:x/',
     '/tags/%0d%0aset-cookie:x/',
-  ])('no redirect leads to another site, or writes a header: %s', async (path) => {
+  ])('prevents open redirects and header injection: %s', async (path) => {
     const answer = await app.get(`https://blog.example${path}`)
     const location = answer.headers.get('location')
     if (location !== null) {
@@ -191,7 +191,7 @@ describe('old addresses', () => {
     expect(answer.headers.get('set-cookie')).toBeNull()
   })
 
-  test('nothing is looked up for a form sent to nowhere, nor below /api', async () => {
+  test('skips the alias lookup for POST requests and /api paths', async () => {
     expect((await app.form('/everything', {})).status).toBe(404)
     expect((await app.get('/api/everything/')).status).toBe(404)
     expect(app.blog.calls.get('posts.byAlias') ?? 0).toBe(0)

@@ -22,8 +22,8 @@ const cookieOf = (list: readonly OwnComment[], options: { secret?: string } = {}
 
 const sentBack = (setCookie: string): string => setCookie.split(';')[0] ?? ''
 
-describe('the cookie of own comments', () => {
-  test('names them, for the path of their post and as long as the window is open', () => {
+describe('the editable comments cookie', () => {
+  test('is scoped to the post and expires with the edit window', () => {
     const set = cookieOf([own(1, nowMs + 100_000), own(2)])
     expect(set).toMatch(/; Max-Age=600; Path=\/posts\/a; HttpOnly; Secure; SameSite=Lax$/)
     const cookie = `theme=dark; ${sentBack(set)}; other=1`
@@ -32,16 +32,16 @@ describe('the cookie of own comments', () => {
     expect(readOwnComments(cookie, nowMs + 600_000, secret)).toEqual([])
   })
 
-  test('is not Secure where the site is plain http, for browsers would drop it', () => {
+  test('omits Secure on a plain HTTP site', () => {
     const set = ownCommentsCookie([own(1)], { path: '/', isHttps: false, nowMs, secret })
     expect(set).not.toContain('Secure')
   })
 
-  test('of none ends itself', () => {
+  test('expires when the comment list is empty', () => {
     expect(cookieOf([])).toMatch(/^ringpost_own=; Max-Age=0; Path=\/posts\/a;/)
   })
 
-  test('keeps the newest of many', () => {
+  test('keeps only the newest comments', () => {
     const many = Array.from({ length: ownCommentsMax + 3 }, (_each, n) => own(n))
     const read = readOwnComments(sentBack(cookieOf(many)), nowMs, secret)
     expect(read).toEqual(many.slice(3))
@@ -61,22 +61,22 @@ describe('the cookie of own comments', () => {
     ['another secret', sentBack(cookieOf([own(1)], { secret: 'another' }))],
     ['nothing but dots', 'ringpost_own=...'],
     ['a megabyte', `ringpost_own=${'A'.repeat(1_000_000)}`],
-  ])('is nothing where it is not ours: %s', (_what, cookie) => {
+  ])('is ignored if it is invalid: %s', (_what, cookie) => {
     expect(readOwnComments(cookie, nowMs, secret)).toEqual([])
   })
 
-  test('a window begins when the comment was stored, and a fast clock elsewhere makes it no longer', () => {
+  test('the edit window starts at creation and is not extended by clock skew', () => {
     const iso = (ms: number): string => new Date(ms).toISOString()
     expect(editableUntilMs(iso(nowMs - 60_000), nowMs)).toBe(nowMs + 540_000)
     expect(editableUntilMs(iso(nowMs + 60_000), nowMs)).toBe(nowMs + 600_000)
   })
 })
 
-describe('senders', () => {
+describe('createSenders', () => {
   const words = { author: 'Ada', body: 'First' }
   const ada = { address: '192.0.2.1', userAgent: 'Browser', email: 'ada@example.org' }
 
-  test('a repetition is its own sender’s only from the same address and browser, with the same mail', () => {
+  test('recognises the original sender by IP address, user agent and email address', () => {
     const senders = createSenders()
     senders.note('p', words, ada)
     expect(senders.isFirst('p', words, ada)).toBe(true)

@@ -11,22 +11,22 @@ async function readBy(readers: number): Promise<PageBody> {
   return body
 }
 
-describe('bodies of pages', () => {
-  test('a text is compressed once, however many ask for it', async () => {
+describe('PageBody', () => {
+  test('compresses once for any number of requests', async () => {
     const body = new PageBody(text)
     const first = await body.encoded('gzip')
     expect(body.encoded('gzip')).toBe(first)
     expect(gunzipSync(first.bytes).toString()).toBe(text)
   })
 
-  test('the same text has the same tag, and another text another, though it is as long', () => {
+  test('derives the ETag from the content', () => {
     expect(new PageBody(text).tag).toBe(new PageBody(text, true).tag)
     expect(new PageBody(text.replace('something', 'different')).tag).not.toBe(
       new PageBody(text).tag,
     )
   })
 
-  test('brotli is made for a text that is asked for often, and beside the requests', async () => {
+  test('compresses with Brotli in the background after many requests', async () => {
     const body = await readBy(readersBeforeBrotli)
     expect((await body.encoded(browser)).encoding).toBe('gzip')
     const ask = async (): Promise<string> => (await body.encoded(browser)).encoding
@@ -35,14 +35,14 @@ describe('bodies of pages', () => {
     expect(brotliDecompressSync(bytes).toString()).toBe(text)
   })
 
-  test('no brotli is made for a text with few readers', async () => {
+  test('skips Brotli after only a few requests', async () => {
     const body = await readBy(readersBeforeBrotli)
-    // One that is begun later is ready: so would be the other.
+    // Once a later compression has finished, an earlier one would have too.
     await (await readBy(1)).encoded('br, *;q=0')
     expect(await body.encoded(browser)).toMatchObject({ encoding: 'gzip' })
   })
 
-  test('a page with one reader is sent at once, in what that reader takes', async () => {
+  test('compresses a single-use body synchronously in the accepted encoding', async () => {
     const own = new PageBody(text, true)
     expect(own.encoded(browser)).toMatchObject({ encoding: 'br' })
     expect(brotliDecompressSync((await own.encoded(browser)).bytes).toString()).toBe(text)
@@ -50,7 +50,7 @@ describe('bodies of pages', () => {
     expect((await own.encoded('identity')).bytes.toString()).toBe(text)
   })
 
-  test('a page that was sent once holds only its compressed bytes, and still has its text', async () => {
+  test('retains only the compressed bytes of a single-use body, and can restore the text', async () => {
     const own = new PageBody(text, true)
     const before = own.bytesMax
     const { bytes } = await own.encoded(browser)
@@ -59,14 +59,14 @@ describe('bodies of pages', () => {
     expect(await own.text()).toBe(text)
   })
 
-  test('a reader who takes brotli but no gzip waits for neither', async () => {
+  test('sends identity to a client without gzip until Brotli is ready', async () => {
     const body = new PageBody(text)
     expect(await body.encoded('br, gzip;q=0')).toMatchObject({ encoding: 'identity' })
     const ask = async (): Promise<string> => (await body.encoded('br, gzip;q=0')).encoding
     await expect.poll(ask, { timeout: 5_000 }).toBe('br')
   })
 
-  test('a reader who refuses a text as it is gets what is left, of a short one as well', async () => {
+  test('compresses even a short body if the client rejects identity', async () => {
     for (const each of [text, 'short']) {
       const body = new PageBody(each)
       const gzip = await body.encoded('gzip, identity;q=0')
@@ -77,7 +77,7 @@ describe('bodies of pages', () => {
     }
   })
 
-  test('a short text, and a reader who takes nothing, get it as it is', () => {
+  test('sends identity for a short body or a client without compression', () => {
     expect(new PageBody('short').encoded(browser)).toMatchObject({ encoding: 'identity' })
     expect(new PageBody(text).encoded(undefined)).toMatchObject({ encoding: 'identity' })
     expect(new PageBody(text).encoded('gzip;q=0, br;q=0.000')).toMatchObject({

@@ -1,4 +1,4 @@
-/** What readers see of a server that was restarted while the store is away. */
+/** Disk snapshots of pages, served after a restart during a store outage. */
 
 import { beforeEach, describe, expect, test } from 'vitest'
 
@@ -27,7 +27,7 @@ type Settings = Omit<NonNullable<Parameters<typeof openTestApp>[0]>, 'copies'> &
   version?: string
 }
 
-/** A server of its own over a full blog, at rest. */
+/** Starts a server with the sample blog and no recent writes. */
 async function serverOf({ version = '1.0.0', ...more }: Settings = {}): Promise<TestApp> {
   const app = openTestApp({ ...more, copies: { file, version } })
   await fillSampleBlog(app.blog)
@@ -36,14 +36,13 @@ async function serverOf({ version = '1.0.0', ...more }: Settings = {}): Promise<
   return app
 }
 
-/** A server that begins while the store is away. */
 async function serverInTheDark(settings: Settings = {}): Promise<TestApp> {
   const app = await serverOf(settings)
   app.blog.failure = away
   return app
 }
 
-/** Reads a page as people do who come back to it. */
+/** Requests a page repeatedly, which promotes it in the cache. */
 async function comeBackTo(app: TestApp, path: string): Promise<string> {
   await app.get(path)
   app.clock.advance(pagePromotionMs)
@@ -62,11 +61,11 @@ const keysOf = (kept: MemoryFile): readonly string[] => {
 const turn = (app: TestApp): Promise<unknown> => {
   const before = file.replacements
   app.clock.advance(pageSnapshotIntervalMs)
-  return until('the copies are kept', 30_000, () => file.replacements > before)
+  return until('the snapshots are saved', 30_000, () => file.replacements > before)
 }
 
-describe('a server restarted while the store is away', () => {
-  test('shows the front page as it was, with a notice that says of when, although nobody had asked for it', async () => {
+describe('a server restarted during a store outage', () => {
+  test('serves the home page snapshot with a dated notice, even without earlier readers', async () => {
     const before = await serverOf()
     await turn(before)
     const whole = await (await before.get('/')).text()
@@ -83,7 +82,7 @@ describe('a server restarted while the store is away', () => {
     expect((await after.get('/readyz')).status).toBe(503)
   })
 
-  test('shows the pages that people came back to, also to visitors with a cookie of ours; others are 503', async () => {
+  test('serves repeatedly requested pages, also with a cookie, and 503 for the rest', async () => {
     const before = await serverOf()
     await comeBackTo(before, '/posts/short')
     await before.get('/posts/node-v8')
@@ -96,7 +95,7 @@ describe('a server restarted while the store is away', () => {
     expect((await after.get('/posts/node-v8')).status).toBe(503)
   })
 
-  test('shows no copy once the store answers: the page is made at the first request', async () => {
+  test('ignores snapshots if the store is reachable at the first request', async () => {
     const before = await serverOf()
     await turn(before)
     const after = await serverOf()
@@ -105,7 +104,7 @@ describe('a server restarted while the store is away', () => {
     expect(await fresh.text()).not.toContain('a cached copy')
   })
 
-  test('is fresh by itself once the store is back (readers saw the copy meanwhile)', async () => {
+  test('serves fresh pages once the store recovers', async () => {
     const before = await serverOf()
     await turn(before)
     const after = await serverInTheDark()
@@ -119,7 +118,7 @@ describe('a server restarted while the store is away', () => {
     })
   })
 
-  test('keeps what it was given for the next one that begins in the dark', async () => {
+  test('keeps the snapshots across another restart', async () => {
     const before = await serverOf()
     await before.get('/')
     await comeBackTo(before, '/posts/short')
@@ -133,9 +132,9 @@ describe('a server restarted while the store is away', () => {
   })
 
   test.each<[string, Settings]>([
-    ['another version of the program', { version: '1.0.1' }],
-    ['another public address', { publicUrl: 'https://other.example' }],
-  ])('shows no copy of %s', async (_what, settings) => {
+    ['another Ringpost version', { version: '1.0.1' }],
+    ['another public URL', { publicUrl: 'https://other.example' }],
+  ])('ignores snapshots from %s', async (_what, settings) => {
     const before = await serverOf()
     await comeBackTo(before, '/posts/short')
     await before.close()
@@ -144,7 +143,7 @@ describe('a server restarted while the store is away', () => {
     expect(await (await after.get('/')).text()).toContain('Posts are temporarily unavailable')
   })
 
-  test('shows no copy that is older than a week', async () => {
+  test('ignores snapshots older than a week', async () => {
     const before = await serverOf()
     await comeBackTo(before, '/posts/short')
     await before.close()
@@ -157,10 +156,10 @@ describe('a server restarted while the store is away', () => {
   })
 
   test.each([
-    ['cut short', (bytes: Uint8Array) => bytes.slice(0, bytes.length / 2)],
-    ['no copies at all', () => Buffer.from('{"format":9}')],
+    ['truncated', (bytes: Uint8Array) => bytes.slice(0, bytes.length / 2)],
+    ['in an unknown format', () => Buffer.from('{"format":9}')],
     [
-      'changed within a page',
+      'corrupt within a page',
       (bytes: Uint8Array) =>
         Buffer.from(
           Buffer.from(bytes)
@@ -168,18 +167,18 @@ describe('a server restarted while the store is away', () => {
             .replace(/"gzip":"H4sI[^"]{40}/, '"gzip":"H4sIAAAA'),
         ),
     ],
-  ])('begins all the same where the file is %s', async (_how, spoil) => {
+  ])('starts even if the snapshot file is %s', async (_how, spoil) => {
     const before = await serverOf()
     await turn(before)
     file.bytes = spoil(file.bytes ?? new Uint8Array())
     const after = await serverInTheDark()
     expect(await (await after.get('/')).text()).toContain('Posts are temporarily unavailable')
-    expect(after.logged.join()).toContain('kept copies of pages cannot be read')
+    expect(after.logged.join()).toContain('failed to read the page snapshots')
   })
 })
 
-describe('the copies on disk', () => {
-  test('hold no page of a visitor, no search, no redirect, and none that is not there', async () => {
+describe('page snapshots', () => {
+  test('exclude personalised pages, searches, redirects and 404s', async () => {
     const app = await serverOf()
     const own = { cookie: 'ringpost_session=x' }
     for (const path of [
@@ -198,7 +197,7 @@ describe('the copies on disk', () => {
     expect(keysOf(file)).toEqual(['/'])
   })
 
-  test('let go at once of what a write has changed: a post that is taken back is on no copy', async () => {
+  test('drop a deleted post immediately', async () => {
     const app = await serverOf()
     await comeBackTo(app, '/posts/short')
     await turn(app)
@@ -208,16 +207,16 @@ describe('the copies on disk', () => {
     const headers = { 'if-match': '*' }
     const gone = await app.send('DELETE', `/api/posts/${found.post.id}`, undefined, { headers })
     expect(gone.status).toBeLessThan(300)
-    await until('its copy is gone', 5_000, () => !keysOf(file).includes('/posts/short'))
+    await until('the snapshot is removed', 5_000, () => !keysOf(file).includes('/posts/short'))
     const after = await serverInTheDark()
     expect((await after.get('/posts/short')).status).toBe(503)
   })
 
-  test('are not written where nothing has changed, and again after a disk that was full', async () => {
+  test('are rewritten after a disk error, but not when unchanged', async () => {
     const app = await serverOf()
     file.failure = new Error('ENOSPC')
     app.clock.advance(pageSnapshotIntervalMs)
-    await until('the failure is told', 5_000, () => app.logged.join().includes('ENOSPC'))
+    await until('the failure is logged', 5_000, () => app.logged.join().includes('ENOSPC'))
     file.failure = undefined
     await turn(app)
     const { replacements } = file

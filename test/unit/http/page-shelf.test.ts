@@ -14,21 +14,21 @@ let gone: string[]
 let shelf: SegmentedLru<Value>
 beforeEach(() => {
   gone = []
-  // 25 for newcomers, 75 for regulars.
+  // 25 bytes for probation and 75 for the protected segment.
   shelf = new SegmentedLru<Value>(100, (key, { text }) => gone.push(`${key}:${text}`))
 })
 
 const put = (key: string, bytes = 10, text = 'v1'): void => {
   shelf.set(key, { text, bytes, sinceMs: 0 })
 }
-/** Asked for once more, late enough to count. */
+/** Adds an entry and promotes it. */
 const putRegular = (key: string, bytes = 10): void => {
   put(key, bytes)
   shelf.get(key, later)
 }
 
-describe('a shelf of pages', () => {
-  test('gives back what was put, until it is taken away', () => {
+describe('SegmentedLru', () => {
+  test('returns a value until it is deleted', () => {
     put('a')
     expect([shelf.peek('a')?.text, shelf.get('a', 0)?.text]).toEqual(['v1', 'v1'])
     shelf.delete('a')
@@ -38,7 +38,7 @@ describe('a shelf of pages', () => {
     expect(gone).toEqual(['a:v1'])
   })
 
-  test('holds newcomers in a quarter of its room: the one not asked for the longest leaves', () => {
+  test('evicts the least recently used entry when the probation quarter is full', () => {
     for (const key of ['a', 'b']) put(key)
     shelf.get('a', 0)
     put('c')
@@ -46,14 +46,14 @@ describe('a shelf of pages', () => {
     expect(gone).toEqual(['b:v1'])
   })
 
-  test('looking without asking keeps nobody', () => {
+  test('does not update recency on peek', () => {
     for (const key of ['a', 'b']) put(key)
     shelf.peek('a')
     put('c')
     expect(shelf.peek('a')).toBeUndefined()
   })
 
-  test('asked for again within a moment is no regular; asked for later is, and no newcomer pushes it out', () => {
+  test('promotes an entry only on a later request, which protects it from a scan', () => {
     put('moment')
     shelf.get('moment', later - 1)
     putRegular('regular')
@@ -63,11 +63,11 @@ describe('a shelf of pages', () => {
       shelf.get(`crawled ${n}`, later - 1)
     }
     expect([shelf.peek('moment'), shelf.peek('regular')?.text]).toEqual([undefined, 'v1'])
-    // Moving it was no end of it.
+    // Promotion does not count as a removal.
     expect(gone).not.toContain('regular:v1')
   })
 
-  test('a regular for which there is no more room is a newcomer again, and not gone at once', () => {
+  test('demotes an entry to probation when the protected segment is full', () => {
     for (let n = 0; n < 8; n++) putRegular(`r${n}`)
     expect([...shelf.protectedKeys()]).toHaveLength(7)
     expect([shelf.peek('r0')?.text, gone]).toEqual(['v1', []])
@@ -75,7 +75,7 @@ describe('a shelf of pages', () => {
     expect([shelf.peek('r0'), gone]).toEqual([undefined, ['r0:v1', 'x:v1']])
   })
 
-  test('never holds more than its bytes, whatever comes in whatever order', () => {
+  test('never exceeds its byte limit', () => {
     const keys = Array.from({ length: 40 }, (_, n) => `k${n % 23}`)
     for (const [n, key] of keys.entries()) {
       put(key, 1 + ((n * 7) % 20))
@@ -85,7 +85,7 @@ describe('a shelf of pages', () => {
     }
   })
 
-  test('a new page under its key takes the place of the older one, as a regular too', () => {
+  test('replaces a value within its current segment', () => {
     put('a')
     put('a', 10, 'v2')
     putRegular('b')
@@ -95,7 +95,7 @@ describe('a shelf of pages', () => {
     expect([...shelf.protectedKeys()]).toEqual(['b'])
   })
 
-  test('one larger than all there is room for is not held, nor does it push others out', () => {
+  test('rejects an oversized value without evicting others', () => {
     put('a')
     put('huge', 101)
     expect([shelf.peek('huge'), shelf.peek('a')?.text]).toEqual([undefined, 'v1'])

@@ -1,4 +1,4 @@
-/** A pinned post, a post that only its link opens, and the pages of authors. */
+/** Pinned posts, unlisted posts and author pages. */
 
 import { beforeEach, describe, expect, test } from 'vitest'
 
@@ -17,7 +17,7 @@ beforeEach(() => {
 
 const show = async (path: string): Promise<string> => (await app.get(path)).text()
 
-/** Each a day after the last. */
+/** Publishes a post one day after the previous one. */
 async function publish(title: string, fields: PostInput = {}): Promise<PostView> {
   const publishedAt = new Date(Date.UTC(2020, 0, ++days)).toISOString()
   const input = { title, status: 'published', publishedAt, tags: ['sea'], ...fields } as const
@@ -49,8 +49,8 @@ test.each(['', 'excerpts', 'list'])(
   },
 )
 
-describe('a post that only its link opens', () => {
-  test('is named nowhere, also where it was listed before', async () => {
+describe('an unlisted post', () => {
+  test('is removed from all listings, feeds, sitemaps and the API', async () => {
     await publish('Before', { relations: [{ type: 'part-of', to: 'post:hush' }] })
     const fields = { slug: 'hush', body: '[See](/posts/before)', pinned: true }
     const post = await publish('Secret', { ...fields, tags: ['sea', 'secret'] })
@@ -73,7 +73,7 @@ describe('a post that only its link opens', () => {
     expect(await app.blog.jobs.verify()).toEqual([])
   })
 
-  test('stays so after a PUT that knows nothing of it, and after an edit made beside', async () => {
+  test('stays unlisted after a concurrent edit or a PUT without the field', async () => {
     const post = await publish('Secret')
     await change(post, { unlisted: true })
     expect(await change(post, { body: 'More.' })).toMatchObject({ body: 'More.', unlisted: true })
@@ -83,7 +83,7 @@ describe('a post that only its link opens', () => {
     expect(await answer.json()).toMatchObject({ unlisted: true })
   })
 
-  test('is not listed where one publishes it while another unticks the draft', async () => {
+  test('stays unlisted if it is concurrently published and set to listed', async () => {
     const draft = await publish('Secret', { status: 'draft', unlisted: true })
     await change(draft, { status: 'published' })
     const merged = await change(draft, { unlisted: false })
@@ -91,7 +91,7 @@ describe('a post that only its link opens', () => {
     expect((await change(merged, { unlisted: false })).unlisted).toBeUndefined()
   })
 
-  test('is found by its tag in the list of posts, once', async () => {
+  test('appears once in the admin post list, also when filtered', async () => {
     await publish('Secret', { unlisted: true })
     app.blog.addAccount('ed', 'admin')
     const headers = await app.blog.signIn('ed')
@@ -102,8 +102,8 @@ describe('a post that only its link opens', () => {
   })
 })
 
-describe('the page of an author', () => {
-  test('has the posts that name them, and a feed; bylines and JSON-LD lead to it', async () => {
+describe('an author page', () => {
+  test('lists the author’s posts, has a feed, and is linked from bylines and JSON-LD', async () => {
     await publish('Alone', { author: 'Ana Lund' })
     await publish('Together', { author: 'Émile Roy, Jr., Ana Lund' })
     await publish('Other', { author: 'Ben' })
@@ -123,12 +123,12 @@ describe('the page of an author', () => {
     }
   })
 
-  test('tells nothing of the account that saved the post', async () => {
+  test('does not reveal the account that saved the post', async () => {
     await publish('Alone', { author: 'Ana Lund' })
     expect((await app.get('/authors/ed')).status).toBe(404)
   })
 
-  test('has further pages', async () => {
+  test('is paginated', async () => {
     for (let count = 0; count <= limits.listingPosts; count++) await publish(`Post ${count}`)
     expect(await show('/authors/ed')).toContain('href="/authors/ed?page=2"')
     expect(await show('/authors/ed?page=2')).toContain('Page 2')

@@ -1,4 +1,4 @@
-/** Pictures and films as readers get them: all that they show, and nothing of whose they are. */
+/** Served images and videos keep their content and lose their private metadata. */
 
 import { describe, expect, test } from 'vitest'
 
@@ -19,7 +19,7 @@ import { openTestApp } from '../../support/test-app.ts'
 
 const latin1 = (text: string): Buffer => Buffer.from(text, 'latin1')
 const jpegData = 'data \xff\0 and \xff\xd3 more'
-/** As far as its segments go: JFIF, colours, the picture's data in two scans. */
+/** A minimal JPEG with JFIF, colour segments and two scans. */
 const jpeg = latin1(
   `\xff\xd8\xff\xe0\0\x10JFIF\0\x01\x01\0\0\x01\0\x01\0\0` +
     `\xff\xe2\0\x22ICC_PROFILE\0${profile}\xff\xee\0\x0eAdobe\0d\0\0\0\0\x01` +
@@ -35,7 +35,7 @@ const files: readonly (readonly [string, Buffer, shown: readonly string[]])[] = 
   ['a WebP', webpWithMetadata(webp, 1, { width: 4, height: 3 }), [webpData]],
   ['a GIF', gifWithMetadata(Buffer.from(gif), 6), ['NETSCAPE2.0']],
   ['an AVIF', avif.bytes, [avif.picture, 'av01']],
-  ['a film', videoWithMetadata(), ['the film', 'a track']],
+  ['a video', videoWithMetadata(), ['the film', 'a track']],
 ]
 
 async function stored(
@@ -50,9 +50,9 @@ async function stored(
 const textOf = async (answer: Response): Promise<string> =>
   Buffer.from(await answer.arrayBuffer()).toString('latin1')
 
-describe('what a reader gets of', () => {
+describe('metadata stripping', () => {
   test.each(files)(
-    '%s names no place, owner or camera, and shows all that it showed',
+    'removes location, owner and camera from %s and keeps its content',
     async (_what, bytes, shown) => {
       expect(bytes.toString('latin1')).toContain(secret)
       const get = await stored(bytes)
@@ -65,7 +65,7 @@ describe('what a reader gets of', () => {
     },
   )
 
-  test.each(files)('%s in parts is the same', async (_what, bytes) => {
+  test.each(files)('gives consistent range responses for %s', async (_what, bytes) => {
     const get = await stored(bytes)
     const whole = await textOf(await get())
     for (const [start, end] of [
@@ -83,19 +83,19 @@ describe('what a reader gets of', () => {
     ['a JPEG', jpegWithMetadata(jpeg, 6)],
     ['a PNG', pngWithMetadata(Buffer.from(png), 6)],
     ['a WebP', webpWithMetadata(webp, 6, { width: 4, height: 3 })],
-  ])('%s that is turned says so, and nothing else', async (_what, bytes) => {
+  ])('keeps only the orientation of %s', async (_what, bytes) => {
     const text = await textOf(await (await stored(bytes))())
     expect(text).toContain('II*\0\x08\0\0\0\x01\0\x12\x01\x03\0\x01\0\0\0\x06\0')
     expect(text).not.toContain('Solveig')
   })
 
-  test('a file without any of it is sent byte for byte', async () => {
+  test('leaves a file without metadata unchanged', async () => {
     for (const bytes of [jpeg, Buffer.from(png), webp, Buffer.from(gif.subarray(0, 20))]) {
       expect(await textOf(await (await stored(bytes))())).toBe(bytes.toString('latin1'))
     }
   })
 
-  test('a broken picture: what cannot be told from a secret is not sent', async () => {
+  test('does not leak metadata from a corrupt image', async () => {
     const cut = jpegWithMetadata(jpeg, 6)
     const broken = [
       cut.subarray(0, 60),
@@ -110,7 +110,7 @@ describe('what a reader gets of', () => {
     }
   })
 
-  test('is asked for again by whoever keeps it as older versions sent it', async () => {
+  test('does not accept the ETag of the unstripped file', async () => {
     const get = await stored(jpegWithMetadata(jpeg, 1))
     const first = await get()
     const tag = first.headers.get('etag') ?? ''

@@ -15,7 +15,7 @@ describe('errors', () => {
     expect(explained.sort()).toEqual(known.sort())
   })
 
-  test('an unknown error is a 500 that tells nothing', () => {
+  test('an unknown error becomes a 500 without details', () => {
     expect(describeError(new Error('the inside')).problem).toEqual({
       type: 'urn:ringpost:problem:internal',
       title: 'Something went wrong on our side',
@@ -24,7 +24,7 @@ describe('errors', () => {
     })
   })
 
-  test('a write that may have happened says so', () => {
+  test('a timed-out write reports an indefinite outcome', () => {
     const { problem, headers } = describeError(
       new OperationError('BLOG_TIMEOUT', 'no answer in 1500 ms', 'indefinite'),
     )

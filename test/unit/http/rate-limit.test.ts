@@ -4,7 +4,7 @@ import { createRateLimit } from '../../../src/http/request/sender.ts'
 import { createVirtualClock } from '../../support/virtual-clock.ts'
 
 describe('the rate limit', () => {
-  test('a burst passes, then one each refill; others are not touched', () => {
+  test('allows a burst, then one request per refill, for each address', () => {
     const clock = createVirtualClock()
     const limit = createRateLimit({ clock, burst: 2, refillMs: 10_000, addressesMax: 10 })
     expect([limit.take('a'), limit.take('a'), limit.take('a')]).toEqual([0, 0, 10])
@@ -15,7 +15,7 @@ describe('the rate limit', () => {
     expect([limit.take('a'), limit.take('a')]).toEqual([0, 10])
   })
 
-  test('what is given back was not counted, and never makes a burst longer', () => {
+  test('refunds tokens without exceeding the burst size', () => {
     const clock = createVirtualClock()
     const limit = createRateLimit({ clock, burst: 2, refillMs: 10_000, addressesMax: 10 })
     for (let n = 0; n < 5; n++) {
@@ -27,7 +27,7 @@ describe('the rate limit', () => {
     expect([limit.take('a'), limit.take('a'), limit.take('a')]).toEqual([0, 0, 10])
   })
 
-  test('memory is bounded: the address seen longest ago is forgotten', () => {
+  test('evicts the least recently seen address', () => {
     const clock = createVirtualClock()
     const limit = createRateLimit({ clock, burst: 1, refillMs: 10_000, addressesMax: 2 })
     for (const address of ['a', 'b', 'c']) limit.take(address)

@@ -16,25 +16,25 @@ function isTaken(sent: Sent, withRights: boolean): boolean {
   }
 }
 
-/** What a browser says, and whether the form is taken: anybody's, and one with a session. */
+/** Request headers, and whether the form is accepted anonymously and with a session. */
 const forms: readonly (readonly [what: string, sent: Sent, anybody: boolean, session: boolean])[] =
   [
     ['our own page', { 'sec-fetch-site': 'same-origin', origin: us }, true, true],
     [
-      'our own page that hides where it is',
+      'our own page with a null origin',
       { 'sec-fetch-site': 'same-origin', origin: 'null' },
       true,
       true,
     ],
     ['the address bar', { 'sec-fetch-site': 'none' }, true, false],
     [
-      'a sister site',
+      'a sibling site',
       { 'sec-fetch-site': 'same-site', origin: 'https://shop.example' },
       false,
       false,
     ],
     [
-      'a sister site that claims our origin',
+      'a sibling site that claims our origin',
       { 'sec-fetch-site': 'same-site', origin: us },
       true,
       false,
@@ -62,13 +62,13 @@ const forms: readonly (readonly [what: string, sent: Sent, anybody: boolean, ses
       false,
     ],
     ['an older browser, a sandboxed frame', { origin: 'null' }, false, false],
-    ['no word at all', {}, true, false],
+    ['a client without origin headers', {}, true, false],
     ['a text browser on our page', { referer: `${us}/admin/account` }, true, true],
     ['a text browser on another site', { referer: 'https://evil.example/' }, true, false],
     ['a site whose name begins with ours', { origin: `${us}.evil.example` }, false, false],
-    ['no address', { origin: 'blog.example' }, false, false],
+    ['a malformed origin', { origin: 'blog.example' }, false, false],
     [
-      'plain http at another name, which a proxy passes on beside its own',
+      'another host name in X-Forwarded-Host',
       { origin: 'http://nas.home:8080', host: 'app:3000', 'x-forwarded-host': 'nas.home:8080' },
       true,
       true,
@@ -79,16 +79,16 @@ const forms: readonly (readonly [what: string, sent: Sent, anybody: boolean, ses
       false,
       false,
     ],
-    ['port 80, said and unsaid', { origin: 'http://nas.home', host: 'nas.home:80' }, true, true],
+    ['an explicit default port', { origin: 'http://nas.home', host: 'nas.home:80' }, true, true],
   ]
 
-describe('a form that is sent from', () => {
-  test.each(forms)('%s', (_what, sent, anybody, session) => {
+describe('checkSameSite', () => {
+  test.each(forms)('handles a form from %s', (_what, sent, anybody, session) => {
     expect([isTaken(sent, false), isTaken(sent, true)]).toEqual([anybody, session])
   })
 })
 
-describe('a refusal says what to do', () => {
+describe('the cross-site error message', () => {
   const words = (sent: Sent): string => {
     try {
       checkSameSite(new Headers({ host, ...sent }), us)
@@ -98,18 +98,18 @@ describe('a refusal says what to do', () => {
     }
   }
 
-  test('where a proxy hides the name that was asked for: the variable, and its value', () => {
+  test('suggests a RINGPOST_URL value if a proxy hides the host', () => {
     const said = words({ host: 'app:3000', origin: 'http://nas.home:8080' })
     expect(said).toContain('http://nas.home:8080')
     expect(said).toContain(us)
     expect(said).toContain('RINGPOST_URL=http://nas.home:8080')
   })
 
-  test('where the browser hides its page: to let it say', () => {
-    expect(words({ origin: 'null' })).toContain('let it send referrers')
+  test('suggests allowing referrers for a null origin', () => {
+    expect(words({ origin: 'null' })).toContain('Allow it to send referrers')
   })
 
-  test('where the browser says that it was another site: nothing about the server', () => {
+  test('gives no server advice if the browser flags the request as cross-site', () => {
     const said = words({ origin: 'https://evil.example', 'sec-fetch-site': 'cross-site' })
     expect(said).toBe('Open the page on this site and submit the form from there.')
   })

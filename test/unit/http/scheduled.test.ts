@@ -1,4 +1,4 @@
-/** Until its moment a post is nowhere, and then it is everywhere: asked of one server whose pages are warm. */
+/** A scheduled post is invisible until its publication time and then appears everywhere, even with a warm cache. */
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { createApp, type BlogApp } from '../../../src/http/app.tsx'
@@ -14,14 +14,14 @@ import { realClock } from '../../support/real-clock.ts'
 const atMs = Date.parse('2031-05-17T06:30:00Z')
 const minuteMs = 60_000
 
-/** The wall stands where the test sets it; timers and the age of pages go on as they do. */
+/** The test controls the wall clock. Timers and page ages use real time. */
 const wall = { nowMs: atMs - 40 * 24 * 60 * minuteMs }
 const clock: Clock = { ...realClock(), nowMs: () => wall.nowMs }
 
-/** Words that only the scheduled post brings, and the names of its month. */
+/** Matches text that is unique to the scheduled post or its month. */
 const marks = /zirkon|quartzite|second-thoughts|2031-05|2031\/05|May 2031|sitemap-2031/i
 
-/** All that readers, feed readers, crawlers and programs without a token begin with. */
+/** The public entry points of the crawl. */
 const entrances = [
   '/',
   '/archive',
@@ -41,7 +41,7 @@ const entrances = [
   '/api/search?q=stones',
 ]
 
-/** What there is to be found once it is out. */
+/** The paths that exist only after publication. */
 const own = [
   '/posts/zirkon',
   '/posts/zirkon/comments.atom',
@@ -66,7 +66,7 @@ async function ask(path: string): Promise<Answer> {
   return { status: answer.status, text: `${answer.headers.get('location')} ${await answer.text()}` }
 }
 
-/** Everything that links lead to, from the entrances on. */
+/** Follows all links from the entry points. */
 async function crawl(): Promise<ReadonlyMap<string, Answer>> {
   const found = new Map<string, Answer>()
   const waiting = [...entrances]
@@ -115,7 +115,7 @@ afterAll(async () => {
   await blog.stop()
 })
 
-/** Pages that say a word of it, and links that lead nowhere. */
+/** Lists dead links and pages that leak the scheduled post. */
 async function faults(): Promise<readonly string[]> {
   const found = await crawl()
   return [...found].flatMap(([path, { status, text }]) => {
@@ -128,12 +128,12 @@ async function faults(): Promise<readonly string[]> {
   })
 }
 
-describe('a post that is scheduled', () => {
+describe('a scheduled post', () => {
   test.each([
-    ['weeks before its moment', 40 * 24 * 60 * minuteMs],
-    ['a minute before', minuteMs],
-    ['a millisecond before', 1],
-  ])('%s it is nowhere, and no link is dead', async (_when, beforeMs) => {
+    ['weeks before publication', 40 * 24 * 60 * minuteMs],
+    ['a minute before publication', minuteMs],
+    ['a millisecond before publication', 1],
+  ])('is invisible and causes no dead links %s', async (_when, beforeMs) => {
     wall.nowMs = atMs - beforeMs
     expect(await faults()).toEqual([])
     for (const path of own) {
@@ -148,9 +148,9 @@ describe('a post that is scheduled', () => {
   })
 
   test.each([
-    ['at its moment', 0],
+    ['at its publication time', 0],
     ['a month later', 30 * 24 * 60 * minuteMs],
-  ])('%s it is everywhere, though nothing was written and no job ran', async (_when, afterMs) => {
+  ])('appears everywhere %s, without a write or background job', async (_when, afterMs) => {
     wall.nowMs = atMs + afterMs
     const found = await crawl()
     const silent = entrances.filter((path) => !marks.test(found.get(path)?.text ?? ''))

@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest'
 
 import { SearchWaiters } from '../../../src/http/routes/search-routes.tsx'
 
-describe('who waits for a search', () => {
-  test('nobody any more, once all who asked the same have gone', () => {
+describe('SearchWaiters', () => {
+  test('aborts a search once all its clients have disconnected', () => {
     const askers = new SearchWaiters()
     const [ann, bob] = [new AbortController(), new AbortController()]
     const { signal } = askers.join('otter', ann.signal)
@@ -15,7 +15,7 @@ describe('who waits for a search', () => {
     expect(askers.join('otter', new AbortController().signal).signal.aborted).toBe(false)
   })
 
-  test('others, who asked for something else, are not concerned', () => {
+  test('does not abort other searches', () => {
     const askers = new SearchWaiters()
     const ann = new AbortController()
     const { signal } = askers.join('heron', new AbortController().signal)
@@ -24,7 +24,7 @@ describe('who waits for a search', () => {
     expect(signal.aborted).toBe(false)
   })
 
-  test('one who was answered has not gone, even if the connection ends then', () => {
+  test('does not abort if a client disconnects after its response', () => {
     const askers = new SearchWaiters()
     const ann = new AbortController()
     const { signal, leave } = askers.join('otter', ann.signal)
@@ -33,7 +33,7 @@ describe('who waits for a search', () => {
     expect(signal.aborted).toBe(false)
   })
 
-  test('one who had left before anything was looked for', () => {
+  test('aborts immediately if the client has already disconnected', () => {
     const { signal } = new SearchWaiters().join('otter', AbortSignal.abort())
     expect(signal.aborted).toBe(true)
   })

@@ -1,4 +1,4 @@
-/** Pictures for phones: what a page offers, and what the server makes of it. */
+/** Responsive images: the `srcset` markup and on-demand resizing. */
 
 import { describe, expect, test } from 'vitest'
 
@@ -8,7 +8,7 @@ import type { ImageScaler } from '../../../src/kernel/ports.ts'
 import { png } from '../../support/files.ts'
 import { openTestApp, type TestApp } from '../../support/test-app.ts'
 
-/** A picture as far as its head says it, so large that a smaller one is worth making. */
+/** A fake PNG with a valid header, large enough to be resized. */
 function photo(width: number, mark = 0): Uint8Array {
   const bytes = Buffer.alloc(limits.scaledBytesMin, mark)
   bytes.set(png.subarray(0, 33))
@@ -53,19 +53,19 @@ async function postWith(app: TestApp, body: string): Promise<string> {
   return (await app.get(`/posts/${post.slug}`)).text()
 }
 
-describe('a page with an uploaded picture', () => {
+describe('a page with an uploaded image', () => {
   test.each([
     [1_600, '', true],
     [1_000, '', false],
     [1_600, ' width="400"', false],
-  ])('lets one of %i px%s be wider than the text: %s', async (width, stated, isWide) => {
+  ])('marks a %i px image%s as wide: %s', async (width, stated, isWide) => {
     const app = openTestApp({ pictures: scaler() })
     const hash = await upload(app, photo(width))
     const html = await postWith(app, `<img src="/media/${hash}/boat.jpg" alt=""${stated}>`)
     expect(html).toContain(isWide ? '<picture class="wide">' : '<picture>')
   })
 
-  test('offers it in the widths that it has, and the original to old browsers', async () => {
+  test('offers widths up to the original’s, with the original as the fallback', async () => {
     const app = openTestApp({ pictures: scaler() })
     const hash = await upload(app, photo(1_000))
     const html = await postWith(app, `![A boat](/media/${hash}/boat.jpg)`)
@@ -78,7 +78,7 @@ describe('a page with an uploaded picture', () => {
     )
   })
 
-  test('offers nothing else for small files, and where none can be made', async () => {
+  test('has no srcset for small files or without a scaler', async () => {
     const app = openTestApp({ pictures: scaler() })
     const hash = await upload(app, png)
     expect(await postWith(app, `![A](/media/${hash}/a.png)`)).not.toContain('<source')
@@ -87,7 +87,7 @@ describe('a page with an uploaded picture', () => {
     expect(await postWith(without, `![A](/media/${large}/a.jpg)`)).not.toContain('<source')
   })
 
-  test('has whole addresses for feed readers', async () => {
+  test('uses absolute srcset URLs in feeds', async () => {
     const app = openTestApp({ pictures: scaler() })
     const hash = await upload(app, photo(1_000))
     await postWith(app, `![A boat](/media/${hash}/boat.jpg)`)
@@ -97,8 +97,8 @@ describe('a page with an uploaded picture', () => {
   })
 })
 
-describe('a short address', () => {
-  test('shows the picture in every width, and leaves the addresses that an import brought alone', async () => {
+describe('a short media URL', () => {
+  test('serves every width and does not shadow imported aliases', async () => {
     const app = openTestApp({ pictures: scaler() })
     const hash = await upload(app, photo(1_000))
     const name = (await app.blog.media.open(hash))?.shortName ?? ''
@@ -121,8 +121,8 @@ describe('a short address', () => {
   })
 })
 
-describe('a smaller picture', () => {
-  test('is made when it is first asked for, and kept', async () => {
+describe('a resized image', () => {
+  test('is generated on first request and stored', async () => {
     const pictures = scaler()
     const app = openTestApp({ pictures })
     const hash = await upload(app, photo(2_000))
@@ -139,7 +139,7 @@ describe('a smaller picture', () => {
     expect(again.status).toBe(304)
   })
 
-  test('that cannot be made leads to the original', async () => {
+  test('redirects to the original if resizing fails', async () => {
     const pictures = scaler()
     pictures.fault = new Error('it is damaged')
     const app = openTestApp({ pictures })
@@ -151,21 +151,21 @@ describe('a smaller picture', () => {
     }
   })
 
-  test('is shown also where the store takes no write', async () => {
+  test('is served even if storing it fails', async () => {
     const app = openTestApp({ pictures: scaler() })
     const hash = await upload(app, photo(2_000))
     app.blog.failing.set('media.keepSmaller', new Error('away'))
     expect(await (await app.get(`/media/${hash}/480/a.jpg`)).text()).toBe('a picture of 480')
   })
 
-  test('exists in a few widths only, and of files that are there', async () => {
+  test('is a 404 for an unsupported width or a missing file', async () => {
     const app = openTestApp({ pictures: scaler() })
     const hash = await upload(app, photo(2_000))
     expect((await app.get(`/media/${hash}/481/a.jpg`)).status).toBe(404)
     expect((await app.get(`/media/${'0'.repeat(64)}/480/a.jpg`)).status).toBe(404)
   })
 
-  test('is not waited for by more readers than the server has room for', async () => {
+  test('redirects to the original when the resize queue is full', async () => {
     const pictures = scaler()
     let go: () => void = () => undefined
     pictures.wait = new Promise<void>((resolve) => (go = resolve))
@@ -180,7 +180,7 @@ describe('a smaller picture', () => {
   })
 })
 
-/** Another server on the same store, where the library is missing. */
+/** Opens another server on the same store, without an image scaler. */
 function openTestAppOf(app: TestApp): TestApp {
   const other = openTestApp()
   other.blog.beginWith(app.blog)

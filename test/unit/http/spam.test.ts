@@ -1,4 +1,4 @@
-/** The ways in for comments, with a spam check behind them. */
+/** Spam checking for API and form comments. */
 
 import { beforeEach, describe, expect, test } from 'vitest'
 
@@ -35,7 +35,7 @@ async function post(
 const comment = { author: 'Ana', email: 'ana@example.org', body: 'Hi' }
 
 describe('a comment over the API', () => {
-  test('is shown at once where Akismet knows it for ham, and Akismet is told who sent it', async () => {
+  test('is sent to Akismet with client details and published if it is ham', async () => {
     expect(await post(comment)).toMatchObject({ status: 201, made: { status: 'approved' } })
     expect(check.asked).toMatchObject([
       {
@@ -53,7 +53,7 @@ describe('a comment over the API', () => {
     ])
   })
 
-  test('that is spam is stored as spam, and its sender is told that it is held', async () => {
+  test('is stored as spam but reported as pending if Akismet flags it', async () => {
     check.verdict = { kind: 'spam' }
     const { status, made } = await post(comment)
     expect([status, made['status']]).toEqual([202, 'pending'])
@@ -61,7 +61,7 @@ describe('a comment over the API', () => {
     expect((await app.get(`/api/comments/${String(made['id'])}`)).status).toBe(404)
   })
 
-  test('that is thrown away looks held, is counted, and is not stored', async () => {
+  test('is counted but not stored if Akismet says to discard it', async () => {
     check.verdict = { kind: 'discard' }
     const { status, made } = await post(comment)
     expect([status, made['status']]).toEqual([202, 'pending'])
@@ -70,27 +70,27 @@ describe('a comment over the API', () => {
     expect(app.blog.calls.get('comments.add')).toBeUndefined()
   })
 
-  test('with the hidden field filled in is spam, and Akismet is not asked', async () => {
+  test('is spam without an Akismet call if the honeypot is filled', async () => {
     const { status, made } = await post({ ...comment, contact_me_by_fax: 'yes' })
     expect(status).toBe(202)
     expect((await app.blog.comments.read(String(made['id'])))?.status).toBe('spam')
     expect(check.asked).toEqual([])
   })
 
-  test('with a write token is approved, and nobody is asked', async () => {
+  test('is approved without a spam check if it has a write token', async () => {
     expect((await post({ ...comment, contact_me_by_fax: 'yes' }, 'W')).status).toBe(201)
     expect(check.asked).toEqual([])
   })
 
-  test('beyond the limit of its address is refused before anybody is asked', async () => {
+  test('is rate-limited before the spam check', async () => {
     for (let n = 0; n < commentBurstMax; n++) await post({ ...comment, body: `n${n}` })
     expect((await post(comment)).status).toBe(429)
     expect(check.asked).toHaveLength(commentBurstMax)
   })
 })
 
-describe('a comment by the form', () => {
-  test('previews of one address are limited apart from comments; the text stays in the form', async () => {
+describe('a form comment', () => {
+  test('has a separate preview rate limit that keeps the text', async () => {
     const preview = { preview: '1', body: 'a long thought' }
     for (let n = 0; n < previewBurstMax; n++) {
       expect((await send(preview)).status).toBe(200)
@@ -111,14 +111,14 @@ describe('a comment by the form', () => {
     return comments
   }
 
-  test('that came without a stamp is held, though Akismet likes it', async () => {
+  test('is held without a stamp, even if Akismet accepts it', async () => {
     const sent = await send({})
     expect(sent.headers.get('location')).toContain('comment=held')
     expect(await stored()).toMatchObject([{ status: 'pending' }])
     expect(check.asked).toHaveLength(1)
   })
 
-  test('that is spam, trapped or thrown away is thanked as a held one is', async () => {
+  test('gets the same response whether it is held, spam or discarded', async () => {
     const held = await send({ body: 'held' })
     check.verdict = { kind: 'spam' }
     const spam = await send({ body: 'spam' })
@@ -137,7 +137,7 @@ describe('a comment by the form', () => {
   })
 })
 
-test('what is said of comments, and how long it took, is in the metrics', async () => {
+test('/metrics reports spam verdicts and durations', async () => {
   await post(comment)
   check.verdict = { kind: 'unknown', reason: 'Akismet is away' }
   await post({ ...comment, body: 'two' })
@@ -145,6 +145,6 @@ test('what is said of comments, and how long it took, is in the metrics', async 
   expect(metrics).toContain('ringpost_spam_checks_total{site="blog",said="ham"} 1')
   expect(metrics).toContain('ringpost_spam_checks_total{site="blog",said="unknown"} 1')
   expect(metrics).toContain('ringpost_spam_check_seconds_count 2')
-  // It was never counted: no sample, and not 0.
+  // An unknown value has no sample, instead of 0.
   expect(metrics).not.toMatch(/^ringpost_spam_reports_due\{/m)
 })

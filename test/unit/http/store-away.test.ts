@@ -1,4 +1,4 @@
-/** What readers, feed readers, proxies and programs are told while the store does not answer. */
+/** Responses during a store outage. */
 
 import { beforeEach, describe, expect, test } from 'vitest'
 
@@ -20,7 +20,7 @@ beforeEach(async () => {
   app.clock.advance(limits.listingLagMs)
 })
 
-/** Something that only a store can answer: pages that nobody asked for before. */
+/** Uncached paths that need the store. */
 const unseen = [
   '/?page=2',
   '/posts/short',
@@ -42,32 +42,25 @@ const unseen = [
 ]
 
 describe.each([
-  ['away', away],
+  ['unavailable', away],
   ['unsettled', unsettled],
-])('a store that is %s', (_state, failure) => {
-  test.each(unseen)(
-    '%s: 503 in plain words, when to come back, and nothing to be kept',
-    async (path) => {
-      app.blog.failure = failure
-      for (const method of ['GET', 'HEAD']) {
-        const answer = await app.send(method, path, undefined, { token: '' })
-        expect([method, answer.status, answer.headers.get('retry-after')]).toEqual([
-          method,
-          503,
-          '5',
-        ])
-        expect(answer.headers.get('cache-control')).toContain('no-store')
-        expect(answer.headers.get('etag')).toBeNull()
-        const text = await answer.text()
-        if (method === 'GET')
-          expect(text).toContain('This page could not be loaded. Try again in a few seconds')
-        else expect(text).toBe('')
-      }
-    },
-  )
+])('while the store is %s', (_state, failure) => {
+  test.each(unseen)('%s is an uncacheable 503 with Retry-After', async (path) => {
+    app.blog.failure = failure
+    for (const method of ['GET', 'HEAD']) {
+      const answer = await app.send(method, path, undefined, { token: '' })
+      expect([method, answer.status, answer.headers.get('retry-after')]).toEqual([method, 503, '5'])
+      expect(answer.headers.get('cache-control')).toContain('no-store')
+      expect(answer.headers.get('etag')).toBeNull()
+      const text = await answer.text()
+      if (method === 'GET')
+        expect(text).toContain('This page could not be loaded. Try again in a few seconds')
+      else expect(text).toBe('')
+    }
+  })
 
   test.each(['GET', 'HEAD'])(
-    'the front page that was never seen is 503 in plain words, so that crawlers keep what they have (%s)',
+    'an uncached home page is a 503 with an explanation (%s)',
     async (method) => {
       app.blog.failure = failure
       for (const headers of [{}, { cookie: 'ringpost_x=1' }]) {
@@ -83,7 +76,7 @@ describe.each([
   )
 
   test.each(['/subscribe', '/opensearch.xml', '/search', '/about'])(
-    '%s needs the blog’s name: 503 on a server that has not read it yet',
+    '%s is a 503 until the settings have been read',
     async (path) => {
       const fresh = openTestApp()
       fresh.blog.failure = failure
@@ -96,7 +89,7 @@ describe.each([
     },
   )
 
-  test('robots.txt needs no store, and always says the same', async () => {
+  test('robots.txt is served unchanged', async () => {
     const before = await (await app.get('/robots.txt')).text()
     const fresh = openTestApp()
     fresh.blog.failure = failure
@@ -105,7 +98,7 @@ describe.each([
   })
 
   test.each(['/api/posts', '/api/tags', '/api/tags/riak', '/api/posts/01HZZZZZZZ0000000000000001'])(
-    '%s: a problem with Retry-After that nobody keeps',
+    '%s is an uncacheable problem+json response with Retry-After',
     async (path) => {
       app.blog.failure = failure
       const answer = await app.get(path)
@@ -116,7 +109,7 @@ describe.each([
     },
   )
 
-  test('a feed that was seen before is shown as it was, and marked', async () => {
+  test('a cached feed is served unchanged with Ringpost-Stale', async () => {
     const before = await (await app.get('/feed.atom')).text()
     app.blog.failure = failure
     app.clock.advance(pageStaleMs)
@@ -126,7 +119,7 @@ describe.each([
     expect(await answer.text()).toBe(before)
   })
 
-  test('an older copy has a tag of its own: who holds it gets 304, who holds the page gets the notice', async () => {
+  test('a stale page has a different ETag from the fresh one', async () => {
     const page = (await app.get('/')).headers.get('etag') ?? ''
     app.blog.failure = failure
     app.clock.advance(pageStaleMs)
@@ -142,7 +135,7 @@ describe.each([
     ])
   })
 
-  test("a visitor's own page cannot be made: the one that everybody sees stands in, with the notice", async () => {
+  test('a personalised page falls back to the cached public page with a notice', async () => {
     await app.get('/posts/short')
     app.blog.failure = failure
     for (const [path, cookie] of [
@@ -158,7 +151,7 @@ describe.each([
     expect(other.status).toBe(503)
   })
 
-  test('a post that was taken back right before is on no older copy; a comment more or less is', async () => {
+  test('a page is served stale after a comment change but not after a post change', async () => {
     for (const path of ['/posts/short', '/posts/node-v8']) await app.get(path)
     app.blog.change({ kind: 'comment', postId: ids.get('node-v8') ?? '' })
     const id = ids.get('short') ?? ''
@@ -173,7 +166,7 @@ describe.each([
     expect(await shown('/posts/node-v8')).toEqual([200, '1'])
   })
 
-  test("a visitor's own page that fails does not mark everybody's", async () => {
+  test('a failed personalised render does not mark the public page as stale', async () => {
     await app.get('/posts/short')
     app.blog.failure = failure
     await app.get('/posts/short', { cookie: 'ringpost_x=1' })
@@ -181,8 +174,8 @@ describe.each([
   })
 })
 
-describe('a frame that was never read', () => {
-  test('makes pages that live a second and that no proxy keeps, until it is there', async () => {
+describe('unreadable layout data', () => {
+  test('limits page caching to a second', async () => {
     app.blog.failing.set('listings.tags', away)
     const half = await app.get('/posts/short')
     expect(half.status).toBe(200)
@@ -199,7 +192,7 @@ describe('a frame that was never read', () => {
     expect((await app.get('/posts/short')).status).toBe(503)
   })
 
-  test('read once, stands in for minutes: pages around it are whole', async () => {
+  test('falls back to the last loaded values', async () => {
     await app.get('/posts/short')
     app.blog.failing.set('settings', away)
     app.clock.advance(pageStaleMs)
@@ -209,8 +202,8 @@ describe('a frame that was never read', () => {
   })
 })
 
-describe('a page of which a part could not be read', () => {
-  test('is made again before it is shown again, and stands in while the store is away', async () => {
+describe('an incomplete page', () => {
+  test('is re-rendered after a second, but can be served in an outage', async () => {
     app.blog.failing.set('comments.ofPost', unsettled)
     expect(await (await app.get('/posts/short')).text()).toContain('Comments could not be loaded')
     app.blog.failing.delete('comments.ofPost')
@@ -225,15 +218,15 @@ describe('a page of which a part could not be read', () => {
   })
 })
 
-describe('a blog in which nothing is listed yet', () => {
+describe('an empty blog', () => {
   test.each(['/', '/archive', '/tags', '/feed.atom', '/feed.rss', '/feed.json', '/sitemap.xml'])(
-    '%s lives a second and is never shown once more (posts imported beside this server)',
+    'caches %s only briefly, so that posts imported by another process appear',
     async (path) => {
       const empty = openTestApp()
       const before = await empty.get(path)
       expect(before.status).toBe(200)
       expect(before.headers.get('cache-control')).toBe('public, max-age=1, must-revalidate')
-      // Stored by another process: no local write tells of it.
+      // Simulate a write by another process, which emits no local event.
       empty.blog.change = () => undefined
       await fillSampleBlog(empty.blog)
       empty.clock.advance(limits.pageFreshMs)
@@ -244,7 +237,7 @@ describe('a blog in which nothing is listed yet', () => {
   )
 })
 
-test('the page about the blog shows its own words while nobody can say whether another has taken its place', async () => {
+test('/about falls back to the settings text while the slug lookup is inconclusive', async () => {
   app.blog.failing.set('posts.bySlug', unsettled)
   const answer = await app.get('/about')
   expect([answer.status, answer.headers.get('cache-control')]).toEqual([200, 'private, no-store'])

@@ -36,8 +36,8 @@ beforeEach(async () => {
   await app.form(path, { do: 'on' }, admin)
 })
 
-describe('the form', () => {
-  test('is there only where mail is set up and turned on', async () => {
+describe('the subscribe form', () => {
+  test('is available only if email is configured and the newsletter is on', async () => {
     expect(await open('/subscribe')).toContain('name="email"')
     await app.form(path, { do: 'off' }, admin)
     app.blog.change({ kind: 'settings' })
@@ -49,7 +49,7 @@ describe('the form', () => {
     expect(await open('/subscribe')).not.toContain('name="email"')
   })
 
-  test('answers the same for a subscriber and a stranger, and changes no subscription', async () => {
+  test('neither reveals nor changes an existing subscription', async () => {
     await upload({ 'a.csv': ana })
     const known = await subscribe(ana, '192.0.2.1', { frequency: 'weekly' })
     expect(await known.text()).toBe(await (await subscribe('ben@example.org')).text())
@@ -58,13 +58,13 @@ describe('the form', () => {
   })
 
   test.each(['ana', 'x,ana@example.org', 'x<ana@example.org>', 'ana%x.org@example.org', 'a@b'])(
-    'gives %s back',
+    'rejects the invalid address %s',
     async (typed) => {
       expect((await subscribe(typed)).status).toBe(422)
     },
   )
 
-  test('takes few addresses from one sender, few spellings of one mailbox, and none from a robot', async () => {
+  test('is rate-limited per client and mailbox, and ignores bots', async () => {
     const statuses = []
     for (const at of '123456') statuses.push((await subscribe(`r${at}@example.org`)).status)
     expect(statuses).toEqual([200, 200, 200, 200, 200, 429])
@@ -74,10 +74,10 @@ describe('the form', () => {
   })
 })
 
-describe('the link in a letter', () => {
+describe('the subscription link', () => {
   beforeEach(() => subscribe(ana, '192.0.2.1', { frequency: 'weekly' }))
 
-  test('changes nothing when it is opened; its button confirms', async () => {
+  test('confirms only on POST', async () => {
     const page = await open(link)
     expect(page).toMatch(/value="weekly"[^>]*>Confirm/)
     expect(await findHtmlErrors(page)).toEqual([])
@@ -87,14 +87,14 @@ describe('the link in a letter', () => {
     expect(await stateOfAna()).toBe('weekly')
   })
 
-  test('ends the subscription by the POST of a mail program, from any site (RFC 8058)', async () => {
+  test('supports one-click unsubscribe from any origin (RFC 8058)', async () => {
     await app.form(link, { choice: 'each' })
     const oneClick = { 'List-Unsubscribe': 'One-Click' }
     expect((await app.form(link, oneClick, { origin: 'https://mail.example' })).status).toBe(200)
     expect(await stateOfAna()).toBe('left')
   })
 
-  test('is of this blog, and brings no erased address back', async () => {
+  test('rejects another blog’s key and does not restore an erased address', async () => {
     const foreign = subscriptionLink(hashEmail(ana), 'another secret')
     expect((await app.form(foreign, { choice: 'each' })).status).toBe(404)
     await app.blog.erasures.erase({ kind: 'person', id: ana }, 'ada')
@@ -102,7 +102,7 @@ describe('the link in a letter', () => {
     expect(await stateOfAna()).toBeUndefined()
   })
 
-  test('“No mail at all” in a mail about answers ends the subscription, too', async () => {
+  test('stopping all email from a reply notification also unsubscribes', async () => {
     await app.form(link, { choice: 'each' })
     const key = createMailKey({ reader: hashEmail(ana), commentId: '0'.repeat(26) }, testSecret)
     await app.form(`/mail?key=${key}`, { choice: 'none' })
@@ -110,8 +110,8 @@ describe('the link in a letter', () => {
   })
 })
 
-describe('files of subscribers', () => {
-  test('never subscribe somebody again who has left, here or there', async () => {
+describe('subscriber CSV files', () => {
+  test('never resubscribe someone who has unsubscribed', async () => {
     await upload({ 'a.csv': `${ana}\nben@example.org` })
     await app.form(link, {})
     await upload({ 'b.csv': 'Email Address,UNSUB_TIME\nben@example.org,2021-04-14' })
@@ -123,7 +123,7 @@ describe('files of subscribers', () => {
     expect(await app.blog.subscribers.count('left')).toBe(2)
   })
 
-  test('are counted by a dry run, and taken back but for those who were there', async () => {
+  test('support a dry run, and an undo that keeps existing subscribers', async () => {
     await app.blog.subscribers.importOne({ email: ana, state: 'each', createdMs: 1 })
     const files = { 'a.csv': `${ana}\nben@example.org` }
     expect(await (await upload(files, '?dry-run')).text()).toContain('Added or updated: 1.')
@@ -135,7 +135,7 @@ describe('files of subscribers', () => {
     expect([await app.blog.subscribers.count('each'), await stateOfAna()]).toEqual([1, 'each'])
   })
 
-  test('go out with formulas as text, and come back the same', async () => {
+  test('round-trip with spreadsheet formulas escaped', async () => {
     const file = `email,subscribed_to_emails,created_at,status\r
 '=1+1@example.org,true,2021-04-14T10:00:00.000Z,weekly\r
 ${ana},false,2021-04-14T10:00:00.000Z,dropped\r
@@ -167,7 +167,7 @@ ${ana},false,2021-04-14T10:00:00.000Z,dropped\r
     expect(await stateOfAna()).toBe('each')
   })
 
-  test('are all refused if one is something else', async () => {
+  test('are all rejected if one is not a subscriber list', async () => {
     expect((await upload({ 'a.csv': ana, 'posts.csv': 'title,body\nA,B' })).status).toBe(422)
     expect(await stateOfAna()).toBeUndefined()
   })

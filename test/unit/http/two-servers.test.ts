@@ -1,4 +1,4 @@
-/** Two servers on one store: what one writes is on the other's pages within about a second. */
+/** With two servers on one store, a write on one reaches the other's pages within about a second. */
 
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest'
 
@@ -46,11 +46,11 @@ const read = async (path: string): Promise<string> => (await here.app.request(pa
 
 async function pass(ms: number): Promise<void> {
   clock.advance(ms)
-  // The store in memory answers in turns of the event loop, whatever the clock says.
+  // The in-memory store needs event loop turns, regardless of the virtual clock.
   for (let turn = 0; turn < 30; turn++) await new Promise((resolve) => setImmediate(resolve))
 }
 
-/** For work that has pauses. */
+/** Advances the clock until the work completes. */
 async function withTime<T>(work: Promise<T>): Promise<T> {
   const state = { isOver: false }
   const watched = work.finally(() => (state.isOver = true))
@@ -58,7 +58,7 @@ async function withTime<T>(work: Promise<T>): Promise<T> {
   return watched
 }
 
-/** Time goes by while readers come. */
+/** Advances the clock while requesting the page repeatedly. */
 async function readFor(ms: number, path: string): Promise<string> {
   let page = ''
   for (let gone = 0; gone < ms; gone += 250) {
@@ -74,7 +74,7 @@ async function write(title: string, tags: readonly string[] = []): Promise<strin
   return post.id
 }
 
-describe('within a second and a half, a page that is asked for all the time shows', () => {
+describe('within 1.5 s of a write on another server, a busy page shows', () => {
   test('a new post, also on the page of its tag', async () => {
     await write('First', ['sea'])
     await readFor(12_000, '/')
@@ -84,7 +84,7 @@ describe('within a second and a half, a page that is asked for all the time show
     expect(await read('/tags/sea')).toContain('Second')
   })
 
-  test('another title of a post', async () => {
+  test('a changed post title', async () => {
     const id = await write('First')
     await readFor(12_000, '/posts/first')
     await there.posts.save(id, { title: 'Changed' }, { ifMatch: '*', mode: 'change', by: 'ann' })
@@ -100,7 +100,7 @@ describe('within a second and a half, a page that is asked for all the time show
     expect(await readFor(1_500, '/posts/first')).toContain('Well said.')
   })
 
-  test('the number of comments on the front page, also past the cache', async () => {
+  test('the new comment count, also when bypassing the cache', async () => {
     const id = await write('First')
     await readFor(12_000, '/')
     const own = async (): Promise<string> =>
@@ -112,7 +112,7 @@ describe('within a second and a half, a page that is asked for all the time show
     expect(await own()).toContain('1 comment')
   })
 
-  test('what other pages say of a post: its title below its neighbour, and the tags in the sidebar', async () => {
+  test('a changed title in neighbour links and changed tags in the sidebar', async () => {
     const id = await write('First', ['sea'])
     await withTime(write('Second', ['sea']))
     await readFor(12_000, '/posts/second')
@@ -124,7 +124,7 @@ describe('within a second and a half, a page that is asked for all the time show
     expect.soft(await read('/about')).toContain('/tags/land')
   })
 
-  test('a menu without the page that was taken back', async () => {
+  test('a menu without the unpublished page', async () => {
     const page = { title: 'Plans', kind: 'page', status: 'published' } as const
     const { post } = await there.posts.create(page, { by: 'ann' })
     await there.changeSettings({ menu: [{ name: 'Plans', url: '/pages/plans' }] }, 'ann')
@@ -138,7 +138,7 @@ describe('within a second and a half, a page that is asked for all the time show
     expect(await readFor(1_500, '/about')).not.toContain('/pages/plans')
   })
 
-  test('a title and a comment that the sweeper here has met first', async () => {
+  test('changes that the local sweeper saw first', async () => {
     const [retitled, answered] = [await write('First'), await write('Second')]
     await readFor(12_000, '/posts/first')
     await read('/posts/second')
@@ -155,7 +155,7 @@ describe('within a second and a half, a page that is asked for all the time show
     expect.soft(await read('/posts/second')).toContain('Well said.')
   })
 
-  test('a comment that its sender has sent to both servers', async () => {
+  test('a comment that was submitted to both servers', async () => {
     const id = await write('First')
     await readFor(12_000, '/posts/first')
     for (const blog of [there, here.blog]) {
@@ -165,7 +165,7 @@ describe('within a second and a half, a page that is asked for all the time show
     expect(await readFor(1_500, '/posts/first')).toContain('Well said.')
   })
 
-  test('a comment about which this server has sent mail first', async () => {
+  test('a comment for which this server has already sent a notification', async () => {
     const id = await write('First')
     await readFor(12_000, '/posts/first')
     const input = { author: 'Ada', body: 'Well said.' }
@@ -175,13 +175,13 @@ describe('within a second and a half, a page that is asked for all the time show
     expect(await readFor(1_500, '/posts/first')).toContain('Well said.')
   })
 
-  test('the settings', async () => {
+  test('changed settings', async () => {
     await readFor(12_000, '/')
     await there.changeSettings({ tagline: 'seen from a boat' }, 'ann')
     expect(await readFor(1_500, '/')).toContain('seen from a boat')
   })
 
-  test('what an old export has brought, also in the sitemap', async () => {
+  test('posts restored from an old export, also in the sitemap', async () => {
     const folder = exportsFolder()
     onTestFinished(() => folder.remove())
     const old = await blogOn(memoryRiak(clock), { clock })
@@ -200,20 +200,20 @@ describe('within a second and a half, a page that is asked for all the time show
     expect.soft(await withTime(read('/sitemap-site.xml'))).toContain('/pages/old-page')
   })
 
-  test('posts of many that came at once', async () => {
+  test('posts from a bulk write', async () => {
     await readFor(12_000, '/archive')
     for (let n = 0; n < 60; n++) await write(`Post ${n}`)
     expect(await readFor(1_500, '/')).toMatch(/Post \d/)
   })
 })
 
-test('listings that are written long after their post are shown, too', async () => {
+test('a listing that is updated after its post still reaches the other server', async () => {
   await readFor(12_000, '/')
   await there.posts.create({ title: 'Late', status: 'published' }, { by: 'ann' })
   expect(await readFor(8_000, '/')).toContain('Late')
 })
 
-test('while nobody can say what was written, a page is made again after five seconds', async () => {
+test('pages are refreshed every five seconds while the change feed fails', async () => {
   await write('First')
   await readFor(12_000, '/')
   isIndexAway = true
@@ -222,7 +222,7 @@ test('while nobody can say what was written, a page is made again after five sec
   expect(await readFor(6_000, '/')).toContain('Second')
 })
 
-describe('a comment that is sent by the form', () => {
+describe('a form comment with two servers', () => {
   let id: string
   let ticket: string
   const send = async (body: string): Promise<number> => {
@@ -238,7 +238,7 @@ describe('a comment that is sent by the form', () => {
     ticket = /name="ticket" value="([^"]*)"/.exec(page)?.[1] ?? ''
   })
 
-  test('does not wait for a post that has not changed', async () => {
+  test('does not re-read an unchanged post', async () => {
     await send('First')
     typesRead = []
     expect(await send('Second')).toBe(303)
@@ -246,14 +246,14 @@ describe('a comment that is sent by the form', () => {
     expect(typesRead).not.toContain('posts')
   })
 
-  test('is refused a second after the other server has closed its post', async () => {
+  test('is rejected a second after the other server closes comments', async () => {
     expect(await send('In time')).toBe(303)
     await close(true)
     await readFor(1_000, '/about')
     expect(await send('Too late')).toBe(403)
   })
 
-  test('is taken as soon as the other server has opened its post', async () => {
+  test('is accepted as soon as the other server reopens comments', async () => {
     await close(true)
     await readFor(10_000, '/posts/boats')
     expect(await send('Too early')).toBe(403)
@@ -262,7 +262,7 @@ describe('a comment that is sent by the form', () => {
   })
 })
 
-test('a held comment that this server is still writing is not taken for a change of another', async () => {
+test('a local pending comment in flight is not reported as a remote change', async () => {
   const id = await write('First')
   await readFor(12_000, '/')
   const told: unknown[] = []
@@ -276,7 +276,7 @@ test('a held comment that this server is still writing is not taken for a change
   expect(told).toEqual([])
 })
 
-test('a save that began before the one of this server, and was stored after it, reaches pages and search', async () => {
+test('a slow remote save that lands after a local one reaches pages and search', async () => {
   const id = await write('First')
   await readFor(12_000, '/posts/first')
   const toldToSearch: string[] = []
@@ -295,7 +295,7 @@ test('a save that began before the one of this server, and was stored after it, 
   expect.soft(toldToSearch.at(-1)).toBe('From here: From there.')
 })
 
-test('a post that its home withdraws leaves the other sites, also where nobody reads its home', async () => {
+test('a crosspost disappears when its original is unpublished, even if that site has no readers', async () => {
   const riak = memoryRiak(clock)
   const sites = await severalSites(riak, ['garden'], { clock })
   onTestFinished(() => sites.close())
@@ -311,7 +311,7 @@ test('a post that its home withdraws leaves the other sites, also where nobody r
   expect((await here.app.request('/posts/roses')).status).toBe(404)
 })
 
-test('a blog that nobody reads asks the store for nothing', async () => {
+test('a blog without readers sends no index queries', async () => {
   await read('/')
   await pass(70_000)
   queries = 0
@@ -319,7 +319,7 @@ test('a blog that nobody reads asks the store for nothing', async () => {
   expect(queries).toBe(0)
 })
 
-test('nor does one whose server saves a copy of the front page each minute', async () => {
+test('saving home page snapshots sends no index queries', async () => {
   await write('First')
   let saved = 0
   const file = {

@@ -21,7 +21,7 @@ const today = () => app.blog.views.report('UTC', 1)
 const total = async () => (await today()).days[0]?.views
 const overview = async () => (await app.get('/admin', await app.blog.signIn('ana'))).text()
 
-test('a page counts whether it is made, cached, unchanged or a commenter’s own, and sets no cookie', async () => {
+test('counts a view for rendered, cached, 304 and personalised pages, without a cookie', async () => {
   const made = await app.get('/posts/boats', reader)
   expect(made.headers.get('set-cookie')).toBeNull()
   await app.get('/posts/boats?utm_source=x', reader)
@@ -32,13 +32,13 @@ test('a page counts whether it is made, cached, unchanged or a commenter’s own
   expect(await today()).toMatchObject({ days: [{ views: 5 }], posts: [[postId, 4]] })
 })
 
-test('a page counts while the tags beside it cannot be read', async () => {
+test('counts a view while the sidebar is unreadable', async () => {
   app.blog.failing.set('listings.tags', new Error('away'))
   await app.get('/posts/boats', reader)
   expect(await total()).toBe(1)
 })
 
-test('robots, prefetches, frames, HEAD, errors, feeds and the blog’s own people do not count', async () => {
+test('does not count bots, prefetches, iframes, HEAD, errors, feeds or signed-in users', async () => {
   for (const headers of [
     {},
     { 'user-agent': 'Mozilla/5.0 (compatible; Googlebot/2.1)' },
@@ -59,7 +59,7 @@ test('robots, prefetches, frames, HEAD, errors, feeds and the blog’s own peopl
   expect(await total()).toBe(0)
 })
 
-test('of a referrer only the name of another site is kept', async () => {
+test('records only the domain of an external referrer', async () => {
   for (const referer of [
     'https://www.news.example/item?user=ana',
     'https://news.example:8443/',
@@ -74,7 +74,7 @@ test('of a referrer only the name of another site is kept', async () => {
   expect(await today()).toMatchObject({ days: [{ views: 7 }], referrers: [['news.example', 2]] })
 })
 
-test('the overview tells the views in words, too, and names no post that was erased', async () => {
+test('the dashboard shows view counts as text and omits erased posts', async () => {
   await app.get('/posts/boats', { ...reader, referer: 'https://news.example/' })
   const html = await overview()
   expect(await findHtmlErrors(html)).toEqual([])
@@ -85,7 +85,7 @@ test('the overview tells the views in words, too, and names no post that was era
   expect(extractVisibleText(await overview())).toMatch(/1 view (?!.*Boats)/)
 })
 
-test('the overview names a post that only its link opens to those alone who may change it', async () => {
+test('the dashboard shows an unlisted post only to users who can edit it', async () => {
   await app.blog.posts.save(postId, { unlisted: true }, { by: 'ana', ifMatch: '*', mode: 'change' })
   await app.get('/posts/boats', reader)
   expect(await overview()).toContain('/posts/boats')
@@ -94,7 +94,7 @@ test('the overview names a post that only its link opens to those alone who may 
   expect(html).not.toContain('/posts/boats')
 })
 
-test('without the tick nothing is counted or shown', async () => {
+test('views are neither counted nor shown when the setting is off', async () => {
   await app.get('/', reader)
   const session = { ...(await app.blog.signIn('ana')), 'sec-fetch-site': 'same-origin' }
   await app.form('/admin/settings', { views: 'off' }, session)

@@ -1,4 +1,4 @@
-/** Another site tells that it links to a post (W3C Webmention). The pages of other sites are in this file. */
+/** Receiving W3C Webmentions, with mocked source pages. */
 
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 
@@ -15,7 +15,7 @@ let app: TestApp
 let pages: Map<string, string | Uint8Array>
 /** `Content-Type` of the pages. */
 let type: string
-/** What is waited for before a page comes. */
+/** Delays the download of a source page. */
 let slowness: Promise<unknown>
 
 beforeEach(async () => {
@@ -50,8 +50,8 @@ const mentions = async () => {
   return page.comments
 }
 
-describe('a mention', () => {
-  test('is a comment that waits for a moderator, with a link to the page, however often it is told', async () => {
+describe('a webmention', () => {
+  test('creates one pending comment with a link, even if it is sent twice', async () => {
     pages.set(
       source,
       `<title>On [bread]\n& *salt*</title><p><a href="${target}/#comments">Read</a>`,
@@ -71,7 +71,7 @@ describe('a mention', () => {
     ['has no link to target', '<a href="https://blog.example/posts/other">Read</a>'],
     ['has no link to target', `Only words: ${target}`],
     ['cannot be read: its server answers 404', undefined],
-  ])('that is none is refused: source %s', async (why, page) => {
+  ])('is rejected if the source %s', async (why, page) => {
     if (page !== undefined) pages.set(source, page)
     const answer = await tell()
     expect(answer.status).toBe(400)
@@ -83,10 +83,10 @@ describe('a mention', () => {
     ['http', 'http://blog.example/posts/short'],
     ['www', 'https://www.blog.example/posts/short'],
     ['its id', 'https://blog.example/posts/ID'],
-    ['an address of the program before', 'http://blog.example/2011/04/short.html'],
-    ['a number of the program before', 'http://blog.example/?p=77'],
+    ['an imported alias', 'http://blog.example/2011/04/short.html'],
+    ['an imported WordPress id', 'http://blog.example/?p=77'],
     ['a former slug', 'https://blog.example/posts/brief'],
-  ])('may use an address that leads to the post: %s', async (_name, address) => {
+  ])('accepts any target URL that redirects to the post: %s', async (_name, address) => {
     const { posts } = app.blog
     const found = await posts.bySlug('short')
     const id = found.kind === 'post' ? found.post.id : ''
@@ -100,7 +100,7 @@ describe('a mention', () => {
     expect((await mentions()).map(({ postId }) => postId)).toEqual([id])
   })
 
-  test('may spell the escapes of its link in small letters, as WordPress does', async () => {
+  test('accepts lower-case percent-encoding, as WordPress sends it', async () => {
     const { post } = await app.blog.posts.create(
       { title: 'Хлеб', body: 'Rye.', status: 'published', aliases: ['2011/хлеб'] },
       { by: 'a test' },
@@ -111,7 +111,7 @@ describe('a mention', () => {
     expect((await mentions()).map(({ postId }) => postId)).toEqual([post.id])
   })
 
-  test('follows its page: a new title waits again, and without the link or the page it is deleted', async () => {
+  test('is moderated again if the source changes, and deleted if it disappears', async () => {
     const link = `<a href="${target}">Read</a>`
     pages.set(source, `<title>Bread</title>${link}`)
     await tell()
@@ -147,7 +147,7 @@ describe('a mention', () => {
       ),
     ],
     ['text/html', `\ufeff<title>Łódź</title><a href="${target}">`],
-  ])('is read in the encoding of its page: %s', async (named, page) => {
+  ])('is decoded with the source’s charset: %s', async (named, page) => {
     type = named
     pages.set(source, page)
     await tell()
@@ -157,14 +157,14 @@ describe('a mention', () => {
   test.each([
     ['application/json', JSON.stringify({ replies: [{ to: target }] })],
     ['text/plain', `I read ${target} today.`],
-  ])('may be of another kind than HTML: %s', async (named, page) => {
+  ])('accepts a source of type %s', async (named, page) => {
     type = named
     pages.set(source, page)
     expect((await tell()).status).toBe(200)
     expect(await mentions()).toHaveLength(1)
   })
 
-  test('with a slow page is answered soon, and taken when the page has come', async () => {
+  test('gets a 202 for a slow source and is processed later', async () => {
     let come = (): void => undefined
     slowness = new Promise<void>((resolve) => (come = resolve))
     const statuses: number[] = []
@@ -180,7 +180,7 @@ describe('a mention', () => {
     await vi.waitFor(async () => expect(await mentions()).toHaveLength(5))
   })
 
-  test('of what is no post here, or by this blog itself, is refused before anything is fetched', async () => {
+  test('is rejected for an invalid target or source', async () => {
     for (const fields of [
       { target: 'https://elsewhere.example/posts/short' },
       { target: 'https://blog.example/posts/no-such-post' },
@@ -193,14 +193,14 @@ describe('a mention', () => {
     }
   })
 
-  test('is one of a few in a minute from one address', async () => {
+  test('is rate-limited by IP address', async () => {
     const answers: number[] = []
     for (let count = 0; count < 8; count++) answers.push((await tell()).status)
     expect(answers.at(-1)).toBe(429)
   })
 })
 
-test('posts name the address for it, other pages and servers without downloads do not', async () => {
+test('only posts advertise the webmention endpoint, and only if downloads are enabled', async () => {
   const link = '<link rel="webmention" href="/webmention">'
   const post = await app.get('/posts/short')
   expect(await post.text()).toContain(link)

@@ -1,4 +1,4 @@
-/** The first sound of a post is an episode for programs that subscribe to podcasts. */
+/** A post's first audio file becomes a podcast enclosure. */
 
 import { expect, test } from 'vitest'
 
@@ -16,7 +16,7 @@ async function feedsOf(body: (own: string) => string): Promise<readonly string[]
   )
 }
 
-test('an uploaded one has its address, type and length in every feed', async () => {
+test('uploaded audio is an enclosure with URL, type and length in every feed format', async () => {
   const [rss, atom, json = ''] = await feedsOf((own) => `<audio src="${own}" controls></audio>`)
   expect(rss).toMatch(
     /<enclosure url="https:\/\/blog\.example\/media\/\w+\/talk\.mp3" length="1234" type="audio\/mpeg"\/>/,
@@ -28,7 +28,7 @@ test('an uploaded one has its address, type and length in every feed', async () 
   })
 })
 
-test('a post with a film, or with words about sounds, has none', async () => {
+test('video and audio tags in code do not become enclosures', async () => {
   const feeds = await feedsOf((own) => `<video src="${own}"></video>\n\n\`<audio src="${own}">\``)
   expect(feeds.join()).not.toMatch(/enclosure|attachments|itunes/)
 })

@@ -65,7 +65,7 @@ function checkAtom(feed: XmlElement, self: string): XmlElement[] {
 }
 
 describe('Atom', () => {
-  test('/feed.atom is a valid feed of the newest posts, whole and with absolute addresses', async () => {
+  test('/feed.atom is valid and has the newest posts in full, with absolute URLs', async () => {
     const feed = await readXml('/feed.atom', 'application/atom+xml')
     const entries = checkAtom(feed, 'https://blog.example/feed.atom')
     expect(entries).toHaveLength(15)
@@ -84,14 +84,14 @@ describe('Atom', () => {
     expect(one(one(first, 'author'), 'name').text).toBe('Vilem')
   })
 
-  test('/tags/TAG/feed.atom has the posts of the tag; of an unknown tag there is none', async () => {
+  test('/tags/TAG/feed.atom lists the tag’s posts, or is a 404 for an unknown tag', async () => {
     const feed = await readXml('/tags/riak/feed.atom', 'application/atom+xml')
     const entries = checkAtom(feed, 'https://blog.example/tags/riak/feed.atom')
     expect(entries).toHaveLength(6)
     expect((await app.get('/tags/none/feed.atom')).status).toBe(404)
   })
 
-  test('a tag has its posts in all three formats, each naming itself; its page names all three', async () => {
+  test('a tag has feeds in three formats with self links, and its page links to all', async () => {
     const rss = await readXml('/tags/riak/feed.rss', 'application/rss+xml')
     const channel = one(rss, 'channel')
     expect(all(channel, 'item')).toHaveLength(6)
@@ -115,7 +115,7 @@ describe('Atom', () => {
     }
   })
 
-  test('feeds say in which language the blog is', async () => {
+  test('feeds declare the site language', async () => {
     const own = openTestApp()
     await fillSampleBlog(own.blog)
     own.blog.site_settings = { ...own.blog.site_settings, language: 'pt-BR' }
@@ -139,7 +139,7 @@ describe('Atom', () => {
     expect(JSON.stringify(entries)).not.toContain('me@example.org')
   })
 
-  test('a feed of comments moves on when one is changed or let through, and loses what is taken away', async () => {
+  test('the comment feed reflects edits, approvals and removals', async () => {
     const own = openTestApp()
     const ids = await fillSampleBlog(own.blog)
     const id = ids.get('short') ?? ''
@@ -193,7 +193,7 @@ describe('Atom', () => {
     expect(new Set([before.tag, changed.tag, more.tag, less.tag]).size).toBe(4)
   })
 
-  test('text that XML cannot hold does not break it', async () => {
+  test('strips characters that are invalid in XML', async () => {
     const own = openTestApp()
     await own.blog.posts.create(
       {
@@ -212,7 +212,7 @@ describe('Atom', () => {
     }
   })
 
-  test('an id stays the same when slug and address of the site change', async () => {
+  test('entry ids survive changes to the slug and the site URL', async () => {
     const other = openTestApp({ publicUrl: 'http://elsewhere.example/blog' })
     const ids = await fillSampleBlog(other.blog)
     await other.blog.posts.save(
@@ -234,7 +234,7 @@ describe('Atom', () => {
   })
 })
 
-describe('the other formats', () => {
+describe('RSS, JSON Feed and sitemaps', () => {
   test('/feed.rss is RSS 2.0 with stable ids and RFC 822 dates', async () => {
     const rss = await readXml('/feed.rss', 'application/rss+xml')
     const channel = one(rss, 'channel')
@@ -262,7 +262,7 @@ describe('the other formats', () => {
     expect(feed.items[0]).toMatchObject({ id: anyUrn, content_html: anyText })
   })
 
-  test('/sitemap.xml names a file of sections and tags, and one for each year, which names every post', async () => {
+  test('/sitemap.xml indexes a site sitemap and one post sitemap per year', async () => {
     const index = await readXml('/sitemap.xml', 'application/xml')
     const files = all(index, 'sitemap').map((each) => one(each, 'loc').text)
     expect(files).toEqual([

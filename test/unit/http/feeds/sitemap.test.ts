@@ -1,4 +1,4 @@
-/** That a sitemap leaves nothing out, whatever a blog has most of. */
+/** The sitemap stays complete with many posts, pages or tags. */
 
 import { describe, expect, test } from 'vitest'
 import { limits } from '../../../../src/kernel/limits.ts'
@@ -13,14 +13,14 @@ async function addressesIn(app: TestApp, path: string): Promise<readonly string[
   return [...found].map(([, address = '']) => address.replace(origin, ''))
 }
 
-/** By file. */
+/** Returns the URLs grouped by sitemap file. */
 async function everyAddress(app: TestApp): Promise<readonly (readonly string[])[]> {
   const files = await addressesIn(app, '/sitemap.xml')
   return Promise.all(files.map((file) => addressesIn(app, file)))
 }
 
 describe('the sitemap', () => {
-  test('names every page, and each further page of a listing; all of them are there', async () => {
+  test('lists every static page and listing page, without dead links', async () => {
     const app = openTestApp()
     const write = (title: string, more: object): Promise<unknown> =>
       app.blog.posts.create({ title, body: 'Text.', status: 'published', ...more }, { by: 'ann' })
@@ -50,7 +50,7 @@ describe('the sitemap', () => {
     expect((await everyAddress(app)).flat()).toContain('/pages/one-more')
   })
 
-  test('is split where a year has more posts than a file may name: none is left out, none named twice', async () => {
+  test('splits a large year into several files without gaps or duplicates', async () => {
     const app = openTestApp()
     const months = [
       { month: '2021-03', count: 120_010 },
@@ -62,7 +62,7 @@ describe('the sitemap', () => {
     const usual = app.blog.listings.page.bind(app.blog.listings)
     app.blog.listings.page = async (name, at) => {
       if (name.kind !== 'month') return usual(name, at)
-      // Some came in since they were counted.
+      // Simulate posts that were added after counting.
       const total = (months.find(({ month }) => month === name.month)?.count ?? 0) + more
       const from = ((at.page ?? 1) - 1) * at.limit
       const [post] = (await usual({ kind: 'all' }, { limit: 1 })).entries
@@ -86,7 +86,7 @@ describe('the sitemap', () => {
     expect((await app.get('/sitemap-site-2.xml')).status).toBe(404)
   })
 
-  test('is split where there are too many tags', async () => {
+  test('is split if there are too many tags', async () => {
     const app = openTestApp()
     const tags = Array.from({ length: 100_001 }, (_, n) => `t${n}`)
     app.blog.listings.tags = async () => tags.map((tag) => ({ tag, name: tag, count: 1 }))

@@ -12,7 +12,7 @@ import { renderPostMarkdown } from '../../../../src/http/markdown/markdown.ts'
 import { makeText, seeded } from '../../../bench/blog-data.ts'
 
 describe('splitBlocks', () => {
-  test('each piece is one whole element, and together they are the text', () => {
+  test('splits HTML into complete top-level elements', () => {
     const html = '<p>a <em>b</em><br /></p>\n<hr />\n<ul><li><p>c</p></li></ul>\ntail'
     expect(splitBlocks(html)).toEqual([
       '<p>a <em>b</em><br /></p>',
@@ -31,7 +31,7 @@ describe('splitBlocks', () => {
 })
 
 describe('rebase', () => {
-  test('fragments and relative addresses lead to the post, absolute ones stay', () => {
+  test('resolves fragments and relative URLs, and keeps absolute ones', () => {
     const html =
       '<h2 id="x">t</h2><a href="#x">1</a><a href="y?a=1&amp;b=2">2</a><a href="/z">3</a>' +
       '<a href="https://e.example/">4</a><a href="mailto:a@b">5</a><img src="../i.png" alt="" />'
@@ -49,19 +49,19 @@ describe('rebase', () => {
 })
 
 describe('rebase of headings', () => {
-  test('a heading that links to itself on its own page does not elsewhere', () => {
+  test('removes heading ids and self-links', () => {
     const html = renderPostMarkdown('## One `two`\n\ntext')
     expect(html).toContain('<a class="self" href="#one-two">One <code>two</code></a>')
     expect(rebase(html, '/posts/p')).toBe('<h2>One <code>two</code></h2>\n<p>text</p>\n')
   })
 })
 
-describe('words', () => {
+describe('headings and excerpts', () => {
   test('deepened headings stop at h6', () => {
     expect(deepenHeadings('<h2>a</h2><h6>b</h6>', 1)).toBe('<h3>a</h3><h6>b</h6>')
   })
 
-  test('a description takes the first paragraphs, not headings or code', () => {
+  test('leadText uses the first paragraphs and skips headings and code', () => {
     expect(leadText('<h2>Head</h2><pre>code</pre><p>The &amp; text</p>')).toBe('The & text')
     expect(plainText('<p>a</p><p>b</p>')).toBe('a b')
   })

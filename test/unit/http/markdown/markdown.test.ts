@@ -8,7 +8,7 @@ import {
   renderPostMarkdown,
 } from '../../../../src/http/markdown/markdown.ts'
 
-/** What a browser would run or load, looked for in HTML that is well formed. */
+/** Finds the tags in well-formed HTML that a browser would execute or load. */
 function dangers(html: string): string[] {
   const found: string[] = []
   const players =
@@ -93,7 +93,7 @@ const attacks = [
   'x[^1]\n\n[^1]: <img src=x onerror=alert(1)>',
   '<AlertBox onclick="alert(1)">\n<script>alert(1)</script>\n</AlertBox>',
   '<span class="hljs-x" style="position:fixed;inset:0">x</span>',
-  // Texts that mean something else once a browser has parsed them again (mXSS).
+  // Mutation XSS: markup whose meaning changes when a browser parses it again.
   '<math><mtext><table><mglyph><style><!--</style><img title="--&gt;&lt;img src=1 onerror=alert(1)&gt;">',
   '<svg></p><style><a id="</style><img src=1 onerror=alert(1)>">',
   '<form><math><mtext></form><form><mglyph><style></math><img src onerror=alert(1)>',
@@ -107,7 +107,7 @@ const attacks = [
   '<noembed><p title="</noembed><img src=x onerror=alert(1)>"></noembed>',
   '<noframes><img title="</noframes><img src=x onerror=alert(1)>"></noframes>',
   '<p title="\u0060><img src=x onerror=alert(1)>">x</p>',
-  // Addresses in disguise.
+  // Obfuscated URLs.
   '<a href="java&Tab;script:alert(1)">x</a>',
   '<a href="java&NewLine;script&colon;alert(1)">x</a>',
   '<a href="\u00a0javascript:alert(1)">x</a>',
@@ -125,7 +125,7 @@ const attacks = [
   '![x](https://e.example/"onerror="alert(1))',
   '![x](x.png "caption\\"><img src=x onerror=alert(1)>")',
   '<https://e.example/"onmouseover="alert(1)>',
-  // Elements and attributes few people know.
+  // Obscure elements and attributes.
   '<a href="#" ping="https://evil.example" target="_top" download>x</a>',
   '<table background="javascript:alert(1)"><tr><td background="javascript:alert(1)">x</td></tr></table>',
   '<button formaction="javascript:alert(1)">x</button><input autofocus onfocus=alert(1)>',
@@ -144,19 +144,19 @@ const attacks = [
   '<keygen autofocus onfocus=alert(1)><frameset onload=alert(1)>',
 ]
 
-describe('what Markdown may become', () => {
-  test.each(attacks)('nothing in a post can act: %s', (source) => {
+describe('Markdown sanitising', () => {
+  test.each(attacks)('neutralises an XSS payload in a post: %s', (source) => {
     expect(dangers(renderPostMarkdown(source))).toEqual([])
   })
 
-  test.each(attacks)('nothing in a comment can act: %s', (source) => {
+  test.each(attacks)('neutralises an XSS payload in a comment: %s', (source) => {
     const html = renderCommentMarkdown(source)
     expect(dangers(html)).toEqual([])
     expect(html).not.toMatch(/<(?:img|h[1-6]|table)\b|<[^>]* id=/)
     expect(html).not.toMatch(/<(?!code class="language-|span class="hljs-)[^>]* class=/)
   })
 
-  test('nothing acts however pieces of attacks are put together', () => {
+  test('neutralises random combinations of payloads', () => {
     const piece = fc.oneof(
       fc.constantFrom(...attacks),
       fc.constantFrom(
@@ -188,8 +188,8 @@ describe('what Markdown may become', () => {
   })
 })
 
-describe('a post', () => {
-  test('headings start below the title and never jump, wherever the author began', () => {
+describe('renderPostMarkdown', () => {
+  test('renumbers headings from h2 without skipping levels', () => {
     const html = renderPostMarkdown('### deep\n\n###### deeper\n\n# top\n\n<h4>raw</h4>\n\n## end')
     expect([...html.matchAll(/<h(\d)/g)].map((match) => match[1])).toEqual([
       '2',
@@ -200,13 +200,13 @@ describe('a post', () => {
     ])
   })
 
-  test('headings have ids that are unique and not those of the page around them', () => {
+  test('gives headings unique ids that avoid the layout’s ids', () => {
     const html = renderPostMarkdown('# Main\n\n# Comments\n\n# Twice\n\n# Twice\n\n# Ünïcode ✓')
     const ids = [...html.matchAll(/<h2 id="([^"]*)"/g)].map((match) => match[1])
     expect(ids).toEqual(['main-1', 'comments-1', 'twice', 'twice-1', 'ünïcode-'])
   })
 
-  test('a heading links to itself under the id it got, unless it holds a link already', () => {
+  test('adds a self-link to a heading unless it contains a link', () => {
     const html = renderPostMarkdown(
       '# Main\n\n## A `b`\n\n## A `b`\n\n## [out](https://e.example/)',
     )
@@ -215,7 +215,7 @@ describe('a post', () => {
     expect(html).toContain('<h3 id="out"><a href="https://e.example/">out</a></h3>')
   })
 
-  test('films and sounds of our own are played, and by nothing else than their address', () => {
+  test('renders a player for uploaded video and drops its other attributes', () => {
     const file = `/media/${'a'.repeat(64)}/b.mp4`
     expect(
       renderPostMarkdown(`<video src="${file}" autoplay onplay="x" poster="//e.example/"></video>`),
@@ -226,7 +226,7 @@ describe('a post', () => {
     expect(renderCommentMarkdown(`<audio src="${file}"></audio>`)).not.toContain('<audio')
   })
 
-  test('pictures that stand together are a gallery, each with its caption and link', () => {
+  test('renders adjacent images as a gallery with captions and links', () => {
     expect(
       renderPostMarkdown('![A](a.png "One & only")\n[![B](b.png)](javascript:x) ![C](c.png)'),
     ).toBe(
@@ -238,13 +238,13 @@ describe('a post', () => {
     expect(renderPostMarkdown('![A](a.png) and ![B](b.png)')).not.toContain('gallery')
   })
 
-  test('pictures in a comment are links, alone with a title or together', () => {
+  test('images in comments become links', () => {
     expect(renderCommentMarkdown('![A](/a.png "One")')).toContain('href="/a.png"')
     const both = renderCommentMarkdown('![A](/a.png) ![B](/b.png)')
     expect(both).toMatch(/^<p><a href="\/a\.png"[^>]*>A<\/a> <a href="\/b\.png"[^>]*>B<\/a><\/p>/)
   })
 
-  test('a picture that stands alone with a title is a figure with a caption', () => {
+  test('renders a lone image with a title as a captioned figure', () => {
     expect(renderPostMarkdown('![A map](m.png "Where <we> are")')).toBe(
       '<figure><img src="m.png" alt="A map" decoding="async" />' +
         '<figcaption>Where &lt;we&gt; are</figcaption></figure>\n',
@@ -253,7 +253,7 @@ describe('a post', () => {
     expect(renderPostMarkdown('![A map](m.png)')).toMatch(/^<p><img /)
   })
 
-  test('raw HTML that is fine stays: details, keys, figures, ruby, abbreviations', () => {
+  test('keeps safe raw HTML such as details, kbd, figure, ruby and abbr', () => {
     const html =
       '<details open><summary>More</summary><p>x</p></details>\n' +
       '<figure><blockquote cite="https://e.example/">q</blockquote><figcaption>c</figcaption></figure>\n' +
@@ -277,7 +277,7 @@ describe('a post', () => {
     expect(html.replaceAll('&gt;', '>')).toContain(diagram)
   })
 
-  test('code of a known language is coloured, of an unknown one or too long a text shown plain', () => {
+  test('highlights code unless the language is unknown or the block is too long', () => {
     expect(renderPostMarkdown('```js\nconst a = 1\n```')).toContain('hljs-keyword')
     expect(renderPostMarkdown('```erlang\nf(X) -> X.\n```')).toContain('hljs-')
     for (const [name, code] of [
@@ -296,7 +296,7 @@ describe('a post', () => {
     )
   })
 
-  test('a table scrolls by itself and its aligned cells say so without style', () => {
+  test('makes tables scrollable and aligns cells with classes', () => {
     const html = renderPostMarkdown('| a | b |\n|:-:|--:|\n| 1 | 2 |')
     expect(html).toContain('<div class="scroll" tabindex="0"><table>')
     expect(html).toContain('<td class="to-center">1</td>')
@@ -315,19 +315,19 @@ describe('a post', () => {
     expect(html.trim()).toBe('<p><strong>hot</strong></p>')
   })
 
-  test('an embed becomes a link to what it would have shown', () => {
+  test('turns an unknown iframe into a link', () => {
     expect(renderPostMarkdown('<iframe src="https://video.example/1"></iframe>')).toContain(
       '<a href="https://video.example/1" class="embed">https://video.example/1</a>',
     )
   })
 
-  test('images after the first wait to be scrolled to, and keep a size that was given', () => {
+  test('lazy-loads all images but the first, and keeps explicit sizes', () => {
     const html = renderPostMarkdown('![a](1.png) <img src="2.png" width="20" height="10">')
     expect(html).toMatch(/<img src="1.png" alt="a" decoding="async" \/>/)
     expect(html).toMatch(/<img src="2.png" alt="" width="20" height="10" loading="lazy"/)
   })
 
-  test('footnotes are numbered by first use, link both ways, and may be named twice', () => {
+  test('numbers footnotes by first use, with backlinks and repeated references', () => {
     const html = renderPostMarkdown('b[^b]: a[^a] b[^b] none[^none]\n\n[^a]: A\n[^b]: B *b*\n')
     expect(html).toContain('b<sup class="fn"><a href="#fn-1" id="fnref-1">1</a></sup>')
     expect(html).toContain('<li id="fn-1">B <em>b</em> <a href="#fnref-1"')
@@ -345,7 +345,7 @@ test.each([
   ['**甲**乙**丙**', '丙'],
   ['ต่อ**"อ้าง"**ต่อ', '"อ้าง"'],
   ['BUG**（已经）**。', '（已经）'],
-])('words of Eastern Asia are bold whatever stands beside them: %s', (text, words) => {
+])('renders bold next to East Asian characters: %s', (text, words) => {
   const html = renderPostMarkdown(text)
   expect(html).toContain(`<strong>${words}</strong>`)
   expect(html).not.toContain('*')
@@ -355,17 +355,17 @@ test.each([
   ['年。~~甲乙~~Docker **丙：**对', '甲乙'],
   ['速度~~，因为小。~~很**丙：**对', '，因为小。'],
   ['a~~b~~c', 'b'],
-])('words between two tildes are struck out: %s', (text, words) => {
+])('renders double tildes as strikethrough: %s', (text, words) => {
   expect(renderPostMarkdown(text)).toContain(`<del>${words}</del>`)
 })
 
 test.each(['It takes 5~10 minutes or 20~30 seconds', '30~40분, $16~$32', '第1回 ~はじめに~'])(
-  'one tilde is a wave dash: %s',
+  'keeps a single tilde as text: %s',
   (text) => expect(renderPostMarkdown(text)).toContain(text),
 )
 
 test.each(['title', 'script', 'STYLE', 'textarea', 'xmp'])(
-  'the name of the %s tag in a sentence does not take the rest of the text',
+  'escapes an unclosed %s tag in prose',
   (name) => {
     const html = renderPostMarkdown(`Use the <${name}> tag.\n\n- Two **words**`)
     expect(html).toContain(`Use the &lt;${name}&gt; tag.`)
@@ -380,29 +380,29 @@ test.each([
   ['Use <button> or <input>', 'Use &lt;button&gt; or &lt;input&gt;'],
   ['A file begins with <?php and ends with ?>.', 'with &lt;?php and ends with ?&gt;.'],
   ['<On Photography> is a *book*', '&lt;On Photography&gt; is a <em>book</em>'],
-])('words in angle brackets that are no element are shown: %s', (text, shown) => {
+])('escapes angle brackets that are not HTML elements: %s', (text, shown) => {
   expect(renderPostMarkdown(text)).toContain(shown)
 })
 
-test('code of PHP without marks is shown, and so is what follows it', () => {
+test('shows unfenced PHP code and the text after it', () => {
   const html = renderPostMarkdown('Before\n<?php\necho 1;\n\nAfter *it*')
   expect(html).toContain('&lt;?php\necho 1;</p>')
   expect(html).toContain('<p>After <em>it</em></p>')
 })
 
 test.each(['<Tabs>one</Tabs>', '<Badge text="new"> one', '<Badge /> one', 'one <ul><li>two</ul>'])(
-  'elements of other programs, and those whose end HTML leaves out, are none: %s',
+  'does not escape components or elements with optional end tags: %s',
   (text) => expect(renderPostMarkdown(text)).not.toContain('&lt;'),
 )
 
-test('an element that closes itself, as in JSX, ends there', () => {
+test('supports JSX-style self-closing elements', () => {
   const html = renderPostMarkdown('<iframe src="https://a.example/b" />\n\nOne\n\n- two\n')
   expect(html.match(/a\.example/g)).toHaveLength(2)
   expect(html).toContain('</a><p>One</p>')
 })
 
-describe('notes, ids and formulas', () => {
-  test('a note has all its paragraphs, code and lists, also where it begins on the next line', () => {
+describe('Markdown extensions', () => {
+  test('a footnote can have several blocks and start on the next line', () => {
     const html = renderPostMarkdown(
       'Salt[^s] and oil[^o].\n\n[^s]: From\nthe sea.\n\n    Or a mine:\n\n        dig()\n\n[^o]:\n    Of olives.\n\nEnd',
     )
@@ -418,13 +418,13 @@ describe('notes, ids and formulas', () => {
     ['## Own\n{: #mine}', 'mine'],
     ['Own {#mine .x}\n---', 'mine'],
     ['## `a` {#mine}', 'mine'],
-  ])('%j has the id %s, and its words alone are shown', (source, id) => {
+  ])('the heading %j gets the id %s and hides its attribute list', (source, id) => {
     const html = renderPostMarkdown(source)
     expect(html).toContain(` id="${id}">`)
     expect(html).not.toMatch(/[{}]/)
   })
 
-  test('a link to an id of before leads there, unless another heading has it now', () => {
+  test('adds an anchor for a legacy heading id unless the id is in use', () => {
     expect(renderPostMarkdown('## Ink / Pen')).toContain(
       '<h2 id="ink--pen"><span id="ink-pen"></span>',
     )
@@ -438,7 +438,7 @@ describe('notes, ids and formulas', () => {
     ['#git-安装！', 'there'],
     ['#_2', '*Git* 安装'],
     ['#git-安装', 'there'],
-  ])('a link to a heading leads there, as another program names it: %s', (to, words) => {
+  ])('repairs a link to another platform’s heading id: %s', (to, words) => {
     const html = renderPostMarkdown(`[${words}](${to}) [x](#y)\n\n## Git 安装\n\n## End`)
     expect(decodeURI(html)).toContain('<a href="#git-安装">')
     expect(html).toContain('href="#y"')
@@ -449,7 +449,7 @@ describe('notes, ids and formulas', () => {
     expect(html).toContain('<a href="#ví-dụ-đồ-thị">')
   })
 
-  test('attributes of paragraphs, links and pictures are not shown; braces in words and code are', () => {
+  test('removes attribute lists but keeps braces in text and code', () => {
     const html = renderPostMarkdown(
       'Text.\n{: .lead #start}\n\n[a](/b){:rel="x"} ![c](/d.png){: .right} `e`{.js} {f} {.g}\n\n    {: .h}\n',
     )
@@ -459,7 +459,7 @@ describe('notes, ids and formulas', () => {
     expect(html).not.toMatch(/lead|rel=|right/)
   })
 
-  test('terms have their meanings below them, with all their paragraphs, lists and code', () => {
+  test('renders definition lists with block content', () => {
     const html = renderPostMarkdown(
       'Rye\n: A *grain*,\nalso a town.\n: A drink\n\nOat\nBarley\n\n:   For soup:\n\n    - hot\n\n    Or bread.\n\nEnd',
     )
@@ -470,7 +470,7 @@ describe('notes, ids and formulas', () => {
     expect(renderPostMarkdown('She said:\n:) yes\n\n: no')).not.toContain('<dl>')
   })
 
-  test('an abbreviation says what it means wherever it stands, but not within a word or code', () => {
+  test('marks up abbreviations except inside words and code', () => {
     const html = renderPostMarkdown(
       'The *UN*, `UN`, UNO and C++ <b>& UN</b>.\n\n*[UN]: United "Nations"\n*[C++]: A language',
     )
@@ -480,7 +480,7 @@ describe('notes, ids and formulas', () => {
     )
   })
 
-  test('a table has no row for its attributes, and no head where nothing stands in it', () => {
+  test('omits a table’s attribute line and empty header', () => {
     const html = renderPostMarkdown('|  |  |\n|---|---|\n| a | b |\n{: .wide}\n\nEnd')
     expect(html.match(/<tr>/g)).toHaveLength(1)
     expect(html).not.toContain('<thead>')
@@ -489,7 +489,7 @@ describe('notes, ids and formulas', () => {
     )
   })
 
-  test('a formula reads as it is written, once', () => {
+  test('converts MathML to plain HTML without KaTeX’s duplicate', () => {
     const math =
       '<math><semantics><mrow><mi>v</mi><mo>=</mo><mfrac><mi>s</mi><mrow><mn>2</mn><mi>t</mi></mrow></mfrac>' +
       '<msup><mi>e</mi><mn>3</mn></msup></mrow><annotation encoding="application/x-tex">v=s</annotation></semantics></math>'
@@ -499,37 +499,37 @@ describe('notes, ids and formulas', () => {
     )
   })
 
-  test('first words have no numbers of notes, nor the notes', () => {
+  test('excerpts omit footnotes and their references', () => {
     const html = renderPostMarkdown('Salt[^s].\n\n[^s]: From\n\n    the sea.')
     expect(leadText(html)).toBe('Salt.')
   })
 })
 
-describe('a comment', () => {
+describe('renderCommentMarkdown', () => {
   test.each([
     ['<T> is **bold**', '&lt;T&gt; is <strong>bold</strong>'],
     ['<div>*a*', '&lt;div&gt;<em>a</em>'],
     ['<!-- a --> `b`', '&lt;!-- a --&gt; <code>b</code>'],
     ['<pre>\n*a*', '&lt;pre&gt;<br /><em>a</em>'],
-  ])('%j: angle brackets are words, and Markdown behind them works', (source, html) => {
+  ])('escapes angle brackets and renders the Markdown after them: %j', (source, html) => {
     expect(renderCommentMarkdown(source)).toBe(`<p>${html}</p>\n`)
   })
 
-  test("links are marked as a stranger's", () => {
+  test('marks links as nofollow ugc', () => {
     expect(renderCommentMarkdown('[x](https://a.example) https://b.example')).toBe(
       '<p><a href="https://a.example" rel="nofollow ugc noopener">x</a> ' +
         '<a href="https://b.example" rel="nofollow ugc noopener">https://b.example</a></p>\n',
     )
   })
 
-  test('HTML is shown as it was typed, line ends are kept', () => {
+  test('escapes HTML and keeps line breaks', () => {
     expect(renderCommentMarkdown('if a <b> c\nd')).toBe('<p>if a &lt;b&gt; c<br />d</p>\n')
     expect(renderCommentMarkdown('<div>\nx\n</div>')).toBe(
       '<p>&lt;div&gt;<br />x<br />&lt;/div&gt;</p>\n',
     )
   })
 
-  test('emphasis, code, lists and quotations are Markdown', () => {
+  test('supports emphasis, code, lists and blockquotes', () => {
     const html = renderCommentMarkdown('*a* **b** `c` ~~d~~\n\n- e\n\n1. f\n\n> g\n')
     for (const part of ['<em>a</em>', '<strong>b</strong>', '<code>c</code>', '<del>d</del>']) {
       expect(html).toContain(part)
@@ -539,7 +539,7 @@ describe('a comment', () => {
     }
   })
 
-  test('headings, tables, pictures and notes are plain: words in bold, text as typed, a link', () => {
+  test('reduces headings to bold, images to links, and tables and alerts to text', () => {
     expect(renderCommentMarkdown('# a')).toBe('<p><strong>a</strong></p>\n')
     expect(renderCommentMarkdown('|a|\n|-|\n|b|')).toBe('<p>|a|<br />|-|<br />|b|</p>\n')
     expect(renderCommentMarkdown('![a](https://b.example/c.png)')).toBe(
@@ -556,13 +556,13 @@ describe('a comment', () => {
     ['《**书**》和**《另一本》**。', '《<strong>书</strong>》和<strong>《另一本》</strong>。'],
     ['用__attr__修饰，**注意：**对于', '用__attr__修饰，<strong>注意：</strong>对于'],
     ['a**"b"**c 2 ** 3 ** 4', 'a**&quot;b&quot;**c 2 ** 3 ** 4'],
-  ])('marks of emphasis beside letters without blanks between words: %s', (source, html) => {
+  ])('parses emphasis in CJK text: %s', (source, html) => {
     for (const render of [renderPostMarkdown, renderCommentMarkdown]) {
       expect(render(source).replaceAll('&quot;', '"')).toContain(html.replaceAll('&quot;', '"'))
     }
   })
 
-  test('an address ends where a Chinese sentence goes on', () => {
+  test('ends an autolink at CJK punctuation', () => {
     const html = renderPostMarkdown(
       '请看 https://example.org/a?b=c。然后（https://example.org/页）继续',
     )
@@ -572,7 +572,7 @@ describe('a comment', () => {
     expect(inBrackets).toContain('>https://example.org/a_(b)を</a>)を、見る')
   })
 
-  test('code in a fence is in colours, as much of it as is soon done; the rest is plain', () => {
+  test('highlights code until the budget is used up', () => {
     const html = renderCommentMarkdown('```js\nconst a = "<b>"\n```')
     expect(html).toContain('<code class="language-js"><span class="hljs-keyword">const</span>')
     expect(html).toContain('&lt;b&gt;')
@@ -582,8 +582,8 @@ describe('a comment', () => {
   })
 })
 
-describe('texts made to take long', () => {
-  test('a long text is searched once for what may begin a block, not once for each paragraph', () => {
+describe('lineStart', () => {
+  test('searches only the current paragraph', () => {
     const note = /\n {0,3}\[\^/
     expect(lineStart('ne line\n[^a]: a note\n\nMore', note)).toBe(8)
     expect(lineStart('ne line\n \n[^a]: a note', note)).toBeUndefined()

@@ -27,13 +27,13 @@ function sizes(bytes: Uint8Array | Error | undefined): {
   return { put: (html) => made.put(html), reads: () => reads }
 }
 
-describe('sizes of pictures', () => {
+describe('image dimensions', () => {
   test.each([
     ['PNG', png, { width: 3, height: 2 }],
     ['GIF', gif, { width: 5, height: 4 }],
     ['SVG, by its view box', svg, { width: 40, height: 20 }],
     ['WebP', webp, { width: 30, height: 20 }],
-    ['JPEG that lies on its side', rotatedJpeg, { width: 4, height: 8 }],
+    ['rotated JPEG', rotatedJpeg, { width: 4, height: 8 }],
   ])('are read from the first bytes: %s', (_name, bytes, size) => {
     expect(readImageSize(bytes)).toEqual(size)
   })
@@ -44,7 +44,7 @@ describe('sizes of pictures', () => {
     expect(readImageSize(new Uint8Array(0))).toBeUndefined()
   })
 
-  test('stand in the text, once read, for ever', async () => {
+  test('are added to the HTML and cached', async () => {
     const { put, reads } = sizes(png)
     const html = `<p>${own} and ${own}</p>`
     const sized = own.replace(' alt=', ' width="3" height="2" alt=')
@@ -53,14 +53,14 @@ describe('sizes of pictures', () => {
     expect(reads()).toBe(1)
   })
 
-  test('that an author gave stay, and pictures elsewhere are not asked for', async () => {
+  test('are not looked up for remote images or those with an explicit size', async () => {
     const { put, reads } = sizes(png)
     const html = `${own.replace(' alt=', ' width="100" alt=')}<img src="https://e.example/x.png" alt="" />`
     expect(await put(html)).toEqual({ html, isWhole: true })
     expect(reads()).toBe(0)
   })
 
-  test('of a text of a thousand pictures are read for the first hundred', async () => {
+  test('are looked up for at most 100 images per post', async () => {
     const { put, reads } = sizes(png)
     const many = Array.from({ length: 1_000 }, (_, n) =>
       own.replace(hash, String(n).padStart(64, '0')),
@@ -69,7 +69,7 @@ describe('sizes of pictures', () => {
     expect(reads()).toBe(imageLookupsMax)
   })
 
-  test('that cannot be read now are read the next time the post is shown', async () => {
+  test('are retried on the next render after a read error', async () => {
     let bytes: Uint8Array | Error = new Error('away')
     const rendered = createRenderedPosts({
       clock: createVirtualClock(),

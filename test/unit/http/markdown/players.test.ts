@@ -1,4 +1,4 @@
-/** Videos, maps and posts of other sites: a card, and nothing of theirs before a click. */
+/** Third-party embeds are cards that load nothing before a click. */
 
 import { describe, expect, test } from 'vitest'
 
@@ -53,7 +53,7 @@ test.each([
   ['https://www.instagram.com/p/CxOWiQNP2MO/', 'https://www.instagram.com/p/CxOWiQNP2MO/embed/'],
   ['https://gist.github.com/ann/123456', 'https://gist.github.com/ann/123456.pibb'],
   ['https://codepen.io/ann/pen/abcDEF', 'https://codepen.io/ann/embed/abcDEF?default-tab=result'],
-])('%s is shown from %s', (address, shown) => {
+])('%s is embedded as %s', (address, shown) => {
   expect(findEmbedCard(address)?.frame).toBe(shown)
 })
 
@@ -67,17 +67,17 @@ test.each([
   'https://www.google.com/search?q=maps',
   'https://blog.example/@ann/hello',
   'javascript:alert(1)//youtu.be/jNQXAC9IVRw',
-])('%s is a link as any other', (address) => {
+])('%s is not embedded', (address) => {
   expect(findEmbedCard(address)).toBeUndefined()
 })
 
-describe('in a post', () => {
+describe('embeds in a post', () => {
   const card = `<p><a class="embed" href="${video}" data-card="film" data-frame="${frame}">Video on YouTube</a></p>`
 
   test.each([
     ['alone', video],
     ['between lines of a paragraph', `Before\n<${video}>\nafter`],
-  ])('an address on a line of its own, %s, is a card', (_where, source) => {
+  ])('a URL on its own line becomes a card (%s)', (_where, source) => {
     expect(renderPostMarkdown(source)).toContain(card)
   })
 
@@ -90,13 +90,13 @@ describe('in a post', () => {
     )
   })
 
-  test('the name of a player is no title, and a picture stays a picture', () => {
+  test('a generic player title is dropped, and ordinary images are unaffected', () => {
     const pasted = `<iframe src="${video}" title="YouTube video player"></iframe>`
     expect(renderPostMarkdown(pasted)).not.toContain('title=')
     expect(renderPostMarkdown('![Boats](https://example.org/boats.jpg)')).toContain('<img')
   })
 
-  test('a post on Bluesky that cannot be framed is a card that leads there, in the words of the blog', async () => {
+  test('a Bluesky handle URL becomes a translated link card without an iframe', async () => {
     const app = openTestApp()
     await app.blog.changeSettings({ language: 'de' }, 'ann')
     const body = 'See:\n\nhttps://bsky.app/profile/ann.example/post/3kabc'
@@ -106,13 +106,13 @@ describe('in a post', () => {
     expect(answer.headers.get('content-security-policy')).not.toContain('frame-src')
   })
 
-  test('an address within a sentence, in code and in a comment is what it was', () => {
+  test('URLs in sentences, code and comments are not embedded', () => {
     const texts = [`See ${video}`, `\`\`\`\n${video}\n\`\`\``, `    ${video}`]
     for (const source of texts) expect(renderPostMarkdown(source)).not.toContain('data-frame')
     expect(renderCommentMarkdown(video)).toContain(`>${video}</a>`)
   })
 
-  test('no author can have another page framed', () => {
+  test('authors cannot set their own iframe URL', () => {
     const own = 'data-frame="https://evil.example/"'
     const html = renderPostMarkdown(
       `<a ${own} href="/x">x</a> <a class="embed" ${own} href="/x">x</a>`,
@@ -121,7 +121,7 @@ describe('in a post', () => {
     expect(collectFrameSources(html)).toEqual([])
   })
 
-  test('its page may frame that video and nothing else; a feed has a plain link', async () => {
+  test('the CSP allows only the embedded video, and feeds get a plain link', async () => {
     const app = openTestApp()
     await app.blog.posts.create({ title: 'Seen', body: video, status: 'published' }, { by: 'ann' })
     await app.blog.posts.create({ title: 'Plain', body: 'x', status: 'published' }, { by: 'ann' })
@@ -137,7 +137,7 @@ describe('in a post', () => {
   })
 })
 
-test('what a frame says to browsers without frames is not shown beside its card', () => {
+test('an iframe’s fallback content is removed', () => {
   const pen = 'See <a href="https://codepen.io/a/pen/abcDEF">Boats</a> on <b>CodePen</b>.'
   const frame = '<iframe src="https://codepen.io/a/embed/abcDEF">'
   expect(renderPostMarkdown(`${frame}${pen}</iframe>\n\nAfter`)).toBe(
@@ -145,11 +145,17 @@ test('what a frame says to browsers without frames is not shown beside its card'
   )
 })
 
-test.each(['audio', 'video'])('%s that names its file in a source element is not lost', (name) => {
-  for (const file of [`/media/${'a'.repeat(64)}/a.mp4`, 'https://other.example/a.mp4?a=1&amp;b']) {
-    const sources = `<source type="x" src="${file}"><source src="/b.ogg">Not played.`
-    expect(renderPostMarkdown(`<${name} controls>${sources}</${name}>`)).toBe(
-      renderPostMarkdown(`<${name} src="${file}"></${name}>`),
-    )
-  }
-})
+test.each(['audio', 'video'])(
+  'the %s element takes its src from a nested source element',
+  (name) => {
+    for (const file of [
+      `/media/${'a'.repeat(64)}/a.mp4`,
+      'https://other.example/a.mp4?a=1&amp;b',
+    ]) {
+      const sources = `<source type="x" src="${file}"><source src="/b.ogg">Not played.`
+      expect(renderPostMarkdown(`<${name} controls>${sources}</${name}>`)).toBe(
+        renderPostMarkdown(`<${name} src="${file}"></${name}>`),
+      )
+    }
+  },
+)

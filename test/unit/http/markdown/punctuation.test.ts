@@ -1,4 +1,4 @@
-/** Quotation marks, dashes and ellipses of print, by the language of the text. */
+/** Smart quotes, dashes and ellipses by language. */
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
@@ -37,7 +37,7 @@ test.each([
   ['ja', `彼は"これは'海'だ"と言った...それだけ`, '彼は「これは『海』だ」と言った…それだけ'],
   ['zh-Hans', '他说："你好。"', '他说：“你好。”'],
   ['sv', 'Han sa "hej" och "då"', 'Han sa ”hej” och ”då”'],
-])('%s: %s', (language, typed, printed) => {
+])('applies smart punctuation in %s: %s', (language, typed, printed) => {
   expect(set(renderPostMarkdown(typed), language)).toBe(inPost(`<p>${printed}</p>\n`))
 })
 
@@ -49,18 +49,18 @@ test.each([
   ['en', '[a](/b "it\'s -- so") ![it\'s "so"](/c.png)'],
   ['ja', 'File "a.txt" not found と出た'],
   ['he', 'צה"ל ו"שלום"'],
-])('%s: stays as it was typed: %s', (language, typed) => {
+])('leaves punctuation unchanged in %s: %s', (language, typed) => {
   const html = renderPostMarkdown(typed)
   expect(set(html, language)).toBe(inPost(html))
 })
 
-test('a part in another language has its own marks, and a quotation ends with its paragraph', () => {
+test('smart quotes follow lang attributes and reset at each paragraph', () => {
   expect(set('<p><i lang="de"><i>"ja"</i> "nein"</i> "yes</p><p>5" tall</p>')).toBe(
     inPost('<p><i lang="de"><i>„ja“</i> „nein“</i> “yes</p><p>5" tall</p>'),
   )
 })
 
-test('nothing but these marks ever changes: no element, attribute or word', () => {
+test('smart punctuation never changes tags, attributes or words', () => {
   const parts = ['"', "'", '-', '.', ' ', 'a', '1', '*', '`', '$', '&', '<', '\n\n', '[a](/"b)']
   const rest = (html: string): string => html.replace(/&quot;|&#39;|["'.“”‘’–—…-]/g, '')
   const tags = (html: string): unknown => html.match(/<[^>]*>/g)
@@ -73,7 +73,7 @@ test('nothing but these marks ever changes: no element, attribute or word', () =
   )
 })
 
-test('pages have them in titles and texts, not in comments, and not where the theme says so', async () => {
+test('smart punctuation applies to titles and bodies, skips comments, and can be disabled', async () => {
   const app = openTestApp()
   const text = { title: "Ola's boat", slug: 'boat', body: 'She is "old".' }
   const { post } = await app.blog.posts.create({ ...text, status: 'published' }, { by: 'ed' })

@@ -17,7 +17,7 @@ let folder: string
 let file: URL
 let compiled: CompiledSources
 
-/** Workers run what is compiled: this compiles the renderer alone. */
+/** Workers need JavaScript, so compile the renderer. */
 beforeAll(() => {
   compiled = compileSources([
     'src/http/markdown',
@@ -35,8 +35,8 @@ afterAll(() => {
   compiled.remove()
 })
 
-describe('long texts', () => {
-  test('are rendered in a worker, each asker gets its own', async () => {
+describe('createRenderWorker', () => {
+  test('returns the right result to each concurrent caller', async () => {
     const worker = createRenderWorker({ clock: createVirtualClock(), log }, { file })
     const sources = ['# One', '*two*', '`three`']
     expect(await Promise.all(sources.map((source) => worker.render(source)))).toEqual([
@@ -46,7 +46,7 @@ describe('long texts', () => {
     ])
   })
 
-  test('that take too long end with their worker, and the next text gets a new one', async () => {
+  test('terminates the worker on a timeout and starts a new one', async () => {
     const clock = createVirtualClock()
     const worker = createRenderWorker({ clock, log }, { file, msMax: 1_000 })
     await worker.render('warm')
@@ -58,7 +58,7 @@ describe('long texts', () => {
     expect(await next).toBe('<p><em>next</em></p>\n')
   })
 
-  test('do not count the time that a busy machine takes to start the worker', async () => {
+  test('excludes worker startup from the timeout', async () => {
     const clock = createVirtualClock()
     const worker = createRenderWorker({ clock, log }, { file, msMax: 1_000 })
     const first = worker.render('*first*')
@@ -68,14 +68,14 @@ describe('long texts', () => {
     await worker.close()
   })
 
-  test('are rendered here where no worker can start', async () => {
+  test('renders on the main thread if no worker can start', async () => {
     const missing = pathToFileURL('no/such/worker.js')
     const worker = createRenderWorker({ clock: createVirtualClock(), log }, { file: missing })
     expect(await worker.render('*a*')).toBe('<p><em>a</em></p>\n')
     expect(await worker.render('*b*')).toBe('<p><em>b</em></p>\n')
   })
 
-  test('do not keep a process alive that has nothing else to do', async () => {
+  test('does not keep the process alive', async () => {
     const script = join(folder, 'render-one.js')
     writeFileSync(
       script,
@@ -95,7 +95,7 @@ describe('long texts', () => {
     expect(output).toBe('<p><em>a</em></p>\n\n')
   })
 
-  test('are refused once closed, those under way included; closing twice is closing once', async () => {
+  test('rejects pending and new tasks after close, which is idempotent', async () => {
     const clock = createVirtualClock()
     const worker = createRenderWorker({ clock, log }, { file })
     await worker.render('warm')

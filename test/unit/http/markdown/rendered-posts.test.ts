@@ -5,7 +5,7 @@ import { expect, test } from 'vitest'
 import { createRenderedPosts } from '../../../../src/http/markdown/rendered-posts.ts'
 import { createVirtualClock } from '../../../support/virtual-clock.ts'
 
-test('texts that are asked for together are rendered one in each turn of the event loop', async () => {
+test('concurrent posts are rendered one per event loop turn', async () => {
   const turns: (() => void)[] = []
   const posts = createRenderedPosts({
     clock: { ...createVirtualClock(), afterTurn: (task) => void turns.push(task) },

@@ -18,8 +18,8 @@ async function articleOf(input: PostInput): Promise<string> {
   return articleAt(app, 'tides')
 }
 
-describe('above and below a post', () => {
-  test('the summary stands below the title, unless the text begins with it', async () => {
+describe('a post’s header and footer', () => {
+  test('show the summary unless the body begins with it', async () => {
     const body = 'The sea *comes* twice a day, and goes as often.'
     expect(await articleOf({ body, summary: 'On <b>water</b>' })).toContain(
       '<p class="standfirst p-summary" dir="auto">On &lt;b&gt;water&lt;/b&gt;</p>',
@@ -29,19 +29,19 @@ describe('above and below a post', () => {
     }
   })
 
-  test('a longer text says how long it takes, also without blanks between its words', async () => {
+  test('show the reading time of longer posts, including CJK text', async () => {
     expect(await articleOf({ body: 'ebb and flow '.repeat(310) })).toContain('· 4 min read<')
     expect(await articleOf({ body: '潮起潮落'.repeat(350) })).toContain('· 3 min read<')
     expect(await articleOf({ body: 'Ebb and flow.' })).not.toContain('min read')
   })
 
-  test('“Share” needs no script and no other site', async () => {
+  test('use a plain mailto link for sharing', async () => {
     expect(await articleOf({ title: 'Ebb & flow+' })).toContain(
       'href="mailto:?subject=Ebb%20%26%20flow%2B&amp;body=https%3A%2F%2Fblog.example%2Fposts%2Ftides"',
     )
   })
 
-  test('other sites can read who wrote it and when, and what it answers', async () => {
+  test('have microformats for the author, date and reply target', async () => {
     const body = '↩ [a](<https://a.example/>)\n\nSo it is.\n\n★ [b](https://b.example/)'
     const article = await articleOf({ body, author: 'Ann' })
     const properties = article.match(/(?<=class="[^"]*)\b(?:h|p|u|e|dt)-[a-z-]+/g) ?? []
@@ -51,7 +51,7 @@ describe('above and below a post', () => {
     expect(article).toContain('<a class="u-in-reply-to" href="https://a.example/">')
   })
 
-  test('the picture of “About me” stands beside the name only where one author writes', async () => {
+  test('show the portrait only on a single-author blog', async () => {
     const app = openTestApp()
     await app.blog.changeSettings({ aboutPicture: '/ann.png' }, 'ann')
     await publish(app, { slug: 'own', author: 'Ann' })

@@ -8,7 +8,7 @@ describe('rendering', () => {
     vi.restoreAllMocks()
   })
 
-  test('a page of any kind runs in no AsyncLocalStorage, which would burden every promise', async () => {
+  test('never uses AsyncLocalStorage, which would slow down every promise', async () => {
     const run = vi.spyOn(AsyncLocalStorage.prototype, 'run')
     const app = openTestApp()
     await fillSampleBlog(app.blog)

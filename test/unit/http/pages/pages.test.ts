@@ -61,31 +61,28 @@ describe('every page', () => {
     },
   )
 
-  test.each(pages)(
-    '%s asks no other host, and runs at most one script, for its form and its code',
-    async (path) => {
-      const response = await app.get(path)
-      const html = await response.text()
-      const policy = response.headers.get('content-security-policy') ?? ''
-      expect(policy).not.toContain('unsafe')
-      expect(policy).toContain("frame-ancestors 'none'")
-      const scripts = [...html.matchAll(/<script(?! type="application\/ld\+json")[^>]*>/g)]
-      const isPost = path.startsWith('/posts/') && response.status === 200
-      const name = isPost ? 'comments' : html.includes('<pre') ? 'code' : undefined
-      expect(
-        scripts.map(
-          ([script]) => /^<script src="\/assets\/(\w+)\.[\w-]+\.js" defer>$/.exec(script)?.[1],
-        ),
-      ).toEqual(name === undefined ? [] : [name])
-      expect(policy).toMatch(name === undefined ? /script-src (?!'self')/ : /script-src 'self'/)
-      expect(html).not.toMatch(/<[^>]* style=/)
-      expect(html).toMatch(/<link rel="icon" href="\/assets\//)
-      expect(response.headers.get('x-content-type-options')).toBe('nosniff')
-      expect(response.headers.get('referrer-policy')).toBeTruthy()
-    },
-  )
+  test.each(pages)('%s has a strict CSP and at most one local script', async (path) => {
+    const response = await app.get(path)
+    const html = await response.text()
+    const policy = response.headers.get('content-security-policy') ?? ''
+    expect(policy).not.toContain('unsafe')
+    expect(policy).toContain("frame-ancestors 'none'")
+    const scripts = [...html.matchAll(/<script(?! type="application\/ld\+json")[^>]*>/g)]
+    const isPost = path.startsWith('/posts/') && response.status === 200
+    const name = isPost ? 'comments' : html.includes('<pre') ? 'code' : undefined
+    expect(
+      scripts.map(
+        ([script]) => /^<script src="\/assets\/(\w+)\.[\w-]+\.js" defer>$/.exec(script)?.[1],
+      ),
+    ).toEqual(name === undefined ? [] : [name])
+    expect(policy).toMatch(name === undefined ? /script-src (?!'self')/ : /script-src 'self'/)
+    expect(html).not.toMatch(/<[^>]* style=/)
+    expect(html).toMatch(/<link rel="icon" href="\/assets\//)
+    expect(response.headers.get('x-content-type-options')).toBe('nosniff')
+    expect(response.headers.get('referrer-policy')).toBeTruthy()
+  })
 
-  test.each(pages)('%s brings its stylesheet along, and no other would be let in', async (path) => {
+  test.each(pages)('%s inlines one stylesheet and allows only its hash', async (path) => {
     const response = await app.get(path)
     const styles = [...(await response.text()).matchAll(/<style>(.*?)<\/style>/gs)]
     expect(styles).toHaveLength(1)
@@ -96,21 +93,21 @@ describe('every page', () => {
     expect(policy.split('; ')).toContain(`style-src 'sha256-${hash}'`)
   })
 
-  test('the stylesheet is a file, too, which a browser keeps for good', async () => {
+  test('the stylesheet is also served as an immutable file', async () => {
     const { path } = loadAssets().stylesheet
     const file = await app.get(path)
     expect(file.headers.get('cache-control')).toContain('immutable')
     expect(await read('/')).toContain(`<style>${await file.text()}</style>`)
   })
 
-  test('the colours that a browser shows around a page are those of the page', async () => {
+  test('theme-color matches the page background', async () => {
     const css = loadAssets().stylesheet.bytes.toString()
     const papers = [...css.matchAll(/--paper: (#[0-9a-f]+)/g)].map((match) => match[1])
     const named = [...(await read('/')).matchAll(/name="theme-color"[^>]*content="([^"]*)"/g)]
     expect(named.map((match) => match[1])).toEqual(papers.slice(0, 2))
   })
 
-  test('whoever subscribes gets an address to copy, and no XML; so for a tag', async () => {
+  test('the site and tag subscribe pages show a feed URL to copy', async () => {
     const html = await read('/subscribe')
     expect(html).toContain('value="https://blog.example/feed.atom"')
     expect(await findHtmlErrors(html)).toEqual([])
@@ -123,15 +120,18 @@ describe('every page', () => {
   test.each([
     ['## A|### B|### C', ['A', 'B', 'C']],
     ['## A|### B|## C|## D', ['A', 'C', 'D']],
-  ])('the contents have subheadings only where headings are few: %s', async (outline, listed) => {
-    const own = openTestApp()
-    const body = outline.replaceAll('|', `\n\n${'word '.repeat(500)}\n\n`)
-    await own.blog.posts.create({ title: 'Long', body, status: 'published' }, { by: 'ann' })
-    const [, contents = ''] = (await (await own.get('/posts/long')).text()).split('class="toc"')
-    expect(contents.match(/(?<=dir="auto">)\w(?=<\/a>)/g)).toEqual(listed)
-  })
+  ])(
+    'the table of contents includes h3 only if there are few h2 headings: %s',
+    async (outline, listed) => {
+      const own = openTestApp()
+      const body = outline.replaceAll('|', `\n\n${'word '.repeat(500)}\n\n`)
+      await own.blog.posts.create({ title: 'Long', body, status: 'published' }, { by: 'ann' })
+      const [, contents = ''] = (await (await own.get('/posts/long')).text()).split('class="toc"')
+      expect(contents.match(/(?<=dir="auto">)\w(?=<\/a>)/g)).toEqual(listed)
+    },
+  )
 
-  test('a long post has its headings beside it, a short one has not', async () => {
+  test('only long posts have a table of contents', async () => {
     const own = openTestApp()
     const body = ['One', 'Two <b>', 'Three'].map((words) => `## ${words}\n\n${'word '.repeat(500)}`)
     const long = {
@@ -151,14 +151,14 @@ describe('every page', () => {
     expect(await (await own.get('/posts/brief')).text()).not.toContain('class="toc"')
   })
 
-  test('an empty blog leads its owner to the editor and to the import', async () => {
+  test('an empty blog links to the editor and the import', async () => {
     const html = await (await openTestApp().get('/')).text()
     expect(html).toContain('href="/admin/posts/new"')
     expect(html).toContain('href="/admin/import"')
     expect(await findHtmlErrors(html)).toEqual([])
   })
 
-  test('the archive of a blog in its first year names its posts, not its months alone', async () => {
+  test('an archive with a single year lists its posts', async () => {
     const own = openTestApp()
     const post = { title: 'Hello', slug: 'hello', body: 'x', status: 'published' } as const
     await own.blog.posts.create(post, { by: 'ann' })
@@ -168,7 +168,7 @@ describe('every page', () => {
     expect(await findHtmlErrors(html)).toEqual([])
   })
 
-  test('a blog that nobody has set up says where the link for that is', async () => {
+  test('a blog without an account points to the setup link', async () => {
     const setup: SetupOffer = {
       isOpen: () => true,
       stateOf: () => 'open',
@@ -181,8 +181,8 @@ describe('every page', () => {
   })
 })
 
-describe('the front page', () => {
-  test('shows the newest five with date line, tags joined by " + " and comments where there are any', async () => {
+describe('the home page', () => {
+  test('shows the five newest posts with dates, tags and comment counts', async () => {
     const html = await read('/')
     expect(html.match(/<article class="entry">/g)).toHaveLength(5)
     expect(html).toContain(
@@ -193,7 +193,7 @@ describe('the front page', () => {
     expect(html.match(/class="count"/g)).toHaveLength(1)
   })
 
-  test('cuts a long post at a block, with a link that names it, and stays light', async () => {
+  test('truncates a long post with a labelled link and stays under 25 kB', async () => {
     const response = await app.get('/', { 'accept-encoding': 'gzip' })
     // A front page may weigh 30 kB, with five posts and its stylesheet.
     expect((await response.arrayBuffer()).byteLength).toBeLessThan(25_000)
@@ -203,7 +203,7 @@ describe('the front page', () => {
     expect(html).not.toContain('Continue reading A short note')
   })
 
-  test('links its pages both ways, in the text and in the head', async () => {
+  test('has prev, next and canonical links', async () => {
     const html = await read('/?page=2')
     expect(html).toContain('<link rel="prev" href="/">')
     expect(html).toContain('<link rel="next" href="/?page=3">')
@@ -211,15 +211,15 @@ describe('the front page', () => {
     expect(await read('/?page=3')).not.toContain('rel="next"')
   })
 
-  test('has no id twice though two posts have the same headings', async () => {
+  test('removes ids from post bodies to avoid duplicates', async () => {
     const html = await read('/')
     expect(html).toContain('/posts/everything#fn-1')
     expect(html).not.toContain('id="fn-1"')
   })
 })
 
-describe('a post', () => {
-  test('has its head: title, canonical, feeds, OpenGraph, two theme colours', async () => {
+describe('a post page', () => {
+  test('has a title, canonical URL, feeds, Open Graph tags and theme colours', async () => {
     const html = await read('/posts/everything')
     for (const part of [
       '<title>Everything at once &amp; more : Ring of Keys</title>',
@@ -250,7 +250,7 @@ describe('a post', () => {
     expect(response.headers.get('content-security-policy')).toContain(`'sha256-${hash}'`)
   })
 
-  test('shows comments as nested lists of articles with permalinks, and nothing held', async () => {
+  test('shows only approved comments, as nested lists', async () => {
     const html = await read('/posts/everything')
     expect(html).toContain('>4 comments</h2>')
     expect(html.match(/<article id="comment-/g)).toHaveLength(4)
@@ -260,7 +260,7 @@ describe('a post', () => {
     expect(html).not.toContain('me@example.org')
   })
 
-  test('says that comments could not be read, not that there are none', async () => {
+  test('shows a notice if comments cannot be loaded', async () => {
     const broken = openTestApp()
     await fillSampleBlog(broken.blog)
     broken.blog.failing.set('comments.ofPost', new OperationError('BLOG_TIMEOUT', 'late'))
@@ -271,7 +271,7 @@ describe('a post', () => {
     expect(await findHtmlErrors(html)).toEqual([])
   })
 
-  test('weighs less than 14 kB gzipped, its stylesheet in it (text of ordinary length)', async () => {
+  test('is under 14 kB gzipped, including the stylesheet', async () => {
     const response = await app.get('/posts/everything', { 'accept-encoding': 'gzip' })
     expect((await response.arrayBuffer()).byteLength).toBeLessThan(14_000)
   })
@@ -282,7 +282,7 @@ describe('a post', () => {
     expect(html).toMatch(/<a href="\/posts\/everything" rel="next">/)
   })
 
-  test('under an old slug or address redirects for good', async () => {
+  test('redirects permanently from an old slug or alias', async () => {
     const moved = openTestApp()
     const own = await fillSampleBlog(moved.blog)
     await moved.blog.posts.save(
@@ -304,7 +304,7 @@ describe('a post', () => {
     }
   })
 
-  test('deleted is 410, a draft or a future one 404, in the dress of the site', async () => {
+  test('is a 410 if deleted and a 404 if draft or scheduled', async () => {
     const own = openTestApp()
     const { blog, clock } = own
     const add = async (slug: string, more: object): Promise<string> =>
@@ -331,7 +331,7 @@ describe('a post', () => {
   })
 
   test.each(['..%2f..%2fetc%2fpasswd', '%2e%2e%2f', 'a%00b', 'a%5cb', '%E0%A4%A', 'x'.repeat(500)])(
-    'a slug that could be none is 404 without asking the store: %s',
+    'is a 404 without a store lookup for an invalid slug: %s',
     async (slug) => {
       const own = openTestApp()
       const response = await own.get(`/posts/${slug}`)
@@ -341,6 +341,6 @@ describe('a post', () => {
   )
 })
 
-test('ids of the sample blog are known to the tests', () => {
+test('the sample blog fixture returns its post ids', () => {
   expect(ids.size).toBeGreaterThan(10)
 })

@@ -47,23 +47,23 @@ describe('related posts', () => {
     await write('Untagged', [], '05-03')
   })
 
-  test('rare tags count for more than frequent ones, two more than one', async () => {
+  test('rank by the number and rarity of shared tags', async () => {
     expect((await of('Rings')).slice(0, 2)).toEqual(['Keys', 'Buckets'])
     expect(await of('Keys')).toEqual(['Rings', 'Buckets'])
   })
 
-  test('of equals the one whose title sounds alike goes first, then the nearest in time', async () => {
+  test('break ties by title similarity, then by closeness in time', async () => {
     await write('Note 7, continued', ['notes'], '09-01')
     expect((await of('Note 7'))[0]).toBe('Note 7, continued')
     expect(new Set((await of('Note 7')).slice(1, 3))).toEqual(new Set(['Note 6', 'Note 8']))
   })
 
-  test('nothing is related to what shares no tag with anything', async () => {
+  test('are empty for a post that shares no tags', async () => {
     expect([await of('Alone'), await of('Untagged')]).toEqual([[], []])
     expect(blog.calls.get('listings.page') ?? 0).toBe(0)
   })
 
-  test('a post of a hundred tags costs as many reads as one of three, and none for a minute', async () => {
+  test('read at most three tag listings and are cached for a minute', async () => {
     const tags = Array.from({ length: 100 }, (_, n) => `t${n}`)
     await write('Much', tags, '06-01')
     await write('More', tags, '06-02')
@@ -76,7 +76,7 @@ describe('related posts', () => {
     expect(blog.calls.get('listings.page')).toBe(2 * relatedTags)
   })
 
-  test('with the listings away a post has none, or those that were known', async () => {
+  test('fall back to the cached result, or none, if listings are unreadable', async () => {
     blog.failing.set('listings.page', new OperationError('BLOG_UNAVAILABLE', 'gone'))
     expect(await of('Keys')).toEqual([])
     blog.failing.clear()
@@ -86,7 +86,7 @@ describe('related posts', () => {
     expect(await of('Keys')).toEqual(['Rings', 'Buckets'])
   })
 
-  test('a post taken back here is named below no other, whatever is remembered', async () => {
+  test('omit a deleted post despite cached results', async () => {
     const app = openTestApp()
     const write = (title: string): Promise<unknown> =>
       app.blog.posts.create(

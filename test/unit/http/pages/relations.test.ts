@@ -5,7 +5,7 @@ import { openTestApp } from '../../../support/test-app.ts'
 /** Text of a page without tags. */
 const words = (html: string): string => html.replace(/<[^>]+>/g, ' ').replace(/\s+/g, ' ')
 
-test('readers see who mentions a post, the parts of its series and its translations', async () => {
+test('a post page shows its backlinks, series and translations', async () => {
   const { blog, get } = openTestApp()
   const write = async (title: string, input: PostInput = {}): Promise<void> => {
     await blog.posts.create({ title, status: 'published', ...input }, { by: 'ann' })
@@ -43,7 +43,7 @@ test('readers see who mentions a post, the parts of its series and its translati
   expect(await read('/posts/three')).not.toContain('Mentioned in')
 })
 
-test('a page that is cached shows a new mention at once', async () => {
+test('a new backlink invalidates the cached page', async () => {
   const { blog, get } = openTestApp()
   const by = { by: 'ann' }
   await blog.posts.create({ title: 'Target', status: 'published' }, by)

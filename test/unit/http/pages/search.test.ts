@@ -21,7 +21,7 @@ interface Stage extends TestApp {
   readonly search: Search
   readonly threads: SearchThreads
   publish(title: string, body: string, more?: object): Promise<void>
-  /** The page of a question, and its status. */
+  /** Requests the search page. */
   page(
     query: string,
   ): Promise<{ readonly status: number; readonly html: string; readonly response: Response }>
@@ -63,12 +63,12 @@ function stage(): Stage {
 
 async function started(on: Stage): Promise<Stage> {
   on.search.start()
-  await until('the archive is read', 10_000, () => on.search.state().isWhole)
+  await until('the index is built', 10_000, () => on.search.state().isWhole)
   return on
 }
 
 describe('/search', () => {
-  test('shows what was found with its place, title and tags, marked', async () => {
+  test('shows titles, snippets and tags, with matches highlighted', async () => {
     const on = stage()
     await on.publish('The otter', 'An **otter** swims in the river.', { tags: ['animals'] })
     await on.publish('Tea', 'A cup of tea.')
@@ -82,13 +82,13 @@ describe('/search', () => {
     expect(html).not.toContain('cup of tea')
   })
 
-  test('nobody is sent there by a search engine', async () => {
+  test('is marked noindex', async () => {
     expect((await (await started(stage())).page('?q=x')).html).toContain(
       'name="robots" content="noindex"',
     )
   })
 
-  test('without words it says what can be asked', async () => {
+  test('shows hints for an empty query', async () => {
     const { status, html } = await (await started(stage())).page('')
     expect([status, html.includes('Search covers the titles, tags and content')]).toEqual([
       200,
@@ -96,7 +96,7 @@ describe('/search', () => {
     ])
   })
 
-  test('where nothing is found it says so, keeps the words and shows other ways', async () => {
+  test('keeps the query and links to the archive if there are no results', async () => {
     const { status, html } = await (await started(stage())).page('?q=xylophone')
     expect(status).toBe(200)
     expect(html).toContain('No results for “xylophone”')
@@ -104,7 +104,7 @@ describe('/search', () => {
     expect(html).toContain('href="/archive"')
   })
 
-  test('more than can be asked is said, kept in the field, and kept for nobody else', async () => {
+  test('rejects an overlong query with an uncached 400 that keeps the input', async () => {
     const words = 'otter '.repeat(50).trim()
     const on = await started(stage())
     const { status, html, response } = await on.page(`?q=${encodeURIComponent(words)}`)
@@ -115,7 +115,7 @@ describe('/search', () => {
   })
 
   test.each(['<script>alert(1)</script>', '"><img src=x onerror=alert(1)>', "'-alert(1)-'"])(
-    'what is asked is text, wherever it is shown (%s)',
+    'escapes the query (%s)',
     async (words) => {
       const on = await started(stage())
       const { html } = await on.page(`?q=${encodeURIComponent(words)}`)
@@ -125,7 +125,7 @@ describe('/search', () => {
     },
   )
 
-  test('markup in titles, tags and texts is text', async () => {
+  test('escapes markup in titles, tags and bodies', async () => {
     const on = stage()
     const evil = '<img src=x onerror=alert(1)>'
     await on.publish(`otter ${evil}`, `otter ${evil} <script>alert(2)</script>`, {
@@ -142,7 +142,7 @@ describe('/search', () => {
     expect(post?.snippet).not.toMatch(/<(?!\/?mark>)/)
   })
 
-  test('is paged, and a page beyond the last leads back', async () => {
+  test('paginates, and links to the first page from beyond the last', async () => {
     const on = stage()
     for (let n = 0; n < 25; n++) await on.publish(`Otter ${n}`, 'river')
     await started(on)
@@ -155,7 +155,7 @@ describe('/search', () => {
     expect((await on.page('?q=otter&page=x')).status).toBe(404)
   })
 
-  test('one page serves all who ask the same at once, with whatever marks at its address', async () => {
+  test('runs one search for concurrent equivalent URLs', async () => {
     const on = stage()
     await on.publish('Otter', 'river')
     await started(on)
@@ -166,7 +166,7 @@ describe('/search', () => {
     expect(find.mock.calls.map(([words]) => words)).toEqual(['otter', 'otters'])
   })
 
-  test('a post that was changed here is shown as it is now, at once', async () => {
+  test('omits a post as soon as it is unpublished', async () => {
     const on = stage()
     await on.publish('Otter', 'river')
     await started(on)
@@ -177,7 +177,7 @@ describe('/search', () => {
     expect((await on.page('?q=otter')).html).not.toContain('river')
   })
 
-  test('while the archive is read it says how far, and that nothing was found is no last word', async () => {
+  test('shows progress and responds with 503 to empty results while indexing', async () => {
     const on = stage()
     await on.publish('Otter', 'river')
     on.blog.failing.set('walk.changedSince', new OperationError('BLOG_UNAVAILABLE', 'away'))
@@ -189,7 +189,7 @@ describe('/search', () => {
     expect((await on.page('?q=heron')).status).toBe(503)
   })
 
-  test('while others have written more than was read, it says so, and the next reader sees the rest', async () => {
+  test('shows a notice until the index has caught up', async () => {
     const on = await started(stage())
     const find = on.search.find.bind(on.search)
     on.search.find = async (...asked) => {
@@ -206,7 +206,7 @@ describe('/search', () => {
     expect(html).not.toContain('still being indexed')
   })
 
-  test('before there is an index it is 503 in plain words, with the words kept', async () => {
+  test('responds with 503 and keeps the query before the index exists', async () => {
     const { status, html, response } = await stage().page('?q=otter')
     expect(status).toBe(503)
     expect(html).toContain('starting up')
@@ -215,7 +215,7 @@ describe('/search', () => {
     expect(response.headers.get('cache-control')).toContain('no-store')
   })
 
-  test('where too many ask at once it is 503 in plain words, with the words kept', async () => {
+  test('responds with 503 and keeps the query when overloaded', async () => {
     const on = stage()
     await started(on)
     const refused = new SearchUnavailableError(
@@ -236,7 +236,7 @@ describe('/search', () => {
   })
 
   test.each(['/search?q=otter', '/api/search?q=otter'])(
-    'what nobody waits for any longer is not looked for (%s)',
+    'aborts the search when the client disconnects (%s)',
     async (path) => {
       const on = stage()
       await started(on)
@@ -252,7 +252,7 @@ describe('/search', () => {
     },
   )
 
-  test('with the store away it is 503 in plain words, with the words kept', async () => {
+  test('responds with 503 and keeps the query during a store outage', async () => {
     const on = stage()
     await on.publish('Otter', 'river')
     await started(on)
@@ -265,7 +265,7 @@ describe('/search', () => {
 })
 
 describe('/api/search', () => {
-  test('gives summaries with a snippet, page by page', async () => {
+  test('returns paginated summaries with snippets', async () => {
     const on = stage()
     for (let n = 0; n < 5; n++) await on.publish(`Otter ${n}`, 'A & B <i>river</i> otter')
     await started(on)
@@ -289,18 +289,18 @@ describe('/api/search', () => {
     '?q=x&cursor=nonsense',
     '?q=x&cursor=found-9999',
     '?q=x&limit=0',
-  ])('what cannot be asked is a problem (%s)', async (query) => {
+  ])('responds with 400 to invalid parameters (%s)', async (query) => {
     const { status, json } = await (await started(stage())).api(query)
     expect([status, json['code']]).toEqual([400, 'BLOG_BAD_PARAMETER'])
   })
 
-  test('before there is an index it is a problem with its code', async () => {
+  test('responds with BLOG_UNAVAILABLE before the index exists', async () => {
     const { status, json } = await stage().api('?q=otter')
     expect([status, json['code']]).toEqual([503, 'BLOG_UNAVAILABLE'])
   })
 })
 
-test('browsers are told how to search here, by the public address', async () => {
+test('the OpenSearch description uses the public URL', async () => {
   const response = await openTestApp().get('/opensearch.xml', { host: 'evil.example' })
   const text = await response.text()
   expect(response.headers.get('content-type')).toContain('opensearchdescription+xml')
@@ -308,7 +308,7 @@ test('browsers are told how to search here, by the public address', async () => 
   expect(text).not.toContain('evil')
 })
 
-test('the metrics say how the search stands', async () => {
+test('/metrics reports the search index state', async () => {
   const on = stage()
   await on.publish('Otter', 'river')
   await started(on)

@@ -1,4 +1,4 @@
-/** What stands around every text: masthead, sidebar, and what pages that say no offer instead. */
+/** The masthead, the sidebar and the suggestions on error pages. */
 import { beforeEach, describe, expect, test } from 'vitest'
 
 import { OperationError } from '../../../../src/kernel/errors.ts'
@@ -21,13 +21,13 @@ describe('the masthead', () => {
     ['/archive/2016', '<a href="/archive" aria-current="true">'],
     ['/tags/riak', '<a href="/tags" aria-current="true">'],
     ['/about', '<a href="/about" aria-current="page">'],
-  ])('says where %s is', async (path, link) => {
+  ])('marks the current section on %s', async (path, link) => {
     const page = await read(path)
     expect(page).toContain(link)
     expect(page.match(/aria-current=/g)).toHaveLength(1)
   })
 
-  test('names the pages that the settings put there, between the sections and the way to subscribe', async () => {
+  test('puts custom entries between the built-in sections and Subscribe', async () => {
     const menu = [{ name: 'Imprint & co', url: '/pages/imprint' }]
     app.blog.site_settings = { ...app.blog.site_settings, menu }
     const links = (await read('/')).match(/<nav aria-label="Site">.*?<\/nav>/s)![0]
@@ -47,14 +47,14 @@ describe('the masthead', () => {
     ['Who we are', '/pages/about'],
     ['about', '/pages/about-us'],
     ['About this site', '/about'],
-  ])('an own entry %s to %s takes the place of “About”', async (name, url) => {
+  ])('replaces “About” with the custom entry %s for %s', async (name, url) => {
     app.blog.site_settings = { ...app.blog.site_settings, menu: [{ name, url }] }
     const [menu = ''] = /<nav aria-label="Site">.*?<\/nav>/s.exec(await read('/')) ?? []
     const names = [...menu.matchAll(/<a [^>]*>([^<]*)</g)].map(([, text]) => text)
     expect(names).toEqual(['Archive', 'Tags', name, 'Subscribe', 'Search'])
   })
 
-  test('leads to the tags as soon as a post has one', async () => {
+  test('links to /tags once a post has a tag', async () => {
     const { blog, get } = openTestApp()
     const hasTags = async (): Promise<boolean> =>
       (await (await get('/')).text()).includes('<a href="/tags">')
@@ -67,7 +67,7 @@ describe('the masthead', () => {
     expect(await hasTags()).toBe(true)
   })
 
-  test('a post and the front page are in no section; each page can be searched from', async () => {
+  test('marks no section on posts or the home page, and always links to search', async () => {
     for (const path of ['/', '/posts/short', '/posts/nothing']) {
       const page = await read(path)
       expect(page).not.toContain('aria-current=')
@@ -75,7 +75,7 @@ describe('the masthead', () => {
     }
   })
 
-  test('the language of the blog is that of its pages, and says which way they run', async () => {
+  test('pages have the lang and dir of the site language', async () => {
     const words = { ...app.blog.site_settings }
     app.blog.site_settings = { ...words, language: 'ar' }
     expect(await read('/')).toContain('<html lang="ar" dir="rtl">')
@@ -87,7 +87,7 @@ describe('the masthead', () => {
 })
 
 describe('the sidebar', () => {
-  test('has the seed blog’s blocks in its order, links by name, a portrait with its size', async () => {
+  test('has the default block order, sorted links and a sized portrait', async () => {
     app.blog.site_settings = {
       ...app.blog.site_settings,
       aboutPicture: '/media/me.png?a="b',
@@ -107,7 +107,7 @@ describe('the sidebar', () => {
 
   const ticked = { look: { blocks: [{ id: 'spam' }] } }
 
-  test('spam is reported only where the owner has ticked that, or filled in its settings', async () => {
+  test('hides the spam report unless it is enabled or configured', async () => {
     app.blog.spam_report = { killed: 5_000 }
     expect(await read('/')).not.toContain('Spam report')
     app.blog.spam_report = { killed: 5_001 }
@@ -116,7 +116,7 @@ describe('the sidebar', () => {
     expect(await read('/')).toContain('At least 5,001 comment spams killed since 2026.')
   })
 
-  test('names Akismet only where a key of it is set', async () => {
+  test('credits Akismet only if it is configured', async () => {
     const checked = openTestApp({ spam: { check: scriptedCheck(), mode: 'act' } })
     checked.blog.site_settings = { ...checked.blog.site_settings, ...ticked }
     checked.blog.spam_report = { killed: 700 }
@@ -125,7 +125,7 @@ describe('the sidebar', () => {
     expect(await read('/')).not.toContain('akismet.com')
   })
 
-  test('spam that was never counted is not told as none; a count once known stays', async () => {
+  test('hides an unknown spam count and keeps the last known one', async () => {
     app.blog.site_settings = { ...app.blog.site_settings, ...ticked }
     expect(await read('/')).not.toContain('Spam report')
     app.blog.failing.set('spamReport', away)
@@ -144,7 +144,7 @@ describe('the sidebar', () => {
     }
   })
 
-  test('is read once for many pages, and takes none of them down', async () => {
+  test('is loaded once for many pages, and its read errors do not fail them', async () => {
     for (const path of ['/', '/archive', '/tags', '/posts/short']) await read(path)
     expect(app.blog.calls.get('spamReport')).toBe(1)
     for (const verb of ['settings', 'listings.tags', 'spamReport']) app.blog.failing.set(verb, away)
@@ -153,8 +153,8 @@ describe('the sidebar', () => {
   })
 })
 
-describe('pages that say no', () => {
-  test('offer the search and the newest posts, without asking the store for them', async () => {
+describe('error pages', () => {
+  test('offer search and recent posts without reading listings', async () => {
     await read('/')
     const asked = app.blog.calls.get('listings.page')
     const answer = await app.get('/posts/nothing')
@@ -165,7 +165,7 @@ describe('pages that say no', () => {
     expect(app.blog.calls.get('listings.page')).toBe(asked)
   })
 
-  test('do not name a post that was just taken back', async () => {
+  test('do not suggest a post that was just deleted', async () => {
     await read('/')
     const answer = await app.blog.posts.bySlug('short')
     const id = answer.kind === 'post' ? answer.post.id : ''
@@ -176,7 +176,7 @@ describe('pages that say no', () => {
     expect(await gone.text()).not.toContain('A short note')
   })
 
-  test('a fault of ours says so, and where the reader may go on', async () => {
+  test('report an internal error and link to the home page', async () => {
     app.blog.failing.set('listings.months', new Error('a bug'))
     const answer = await app.get('/archive')
     expect(answer.status).toBe(500)
@@ -186,7 +186,7 @@ describe('pages that say no', () => {
 
 describe('ids', () => {
   test.each(['/posts/everything', '/posts/short'])(
-    'no heading of a text takes an id of the page around it (%s)',
+    'ids in a post never collide with the layout’s ids (%s)',
     async (path) => {
       const idsOf = (html: string): readonly string[] =>
         [...html.matchAll(/ id="([^"]+)"/g)].map((match) => match[1] ?? '')
@@ -205,13 +205,13 @@ describe('ids', () => {
   )
 })
 
-describe('what machines read', () => {
+describe('JSON-LD', () => {
   const dataOf = (html: string): Record<string, unknown> => {
     const text = /<script type="application\/ld\+json">(.*?)<\/script>/.exec(html)?.[1] ?? 'null'
     return JSON.parse(text) as Record<string, unknown>
   }
 
-  test('the front page says what the site is and how it is searched; a post what it is part of', async () => {
+  test('describes the site and its search on the home page, and the blog on a post', async () => {
     expect(dataOf(await read('/'))).toMatchObject({
       '@type': 'WebSite',
       name: 'Ring of Keys',

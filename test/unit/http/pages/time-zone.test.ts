@@ -1,4 +1,4 @@
-/** Pages say the days and months of the site's time zone; what machines read stays UTC. */
+/** Displayed dates use the site's time zone. Machine-readable dates use UTC. */
 
 import { beforeEach, describe, expect, test } from 'vitest'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
@@ -28,8 +28,8 @@ beforeEach(async () => {
   await add('Fireworks', '2024-12-31T15:30:00.000Z')
 })
 
-describe('a blog in Tokyo', () => {
-  test('a post of 10 December, 08:00 is of the 10th wherever it stands', async () => {
+describe('the site time zone', () => {
+  test('determines the displayed date of a post on every page', async () => {
     expect(await read('/')).toContain('Monday, December 9th, 2024')
     choose('Asia/Tokyo')
     for (const path of ['/', '/posts/breakfast']) {
@@ -40,7 +40,7 @@ describe('a blog in Tokyo', () => {
     expect(await read('/feed.atom')).toContain('2024-12-09T23:00:00Z')
   })
 
-  test('half an hour into the new year is in the archive of that year', async () => {
+  test('determines the archive year of a post just after midnight', async () => {
     choose('Asia/Tokyo')
     expect(await read('/archive')).toContain('href="/archive/2025/01"')
     expect(await read('/archive/2025/01')).toContain('>Jan 1, 2025</time>')
@@ -55,7 +55,7 @@ describe('a blog in Tokyo', () => {
     expect(await read('/archive/2024/12')).toContain('Fireworks')
   })
 
-  test('a comment is of its day there as well', async () => {
+  test('applies to comment dates', async () => {
     const found = await app.blog.posts.bySlug('breakfast')
     if (found.kind !== 'post') throw new Error('no such post')
     const comment = { author: 'Bo', email: 'bo@example.org', body: 'Good morning' }

@@ -1,4 +1,4 @@
-/** What each door reads of a body that has no end, and what it says. Slow ones: `server/slow-clients.test.ts`. */
+/** Body size limits for every endpoint. For slow bodies, see `server/slow-clients.test.ts`. */
 
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest'
 
@@ -65,7 +65,7 @@ beforeEach(async () => {
   ]
 })
 
-/** A body without an end. @returns the answer, and how many bytes were asked for. */
+/** Sends an endless body. @returns the response and the number of bytes read. */
 async function pour(door: Omit<Door, 'bytesMax'>, length?: number): Promise<[Response, number]> {
   let poured = 0
   const body = new ReadableStream<Uint8Array>(
@@ -95,8 +95,8 @@ async function saysSo(answer: Response, { path, bytesMax }: Door): Promise<void>
   expect(await answer.text(), path).toContain(isApi ? `${bytesMax} bytes` : 'Request too large')
 }
 
-describe('a body larger than its door', () => {
-  test('without a length: no more is read than may be kept, and 413 says why', async () => {
+describe('an oversized request body', () => {
+  test('is read only up to the limit without Content-Length, and gets a 413', async () => {
     expect(doors.length).toBeGreaterThan(12)
     for (const door of doors) {
       const [answer, poured] = await pour(door)
@@ -105,7 +105,7 @@ describe('a body larger than its door', () => {
     }
   })
 
-  test('with its length: not a byte is read', async () => {
+  test('is not read at all if Content-Length exceeds the limit', async () => {
     for (const door of doors) {
       const [answer, poured] = await pour(door, door.bytesMax + 1)
       await saysSo(answer, door)
@@ -113,7 +113,7 @@ describe('a body larger than its door', () => {
     }
   })
 
-  test('with a length that is a lie: no more is read all the same', async () => {
+  test('is read only up to the limit if Content-Length is understated', async () => {
     for (const door of doors) {
       const [answer, poured] = await pour(door, 10)
       await saysSo(answer, door)
@@ -121,7 +121,7 @@ describe('a body larger than its door', () => {
     }
   })
 
-  test('changes nothing, and counts no try of a password', async () => {
+  test('causes no write and no password check', async () => {
     app.blog.calls.clear()
     for (const door of doors) await pour(door)
     const verbs = [...app.blog.calls.keys()]
@@ -131,7 +131,7 @@ describe('a body larger than its door', () => {
   })
 })
 
-test('a body whose connection breaks is no fault of the server: no 500, and no error in the log', async () => {
+test('an aborted request body causes no 500 and no log entry', async () => {
   const files = { 'content-type': 'multipart/form-data; boundary=x', ...token }
   for (const { method, path, headers } of [
     ...doors,
@@ -149,7 +149,7 @@ test('a body whose connection breaks is no fault of the server: no 500, and no e
   expect(app.logged).toEqual([])
 })
 
-test('a body for an address that takes none is not read at all', async () => {
+test('the body is not read for a URL that accepts none', async () => {
   for (const path of [
     '/',
     '/posts/short',
@@ -164,7 +164,7 @@ test('a body for an address that takes none is not read at all', async () => {
   }
 })
 
-test('an export whose connection breaks "did not arrive whole"', async () => {
+test('an aborted import upload fails with BLOG_BAD_FORM', async () => {
   const body = new ReadableStream({ pull: (controller) => controller.error(new Error('aborted')) })
   const headers = { 'content-type': 'multipart/form-data; boundary=x' }
   const init = { method: 'POST', headers, body, duplex: 'half' } as RequestInit
@@ -173,7 +173,7 @@ test('an export whose connection breaks "did not arrive whole"', async () => {
   })
 })
 
-describe('over a socket', () => {
+describe('request bodies over a socket', () => {
   const head = (length: string): string =>
     buildRawRequest('POST', '/api/posts', [
       'Authorization: Bearer W',
@@ -197,14 +197,14 @@ describe('over a socket', () => {
     return { port: server.port, asked }
   }
 
-  test('a body of a declared length is taken whole', async () => {
+  test('accepts a body with Content-Length', async () => {
     const { port, asked } = await serve()
     const body = JSON.stringify({ title: 'Tea', body: 'Green' })
     await sendRaw(port, head(`Content-Length: ${body.length}`) + body)
     expect(await (await asked).status).toBe(201)
   })
 
-  test('a body in chunks is refused at the bound, before its end', async () => {
+  test('rejects a chunked body as soon as it exceeds the limit', async () => {
     const { port, asked } = await serve()
     const { socket } = await openRaw(port)
     const length = limits.requestBytesMax + 1
@@ -215,7 +215,7 @@ describe('over a socket', () => {
     socket.destroy()
   })
 
-  test('a sender who leaves halfway is no error of the server', async () => {
+  test('treats a disconnect during the body as a client error', async () => {
     const { port, asked } = await serve()
     const { socket } = await openRaw(port)
     socket.write(`${head('Content-Length: 100')}{"title":`)

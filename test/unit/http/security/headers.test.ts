@@ -1,4 +1,4 @@
-/** What every kind of answer carries against being used by others. */
+/** Security headers on every kind of response. */
 
 import { beforeEach, describe, expect, test } from 'vitest'
 import { fillSampleBlog } from '../../../support/sample-blog.ts'
@@ -15,9 +15,9 @@ const pages = ['/', '/posts/short', '/tags', '/archive', '/nowhere', '/admin/log
 const others = ['/feed.atom', '/feed.rss', '/feed.json', '/sitemap.xml', '/robots.txt']
 const programs = ['/api/posts', '/api/nowhere', '/healthz', '/readyz']
 
-describe('headers', () => {
+describe('security headers', () => {
   test.each([...pages, ...others, ...programs])(
-    '%s is taken for nothing else, tells no other site where its reader was, and is framed nowhere',
+    '%s has nosniff, a referrer policy and a CSP that forbids framing',
     async (path) => {
       // Twice: rendered, and from memory.
       for (let time = 0; time < 2; time++) {
@@ -34,7 +34,7 @@ describe('headers', () => {
     },
   )
 
-  test('a page works at a plain http address, whatever its public one: its pictures, scripts and forms stay there', async () => {
+  test('the CSP does not break a site served over plain HTTP', async () => {
     for (const publicUrl of ['https://blog.example', 'http://nas.home:3000']) {
       const blog = openTestApp({ publicUrl })
       await fillSampleBlog(blog.blog)
@@ -46,7 +46,7 @@ describe('headers', () => {
     }
   })
 
-  test('an address that does not take the method is told so with the same headers', async () => {
+  test('405 responses have the security headers', async () => {
     for (const path of ['/api/posts', '/', '/healthz']) {
       const { status, headers } = await app.send('PATCH', path, {}, { token: '' })
       expect([path, status]).toEqual([path, 405])
@@ -55,7 +55,7 @@ describe('headers', () => {
     }
   })
 
-  test('a page of a public https address is never asked for without TLS again; of http nothing is said', async () => {
+  test('HSTS is sent only if the public URL is HTTPS', async () => {
     const plain = openTestApp({ publicUrl: 'http://127.0.0.1:3000' })
     await fillSampleBlog(plain.blog)
     for (const path of ['/', '/posts/short', '/nowhere', '/api/posts', '/admin/login']) {
@@ -65,7 +65,7 @@ describe('headers', () => {
     }
   })
 
-  test('a file of the site cannot act when it is opened as a page', async () => {
+  test('an asset opened as a page is sandboxed', async () => {
     const page = await (await app.get('/')).text()
     const icon = /href="(\/assets\/icon\.[^"]+)"/.exec(page)?.[1] ?? ''
     const { status, headers } = await app.get(icon)
@@ -76,7 +76,7 @@ describe('headers', () => {
   })
 })
 
-describe('the cache and what a stranger sends', () => {
+describe('untrusted request input', () => {
   test.each([
     { 'x-forwarded-host': 'evil.example' },
     { 'x-forwarded-proto': 'gopher', 'x-forwarded-port': '99' },
@@ -87,7 +87,7 @@ describe('the cache and what a stranger sends', () => {
     { 'accept-language': 'evil', 'user-agent': 'evil.example' },
     { 'accept-encoding': 'identity;q=0, evil' },
     { range: 'bytes=0-3' },
-  ])('%o changes nothing of the page that the next one gets', async (headers) => {
+  ])('the headers %o do not poison the cache', async (headers) => {
     const clean = openTestApp()
     await fillSampleBlog(clean.blog)
     const expected = await clean.get('/posts/short?utm_source=evil')
@@ -101,7 +101,7 @@ describe('the cache and what a stranger sends', () => {
     expect(next.headers.get('vary')).toBe('accept-encoding')
   })
 
-  test('a Host of somebody else is in no link, no redirect and no page that is kept', async () => {
+  test('a foreign Host appears in no link, redirect or cached page', async () => {
     for (const path of ['/', '/feed.atom', '/tags/Riak', '/sitemap.xml']) {
       const answer = await app.get(`http://evil.example${path}`)
       const all = `${answer.headers.get('location') ?? ''} ${await answer.text()}`
@@ -115,7 +115,7 @@ describe('the cache and what a stranger sends', () => {
     '/posts/%0d%0aevil:1',
     '/x%0aevil/',
     '//evil.example/',
-  ])('%s sends no header of its own, and nobody elsewhere', async (path) => {
+  ])('%s causes no header injection or open redirect', async (path) => {
     const answer = await app.get(`https://blog.example${path}`)
     expect(answer.headers.get('set-cookie')).toBeNull()
     expect(answer.headers.get('evil')).toBeNull()
@@ -125,7 +125,7 @@ describe('the cache and what a stranger sends', () => {
   })
 })
 
-test('pages of other sites may read feeds and the API without a token, and nothing that is private', async () => {
+test('CORS allows only feeds and anonymous API requests', async () => {
   const app = openTestApp()
   app.blog.addAccount('ed', 'admin')
   const allowed = async (path: string, headers = {}): Promise<string | null> =>

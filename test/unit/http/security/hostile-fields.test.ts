@@ -1,6 +1,6 @@
 /**
- * XSS, field by field, where `hostile-words.test.ts` does not come: behind the door of /admin, in what a
- * visitor has of their own, in what a search brings back, and in what programs and terminals read.
+ * XSS tests for the admin interface, personalised pages, search results and machine-readable output. Public pages are
+ * covered by `hostile-words.test.ts`.
  */
 
 import fc from 'fast-check'
@@ -27,7 +27,7 @@ const own = { 'sec-fetch-site': 'same-origin' }
 const each = payloads.map((payload, n) => [payload.slice(0, 40), n] as const)
 const statuses: readonly CommentStatus[] = ['pending', 'spam', 'approved', 'deleted']
 
-/** A page that is one, and in which nothing acts. @returns its HTML. */
+/** Asserts that the response is HTML without executable content. @returns the HTML. */
 async function harmless(asked: Response | Promise<Response>, what: string): Promise<string> {
   const answer = await asked
   expect([500, 501, 502], what).not.toContain(answer.status)
@@ -38,7 +38,7 @@ async function harmless(asked: Response | Promise<Response>, what: string): Prom
   return html
 }
 
-/** All that the queue shows beside a comment, in a stranger's words. */
+/** Puts the payload into all moderation details that the queue displays. */
 function grounds(text: string): Partial<QueuedComment> {
   return {
     decision: { status: 'pending', by: text, at: '2026-01-01T00:00:00.000Z', isOfThisText: true },
@@ -55,7 +55,7 @@ function grounds(text: string): Partial<QueuedComment> {
   }
 }
 
-/** A blog with one comment in each list, and the accounts `eve` (admin) and `walt`, all of it `text`. */
+/** Creates a comment of each status and an admin account, with the payload in every field. */
 async function hostileAdmin(text: string): Promise<{ app: TestApp; cookie: string }> {
   const app = openTestApp()
   const { blog } = app
@@ -72,7 +72,7 @@ async function hostileAdmin(text: string): Promise<{ app: TestApp; cookie: strin
   }
   blog.unread = [text]
   blog.addAccount('eve', 'admin')
-  // No form takes others.
+  // Remove the characters that validation would reject.
   const bare = text.replaceAll(/[\s@\p{Cc}]/gu, '')
   const profile = { displayName: text, email: `${bare}@x`, url: `https://x.example/${bare}` }
   const account = await blog.authors.change('eve', profile, 'eve')
@@ -80,8 +80,8 @@ async function hostileAdmin(text: string): Promise<{ app: TestApp; cookie: strin
   return { app, cookie: (await blog.signIn('eve')).cookie }
 }
 
-describe('hostile words behind the door', () => {
-  test.each(each)('do nothing in the queue, its search and what was decided: %s', async (_, n) => {
+describe('XSS payloads in the admin interface', () => {
+  test.each(each)('are inert in the moderation queue and its search: %s', async (_, n) => {
     const text = payloads[n] ?? ''
     const { app, cookie } = await hostileAdmin(text)
     const coded = encodeURIComponent(text)
@@ -96,7 +96,7 @@ describe('hostile words behind the door', () => {
     await harmless(app.form('/admin/comments', form, { ...own, cookie }), 'a decision')
   })
 
-  test.each(each)('do nothing as an account, a session or a setting: %s', async (_, n) => {
+  test.each(each)('are inert in accounts, sessions and settings: %s', async (_, n) => {
     const text = payloads[n] ?? ''
     const { app, cookie } = await hostileAdmin(text)
     setHostileSettings(app.blog, n)
@@ -112,15 +112,15 @@ describe('hostile words behind the door', () => {
       const to = `/admin/${path}`
       const answer = await app.form(to, { ...fields, ...secrets }, { ...own, cookie })
       if (answer.status !== 303) await harmless(answer, to)
-      // Whose session has ended meanwhile gets every field back, whatever its name.
+      // After a session expires, every submitted field is echoed, including its name.
       const odd = { ...fields, [text]: text }
       await harmless(app.form(to, odd, own), `${to} signed out`)
     }
   })
 })
 
-describe('hostile words of a visitor’s own', () => {
-  test.each(each)('do nothing while they wait, nor where they are changed: %s', async (_, n) => {
+describe('XSS payloads in a visitor’s own comment', () => {
+  test.each(each)('are inert in the pending notice and the edit form: %s', async (_, n) => {
     const text = payloads[n] ?? ''
     const app = openTestApp()
     await addHostilePost(app.blog, 0)
@@ -140,13 +140,13 @@ describe('hostile words of a visitor’s own', () => {
   })
 })
 
-describe('hostile words in what a search brings back', () => {
+describe('XSS payloads in search results', () => {
   const stops: (() => Promise<void>)[] = []
   afterEach(async () => {
     for (const stop of stops.splice(0)) await stop()
   })
 
-  test('do nothing in titles, tags and pieces of text, nor over the API', async () => {
+  test('are inert in titles, tags, snippets and the API', async () => {
     const opened: { search?: ReturnType<typeof searchOn> } = {}
     const app = openTestApp({
       search: ({ blog, clock, log }) => (opened.search = searchOn(blog, { clock, log })),
@@ -171,8 +171,8 @@ describe('hostile words in what a search brings back', () => {
   }, 60_000)
 })
 
-describe('hostile words in what other programs read', () => {
-  test('are text in the description of the search', async () => {
+describe('XSS payloads in machine-readable output', () => {
+  test('are escaped in the OpenSearch description', async () => {
     const app = openTestApp()
     for (const n of payloads.keys()) {
       setHostileSettings(app.blog, n)
@@ -182,7 +182,7 @@ describe('hostile words in what other programs read', () => {
     }
   })
 
-  test('are text in JSON that no browser takes for a page: tags, queue, problems, feed', async () => {
+  test('are served with a non-HTML content type and nosniff', async () => {
     const { app } = await hostileApp()
     for (const payload of payloads) {
       const coded = encodeURIComponent(payload)
@@ -206,24 +206,24 @@ describe('hostile words in what other programs read', () => {
     }
   })
 
-  test('are no lines or labels of the metrics', async () => {
+  test('do not reach the metrics', async () => {
     const { app } = await hostileApp()
     for (const payload of payloads) await app.get(`/${encodeURIComponent(payload)}`)
     expect(await (await app.get('/metrics')).text()).not.toMatch(/pwned/i)
   })
 })
 
-describe('any of them, one beside the other', () => {
+describe('random combinations of XSS payloads', () => {
   const words = fc
     .array(fc.constantFrom(...payloads, '\n\n', '`', '<', '"', "'", '>', '&', '[', '](', '\\'), {
       minLength: 1,
       maxLength: 4,
     })
     .map((parts) => parts.join(''))
-    // A title or a comment of nothing but blanks is refused.
+    // Blank titles and comments are invalid.
     .filter((text) => text.trim() !== '')
 
-  test('do nothing on a page, in a feed, nor in the queue', async () => {
+  test('are inert in pages, feeds and the moderation queue', async () => {
     await fc.assert(
       fc.asyncProperty(
         fc.record({ title: words, body: words, summary: words, tag: words, author: words }),

@@ -1,6 +1,6 @@
 /**
- * XSS: whatever is written into a field, no page, feed or answer of the API holds anything that acts.
- * The same blog is looked at by a real browser in `test/browser/xss.test.ts`.
+ * No field can inject executable content into a page, feed or API response. `test/browser/hostile.test.ts` checks the
+ * same blog in a real browser.
  */
 
 import { describe, expect, test } from 'vitest'
@@ -27,19 +27,19 @@ const page = async (answer: Response | Promise<Response>): Promise<string[]> => 
   return findUnsafeHtml(await (await answer).text(), { isFragment: false })
 }
 
-describe('hostile words of authors and strangers', () => {
-  test.each(each)('do nothing on the page of their post and its comments: %s', async (_, n) => {
+describe('XSS payloads on public pages', () => {
+  test.each(each)('are inert in a post and its comments: %s', async (_, n) => {
     const app = openTestApp()
     await addHostilePost(app.blog, n)
     const answer = await app.get(`/posts/${hostileSlug(n)}`)
     const html = await answer.clone().text()
-    // The words themselves are there: nothing was lost to be safe.
+    // Sanitising must keep the surrounding text.
     expect(html).toContain(`T${n}`)
     expect(html).toContain(`B${n}`)
     expect(await page(answer)).toEqual([])
   })
 
-  test('do nothing in listings, archives and tags', async () => {
+  test('are inert in listings, archives and tags', async () => {
     const { app } = await hostileApp()
     const paths = ['/', '/tags', '/tags/shared', '/archive', '/archive/2020', '/archive/2020/01']
     for (let n = 2; n <= 12; n++) paths.push(`/?page=${n}`)
@@ -47,7 +47,7 @@ describe('hostile words of authors and strangers', () => {
     for (const path of paths) expect(await page(app.get(path)), path).toEqual([])
   })
 
-  test.each(each)('do nothing as settings of the site: %s', async (_, n) => {
+  test.each(each)('are inert in site settings: %s', async (_, n) => {
     const app = openTestApp()
     await addHostilePost(app.blog, 0)
     setHostileSettings(app.blog, n)
@@ -56,7 +56,7 @@ describe('hostile words of authors and strangers', () => {
     }
   })
 
-  test.each(each)('do nothing as an address, a query or a fragment of one: %s', async (text) => {
+  test.each(each)('are inert in paths and query parameters: %s', async (text) => {
     const { app } = await hostileApp()
     const coded = encodeURIComponent(text)
     const paths = [
@@ -82,7 +82,7 @@ describe('hostile words of authors and strangers', () => {
     }
   })
 
-  test.each(each)('do nothing in a preview, nor in a form that comes back: %s', async (_, n) => {
+  test.each(each)('are inert in previews and redisplayed forms: %s', async (_, n) => {
     const app = openTestApp()
     await addHostilePost(app.blog, 0)
     const text = payloads[n] ?? ''
@@ -96,7 +96,7 @@ describe('hostile words of authors and strangers', () => {
   })
 })
 
-/** Every HTML that a feed carries as text. */
+/** Collects the HTML embedded in a feed. */
 function contents(element: XmlElement): string[] {
   const own = element.children.filter(
     ({ name, attributes }) =>
@@ -106,8 +106,8 @@ function contents(element: XmlElement): string[] {
   return [...own.map(({ text }) => text), ...element.children.flatMap(contents)]
 }
 
-describe('hostile words in what other programs read', () => {
-  test('are text in feeds, and the HTML that feeds carry does nothing in a reader', async () => {
+describe('XSS payloads in machine-readable output', () => {
+  test('are escaped in feeds and inert in their embedded HTML', async () => {
     const { app, ids } = await hostileApp()
     const paths = ['/feed.atom', '/feed.rss', '/tags/shared/feed.atom', '/sitemap.xml']
     for (let n = 0; n < ids.length; n++) {
@@ -128,10 +128,10 @@ describe('hostile words in what other programs read', () => {
     }
   })
 
-  /** A title has no control characters, and one blank where it was given several. */
+  /** Titles are stored without control characters and with collapsed whitespace. */
   const bare = (json: string): string => json.replace(/\s|\\u00[01][\da-f]|\\[bfnrt]/g, '')
 
-  test('cannot end the data block of a page (JSON-LD), which still says what they were', async () => {
+  test('round-trip through JSON-LD without closing the script element', async () => {
     const { app } = await hostileApp()
     for (const [n, payload] of payloads.entries()) {
       const html = await (await app.get(`/posts/${hostileSlug(n)}`)).text()
@@ -146,7 +146,7 @@ describe('hostile words in what other programs read', () => {
     }
   })
 
-  test('come over the API as JSON that no browser reads as a page, with HTML that does nothing', async () => {
+  test('are served by the API as JSON with sanitised HTML', async () => {
     const { app, ids } = await hostileApp()
     for (const id of ids) {
       for (const path of [`/api/posts/${id}`, `/api/posts/${id}/comments`]) {
@@ -166,8 +166,8 @@ describe('hostile words in what other programs read', () => {
   })
 })
 
-describe('the judge of this suite', () => {
-  test.each(each)('sees what acts in the bare payload, or there is nothing to see: %s', (_, n) => {
+describe('the XSS detector', () => {
+  test.each(each)('flags the raw payload unless it is known to be inert: %s', (_, n) => {
     const inert =
       /^(?:&lt;|javascript:|https:|\[|!\[|`\/|\.\.|\{\{|` on|\]\]>x|> \[|```|' pwned|" pwned|<div id="main")/
     const payload = payloads[n] ?? ''

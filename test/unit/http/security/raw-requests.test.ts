@@ -1,6 +1,6 @@
 /**
- * Bytes that no browser sends, to the real HTTP server: ways out of a path, into a header, around `Host`,
- * and two requests that look like one. What clients of `fetch` can send: `requests.test.ts`.
+ * Raw requests to the HTTP server: path traversal, header injection, `Host` spoofing and request smuggling.
+ * `requests.test.ts` covers what `fetch` can send.
  */
 
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
@@ -47,7 +47,7 @@ async function ask(target: string, more: readonly string[] = [], at = port): Pro
 const valueOf = (answer: RawResponse, name: string): string | undefined =>
   answer.headers.find(([each]) => each === name)?.[1]
 
-describe('a path that climbs', () => {
+describe('path traversal', () => {
   test.each([
     '/../../../../../../etc/passwd',
     '/assets/../../../../../../etc/passwd',
@@ -66,14 +66,14 @@ describe('a path that climbs', () => {
     '../package.json',
     '//etc/passwd',
     '/\\etc\\passwd',
-  ])('%s leads to no file, and to no fault of ours', async (target) => {
+  ])('%s exposes no file and causes no server error', async (target) => {
     const { status, body } = await ask(target)
     expect([301, 400, 404]).toContain(status)
     expect(body).not.toMatch(/"dependencies"|root:/)
   })
 })
 
-describe('a line break, however it is written', () => {
+describe('CRLF injection', () => {
   const breaks = ['%0d%0a', '%0D%0ASet-Cookie:%20evil=1', '%0a', '%0d', '%E5%98%8D%E5%98%8A', '%00']
   const targets = breaks.flatMap((way) => [
     `/${way}evil:1`,
@@ -89,7 +89,7 @@ describe('a line break, however it is written', () => {
     `/admin/login?next=/admin/${way}evil:1`,
   ])
 
-  test('makes no line of a head: each answer is whole, expected, and one', async () => {
+  test('an encoded line break adds no header and does not split the response', async () => {
     const known =
       /^(?:content-|access-control-allow-origin$|cache-control$|date$|connection$|etag$|vary$|location$|referrer-policy$|cross-origin-|permissions-policy$|x-content-type-options$|strict-transport-security$|allow$|x-robots-tag$|transfer-encoding$|keep-alive$)/
     for (const target of targets) {
@@ -99,7 +99,7 @@ describe('a line break, however it is written', () => {
     }
   })
 
-  test('written plainly in a request is two lines of it, and none of an answer', async () => {
+  test('a literal line break in the request line adds no response header', async () => {
     for (const bare of ['\r\n', '\n', '\r', '\0', '\v']) {
       const said = await sendRaw(port, buildRawRequest('GET', `/tags/RIAK${bare}evil: 1`))
       for (const { status, headers } of parseRawResponses(said)) {
@@ -109,7 +109,7 @@ describe('a line break, however it is written', () => {
     }
   })
 
-  test('in the name of a file that was stored with one is written as a percent sign', async () => {
+  test('file names are percent-encoded in Content-Disposition', async () => {
     const app = openTestApp()
     const { file } = await app.blog.media.put({
       bytes: new TextEncoder().encode('x'),
@@ -131,12 +131,12 @@ describe('a line break, however it is written', () => {
   })
 })
 
-describe('whose host is asked for', () => {
+describe('Host spoofing', () => {
   let honest: number
   beforeAll(async () => {
     honest = await startBlog()
   })
-  // A page that was made before could not be poisoned any more.
+  // Start with an empty cache, because a cached page cannot be poisoned.
   beforeEach(async () => {
     port = await startBlog()
   })
@@ -152,7 +152,7 @@ describe('whose host is asked for', () => {
     ['one with blanks', ['Host: evil.example blog.example']],
     ['none', ['Host:']],
     ['ours, with headers of proxies', ['X-Forwarded-Host: evil.example', 'X-Host: evil.example']],
-  ])('%s is in no answer, and in no page that the next one gets', async (_what, lines) => {
+  ])('the Host header (%s) affects neither the response nor the cache', async (_what, lines) => {
     for (const page of pages) {
       const answer = await ask(page, lines)
       expect(answer.status).toBeLessThan(500)
@@ -172,7 +172,7 @@ describe('whose host is asked for', () => {
     '/posts/short#evil',
     '/posts/short#?reply=evil',
     '/posts/short?utm_source=evil#&page=2',
-  ])('a target like %s poisons no page', async (target) => {
+  ])('the request target %s does not poison the cache', async (target) => {
     for (let time = 0; time < 2; time++) await ask(target)
     for (const page of ['/', '/posts/short', '/tags/riak']) {
       const { status, body } = await ask(page)
@@ -182,7 +182,7 @@ describe('whose host is asked for', () => {
   })
 })
 
-describe('two requests that look like one', () => {
+describe('request smuggling', () => {
   const inner = 'GET /admin HTTP/1.1\r\nHost: x\r\n\r\n'
   const post = (lines: readonly string[], body: string): string =>
     ['POST /posts/short/comments HTTP/1.1', 'Host: x', ...lines, '', body].join('\r\n')
@@ -194,15 +194,15 @@ describe('two requests that look like one', () => {
       `0\r\n\r\n${inner}`,
     ],
     ['two lengths', ['Content-Length: 0', `Content-Length: ${inner.length}`], inner],
-    ['a length that is none', ['Content-Length: +0'], inner],
+    ['an invalid length', ['Content-Length: +0'], inner],
     ['a list of lengths', ['Content-Length: 0, 5'], inner],
     ['chunks and something else', ['Transfer-Encoding: chunked, identity'], `0\r\n\r\n${inner}`],
     ['chunks by another name', ['Transfer-Encoding: xchunked'], `0\r\n\r\n${inner}`],
-    ['a blank before the colon', [`Content-Length : ${inner.length}`], inner],
+    ['a space before the colon', [`Content-Length : ${inner.length}`], inner],
     ['a folded line', ['X: y', ` Content-Length: ${inner.length}`], inner],
-    ['a chunk of no size', ['Transfer-Encoding: chunked'], `x\r\n\r\n0\r\n\r\n${inner}`],
-    ['a chunk larger than all', ['Transfer-Encoding: chunked'], `FFFFFFFFFFFFFFFFF\r\n${inner}`],
-  ])('(%s) are refused, and nothing behind them is heard', async (_what, lines, body) => {
+    ['an invalid chunk size', ['Transfer-Encoding: chunked'], `x\r\n\r\n0\r\n\r\n${inner}`],
+    ['an overflowing chunk size', ['Transfer-Encoding: chunked'], `FFFFFFFFFFFFFFFFF\r\n${inner}`],
+  ])('rejects %s and ignores the smuggled request', async (_what, lines, body) => {
     const answers = parseRawResponses(await sendRaw(port, post(lines, body)))
     expect(answers.length).toBeLessThanOrEqual(1)
     for (const { status } of answers) expect(status).toBe(400)
@@ -210,7 +210,7 @@ describe('two requests that look like one', () => {
   })
 })
 
-describe('HTTP/1.0 without a host, as proxies check servers', () => {
+describe('HTTP/1.0 health checks without Host', () => {
   test.each([
     ['GET /healthz', 200],
     ['HEAD /healthz', 200],
@@ -218,36 +218,36 @@ describe('HTTP/1.0 without a host, as proxies check servers', () => {
     ['GET /readyz', 200],
     ['GET /posts/short', 200],
     ['GET /nothing', 404],
-  ])('%s is answered %i', async (request, status) => {
+  ])('%s responds with %i', async (request, status) => {
     const said = await sendRaw(port, `${request} HTTP/1.0\r\n\r\n`)
     expect(said).toMatch(new RegExp(`^HTTP/1\\.1 ${status} `))
     expect(said).not.toContain('localhost')
   })
 })
 
-describe('how long a head may be', () => {
+describe('the header size limit', () => {
   const room = httpHeaderBytesMax
 
   test.each([
     ['address', buildRawRequest('GET', `/${'x'.repeat(room)}`)],
     ['query', buildRawRequest('GET', `/?${'x'.repeat(room)}`)],
     ['cookie', buildRawRequest('GET', '/', [`Cookie: a=${'x'.repeat(room)}`])],
-    ['name of a header', buildRawRequest('GET', '/', [`${'x'.repeat(room)}: 1`])],
+    ['header name', buildRawRequest('GET', '/', [`${'x'.repeat(room)}: 1`])],
     [
-      'row of headers',
+      'header list',
       buildRawRequest(
         'GET',
         '/',
         Array.from({ length: room / 4 }, (_, n) => `x${n}: 1`),
       ),
     ],
-  ])('an endless %s is refused by its length, and the server goes on', async (_what, bytes) => {
+  ])('rejects an oversized %s with 431 and keeps serving', async (_what, bytes) => {
     const answers = parseRawResponses(await sendRaw(port, bytes))
     expect(answers.map(({ status }) => status)).toEqual([431])
     expect((await ask('/posts/short')).status).toBe(200)
   })
 
-  test('an address of 12,000 letters is looked up nowhere, and answered in plain words', async () => {
+  test('responds with the 404 page to a 12,000-character URL', async () => {
     for (const target of [`/${'x'.repeat(12_000)}`, `/posts/${'%41'.repeat(4_000)}`]) {
       const { status, body } = await ask(target)
       expect(status).toBe(404)

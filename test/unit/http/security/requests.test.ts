@@ -1,6 +1,6 @@
 /**
- * Requests that lie: about the host, the path, the lines of a header. And what must not be written down.
- * Forms of other sites: `same-site.test.ts`; where signing in leads: `admin/next-path.test.ts`.
+ * Cache poisoning, header injection, path traversal and secrets in logs. See `same-site.test.ts` for CSRF and
+ * `admin/next-path.test.ts` for sign-in redirects.
  */
 
 import { describe, expect, test } from 'vitest'
@@ -29,8 +29,8 @@ const shared = [
   '/none',
 ]
 
-describe('a page in the cache is poisoned by nobody', () => {
-  test.each(shared)('by no header that names another host: %s', async (path) => {
+describe('cache poisoning', () => {
+  test.each(shared)('spoofed host headers do not affect %s', async (path) => {
     const liar = await openSample()
     const lies = {
       host: 'evil.example',
@@ -50,14 +50,14 @@ describe('a page in the cache is poisoned by nobody', () => {
     expect(await (await honest.get(path)).text()).toBe(poisoned)
   })
 
-  test.each(shared)('by nothing in a query that the page does not know: %s', async (path) => {
+  test.each(shared)('unknown query parameters do not affect %s', async (path) => {
     const app = await openSample()
     const first = await (await app.get(`${path}?evil="><evil>&utm_source=evil`)).text()
     expect(first).not.toContain('evil')
     expect(await (await app.get(path)).text()).toBe(first)
   })
 
-  test('by nothing that only one visitor was to see', async () => {
+  test('personalised pages do not enter the cache', async () => {
     const honest = await openSample()
     const queries = ['reply=x', 'comment=held', 'comment=deleted', 'comments=c1', 'a=b&reply=x']
     for (const query of queries) {
@@ -70,7 +70,7 @@ describe('a page in the cache is poisoned by nobody', () => {
     }
   })
 
-  test('redirects lead to this site, whatever host was asked for', async () => {
+  test('redirects stay on this site regardless of Host', async () => {
     const app = await openSample()
     for (const path of [
       '/2017/12/everything.html',
@@ -86,14 +86,14 @@ describe('a page in the cache is poisoned by nobody', () => {
   })
 })
 
-describe('a line break in a request makes no line in an answer', () => {
+describe('CRLF injection', () => {
   const breaks = [
     '%0d%0aset-cookie:%20evil=1',
     '%0aset-cookie:%20evil=1',
     '%E5%98%8A%E5%98%8Devil:1',
   ]
 
-  test.each(breaks)('in addresses, tags and names of files: %s', async (text) => {
+  test.each(breaks)('adds no header through paths, tags or file names: %s', async (text) => {
     const app = await openSample()
     const { file } = await app.blog.media.put({
       bytes: new TextEncoder().encode('<svg/>'),
@@ -116,7 +116,7 @@ describe('a line break in a request makes no line in an answer', () => {
     ]
     for (const path of paths) {
       const { headers, status } = await app.get(path)
-      // Node lets no such line out; that nothing makes it try is ours.
+      // Node.js would throw on such a header, so a 500 means that the app tried to set one.
       expect(status, path).not.toBe(500)
       expect(headers.get('set-cookie') ?? '', path).not.toContain('evil')
       for (const [name, value] of headers) {
@@ -144,7 +144,7 @@ describe('a line break in a request makes no line in an answer', () => {
   })
 })
 
-describe('a path leads out of nothing', () => {
+describe('path traversal', () => {
   const ways = [
     '../package.json',
     '..%2fpackage.json',
@@ -157,26 +157,29 @@ describe('a path leads out of nothing', () => {
     '%2fetc%2fpasswd',
     'a%00.css',
   ]
-  test.each(ways)('from assets, media, posts, archive or the sitemap: %s', async (way) => {
-    const app = await openSample()
-    const roots = [
-      '/assets',
-      '/media',
-      '/media/0123456789abcdef',
-      '/posts',
-      '/archive',
-      '/sitemap-',
-    ]
-    for (const root of roots) {
-      const answer = await app.get(`${root}/${way}`)
-      expect([400, 404], `${root}/${way}`).toContain(answer.status)
-      expect(await answer.text()).not.toMatch(/"dependencies"|root:|createApp/)
-    }
-  })
+  test.each(ways)(
+    'fails under assets, media, posts, archive and sitemap paths: %s',
+    async (way) => {
+      const app = await openSample()
+      const roots = [
+        '/assets',
+        '/media',
+        '/media/0123456789abcdef',
+        '/posts',
+        '/archive',
+        '/sitemap-',
+      ]
+      for (const root of roots) {
+        const answer = await app.get(`${root}/${way}`)
+        expect([400, 404], `${root}/${way}`).toContain(answer.status)
+        expect(await answer.text()).not.toMatch(/"dependencies"|root:|createApp/)
+      }
+    },
+  )
 })
 
-describe('nothing secret is written down', () => {
-  test('neither passwords, cookies, tokens, mails, addresses nor texts, at the finest level', async () => {
+describe('logging', () => {
+  test('omits passwords, cookies, tokens and commenter data, even at debug level', async () => {
     const log = recordingLog()
     const app = await openSample({ log, trustProxy: 1 })
     app.blog.addAccount('vilem', 'admin')
@@ -190,7 +193,7 @@ describe('nothing secret is written down', () => {
     await app.send('POST', '/api/posts', { title: '' }, { token: 'token-that-is-secret' })
     await app.get('/api/posts', { authorization: 'Bearer wrong-token-secret' })
     const comment = { author: 'Ada', email: 'ada@secret.example', body: 'secret words' }
-    // Who guesses passwords is named by the address, for those who keep it out; who comments is not.
+    // Failed sign-ins log the IP address so that it can be blocked. Comments must not.
     const commenter = { ...from, 'x-forwarded-for': '198.51.100.99' }
     await app.form('/posts/short/comments', comment, commenter)
     app.blog.failing.set('comments.add', new Error('the store broke'))

@@ -1,7 +1,4 @@
-/**
- * Attacks on signing in, through the HTTP door: planted sessions, guessing, names found out, a link used twice.
- * What a sign-in looks like to its owner: `admin/login.test.ts`.
- */
+/** Session fixation, password guessing and account enumeration. Normal sign-in is covered by `admin/login.test.ts`. */
 
 import { beforeEach, describe, expect, test } from 'vitest'
 
@@ -37,7 +34,7 @@ const signIn = (fields: Sent = {}, headers: Sent = {}): Promise<Response> =>
     { ...own, ...headers },
   )
 
-/** What a browser sends afterwards: the cookies it had, those of the answer in their place. */
+/** Returns the browser's `Cookie` header after applying the response's cookies. */
 function browserAfter(answer: Response, before = ''): string {
   const jar = new Map<string, string>()
   const all = [...before.split(';'), ...answer.headers.getSetCookie()]
@@ -53,7 +50,7 @@ async function whoIs(cookie: string): Promise<string | undefined> {
   return /Your username is <strong>([^<]*)</.exec(html)?.[1]
 }
 
-describe('a session that somebody planted', () => {
+describe('session fixation', () => {
   test.each([
     ['made up', async () => `ringpost_session=${'A'.repeat(43)}`],
     ['a real one of the attacker', async () => (await app.blog.signIn('eve')).cookie],
@@ -63,27 +60,24 @@ describe('a session that somebody planted', () => {
       async () => `ringpost_session=x; ${(await app.blog.signIn('eve')).cookie}`,
     ],
     ['empty', async () => 'ringpost_session='],
-    ['with odd letters', async () => 'ringpost_session="a b",%0d%0a\\'],
-  ])(
-    '(%s) is not the one that signing in begins, and gives its planter nothing',
-    async (_, plant) => {
-      const planted = await plant()
-      const answer = await signIn({}, { cookie: planted })
-      expect(answer.status).toBe(303)
-      const cookies = answer.headers
-        .getSetCookie()
-        .filter((each) => /^__Host-ringpost_session=/.test(each))
-      expect(cookies).toHaveLength(1)
-      const token = /=([\w-]{43});/.exec(cookies[0] ?? '')?.[1] ?? 'none'
-      expect(planted).not.toContain(token)
-      expect(await whoIs(`__Host-ringpost_session=${token}`)).toBe('ana')
-      // One under the former name, which a neighbour could plant, counts only where there is no other.
-      expect(await whoIs(`${planted}; __Host-ringpost_session=${token}`)).toBe('ana')
-      expect(await whoIs(planted)).toBeUndefined()
-    },
-  )
+    ['with special characters', async () => 'ringpost_session="a b",%0d%0a\\'],
+  ])('signing in replaces and invalidates a planted session (%s)', async (_, plant) => {
+    const planted = await plant()
+    const answer = await signIn({}, { cookie: planted })
+    expect(answer.status).toBe(303)
+    const cookies = answer.headers
+      .getSetCookie()
+      .filter((each) => /^__Host-ringpost_session=/.test(each))
+    expect(cookies).toHaveLength(1)
+    const token = /=([\w-]{43});/.exec(cookies[0] ?? '')?.[1] ?? 'none'
+    expect(planted).not.toContain(token)
+    expect(await whoIs(`__Host-ringpost_session=${token}`)).toBe('ana')
+    // A sibling domain could set the legacy cookie name, so the `__Host-` cookie takes precedence.
+    expect(await whoIs(`${planted}; __Host-ringpost_session=${token}`)).toBe('ana')
+    expect(await whoIs(planted)).toBeUndefined()
+  })
 
-  test('cannot be sent along in an address or in the form', async () => {
+  test('session tokens in URLs and forms are ignored', async () => {
     const { cookie } = await app.blog.signIn('eve')
     const token = cookie.split('=')[1] ?? ''
     const answer = await signIn({ ringpost_session: token, session: token })
@@ -94,7 +88,7 @@ describe('a session that somebody planted', () => {
     }
   })
 
-  test('is replaced by a new password as well, and by the link of a fresh blog', async () => {
+  test('a password change and the initial setup also replace the session', async () => {
     const { cookie } = await app.blog.signIn('ana')
     const changed = { old: testPassword, password: 'some other words', again: 'some other words' }
     const answer = await app.form('/admin/account/password', changed, { ...own, cookie })
@@ -115,8 +109,8 @@ describe('a session that somebody planted', () => {
   })
 })
 
-describe('guessing passwords', () => {
-  /** @returns how many of them had their password looked at. */
+describe('the sign-in rate limit', () => {
+  /** @returns the number of attempts whose password was verified. */
   async function looked(
     guesses: Iterable<readonly [fields: Sent, headers: Sent]>,
   ): Promise<number> {
@@ -128,7 +122,7 @@ describe('guessing passwords', () => {
     return (app.blog.calls.get('authors.verify') ?? 0) - before
   }
 
-  test('of one account from one address: five, whatever else is varied', async () => {
+  test('allows five attempts per account and IP address, regardless of other input', async () => {
     const count = await looked(
       Array.from({ length: 60 }, (_, n) => [
         { name: n % 2 === 0 ? ' ANA ' : 'ana', next: `/admin?${n}`, password: `guess ${n}` },
@@ -142,12 +136,12 @@ describe('guessing passwords', () => {
       ]),
     )
     expect(count).toBe(loginTries)
-    // The right one does not help whoever is made to wait, and says nothing.
+    // The correct password is rate-limited too, so it reveals nothing.
     const right = await signIn({}, at('203.0.113.9'))
     expect([right.status, right.headers.getSetCookie()]).toEqual([429, []])
   })
 
-  test('at the same moment counts each one', async () => {
+  test('counts concurrent attempts', async () => {
     const before = app.blog.calls.get('authors.verify') ?? 0
     const all = Array.from({ length: 40 }, (_, n) =>
       signIn({ password: `guess ${n}` }, at('203.0.113.9')),
@@ -157,7 +151,7 @@ describe('guessing passwords', () => {
     expect((app.blog.calls.get('authors.verify') ?? 0) - before).toBe(loginTries)
   })
 
-  test('of ever other accounts from one address: thirty, then one each ten seconds', async () => {
+  test('allows one IP address 30 attempts across accounts, then one every ten seconds', async () => {
     const spray = function* (count: number): Generator<readonly [Sent, Sent]> {
       for (let n = 0; n < count; n++) yield [{ name: `name-${n}` }, at('203.0.113.9')]
     }
@@ -166,7 +160,7 @@ describe('guessing passwords', () => {
     expect(await looked(spray(10))).toBe(1)
   })
 
-  test('of one account from ever other addresses: a hundred, then one each six seconds', async () => {
+  test('allows one account 100 attempts across IP addresses, then one every six seconds', async () => {
     const everywhere = function* (count: number): Generator<readonly [Sent, Sent]> {
       for (let n = 0; n < count; n++) yield [{}, at(`10.${n >> 8}.${n & 255}.1`)]
     }
@@ -175,7 +169,7 @@ describe('guessing passwords', () => {
     expect(await looked(everywhere(10))).toBe(1)
   })
 
-  test('from one IPv6 network counts as one address, from whichever of its 2^64 it comes', async () => {
+  test('treats an IPv6 /64 as one address', async () => {
     const count = await looked(
       Array.from({ length: 50 }, (_, n) => [
         {},
@@ -185,14 +179,14 @@ describe('guessing passwords', () => {
     expect(count).toBe(loginTries)
   })
 
-  test('with made-up addresses in front of the true one counts as from the true one', async () => {
+  test('ignores forged X-Forwarded-For entries', async () => {
     const count = await looked(
       Array.from({ length: 50 }, (_, n) => [{}, at(`10.0.${n}.1, 203.0.113.9`)]),
     )
     expect(count).toBe(loginTries)
   })
 
-  test('by somebody at a desk where ana is signed in is no quicker', async () => {
+  test('also applies to the change password form', async () => {
     const { cookie } = await app.blog.signIn('ana')
     const before = app.blog.calls.get('authors.verify') ?? 0
     for (let n = 0; n < 30; n++) {
@@ -203,8 +197,8 @@ describe('guessing passwords', () => {
   })
 })
 
-describe('which accounts there are', () => {
-  test('is not told by the login: same words, same headers, same waits, whichever account is meant', async () => {
+describe('account enumeration', () => {
+  test('sign-in responses are identical for existing, closed and unknown accounts', async () => {
     app.blog.addAccount('ben', 'author')
     await app.blog.authors.close('ben', 'operator')
     const told = async (name: string): Promise<readonly unknown[]> => {
@@ -217,11 +211,11 @@ describe('which accounts there are', () => {
       return answers
     }
     const known = await told('ana')
-    // The names have one length, and so have the pages that show them again.
+    // The names have equal lengths, so `Content-Length` is equal too.
     for (const name of ['ben', 'zoe', 'a-b']) expect(await told(name)).toEqual(known)
   })
 
-  test('is not told by an author’s name on a page, nor by an email address', async () => {
+  test('public pages do not expose an author’s email address', async () => {
     const { post } = await app.blog.posts.create(
       { title: 'T', slug: 't', body: 'x', status: 'published' },
       { by: 'ana' },

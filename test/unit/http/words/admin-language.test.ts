@@ -1,4 +1,4 @@
-/** `/admin` speaks one language at a time: nothing on a page is English by oversight. */
+/** The admin interface contains no untranslated English. */
 
 import { afterAll, beforeAll, expect, test } from 'vitest'
 
@@ -10,7 +10,7 @@ import { renderAdminSections } from '../../../support/admin-section-states.ts'
 import { renderAdminStates } from '../../../support/admin-states.ts'
 import { findLatinText, latinWords } from '../../../support/latin-texts.ts'
 
-/** A language that says every phrase in Greek letters, whatever is translated. */
+/** A pseudo-locale that replaces every Latin letter with a Greek one. */
 function greek(phrases: object): object {
   return Object.fromEntries(
     Object.entries(phrases).map(([name, each]: [string, string | object]) => [
@@ -22,13 +22,13 @@ function greek(phrases: object): object {
   )
 }
 
-/** The speech that every page in Japanese has. Other tests in this process read real Japanese. */
+/** The cached Japanese locale. It is restored afterwards, because other tests share it. */
 const speech = await loadAdminLocale(['ja'], 'UTC')
 const { admin } = speech
 beforeAll(() => void Object.assign(speech, { admin: greek(english.admin) }))
 afterAll(() => void Object.assign(speech, { admin }))
 
-/** Accounts, an address, a field and its value, and what is called the same in every language. */
+/** Test data and proper names, which are not translated. */
 const names = [
   ...'Ann Ed Bob ann ed bob zoe draft hot true UTC Ctrl garden ada gif read ms'.split(' '),
   ...'Blogger Drupal Joomla LiveJournal Medium Notion Serendipity Substack Textpattern Tumblr Typecho evolution'.split(
@@ -37,7 +37,7 @@ const names = [
 ]
 const listed = [...commonLanguages().map(([, name]) => name), ...listTimeZones()]
 
-test('no page says anything in English, in whatever state', async () => {
+test('no admin page contains hard-coded English', async () => {
   const pages = new Map([...(await renderAdminStates('ja')), ...(await renderAdminSections('ja'))])
   const english = [...pages].filter(([, page]) => page.includes('<html lang="en"'))
   expect(english.map(([name]) => name)).toEqual([])
@@ -46,7 +46,7 @@ test('no page says anything in English, in whatever state', async () => {
     ...latinWords(listed.join(' ')),
     ...latinWords(JSON.stringify({ ...(await loadCatalogue('ja'))?.words, admin: {} })),
   ])
-  /** Text → the page that says it. */
+  /** Maps each untranslated text to its page. */
   const found = new Map(
     [...pages].flatMap(([name, page]) =>
       findLatinText(page, known).map((text) => [text, name] as const),

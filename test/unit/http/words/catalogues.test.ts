@@ -1,7 +1,7 @@
 /**
- * The phrases of every language, as translators save them: `src/http/locales`.
+ * Consistency of the message catalogues in `src/http/locales`.
  *
- * What a language lacks is said in English and does no harm: its test is skipped, and names the phrases.
+ * Missing translations fall back to English, so the completeness test is skipped and lists them.
  */
 
 import { readdirSync, readFileSync } from 'node:fs'
@@ -12,7 +12,7 @@ import { groupBy } from '../../../../src/kernel/group-by.ts'
 
 const folder = new URL('../../../../src/http/locales/', import.meta.url)
 
-/** `frame.skip` → phrase. */
+/** Flattens a catalogue to keys such as `frame.skip`. */
 function phrasesIn(words: object, path = ''): ReadonlyMap<string, string> {
   return new Map(
     Object.entries(words).flatMap(([name, phrase]: [string, unknown]) =>
@@ -32,33 +32,33 @@ const counted = /^(?<name>.+)_(?<form>zero|one|two|few|many|other)$/
 const nameOfForm = (key: string): string => counted.exec(key)?.groups?.['name'] ?? key
 const names = new Set([...english.keys()].map(nameOfForm))
 
-/** `{comment:another comment}` → `comment:`, since the words become a link. */
+/** Lists a message's placeholders. `{comment:another comment}` becomes `comment:`. */
 const gapsIn = (phrase: string): readonly string[] =>
   [...new Set(Array.from(phrase.matchAll(/\{(\w+(?::(?=.))?)/g), ([, gap = '']) => gap))].sort()
 
 const counts = Array.from({ length: 1_000 }, (_, count) => count)
 
-test('each catalogue is a language that a blog can choose, and the other way round', () => {
+test('the catalogue files match the list of supported languages', () => {
   const tags = readdirSync(folder).flatMap((file) => /^(.+)\.json$/.exec(file)?.[1] ?? [])
   expect(tags.sort()).toEqual(['en', ...translatedLanguages].sort())
 })
 
-describe.each(['en', ...translatedLanguages])('%s', (tag) => {
+describe.each(['en', ...translatedLanguages])('the %s catalogue', (tag) => {
   const phrases = phrasesOf(tag)
   const rules = new Intl.PluralRules(tag)
 
-  test('knows no phrase that English has not', () => {
+  test('has no keys that English lacks', () => {
     expect([...phrases.keys()].filter((key) => !names.has(nameOfForm(key)))).toEqual([])
   })
 
-  test('has the gaps of every phrase, in each of its forms, and no blanks around it', () => {
+  test('has the English placeholders and no surrounding whitespace', () => {
     const countsOf = groupBy(counts.slice(1), (count): string => rules.select(count))
     for (const [key, phrase] of phrases) {
       expect([key, phrase.trim()]).toEqual([key, phrase])
       const { name, form } = counted.exec(key)?.groups ?? {}
       const all = gapsIn(english.get(name === undefined ? key : `${name}_other`) ?? '')
       const own = gapsIn(phrase)
-      // A form for one number alone, or none, may leave it out.
+      // A plural form that covers at most one number may omit `{count}`.
       const isForOne = form !== undefined && (countsOf.get(form) ?? []).length < 2
       const mayLack = isForOne && !own.includes('count')
       const gaps = mayLack ? all.filter((gap) => gap !== 'count') : all
@@ -66,9 +66,9 @@ describe.each(['en', ...translatedLanguages])('%s', (tag) => {
     }
   })
 
-  test('has a form for each count', () => {
+  test('has every required plural form', () => {
     const used = new Set(counts.map((count) => rules.select(count)))
-    // Where only fractions are "other", which nothing here counts, it stands for "many".
+    // If "other" applies only to fractions, the catalogue uses it for "many".
     if (!used.has('other')) used.delete('many')
     const needed = [...used.add('other')].sort()
     const forms = new Map<string, string[]>()
@@ -83,7 +83,7 @@ describe.each(['en', ...translatedLanguages])('%s', (tag) => {
     }
   })
 
-  test('calls a setting as the block of the sidebar that it fills', () => {
+  test('gives a setting the same label as its sidebar block', () => {
     for (const [key, label] of english) {
       const block = key.replace(/^admin\.settings\.(\w+)\.label$/, 'sidebar.$1')
       if (block !== key && english.get(block) === label) {
@@ -106,12 +106,12 @@ describe.each(['en', ...translatedLanguages])('%s', (tag) => {
 
   const own = new Set([...phrases.keys()].map(nameOfForm))
   const lacking = [...names].filter((name) => !own.has(name))
-  test.skipIf(lacking.length > 0)(['says every phrase', ...lacking].join(', not '), () => {
+  test.skipIf(lacking.length > 0)(['translates every message', ...lacking].join(', not '), () => {
     expect(lacking).toEqual([])
   })
 })
 
-test('English has a form for one wherever a noun follows the count', () => {
+test('English has a singular form wherever a noun follows the count', () => {
   const hasNoun = /\{count\} (?:\w+ )?\w{3,}s\b/
   const plain = [...english].filter(([key, phrase]) => {
     const { name } = counted.exec(key)?.groups ?? {}
@@ -120,7 +120,7 @@ test('English has a form for one wherever a noun follows the count', () => {
   expect(plain).toEqual([])
 })
 
-test('a phrase that a language lacks is said in English', () => {
+test('a missing translation falls back to English', () => {
   const all = { list: { newer: 'Newer', older: 'Older', posts: { one: 'a post', other: 'posts' } } }
   const own = { list: { newer: 'Neuere', posts: { other: 'Beiträge' } } }
   expect(withFallbacks(own, all)).toEqual({
@@ -128,7 +128,7 @@ test('a phrase that a language lacks is said in English', () => {
   })
 })
 
-test('the notes for translators name phrases that exist', () => {
+test('the translator notes refer only to existing keys', () => {
   const [, table = ''] = readFileSync(new URL('README.md', folder), 'utf8').split('\n## ')
   const noted = Array.from(table.matchAll(/`([a-z]\w*(?:\.\w+)+)`/g), ([, name = '']) => name)
   const isThere = (name: string): boolean =>

@@ -1,4 +1,4 @@
-/** Dates of other languages, where `Intl` alone would surprise their readers. */
+/** Date formats that need corrections to `Intl`'s defaults. */
 
 import { expect, test } from 'vitest'
 
@@ -6,7 +6,7 @@ import { createDateFormatters } from '../../../../src/http/words/locale.ts'
 
 const at = '2018-03-26T18:35:00.000Z'
 
-test('a Persian blog dates its posts by the calendar of Iran, and has the archive that its addresses say', () => {
+test('Persian uses the Solar Hijri calendar for posts and Gregorian months for the archive', () => {
   const dates = createDateFormatters('fa', 'UTC')
   expect(dates.longDate(at)).toBe('دوشنبه ۶ فروردین ۱۳۹۷')
   expect(dates.shortDateOfYear(at)).toBe('۶ فروردین ۱۳۹۷')
@@ -17,7 +17,7 @@ test('a Persian blog dates its posts by the calendar of Iran, and has the archiv
   expect(dates.longDate('soon')).toBe('soon')
 })
 
-test('no clock says "PM" in letters that its readers do not use', () => {
+test('times in non-Latin scripts contain no Latin AM or PM', () => {
   for (const tag of ['ko', 'hi', 'ja', 'zh-Hant', 'ar', 'el']) {
     expect(createDateFormatters(tag, 'UTC').exactTime(Date.parse(at))).not.toMatch(/[ap]m/i)
   }
@@ -25,7 +25,7 @@ test('no clock says "PM" in letters that its readers do not use', () => {
   expect(createDateFormatters('ko', 'UTC').timeOfDay(Date.parse(at))).toMatch(/^(18:35|오후 6:35)$/)
 })
 
-test('months and years have their own form where they stand alone', () => {
+test('Greek months and Hungarian years use their standalone forms', () => {
   expect(createDateFormatters('el', 'UTC').monthOfYear('03')).toBe('Μάρτιος')
   expect(createDateFormatters('el', 'UTC').month('2018-03')).toBe('Μάρτιος 2018')
   expect(createDateFormatters('hu', 'UTC').year('2018')).toBe('2018')

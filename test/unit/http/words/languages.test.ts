@@ -1,4 +1,4 @@
-/** Which language a blog speaks, and how its phrases are filled. */
+/** Language matching, interpolation and plurals. */
 
 import { describe, expect, test } from 'vitest'
 
@@ -22,44 +22,41 @@ describe('the language of a blog', () => {
     ['nn-NO', 'nb'],
     ['sr-Latn', undefined],
     ['la', undefined],
-  ])('%s is spoken as %s', (asked, found) => {
+  ])('%s matches %s', (asked, found) => {
     expect(matchLanguage(asked, some)).toBe(found)
   })
 
-  test.each(['en', 'en-GB', 'la', 'german!', ''])(
-    '“%s” is English around the text',
-    async (tag) => {
-      expect(await loadCatalogue(tag)).toBeUndefined()
-      expect((await loadLocale(tag, 'UTC')).words).toBe(english)
-    },
-  )
+  test.each(['en', 'en-GB', 'la', 'german!', ''])('“%s” uses the English messages', async (tag) => {
+    expect(await loadCatalogue(tag)).toBeUndefined()
+    expect((await loadLocale(tag, 'UTC')).words).toBe(english)
+  })
 
-  test('dates and numbers are those of the country', async () => {
+  test('uses regional date and number formats', async () => {
     const speech = await loadLocale('de-AT', 'Europe/Vienna')
     expect(speech.dates.longDate('2018-01-02T23:30:00Z')).toBe('Mittwoch, 3. Jänner 2018')
     expect(speech.dates.longDate('soon')).toBe('soon')
     expect((await loadLocale('de', 'UTC')).number(1_234)).toBe('1.234')
   })
 
-  test('a time zone that is not known here is UTC', async () => {
+  test('falls back to UTC for an unknown time zone', async () => {
     const { dates } = await loadLocale('de', 'Mars/Olympus')
     expect(dates.commentDate('2018-01-02T23:30:00Z')).toContain('23:30')
   })
 })
 
-describe('a phrase', () => {
-  test('is filled once: braces that somebody typed stay', () => {
+describe('message formatting', () => {
+  test('does not interpolate braces in values', () => {
     const said = fill('{name} to {other}, {archive:archive}', { name: '{other}', other: '$& <b>' })
     expect(said).toBe('{other} to $& <b>, archive')
   })
 
-  test('from right to left keeps the signs of a Latin name with it', () => {
+  test('isolates Latin values in right-to-left messages', () => {
     expect(fill('عن «{tag}».', { tag: 'C++' })).toBe('عن «\u2068C++\u2069».')
     expect(fill('عن «{tag}».', { tag: 'سفر' })).toBe('عن «سفر».')
     expect(fill('about {tag}.', { tag: 'C++' })).toBe('about C++.')
   })
 
-  test('has the form of its count', async () => {
+  test('selects the plural form for the count', async () => {
     const speech = await loadLocale('en', 'UTC')
     const say = (count: number): string => formatPlural(speech, english.list.comments, count)
     expect([0, 1, 2, 1_234].map(say)).toEqual([
@@ -71,7 +68,7 @@ describe('a phrase', () => {
   })
 })
 
-test('each count has its form: 21 is as 1 in Russian, and as 5 in Polish', async () => {
+test('applies Russian and Polish plural rules', async () => {
   const say = async (tag: string): Promise<readonly string[]> => {
     const speech = await loadLocale(tag, 'UTC')
     return [1, 2, 5, 21].map((count) => formatPlural(speech, speech.words.list.comments, count))

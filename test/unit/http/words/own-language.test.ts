@@ -1,4 +1,4 @@
-/** A blog speaks its own language everywhere: nothing that readers see is English by oversight. */
+/** Public pages contain no untranslated English. */
 
 import { expect, test } from 'vitest'
 
@@ -11,13 +11,13 @@ import { openTestApp } from '../../../support/test-app.ts'
 const names =
   'Ann Akismet Ringpost UTC YouTube Vimeo OpenStreetMap Google Maps RSS JSON Feed'.split(' ')
 
-test('the first page after a start is in the language of the blog, also where it says no', async () => {
+test('a 404 as the first response after startup uses the site language', async () => {
   const { blog, get } = openTestApp()
   blog.site_settings = { ...blog.site_settings, title: 'Notizen', language: 'de' }
   expect(await (await get('/nowhere')).text()).toContain('<title>Nicht gefunden : Notizen</title>')
 })
 
-test('a date that begins a line begins with a capital', async () => {
+test('a date at the start of a line is capitalised', async () => {
   const { blog, get } = openTestApp()
   blog.site_settings = { ...blog.site_settings, language: 'fr' }
   const publishedAt = '2016-03-02T10:00:00.000Z'
@@ -28,13 +28,13 @@ test('a date that begins a line begins with a capital', async () => {
   expect(await (await get('/posts/un')).text()).toContain('>Mercredi 2 mars 2016</time>')
 })
 
-test('no page of a Japanese blog, in whatever state, says anything in English', async () => {
+test('no public page of a Japanese blog contains hard-coded English', async () => {
   const pages = await renderPublicStates('ja')
   const known = new Set([
     ...names,
     ...latinWords(JSON.stringify({ ...(await loadCatalogue('ja'))?.words, admin: {} })),
   ])
-  /** Text → the page that says it. */
+  /** Maps each untranslated text to its page. */
   const found = new Map(
     [...pages].flatMap(([name, page]) =>
       findLatinText(page, known).map((text) => [text, name] as const),

@@ -1,4 +1,4 @@
-/** Why something was refused: one message for programs, and the phrase of its code for people. */
+/** Error reasons have an English API message and a translatable code. */
 
 import { expect, test } from 'vitest'
 
@@ -7,7 +7,7 @@ import { english } from '../../../../src/http/words/messages.ts'
 import { faults, reason } from '../../../../src/kernel/faults.ts'
 import { upperFirst } from '../../../../src/kernel/text.ts'
 
-test('translators read the same as programs, as a sentence', () => {
+test('the English catalogue matches the API error messages', () => {
   const phrases = Object.entries(english.admin.faults).flatMap(([code, phrase]) =>
     code in faults && code !== 'weakPassword'
       ? [[code, typeof phrase === 'string' ? phrase : phrase.other] as const]
@@ -19,7 +19,7 @@ test('translators read the same as programs, as a sentence', () => {
   expect(Object.fromEntries(phrases)).toEqual(Object.fromEntries(messages))
 })
 
-test('people read it in their language: with its plural, its numbers and its names of roles', async () => {
+test('translates a reason with plurals, number formats and role names', async () => {
   const german = await loadAdminLocale(['de'], 'UTC')
   const role = reason('role', { needed: 'editor', role: 'author' })
   expect(role.message).toBe('This requires the editor role. Your role is author.')
@@ -35,7 +35,7 @@ test('people read it in their language: with its plural, its numbers and its nam
   ])
 })
 
-test('what has no code is said as it is, and English is what programs read', async () => {
+test('keeps the original message for English or a reason without a code', async () => {
   const german = await loadAdminLocale(['de'], 'UTC')
   const english = await loadAdminLocale(['en'], 'UTC')
   expect(localiseReason(german, { message: 'not a ULID' })).toBe('not a ULID')
