@@ -50,7 +50,7 @@ function createRevalidator(
   snapshots: PageSnapshots | undefined,
   route: Fetch,
 ): PageRevalidator {
-  const { blog, clock, log, frames, links, crossposts } = web
+  const { blog, clock, log, layoutCache, links, crossposts } = web
   const headers = { 'accept-encoding': 'gzip' }
   return new PageRevalidator({
     cache,
@@ -59,8 +59,8 @@ function createRevalidator(
     isStoreReachable: async () => (await blog.health()).answers,
     async pollChanges() {
       const isCurrent = (await blog.changes.poll?.()) === true
-      await frames.load()
-      if (frames.takeRemoval()) {
+      await layoutCache.load()
+      if (layoutCache.takeRemoval()) {
         cache.drop(['settings'], { mayStandIn: true })
         snapshots?.changed('later')
       }

@@ -25,7 +25,7 @@ export function serveCachedPage({ pages }: AppContext): MiddlewareHandler<Env> {
 export function queueUncachedRequests({ pages }: AppContext): MiddlewareHandler<Env> {
   return async (c, next) => {
     const bindings = c.env as NodeBindings | undefined
-    if (bindings?.uncachedTurn !== undefined && !pages.isRenewed(c.req.raw, bindings)) {
+    if (bindings?.uncachedTurn !== undefined && !pages.sharesRender(c.req.raw, bindings)) {
       await bindings.uncachedTurn()
     }
     await next()
@@ -73,10 +73,10 @@ export function addDefaultHeaders({ links }: AppContext): MiddlewareHandler<Env>
 }
 
 /** Error pages render with the cached site settings, so load those before the first response. */
-export function preloadSettings({ frames }: AppContext): MiddlewareHandler<Env> {
+export function preloadSettings({ layoutCache }: AppContext): MiddlewareHandler<Env> {
   let isLoaded = false
   return async (_c, next) => {
-    if (!isLoaded) await frames.load()
+    if (!isLoaded) await layoutCache.load()
     isLoaded = true
     await next()
   }

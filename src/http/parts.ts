@@ -138,7 +138,7 @@ export function createParts(deps: SiteDeps, firstSite: AppParts | undefined): Ap
     ...shared,
     blog,
     crossposts,
-    isFurtherSite: firstSite !== undefined,
+    isAdditionalSite: firstSite !== undefined,
     assets: loadAssets(),
     links,
     rendered: createRenderedPosts(deps, share),
@@ -149,22 +149,22 @@ export function createParts(deps: SiteDeps, firstSite: AppParts | undefined): Ap
       async visitorBar(headers) {
         const signedIn = await writer(headers)
         if (signedIn === undefined) return () => ''
-        return createAdminBar(signedIn, headers, layout.known().settings.language)
+        return createAdminBar(signedIn, headers, layout.cached().settings.language)
       },
       onDocument: viewCounter(deps.blog.views, layout, links.origin),
-      outageNotice: (fromMs) => renderOutageNotice(fromMs, layout.known().speech),
+      outageNotice: (fromMs) => renderOutageNotice(fromMs, layout.cached().locale),
     }),
     writer,
-    frames: layout,
+    layoutCache: layout,
     related,
-    made: createRenderMemo(deps.clock, share),
+    renderMemo: createRenderMemo(deps.clock, share),
     uploads: firstSite?.web.uploads ?? createUploads(),
     spam: createSpamClassifier({
       check: spam?.check ?? unsetCheck,
       mode: spam?.mode ?? 'act',
       clock: deps.clock,
       blog: deps.blog,
-      language: () => layout.known().settings.language,
+      language: () => layout.cached().settings.language,
       // Comments may be closed site-wide.
       mustHold: () => !layout.hasSettings(),
       onChecked: (verdict, tookMs) =>

@@ -30,7 +30,7 @@ export const defences: Readonly<Record<string, Defence>> = {
     against: 'a frame of any site within a post, by an author',
     by: 'the address of a frame is made from that of its card',
     without: 'const { name, ...rest } = attribs',
-    test: 'test/unit/http/markdown/players.test.ts',
+    test: 'test/unit/http/markdown/embeds.test.ts',
   },
   'web-addresses': {
     against: 'XSS by addresses of commenters and in the settings',
@@ -91,7 +91,7 @@ export const defences: Readonly<Record<string, Defence>> = {
   'links-of-mails': {
     against: 'Somebody who signs others up for mail, or ends theirs',
     by: 'only the link in a mail to the address changes what it gets',
-    test: 'test/unit/http/mail-choices.test.ts',
+    test: 'test/unit/http/email-preferences.test.ts',
   },
   'secrets-of-sites': {
     against: 'A link or form of one site that is used on another of the same server',
@@ -280,7 +280,7 @@ export const defences: Readonly<Record<string, Defence>> = {
     against: 'Taking the posts of a site without an account there',
     by: 'a role on both sites is asked for',
     without: 'return blog',
-    test: 'test/unit/http/library.test.ts',
+    test: 'test/unit/http/crossposts.test.ts',
   },
   'unpublished-posts-of-the-api': {
     against: 'Reading what is not published, over the API',
@@ -444,7 +444,7 @@ export const defences: Readonly<Record<string, Defence>> = {
     against: 'where a photo was taken, by whom and with what',
     by: 'these bytes are sent as zeros',
     without: 'const patches = []',
-    test: 'test/unit/http/private-bytes.test.ts',
+    test: 'test/unit/http/strip-metadata.test.ts',
   },
   'formats-of-pictures': {
     against: 'faults in the readers of rare formats, by a file that only looks like a photo',
@@ -459,13 +459,13 @@ export const defences: Readonly<Record<string, Defence>> = {
   'waiting-pictures': {
     against: 'asking for more small pictures than can be made',
     by: 'so many wait; readers of others get the original',
-    test: 'test/unit/http/smaller-pictures.test.ts',
+    test: 'test/unit/http/resized-images.test.ts',
   },
   'own-rules': {
     against: 'CSS of a theme that ends the style element and goes on as HTML',
     by: 'what could begin a tag is escaped',
     without: 'return css',
-    test: 'test/unit/http/looks.test.ts',
+    test: 'test/unit/http/themes.test.ts',
   },
   'weak-passwords': {
     against: 'passwords that are soon guessed',
@@ -528,7 +528,7 @@ export const defences: Readonly<Record<string, Defence>> = {
     against: 'A copy of a post that its author has just taken back',
     by: 'changed posts have no stand-in',
     without: 'cache.drop(dependenciesOf(change), { mayStandIn: true })',
-    test: 'test/unit/http/store-away.test.ts test/unit/http/app.test.ts',
+    test: 'test/unit/http/store-outage.test.ts test/unit/http/app.test.ts',
   },
   'pages-by-token': {
     against: 'A page of one visitor with a token, given to all',
@@ -567,7 +567,7 @@ export const defences: Readonly<Record<string, Defence>> = {
   crawlers: {
     against: 'A crawler that evicts the front page',
     by: 'what is asked for again later is a regular',
-    test: 'test/unit/http/page-shelf.test.ts test/unit/http/page-cache.test.ts',
+    test: 'test/unit/http/segmented-lru.test.ts test/unit/http/page-cache.test.ts',
   },
   'endless-addresses': {
     against: 'The same page under endless addresses',

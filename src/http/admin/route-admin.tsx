@@ -57,7 +57,7 @@ export function routeAdmin(app: Hono<Env>, web: AppContext): void {
       // defence: foreign-forms-to-admin
       checkSameSite(headers, web.links.origin, { withRights })
     }
-    await web.frames.load()
+    await web.layoutCache.load()
     await next()
     // defence: admin-in-proxies
     c.res.headers.set('cache-control', 'private, no-store')
@@ -94,8 +94,8 @@ export function routeAdmin(app: Hono<Env>, web: AppContext): void {
   }
 }
 
-const routesForSite = ({ isFurtherSite }: AppContext): readonly AdminRoute[] =>
-  adminRoutes.filter(({ isFirstOnly = false }) => !(isFirstOnly && isFurtherSite))
+const routesForSite = ({ isAdditionalSite }: AppContext): readonly AdminRoute[] =>
+  adminRoutes.filter(({ isFirstOnly = false }) => !(isFirstOnly && isAdditionalSite))
 
 async function authorize(context: GuestContext, route: AdminRoute): Promise<AdminContext> {
   const { web, c } = context

@@ -124,9 +124,9 @@ function renderSettings(context: AdminContext, state: SettingsState): Promise<Re
 }
 
 export async function show(context: AdminContext): Promise<Response> {
-  const { blog, frames } = context.web
-  const { speech } = await frames.load()
-  const settings = localiseDefaults(await blog.settings(), speech)
+  const { blog, layoutCache } = context.web
+  const { locale } = await layoutCache.load()
+  const settings = localiseDefaults(await blog.settings(), locale)
   const values = new Map(settingNames.map((name) => [name, formatSetting(settings, name)]))
   const hashes = new Map([...values].map(([name, text]) => [name, hashField(text)]))
   return renderSettings(context, {

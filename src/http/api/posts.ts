@@ -214,7 +214,7 @@ async function checked(web: AppContext, input: PostInput, id?: string): Promise<
   const { data } = input
   if (data === undefined) return input
   const contentType = input.type ?? (id && (await web.blog.posts.read(id))?.type)
-  const { kinds } = (await web.frames.load()).settings
+  const { kinds } = (await web.layoutCache.load()).settings
   return { ...input, data: validateCustomFields(kinds, contentType ?? '', data) }
 }
 

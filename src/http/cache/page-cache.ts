@@ -73,7 +73,7 @@ export interface PageCache {
   /** Returns the cached page regardless of age, for when an outage prevents rendering a personalised one. */
   getFallback(key: string): PageHit | undefined
   /** Renders a personalised page in a separate queue, without caching it. Render errors propagate. */
-  own<T>(renderPage: () => Promise<T>): Promise<T>
+  renderPrivate<T>(renderPage: () => Promise<T>): Promise<T>
   /**
    * Invalidates the pages with any of these dependencies. @param options.keepAsFallback - they may still be served in
    * an outage.
@@ -276,7 +276,7 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
     },
     getFallback,
     // defence: own-pages-at-once
-    own: (renderPage) => enqueuePrivate(renderPage),
+    renderPrivate: (renderPage) => enqueuePrivate(renderPage),
     async get(key, renderPage) {
       const lookup = lookUp(key)
       if (lookup) {
@@ -355,7 +355,7 @@ interface Rendering {
   readonly begun: { at?: number }
   /** The dependencies of the previously cached page, if there is one. */
   readonly dependsOn: readonly string[] | undefined
-  readonly made: Promise<Rendered>
+  readonly result: Promise<Rendered>
 }
 
 interface Renderings {
@@ -382,7 +382,7 @@ function createRenderings(
     const result = rendered.finally(() => {
       if (inFlight.get(key) === rendering) inFlight.delete(key)
     })
-    const rendering: Rendering = { begun, dependsOn: getDependencies(key), made: result }
+    const rendering: Rendering = { begun, dependsOn: getDependencies(key), result }
     inFlight.set(key, rendering)
     return rendering
   }
@@ -390,8 +390,8 @@ function createRenderings(
   async function get(key: string, renderPage: RenderPage): Promise<PageHit> {
     const requestedAt = changes.now()
     const rendering = inFlight.get(key)
-    if (rendering === undefined) return (await begin(key, renderPage).made).found
-    const { found, isCurrent } = await rendering.made
+    if (rendering === undefined) return (await begin(key, renderPage).result).found
+    const { found, isCurrent } = await rendering.result
     // Render again if the result predates a change that this reader may have seen.
     if (isCurrent || (rendering.begun.at ?? requestedAt) >= requestedAt) return found
     return get(key, renderPage)

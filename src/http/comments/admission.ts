@@ -94,7 +94,7 @@ export function areCommentsClosed(
 
 /** @throws WebError BLOG_COMMENTS_CLOSED */
 export async function requireCommentsOpen(web: AppContext, post: CommentTarget): Promise<void> {
-  const settings = await web.frames.settings()
+  const settings = await web.layoutCache.settings()
   if (areCommentsClosed(settings, post, web.clock.nowMs()))
     throw new WebError('BLOG_COMMENTS_CLOSED')
 }

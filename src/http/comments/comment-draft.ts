@@ -44,12 +44,12 @@ export function toCommentInput(draft: CommentDraft): CommentInput {
 }
 
 /** Validates with the store's rules. @returns localised error messages by field. */
-export function validateComment(input: CommentInput, speech: Locale): ReadonlyMap<string, string> {
+export function validateComment(input: CommentInput, locale: Locale): ReadonlyMap<string, string> {
   try {
     checkCommentInput(input)
     return new Map()
   } catch (error) {
-    if (error instanceof InvalidInputError) return localiseCommentErrors(error, speech)
+    if (error instanceof InvalidInputError) return localiseCommentErrors(error, locale)
     throw error
   }
 }
@@ -57,19 +57,19 @@ export function validateComment(input: CommentInput, speech: Locale): ReadonlyMa
 /** As `validateComment`, and also requires an email address for reply notifications. */
 export function validateCommentDraft(
   draft: CommentDraft,
-  speech: Locale,
+  locale: Locale,
 ): ReadonlyMap<string, string> {
-  const errors = validateComment(toCommentInput(draft), speech)
+  const errors = validateComment(toCommentInput(draft), locale)
   if (draft.wantsAnswers !== true || draft.email !== '') return errors
-  return new Map([...errors, ['email', speech.words.faults.email]])
+  return new Map([...errors, ['email', locale.messages.faults.email]])
 }
 
 /** Maps validation issues to localised messages by field. The `form` message appears above all fields. */
 export function localiseCommentErrors(
   { issues }: InvalidInputError,
-  speech: Locale,
+  locale: Locale,
 ): ReadonlyMap<string, string> {
-  const { author, email, url, body, tooLong, longComment, lostParent } = speech.words.faults
+  const { author, email, url, body, tooLong, longComment, lostParent } = locale.messages.faults
   const advice = new Map([
     ['author', author],
     ['email', email],
@@ -81,7 +81,7 @@ export function localiseCommentErrors(
       if (field === 'parent') return ['form', lostParent]
       if (fault?.code === 'bytes') return [field, longComment]
       if (fault?.code !== 'tooLong') return [field, advice.get(field) ?? message]
-      return [field, formatPlural(speech, tooLong, Number(fault.values['count']))]
+      return [field, formatPlural(locale, tooLong, Number(fault.values['count']))]
     }),
   )
 }

@@ -80,8 +80,8 @@ function AuthorFields(
     { name: 'url', label: website, charsMax: limits.urlCharsMax },
   ] as const
   return [
-    ...fields.map(({ name, charsMax, ...words }) => (
-      <Field name={name} error={errors.get(name)} {...words}>
+    ...fields.map(({ name, charsMax, ...messages }) => (
+      <Field name={name} error={errors.get(name)} {...messages}>
         {(described) => (
           <input
             id={name}
@@ -189,9 +189,9 @@ export function BodyField(props: {
   readonly isFocused: boolean
 }): Child {
   const { value, error } = props
-  const words = useMessages().form
+  const messages = useMessages().form
   return (
-    <Field name="body" label={words.comment} hint={words.markdown} error={error}>
+    <Field name="body" label={messages.comment} hint={messages.markdown} error={error}>
       {(described) => (
         <textarea
           id="body"

@@ -18,7 +18,7 @@ export interface ThreadNode {
   readonly id: string
   /** Undefined if the comment is deleted, pending or not yet replicated. */
   readonly comment: CommentView | undefined
-  readonly answers: ThreadNode[]
+  readonly replies: ThreadNode[]
   /** The parent comment, if the depth limit prevents nesting under it. */
   readonly inReplyTo: CommentView | undefined
   /** The parent's id, if the parent may be on another page. */
@@ -58,7 +58,7 @@ export function arrangeThread(
     const node: ThreadNode = {
       id,
       comment: undefined,
-      answers: [],
+      replies: [],
       inReplyTo: undefined,
       elsewhere: undefined,
       ...rest,
@@ -81,7 +81,7 @@ export function arrangeThread(
     }
     const parentPlacement = placed.get(parent) ?? put(parent, roots, 1, {})
     if (parentPlacement.depth < commentDepthMax) {
-      put(id, parentPlacement.node.answers, parentPlacement.depth + 1, { comment })
+      put(id, parentPlacement.node.replies, parentPlacement.depth + 1, { comment })
     } else {
       put(id, parentPlacement.siblings, parentPlacement.depth, {
         comment,
@@ -121,8 +121,8 @@ export function commenterName(
 
 export function CommentBody({ comment }: { comment: CommentView }): Child {
   const url = normaliseWebUrl(comment.url)
-  const words = useMessages()
-  const name = commenterName(comment, words)
+  const messages = useMessages()
+  const name = commenterName(comment, messages)
   return (
     <>
       <header class="meta">
@@ -135,7 +135,7 @@ export function CommentBody({ comment }: { comment: CommentView }): Child {
             </a>
           )}
         </b>{' '}
-        {comment.byAccount === true ? <span class="badge">{words.comments.author}</span> : null}{' '}
+        {comment.byAccount === true ? <span class="badge">{messages.comments.author}</span> : null}{' '}
         <a class="when" href={`#${commentAnchor(comment.id)}`}>
           <time datetime={isoSeconds(comment.createdAt)}>
             {useDates().commentDate(comment.createdAt)}
@@ -156,10 +156,10 @@ export function EditLink(props: {
   readonly untilMs: number
 }): Child {
   const { comment, path, untilMs } = props
-  const { words, dates } = useLocale()
+  const { messages, dates } = useLocale()
   return (
     <>
-      {fillWith(words.comments.edit, {
+      {fillWith(messages.comments.edit, {
         edit: (text) => (
           <a href={editCommentPath(path, comment.id)} rel="nofollow">
             {text}
@@ -182,15 +182,15 @@ interface ListProps {
 }
 
 function InReplyTo({ node, path }: { node: ThreadNode; path: string }): Child {
-  const words = useMessages()
-  const { inReplyTo, inReplyElsewhere } = words.comments
+  const messages = useMessages()
+  const { inReplyTo, inReplyElsewhere } = messages.comments
   if (node.inReplyTo !== undefined) {
     return (
       <p class="meta">
         {fillWith(inReplyTo, {
           name: (
             <a href={`#${commentAnchor(node.inReplyTo.id)}`} dir="auto">
-              {commenterName(node.inReplyTo, words)}
+              {commenterName(node.inReplyTo, messages)}
             </a>
           ),
         })}
@@ -215,13 +215,13 @@ function InReplyTo({ node, path }: { node: ThreadNode; path: string }): Child {
 function Comment(props: ListProps & { node: ThreadNode; comment: CommentView }): Child {
   const { node, comment, path, own } = props
   const untilMs = own.get(comment.id)
-  const words = useMessages()
-  const { reply, replyTo } = words.comments
+  const messages = useMessages()
+  const { reply, replyTo } = messages.comments
   const replyLink = props.isClosed ? null : (
     <a
       href={replyPath(path, comment.id, props.after)}
       rel="nofollow"
-      aria-label={fill(replyTo, { name: commenterName(comment, words) })}
+      aria-label={fill(replyTo, { name: commenterName(comment, messages) })}
     >
       {reply}
     </a>
@@ -254,7 +254,7 @@ function Branch({ nodes, ...rest }: ListProps & { nodes: readonly ThreadNode[] }
           ) : (
             <Comment {...rest} node={node} comment={node.comment} />
           )}
-          {node.answers.length === 0 ? null : <Branch {...rest} nodes={node.answers} />}
+          {node.replies.length === 0 ? null : <Branch {...rest} nodes={node.replies} />}
         </li>
       ))}
     </ol>

@@ -95,15 +95,15 @@ function SubmissionNotice({ visit, thread, path }: SectionProps): Child {
   const waiting = (visit.own ?? []).filter(({ comment }) => !listed.has(comment.id))
   const held = waiting.filter(isHeld)
   const isHeldShown = held.length > 0 || visit.sent === 'held'
-  const words = useMessages().comments
+  const messages = useMessages().comments
   const thanks = (text: string): Child => <b>{text}</b>
   if (visit.sent !== 'deleted' && !isHeldShown && waiting.length === 0) return null
   return (
     <div class="notice held" id="comment-notice" role="status">
-      {visit.sent === 'deleted' ? <p>{words.deleted}</p> : null}
-      {isHeldShown ? <p>{fillWith(words.held, { thanks })}</p> : null}
+      {visit.sent === 'deleted' ? <p>{messages.deleted}</p> : null}
+      {isHeldShown ? <p>{fillWith(messages.held, { thanks })}</p> : null}
       <OwnComments own={held} path={path} />
-      {waiting.length > held.length ? <p>{fillWith(words.published, { thanks })}</p> : null}
+      {waiting.length > held.length ? <p>{fillWith(messages.published, { thanks })}</p> : null}
       <OwnComments own={waiting.filter((each) => !isHeld(each))} path={path} />
     </div>
   )
@@ -117,12 +117,12 @@ function PaginatedComments({
 }: SectionProps & { thread: Thread }): Child {
   const { next, comments } = thread
   const after = visit.commentsAfter
-  const words = useMessages().comments
+  const messages = useMessages().comments
   return (
     <>
       {after === undefined ? null : (
         <p class="more">
-          <a href={`${path}#comments`}>{words.first}</a>
+          <a href={`${path}#comments`}>{messages.first}</a>
         </p>
       )}
       <CommentList
@@ -135,7 +135,7 @@ function PaginatedComments({
       />
       {next === null ? null : (
         <p class="more">
-          <a href={`${path}?comments=${encodeURIComponent(next)}#comments`}>{words.more}</a>
+          <a href={`${path}?comments=${encodeURIComponent(next)}#comments`}>{messages.more}</a>
         </p>
       )}
     </>
@@ -145,25 +145,25 @@ function PaginatedComments({
 function Comments(props: SectionProps): Child {
   const { thread, visit } = props
   const isEmpty = thread?.total === 0 && (visit.own ?? []).length === 0 && visit.sent === undefined
-  const speech = useLocale()
-  const words = speech.words.comments
+  const locale = useLocale()
+  const messages = locale.messages.comments
   // Links to the comments lead to the form below.
   if (isEmpty) return <section id="comments"></section>
   return (
     <section id="comments" aria-labelledby="comments-title">
       <h2 id="comments-title">
         {thread && thread.total > 0
-          ? formatPlural(speech, speech.words.list.comments, thread.total)
-          : words.title}
+          ? formatPlural(locale, locale.messages.list.comments, thread.total)
+          : messages.title}
       </h2>
       {thread ? null : (
         <p class="notice" role="status">
-          {words.unread}
+          {messages.unread}
         </p>
       )}
       {thread ? <PaginatedComments {...props} thread={thread} /> : null}
       <SubmissionNotice {...props} />
-      {props.isClosed ? <p class="meta">{words.closed}</p> : null}
+      {props.isClosed ? <p class="meta">{messages.closed}</p> : null}
     </section>
   )
 }
@@ -172,11 +172,11 @@ function Comments(props: SectionProps): Child {
 function findParentAuthor(
   { thread, visit }: { readonly thread: Thread | undefined; readonly visit: VisitorState },
   parent: string,
-  words: Messages,
+  messages: Messages,
 ): string | undefined {
   const shown = [...(thread?.comments ?? []), ...(visit.own ?? []).map(({ comment }) => comment)]
   const parentComment = shown.find((comment) => comment.id === parent)
-  return parentComment === undefined ? undefined : commenterName(parentComment, words)
+  return parentComment === undefined ? undefined : commenterName(parentComment, messages)
 }
 
 /** The personalised form, with the submitted values and a signed timestamp. */
@@ -188,8 +188,8 @@ function PersonalisedForm(props: {
 }): Child {
   const { web, post, visit } = props
   const path = postPath(post)
-  const words = useMessages()
-  const replyTo = findParentAuthor(props, visit.replyTo ?? '', words)
+  const messages = useMessages()
+  const replyTo = findParentAuthor(props, visit.replyTo ?? '', messages)
   const draft = visit.draft ?? {
     ...emptyDraft,
     parent: replyTo === undefined ? '' : (visit.replyTo ?? ''),
@@ -207,7 +207,7 @@ function PersonalisedForm(props: {
       preview={visit.preview}
       sendsMail={sendsMail}
       writer={visit.writer}
-      replyingTo={findParentAuthor(props, draft.parent, words)}
+      replyingTo={findParentAuthor(props, draft.parent, messages)}
       cancel={path}
     />
   )

@@ -23,7 +23,7 @@ export function createReplyEmails(options: {
 
   const loadMessages = async (): Promise<{ readonly title: string; readonly words: Messages }> => {
     const { title, language, timeZone } = await blog.settings()
-    return { title, words: (await loadLocale(language, timeZone)).words }
+    return { title, words: (await loadLocale(language, timeZone)).messages }
   }
   const commentLink = ({ postId, id }: MailedComment): string =>
     url + commentPath(`/posts/${postId}`, id)

@@ -59,7 +59,7 @@ export interface AppContext {
   /** Read access to the server's other sites. Absent on a single-site server. */
   readonly library?: Library
   /** False for the first site of a server. */
-  readonly isFurtherSite: boolean
+  readonly isAdditionalSite: boolean
   /** If absent, `/search` reports that search is unavailable. */
   readonly search?: Search
   /** If absent, images are not resized. */
@@ -79,9 +79,9 @@ export interface AppContext {
   /** Returns the signed-in user, or undefined if there is none or the session is unreadable. */
   readonly writer: (headers: Headers) => Promise<Writer | undefined>
   /** Cached layout data: settings, tags and the newest posts. */
-  readonly frames: LayoutCache
+  readonly layoutCache: LayoutCache
   readonly related: Related
-  readonly made: RenderMemo
+  readonly renderMemo: RenderMemo
   readonly uploads: Uploads
   /** Classifies comments. Call it before `blog.comments.add` and `edit`. */
   readonly spam: SpamClassifier

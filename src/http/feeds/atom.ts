@@ -86,7 +86,7 @@ interface Envelope extends Omit<Feed, 'entries' | 'dependsOn' | 'expiresAtMs' | 
 }
 
 function envelope(web: AppContext, feed: Envelope): string {
-  const site = web.frames.known().settings.title
+  const site = web.layoutCache.cached().settings.title
   return [
     '<?xml version="1.0" encoding="utf-8"?>',
     '<feed xmlns="http://www.w3.org/2005/Atom" xmlns:thr="http://purl.org/syndication/thread/1.0" ' +
@@ -116,14 +116,14 @@ function commentXml(
   comment: CommentView,
   post: { readonly url: string; readonly ref: string },
   permalink: string,
-  words: Messages,
+  messages: Messages,
 ): string {
-  const name = commenterName(comment, words)
+  const name = commenterName(comment, messages)
   const parentRef = comment.parent === null ? post.ref : toUrn(comment.parent)
   return [
     '<entry>',
     `<id>${x(toUrn(comment.id))}</id>`,
-    `<title>${x(fill(words.comments.feedEntry, { name }))}</title>`,
+    `<title>${x(fill(messages.comments.feedEntry, { name }))}</title>`,
     `<link rel="alternate" type="text/html" href="${x(permalink)}"/>`,
     `<thr:in-reply-to ref="${x(parentRef)}" type="text/html" href="${x(post.url)}"/>`,
     `<published>${isoSeconds(comment.createdAt)}</published>`,
@@ -149,14 +149,14 @@ export function commentsFeed(
       ? `${url}#${commentAnchor(id)}`
       : web.links.absolute(commentPath(path, id))
   const postRef = { url, ref: getAtomEntryId(post) }
-  const { settings, speech } = web.frames.known()
-  const { words } = speech
+  const { settings, locale } = web.layoutCache.cached()
+  const { messages } = locale
   return {
     status: 200,
     headers: feedHeaders('application/atom+xml; charset=utf-8'),
     body: envelope(web, {
       id: toUrn(`comments on ${post.id}`),
-      title: `${fill(words.comments.feed, { post: post.title })} : ${settings.title}`,
+      title: `${fill(messages.comments.feed, { post: post.title })} : ${settings.title}`,
       subtitle: '',
       language: settings.language,
       url,
@@ -165,7 +165,7 @@ export function commentsFeed(
         post.publishedAt ?? post.updatedAt,
         ...comments.map((comment) => comment.updatedAt),
       ]),
-      entries: comments.map((comment) => commentXml(comment, postRef, linkTo(comment), words)),
+      entries: comments.map((comment) => commentXml(comment, postRef, linkTo(comment), messages)),
     }),
     dependsOn: [`post:${post.id}`, `slug:${post.slug}`, `thread:${post.id}`, 'settings'],
   }

@@ -159,7 +159,7 @@ async function readFeedPosts(
 
 async function toEntry(
   web: AppContext,
-  { settings, speech }: LayoutData,
+  { settings, locale }: LayoutData,
   post: PostView,
   isFull: boolean,
 ): Promise<FeedEntry> {
@@ -175,8 +175,8 @@ async function toEntry(
     updatedAt: post.updatedAt,
     author: post.author,
     tags: post.tags.map((key) => ({ key, name: tagName(post, key) })),
-    summary: localiseDescription(speech, rendered),
-    html: isFull ? rebase(withCustomFields(rendered.html, post, settings, speech), url) : undefined,
+    summary: localiseDescription(locale, rendered),
+    html: isFull ? rebase(withCustomFields(rendered.html, post, settings, locale), url) : undefined,
     episode: await findEpisode(web, rendered.html, url),
   }
 }
@@ -186,11 +186,11 @@ export async function readFeed(
   name: Extract<AnyListing, { kind: 'all' | 'tag' | 'author' }>,
   at: { readonly path: string; readonly self: string; readonly title?: string },
 ): Promise<Feed> {
-  const [frame, listing] = await Promise.all([
-    web.frames.load(),
+  const [layout, listing] = await Promise.all([
+    web.layoutCache.load(),
     web.blog.listings.page(name, { limit: feedPosts }),
   ])
-  const { settings } = frame
+  const { settings } = layout
   const { posts, unread } = await readFeedPosts(web, name, listing)
   // A listing may still contain a post that was just unpublished.
   const nowMs = web.clock.nowMs()
@@ -199,7 +199,7 @@ export async function readFeed(
   const entries: FeedEntry[] = []
   for (const post of visible) {
     chars += post.body.length
-    const entry = await toEntry(web, frame, post, chars <= feedCharsMax)
+    const entry = await toEntry(web, layout, post, chars <= feedCharsMax)
     if (entries.length < feedPosts || entry.episode !== undefined) entries.push(entry)
   }
   const label =

@@ -39,7 +39,7 @@ interface SitemapState {
   restoredMs?: number
   resetAtMs?: number
   /** Recently changed posts and their change times. Scans overlap, and the next one skips these. */
-  lately: ReadonlyMap<string, number>
+  recentChanges: ReadonlyMap<string, number>
   reading?: Promise<void>
 }
 
@@ -51,7 +51,7 @@ async function sitePages(web: AppContext): Promise<readonly SitePage[]> {
   const state: SitemapState = stateByBlog.get(blog) ?? {
     pages: new Map(),
     sinceMs: 0,
-    lately: new Map(),
+    recentChanges: new Map(),
   }
   stateByBlog.set(blog, state)
   state.reading ??= scanChanges(web, state, proportionalPace(clock).pace).finally(() => {
@@ -77,7 +77,7 @@ async function scanChanges(
   if (resetAtMs > (state.resetAtMs ?? 0)) {
     state.resetAtMs = resetAtMs
     state.pages.clear()
-    state.lately = new Map()
+    state.recentChanges = new Map()
     state.sinceMs = 0
   }
   const restoredMs = await blog.postScan.restoredAtMs()
@@ -86,7 +86,7 @@ async function scanChanges(
   for await (const changes of blog.postScan.changedSince(sinceMs)) {
     const changedMs = new Map(changes.map((each) => [each.id, each.changedMs]))
     for (const [id, atMs] of changedMs) {
-      if (state.lately.get(id) !== atMs) continue
+      if (state.recentChanges.get(id) !== atMs) continue
       recentChanges.set(id, atMs)
       changedMs.delete(id)
     }
@@ -103,7 +103,7 @@ async function scanChanges(
   }
   state.sinceMs = startMs
   state.restoredMs = Math.max(state.restoredMs ?? 0, restoredMs)
-  state.lately = recentChanges
+  state.recentChanges = recentChanges
 }
 
 function asPage({ id, slug, kind, updatedAt, publishedAt }: PostView): SitePage {
@@ -195,8 +195,8 @@ interface MonthCount {
 /** Lists every URL except posts: the home page, static pages, tags, months, years and their pagination. */
 async function listSiteUrls(web: AppContext) {
   const { listings } = web.blog
-  const frame = await web.frames.load()
-  const { newest, settings } = frame
+  const layout = await web.layoutCache.load()
+  const { newest, settings } = layout
   const [tags, months, all, allPages] = await Promise.all([
     listings.tags(),
     listings.months(settings.timeZone),
@@ -205,7 +205,7 @@ async function listSiteUrls(web: AppContext) {
   ])
   const nowMs = web.clock.nowMs()
   const pages = allPages.filter(({ shownFromMs }) => shownFromMs <= nowMs)
-  const later = [frame.nextPublicationMs ?? Infinity, ...allPages.map((page) => page.shownFromMs)]
+  const later = [layout.nextPublicationMs ?? Infinity, ...allPages.map((page) => page.shownFromMs)]
   const nextMs = Math.min(...later.filter((each) => each > nowMs))
   const isEmpty = newest.length === 0
   const [changed] = newest.map(({ updatedAt }) => updatedAt).toSorted((a, b) => (a > b ? -1 : 1))
@@ -297,8 +297,8 @@ async function readPageRange(
 
 /** @param file - the 1-based file number. */
 export async function yearSitemap(web: AppContext, year: string, file: number): Promise<Page> {
-  const frame = await web.frames.load()
-  const { timeZone } = frame.settings
+  const layout = await web.layoutCache.load()
+  const { timeZone } = layout.settings
   const months = await web.blog.listings.months(timeZone)
   const ranges = splitYear(months, year)[file - 1] ?? []
   if (ranges.length === 0) return missingPage(web, ['months', 'settings'])
@@ -308,7 +308,7 @@ export async function yearSitemap(web: AppContext, year: string, file: number): 
       addresses.push({ path: postPath(post), changed: post.updatedAt })
     }
   }
-  return xmlPage(frame, urlSet(web, addresses.slice(0, urlsMax)), [
+  return xmlPage(layout, urlSet(web, addresses.slice(0, urlsMax)), [
     'months',
     'settings',
     ...new Set(ranges.flatMap(({ month }) => monthDependencies(month, timeZone))),

@@ -52,7 +52,7 @@ export interface Assets {
   readonly passkeyScript: Asset
   readonly icon: Asset
   /** Additional theme CSS: for each preset, for home pages without full posts, and for a logo. */
-  readonly looks: Readonly<Record<PresetName | 'home' | 'logo', string>>
+  readonly themeStyles: Readonly<Record<PresetName | 'home' | 'logo', string>>
   /** Keyed by file name without the extension. */
   readonly fonts: ReadonlyMap<string, Asset>
   /** With `optional`, a late font is used from the next page on, which avoids layout shift. `block` waits for it. */
@@ -158,12 +158,12 @@ function readAssets(): Assets {
       name,
       name === 'quiet' ? '' : loadBundle(`theme-${name}.css`),
     ]),
-  ) as Assets['looks']
+  ) as Assets['themeStyles']
   const byPath = new Map(Object.values(files).map((file) => [file.path, file]))
   return {
     ...files,
     inlineStyle: { element: `<style>${style}</style>`, hash: contentHash(style) },
-    looks: themeStyles,
+    themeStyles,
     fontDisplay: 'optional',
     get fonts() {
       return loadFonts()

@@ -101,7 +101,7 @@ export function routeMedia(
     const isInline = inlineTypes.test(file.contentType)
     const disposition = isInline ? 'inline' : 'attachment'
     // defence: place-of-photos
-    const patches = isHead ? [] : await metadataScanner.of(file)
+    const patches = isHead ? [] : await metadataScanner.findPatches(file)
     const stripped = {
       bytes: (from: number, to: number) => applyPatches(file.bytes(from, to), from, patches),
     }

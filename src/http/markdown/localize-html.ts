@@ -33,9 +33,9 @@ function getTranslations({ cards, marks, post }: Messages): ReadonlyMap<string, 
 }
 
 /** @param html - sanitised HTML. The result is safe too. */
-export function localiseHtml({ isEnglish, words }: Locale, html: string): string {
+export function localiseHtml({ isEnglish, messages }: Locale, html: string): string {
   if (isEnglish || !/ class="(?:embed|alert-title|task|fn-back)"/.test(html)) return html
-  const translations = getTranslations(words)
+  const translations = getTranslations(messages)
   return html.replace(labelPattern, (match, before: string, label: string, name: string) => {
     const translation = translations.get(label)
     if (translation === undefined) return match
@@ -45,11 +45,11 @@ export function localiseHtml({ isEnglish, words }: Locale, html: string): string
 
 /** Returns the plain-text description, translated if it consists only of an embed's label. */
 export function localiseDescription(
-  { isEnglish, words }: Locale,
+  { isEnglish, messages }: Locale,
   { description }: Pick<RenderedPost, 'description'>,
 ): string {
   const [, label = '', name = ''] =
     /^(Video on|Map on|Post by) (\S+(?: Maps)?)$/.exec(description) ?? []
   if (isEnglish || label === '') return description
-  return fill(getTranslations(words).get(label) ?? '', { site: name, author: name })
+  return fill(getTranslations(messages).get(label) ?? '', { site: name, author: name })
 }

@@ -25,7 +25,7 @@ const cachedPatchesMax = 50_000
 
 export interface MetadataScanner {
   /** Returns the ranges to overwrite. @throws StoreError if the file is unreadable. */
-  of(file: OpenMedia): Promise<readonly Patch[]>
+  findPatches(file: OpenMedia): Promise<readonly Patch[]>
 }
 
 type PatchFinder = (file: FileWindow) => AsyncGenerator<Patch>
@@ -46,7 +46,7 @@ export function createMetadataScanner(log: Log): MetadataScanner {
   })
 
   return {
-    async of(file) {
+    async findPatches(file) {
       const { hash, name, byteLength, contentType } = file
       if (!/^(?:image|video)\/|octet-stream/.test(contentType)) return []
       const cached = cache.get(hash)

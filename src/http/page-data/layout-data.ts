@@ -18,7 +18,7 @@ import { postPath } from '../urls/links.ts'
 export interface LayoutData {
   readonly settings: SiteSettings
   /** The locale for the site's language and time zone. */
-  readonly speech: Locale
+  readonly locale: Locale
   /** Links of the menu that readers can follow. */
   readonly menu: SiteSettings['menu']
   /** The logo's dimensions, if known, to prevent layout shift. */
@@ -39,7 +39,7 @@ export interface LayoutCache {
   /** Never throws. Falls back to the last values if the store fails. */
   load(): Promise<LayoutData>
   /** As `load`, for pages that read nothing else. @throws the store's error if the data has never been loaded. */
-  demand(): Promise<LayoutData>
+  loadOrThrow(): Promise<LayoutData>
   /** The settings alone, for a request that should not wait for the sidebar. Never throws. */
   settings(): Promise<SiteSettings>
   /** False until the settings have been read once. The layout data contains placeholders until then. */
@@ -47,7 +47,7 @@ export interface LayoutCache {
   /** As `hasSettings`, after another attempt to read them. */
   ensureSettings(): Promise<boolean>
   /** Returns the last loaded data without querying the store. */
-  known(): LayoutData
+  cached(): LayoutData
   /** Whether a tag or a menu link has disappeared since the last call. Every cached page may still show it. */
   takeRemoval(): boolean
   /** Months in which something was published, `yyyy-mm`, newest first. @throws what the store throws. */
@@ -59,14 +59,14 @@ export interface LayoutCache {
 /** Translates the default tagline and colophon into the site's language. */
 export function localiseDefaults(
   settings: SiteSettings,
-  { words, isEnglish }: Locale,
+  { messages, isEnglish }: Locale,
 ): SiteSettings {
   if (isEnglish) return settings
   const { tagline, colophon } = settings
   return {
     ...settings,
-    tagline: tagline === defaultTagline ? words.unnamed.tagline : tagline,
-    colophon: colophon === defaultColophon ? words.unnamed.colophon : colophon,
+    tagline: tagline === defaultTagline ? messages.unnamed.tagline : tagline,
+    colophon: colophon === defaultColophon ? messages.unnamed.colophon : colophon,
   }
 }
 
@@ -80,7 +80,7 @@ export function createLayoutCache(deps: {
   /** Used until the settings have been read. */
   const placeholder: LayoutData = {
     settings: { ...emptySettings, title: blog.site },
-    speech: createEnglishLocale('UTC'),
+    locale: createEnglishLocale('UTC'),
     menu: [],
     logoSize: undefined,
     tags: [],
@@ -119,9 +119,9 @@ export function createLayoutCache(deps: {
 
   /** Reuses the locale unless the language or time zone changed, so that unchanged layout data compares equal. */
   function resolveLocale({ language, timeZone }: SiteSettings): Locale | Promise<Locale> {
-    const { settings, speech } = last
+    const { settings, locale } = last
     const isSame = settings.language === language && settings.timeZone === timeZone
-    return isSame ? speech : loadLocale(language, timeZone)
+    return isSame ? locale : loadLocale(language, timeZone)
   }
 
   async function readOr<T>(reading: Promise<T>, fallback: () => T): Promise<T> {
@@ -152,14 +152,14 @@ export function createLayoutCache(deps: {
     ])
     // The counter only grows, so a smaller value comes from a stale replica.
     if (spam !== undefined) localSpamCount = Math.max(localSpamCount ?? 0, spam.killed)
-    const [speech, menu, logoSize] = await Promise.all([
+    const [locale, menu, logoSize] = await Promise.all([
       resolveLocale(settings),
       resolveMenu(blog, settings.menu),
       readLogoSize(settings.look.logo ?? ''),
     ])
     const read: LayoutData = {
-      settings: localiseDefaults(settings, speech),
-      speech,
+      settings: localiseDefaults(settings, locale),
+      locale,
       menu,
       logoSize,
       tags,
@@ -188,10 +188,10 @@ export function createLayoutCache(deps: {
 
   return {
     load,
-    async demand() {
-      const frame = await load()
-      if (!frame.isWhole) await blog.settings()
-      return frame
+    async loadOrThrow() {
+      const layout = await load()
+      if (!layout.isWhole) await blog.settings()
+      return layout
     },
     async settings() {
       if (!hasSettings()) return (await load()).settings
@@ -217,7 +217,7 @@ export function createLayoutCache(deps: {
       )
       return months
     },
-    known: () => last,
+    cached: () => last,
     takeRemoval() {
       const hadRemoval = hasRemoval
       hasRemoval = false

@@ -210,7 +210,7 @@ const none: Neighbours = { older: undefined, newer: undefined, around: [] }
  * reads. Read errors are ignored.
  */
 export async function findNeighbours(
-  { related, frames }: { readonly related: Related; readonly frames: LayoutCache },
+  { related, layoutCache }: { readonly related: Related; readonly layoutCache: LayoutCache },
   post: PostView,
 ): Promise<Neighbours> {
   if (post.publishedAt === null || post.kind === 'page') return none
@@ -222,7 +222,7 @@ export async function findNeighbours(
     const newer = around[index - 1]
     const older = around[index + 1]
     if (newer && older) return { newer, older, around }
-    const names = await frames.months()
+    const names = await layoutCache.months()
     const at = names.indexOf(month)
     if (at === -1) return { newer, older, around }
     const readMonth = async (name: string | undefined): Promise<readonly PostEntry[]> =>

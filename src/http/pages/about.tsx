@@ -27,19 +27,19 @@ const dependsOn = ['slug:about', 'settings']
 
 /** @returns undefined if the settings have no about text or colophon. */
 export async function aboutPageFromSettings(web: AppContext): Promise<Page | undefined> {
-  const frame = await web.frames.load()
-  const { about, colophon, title } = frame.settings
+  const layout = await web.layoutCache.load()
+  const { about, colophon, title } = layout.settings
   if (about === '' && colophon === '') return undefined
   const html = (text: string): string => rebase(renderPostMarkdown(text), '/about')
-  const { words } = frame.speech
-  const heading = words.frame.about
+  const { messages } = layout.locale
+  const heading = messages.frame.about
   return htmlPage(
     web,
     // Hide the same text in the sidebar.
-    { ...frame, settings: { ...frame.settings, about: '', colophon: '' } },
+    { ...layout, settings: { ...layout.settings, about: '', colophon: '' } },
     {
       title: heading,
-      description: fill(words.about.description, { site: title }),
+      description: fill(messages.about.description, { site: title }),
       canonical: '/about',
     },
     <article class="post">
@@ -49,8 +49,8 @@ export async function aboutPageFromSettings(web: AppContext): Promise<Page | und
       <Prose html={html(about)} />
       {colophon === '' ? null : (
         <div class="prose" dir="auto">
-          <h2>{words.about.colophon}</h2>
-          {raw(localiseHtml(frame.speech, html(colophon)))}
+          <h2>{messages.about.colophon}</h2>
+          {raw(localiseHtml(layout.locale, html(colophon)))}
         </div>
       )}
     </article>,

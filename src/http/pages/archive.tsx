@@ -32,13 +32,13 @@ const sum = (months: readonly Month[]): number =>
 /** All twelve months of a year, including those without posts. */
 function YearRow({ year, months }: { year: string; months: readonly Month[] }): Child {
   const counts = new Map(months.map(({ month, count }) => [month, count]))
-  const speech = useLocale()
+  const locale = useLocale()
   const numbers = Array.from({ length: 12 }, (_, index) => String(index + 1).padStart(2, '0'))
   return (
     <ol class="year">
       {numbers.map((number) => {
         const count = counts.get(`${year}-${number}`)
-        const name = speech.dates.shortMonth(number)
+        const name = locale.dates.shortMonth(number)
         return (
           <li>
             {count === undefined ? (
@@ -46,9 +46,9 @@ function YearRow({ year, months }: { year: string; months: readonly Month[] }): 
             ) : (
               <a
                 href={`/archive/${year}/${number}`}
-                title={formatPlural(speech, speech.words.list.posts, count)}
+                title={formatPlural(locale, locale.messages.list.posts, count)}
               >
-                {name} <span class="meta">{speech.number(count)}</span>
+                {name} <span class="meta">{locale.number(count)}</span>
               </a>
             )}
           </li>
@@ -71,7 +71,7 @@ export function monthDependencies(month: string, timeZone: string): readonly str
 }
 
 async function readMonths(web: AppContext) {
-  const frame = await web.frames.load()
+  const frame = await web.layoutCache.load()
   return { frame, months: await web.blog.listings.months(frame.settings.timeZone) }
 }
 
@@ -79,26 +79,30 @@ export async function archivePage(web: AppContext): Promise<Page> {
   const read = await readMonths(web)
   const { frame, months } = read
   const years = byYear(months)
-  const { speech } = frame
-  const { words } = speech
+  const { locale } = frame
+  const { messages } = locale
   const [newest] = years
   if (newest !== undefined && years.length === 1) return renderYear(web, newest[0], read)
   return htmlPage(
     web,
     frame,
-    { title: words.frame.archive, description: words.archive.description, canonical: '/archive' },
+    {
+      title: messages.frame.archive,
+      description: messages.archive.description,
+      canonical: '/archive',
+    },
     <>
-      <h1 class="listing-title">{words.frame.archive}</h1>
+      <h1 class="listing-title">{messages.frame.archive}</h1>
       <p class="meta">
         {months.length === 0
-          ? words.archive.empty
-          : formatPlural(speech, words.list.posts, sum(months))}
+          ? messages.archive.empty
+          : formatPlural(locale, messages.list.posts, sum(months))}
       </p>
       {years.map(([year, yearMonths]) => (
         <section>
           <h2>
-            <a href={`/archive/${year}`}>{speech.dates.year(year)}</a>
-            <span class="meta"> {formatPlural(speech, words.list.posts, sum(yearMonths))}</span>
+            <a href={`/archive/${year}`}>{locale.dates.year(year)}</a>
+            <span class="meta"> {formatPlural(locale, messages.list.posts, sum(yearMonths))}</span>
           </h2>
           <YearRow year={year} months={yearMonths} />
         </section>
@@ -121,8 +125,8 @@ async function renderYear(
   { frame, months }: Awaited<ReturnType<typeof readMonths>>,
 ): Promise<Page> {
   const { timeZone } = frame.settings
-  const { speech } = frame
-  const { words, dates } = speech
+  const { locale } = frame
+  const { messages, dates } = locale
   const time = dates.year(year)
   const yearMonths = months.filter(({ month }) => month.startsWith(`${year}-`))
   if (yearMonths.length === 0) return missingPage(web, ['months', 'settings'])
@@ -138,8 +142,8 @@ async function renderYear(
     web,
     frame,
     {
-      title: fill(words.archive.year, { year: time }),
-      description: formatPlural(speech, words.archive.from, sum(yearMonths), { time }),
+      title: fill(messages.archive.year, { year: time }),
+      description: formatPlural(locale, messages.archive.from, sum(yearMonths), { time }),
       canonical: `/archive/${year}`,
       prev: newerYear === undefined ? undefined : `/archive/${newerYear}`,
       next: olderYear === undefined ? undefined : `/archive/${olderYear}`,
@@ -147,11 +151,11 @@ async function renderYear(
     <>
       <h1 class="listing-title">{time}</h1>
       <p class="meta">
-        {formatPlural(speech, words.list.posts, sum(yearMonths))}
+        {formatPlural(locale, messages.list.posts, sum(yearMonths))}
         {years.length === 1 ? null : (
           <>
             {' · '}
-            <a href="/archive">{words.archive.allYears}</a>
+            <a href="/archive">{messages.archive.allYears}</a>
           </>
         )}
       </p>
@@ -159,13 +163,13 @@ async function renderYear(
         <section>
           <h2>
             <a href={monthPath(month)}>{upperFirst(dates.monthOfYear(month.slice(5)))}</a>
-            <span class="meta"> {formatPlural(speech, words.list.posts, count)}</span>
+            <span class="meta"> {formatPlural(locale, messages.list.posts, count)}</span>
           </h2>
           <EntryList entries={listing?.entries ?? []} show="day" />
           {listing?.next == null ? null : (
             <p class="more">
               <a href={monthPath(month)}>
-                {fill(words.archive.allOf, { month: dates.month(month) })}
+                {fill(messages.archive.allOf, { month: dates.month(month) })}
               </a>
             </p>
           )}
@@ -198,9 +202,9 @@ function earliest(listings: readonly ListingPage[]): number | undefined {
 }
 
 export async function monthPage(web: AppContext, month: string, page: number): Promise<Page> {
-  const { settings, speech } = await web.frames.load()
+  const { settings, locale } = await web.layoutCache.load()
   const { timeZone } = settings
-  const { words, dates } = speech
+  const { messages, dates } = locale
   const time = dates.month(month)
   const year = month.slice(0, 4)
   return listingPage(
@@ -210,11 +214,11 @@ export async function monthPage(web: AppContext, month: string, page: number): P
       title: upperFirst(time),
       path: monthPath(month),
       dependsOn: monthDependencies(month, timeZone),
-      about: [words.archive.from, { time }],
+      about: [messages.archive.from, { time }],
       links: (
         <>
           <a href={`/archive/${year}`}>{dates.year(year)}</a> ·{' '}
-          <a href="/archive">{words.archive.allYears}</a>
+          <a href="/archive">{messages.archive.allYears}</a>
         </>
       ),
     },

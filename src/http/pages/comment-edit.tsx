@@ -32,8 +32,8 @@ export interface EditProps {
 export function EditForm(props: EditProps): Child {
   const { path, id, untilMs, stamp, body, errors, preview } = props
   const action = editCommentPath(path, id)
-  const { words, dates } = useLocale()
-  const { edit, form } = words
+  const { messages, dates } = useLocale()
+  const { edit, form } = messages
   return (
     <section id="respond" aria-label={edit.title}>
       <p class="meta">
@@ -66,7 +66,7 @@ export function EditForm(props: EditProps): Child {
 function page(web: AppContext, title: string, status: number, children: Child): Page {
   return htmlPage(
     web,
-    web.frames.known(),
+    web.layoutCache.cached(),
     { title, isUnlisted: true },
     <section class="lone">
       <h1>{title}</h1>
@@ -77,7 +77,12 @@ function page(web: AppContext, title: string, status: number, children: Child): 
 }
 
 export function editPage(web: AppContext, props: EditProps, status: number = 200): Page {
-  return page(web, web.frames.known().speech.words.edit.title, status, <EditForm {...props} />)
+  return page(
+    web,
+    web.layoutCache.cached().locale.messages.edit.title,
+    status,
+    <EditForm {...props} />,
+  )
 }
 
 /** Shown if the edit window has closed or the comment is someone else's. @param about.typed - the unsaved text. */
@@ -86,7 +91,7 @@ export function editClosedPage(
   about: { readonly path: string; readonly id: string; readonly typed: string },
 ): Page {
   const { path, id, typed } = about
-  const { closed, closedWhy } = web.frames.known().speech.words.edit
+  const { closed, closedWhy } = web.layoutCache.cached().locale.messages.edit
   return page(
     web,
     closed,
@@ -105,7 +110,7 @@ export function editClosedPage(
 
 /** Shown if the comment has been deleted. @param typed - the unsaved text, displayed for copying. */
 export function editGonePage(web: AppContext, path: string, typed: string): Page {
-  const { gone, goneWhy } = web.frames.known().speech.words.edit
+  const { gone, goneWhy } = web.layoutCache.cached().locale.messages.edit
   return page(
     web,
     gone,

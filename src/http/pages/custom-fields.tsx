@@ -79,15 +79,15 @@ export function withCustomFields(
   html: string,
   post: FieldSource['post'],
   { kinds }: Pick<SiteSettings, 'kinds'>,
-  speech: Locale,
+  locale: Locale,
 ): string {
-  const localised = localiseHtml(speech, html)
+  const localised = localiseHtml(locale, html)
   if (post.data === undefined) return localised
   return renderToText(
     <WithCustomFields post={post} kinds={kinds}>
       {raw(localised)}
     </WithCustomFields>,
-    speech,
+    locale,
   )
 }
 
@@ -184,8 +184,8 @@ function formatValues({ field, value }: FieldValue): readonly string[] {
   if (typeof value === 'object') return value
   const text = String(value)
   const inputType = getInputType(field)
-  const { words, dates } = useLocale()
-  if (inputType === 'tick') return [words.post.yes]
+  const { messages, dates } = useLocale()
+  if (inputType === 'tick') return [messages.post.yes]
   if (inputType === 'date') return [dates.wholeDay(text)]
   return [inputType === 'time' ? dates.commentDate(text) : text]
 }

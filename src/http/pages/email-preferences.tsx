@@ -69,9 +69,9 @@ function EmailPreferences({ key, choices, comment }: EmailPreferencesProps): Chi
 }
 
 export function emailPreferencesPage(web: AppContext, props: EmailPreferencesProps): Page {
-  const frame = web.frames.known()
-  const head = { title: frame.speech.words.mail.title, isUnlisted: true }
-  const page = htmlPage(web, frame, head, <EmailPreferences {...props} />, {
+  const layout = web.layoutCache.cached()
+  const head = { title: layout.locale.messages.mail.title, isUnlisted: true }
+  const page = htmlPage(web, layout, head, <EmailPreferences {...props} />, {
     dependsOn: [],
     isKept: false,
   })

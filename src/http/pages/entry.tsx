@@ -33,11 +33,11 @@ const startsLong = /^\s*<p>[^<]{160}/
 
 /** @param html - sanitised HTML. Nothing is rendered if it is empty. @param property - a microformats class. */
 export function Prose({ html, property }: { html: string; property?: string }): Child {
-  const speech = useLocale()
+  const locale = useLocale()
   const classes = ['prose', startsLong.test(html) && 'long-start', property]
   return html === '' ? null : (
     <div class={classes.filter(Boolean).join(' ')} dir="auto">
-      {raw(localiseHtml(speech, html))}
+      {raw(localiseHtml(locale, html))}
     </div>
   )
 }
@@ -68,7 +68,7 @@ export function TagLine({ of }: { of: Tagged }): Child {
 function Pinned(): Child {
   return (
     <>
-      <b class="pinned">{useLocale().words.list.pinned}</b> ·{' '}
+      <b class="pinned">{useLocale().messages.list.pinned}</b> ·{' '}
     </>
   )
 }
@@ -89,8 +89,8 @@ export interface EntryProps {
 export function Entry(props: EntryProps): Child {
   const { post, lead = '', html, isCut, commentCount = 0, isPinned = false } = props
   const path = postPath(post)
-  const speech = useLocale()
-  const { list } = speech.words
+  const locale = useLocale()
+  const { list } = locale.messages
   return (
     <article class="entry">
       {raw(lead)}
@@ -118,7 +118,7 @@ export function Entry(props: EntryProps): Child {
           <TagLine of={post} />
           {commentCount === 0 ? null : (
             <a class="count" href={`${path}#comments`}>
-              {formatPlural(speech, list.comments, commentCount)}
+              {formatPlural(locale, list.comments, commentCount)}
             </a>
           )}
         </footer>
@@ -166,12 +166,12 @@ export function Pager(props: {
   readonly names?: readonly [before: string, after: string]
 }): Child {
   const { newer, older, page, pages } = props
-  const { words, isRightToLeft, number } = useLocale()
-  const { names = [words.list.newer, words.list.older] } = props
+  const { messages, isRightToLeft, number } = useLocale()
+  const { names = [messages.list.newer, messages.list.older] } = props
   const [back, forward] = isRightToLeft ? ['→', '←'] : ['←', '→']
   if (newer === undefined && older === undefined) return null
   return (
-    <nav class="pager" aria-label={words.list.pages}>
+    <nav class="pager" aria-label={messages.list.pages}>
       {newer === undefined ? (
         <span></span>
       ) : (
@@ -179,7 +179,7 @@ export function Pager(props: {
           {back} {names[0]}
         </a>
       )}
-      <span>{fill(words.list.pageOf, { page: number(page), pages: number(pages) })}</span>
+      <span>{fill(messages.list.pageOf, { page: number(page), pages: number(pages) })}</span>
       {older === undefined ? (
         <span></span>
       ) : (

@@ -23,7 +23,7 @@ function messagePage(
   const { title, heading = title } = about
   return htmlPage(
     web,
-    web.frames.known(),
+    web.layoutCache.cached(),
     { title, isUnlisted: true },
     <section class="prose lone">
       <h1>{heading}</h1>
@@ -61,14 +61,14 @@ export function missingPage(
   dependsOn: readonly string[],
   children: Child = null,
 ): Page {
-  const { title, heading, text } = web.frames.known().speech.words.missing
+  const { title, heading, text } = web.layoutCache.cached().locale.messages.missing
   return messagePage(
     web,
     { title, heading },
     <>
       <p>{text}</p>
       {children}
-      <Suggestions frame={web.frames.known()} />
+      <Suggestions frame={web.layoutCache.cached()} />
     </>,
     { status: 404, dependsOn, isMissing: true },
   )
@@ -80,22 +80,25 @@ export function gonePage(
   dependsOn: readonly string[],
   children: Child = null,
 ): Page {
-  const { goneTitle, goneHeading, goneText } = web.frames.known().speech.words.missing
+  const { goneTitle, goneHeading, goneText } = web.layoutCache.cached().locale.messages.missing
   return messagePage(
     web,
     { title: goneTitle, heading: goneHeading },
     <>
       <p>{goneText}</p>
       {children}
-      <Suggestions frame={web.frames.known()} />
+      <Suggestions frame={web.layoutCache.cached()} />
     </>,
     { status: 410, dependsOn, isMissing: true },
   )
 }
 
 /** The banner on a stale page. @param fromMs - the render time of a page restored from disk. */
-export function renderOutageNotice(fromMs: number | undefined, { words, dates }: Locale): string {
-  const { copy, copyOf } = words.away
+export function renderOutageNotice(
+  fromMs: number | undefined,
+  { messages, dates }: Locale,
+): string {
+  const { copy, copyOf } = messages.away
   const message =
     fromMs === undefined
       ? copy
@@ -105,7 +108,7 @@ export function renderOutageNotice(fromMs: number | undefined, { words, dates }:
 
 /** The home page during a store outage if nothing is cached. The 503 makes search engines keep their copy. */
 export function homeOutagePage(web: AppContext, error: unknown): Page {
-  const { title, text, meanwhile } = web.frames.known().speech.words.away
+  const { title, text, meanwhile } = web.layoutCache.cached().locale.messages.away
   const page = messagePage(
     web,
     { title },
@@ -139,12 +142,12 @@ export function errorPage(web: AppContext, error: unknown, children: Child = nul
   const { problem, headers } = describeError(error)
   if (problem.status === 404) return missingPage(web, [], children)
   if (problem.status === 410) return gonePage(web, [], children)
-  const { words, isEnglish } = web.frames.known().speech
+  const { messages, isEnglish } = web.layoutCache.cached().locale
   if (problem.code === 'BLOG_COMMENTS_CLOSED') {
     const options = { status: problem.status, dependsOn: [], isKept: false }
-    return messagePage(web, { title: words.comments.closed }, children, options)
+    return messagePage(web, { title: messages.comments.closed }, children, options)
   }
-  const { frontPage, other, ...known } = words.errors
+  const { frontPage, other, ...known } = messages.errors
   const byStatus: Readonly<Record<string, typeof other>> = known
   // Other statuses are rare and have specific titles only in English.
   const message = byStatus[problem.status] ?? {

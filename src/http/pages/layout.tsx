@@ -83,7 +83,7 @@ function Masthead({ frame, navigation, path, isFront }: MastheadProps): Child {
   const name = <a href="/">{logo === undefined ? title : logoImage}</a>
   const isInMenu = frame.menu.some(({ url }) => url === path)
   const section = isInMenu ? path : /^\/[a-z]+/.exec(path)?.[0]
-  const { words, admin } = frame.speech
+  const { messages, admin } = frame.locale
   // The tags page passes no tags, in order to hide the sidebar's tag cloud.
   const hasTags = frame.tags.length > 0 || path === '/tags'
   const entries = navigation.filter(
@@ -96,7 +96,7 @@ function Masthead({ frame, navigation, path, isFront }: MastheadProps): Child {
         {isFront ? <h1 class="site-title">{name}</h1> : <p class="site-title">{name}</p>}
         {tagline === '' ? null : <p class="tagline">{tagline}</p>}
       </div>
-      <nav aria-label={words.frame.menu}>
+      <nav aria-label={messages.frame.menu}>
         {/* The list is a sibling of this element, so wide screens can show it even when this is closed. */}
         {isLong ? (
           <details class="fold">
@@ -127,10 +127,10 @@ function Masthead({ frame, navigation, path, isFront }: MastheadProps): Child {
  *
  * @param locale - a locale, or a time zone for English. Defaults to that of the page being rendered.
  */
-export function renderToText(node: Child, speech?: Locale | string): string {
+export function renderToText(node: Child, locale?: Locale | string): string {
   assert(isValidElement(node), 'expected a JSX element')
   const buffer: StringBufferWithCallbacks = Object.assign([''], { callbacks: [] })
-  const resolvedLocale = typeof speech === 'string' ? createEnglishLocale(speech) : speech
+  const resolvedLocale = typeof locale === 'string' ? createEnglishLocale(locale) : locale
   withLocale(resolvedLocale, () => node.toStringToBuffer(buffer))
   const [text] = buffer
   const isSynchronous =
@@ -163,8 +163,8 @@ const renderedLayouts = new WeakMap<LayoutData, RenderedLayout>()
 
 function renderLayout(web: AppContext, frame: LayoutData): RenderedLayout {
   const rendered = renderedLayouts.get(frame) ?? {
-    navigation: buildNavigation({ ...frame.settings, menu: frame.menu }, frame.speech.words),
-    sidebar: renderToText(<Sidebar frame={frame} />, frame.speech),
+    navigation: buildNavigation({ ...frame.settings, menu: frame.menu }, frame.locale.messages),
+    sidebar: renderToText(<Sidebar frame={frame} />, frame.locale),
     style: buildThemeStyle(web.assets, frame.settings.look),
   }
   renderedLayouts.set(frame, rendered)
@@ -179,8 +179,8 @@ export function documentLanguage(language: string): {
 }
 
 /** Serialises the translations for `src/browser/shared/messages.ts`, which has English built in. */
-function serialiseScriptMessages({ isEnglish, words }: Locale): string | undefined {
-  return isEnglish ? undefined : JSON.stringify(words.scripts)
+function serialiseScriptMessages({ isEnglish, messages }: Locale): string | undefined {
+  return isEnglish ? undefined : JSON.stringify(messages.scripts)
 }
 
 /** @returns the `<body>` element. */
@@ -194,10 +194,10 @@ function renderBody(
   const { navigation, sidebar } = renderLayout(web, frame)
   const body = (
     <body
-      data-words={head.script === undefined ? undefined : serialiseScriptMessages(frame.speech)}
+      data-words={head.script === undefined ? undefined : serialiseScriptMessages(frame.locale)}
     >
       <a class="skip" href="#main">
-        {frame.speech.words.frame.skip}
+        {frame.locale.messages.frame.skip}
       </a>
       {raw(adminBarSlot)}
       <Masthead
@@ -217,7 +217,7 @@ function renderBody(
       <Footer frame={frame} />
     </body>
   )
-  return withPunctuation(renderToText(body, frame.speech), frame.settings)
+  return withPunctuation(renderToText(body, frame.locale), frame.settings)
 }
 
 /**

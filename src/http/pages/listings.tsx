@@ -34,22 +34,22 @@ export async function listingPage(
 ): Promise<Page> {
   const { name, page } = requested
   const { title, path, about, feeds } = view
-  const [frame, listing] = await Promise.all([
-    web.frames.load(),
+  const [layout, listing] = await Promise.all([
+    web.layoutCache.load(),
     web.blog.listings.page(name, { limit: limits.listingPosts, page }),
   ])
   const dependsOn = [...view.dependsOn, 'settings']
   if (listing.entries.length === 0) return missingPage(web, dependsOn)
   const newer = page > 1 ? pagePath(path, page - 1) : undefined
   const older = listing.next === null ? undefined : pagePath(path, page + 1)
-  const { speech } = frame
-  const { words, number } = speech
+  const { locale } = layout
+  const { messages, number } = locale
   return htmlPage(
     web,
-    frame,
+    layout,
     {
-      title: page > 1 ? fill(words.frame.pageTitle, { title, page: number(page) }) : title,
-      description: upperFirst(formatPlural(speech, about[0], listing.total, about[1])),
+      title: page > 1 ? fill(messages.frame.pageTitle, { title, page: number(page) }) : title,
+      description: upperFirst(formatPlural(locale, about[0], listing.total, about[1])),
       canonical: pagePath(path, page),
       prev: newer,
       next: older,
@@ -60,7 +60,7 @@ export async function listingPage(
         {title}
       </h1>
       <p class="meta">
-        {formatPlural(speech, words.list.posts, listing.total)} · {view.links}
+        {formatPlural(locale, messages.list.posts, listing.total)} · {view.links}
       </p>
       <EntryList entries={listing.entries} />
       <Pager
@@ -79,16 +79,16 @@ export async function listingPage(
 const cloudMax = 60
 
 export async function tagsPage(web: AppContext): Promise<Page> {
-  const [frame, tags] = await Promise.all([web.frames.load(), web.blog.listings.tags()])
-  const { words, compare, number } = frame.speech
+  const [layout, tags] = await Promise.all([web.layoutCache.load(), web.blog.listings.tags()])
+  const { messages, compare, number } = layout.locale
   const sorted = [...tags].sort((a, b) => compare(a.name, b.name))
   return htmlPage(
     web,
-    { ...frame, tags: [] },
-    { title: words.frame.tags, description: words.tags.description, canonical: '/tags' },
+    { ...layout, tags: [] },
+    { title: messages.frame.tags, description: messages.tags.description, canonical: '/tags' },
     <>
-      <h1 class="listing-title">{words.frame.tags}</h1>
-      {sorted.length === 0 ? <p>{words.tags.empty}</p> : null}
+      <h1 class="listing-title">{messages.frame.tags}</h1>
+      {sorted.length === 0 ? <p>{messages.tags.empty}</p> : null}
       {/* With many tags, highlight the most used ones. */}
       {sorted.length > cloudMax ? <TagCloud tags={sorted} max={cloudMax} /> : null}
       {sorted.length === 0 ? null : (
@@ -110,7 +110,7 @@ export async function tagsPage(web: AppContext): Promise<Page> {
 
 /** Returns the tag's display name. */
 export async function loadTagName(web: AppContext, tag: string): Promise<string> {
-  const { tags } = await web.frames.load()
+  const { tags } = await web.layoutCache.load()
   return tags.find((each) => each.tag === tag)?.name ?? tag
 }
 
@@ -124,7 +124,7 @@ export async function findTagRedirect(
   requested: string,
 ): Promise<string | undefined> {
   const plain = slugify(requested)
-  const { tags } = await web.frames.load()
+  const { tags } = await web.layoutCache.load()
   const redirects = await web.blog.tagRedirects()
   const inUse = new Set(tags.map(({ tag }) => tag))
   // Iterating a set visits each added tag once, so a cycle ends.
@@ -141,7 +141,7 @@ export async function findTagRedirect(
 export async function tagPage(web: AppContext, tag: string, page: number): Promise<Page> {
   const path = tagPath(tag)
   const name = await loadTagName(web, tag)
-  const { words } = (await web.frames.load()).speech
+  const { messages } = (await web.layoutCache.load()).locale
   return listingPage(
     web,
     { name: { kind: 'tag', tag }, page },
@@ -149,16 +149,16 @@ export async function tagPage(web: AppContext, tag: string, page: number): Promi
       title: name,
       path,
       dependsOn: [`listing:tag/${tag}`],
-      about: [words.tags.about, { tag: name }],
+      about: [messages.tags.about, { tag: name }],
       feeds: (['atom+xml', 'rss+xml', 'feed+json'] as const).map((type) => ({
-        title: fill(words.tags.feed, { tag: name }),
+        title: fill(messages.tags.feed, { tag: name }),
         path: `${path}/feed.${type.replace(/^feed\+|\+xml$/, '')}`,
         type,
       })),
       links: (
         <>
-          <a href={`${path}/subscribe`}>{words.frame.subscribe}</a> ·{' '}
-          <a href="/tags">{words.tags.all}</a>
+          <a href={`${path}/subscribe`}>{messages.frame.subscribe}</a> ·{' '}
+          <a href="/tags">{messages.tags.all}</a>
         </>
       ),
     },
@@ -185,7 +185,7 @@ export async function authorName(
 }
 
 export async function authorPage(web: AppContext, author: string, page: number): Promise<Page> {
-  const [name, { speech }] = await Promise.all([authorName(web, author), web.frames.load()])
+  const [name, { locale }] = await Promise.all([authorName(web, author), web.layoutCache.load()])
   if (name === undefined) return missingPage(web, dependsOn)
   const path = authorPath(author)
   const feed = `${path}/feed.atom`
@@ -196,9 +196,9 @@ export async function authorPage(web: AppContext, author: string, page: number):
       title: name,
       path,
       dependsOn,
-      about: [speech.words.list.byAuthor, { author: name }],
+      about: [locale.messages.list.byAuthor, { author: name }],
       feeds: [{ title: name, path: feed }],
-      links: <a href={feed}>{speech.words.frame.subscribe}</a>,
+      links: <a href={feed}>{locale.messages.frame.subscribe}</a>,
     },
   )
 }

@@ -16,13 +16,13 @@ export async function previewPage(
   rendered: RenderedPost,
   notice: Child,
 ): Promise<Page> {
-  const frame = await web.frames.load()
+  const layout = await web.layoutCache.load()
   const page = htmlPage(
     web,
-    frame,
+    layout,
     {
       title: post.title,
-      description: localiseDescription(frame.speech, rendered),
+      description: localiseDescription(layout.locale, rendered),
       isUnlisted: true,
       ...codeScript(web, rendered.html),
     },
@@ -30,7 +30,7 @@ export async function previewPage(
       <p class="notice" role="status">
         {notice}
       </p>
-      <PostText post={post} rendered={rendered} kinds={frame.settings.kinds} />
+      <PostText post={post} rendered={rendered} kinds={layout.settings.kinds} />
     </>,
     { dependsOn: [], isKept: false },
   )

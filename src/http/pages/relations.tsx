@@ -97,16 +97,16 @@ function describeRelation(
 
 function Mentions({ mentions, mentionsTotal }: PostRelations): Child {
   if (mentions.length === 0) return null
-  const speech = useLocale()
-  const words = speech.words.relations
+  const locale = useLocale()
+  const messages = locale.messages.relations
   const dates = useDates()
   const more = mentionsTotal - mentions.length
   return (
     <nav class="related" aria-labelledby="mentions-title">
-      <h2 id="mentions-title">{words.mentionedIn}</h2>
+      <h2 id="mentions-title">{messages.mentionedIn}</h2>
       <ol class="entries">
         {mentions.map((entry) => {
-          const how = describeRelation(entry, words)
+          const how = describeRelation(entry, messages)
           return (
             <li>
               <time datetime={isoSeconds(entry.publishedAt)}>
@@ -120,7 +120,7 @@ function Mentions({ mentions, mentionsTotal }: PostRelations): Child {
           )
         })}
       </ol>
-      {more > 0 ? <p class="hint">{formatPlural(speech, words.earlier, more)}</p> : null}
+      {more > 0 ? <p class="hint">{formatPlural(locale, messages.earlier, more)}</p> : null}
     </nav>
   )
 }
@@ -172,10 +172,10 @@ export async function readCards(
 
 export function RelatedCards({ cards }: { cards: readonly Card[] }): Child {
   if (cards.length === 0) return null
-  const speech = useLocale()
+  const locale = useLocale()
   return (
     <nav class="related" aria-labelledby="related-title">
-      <h2 id="related-title">{speech.words.post.related}</h2>
+      <h2 id="related-title">{locale.messages.post.related}</h2>
       <ol class="entries cards">
         {cards.map(({ entry, summary, thumbnail }) => (
           <li>
@@ -186,11 +186,11 @@ export function RelatedCards({ cards }: { cards: readonly Card[] }): Child {
               <a href={postPath(entry)}>{entry.title}</a>{' '}
               {summary === '' ? null : (
                 <p class="meta">
-                  {excerpt(localiseDescription(speech, { description: summary }), 100)}
+                  {excerpt(localiseDescription(locale, { description: summary }), 100)}
                 </p>
               )}
               <time class="meta" datetime={isoSeconds(entry.publishedAt)}>
-                {speech.dates.shortDateOfYear(entry.publishedAt)}
+                {locale.dates.shortDateOfYear(entry.publishedAt)}
               </time>
             </div>
           </li>

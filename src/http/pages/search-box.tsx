@@ -8,7 +8,7 @@ import { useMessages } from '../words/locale.ts'
 /** @param value - the current search terms. @param isFocused - whether to autofocus the input. */
 export function SearchBox(props: { readonly value?: string; readonly isFocused?: boolean }): Child {
   const { value = '', isFocused = false } = props
-  const words = useMessages().searchBox
+  const messages = useMessages().searchBox
   return (
     <form class="search" role="search" action="/search">
       <input
@@ -16,11 +16,11 @@ export function SearchBox(props: { readonly value?: string; readonly isFocused?:
         name="q"
         value={value}
         maxlength={limits.searchQueryCharsMax}
-        aria-label={words.field}
+        aria-label={messages.field}
         required
         autofocus={isFocused}
       />
-      <button type="submit">{words.send}</button>
+      <button type="submit">{messages.send}</button>
     </form>
   )
 }

@@ -36,7 +36,7 @@ export async function searchPage(
 ): Promise<Page> {
   const { words, page, signal } = query
   if (words === '') {
-    await web.frames.demand()
+    await web.layoutCache.loadOrThrow()
     return renderSearchPage(web, query, <Hints />, {})
   }
   if (isTooLong(words))
@@ -110,13 +110,13 @@ async function renderSearchPage(
   children: Child,
   options: Omit<Partial<Page>, 'body' | 'headers'>,
 ): Promise<Page> {
-  const frame = options.status === 503 ? web.frames.known() : await web.frames.load()
-  const { words: siteMessages, number } = frame.speech
+  const layout = options.status === 503 ? web.layoutCache.cached() : await web.layoutCache.load()
+  const { messages: siteMessages, number } = layout.locale
   const { search } = siteMessages
   const title = words === '' ? search.title : fill(search.titleOf, { words })
   return htmlPage(
     web,
-    frame,
+    layout,
     {
       title: page > 1 ? fill(siteMessages.frame.pageTitle, { title, page: number(page) }) : title,
       description: search.description,
@@ -139,14 +139,14 @@ function SearchOutcome(props: {
   const { words, page, answer } = props
   const { results, total, isLoose, meant } = answer
   const pages = Math.min(pagesMax, Math.ceil(total / searchPagePosts))
-  const speech = useLocale()
-  const { search } = speech.words
+  const locale = useLocale()
+  const { search } = locale.messages
   return (
     <>
       <p class="meta" role="status">
         {total === 0
           ? fill(search.nothing, { words })
-          : formatPlural(speech, search.found, total, { words })}
+          : formatPlural(locale, search.found, total, { words })}
         {isLoose && total > 0 ? ` ${search.loose}` : null}
         {meant === undefined ? null : (
           <> {fillWith(search.meant, { words: <a href={searchPath(meant, 1)}>{meant}</a> })}</>
@@ -180,21 +180,21 @@ function SearchOutcome(props: {
 }
 
 function IndexingNotice({ answer }: { readonly answer: SearchResponse }): Child {
-  const speech = useLocale()
+  const locale = useLocale()
   return answer.state.isWhole ? null : (
     <p class="notice" role="status">
-      {describeProgress(answer, speech)}
+      {describeProgress(answer, locale)}
     </p>
   )
 }
 
-function describeProgress({ state }: SearchResponse, speech: Locale): string {
+function describeProgress({ state }: SearchResponse, locale: Locale): string {
   const { known, archive, unread } = state
-  const { search } = speech.words
-  if (unread > 0) return formatPlural(speech, search.unread, unread)
+  const { search } = locale.messages
+  if (unread > 0) return formatPlural(locale, search.unread, unread)
   const isTotalKnown = archive !== undefined && archive >= known
-  if (!isTotalKnown) return formatPlural(speech, search.reading, known)
-  return formatPlural(speech, search.readingOf, archive, { known: speech.number(known) })
+  if (!isTotalKnown) return formatPlural(locale, search.reading, known)
+  return formatPlural(locale, search.readingOf, archive, { known: locale.number(known) })
 }
 
 function Result({ post, title, text }: SearchResult): Child {
@@ -243,10 +243,10 @@ function Hints({ isAfter = false }: { readonly isAfter?: boolean }): Child {
 }
 
 function TooLong(): Child {
-  const speech = useLocale()
+  const locale = useLocale()
   return (
     <p class="notice" role="status">
-      {formatPlural(speech, speech.words.search.tooLong, limits.searchQueryCharsMax)}
+      {formatPlural(locale, locale.messages.search.tooLong, limits.searchQueryCharsMax)}
     </p>
   )
 }

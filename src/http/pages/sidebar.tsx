@@ -51,15 +51,15 @@ function tagCloud(
 }
 
 export function TagCloud({ tags, max }: { tags: LayoutData['tags']; max: number }): Child {
-  const speech = useLocale()
+  const locale = useLocale()
   return (
     <ul class="cloud">
-      {tagCloud(tags, max, speech).map(({ tag, name, count, step }) => (
+      {tagCloud(tags, max, locale).map(({ tag, name, count, step }) => (
         <li>
           <a
             class={`t${step}`}
             href={tagPath(tag)}
-            title={formatPlural(speech, speech.words.list.posts, count)}
+            title={formatPlural(locale, locale.messages.list.posts, count)}
           >
             {name}
           </a>
@@ -82,15 +82,15 @@ function MarkdownBlock({ text }: { text: string }): Child {
 /** Shows the number of comments marked as spam. */
 function SpamReport({ frame, killed }: { frame: LayoutData; killed: number }): Child {
   const { spamSince } = frame.settings
-  const { words, form, number, dates } = useLocale()
-  const { killedSinceBy, killedSince, killedBy, killed: plain } = words.sidebar
+  const { messages, pluralForm, number, dates } = useLocale()
+  const { killedSinceBy, killedSince, killedBy, killed: plain } = messages.sidebar
   const [since, ever] = frame.hasSpamCheck ? [killedSinceBy, killedBy] : [killedSince, plain]
   const values = {
     count: number(killed),
     year: spamSince === null ? '' : dates.year(String(spamSince)),
     by: <a href="https://akismet.com/">Akismet</a>,
   }
-  return <p>{fillWith(form(spamSince === null ? ever : since, killed), values)}</p>
+  return <p>{fillWith(pluralForm(spamSince === null ? ever : since, killed), values)}</p>
 }
 
 export function Portrait({ src }: { src: string }): Child {
@@ -107,9 +107,9 @@ function Tool({ name, url }: { name: string; url: string }): Child {
 
 /** Renders each block, or null if it is empty. */
 function renderBlocks(frame: LayoutData): Readonly<Record<BlockName, Child>> {
-  const { speech } = frame
+  const { locale } = frame
   const { about, colophon, stuff } = frame.settings
-  const sorted = [...stuff].sort((a, b) => speech.compare(a.name, b.name))
+  const sorted = [...stuff].sort((a, b) => locale.compare(a.name, b.name))
   const killed = frame.spamKilled ?? 0
   const portrait = normaliseUrlOrPath(frame.settings.aboutPicture)
   return {
@@ -127,7 +127,7 @@ function renderBlocks(frame: LayoutData): Readonly<Record<BlockName, Child>> {
           {frame.tags.length > tagsShown ? (
             <p>
               <a href="/tags">
-                {formatPlural(speech, speech.words.sidebar.allTags, frame.tags.length)}
+                {formatPlural(locale, locale.messages.sidebar.allTags, frame.tags.length)}
               </a>
             </p>
           ) : null}

@@ -17,14 +17,14 @@ export async function subscribePage(
   web: AppContext,
   tag?: { readonly key: string; readonly name: string },
 ): Promise<Page> {
-  const frame = await web.frames.demand()
-  const { title } = frame.settings
-  const { words } = frame.speech
-  const { subscribe } = words
+  const layout = await web.layoutCache.loadOrThrow()
+  const { title } = layout.settings
+  const { messages } = layout.locale
+  const { subscribe } = messages
   const base = tag === undefined ? '' : tagPath(tag.key)
   const what = tag === undefined ? title : fill(subscribe.tagOnSite, { tag: tag.name, site: title })
   const heading =
-    tag === undefined ? words.frame.subscribe : fill(subscribe.toTag, { tag: tag.name })
+    tag === undefined ? messages.frame.subscribe : fill(subscribe.toTag, { tag: tag.name })
   const mayMail = tag === undefined && web.config.sendsMail === true
   const hasNewsletter = mayMail && (await web.blog.newsletter.read()).isOn
   const linkTo =
@@ -32,7 +32,7 @@ export async function subscribePage(
     (text: string): Child => <a href={path}>{text}</a>
   return htmlPage(
     web,
-    frame,
+    layout,
     {
       title: heading,
       description: fill(subscribe.description, { site: title }),
@@ -44,7 +44,7 @@ export async function subscribePage(
       <div class="prose">
         {hasNewsletter ? (
           <>
-            <h2>{words.newsletter.title}</h2>
+            <h2>{messages.newsletter.title}</h2>
             <SubscribeForm />
             <h2>{subscribe.byFeed}</h2>
           </>

@@ -56,8 +56,8 @@ export function SubscribeForm({ email, frequency = 'each', error }: SubscribeFor
 
 /** An uncached page with the newsletter heading. */
 export function newsletterPage(web: AppContext, children: Child, status = 200): Page {
-  const frame = web.frames.known()
-  const { title } = frame.speech.words.newsletter
+  const frame = web.layoutCache.cached()
+  const { title } = frame.locale.messages.newsletter
   const section = (
     <section class="lone">
       <h1>{title}</h1>

@@ -50,7 +50,7 @@ function notSaved(
   props: EditProps,
 ): Promise<Response> {
   logFailure(web, c, error)
-  const { notSaved: message } = web.frames.known().speech.words.faults
+  const { notSaved: message } = web.layoutCache.cached().locale.messages.faults
   const form = <EditForm {...props} errors={new Map([['form', message]])} />
   return web.pages.privately(c, errorPage(web, error, form))
 }
@@ -75,20 +75,20 @@ function buildFormProps(
 async function save(edit: Edit, form: Form, rateLimits: CommentRateLimits): Promise<Response> {
   const { web, c, path, comment } = edit
   const typed = { body: readCommentBody(form), stamp: form.get('stamp') ?? '' }
-  const { speech } = web.frames.known()
+  const { locale } = web.layoutCache.cached()
   const changed = { ...comment, body: typed.body }
   const redisplay = (status: number, rest: Partial<EditProps>, headers = {}): Promise<Response> => {
     const page = editPage(web, buildFormProps(edit, typed, rest), status)
     return web.pages.privately(c, withHeaders(page, headers))
   }
-  const fault = validateComment(changed, speech).get('body')
+  const fault = validateComment(changed, locale).get('body')
   if (fault !== undefined) return redisplay(422, { errors: new Map([['body', fault]]) })
   const sender = identifySender(c, web.config.trustProxy)
   const isPreview = form.has('preview')
   const wait = rateLimits[isPreview ? 'previews' : 'comments'].take(sender.addressGroup)
   if (wait > 0) {
-    const { manyPreviews, manyEdits } = speech.words.faults
-    const message = formatPlural(speech, isPreview ? manyPreviews : manyEdits, wait)
+    const { manyPreviews, manyEdits } = locale.messages.faults
+    const message = formatPlural(locale, isPreview ? manyPreviews : manyEdits, wait)
     return redisplay(429, { errors: new Map([['form', message]]) }, { 'retry-after': String(wait) })
   }
   if (isPreview) return redisplay(200, { preview: buildCommentPreview(changed, web.clock) })
@@ -117,7 +117,7 @@ async function save(edit: Edit, form: Form, rateLimits: CommentRateLimits): Prom
     return redirectToPost(web, path, redirectAfterComment(edited), undefined)
   } catch (error) {
     if (error instanceof InvalidInputError)
-      return redisplay(422, { errors: localiseCommentErrors(error, speech) })
+      return redisplay(422, { errors: localiseCommentErrors(error, locale) })
     if (describeError(error).problem.status >= 500) rateLimits.comments.refund(sender.addressGroup)
     return notSaved(web, c, error, buildFormProps(edit, typed))
   }
@@ -161,7 +161,7 @@ async function openEdit(web: AppContext, c: Context<Env>, form: Form | undefined
 }
 
 export async function showCommentEdit(web: AppContext, c: Context<Env>): Promise<Response> {
-  await web.frames.load()
+  await web.layoutCache.load()
   const edit = await openEdit(web, c, undefined)
   if (edit instanceof Response) return edit
   const form = buildFormProps(edit, { body: edit.comment.body, stamp: '' })

@@ -200,8 +200,8 @@ function notStored(error: unknown, { faults }: Messages): string {
 function showPreview(submission: CommentSubmission, previews: RateLimit): Promise<Response> {
   const wait = previews.take(submission.sender.addressGroup)
   if (wait === 0) return redisplayForm(submission, {})
-  const { speech } = submission.web.frames.known()
-  const message = formatPlural(speech, speech.words.faults.manyPreviews, wait)
+  const { locale } = submission.web.layoutCache.cached()
+  const message = formatPlural(locale, locale.messages.faults.manyPreviews, wait)
   const rejection = new WebError('BLOG_TOO_MANY_REQUESTS', message, { 'retry-after': String(wait) })
   return showFormOnly(submission, { errors: new Map([['form', message]]) }, rejection)
 }
@@ -218,8 +218,8 @@ export async function receiveComment(
   // defence: foreign-comments-of-accounts
   checkSameSite(requestHeaders, web.links.origin, { withRights: writer !== undefined })
   const submission = await readSubmission(web, c, writer)
-  const { speech } = web.frames.known()
-  const errors = validateCommentDraft(submission.draft, speech)
+  const { locale } = web.layoutCache.cached()
+  const errors = validateCommentDraft(submission.draft, locale)
   if (errors.size > 0) {
     // Bots get the normal success response, so they learn nothing.
     if (submission.isHoneypotFilled) return acknowledgeComment(web, c, submission.path, undefined)
@@ -227,14 +227,18 @@ export async function receiveComment(
   }
   if (submission.isPreview) return showPreview(submission, rateLimits.previews)
   const fail = (error: unknown): Promise<Response> =>
-    showFormOnly(submission, { errors: new Map([['form', notStored(error, speech.words)]]) }, error)
+    showFormOnly(
+      submission,
+      { errors: new Map([['form', notStored(error, locale.messages)]]) },
+      error,
+    )
   // A comment on a post that is not there does not count towards the limit.
   const postId = await findPost(submission).catch(fail)
   if (postId instanceof Response) return postId
   const { addressGroup } = submission.sender
   const wait = writer === undefined ? rateLimits.comments.take(addressGroup) : 0
   if (wait > 0) {
-    const message = formatPlural(speech, speech.words.faults.manyComments, wait)
+    const message = formatPlural(locale, locale.messages.faults.manyComments, wait)
     const headers = { 'retry-after': String(wait) }
     return redisplayForm(submission, { errors: new Map([['form', message]]), status: 429, headers })
   }
@@ -242,14 +246,14 @@ export async function receiveComment(
     const accepted = await storeComment(submission, postId, senders)
     if (accepted?.comment.status === 'deleted') {
       // An identical comment within ten minutes is a duplicate, even if the first was deleted.
-      const errors = new Map([['body', speech.words.faults.alreadyDeleted]])
+      const errors = new Map([['body', locale.messages.faults.alreadyDeleted]])
       return await redisplayForm(submission, { errors, status: 422 })
     }
     return acknowledgeComment(web, c, submission.path, accepted)
   } catch (error) {
     if (error instanceof InvalidInputError) {
       return redisplayForm(submission, {
-        errors: localiseCommentErrors(error, speech),
+        errors: localiseCommentErrors(error, locale),
         status: 422,
       })
     }

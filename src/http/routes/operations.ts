@@ -44,7 +44,7 @@ export function routeOperations(app: Hono<Env>, web: AppContext, metrics: Metric
   })
 
   // Metrics cover the whole server, so only the first site exposes them.
-  if (!web.isFurtherSite)
+  if (!web.isAdditionalSite)
     app.get('/metrics', async (c) =>
       c.body(await metrics.show(), 200, { ...noStore, 'content-type': metrics.contentType }),
     )

@@ -174,7 +174,7 @@ export function handleCommentFeed(web: AppContext, slug: string): Promise<Page> 
   return slugPage(web, 'post', slug, {
     suffix: '/comments.atom',
     show: async (post) => {
-      await web.frames.load()
+      await web.layoutCache.load()
       const request = { limit: feedComments, order: 'newest first' } as const
       return commentsFeed(web, post, await web.blog.comments.ofPost(post.id, request))
     },
@@ -216,8 +216,8 @@ export async function handlePreview(
   if (untilMs === undefined || post === undefined) throw new WebError('BLOG_NOT_FOUND')
   if (post.status === 'deleted') throw new WebError('BLOG_GONE')
   if (isPublic(post, nowMs)) return c.redirect(postPath(post), 302)
-  const { words, dates } = (await web.frames.load()).speech
+  const { messages, dates } = (await web.layoutCache.load()).locale
   const time = dates.exactDate(new Date(untilMs).toISOString())
-  const notice = fill(words.post.preview, { time })
+  const notice = fill(messages.post.preview, { time })
   return web.pages.once(c, await previewPage(web, post, await web.rendered.render(post), notice))
 }

@@ -75,7 +75,7 @@ export async function handleSearch(
 
 /** OpenSearch 1.1: with it browsers offer this search in their address bar. */
 export async function openSearchDescription(web: AppContext): Promise<Page> {
-  const { settings, speech } = await web.frames.demand()
+  const { settings, locale } = await web.layoutCache.loadOrThrow()
   const template = `${web.links.absolute('/search')}?q={searchTerms}`
   // The standard allows 16 characters.
   const name = Array.from(settings.title).slice(0, 16).join('')
@@ -83,7 +83,7 @@ export async function openSearchDescription(web: AppContext): Promise<Page> {
     '<?xml version="1.0" encoding="utf-8"?>',
     '<OpenSearchDescription xmlns="http://a9.com/-/spec/opensearch/1.1/">',
     `<ShortName>${xmlText(name)}</ShortName>`,
-    `<Description>${xmlText(fill(speech.words.search.site, { site: settings.title }))}</Description>`,
+    `<Description>${xmlText(fill(locale.messages.search.site, { site: settings.title }))}</Description>`,
     '<InputEncoding>UTF-8</InputEncoding>',
     `<Url type="text/html" template="${xmlText(template)}"/>`,
     '</OpenSearchDescription>',

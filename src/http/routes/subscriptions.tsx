@@ -47,19 +47,19 @@ export function subscribeHandler(web: AppContext): (c: Context<Env>) => Promise<
         throw new OperationError('BLOG_UNSETTLED', 'some nodes are unreachable')
       return c.redirect('/subscribe', 303)
     }
-    const { words } = web.frames.known().speech
+    const { messages } = web.layoutCache.cached().locale
     const email = (form.get('email') ?? '').trim()
     const frequency = form.get('frequency') === 'weekly' ? 'weekly' : 'each'
     const formWithError = (error: string): Child => (
       <SubscribeForm {...{ email, frequency, error }} />
     )
     if (!isPlainEmailAddress(email)) {
-      return web.pages.privately(c, newsletterPage(web, formWithError(words.faults.email), 422))
+      return web.pages.privately(c, newsletterPage(web, formWithError(messages.faults.email), 422))
     }
     const waitSeconds =
       senders.take(identifySender(c, config.trustProxy).addressGroup) || globalLimit.take('')
     if (waitSeconds > 0) {
-      const page = newsletterPage(web, formWithError(words.errors[429].text), 429)
+      const page = newsletterPage(web, formWithError(messages.errors[429].text), 429)
       return web.pages.privately(c, withHeaders(page, { 'retry-after': String(waitSeconds) }))
     }
     if (!isHoneypotFilled(form) && mailboxes.take(canonicalMailbox(email)) === 0) {
@@ -68,7 +68,10 @@ export function subscribeHandler(web: AppContext): (c: Context<Env>) => Promise<
         throw error
       })
     }
-    return web.pages.privately(c, newsletterPage(web, <p role="status">{words.newsletter.sent}</p>))
+    return web.pages.privately(
+      c,
+      newsletterPage(web, <p role="status">{messages.newsletter.sent}</p>),
+    )
   }
 }
 
@@ -82,7 +85,7 @@ async function show(
   const choices = (
     <SubscriptionChoices
       subscriber={await find(reader)}
-      site={web.frames.known().settings.title}
+      site={web.layoutCache.cached().settings.title}
       action={subscriptionLink(reader, secret)}
     />
   )

@@ -75,7 +75,7 @@ async function verifyMention(
   { source, target, postId }: Mention,
 ): Promise<Response> {
   const { comments } = web.blog
-  const { mentionedIn } = web.frames.known().speech.words.relations
+  const { mentionedIn } = web.layoutCache.cached().locale.messages.relations
   const idempotencyKey = `webmention ${source.href}`
   let address = source.href
   let type = ''

@@ -19,15 +19,15 @@ const postBytesMax = 80_000
 
 interface EmailContext {
   readonly settings: SiteSettings
-  readonly speech: Locale
+  readonly locale: Locale
 }
 
 const link = (href: string, words: string): string =>
   `<a href="${escapeHtml(href)}">${escapeHtml(words)}</a>`
 
 /** Uses tables because Outlook lacks `max-width`. Other clients ignore the conditional comments. */
-function renderDocument({ settings, speech }: EmailContext, subject: string, body: string): string {
-  const dir = speech.isRightToLeft ? 'rtl' : 'ltr'
+function renderDocument({ settings, locale }: EmailContext, subject: string, body: string): string {
+  const dir = locale.isRightToLeft ? 'rtl' : 'ltr'
   const table = '<table role="presentation" cellpadding="0" cellspacing="0" border="0"'
   return `<!DOCTYPE html>
 <html lang="${escapeHtml(settings.language)}" dir="${dir}"><head><meta charset="utf-8">
@@ -53,25 +53,25 @@ export function createSubscriberEmails(options: {
 
   const loadContext = async (): Promise<EmailContext> => {
     const settings = await blog.settings()
-    return { settings, speech: await loadLocale(settings.language, settings.timeZone) }
+    return { settings, locale: await loadLocale(settings.language, settings.timeZone) }
   }
 
   const renderAll = async (posts: readonly PostView[], context: EmailContext): Promise<string> => {
-    const { settings, speech } = context
+    const { settings, locale } = context
     const parts: string[] = []
     for (const post of posts) {
       const href = url + postPath(post)
       const rendered = await options.rendered.render(post)
-      const fullHtml = rebase(withCustomFields(rendered.html, post, settings, speech), href)
+      const fullHtml = rebase(withCustomFields(rendered.html, post, settings, locale), href)
       const isFullPost =
         posts.length === 1 && Buffer.byteLength(toEmailHtml(fullHtml)) <= postBytesMax
-      const day = speech.dates.longDate(post.publishedAt ?? post.updatedAt)
-      const by = post.author === '' ? [] : [fill(speech.words.post.by, { author: post.author })]
+      const day = locale.dates.longDate(post.publishedAt ?? post.updatedAt)
+      const by = post.author === '' ? [] : [fill(locale.messages.post.by, { author: post.author })]
       parts.push(
         `<h2>${link(href, post.title || day)}</h2>`,
-        `<p><small>${escapeHtml([day, ...by].join(speech.comma))}</small></p>`,
-        isFullPost ? fullHtml : `<p>${escapeHtml(localiseDescription(speech, rendered))}</p>`,
-        isFullPost ? '' : `<p>${link(href, speech.words.list.readOn)}</p>`,
+        `<p><small>${escapeHtml([day, ...by].join(locale.comma))}</small></p>`,
+        isFullPost ? fullHtml : `<p>${escapeHtml(localiseDescription(locale, rendered))}</p>`,
+        isFullPost ? '' : `<p>${link(href, locale.messages.list.readOn)}</p>`,
       )
     }
     return toEmailHtml(parts.join('\n'))
@@ -81,7 +81,7 @@ export function createSubscriberEmails(options: {
     async question({ reader, askedMs }) {
       const context = await loadContext()
       const { title } = context.settings
-      const { newsletter: words } = context.speech.words
+      const { newsletter: words } = context.locale.messages
       const unsubscribeUrl = url + subscriptionLink(reader, secret)
       const subject = fill(words.question, { site: title })
       const body = `<p>${escapeHtml(subject)}</p><p><strong>${link(unsubscribeUrl, words.confirm)}</strong></p><p>${escapeHtml(words.notAsked)}</p>`
@@ -97,11 +97,11 @@ export function createSubscriberEmails(options: {
 
     async posts(posts) {
       const context = await loadContext()
-      const { settings, speech } = context
-      const { newsletter: words } = speech.words
+      const { settings, locale } = context
+      const { newsletter: words } = locale.messages
       const postTitle = posts.length === 1 ? posts[0]?.title : undefined
       const subject =
-        postTitle || formatPlural(speech, words.posts, posts.length, { site: settings.title })
+        postTitle || formatPlural(locale, words.posts, posts.length, { site: settings.title })
       const content = await renderAll(posts, context)
       const text = toEmailText(content)
       const ids = posts.map(({ id }) => id).join(' ')

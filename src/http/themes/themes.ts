@@ -214,15 +214,15 @@ export interface ThemeStyle {
 }
 
 export function buildThemeStyle(assets: Assets, theme: ThemeSettings): ThemeStyle {
-  const { looks, fonts, stylesheet, inlineStyle } = assets
+  const { themeStyles, fonts, stylesheet, inlineStyle } = assets
   const name = knownOrDefault(presetNames, theme.preset)
   const pair = resolveFontPair(theme)
   const extraCss = [
     name === 'quiet' && parseAccent(theme) === undefined ? '' : colourRules(theme),
     pair === undefined ? '' : fontRules(assets, pair),
-    knownOrDefault(homeNames, theme.home) === 'full' ? '' : looks.home,
-    (theme.logo ?? '') === '' ? '' : looks.logo,
-    looks[name],
+    knownOrDefault(homeNames, theme.home) === 'full' ? '' : themeStyles.home,
+    (theme.logo ?? '') === '' ? '' : themeStyles.logo,
+    themeStyles[name],
     escapeInlineCss(theme.css ?? ''),
   ].join('')
   const papers = {

@@ -37,7 +37,7 @@ export function viewCounter(
 ): PageServerOptions['onDocument'] {
   const ownSite = siteOfReferrer.exec(publicUrl)?.[1]
   return (postId, header) => {
-    const { settings } = frames.known()
+    const { settings } = frames.cached()
     if (settings.views === 'off' || isRobot(header('user-agent'))) return
     // Prefetches, frames, and what scripts fetch.
     if ((header('sec-purpose') ?? header('purpose')) !== undefined) return

@@ -37,7 +37,7 @@ import type {
 } from './messages.ts'
 
 export interface Locale {
-  readonly words: Messages
+  readonly messages: Messages
   /** The messages of the admin interface. */
   readonly admin: AdminMessages
   readonly dates: SiteDates
@@ -47,7 +47,7 @@ export interface Locale {
   /** `1,234,567`. */
   readonly number: (count: number) => string
   /** Selects the plural form for a count, without filling its placeholders. */
-  readonly form: (forms: PluralForms, count: number) => string
+  readonly pluralForm: (forms: PluralForms, count: number) => string
   /** `a, b and c`. */
   readonly list: (texts: readonly string[]) => string
   /** The separator for lists without a conjunction: `a, b, c`. */
@@ -61,13 +61,13 @@ export interface Locale {
 /** @param zone - an IANA name. */
 export function createEnglishLocale(zone: string, isRtl = false): Locale {
   return {
-    words: english,
+    messages: english,
     admin: english.admin,
     dates: englishDates(zone),
     isEnglish: true,
     isRightToLeft: isRtl,
     number: formatInteger,
-    form: ({ one, other }, count) => (count === 1 ? (one ?? other) : other),
+    pluralForm: ({ one, other }, count) => (count === 1 ? (one ?? other) : other),
     list: joinWithAnd,
     comma: ', ',
     stop: '.',
@@ -75,17 +75,17 @@ export function createEnglishLocale(zone: string, isRtl = false): Locale {
   }
 }
 
-function createLocale({ tag, words }: Catalogue, zone: string): Locale {
+function createLocale({ tag, messages }: Catalogue, zone: string): Locale {
   const numbers = new Intl.NumberFormat(tag)
   const plurals = new Intl.PluralRules(tag)
   return {
-    words,
-    admin: words.admin,
+    messages,
+    admin: messages.admin,
     dates: createDateFormatters(tag, zone),
     isEnglish: false,
     isRightToLeft: isRightToLeft(tag),
     number: (count) => numbers.format(count),
-    form: (forms, count) => forms[plurals.select(count)] ?? forms.other,
+    pluralForm: (forms, count) => forms[plurals.select(count)] ?? forms.other,
     list: (texts) => new Intl.ListFormat(tag).format(texts),
     comma: /^(?:ja|zh)\b/.test(tag) ? '、' : /^(?:ar|fa)\b/.test(tag) ? '، ' : ', ',
     stop: /^(?:ja|zh)\b/.test(tag) ? '。' : /^hi\b/.test(tag) ? '।' : '.',
@@ -129,26 +129,26 @@ export async function loadAdminLocale(
   const key = `${language} ${zone}`
   const cached = adminLocales.get(key)
   if (cached !== undefined) return cached
-  const speech = { ...(await loadLocale(language, zone)), language }
-  adminLocales.set(key, speech)
-  return speech
+  const locale = { ...(await loadLocale(language, zone)), language }
+  adminLocales.set(key, locale)
+  return locale
 }
 
 /** Formats a plural message such as `2 comments`, filling `{count}`. */
 export function formatPlural(
-  { form, number }: Locale,
+  { pluralForm, number }: Locale,
   forms: PluralForms,
   count: number,
   placeholders: PlaceholderValues = {},
 ): string {
-  return fill(form(forms, count), { count: number(count), ...placeholders })
+  return fill(pluralForm(forms, count), { count: number(count), ...placeholders })
 }
 
 /** Translates an error reason. Returns the original message for English or if there is no code. */
-export function localiseReason(speech: Locale, { message, fault }: Reason): string {
-  if (speech.isEnglish || fault === undefined) return message
-  const faults: Readonly<Record<FaultCode, string | PluralForms>> = speech.admin.faults
-  const roles: PlaceholderValues = speech.admin.roles
+export function localiseReason(locale: Locale, { message, fault }: Reason): string {
+  if (locale.isEnglish || fault === undefined) return message
+  const faults: Readonly<Record<FaultCode, string | PluralForms>> = locale.admin.faults
+  const roles: PlaceholderValues = locale.admin.roles
   const { code, values } = fault
   const placeholders = Object.entries(values).map(([name, value]) => {
     const text = String(value)
@@ -158,7 +158,7 @@ export function localiseReason(speech: Locale, { message, fault }: Reason): stri
   const template = faults[code]
   return typeof template === 'string'
     ? fill(template, others)
-    : formatPlural(speech, template, Number(count), others)
+    : formatPlural(locale, template, Number(count), others)
 }
 
 /** Joins JSX elements as `a, b and c`. */
@@ -176,7 +176,7 @@ export function useLocale(): Locale {
 
 /** In components only. */
 export function useMessages(): Messages {
-  return useLocale().words
+  return useLocale().messages
 }
 
 /** In components only. */
@@ -185,9 +185,9 @@ export function useAdminMessages(): AdminMessages {
 }
 
 /** Renders with a locale. If it is undefined, the enclosing page's locale applies. */
-export function withLocale<T>(speech: Locale | undefined, render: () => T): T {
-  if (speech === undefined) return render()
-  context.values.push(speech)
+export function withLocale<T>(locale: Locale | undefined, render: () => T): T {
+  if (locale === undefined) return render()
+  context.values.push(locale)
   try {
     return render()
   } finally {

@@ -112,7 +112,7 @@ export const translatedLanguages: readonly string[] = [
 export interface Catalogue {
   /** The tag for dates and numbers. `de-AT` has its own formats but uses the `de` messages. */
   readonly tag: string
-  readonly words: Messages
+  readonly messages: Messages
 }
 
 /** @returns undefined if the language is English or has no translation. */
@@ -120,7 +120,7 @@ export async function loadCatalogue(language: string): Promise<Catalogue | undef
   if (/^en\b/i.test(language)) return undefined
   const tag = languageTag(language)
   const file = tag && matchLanguage(tag, translatedLanguages)
-  return file ? { tag, words: await loadMessages(file) } : undefined
+  return file ? { tag, messages: await loadMessages(file) } : undefined
 }
 
 /** Nynorsk and unspecified Norwegian fall back to Bokmål. */

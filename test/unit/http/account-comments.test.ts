@@ -4,7 +4,7 @@ import { findHtmlErrors } from '../../support/validate-html.ts'
 import { openTestApp, type TestApp } from '../../support/test-app.ts'
 
 const path = '/posts/bread'
-const own = { 'sec-fetch-site': 'same-origin' }
+const sameOrigin = { 'sec-fetch-site': 'same-origin' }
 
 let app: TestApp
 let mira: { readonly cookie: string }
@@ -34,29 +34,32 @@ test('the comment form omits the author fields for a signed-in user', async () =
 })
 
 test('a signed-in user’s comment is published immediately with their name and a badge', async () => {
-  const answer = await send({ author: 'Somebody', body: 'Rye, mostly.' }, { ...mira, ...own })
-  expect(answer.headers.get('location')).toContain('?comment=shown')
+  const response = await send(
+    { author: 'Somebody', body: 'Rye, mostly.' },
+    { ...mira, ...sameOrigin },
+  )
+  expect(response.headers.get('location')).toContain('?comment=shown')
   const html = await read()
   expect(html).toMatch(/Mira<\/b> <span class="badge">Author<\/span>.*Rye, mostly\./s)
   expect(html).not.toContain('Somebody')
 })
 
 test('a signed-in user’s comment stays published after an edit', async () => {
-  const sent = await send({ body: 'Rye, mostly.' }, { ...mira, ...own })
+  const sent = await send({ body: 'Rye, mostly.' }, { ...mira, ...sameOrigin })
   const [cookie = ''] = (sent.headers.getSetCookie()[0] ?? '').split(';')
   const id = /comment-(\w+)/.exec(sent.headers.get('location') ?? '')?.[1] ?? ''
-  const both = { cookie: `${mira.cookie}; ${cookie}`, ...own }
+  const both = { cookie: `${mira.cookie}; ${cookie}`, ...sameOrigin }
   await app.form(`${path}/comments/${id}/edit`, { body: 'Rye, always.' }, both)
   expect(await read()).toContain('Rye, always.')
 })
 
 test('an anonymous comment using an author’s name gets no badge', async () => {
-  await send({ author: 'Mira', body: 'I am her.' }, own)
+  await send({ author: 'Mira', body: 'I am her.' }, sameOrigin)
   expect((await app.blog.comments.queue({ status: 'pending', limit: 9 })).comments).toHaveLength(1)
   expect(await read()).not.toContain('class="badge"')
 })
 
 test('rejects a signed-in comment without proof of same origin', async () => {
-  const answer = await send({ body: 'Forged.' }, { ...mira, 'sec-fetch-site': 'none' })
-  expect(answer.status).toBe(403)
+  const response = await send({ body: 'Forged.' }, { ...mira, 'sec-fetch-site': 'none' })
+  expect(response.status).toBe(403)
 })

@@ -15,7 +15,7 @@ async function openSample(options: Parameters<typeof openTestApp>[0] = {}): Prom
   return app
 }
 
-const away = new OperationError('BLOG_UNAVAILABLE', 'no node answers')
+const outage = new OperationError('BLOG_UNAVAILABLE', 'no node answers')
 const storeReads = (app: TestApp): number =>
   [...app.blog.calls.values()].reduce((sum, each) => sum + each, 0)
 
@@ -36,16 +36,16 @@ describe('page caching', () => {
     const app = await openSample()
     const before = (await app.get('/posts/short')).headers.get('etag') ?? ''
     const other = (await app.get('/posts/everything')).headers.get('etag') ?? ''
-    const made = await app.blog.posts.bySlug('short')
-    if (made.kind !== 'post') throw new Error('the sample has a short post')
+    const lookup = await app.blog.posts.bySlug('short')
+    if (lookup.kind !== 'post') throw new Error('the sample has a short post')
     const change = { body: 'Another text.' } as const
-    await app.blog.posts.save(made.post.id, change, { ifMatch: '*', mode: 'change', by: 'v' })
-    for (const held of [before, other, '"x"', 'W/"x"', `${other}, "x"`]) {
+    await app.blog.posts.save(lookup.post.id, change, { ifMatch: '*', mode: 'change', by: 'v' })
+    for (const clientEtag of [before, other, '"x"', 'W/"x"', `${other}, "x"`]) {
       // Rendered, and from memory.
       for (let time = 0; time < 2; time++) {
-        const answer = await app.get('/posts/short', { 'if-none-match': held })
-        expect([held, answer.status]).toEqual([held, 200])
-        expect(await answer.text()).toContain('Another text.')
+        const response = await app.get('/posts/short', { 'if-none-match': clientEtag })
+        expect([clientEtag, response.status]).toEqual([clientEtag, 200])
+        expect(await response.text()).toContain('Another text.')
       }
     }
   })
@@ -86,19 +86,19 @@ describe('page caching', () => {
     expect(zipped.headers.get('etag')).not.toBe(plain.headers.get('etag'))
     const { gunzipSync } = await import('node:zlib')
     expect(gunzipSync(Buffer.from(await zipped.arrayBuffer())).toString()).toBe(await plain.text())
-    const refused = await app.get('/archive', { 'accept-encoding': 'gzip;q=0' })
-    expect(refused.headers.get('content-encoding')).toBeNull()
+    const rejected = await app.get('/archive', { 'accept-encoding': 'gzip;q=0' })
+    expect(rejected.headers.get('content-encoding')).toBeNull()
   })
 
   test('compresses with Brotli in the background', async () => {
     const app = await openSample()
-    const ask = async (): Promise<string | null> => {
+    const sendRequest = async (): Promise<string | null> => {
       const response = await app.get('/archive', { 'accept-encoding': 'gzip, br' })
       await response.arrayBuffer()
       return response.headers.get('content-encoding')
     }
-    expect(await ask()).toBe('gzip')
-    await expect.poll(ask, { timeout: 5_000 }).toBe('br')
+    expect(await sendRequest()).toBe('gzip')
+    await expect.poll(sendRequest, { timeout: 5_000 }).toBe('br')
   })
 
   test('responds to HEAD with the GET headers and no body', async () => {
@@ -182,7 +182,7 @@ describe('store failures', () => {
   test('serves cached pages with a notice, and 503 with Retry-After for the rest', async () => {
     const app = await openSample()
     await app.get('/')
-    app.blog.failure = away
+    app.blog.failure = outage
     app.clock.advance(pageStaleMs)
     const old = await app.get('/')
     expect(old.status).toBe(200)
@@ -211,20 +211,20 @@ describe('store failures', () => {
     // Downstream caches must not serve it stale either.
     expect(missing.headers.get('cache-control')).toBe('public, max-age=1, must-revalidate')
     // Simulate a write on another server, which emits no local event.
-    const tell = app.blog.change.bind(app.blog)
+    const emitChange = app.blog.change.bind(app.blog)
     app.blog.change = () => undefined
     await app.blog.posts.create(
       { title: 'L', body: 'x', slug: 'later', status: 'published' },
       { by: 'x' },
     )
-    app.blog.change = tell
+    app.blog.change = emitChange
     app.clock.advance(limits.missingPageFreshMs)
     expect((await app.get('/posts/later')).status).toBe(200)
   })
 
   test('the home page shows the summary of an unreadable post', async () => {
     const app = await openSample()
-    app.blog.failing.set('posts.read', away)
+    app.blog.failing.set('posts.read', outage)
     const html = await (await app.get('/')).text()
     expect(html).toContain('Soon is a kind of now.')
     expect(html.match(/<article class="entry">/g)).toHaveLength(5)
@@ -258,7 +258,7 @@ describe('operations', () => {
   test('/healthz stays 200 and /readyz becomes 503 during a store outage', async () => {
     const app = openTestApp()
     expect((await app.get('/readyz')).status).toBe(200)
-    app.blog.failure = away
+    app.blog.failure = outage
     expect((await app.get('/healthz')).status).toBe(200)
     const ready = await app.get('/readyz')
     expect([ready.status, ready.headers.get('retry-after')]).toEqual([503, '5'])

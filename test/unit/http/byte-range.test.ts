@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 
 import { parseByteRange } from '../../../src/http/files/media.ts'
 
-const of = (range: string | undefined, ifRange?: string, length = 100): unknown => {
+const parse = (range: string | undefined, ifRange?: string, length = 100): unknown => {
   const found = parseByteRange({ range, ifRange }, length, 'tag')
   return found.kind === 'part' ? [found.start, found.end] : found.kind
 }
@@ -15,12 +15,12 @@ test.each([
   ['bytes=-1000', [0, 100]],
   ['Bytes=99-99', [99, 100]],
 ])('Range %s selects part of the file', (range, expected) => {
-  expect(of(range)).toEqual(expected)
+  expect(parse(range)).toEqual(expected)
 })
 
 test.each(['bytes=100-', 'bytes=100-200', 'bytes=-0'])('Range %s is not satisfiable', (range) => {
-  expect(of(range)).toBe('beyond')
-  expect(of('bytes=0-', undefined, 0)).toBe('beyond')
+  expect(parse(range)).toBe('beyond')
+  expect(parse('bytes=0-', undefined, 0)).toBe('beyond')
 })
 
 test.each([
@@ -33,12 +33,12 @@ test.each([
   'lines=1-2',
   'bytes=a-b',
 ])('Range %s selects the whole file', (range) => {
-  expect(of(range)).toBe('whole')
+  expect(parse(range)).toBe('whole')
 })
 
 test('a mismatched If-Range selects the whole file', () => {
-  expect(of('bytes=1-2', '"tag"')).toEqual([1, 3])
-  expect(of('bytes=1-2', '"older"')).toBe('whole')
-  expect(of('bytes=1-2', 'W/"tag"')).toBe('whole')
-  expect(of('bytes=1-2', 'Wed, 21 Oct 2015 07:28:00 GMT')).toBe('whole')
+  expect(parse('bytes=1-2', '"tag"')).toEqual([1, 3])
+  expect(parse('bytes=1-2', '"older"')).toBe('whole')
+  expect(parse('bytes=1-2', 'W/"tag"')).toBe('whole')
+  expect(parse('bytes=1-2', 'Wed, 21 Oct 2015 07:28:00 GMT')).toBe('whole')
 })

@@ -58,9 +58,9 @@ describe.each<[string, () => Promise<unknown>]>([
 
   test('rejects a submission with 403 and returns its text', async () => {
     for (const fields of [{ ticket, ...typed }, typed]) {
-      const answer = await app.form(`${path}/comments`, fields)
-      expect(answer.status).toBe(403)
-      const html = await answer.text()
+      const response = await app.form(`${path}/comments`, fields)
+      expect(response.status).toBe(403)
+      const html = await response.text()
       expect(html).toContain('<h1>Comments are closed.</h1>')
       expect(html).toContain('I had &lt;so much&gt; to say.</textarea>')
     }
@@ -68,8 +68,8 @@ describe.each<[string, () => Promise<unknown>]>([
   })
 
   test('rejects anonymous API comments and webmentions, but accepts a write token', async () => {
-    const refused = await app.send('POST', `/api/posts/${id}/comments`, typed, { token: '' })
-    expect(await refused.json()).toMatchObject({ status: 403, code: 'BLOG_COMMENTS_CLOSED' })
+    const rejected = await app.send('POST', `/api/posts/${id}/comments`, typed, { token: '' })
+    expect(await rejected.json()).toMatchObject({ status: 403, code: 'BLOG_COMMENTS_CLOSED' })
     const mention = { source: 'https://other.example/1', target: `https://blog.example${path}` }
     expect((await app.form('/webmention', mention)).status).toBe(403)
     expect(await stored()).toBe(1)
@@ -101,8 +101,8 @@ test('checking whether comments are closed does not load the sidebar', async () 
 
 test('a PUT without commentsClosed does not reopen comments', async () => {
   await change('PATCH', { commentsClosed: true })
-  const answer = await change('PUT', { title: 'Boats', body: 'More.', status: 'published' })
-  expect(await answer.json()).toMatchObject({ commentsClosed: true })
+  const response = await change('PUT', { title: 'Boats', body: 'More.', status: 'published' })
+  expect(await response.json()).toMatchObject({ commentsClosed: true })
 })
 
 test('the editor can close and reopen comments', async () => {

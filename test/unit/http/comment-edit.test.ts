@@ -14,7 +14,7 @@ let postId: string
 const typed = { author: 'Ada', email: 'ada@example.org', url: '', body: 'First & *best*' }
 const path = '/posts/short/comments'
 
-interface Mine {
+interface SubmittedComment {
   readonly id: string
   readonly cookie: string
   readonly edit: string
@@ -28,7 +28,7 @@ beforeEach(async () => {
   ticket = /name="ticket" value="([^"]*)"/.exec(html)?.[1] ?? ''
 })
 
-async function send(fields: Record<string, string> = {}, cookie = ''): Promise<Mine> {
+async function send(fields: Record<string, string> = {}, cookie = ''): Promise<SubmittedComment> {
   const sent = await app.form(path, { ticket, ...typed, ...fields }, { cookie })
   const set = sent.headers.get('set-cookie') ?? ''
   const ids = [...set.matchAll(/([0-9A-Z]{26})-/g)].map((match) => match[1] ?? '')
@@ -36,22 +36,22 @@ async function send(fields: Record<string, string> = {}, cookie = ''): Promise<M
   return { id, cookie: set.split(';')[0] ?? '', edit: `${path}/${id}/edit` }
 }
 
-const textOf = async (answer: Promise<Response>): Promise<string> => (await answer).text()
+const readText = async (answer: Promise<Response>): Promise<string> => (await answer).text()
 const stored = async (id: string): Promise<{ body?: string; status?: string }> =>
   (await app.blog.comments.read(id)) ?? {}
 
 describe('within the comment edit window', () => {
   test('only the author sees the edit link and its deadline', async () => {
     const { cookie, edit } = await send()
-    const own = await textOf(app.get('/posts/short', { cookie }))
+    const own = await readText(app.get('/posts/short', { cookie }))
     expect(own).toContain(`<a href="${edit}" rel="nofollow">Edit or delete</a> (until 12:10 UTC)`)
-    expect(await textOf(app.get('/posts/short'))).not.toContain('/edit"')
+    expect(await readText(app.get('/posts/short'))).not.toContain('/edit"')
   })
 
   test('an approved comment has its edit link in the thread', async () => {
     const { id, cookie, edit } = await send()
     await app.blog.comments.moderate(id, 'approved', 'moderator')
-    const html = await textOf(app.get('/posts/short', { cookie }))
+    const html = await readText(app.get('/posts/short', { cookie }))
     const list = html.slice(html.indexOf('<ol class="comments">'), html.indexOf('id="respond"'))
     expect(list).toContain(edit)
     expect(html).not.toContain('comment-notice')
@@ -71,22 +71,22 @@ describe('within the comment edit window', () => {
   test('an edit is stored, held for moderation and shown to its author', async () => {
     const { id, cookie, edit } = await send()
     await app.blog.comments.moderate(id, 'approved', 'moderator')
-    expect(await textOf(app.get(edit, { cookie }))).toContain('>First &amp; *best*</textarea>')
+    expect(await readText(app.get(edit, { cookie }))).toContain('>First &amp; *best*</textarea>')
     const saved = await app.form(edit, { body: 'Second\r\nthoughts' }, { cookie })
     expect([saved.status, saved.headers.get('location')]).toEqual([
       303,
       '/posts/short?comment=held#comment-notice',
     ])
     expect(await stored(id)).toMatchObject({ body: 'Second\nthoughts', status: 'pending' })
-    const own = await textOf(app.get('/posts/short', { cookie }))
+    const own = await readText(app.get('/posts/short', { cookie }))
     expect(own).toContain('held for moderation')
     expect(own).toContain('Second<br')
-    expect(await textOf(app.get('/posts/short'))).not.toContain('thoughts')
+    expect(await readText(app.get('/posts/short'))).not.toContain('thoughts')
   })
 
   test('a preview shows the new text and stores nothing', async () => {
     const { id, cookie, edit } = await send()
-    const html = await textOf(app.form(edit, { body: 'Now *new*', preview: '1' }, { cookie }))
+    const html = await readText(app.form(edit, { body: 'Now *new*', preview: '1' }, { cookie }))
     expect(html).toContain('Now <em>new</em>')
     expect(html).toContain('>Now *new*</textarea>')
     expect(await stored(id)).toMatchObject({ body: typed.body })
@@ -105,9 +105,9 @@ describe('within the comment edit window', () => {
 
   test.each(['comments.read', 'comments.edit'])(
     'the form keeps the edited text when %s fails',
-    async (verb) => {
+    async (operation) => {
       const { id, cookie, edit } = await send()
-      app.blog.failing.set(verb, new OperationError('BLOG_UNAVAILABLE', 'no node'))
+      app.blog.failing.set(operation, new OperationError('BLOG_UNAVAILABLE', 'no node'))
       const answer = await app.form(edit, { body: 'Second' }, { cookie })
       const html = await answer.text()
       expect(answer.status).toBe(503)
@@ -128,7 +128,7 @@ describe('within the comment edit window', () => {
     expect(gone.headers.get('location')).toBe('/posts/short?comment=deleted#comment-notice')
     expect(gone.headers.get('set-cookie')).toMatch(/^ringpost_own=; .*Max-Age=0/)
     expect(await stored(id)).toMatchObject({ status: 'deleted' })
-    const html = await textOf(app.get('/posts/short?comment=deleted'))
+    const html = await readText(app.get('/posts/short?comment=deleted'))
     expect(html).toContain('Your comment has been deleted.')
     expect(html).toMatch(/This comment is not available\.<\/p><ol[^>]*>.*An answer/s)
   })
@@ -160,7 +160,7 @@ describe('comment editing is denied', () => {
     expect(html).toContain('for ten minutes, in the browser')
     expect(html).toContain('>Too late</textarea>')
     expect(await stored(id)).toMatchObject({ body: typed.body })
-    expect(await textOf(app.get('/posts/short', { cookie }))).not.toContain('/edit"')
+    expect(await readText(app.get('/posts/short', { cookie }))).not.toContain('/edit"')
   })
 
   test('without the cookie, or with the cookie of another comment', async () => {

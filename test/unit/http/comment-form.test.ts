@@ -154,9 +154,9 @@ describe('the comment form', () => {
   })
 
   test('accepts a comment with a signed ticket while the post is unreadable', async () => {
-    const away = new OperationError('BLOG_UNAVAILABLE', 'no node')
-    app.blog.failing.set('posts.bySlug', away)
-    app.blog.failing.set('posts.read', away)
+    const outage = new OperationError('BLOG_UNAVAILABLE', 'no node')
+    app.blog.failing.set('posts.bySlug', outage)
+    app.blog.failing.set('posts.read', outage)
     expect((await app.form(path, { ticket, ...typed })).status).toBe(303)
     expect(await stored()).toBe(1)
   })
@@ -225,8 +225,8 @@ describe('the comment form', () => {
       expect((await app.form(path, { ticket, ...typed })).status).toBe(503)
       const api = { author: 'Ada', body: 'x' }
       const options = { token: '' }
-      const answer = await app.send('POST', `/api/posts/${postId}/comments`, api, options)
-      expect(answer.status).toBe(503)
+      const response = await app.send('POST', `/api/posts/${postId}/comments`, api, options)
+      expect(response.status).toBe(503)
     }
     app.blog.failure = undefined
     expect((await app.form(path, { ticket, ...typed })).status).toBe(303)
@@ -258,9 +258,9 @@ describe('the comment form', () => {
     const send = (n: number): Promise<Response> =>
       app.form(path, { ticket, ...typed, body: `n${n}` }, { 'x-forwarded-for': `1.1.1.${n}` })
     for (let n = 0; n < 5; n++) expect((await send(n)).status).toBe(303)
-    const refused = await send(5)
-    expect(refused.status).toBe(429)
-    expect(await refused.text()).toContain('>n5</textarea>')
+    const rejected = await send(5)
+    expect(rejected.status).toBe(429)
+    expect(await rejected.text()).toContain('>n5</textarea>')
     const proxied = openTestApp({ trustProxy: 1 })
     await fillSampleBlog(proxied.blog)
     for (let n = 0; n < 8; n++) {

@@ -39,7 +39,7 @@ async function addMany(count: number): Promise<readonly string[]> {
 }
 
 /** Where the link to more comments leads. */
-function nextOf(html: string): string {
+function findNextLink(html: string): string {
   const link = /<a href="([^"]+)">More comments/.exec(html)?.[1] ?? ''
   return link.replaceAll('&amp;', '&').split('#')[0] ?? ''
 }
@@ -92,7 +92,7 @@ describe('comment pagination', () => {
   test('shows each comment once, with working navigation and reply links', async () => {
     const ids = await addMany(limits.pageComments + 3)
     const first = await page('/posts/short')
-    const second = await page(nextOf(first))
+    const second = await page(findNextLink(first))
     const shownOn = (html: string): readonly string[] =>
       [...html.matchAll(/<article id="comment-(\w+)"/g)].map((match) => match[1] ?? '')
     expect([...shownOn(first), ...shownOn(second)]).toEqual(ids)
@@ -104,15 +104,15 @@ describe('comment pagination', () => {
   test('links a reply to its parent on another page', async () => {
     const [first = ''] = await addMany(limits.pageComments)
     await add('Late answer', { parent: first })
-    const rest = await page(nextOf(await page('/posts/short')))
+    const rest = await page(findNextLink(await page('/posts/short')))
     expect(rest).toContain(`<a href="/posts/short/comments/${first}" rel="nofollow">`)
   })
 })
 
 describe('the permalink of a comment', () => {
   const leadsTo = async (id: string): Promise<readonly [number, string | null]> => {
-    const answer = await app.get(`/posts/short/comments/${id}`)
-    return [answer.status, answer.headers.get('location')]
+    const response = await app.get(`/posts/short/comments/${id}`)
+    return [response.status, response.headers.get('location')]
   }
 
   test('redirects to the page that contains the comment', async () => {
@@ -120,9 +120,11 @@ describe('the permalink of a comment', () => {
     const near = ids[2] ?? ''
     const far = ids[limits.pageComments + 1] ?? ''
     expect(await leadsTo(near)).toEqual([302, `/posts/short#comment-${near}`])
-    const [status, place] = await leadsTo(far)
+    const [status, location] = await leadsTo(far)
     expect(status).toBe(302)
-    expect(await page((place ?? '').split('#')[0] ?? '')).toContain(`<article id="comment-${far}"`)
+    expect(await page((location ?? '').split('#')[0] ?? '')).toContain(
+      `<article id="comment-${far}"`,
+    )
   })
 
   test('is a 404 for a pending or unknown comment', async () => {
@@ -157,16 +159,19 @@ describe('the permalink of a comment', () => {
       new InvalidInputError([{ field: 'parent', message: 'must be a comment id' }]),
     )
     const typed = { author: 'Ada', body: 'Two hours of work', parent: 'nonsense' }
-    const refused = await app.form('/posts/short/comments', typed)
-    expect(refused.status).toBe(422)
-    const html = await refused.text()
+    const rejected = await app.form('/posts/short/comments', typed)
+    expect(rejected.status).toBe(422)
+    const html = await rejected.text()
     expect(html).toContain('The comment you are replying to could not be found.')
     expect(html).toContain('>Two hours of work</textarea>')
   })
 
   test('a GET of the form’s action URL redirects to the comments', async () => {
-    const answer = await app.get('/posts/short/comments')
-    expect([answer.status, answer.headers.get('location')]).toEqual([301, '/posts/short#comments'])
+    const response = await app.get('/posts/short/comments')
+    expect([response.status, response.headers.get('location')]).toEqual([
+      301,
+      '/posts/short#comments',
+    ])
   })
 })
 

@@ -34,7 +34,7 @@ async function serverOn(riak: RiakKv, clock: VirtualClock): Promise<Server> {
   }
 }
 
-interface Stage {
+interface Fixture {
   readonly clock: VirtualClock
   readonly servers: readonly [Server, Server]
   readonly postId: string
@@ -47,7 +47,7 @@ interface Stage {
 
 const path = '/posts/talk/comments'
 
-async function stage(): Promise<Stage> {
+async function setUp(): Promise<Fixture> {
   const clock = createVirtualClock()
   let left = 0
   let hasIndexes = true
@@ -84,103 +84,109 @@ async function stage(): Promise<Stage> {
   }
 }
 
-async function storedOf({ servers, postId }: Stage): Promise<readonly string[]> {
+async function readStoredBodies({ servers, postId }: Fixture): Promise<readonly string[]> {
   await Promise.all(servers.map(({ blog }) => blog.settle()))
   const { comments } = await servers[0].blog.comments.ofPost(postId, { limit: 100, all: true })
   return comments.map(({ body }) => body)
 }
 
-const idIn = (answer: Response): string | undefined =>
-  /ringpost_own=([0-9A-Z]{26})-/.exec(answer.headers.get('set-cookie') ?? '')?.[1]
+const idIn = (response: Response): string | undefined =>
+  /ringpost_own=([0-9A-Z]{26})-/.exec(response.headers.get('set-cookie') ?? '')?.[1]
 
 describe('comment deduplication', () => {
   test('concurrent submissions to two servers create one comment', async () => {
-    const set = await stage()
-    const answers = await Promise.all(set.servers.map((server) => server.post(path, set.fields)))
-    expect(answers.map(({ status }) => status)).toEqual([303, 303])
-    expect(new Set(answers.map(idIn)).size).toBe(1)
-    expect(await storedOf(set)).toEqual(['First words'])
+    const fixture = await setUp()
+    const responses = await Promise.all(
+      fixture.servers.map((server) => server.post(path, fixture.fields)),
+    )
+    expect(responses.map(({ status }) => status)).toEqual([303, 303])
+    expect(new Set(responses.map(idIn)).size).toBe(1)
+    expect(await readStoredBodies(fixture)).toEqual(['First words'])
   })
 
   test('retrying a stored comment after a 503 creates no duplicate on either server', async () => {
-    const set = await stage()
-    set.dropResponses(10)
-    const failed = await set.servers[0].post(path, set.fields)
+    const fixture = await setUp()
+    fixture.dropResponses(10)
+    const failed = await fixture.servers[0].post(path, fixture.fields)
     expect(failed.status).toBeGreaterThanOrEqual(500)
     const html = await failed.text()
     expect(html).toContain('>First words</textarea>')
-    set.dropResponses(0)
+    fixture.dropResponses(0)
     const stamp = /name="stamp" value="([^"]+)"/.exec(html)?.[1] ?? ''
-    set.clock.advance(5_000)
-    for (const server of set.servers) {
-      expect((await server.post(path, { ...set.fields, stamp })).status).toBe(303)
+    fixture.clock.advance(5_000)
+    for (const server of fixture.servers) {
+      expect((await server.post(path, { ...fixture.fields, stamp })).status).toBe(303)
     }
-    expect(await storedOf(set)).toEqual(['First words'])
+    expect(await readStoredBodies(fixture)).toEqual(['First words'])
   })
 
   test('resubmitting just under ten minutes later creates no duplicate', async () => {
-    const set = await stage()
-    await set.servers[0].post(path, set.fields)
-    set.clock.advance(sameCommentMs - 1_000)
-    expect((await set.servers[1].post(path, set.fields)).status).toBe(303)
-    expect(await storedOf(set)).toEqual(['First words'])
+    const fixture = await setUp()
+    await fixture.servers[0].post(path, fixture.fields)
+    fixture.clock.advance(sameCommentMs - 1_000)
+    expect((await fixture.servers[1].post(path, fixture.fields)).status).toBe(303)
+    expect(await readStoredBodies(fixture)).toEqual(['First words'])
   })
 })
 
 describe('while index queries fail, a second server', () => {
   test('shows a held comment to its sender', async () => {
-    const set = await stage()
-    set.loseIndexes()
-    const sent = await set.servers[0].post(path, set.fields)
+    const fixture = await setUp()
+    fixture.loseIndexes()
+    const sent = await fixture.servers[0].post(path, fixture.fields)
     const cookie = sent.headers.get('set-cookie')?.split(';')[0]
-    const page = await set.servers[1].get('/posts/talk?comment=held', cookie)
+    const page = await fixture.servers[1].get('/posts/talk?comment=held', cookie)
     expect(await page.text()).toContain('First words')
   })
 
   test('redirects a comment permalink to the right page of a long thread', async () => {
-    const set = await stage()
+    const fixture = await setUp()
     let id = ''
     for (let n = 0; n <= limits.pageComments; n++) {
-      set.clock.advance(1_000)
+      fixture.clock.advance(1_000)
       const input = { author: 'Ada', body: `Word ${n}` }
-      const added = await set.servers[0].blog.comments.add(set.postId, input, {
+      const added = await fixture.servers[0].blog.comments.add(fixture.postId, input, {
         verdict: 'approved',
       })
       id = added?.comment.id ?? ''
     }
-    set.loseIndexes()
-    const answer = await set.servers[1].get(`${path}/${id}`)
-    expect(answer.status).toBe(302)
-    expect(answer.headers.get('location')).toContain('?comments=')
+    fixture.loseIndexes()
+    const response = await fixture.servers[1].get(`${path}/${id}`)
+    expect(response.status).toBe(302)
+    expect(response.headers.get('location')).toContain('?comments=')
   })
 })
 
 describe('comment edits across servers', () => {
-  const mine = async (set: Stage): Promise<{ id: string; cookie: string; edit: string }> => {
-    const sent = await set.servers[0].post(path, set.fields)
+  const submitComment = async (
+    fixture: Fixture,
+  ): Promise<{ id: string; cookie: string; edit: string }> => {
+    const sent = await fixture.servers[0].post(path, fixture.fields)
     const id = idIn(sent) ?? ''
     const cookie = (sent.headers.get('set-cookie') ?? '').split(';')[0] ?? ''
     return { id, cookie, edit: `${path}/${id}/edit` }
   }
 
   test('an edit concurrent with an approval is kept and stays pending', async () => {
-    const set = await stage()
-    const { id, cookie, edit } = await mine(set)
+    const fixture = await setUp()
+    const { id, cookie, edit } = await submitComment(fixture)
     const [saved] = await Promise.all([
-      set.servers[0].post(edit, { body: 'Second thoughts' }, cookie),
-      set.servers[1].blog.comments.moderate(id, 'approved', 'moderator'),
+      fixture.servers[0].post(edit, { body: 'Second thoughts' }, cookie),
+      fixture.servers[1].blog.comments.moderate(id, 'approved', 'moderator'),
     ])
     expect(saved.status).toBe(303)
-    await Promise.all(set.servers.map(({ blog }) => blog.settle()))
-    const comment = await set.servers[1].blog.comments.read(id)
+    await Promise.all(fixture.servers.map(({ blog }) => blog.settle()))
+    const comment = await fixture.servers[1].blog.comments.read(id)
     expect(comment).toMatchObject({ body: 'Second thoughts', status: 'pending' })
-    expect((await set.servers[1].blog.comments.ofPost(set.postId, { limit: 10 })).total).toBe(0)
+    expect(
+      (await fixture.servers[1].blog.comments.ofPost(fixture.postId, { limit: 10 })).total,
+    ).toBe(0)
   })
 
   test('a comment can be edited on a server other than the one that accepted it', async () => {
-    const set = await stage()
-    const { id, cookie, edit } = await mine(set)
-    expect((await set.servers[1].post(edit, { body: 'Second' }, cookie)).status).toBe(303)
-    expect(await set.servers[0].blog.comments.read(id)).toMatchObject({ body: 'Second' })
+    const fixture = await setUp()
+    const { id, cookie, edit } = await submitComment(fixture)
+    expect((await fixture.servers[1].post(edit, { body: 'Second' }, cookie)).status).toBe(303)
+    expect(await fixture.servers[0].blog.comments.read(id)).toMatchObject({ body: 'Second' })
   })
 })

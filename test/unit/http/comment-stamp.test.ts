@@ -10,7 +10,7 @@ import {
 
 const nowMs = 1_800_000_000_000
 const secret = 'a secret of tests'
-const judge = (stamp: string, atMs: number, postId = 'p'): string =>
+const classify = (stamp: string, atMs: number, postId = 'p'): string =>
   classifyStamp(stamp, postId, atMs, secret)
 
 describe('the comment form stamp', () => {
@@ -22,7 +22,7 @@ describe('the comment form stamp', () => {
     [commentStampMsMax + 1, 'old'],
     [-60_000, 'young'],
   ])('%i ms later is %s', (ageMs, state) => {
-    expect(judge(createFormStamp('p', nowMs, secret), nowMs + ageMs)).toBe(state)
+    expect(classify(createFormStamp('p', nowMs, secret), nowMs + ageMs)).toBe(state)
   })
 
   const stamp = createFormStamp('p', nowMs, secret)
@@ -36,11 +36,11 @@ describe('the comment form stamp', () => {
     [createFormStamp('p', nowMs, 'another secret'), 'forged'],
     [`${'9'.repeat(5_000)}.x`, 'forged'],
   ])('%j is %s', (text, state) => {
-    expect(judge(text, nowMs + 10_000)).toBe(state)
+    expect(classify(text, nowMs + 10_000)).toBe(state)
   })
 
   test('is invalid for another post', () => {
-    expect(judge(stamp, nowMs + 10_000, 'q')).toBe('forged')
+    expect(classify(stamp, nowMs + 10_000, 'q')).toBe('forged')
   })
 
   test('is reused in a redisplayed form while it is valid', () => {
@@ -48,7 +48,7 @@ describe('the comment form stamp', () => {
       reuseOrCreateStamp(text, 'p', atMs, secret)
     expect(again(stamp, nowMs + 1_000)).toBe(stamp)
     for (const useless of ['', 'x', createFormStamp('p', nowMs - 2 * commentStampMsMax, secret)]) {
-      expect(judge(again(useless, nowMs), nowMs)).toBe('young')
+      expect(classify(again(useless, nowMs), nowMs)).toBe('young')
     }
   })
 })

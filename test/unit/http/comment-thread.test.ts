@@ -22,19 +22,19 @@ const comment = (id: string, parent: string | null): CommentView => ({
 })
 
 /** Formats a thread as `a(b c) ?x(d)`, with replies in parentheses and `?` for a hidden parent. */
-function drawn(nodes: readonly ThreadNode[]): string {
+function formatThread(nodes: readonly ThreadNode[]): string {
   return nodes
-    .map(({ id, comment: shown, answers, inReplyTo, elsewhere }) => {
+    .map(({ id, comment: shown, replies, inReplyTo, elsewhere }) => {
       const name = `${shown === undefined ? '?' : ''}${id}`
       const to =
         inReplyTo ?? (elsewhere === undefined ? undefined : { id: `elsewhere ${elsewhere}` })
-      return `${name}${to === undefined ? '' : `→${to.id}`}${answers.length === 0 ? '' : `(${drawn(answers)})`}`
+      return `${name}${to === undefined ? '' : `→${to.id}`}${replies.length === 0 ? '' : `(${formatThread(replies)})`}`
     })
     .join(' ')
 }
 
 const arranged = (pairs: string, isWhole = true): string =>
-  drawn(
+  formatThread(
     arrangeThread(
       pairs.split(' ').map((pair) => comment(pair.split('<')[0] ?? '', pair.split('<')[1] ?? null)),
       { isWhole },
@@ -83,7 +83,7 @@ describe('arrangeThread', () => {
           if (nodes.length > 0) expect(depth).toBeLessThanOrEqual(commentDepthMax)
           for (const node of nodes) {
             if (node.comment !== undefined) seen.push(node.id)
-            walk(node.answers, depth + 1)
+            walk(node.replies, depth + 1)
           }
         }
         walk(arrangeThread(comments, { isWhole }), 1)

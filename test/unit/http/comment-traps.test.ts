@@ -9,7 +9,7 @@ import { openTestApp, type TestApp } from '../../support/test-app.ts'
 
 let app: TestApp
 let verdict: Verdict
-let asked: Submission[]
+let submissions: Submission[]
 let ticket: string
 let postId: string
 
@@ -18,12 +18,12 @@ const typed = { author: 'Ada', email: 'ada@example.org', url: '', body: 'First' 
 
 beforeEach(async () => {
   verdict = { kind: 'ham' }
-  asked = []
+  submissions = []
   const check = {
     ...unsetCheck,
     state: () => 'well' as const,
     check(submission: Submission) {
-      asked.push(submission)
+      submissions.push(submission)
       return Promise.resolve(verdict)
     },
   }
@@ -39,18 +39,18 @@ const statuses = async (): Promise<readonly string[]> => {
   return comments.map(({ status }) => status)
 }
 
-const askStamp = async (forTicket = ticket): Promise<Response> =>
+const fetchStamp = async (forTicket = ticket): Promise<Response> =>
   app.get(`${path}/stamp?ticket=${encodeURIComponent(forTicket)}`)
 
 describe('a comment that passes the spam check', () => {
   test('is published if its stamp was fetched a few seconds earlier', async () => {
-    const stamp = await (await askStamp()).text()
+    const stamp = await (await fetchStamp()).text()
     app.clock.advance(commentStampMsMin)
     const sent = await app.form(path, { ticket, ...typed, stamp })
-    const place = sent.headers.get('location') ?? ''
-    expect(place).toMatch(/^\/posts\/short\?comment=shown#comment-[0-9A-Z]{26}$/)
+    const location = sent.headers.get('location') ?? ''
+    expect(location).toMatch(/^\/posts\/short\?comment=shown#comment-[0-9A-Z]{26}$/)
     expect(await statuses()).toEqual(['approved'])
-    expect(await (await app.get('/posts/short')).text()).toContain(`id="${place.split('#')[1]}"`)
+    expect(await (await app.get('/posts/short')).text()).toContain(`id="${location.split('#')[1]}"`)
   })
 
   test.each([
@@ -80,7 +80,7 @@ describe('a comment that passes the spam check', () => {
   test.each([
     ['without a stamp', () => ''],
     ['with a forged stamp', () => 'mwtr.xxxxxxxxxxxxxxxxxxxxxxxxxxx'],
-    ['too soon', async () => (await askStamp()).text()],
+    ['too soon', async () => (await fetchStamp()).text()],
   ])('is held for moderation if submitted %s', async (_what, stampOf) => {
     const sent = await app.form(path, { ticket, ...typed, stamp: await stampOf() })
     expect(sent.headers.get('location')).toBe('/posts/short?comment=held#comment-notice')
@@ -88,7 +88,7 @@ describe('a comment that passes the spam check', () => {
   })
 
   test('is held for moderation if its stamp has expired', async () => {
-    const stamp = await (await askStamp()).text()
+    const stamp = await (await fetchStamp()).text()
     app.clock.advance(commentStampMsMax + 1)
     await app.form(path, { ticket, ...typed, stamp })
     expect(await statuses()).toEqual(['pending'])
@@ -124,7 +124,7 @@ test('the spam check receives the comment, client details and permalink', async 
     { ticket, ...typed },
     { 'x-forwarded-for': '192.0.2.7', 'user-agent': 'Browser', referer: 'https://blog.example/' },
   )
-  expect(asked).toMatchObject([
+  expect(submissions).toMatchObject([
     {
       ...typed,
       permalink: 'https://blog.example/posts/short',
@@ -137,7 +137,7 @@ test('the spam check receives the comment, client details and permalink', async 
 })
 
 test('an edited comment is checked again and unpublished if it is spam', async () => {
-  const stamp = await (await askStamp()).text()
+  const stamp = await (await fetchStamp()).text()
   app.clock.advance(commentStampMsMin)
   const sent = await app.form(path, { ticket, ...typed, stamp })
   const cookie = (sent.headers.get('set-cookie') ?? '').split(';')[0] ?? ''
@@ -147,7 +147,7 @@ test('an edited comment is checked again and unpublished if it is spam', async (
   const editStamp = /name="stamp" value="([^"]+)"/.exec(form)?.[1] ?? ''
   app.clock.advance(commentStampMsMin)
   const saved = await app.form(edit, { body: 'Second', stamp: editStamp }, { cookie })
-  expect(asked.at(-1)).toMatchObject({ body: 'Second', isEdit: true })
+  expect(submissions.at(-1)).toMatchObject({ body: 'Second', isEdit: true })
   expect(saved.headers.get('location')).toBe(`/posts/short?comment=shown#comment-${id}`)
   verdict = { kind: 'discard' }
   await app.form(edit, { body: 'Buy now', stamp: editStamp }, { cookie })
@@ -157,14 +157,14 @@ test('an edited comment is checked again and unpublished if it is spam', async (
 
 describe('the form stamp', () => {
   test('is served with no-store', async () => {
-    const answer = await askStamp()
-    expect([answer.status, answer.headers.get('cache-control')]).toEqual([200, 'no-store'])
-    expect(answer.headers.get('content-type')).toBe('text/plain; charset=utf-8')
+    const response = await fetchStamp()
+    expect([response.status, response.headers.get('cache-control')]).toEqual([200, 'no-store'])
+    expect(response.headers.get('content-type')).toBe('text/plain; charset=utf-8')
   })
 
   test('requires a valid ticket', async () => {
     for (const forged of ['', 'x', `${postId}.forged`]) {
-      expect((await askStamp(forged)).status).toBe(404)
+      expect((await fetchStamp(forged)).status).toBe(404)
     }
   })
 

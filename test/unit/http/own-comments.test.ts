@@ -17,14 +17,14 @@ const own = (n: number, untilMs = nowMs + 600_000): OwnComment => ({
   untilMs,
 })
 
-const cookieOf = (list: readonly OwnComment[], options: { secret?: string } = {}): string =>
+const buildCookie = (list: readonly OwnComment[], options: { secret?: string } = {}): string =>
   ownCommentsCookie(list, { path: '/posts/a', isHttps: true, nowMs, secret, ...options })
 
 const sentBack = (setCookie: string): string => setCookie.split(';')[0] ?? ''
 
 describe('the editable comments cookie', () => {
   test('is scoped to the post and expires with the edit window', () => {
-    const set = cookieOf([own(1, nowMs + 100_000), own(2)])
+    const set = buildCookie([own(1, nowMs + 100_000), own(2)])
     expect(set).toMatch(/; Max-Age=600; Path=\/posts\/a; HttpOnly; Secure; SameSite=Lax$/)
     const cookie = `theme=dark; ${sentBack(set)}; other=1`
     expect(readOwnComments(cookie, nowMs, secret)).toEqual([own(1, nowMs + 100_000), own(2)])
@@ -38,16 +38,16 @@ describe('the editable comments cookie', () => {
   })
 
   test('expires when the comment list is empty', () => {
-    expect(cookieOf([])).toMatch(/^ringpost_own=; Max-Age=0; Path=\/posts\/a;/)
+    expect(buildCookie([])).toMatch(/^ringpost_own=; Max-Age=0; Path=\/posts\/a;/)
   })
 
   test('keeps only the newest comments', () => {
     const many = Array.from({ length: ownCommentsMax + 3 }, (_each, n) => own(n))
-    const read = readOwnComments(sentBack(cookieOf(many)), nowMs, secret)
+    const read = readOwnComments(sentBack(buildCookie(many)), nowMs, secret)
     expect(read).toEqual(many.slice(3))
   })
 
-  const genuine = sentBack(cookieOf([own(1)]))
+  const genuine = sentBack(buildCookie([own(1)]))
   const signature = genuine.slice(genuine.lastIndexOf('.') + 1)
   const later = ((nowMs + 9_000_000) / 1_000).toString(36)
   test.each([
@@ -58,7 +58,7 @@ describe('the editable comments cookie', () => {
     ['a longer time', `ringpost_own=${own(1).id}-${later}.${signature}`],
     ['one more comment', genuine.replace('=', `=${own(2).id}-${later}.`)],
     ['half a signature', genuine.slice(0, -5)],
-    ['another secret', sentBack(cookieOf([own(1)], { secret: 'another' }))],
+    ['another secret', sentBack(buildCookie([own(1)], { secret: 'another' }))],
     ['nothing but dots', 'ringpost_own=...'],
     ['a megabyte', `ringpost_own=${'A'.repeat(1_000_000)}`],
   ])('is ignored if it is invalid: %s', (_what, cookie) => {
@@ -73,18 +73,18 @@ describe('the editable comments cookie', () => {
 })
 
 describe('createSenders', () => {
-  const words = { author: 'Ada', body: 'First' }
+  const content = { author: 'Ada', body: 'First' }
   const ada = { address: '192.0.2.1', userAgent: 'Browser', email: 'ada@example.org' }
 
   test('recognises the original sender by IP address, user agent and email address', () => {
     const senders = createSenders()
-    senders.note('p', words, ada)
-    expect(senders.isFirst('p', words, ada)).toBe(true)
+    senders.note('p', content, ada)
+    expect(senders.isFirst('p', content, ada)).toBe(true)
     for (const other of [{ address: '192.0.2.2' }, { userAgent: 'x' }, { email: '' }]) {
-      expect(senders.isFirst('p', words, { ...ada, ...other })).toBe(false)
+      expect(senders.isFirst('p', content, { ...ada, ...other })).toBe(false)
     }
-    senders.note('p', words, { ...ada, address: '192.0.2.9' })
-    expect(senders.isFirst('p', words, ada)).toBe(true)
-    expect(senders.isFirst('q', words, ada)).toBe(false)
+    senders.note('p', content, { ...ada, address: '192.0.2.9' })
+    expect(senders.isFirst('p', content, ada)).toBe(true)
+    expect(senders.isFirst('q', content, ada)).toBe(false)
   })
 })

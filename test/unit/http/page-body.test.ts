@@ -29,8 +29,8 @@ describe('PageBody', () => {
   test('compresses with Brotli in the background after many requests', async () => {
     const body = await readBy(readersBeforeBrotli)
     expect((await body.encoded(browser)).encoding).toBe('gzip')
-    const ask = async (): Promise<string> => (await body.encoded(browser)).encoding
-    await expect.poll(ask, { timeout: 5_000 }).toBe('br')
+    const sendRequest = async (): Promise<string> => (await body.encoded(browser)).encoding
+    await expect.poll(sendRequest, { timeout: 5_000 }).toBe('br')
     const { bytes } = await body.encoded(browser)
     expect(brotliDecompressSync(bytes).toString()).toBe(text)
   })
@@ -43,27 +43,27 @@ describe('PageBody', () => {
   })
 
   test('compresses a single-use body synchronously in the accepted encoding', async () => {
-    const own = new PageBody(text, true)
-    expect(own.encoded(browser)).toMatchObject({ encoding: 'br' })
-    expect(brotliDecompressSync((await own.encoded(browser)).bytes).toString()).toBe(text)
-    expect(gunzipSync((await own.encoded('gzip')).bytes).toString()).toBe(text)
-    expect((await own.encoded('identity')).bytes.toString()).toBe(text)
+    const singleUse = new PageBody(text, true)
+    expect(singleUse.encoded(browser)).toMatchObject({ encoding: 'br' })
+    expect(brotliDecompressSync((await singleUse.encoded(browser)).bytes).toString()).toBe(text)
+    expect(gunzipSync((await singleUse.encoded('gzip')).bytes).toString()).toBe(text)
+    expect((await singleUse.encoded('identity')).bytes.toString()).toBe(text)
   })
 
   test('retains only the compressed bytes of a single-use body, and can restore the text', async () => {
-    const own = new PageBody(text, true)
-    const before = own.bytesMax
-    const { bytes } = await own.encoded(browser)
+    const singleUse = new PageBody(text, true)
+    const before = singleUse.bytesMax
+    const { bytes } = await singleUse.encoded(browser)
     expect(bytes.buffer.byteLength).toBe(bytes.length)
-    expect(own.bytesMax).toBeLessThan(before / 2)
-    expect(await own.text()).toBe(text)
+    expect(singleUse.bytesMax).toBeLessThan(before / 2)
+    expect(await singleUse.text()).toBe(text)
   })
 
   test('sends identity to a client without gzip until Brotli is ready', async () => {
     const body = new PageBody(text)
     expect(await body.encoded('br, gzip;q=0')).toMatchObject({ encoding: 'identity' })
-    const ask = async (): Promise<string> => (await body.encoded('br, gzip;q=0')).encoding
-    await expect.poll(ask, { timeout: 5_000 }).toBe('br')
+    const sendRequest = async (): Promise<string> => (await body.encoded('br, gzip;q=0')).encoding
+    await expect.poll(sendRequest, { timeout: 5_000 }).toBe('br')
   })
 
   test('compresses even a short body if the client rejects identity', async () => {

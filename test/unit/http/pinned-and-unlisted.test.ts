@@ -65,9 +65,9 @@ describe('an unlisted post', () => {
     expect(await show('/api/graph?from=post:before')).toContain('Secret')
     await change(post, { unlisted: true })
     for (const path of paths) {
-      const answer = await app.get(path)
-      expect(answer.status, path).toBe(200)
-      expect(await answer.text(), path).not.toMatch(/secret|posts\/hush/i)
+      const response = await app.get(path)
+      expect(response.status, path).toBe(200)
+      expect(await response.text(), path).not.toMatch(/secret|posts\/hush/i)
     }
     expect(await show('/posts/hush')).toContain('<meta name="robots" content="noindex">')
     expect(await app.blog.jobs.verify()).toEqual([])
@@ -79,8 +79,8 @@ describe('an unlisted post', () => {
     expect(await change(post, { body: 'More.' })).toMatchObject({ body: 'More.', unlisted: true })
     const whole = { title: 'Secret', body: '', status: 'published' }
     const headers = { 'if-match': '*' }
-    const answer = await app.send('PUT', `/api/posts/${post.id}`, whole, { headers })
-    expect(await answer.json()).toMatchObject({ unlisted: true })
+    const response = await app.send('PUT', `/api/posts/${post.id}`, whole, { headers })
+    expect(await response.json()).toMatchObject({ unlisted: true })
   })
 
   test('stays unlisted if it is concurrently published and set to listed', async () => {

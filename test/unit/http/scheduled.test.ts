@@ -19,10 +19,10 @@ const wall = { nowMs: atMs - 40 * 24 * 60 * minuteMs }
 const clock: Clock = { ...realClock(), nowMs: () => wall.nowMs }
 
 /** Matches text that is unique to the scheduled post or its month. */
-const marks = /zirkon|quartzite|second-thoughts|2031-05|2031\/05|May 2031|sitemap-2031/i
+const leakPattern = /zirkon|quartzite|second-thoughts|2031-05|2031\/05|May 2031|sitemap-2031/i
 
 /** The public entry points of the crawl. */
-const entrances = [
+const entryPaths = [
   '/',
   '/archive',
   '/tags',
@@ -42,7 +42,7 @@ const entrances = [
 ]
 
 /** The paths that exist only after publication. */
-const own = [
+const postPaths = [
   '/posts/zirkon',
   '/posts/zirkon/comments.atom',
   '/posts/second-thoughts',
@@ -56,25 +56,28 @@ let blog: Blog
 let search: Search
 let app: BlogApp
 
-interface Answer {
+interface PageResult {
   readonly status: number
   readonly text: string
 }
 
-async function ask(path: string): Promise<Answer> {
-  const answer = await app.request(path)
-  return { status: answer.status, text: `${answer.headers.get('location')} ${await answer.text()}` }
+async function sendRequest(path: string): Promise<PageResult> {
+  const response = await app.request(path)
+  return {
+    status: response.status,
+    text: `${response.headers.get('location')} ${await response.text()}`,
+  }
 }
 
 /** Follows all links from the entry points. */
-async function crawl(): Promise<ReadonlyMap<string, Answer>> {
-  const found = new Map<string, Answer>()
-  const waiting = [...entrances]
+async function crawl(): Promise<ReadonlyMap<string, PageResult>> {
+  const found = new Map<string, PageResult>()
+  const waiting = [...entryPaths]
   for (let path = waiting.pop(); path !== undefined; path = waiting.pop()) {
     if (found.has(path)) continue
-    const answer = await ask(path)
-    found.set(path, answer)
-    waiting.push(...extractLinks(answer.text))
+    const response = await sendRequest(path)
+    found.set(path, response)
+    waiting.push(...extractLinks(response.text))
   }
   return found
 }
@@ -116,14 +119,14 @@ afterAll(async () => {
 })
 
 /** Lists dead links and pages that leak the scheduled post. */
-async function faults(): Promise<readonly string[]> {
+async function findProblems(): Promise<readonly string[]> {
   const found = await crawl()
   return [...found].flatMap(([path, { status, text }]) => {
-    const asked = decodeURIComponent(/[?&]q=([^&]*)/.exec(path)?.[1] ?? '')
-    const said = marks.exec(asked === '' ? text : text.replaceAll(asked, ''))
+    const query = decodeURIComponent(/[?&]q=([^&]*)/.exec(path)?.[1] ?? '')
+    const leak = leakPattern.exec(query === '' ? text : text.replaceAll(query, ''))
     return [
       ...(status === 200 || status === 301 ? [] : [`${path} is ${status}`]),
-      ...(said === null ? [] : [`${path} says ${said[0]}`]),
+      ...(leak === null ? [] : [`${path} says ${leak[0]}`]),
     ]
   })
 }
@@ -135,10 +138,10 @@ describe('a scheduled post', () => {
     ['a millisecond before publication', 1],
   ])('is invisible and causes no dead links %s', async (_when, beforeMs) => {
     wall.nowMs = atMs - beforeMs
-    expect(await faults()).toEqual([])
-    for (const path of own) {
-      const { status, text } = await ask(path)
-      expect([path, status, marks.exec(text.replaceAll(path, ''))]).toEqual([path, 404, null])
+    expect(await findProblems()).toEqual([])
+    for (const path of postPaths) {
+      const { status, text } = await sendRequest(path)
+      expect([path, status, leakPattern.exec(text.replaceAll(path, ''))]).toEqual([path, 404, null])
     }
     expect(await blog.listings.tags()).toEqual([
       { tag: 'stones', name: 'stones', count: 3 },
@@ -153,14 +156,14 @@ describe('a scheduled post', () => {
   ])('appears everywhere %s, without a write or background job', async (_when, afterMs) => {
     wall.nowMs = atMs + afterMs
     const found = await crawl()
-    const silent = entrances.filter((path) => !marks.test(found.get(path)?.text ?? ''))
-    expect(silent).toEqual([])
+    const missing = entryPaths.filter((path) => !leakPattern.test(found.get(path)?.text ?? ''))
+    expect(missing).toEqual([])
     expect([...found].filter(([, { status }]) => status >= 400).map(([path]) => path)).toEqual([])
     for (const path of ['/posts/zirkon', '/tags/quartzite', '/archive/2031/05']) {
       expect([path, found.get(path)?.status]).toEqual([path, 200])
     }
     expect(found.get('/posts/stones-13')?.text).toContain('/posts/zirkon')
-    for (const path of own) expect((await ask(path)).status, path).toBeLessThan(400)
+    for (const path of postPaths) expect((await sendRequest(path)).status, path).toBeLessThan(400)
     expect((await blog.listings.tags()).map(({ tag, count }) => [tag, count])).toEqual([
       ['quartzite', 1],
       ['stones', 4],

@@ -95,9 +95,9 @@ describe('a form comment', () => {
     for (let n = 0; n < previewBurstMax; n++) {
       expect((await send(preview)).status).toBe(200)
     }
-    const refused = await send(preview)
-    expect(refused.status).toBe(429)
-    expect(await refused.text()).toContain('a long thought</textarea>')
+    const rejected = await send(preview)
+    expect(rejected.status).toBe(429)
+    expect(await rejected.text()).toContain('a long thought</textarea>')
     expect((await send({})).status).toBe(303)
   })
 
@@ -125,8 +125,8 @@ describe('a form comment', () => {
     check.verdict = { kind: 'discard' }
     const discarded = await send({ body: 'discard' })
     const trapped = await send({ body: 'trapped', contact_me_by_fax: '1' })
-    for (const answer of [spam, discarded, trapped]) {
-      expect([answer.status, answer.headers.get('location')]).toEqual([
+    for (const response of [spam, discarded, trapped]) {
+      expect([response.status, response.headers.get('location')]).toEqual([
         held.status,
         held.headers.get('location'),
       ])

@@ -14,7 +14,7 @@ import { createVirtualClock, type VirtualClock } from '../../support/virtual-clo
 const config = { publicUrl: 'https://blog.example', trustProxy: 0, secret: 'shared by both' }
 
 let clock: VirtualClock
-let isIndexAway: boolean
+let areQueriesFailing: boolean
 let queries: number
 let typesRead: string[]
 /** Puts of a bucket type wait for this. */
@@ -24,7 +24,7 @@ let there: Blog
 
 beforeEach(async () => {
   clock = createVirtualClock()
-  isIndexAway = false
+  areQueriesFailing = false
   queries = 0
   typesRead = []
   putsHeld = {}
@@ -33,7 +33,7 @@ beforeEach(async () => {
     beforePut: ({ type }) => putsHeld[type],
     beforeQuery: () => {
       queries += 1
-      if (isIndexAway) throw new OperationError('BLOG_TIMEOUT', 'a node does not answer')
+      if (areQueriesFailing) throw new OperationError('BLOG_TIMEOUT', 'a node does not answer')
     },
   })
   const log = recordingLog()
@@ -44,7 +44,7 @@ beforeEach(async () => {
 
 const read = async (path: string): Promise<string> => (await here.app.request(path)).text()
 
-async function pass(ms: number): Promise<void> {
+async function advance(ms: number): Promise<void> {
   clock.advance(ms)
   // The in-memory store needs event loop turns, regardless of the virtual clock.
   for (let turn = 0; turn < 30; turn++) await new Promise((resolve) => setImmediate(resolve))
@@ -54,15 +54,15 @@ async function pass(ms: number): Promise<void> {
 async function withTime<T>(work: Promise<T>): Promise<T> {
   const state = { isOver: false }
   const watched = work.finally(() => (state.isOver = true))
-  while (!state.isOver) await pass(5)
+  while (!state.isOver) await advance(5)
   return watched
 }
 
 /** Advances the clock while requesting the page repeatedly. */
 async function readFor(ms: number, path: string): Promise<string> {
   let page = ''
-  for (let gone = 0; gone < ms; gone += 250) {
-    await pass(250)
+  for (let elapsedMs = 0; elapsedMs < ms; elapsedMs += 250) {
+    await advance(250)
     page = await read(path)
   }
   return page
@@ -191,7 +191,7 @@ describe('within 1.5 s of a write on another server, a busy page shows', () => {
       )
     }
     await runTestExport(old, folder.at('old'))
-    await pass(86_400_000)
+    await advance(86_400_000)
     await write('First')
     await readFor(12_000, '/')
     await withTime(read('/sitemap-site.xml'))
@@ -216,7 +216,7 @@ test('a listing that is updated after its post still reaches the other server', 
 test('pages are refreshed every five seconds while the change feed fails', async () => {
   await write('First')
   await readFor(12_000, '/')
-  isIndexAway = true
+  areQueriesFailing = true
   await readFor(4_000, '/')
   await write('Second')
   expect(await readFor(6_000, '/')).toContain('Second')
@@ -265,34 +265,34 @@ describe('a form comment with two servers', () => {
 test('a local pending comment in flight is not reported as a remote change', async () => {
   const id = await write('First')
   await readFor(12_000, '/')
-  const told: unknown[] = []
-  here.blog.onChange((change) => told.push(change))
-  let goOn = (): void => undefined
-  putsHeld['threads'] = new Promise((resolve) => (goOn = resolve))
+  const events: unknown[] = []
+  here.blog.onChange((change) => events.push(change))
+  let release = (): void => undefined
+  putsHeld['threads'] = new Promise((resolve) => (release = resolve))
   const added = here.blog.comments.add(id, { author: 'Ada', body: 'Hm.' }, { verdict: 'pending' })
   await readFor(2_000, '/')
-  goOn()
+  release()
   await added
-  expect(told).toEqual([])
+  expect(events).toEqual([])
 })
 
 test('a slow remote save that lands after a local one reaches pages and search', async () => {
   const id = await write('First')
   await readFor(12_000, '/posts/first')
-  const toldToSearch: string[] = []
-  here.blog.postScan.onSeen(({ post }) => toldToSearch.push(`${post.title}: ${post.body}`))
+  const indexed: string[] = []
+  here.blog.postScan.onSeen(({ post }) => indexed.push(`${post.title}: ${post.body}`))
   const save = { ifMatch: '*', mode: 'change', by: 'ann' } as const
-  let goOn = (): void => undefined
-  putsHeld['posts'] = new Promise((resolve) => (goOn = resolve))
+  let release = (): void => undefined
+  putsHeld['posts'] = new Promise((resolve) => (release = resolve))
   const slow = there.posts.save(id, { body: 'From there.' }, save)
-  await pass(10)
+  await advance(10)
   putsHeld = {}
   await withTime(here.blog.posts.save(id, { title: 'From here' }, save))
   await readFor(3_000, '/posts/first')
-  goOn()
+  release()
   await withTime(slow)
   expect.soft(await readFor(4_000, '/posts/first')).toContain('From there.')
-  expect.soft(toldToSearch.at(-1)).toBe('From here: From there.')
+  expect.soft(indexed.at(-1)).toBe('From here: From there.')
 })
 
 test('a crosspost disappears when its original is unpublished, even if that site has no readers', async () => {
@@ -313,9 +313,9 @@ test('a crosspost disappears when its original is unpublished, even if that site
 
 test('a blog without readers sends no index queries', async () => {
   await read('/')
-  await pass(70_000)
+  await advance(70_000)
   queries = 0
-  await pass(600_000)
+  await advance(600_000)
   expect(queries).toBe(0)
 })
 
@@ -330,9 +330,9 @@ test('saving home page snapshots sends no index queries', async () => {
   const app = createApp({ blog: here.blog, clock, log: recordingLog(), config, copies })
   await app.start()
   queries = 0
-  await pass(10_000)
+  await advance(10_000)
   await expect.poll(() => saved, { timeout: 10_000 }).toBe(1)
-  for (let minute = 0; minute < 3; minute++) await pass(60_000)
+  for (let minute = 0; minute < 3; minute++) await advance(60_000)
   expect(queries).toBe(0)
   await app.close()
 })

@@ -16,16 +16,16 @@ let pages: Map<string, string | Uint8Array>
 /** `Content-Type` of the pages. */
 let type: string
 /** Delays the download of a source page. */
-let slowness: Promise<unknown>
+let downloadGate: Promise<unknown>
 
 beforeEach(async () => {
   pages = new Map()
   type = 'text/html'
-  slowness = Promise.resolve()
+  downloadGate = Promise.resolve()
   app = openTestApp({
     downloads: {
       async get(address, _bytesMax, options) {
-        await slowness
+        await downloadGate
         const page = pages.get(address)
         if (page === undefined) {
           return { reason: 'its server answers 404', isUnreachable: false, status: 404 }
@@ -38,7 +38,7 @@ beforeEach(async () => {
   await fillSampleBlog(app.blog)
 })
 
-const tell = (fields: Record<string, string> = {}): Promise<Response> =>
+const sendMention = (fields: Record<string, string> = {}): Promise<Response> =>
   app.form('/webmention', { source, target, ...fields })
 
 const mentions = async () => {
@@ -56,8 +56,8 @@ describe('a webmention', () => {
       source,
       `<title>On [bread]\n& *salt*</title><p><a href="${target}/#comments">Read</a>`,
     )
-    expect((await tell()).status).toBe(200)
-    expect((await tell()).status).toBe(200)
+    expect((await sendMention()).status).toBe(200)
+    expect((await sendMention()).status).toBe(200)
     const [mention, ...others] = await mentions()
     expect(others).toEqual([])
     expect(mention).toMatchObject({ author: 'other.example', url: source, status: 'pending' })
@@ -73,9 +73,9 @@ describe('a webmention', () => {
     ['cannot be read: its server answers 404', undefined],
   ])('is rejected if the source %s', async (why, page) => {
     if (page !== undefined) pages.set(source, page)
-    const answer = await tell()
-    expect(answer.status).toBe(400)
-    expect(await answer.text()).toContain(why)
+    const response = await sendMention()
+    expect(response.status).toBe(400)
+    expect(await response.text()).toContain(why)
     expect(await mentions()).toEqual([])
   })
 
@@ -96,7 +96,7 @@ describe('a webmention', () => {
     await posts.save(id, former, save)
     await posts.save(id, { slug: 'short' }, save)
     pages.set(source, `<a href="${to}">Read</a>`)
-    expect(await (await tell({ target: to })).text()).toContain('Thank you')
+    expect(await (await sendMention({ target: to })).text()).toContain('Thank you')
     expect((await mentions()).map(({ postId }) => postId)).toEqual([id])
   })
 
@@ -107,30 +107,33 @@ describe('a webmention', () => {
     )
     const to = encodeURI('https://blog.example/2011/хлеб')
     pages.set(source, `<a href="${to.toLowerCase()}">Read</a>`)
-    expect(await (await tell({ target: to })).text()).toContain('Thank you')
+    expect(await (await sendMention({ target: to })).text()).toContain('Thank you')
     expect((await mentions()).map(({ postId }) => postId)).toEqual([post.id])
   })
 
   test('is moderated again if the source changes, and deleted if it disappears', async () => {
     const link = `<a href="${target}">Read</a>`
     pages.set(source, `<title>Bread</title>${link}`)
-    await tell()
+    await sendMention()
     const [{ id } = { id: '' }] = await mentions()
     await app.blog.comments.moderate(id, 'approved', 'a test')
-    await tell()
+    await sendMention()
     expect(await app.blog.comments.read(id)).toMatchObject({ status: 'approved' })
     pages.set(source, `<title>Rye bread</title>${link}`)
-    await tell()
+    await sendMention()
     const changed = await app.blog.comments.read(id)
     expect(changed).toMatchObject({ status: 'pending' })
     expect(changed?.body).toContain('Rye bread')
     pages.delete(source)
-    const answer = await tell()
-    expect([answer.status, await answer.text()]).toEqual([200, expect.stringContaining('removed')])
+    const response = await sendMention()
+    expect([response.status, await response.text()]).toEqual([
+      200,
+      expect.stringContaining('removed'),
+    ])
     expect(await app.blog.comments.read(id)).toMatchObject({ status: 'deleted' })
     app.clock.advance(commentRefillMs)
     pages.set(source, `<title>Rye bread</title>${link}`)
-    await tell()
+    await sendMention()
     expect(await app.blog.comments.read(id)).toMatchObject({ status: 'pending' })
   })
 
@@ -150,7 +153,7 @@ describe('a webmention', () => {
   ])('is decoded with the source’s charset: %s', async (named, page) => {
     type = named
     pages.set(source, page)
-    await tell()
+    await sendMention()
     expect((await mentions())[0]?.body).toContain('[Łódź]')
   })
 
@@ -160,23 +163,23 @@ describe('a webmention', () => {
   ])('accepts a source of type %s', async (named, page) => {
     type = named
     pages.set(source, page)
-    expect((await tell()).status).toBe(200)
+    expect((await sendMention()).status).toBe(200)
     expect(await mentions()).toHaveLength(1)
   })
 
   test('gets a 202 for a slow source and is processed later', async () => {
-    let come = (): void => undefined
-    slowness = new Promise<void>((resolve) => (come = resolve))
+    let release = (): void => undefined
+    downloadGate = new Promise<void>((resolve) => (release = resolve))
     const statuses: number[] = []
     for (let at = 0; at <= limits.mentionConcurrency; at++) {
-      void tell({ source: `${source}?${at}` }).then(({ status }) => statuses.push(status))
+      void sendMention({ source: `${source}?${at}` }).then(({ status }) => statuses.push(status))
       pages.set(`${source}?${at}`, `<a href="${target}">Read</a>`)
     }
     await vi.waitFor(() => {
       app.clock.advance(mentionResponseMs)
       expect(statuses).toEqual([202, 202, 202, 202, 202])
     })
-    come()
+    release()
     await vi.waitFor(async () => expect(await mentions()).toHaveLength(5))
   })
 
@@ -189,14 +192,14 @@ describe('a webmention', () => {
       { source: 'file:///etc/passwd' },
       { source: '' },
     ]) {
-      expect((await tell(fields)).status).toBe(400)
+      expect((await sendMention(fields)).status).toBe(400)
     }
   })
 
   test('is rate-limited by IP address', async () => {
-    const answers: number[] = []
-    for (let count = 0; count < 8; count++) answers.push((await tell()).status)
-    expect(answers.at(-1)).toBe(429)
+    const responses: number[] = []
+    for (let count = 0; count < 8; count++) responses.push((await sendMention()).status)
+    expect(responses.at(-1)).toBe(429)
   })
 })
 

@@ -162,7 +162,7 @@ async function show(context: AdminContext, { notice, isBad, typed, was }: FormSt
     saved: messages.saved,
     theme: messages.themeTaken,
   }
-  const [settings, { newest }] = await Promise.all([web.blog.settings(), web.frames.load()])
+  const [settings, { newest }] = await Promise.all([web.blog.settings(), web.layoutCache.load()])
   const look = typed ?? themeWithDefaults(settings)
   const policy = contentSecurityPolicy({ scripts: [], hasOwnScript: true })
   return adminPage(context, {
@@ -239,10 +239,14 @@ async function preview(
   view = new URLSearchParams(),
 ): Promise<Response> {
   const look = { ...typed, css: `${typed.css ?? ''}${inertCss}` }
-  const known = await web.frames.load()
+  const known = await web.layoutCache.load()
   const frame = { ...known, settings: { ...known.settings, look } }
   const assets = { ...web.assets, fontDisplay: 'block' } as const
-  const themed = { ...web, assets, frames: { ...web.frames, load: () => Promise.resolve(frame) } }
+  const themed = {
+    ...web,
+    assets,
+    frames: { ...web.layoutCache, load: () => Promise.resolve(frame) },
+  }
   const slug = view.has('post') ? frame.newest[0]?.slug : undefined
   const found = slug === undefined ? undefined : await web.blog.posts.bySlug(slug)
   const page = await (found?.kind === 'post'
@@ -272,7 +276,7 @@ export async function previewPreset(context: AdminContext): Promise<Response> {
     fonts: _fonts,
     css: _css,
     ...look
-  } = (await context.web.frames.load()).settings.look
+  } = (await context.web.layoutCache.load()).settings.look
   return preview(context, {
     ...look,
     preset: knownOrDefault(presetNames, context.c.req.query('preset')),
@@ -281,7 +285,7 @@ export async function previewPreset(context: AdminContext): Promise<Response> {
 
 /** The stylesheet of the editor's preview. */
 export async function sendStyle({ web }: AdminContext): Promise<Response> {
-  const { settings } = await web.frames.load()
+  const { settings } = await web.layoutCache.load()
   const style = buildThemeStyle({ ...web.assets, fontDisplay: 'block' }, settings.look)
   return new Response(forceColorScheme(style, null), {
     headers: { 'content-type': 'text/css; charset=utf-8', 'cache-control': 'private, no-store' },

@@ -101,7 +101,7 @@ export async function show(context: AdminContext): Promise<Response> {
   ]
   // Commands apply to the primary site unless `--site` is given.
   const command = (
-    <code>ringpost export FILE.zip{web.isFurtherSite ? ` --site ${web.blog.site}` : ''}</code>
+    <code>ringpost export FILE.zip{web.isAdditionalSite ? ` --site ${web.blog.site}` : ''}</code>
   )
   const isHealthy = answers && state.isSettled && report?.nodes.some(isUnreachable) !== true
   return adminPage(context, {

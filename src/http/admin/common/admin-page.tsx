@@ -75,9 +75,9 @@ export interface AdminPage {
  * @param zone - the time zone for formatting. Defaults to the blog's.
  */
 export function negotiateLocale(
-  { frames }: AppContext,
+  { layoutCache }: AppContext,
   c: Context<Env>,
-  zone: string = frames.known().settings.timeZone,
+  zone: string = layoutCache.cached().settings.timeZone,
 ): Promise<AdminLocale> {
   return loadAdminLocale(parseAcceptLanguage(c.req.header('accept-language')), zone)
 }
@@ -87,7 +87,7 @@ export function contentLanguage({
   web,
   locale,
 }: Pick<AdminContext, 'web' | 'locale'>): string | undefined {
-  const { language } = web.frames.known().settings
+  const { language } = web.layoutCache.cached().settings
   const isSame = language === locale.language || language.startsWith(`${locale.language}-`)
   return isSame ? undefined : language
 }
@@ -209,11 +209,11 @@ export async function englishPage(
 /** Messages for `src/browser/shared/messages.ts`, which has the English messages of public pages built in. */
 function serializeScriptMessages(
   { script, scriptMessages = [] }: AdminPage,
-  { isEnglish, words, admin }: AdminLocale,
+  { isEnglish, messages, admin }: AdminLocale,
 ): string | undefined {
   if (script === undefined || (isEnglish && scriptMessages.length === 0)) return undefined
   const groups = Object.fromEntries(scriptMessages.map((name) => [name, admin[name]]))
-  return JSON.stringify({ ...(isEnglish ? {} : words.scripts), ...groups })
+  return JSON.stringify({ ...(isEnglish ? {} : messages.scripts), ...groups })
 }
 
 function renderDocument(
@@ -224,7 +224,7 @@ function renderDocument(
 ): string {
   const { title, children, script, isFullWidth = false } = page
   const { adminStylesheet, icon } = web.assets
-  const site = web.frames.known().settings.title
+  const site = web.layoutCache.cached().settings.title
   const head =
     '<head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">' +
     `<title>${escapeHtml(title)} : ${escapeHtml(site)}</title>` +

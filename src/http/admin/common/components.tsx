@@ -211,8 +211,8 @@ export function UnreadableNotice({
   gap: string
 }): Child {
   if (ids.length === 0) return null
-  const { form, number } = useLocale()
+  const { pluralForm, number } = useLocale()
   const command = <code>ringpost doctor</code>
   const values = { count: number(ids.length), [gap]: ids.slice(0, 5).join(', '), command }
-  return <Notice isBad>{fillWith(form(phrase, ids.length), values)}</Notice>
+  return <Notice isBad>{fillWith(pluralForm(phrase, ids.length), values)}</Notice>
 }

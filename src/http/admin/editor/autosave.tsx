@@ -120,7 +120,7 @@ async function mergeConcurrentSaves(
     context,
     saves.map((save) => ({ ...save, fields: save.changed })),
   )
-  const { kinds } = (await context.web.frames.load()).settings
+  const { kinds } = (await context.web.layoutCache.load()).settings
   const merged = mergeIntoForm(values, base, pickPostFields(post), kinds)
   const locale = await negotiateLocale(context.web, context.c, values.zone)
   const isOwn = saves.length > 0 && saves.every(({ by }) => by === context.signedIn.name)

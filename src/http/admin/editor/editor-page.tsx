@@ -232,7 +232,7 @@ type SeparateField = 'title' | 'body' | 'exact' | 'zone' | (typeof advancedField
 export function EditorPage({ context, ...state }: EditorState & { context: AdminContext }): Child {
   const { post, typed, was, held = '', errors = new Map<string, string>() } = state
   const { name: writer, role } = context.signedIn
-  const { settings, tags } = context.web.frames.known()
+  const { settings, tags } = context.web.layoutCache.cached()
   const postId = getPostId(context)
   const bar = toolbarProps(context, post)
   const form = { typed, errors, settings, lang: contentLanguage(context) }

@@ -107,7 +107,7 @@ function Conflicts({ post }: { post: PostView }): Child {
 function greeting({ web, c, signedIn, locale }: AdminContext): Child {
   if (c.req.query('new') !== 'first') return null
   const { firstWords, firstWordsImport } = locale.admin.editor
-  const site = <strong>{web.frames.known().settings.title}</strong>
+  const site = <strong>{web.layoutCache.cached().settings.title}</strong>
   const message = hasRole(signedIn.role, 'admin') ? firstWordsImport : firstWords
   return <Notice>{fillWith(message, { site, import: linkTo(importPath) })}</Notice>
 }
@@ -174,7 +174,7 @@ export async function show(context: AdminContext): Promise<Response> {
   const hasOlder = older.some((version) => version !== chosen)
   const response = await renderEditor(context, {
     post,
-    typed: toFormValues(chosen?.fields ?? stored, web.frames.known().settings.timeZone),
+    typed: toFormValues(chosen?.fields ?? stored, web.layoutCache.cached().settings.timeZone),
     was: chosen?.basedOn.join('.') ?? post?.revision ?? '',
     held: chosen?.id ?? '',
     mark: chosen?.mark ?? '',
@@ -191,7 +191,7 @@ async function buildInput(
   { web, form, signedIn }: AdminFormContext,
   post: PostView | undefined,
 ): Promise<PostInput> {
-  const { kinds } = (await web.frames.load()).settings
+  const { kinds } = (await web.layoutCache.load()).settings
   const { author, ...input } = toPostInput(readFormValues(form), kinds, post)
   const { type = '', data: typed } = input
   const data = typed && { data: validateCustomFields(kinds, type, typed, `data.${type}`) }

@@ -92,7 +92,7 @@ async function readCandidates(
     const found = await fromSearch(web, view)
     if (found !== undefined) return found
   } else if (status === 'published' && kind !== 'page') {
-    const { timeZone } = web.frames.known().settings
+    const { timeZone } = web.layoutCache.cached().settings
     if (tag !== undefined) return fromListing(web, { kind: 'tag', tag }, cursor)
     if (month !== undefined) return fromListing(web, { kind: 'month', month, timeZone }, cursor)
   }
@@ -108,7 +108,7 @@ function matchesFilter(
 ): boolean {
   const { web, signedIn } = context
   const { kind = post.kind, tag, month, author } = view
-  const { timeZone } = web.frames.known().settings
+  const { timeZone } = web.layoutCache.cached().settings
   const day = new Date(wallMs(Date.parse(post.publishedAt ?? post.savedAt), timeZone)).toISOString()
   const status = getDisplayStatus(post, web.clock.nowMs())
   const isQueriedAsUnlisted =

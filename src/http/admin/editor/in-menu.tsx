@@ -26,7 +26,7 @@ export function isInMenu(
   post: PostView | undefined,
 ): boolean | undefined {
   if (post?.kind !== 'page' || !hasRole(signedIn.role, 'admin')) return undefined
-  const { menu, settings } = web.frames.known()
+  const { menu, settings } = web.layoutCache.cached()
   const path = postPath(post)
   if ([...menu, ...settings.menu].some(({ url }) => url === path)) return true
   // The built-in “About” entry already links to this page, and the theme controls its visibility.
@@ -64,7 +64,7 @@ export async function change(context: AdminFormContext): Promise<Response> {
   if (isOn !== linksToPost.includes(true)) {
     const added = isOn ? [{ name: post.title, url: postPath(post) }] : []
     await web.blog.changeSettings({ menu: [...others, ...added] }, signedIn.name)
-    await web.frames.load()
+    await web.layoutCache.load()
   }
   if (wantsJson(c)) {
     return c.json({

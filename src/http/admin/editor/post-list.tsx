@@ -338,7 +338,7 @@ function PostList(props: PostListProps): Child {
           </ul>
         </form>
       )}
-      <KnownTags tags={context.web.frames.known().tags} />
+      <KnownTags tags={context.web.layoutCache.cached().tags} />
       <Pagination
         first={cursor && [listPath({ ...view, cursor: undefined }), messages.first]}
         next={
@@ -367,13 +367,13 @@ async function showList(context: AdminContext, view: ListView): Promise<Response
   const { web, c, signedIn, locale } = context
   const cursor = c.req.query('unsaved')
   const [page, counts, unsaved, { isSettled }, months = []] = await Promise.all([
-    web.frames.load().then(() => findPosts(context, view)),
+    web.layoutCache.load().then(() => findPosts(context, view)),
     countAll(statusFilters, (shelf) =>
       web.blog.adminPosts.count(shelf, getOwnerFilter(context, view)),
     ),
     web.blog.drafts.listByAuthor(signedIn.name, { limit: autosavesListed, cursor }),
     web.blog.health(),
-    web.frames.months().catch(ignoreStoreError),
+    web.layoutCache.months().catch(ignoreStoreError),
   ])
   const saves = page.posts.map((post) => ({ by: post.savedBy }))
   const displayNameOf = await loadDisplayNames(context, saves)

@@ -18,12 +18,12 @@ import { toPostInput, parseFormDate, readFormValues } from './post-form.ts'
 
 /** Marks the notice with the user's language, because the surrounding page uses the blog's. */
 function previewNotice(
-  { web, locale: speech }: AdminContext,
+  { web, locale }: AdminContext,
   messageKey: 'previewSaved' | 'previewTyped',
 ): Child {
-  const message = speech.admin.editor[messageKey]
-  const { lang, dir = 'ltr' } = documentLanguage(speech.language)
-  if (web.frames.known().settings.language === lang) return message
+  const message = locale.admin.editor[messageKey]
+  const { lang, dir = 'ltr' } = documentLanguage(locale.language)
+  if (web.layoutCache.cached().settings.language === lang) return message
   return (
     <span lang={lang} dir={dir}>
       {message}
@@ -42,7 +42,7 @@ export async function showSaved(context: AdminContext): Promise<Response> {
 export async function showForm(context: AdminFormContext): Promise<Response> {
   const { web, c, form } = context
   const values = readFormValues(form)
-  const { settings, speech } = web.frames.known()
+  const { settings, locale } = web.layoutCache.cached()
   const { kinds } = settings
   const { publishedAt: _date, ...input } = toPostInput(values, kinds)
   const at = parseFormDate(values)
@@ -51,7 +51,7 @@ export async function showForm(context: AdminFormContext): Promise<Response> {
   const post = normaliseFields({ ...input, publishedAt })
   const rendered = await web.rendered.preview({ ...post, id: getPostId(context) })
   if (wantsJson(c)) {
-    const html = renderToText(<PostText post={post} rendered={rendered} kinds={kinds} />, speech)
+    const html = renderToText(<PostText post={post} rendered={rendered} kinds={kinds} />, locale)
     return c.json({ html: withPunctuation(html, settings) })
   }
   const notice = previewNotice(context, 'previewTyped')

@@ -53,7 +53,7 @@ export async function storeAutosave(
 ): Promise<string | undefined> {
   const { web, form, signedIn } = context
   const values = readFormValues(form)
-  const { kinds } = (await web.frames.load()).settings
+  const { kinds } = (await web.layoutCache.load()).settings
   const replaces = readVersions(form, 'held')
   if (form.has('unchanged') || matchesStoredPost(values, post)) {
     await web.blog.drafts.settle(getPostId(context), signedIn.name, replaces)

@@ -130,7 +130,7 @@ function loginPage(context: GuestContext, form: LoginForm): Promise<Response> {
 
 /** Explains how to reset a password without email. */
 export function ManualResetHint({ web }: { web: AppContext }): Child {
-  const site = web.isFurtherSite ? ' --site SITE' : ''
+  const site = web.isAdditionalSite ? ' --site SITE' : ''
   const command = <code>ringpost author password NAME{site}</code>
   return <>{fillWith(useAdminMessages().login.forgotten, { command })}</>
 }

@@ -92,7 +92,7 @@ export async function showSetup(context: GuestContext): Promise<Response> {
   const token = c.req.query('token') ?? ''
   const state = await getLinkState(web, token)
   if (state !== 'open') return closedPage(context, state)
-  const { title } = web.frames.known().settings
+  const { title } = web.layoutCache.cached().settings
   return setupPage(context, {
     token,
     name: '',

@@ -59,7 +59,7 @@ export async function show(
   const saves = conflicts.flatMap(({ hidden, shown, base }) => [hidden, shown, base ?? shown])
   const count = Number(context.c.req.query('settled') ?? 0)
   const settled = Number.isInteger(count) && count > 0 ? count : 0
-  const { kinds } = await context.web.frames.settings()
+  const { kinds } = await context.web.layoutCache.settings()
   const kind = kinds.find(({ name }) => name === post.type)
   const props = {
     post,

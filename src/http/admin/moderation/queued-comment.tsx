@@ -211,7 +211,7 @@ function Sender({ comment, findPath }: Pick<EntryProps, 'comment' | 'findPath'>)
 }
 
 function ModerationNotes({ context: { web }, comment, names }: EntryProps): Child {
-  const { hasSpamCheck } = web.frames.known()
+  const { hasSpamCheck } = web.layoutCache.cached()
   const report =
     hasSpamCheck || comment.report?.state !== 'due' ? describeReport(comment) : undefined
   const notes = [

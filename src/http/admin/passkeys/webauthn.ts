@@ -75,7 +75,7 @@ export function creationOptions(
   const { name, displayName } = signedIn
   return {
     challenge: newChallenge(web, registrationPurpose(signedIn)),
-    rp: { id: hostname(web), name: web.frames.known().settings.title },
+    rp: { id: hostname(web), name: web.layoutCache.cached().settings.title },
     user: { id: toBase64Url(name), name, displayName },
     pubKeyCredParams: algorithms.map((alg) => ({ type: 'public-key', alg })),
     excludeCredentials: known.map(({ id }) => ({ type: 'public-key', id })),

@@ -76,7 +76,7 @@ async function sendResetLink(
   // defence: resets-of-an-account
   if (emailLimit.take(account.name) > 0) return
   const messages = locale.admin.forgotten
-  const blog = web.frames.known().settings.title
+  const blog = web.layoutCache.cached().settings.title
   const link = createResetUrl(web, account)
   const text = `${fill(messages.letter, { name: account.name })}\n\n${link}\n\n${messages.notAsked}\n`
   const email = {

@@ -65,7 +65,7 @@ export async function show(
         )}
         <Deliveries posts={deliveries} action={path} />
         <form class="find" method="get" action={path} role="search">
-          <label for="find">{locale.words.newsletter.address}</label>
+          <label for="find">{locale.messages.newsletter.address}</label>
           <input id="find" name="find" type="search" value={find} autocomplete="off" />
           <button type="submit">{lists.find}</button>
         </form>
@@ -149,7 +149,7 @@ function List({ people }: { people: readonly Subscriber[] }): Child {
 }
 
 function Row(subscriber: Subscriber): Child {
-  const { admin, words: publicMessages, dates, comma } = useLocale()
+  const { admin, messages: publicMessages, dates, comma } = useLocale()
   const { reader, email, state, createdMs, isRestorable = false } = subscriber
   return (
     <li>

@@ -38,8 +38,8 @@ async function readReadership(
   { web, signedIn }: AdminContext,
   period: number,
 ): Promise<Readership> {
-  const { blog, frames, clock } = web
-  const report = await blog.views.report(frames.known().settings.timeZone, period)
+  const { blog, layoutCache, clock } = web
+  const report = await blog.views.report(layoutCache.cached().settings.timeZone, period)
   // Read extra posts, because deleted and erased ones are filtered out.
   const mostRead = report.posts.slice(0, 2 * rowsMax)
   const posts = await mapConcurrent(mostRead, limits.storeConcurrency, async ([id, views]) => {
@@ -59,7 +59,7 @@ async function readReadership(
 /** @returns null if view counting is disabled. */
 export async function viewsSection(context: AdminContext): Promise<JSX.Element | null> {
   const { web, c, locale } = context
-  if (web.frames.known().settings.views === 'off') return null
+  if (web.layoutCache.cached().settings.views === 'off') return null
   const messages = locale.admin.views
   const period = periods.find((days) => String(days) === c.req.query('days')) ?? defaultPeriod
   const read = await waitAtMost(

@@ -55,7 +55,7 @@ export async function createPost(context: AppVisit, input: PostInput): Promise<P
   if (`${title}${body}`.trim() === '') {
     throw new AppError('invalid_request', 'A post needs a title, content or a file.')
   }
-  const { dates } = (await web.frames.load()).speech
+  const { dates } = (await web.layoutCache.load()).locale
   const day = publishedAt ?? new Date(web.clock.nowMs()).toISOString()
   const fields: PostInput = {
     author: holder.app?.account.displayName ?? holder.name,

@@ -4,10 +4,10 @@ import { expect, test } from 'vitest'
 
 import { openTestApp } from '../../../support/test-app.ts'
 
-async function feedsOf(body: (own: string) => string): Promise<readonly string[]> {
+async function renderFeeds(body: (mediaUrl: string) => string): Promise<readonly string[]> {
   const app = openTestApp()
-  const sound = { bytes: Buffer.alloc(1_234, 7), name: 'talk.mp3', contentType: 'audio/mpeg' }
-  const { file } = await app.blog.media.put({ ...sound, by: 'ed' })
+  const audio = { bytes: Buffer.alloc(1_234, 7), name: 'talk.mp3', contentType: 'audio/mpeg' }
+  const { file } = await app.blog.media.put({ ...audio, by: 'ed' })
   await app.blog.changeSettings({ look: { icon: '/media/cover.png' } }, 'ed')
   const text = { title: 'Talk', body: body(`/media/${file.hash}/talk.mp3`) }
   await app.blog.posts.create({ ...text, status: 'published' }, { by: 'ed' })
@@ -17,7 +17,9 @@ async function feedsOf(body: (own: string) => string): Promise<readonly string[]
 }
 
 test('uploaded audio is an enclosure with URL, type and length in every feed format', async () => {
-  const [rss, atom, json = ''] = await feedsOf((own) => `<audio src="${own}" controls></audio>`)
+  const [rss, atom, json = ''] = await renderFeeds(
+    (mediaUrl) => `<audio src="${mediaUrl}" controls></audio>`,
+  )
   expect(rss).toMatch(
     /<enclosure url="https:\/\/blog\.example\/media\/\w+\/talk\.mp3" length="1234" type="audio\/mpeg"\/>/,
   )
@@ -29,6 +31,8 @@ test('uploaded audio is an enclosure with URL, type and length in every feed for
 })
 
 test('video and audio tags in code do not become enclosures', async () => {
-  const feeds = await feedsOf((own) => `<video src="${own}"></video>\n\n\`<audio src="${own}">\``)
+  const feeds = await renderFeeds(
+    (mediaUrl) => `<video src="${mediaUrl}"></video>\n\n\`<audio src="${mediaUrl}">\``,
+  )
   expect(feeds.join()).not.toMatch(/enclosure|attachments|itunes/)
 })

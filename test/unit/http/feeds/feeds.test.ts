@@ -116,13 +116,13 @@ describe('Atom', () => {
   })
 
   test('feeds declare the site language', async () => {
-    const own = openTestApp()
-    await fillSampleBlog(own.blog)
-    own.blog.site_settings = { ...own.blog.site_settings, language: 'pt-BR' }
-    expect(await (await own.get('/feed.atom')).text()).toContain(' xml:lang="pt-BR">')
-    expect(await (await own.get('/feed.rss')).text()).toContain('<language>pt-BR</language>')
-    expect(await (await own.get('/feed.json')).json()).toMatchObject({ language: 'pt-BR' })
-    expect(await (await own.get('/posts/everything/comments.atom')).text()).toContain(
+    const freshApp = openTestApp()
+    await fillSampleBlog(freshApp.blog)
+    freshApp.blog.site_settings = { ...freshApp.blog.site_settings, language: 'pt-BR' }
+    expect(await (await freshApp.get('/feed.atom')).text()).toContain(' xml:lang="pt-BR">')
+    expect(await (await freshApp.get('/feed.rss')).text()).toContain('<language>pt-BR</language>')
+    expect(await (await freshApp.get('/feed.json')).json()).toMatchObject({ language: 'pt-BR' })
+    expect(await (await freshApp.get('/posts/everything/comments.atom')).text()).toContain(
       ' xml:lang="pt-BR">',
     )
   })
@@ -140,22 +140,22 @@ describe('Atom', () => {
   })
 
   test('the comment feed reflects edits, approvals and removals', async () => {
-    const own = openTestApp()
-    const ids = await fillSampleBlog(own.blog)
+    const freshApp = openTestApp()
+    const ids = await fillSampleBlog(freshApp.blog)
     const id = ids.get('short') ?? ''
-    const { comments } = own.blog
+    const { comments } = freshApp.blog
     const input = { author: 'Ada', body: 'First.' }
     const { comment } = (await comments.add(id, input, { verdict: 'approved' }))!
     // Within one millisecond the order is that of their ids, which are hashes.
-    own.clock.advance(1)
+    freshApp.clock.advance(1)
     const held = { author: 'Ben', body: 'Held.' }
     const { comment: late } = (await comments.add(id, held, { verdict: 'pending' }))!
     const read = async (): Promise<{ tag: string; updated: string; entries: string[][] }> => {
-      own.clock.advance(600_000)
-      const answer = await own.get('/posts/short/comments.atom')
-      const feed = parseXml(await answer.text())
+      freshApp.clock.advance(600_000)
+      const response = await freshApp.get('/posts/short/comments.atom')
+      const feed = parseXml(await response.text())
       return {
-        tag: answer.headers.get('etag') ?? '',
+        tag: response.headers.get('etag') ?? '',
         updated: one(feed, 'updated').text,
         entries: all(feed, 'entry').map((entry) => [
           one(one(entry, 'author'), 'name').text,
@@ -164,7 +164,7 @@ describe('Atom', () => {
         ]),
       }
     }
-    const now = (): string => new Date(own.clock.nowMs()).toISOString().replace(/\.\d+Z/, 'Z')
+    const now = (): string => new Date(freshApp.clock.nowMs()).toISOString().replace(/\.\d+Z/, 'Z')
     const wrote = now()
     const before = await read()
     expect(before.entries).toEqual([['Ada', wrote, wrote]])
@@ -194,8 +194,8 @@ describe('Atom', () => {
   })
 
   test('strips characters that are invalid in XML', async () => {
-    const own = openTestApp()
-    await own.blog.posts.create(
+    const freshApp = openTestApp()
+    await freshApp.blog.posts.create(
       {
         title: 'a\u0000b\u001bc\ud800d <&> "e" \u{1f980}',
         body: '`\u0007` ]]> &nbsp; \uffff',
@@ -206,7 +206,7 @@ describe('Atom', () => {
       { by: 'x' },
     )
     for (const path of ['/feed.atom', '/feed.rss']) {
-      const text = await (await own.get(path)).text()
+      const text = await (await freshApp.get(path)).text()
       expect(() => parseXml(text)).not.toThrow()
       expect(text).toContain('abcd &lt;&amp;&gt; &quot;e&quot; \u{1f980}')
     }
@@ -271,7 +271,7 @@ describe('RSS, JSON Feed and sitemaps', () => {
       'https://blog.example/sitemap-2016.xml',
     ])
     const site = await readXml('/sitemap-site.xml', 'application/xml')
-    const places = all(site, 'url').map((each) => one(each, 'loc').text)
+    const urls = all(site, 'url').map((each) => one(each, 'loc').text)
     const paths = [
       '/',
       '/archive',
@@ -282,7 +282,7 @@ describe('RSS, JSON Feed and sitemaps', () => {
       '/pages/imprint',
     ]
     for (const path of paths) {
-      expect(places).toContain(`https://blog.example${path}`)
+      expect(urls).toContain(`https://blog.example${path}`)
     }
     const front = all(site, 'url')[0]!
     expect(one(front, 'lastmod').text).toBe(one(all(index, 'sitemap')[0]!, 'lastmod').text)

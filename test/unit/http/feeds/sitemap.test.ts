@@ -6,17 +6,17 @@ import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 
 const origin = 'https://blog.example'
 
-async function addressesIn(app: TestApp, path: string): Promise<readonly string[]> {
-  const answer = await app.get(path)
-  expect([path, answer.status]).toEqual([path, 200])
-  const found = (await answer.text()).matchAll(/<loc>([^<]*)<\/loc>/g)
+async function readUrls(app: TestApp, path: string): Promise<readonly string[]> {
+  const response = await app.get(path)
+  expect([path, response.status]).toEqual([path, 200])
+  const found = (await response.text()).matchAll(/<loc>([^<]*)<\/loc>/g)
   return [...found].map(([, address = '']) => address.replace(origin, ''))
 }
 
 /** Returns the URLs grouped by sitemap file. */
-async function everyAddress(app: TestApp): Promise<readonly (readonly string[])[]> {
-  const files = await addressesIn(app, '/sitemap.xml')
-  return Promise.all(files.map((file) => addressesIn(app, file)))
+async function readAllUrls(app: TestApp): Promise<readonly (readonly string[])[]> {
+  const files = await readUrls(app, '/sitemap.xml')
+  return Promise.all(files.map((file) => readUrls(app, file)))
 }
 
 describe('the sitemap', () => {
@@ -32,7 +32,7 @@ describe('the sitemap', () => {
     for (let n = 0; n < posts; n++) {
       await write(`Post ${n}`, { slug: `post-${n}`, tags: ['birds'], publishedAt })
     }
-    const all = (await everyAddress(app)).flat()
+    const all = (await readAllUrls(app)).flat()
     expect(new Set(all).size).toBe(all.length)
     const last = Math.ceil(posts / limits.homePosts)
     const wanted = [
@@ -47,7 +47,7 @@ describe('the sitemap', () => {
       expect([path, (await app.get(path.replaceAll('&amp;', '&'))).status]).toEqual([path, 200])
     }
     await write('One more', { slug: 'one-more', kind: 'page' })
-    expect((await everyAddress(app)).flat()).toContain('/pages/one-more')
+    expect((await readAllUrls(app)).flat()).toContain('/pages/one-more')
   })
 
   test('splits a large year into several files without gaps or duplicates', async () => {
@@ -77,7 +77,7 @@ describe('the sitemap', () => {
       { title: 'One', body: 'Text.', status: 'published', slug: 'one' },
       { by: 'ann' },
     )
-    const files = await everyAddress(app)
+    const files = await readAllUrls(app)
     expect(Math.max(...files.map((each) => each.length))).toBeLessThanOrEqual(50_000)
     const posts = files.flat().filter((path) => path.startsWith('/posts/'))
     expect(new Set(posts).size).toBe(posts.length)
@@ -90,7 +90,7 @@ describe('the sitemap', () => {
     const app = openTestApp()
     const tags = Array.from({ length: 100_001 }, (_, n) => `t${n}`)
     app.blog.listings.tags = async () => tags.map((tag) => ({ tag, name: tag, count: 1 }))
-    const files = await everyAddress(app)
+    const files = await readAllUrls(app)
     expect(files.map((each) => each.length <= 50_000)).toEqual([true, true, true])
     const all = new Set(files.flat())
     expect(tags.filter((tag) => !all.has(`/tags/${tag}`))).toEqual([])

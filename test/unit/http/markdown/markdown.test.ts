@@ -9,7 +9,7 @@ import {
 } from '../../../../src/http/markdown/markdown.ts'
 
 /** Finds the tags in well-formed HTML that a browser would execute or load. */
-function dangers(html: string): string[] {
+function findUnsafeTags(html: string): string[] {
   const found: string[] = []
   const players =
     /<(audio|video) src="\/media\/[0-9a-f]{64}\/[^\s"'<>]+" controls preload="(?:none|metadata)"><\/\1>/g
@@ -146,12 +146,12 @@ const attacks = [
 
 describe('Markdown sanitising', () => {
   test.each(attacks)('neutralises an XSS payload in a post: %s', (source) => {
-    expect(dangers(renderPostMarkdown(source))).toEqual([])
+    expect(findUnsafeTags(renderPostMarkdown(source))).toEqual([])
   })
 
   test.each(attacks)('neutralises an XSS payload in a comment: %s', (source) => {
     const html = renderCommentMarkdown(source)
-    expect(dangers(html)).toEqual([])
+    expect(findUnsafeTags(html)).toEqual([])
     expect(html).not.toMatch(/<(?:img|h[1-6]|table)\b|<[^>]* id=/)
     expect(html).not.toMatch(/<(?!code class="language-|span class="hljs-)[^>]* class=/)
   })
@@ -180,8 +180,8 @@ describe('Markdown sanitising', () => {
     fc.assert(
       fc.property(fc.array(piece, { maxLength: 6 }), (pieces) => {
         const source = pieces.join('')
-        expect(dangers(renderPostMarkdown(source))).toEqual([])
-        expect(dangers(renderCommentMarkdown(source))).toEqual([])
+        expect(findUnsafeTags(renderPostMarkdown(source))).toEqual([])
+        expect(findUnsafeTags(renderCommentMarkdown(source))).toEqual([])
       }),
       { numRuns: 300 },
     )

@@ -8,7 +8,7 @@ import { withPunctuation } from '../../../../src/http/markdown/punctuation.ts'
 import { openTestApp } from '../../../support/test-app.ts'
 
 const inPost = (html: string): string => `<article class="post">${html}</article>`
-const set = (html: string, language = 'en'): string =>
+const convert = (html: string, language = 'en'): string =>
   withPunctuation(inPost(html), { language, look: {} })
 
 test.each([
@@ -38,7 +38,7 @@ test.each([
   ['zh-Hans', '他说："你好。"', '他说：“你好。”'],
   ['sv', 'Han sa "hej" och "då"', 'Han sa ”hej” och ”då”'],
 ])('applies smart punctuation in %s: %s', (language, typed, printed) => {
-  expect(set(renderPostMarkdown(typed), language)).toBe(inPost(`<p>${printed}</p>\n`))
+  expect(convert(renderPostMarkdown(typed), language)).toBe(inPost(`<p>${printed}</p>\n`))
 })
 
 test.each([
@@ -51,11 +51,11 @@ test.each([
   ['he', 'צה"ל ו"שלום"'],
 ])('leaves punctuation unchanged in %s: %s', (language, typed) => {
   const html = renderPostMarkdown(typed)
-  expect(set(html, language)).toBe(inPost(html))
+  expect(convert(html, language)).toBe(inPost(html))
 })
 
 test('smart quotes follow lang attributes and reset at each paragraph', () => {
-  expect(set('<p><i lang="de"><i>"ja"</i> "nein"</i> "yes</p><p>5" tall</p>')).toBe(
+  expect(convert('<p><i lang="de"><i>"ja"</i> "nein"</i> "yes</p><p>5" tall</p>')).toBe(
     inPost('<p><i lang="de"><i>„ja“</i> „nein“</i> “yes</p><p>5" tall</p>'),
   )
 })
@@ -67,8 +67,8 @@ test('smart punctuation never changes tags, attributes or words', () => {
   fc.assert(
     fc.property(fc.array(fc.constantFrom(...parts), { maxLength: 40 }), (typed) => {
       const html = renderPostMarkdown(typed.join(''))
-      expect(tags(set(html))).toEqual(tags(inPost(html)))
-      expect(rest(set(html))).toBe(rest(inPost(html)))
+      expect(tags(convert(html))).toEqual(tags(inPost(html)))
+      expect(rest(convert(html))).toBe(rest(inPost(html)))
     }),
   )
 })

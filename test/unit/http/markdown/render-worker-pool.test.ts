@@ -89,9 +89,9 @@ describe('createRenderWorker', () => {
     const child = spawn(process.execPath, [script], { stdio: ['ignore', 'pipe', 'inherit'] })
     let output = ''
     child.stdout.setEncoding('utf8').on('data', (text: string) => (output += text))
-    const patience = setTimeout(() => child.kill(), 10_000)
+    const killTimer = setTimeout(() => child.kill(), 10_000)
     expect(await once(child, 'close')).toEqual([0, null])
-    clearTimeout(patience)
+    clearTimeout(killTimer)
     expect(output).toBe('<p><em>a</em></p>\n\n')
   })
 
@@ -100,9 +100,9 @@ describe('createRenderWorker', () => {
     const worker = createRenderWorker({ clock, log }, { file })
     await worker.render('warm')
     const slow = [worker.render('*a_'.repeat(50_000)), worker.render('*next*')]
-    const refused = Promise.all(slow.map((each) => expect(each).rejects.toThrow('closed')))
+    const rejected = Promise.all(slow.map((each) => expect(each).rejects.toThrow('closed')))
     await Promise.all([worker.close(), worker.close()])
-    await refused
+    await rejected
     await expect(worker.render('*late*')).rejects.toThrow('closed')
   })
 })

@@ -12,11 +12,11 @@ test('concurrent posts are rendered one per event loop turn', async () => {
     log: { write: () => undefined },
     blog: { media: { beginning: () => Promise.resolve(undefined) } },
   })
-  const asked = ['one', 'two', 'three'].map((id) => ({
+  const pending = ['one', 'two', 'three'].map((id) => ({
     id,
     rendering: posts.render({ id, revision: id, body: `*${id}*`, summary: '' }),
   }))
-  for (const { id, rendering } of asked) {
+  for (const { id, rendering } of pending) {
     await setImmediate()
     expect(turns).toHaveLength(1)
     turns.pop()?.()

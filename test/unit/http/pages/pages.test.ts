@@ -123,16 +123,16 @@ describe('every page', () => {
   ])(
     'the table of contents includes h3 only if there are few h2 headings: %s',
     async (outline, listed) => {
-      const own = openTestApp()
+      const fresh = openTestApp()
       const body = outline.replaceAll('|', `\n\n${'word '.repeat(500)}\n\n`)
-      await own.blog.posts.create({ title: 'Long', body, status: 'published' }, { by: 'ann' })
-      const [, contents = ''] = (await (await own.get('/posts/long')).text()).split('class="toc"')
+      await fresh.blog.posts.create({ title: 'Long', body, status: 'published' }, { by: 'ann' })
+      const [, contents = ''] = (await (await fresh.get('/posts/long')).text()).split('class="toc"')
       expect(contents.match(/(?<=dir="auto">)\w(?=<\/a>)/g)).toEqual(listed)
     },
   )
 
   test('only long posts have a table of contents', async () => {
-    const own = openTestApp()
+    const fresh = openTestApp()
     const body = ['One', 'Two <b>', 'Three'].map((words) => `## ${words}\n\n${'word '.repeat(500)}`)
     const long = {
       title: 'Long',
@@ -140,15 +140,15 @@ describe('every page', () => {
       body: body.join('\n\n'),
       status: 'published',
     } as const
-    await own.blog.posts.create(long, { by: 'ann' })
-    await own.blog.posts.create(
+    await fresh.blog.posts.create(long, { by: 'ann' })
+    await fresh.blog.posts.create(
       { ...long, slug: 'brief', body: '## One\n\n## Two\n\n## Three' },
       { by: 'ann' },
     )
-    const html = await (await own.get('/posts/long')).text()
+    const html = await (await fresh.get('/posts/long')).text()
     expect(html).toMatch(/<nav class="toc".*<a href="#one" dir="auto">One<\/a>/s)
     expect(await findHtmlErrors(html)).toEqual([])
-    expect(await (await own.get('/posts/brief')).text()).not.toContain('class="toc"')
+    expect(await (await fresh.get('/posts/brief')).text()).not.toContain('class="toc"')
   })
 
   test('an empty blog links to the editor and the import', async () => {
@@ -159,10 +159,10 @@ describe('every page', () => {
   })
 
   test('an archive with a single year lists its posts', async () => {
-    const own = openTestApp()
+    const fresh = openTestApp()
     const post = { title: 'Hello', slug: 'hello', body: 'x', status: 'published' } as const
-    await own.blog.posts.create(post, { by: 'ann' })
-    const html = await (await own.get('/archive')).text()
+    await fresh.blog.posts.create(post, { by: 'ann' })
+    const html = await (await fresh.get('/archive')).text()
     expect(html).toContain('<a href="/posts/hello">Hello</a>')
     expect(html).not.toContain('All years')
     expect(await findHtmlErrors(html)).toEqual([])
@@ -284,9 +284,9 @@ describe('a post page', () => {
 
   test('redirects permanently from an old slug or alias', async () => {
     const moved = openTestApp()
-    const own = await fillSampleBlog(moved.blog)
+    const fresh = await fillSampleBlog(moved.blog)
     await moved.blog.posts.save(
-      own.get('short') ?? '',
+      fresh.get('short') ?? '',
       { slug: 'brief' },
       { ifMatch: '*', mode: 'change', by: 'x' },
     )
@@ -305,8 +305,8 @@ describe('a post page', () => {
   })
 
   test('is a 410 if deleted and a 404 if draft or scheduled', async () => {
-    const own = openTestApp()
-    const { blog, clock } = own
+    const fresh = openTestApp()
+    const { blog, clock } = fresh
     const add = async (slug: string, more: object): Promise<string> =>
       (await blog.posts.create({ title: slug, body: 'secret text', slug, ...more }, { by: 'x' }))
         .post.id
@@ -320,23 +320,23 @@ describe('a post page', () => {
       ['draft', 404],
       ['future', 404],
     ] as const) {
-      const response = await own.get(`/posts/${slug}`)
+      const response = await fresh.get(`/posts/${slug}`)
       const html = await response.text()
       expect([slug, response.status]).toEqual([slug, status])
       expect(html).not.toContain('secret text')
       expect(await findHtmlErrors(html)).toEqual([])
     }
     clock.advance(60_000)
-    expect((await own.get('/posts/future')).status).toBe(200)
+    expect((await fresh.get('/posts/future')).status).toBe(200)
   })
 
   test.each(['..%2f..%2fetc%2fpasswd', '%2e%2e%2f', 'a%00b', 'a%5cb', '%E0%A4%A', 'x'.repeat(500)])(
     'is a 404 without a store lookup for an invalid slug: %s',
     async (slug) => {
-      const own = openTestApp()
-      const response = await own.get(`/posts/${slug}`)
+      const fresh = openTestApp()
+      const response = await fresh.get(`/posts/${slug}`)
       expect(response.status).toBe(404)
-      expect(own.blog.calls.get('posts.bySlug')).toBeUndefined()
+      expect(fresh.blog.calls.get('posts.bySlug')).toBeUndefined()
     },
   )
 })

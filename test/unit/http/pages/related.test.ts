@@ -29,7 +29,7 @@ describe('related posts', () => {
     posts.set(title, post)
     return post
   }
-  const of = async (title: string): Promise<readonly string[]> => {
+  const relatedTitles = async (title: string): Promise<readonly string[]> => {
     const frame = { tags: await blog.listings.tags(), nextPublicationMs: undefined }
     const found = await related.of(posts.get(title)!, frame, [])
     return found.map((entry) => entry.title)
@@ -48,18 +48,20 @@ describe('related posts', () => {
   })
 
   test('rank by the number and rarity of shared tags', async () => {
-    expect((await of('Rings')).slice(0, 2)).toEqual(['Keys', 'Buckets'])
-    expect(await of('Keys')).toEqual(['Rings', 'Buckets'])
+    expect((await relatedTitles('Rings')).slice(0, 2)).toEqual(['Keys', 'Buckets'])
+    expect(await relatedTitles('Keys')).toEqual(['Rings', 'Buckets'])
   })
 
   test('break ties by title similarity, then by closeness in time', async () => {
     await write('Note 7, continued', ['notes'], '09-01')
-    expect((await of('Note 7'))[0]).toBe('Note 7, continued')
-    expect(new Set((await of('Note 7')).slice(1, 3))).toEqual(new Set(['Note 6', 'Note 8']))
+    expect((await relatedTitles('Note 7'))[0]).toBe('Note 7, continued')
+    expect(new Set((await relatedTitles('Note 7')).slice(1, 3))).toEqual(
+      new Set(['Note 6', 'Note 8']),
+    )
   })
 
   test('are empty for a post that shares no tags', async () => {
-    expect([await of('Alone'), await of('Untagged')]).toEqual([[], []])
+    expect([await relatedTitles('Alone'), await relatedTitles('Untagged')]).toEqual([[], []])
     expect(blog.calls.get('listings.page') ?? 0).toBe(0)
   })
 
@@ -67,23 +69,23 @@ describe('related posts', () => {
     const tags = Array.from({ length: 100 }, (_, n) => `t${n}`)
     await write('Much', tags, '06-01')
     await write('More', tags, '06-02')
-    expect(await of('Much')).toEqual(['More'])
+    expect(await relatedTitles('Much')).toEqual(['More'])
     expect(blog.calls.get('listings.page')).toBe(relatedTags)
-    await of('Much')
+    await relatedTitles('Much')
     expect(blog.calls.get('listings.page')).toBe(relatedTags)
     clock.advance(relatedMs)
-    await of('Much')
+    await relatedTitles('Much')
     expect(blog.calls.get('listings.page')).toBe(2 * relatedTags)
   })
 
   test('fall back to the cached result, or none, if listings are unreadable', async () => {
     blog.failing.set('listings.page', new OperationError('BLOG_UNAVAILABLE', 'gone'))
-    expect(await of('Keys')).toEqual([])
+    expect(await relatedTitles('Keys')).toEqual([])
     blog.failing.clear()
-    expect(await of('Keys')).toEqual(['Rings', 'Buckets'])
+    expect(await relatedTitles('Keys')).toEqual(['Rings', 'Buckets'])
     clock.advance(relatedMs)
     blog.failing.set('listings.page', new OperationError('BLOG_UNAVAILABLE', 'gone'))
-    expect(await of('Keys')).toEqual(['Rings', 'Buckets'])
+    expect(await relatedTitles('Keys')).toEqual(['Rings', 'Buckets'])
   })
 
   test('omit a deleted post despite cached results', async () => {

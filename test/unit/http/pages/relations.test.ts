@@ -3,7 +3,7 @@ import type { PostInput } from '../../../../src/store/blog/blog.ts'
 import { openTestApp } from '../../../support/test-app.ts'
 
 /** Text of a page without tags. */
-const words = (html: string): string => html.replace(/<[^>]+>/g, ' ').replace(/\s+/g, ' ')
+const stripTags = (html: string): string => html.replace(/<[^>]+>/g, ' ').replace(/\s+/g, ' ')
 
 test('a post page shows its backlinks, series and translations', async () => {
   const { blog, get } = openTestApp()
@@ -25,10 +25,10 @@ test('a post page shows its backlinks, series and translations', async () => {
   const read = async (path: string): Promise<string> => (await get(path)).text()
 
   const two = await read('/posts/two')
-  expect(words(two)).toContain('Part 2 of Series')
-  expect(words(two)).toContain('Previous part: One Next part: Three')
-  expect(words(two)).toContain('Also in Deutsch')
-  expect(words(two)).toMatch(/Mentioned in \S+ \d+, \d+ Reply &lt;b&gt; replies to this/)
+  expect(stripTags(two)).toContain('Part 2 of Series')
+  expect(stripTags(two)).toContain('Previous part: One Next part: Three')
+  expect(stripTags(two)).toContain('Also in Deutsch')
+  expect(stripTags(two)).toMatch(/Mentioned in \S+ \d+, \d+ Reply &lt;b&gt; replies to this/)
   for (const [language, path] of [
     ['en', 'two'],
     ['de', 'zwei'],
@@ -38,8 +38,8 @@ test('a post page shows its backlinks, series and translations', async () => {
     expect(await read('/posts/zwei')).toContain(link)
   }
   expect(await read('/posts/zwei')).toContain('<article class="post h-entry" lang="de">')
-  expect(words(await read('/posts/series'))).toContain('In this series One Two Three')
-  expect(words(await read('/posts/one'))).toContain('Mentioned in')
+  expect(stripTags(await read('/posts/series'))).toContain('In this series One Two Three')
+  expect(stripTags(await read('/posts/one'))).toContain('Mentioned in')
   expect(await read('/posts/three')).not.toContain('Mentioned in')
 })
 

@@ -17,7 +17,7 @@ afterEach(async () => {
   for (const stop of stops.splice(0)) await stop()
 })
 
-interface Stage extends TestApp {
+interface Fixture extends TestApp {
   readonly search: Search
   readonly threads: SearchThreads
   publish(title: string, body: string, more?: object): Promise<void>
@@ -28,7 +28,7 @@ interface Stage extends TestApp {
   api(query: string): Promise<{ readonly status: number; readonly json: Record<string, unknown> }>
 }
 
-function stage(): Stage {
+function setUp(): Fixture {
   const opened: { search?: Search; threads?: SearchThreads } = {}
   const app = openTestApp({
     search: ({ blog, clock, log }) => {
@@ -61,18 +61,18 @@ function stage(): Stage {
   }
 }
 
-async function started(on: Stage): Promise<Stage> {
-  on.search.start()
-  await until('the index is built', 10_000, () => on.search.state().isWhole)
-  return on
+async function startSearch(fixture: Fixture): Promise<Fixture> {
+  fixture.search.start()
+  await until('the index is built', 10_000, () => fixture.search.state().isWhole)
+  return fixture
 }
 
 describe('/search', () => {
   test('shows titles, snippets and tags, with matches highlighted', async () => {
-    const on = stage()
-    await on.publish('The otter', 'An **otter** swims in the river.', { tags: ['animals'] })
-    await on.publish('Tea', 'A cup of tea.')
-    const { status, html } = await (await started(on)).page('?q=oter')
+    const fixture = setUp()
+    await fixture.publish('The otter', 'An **otter** swims in the river.', { tags: ['animals'] })
+    await fixture.publish('Tea', 'A cup of tea.')
+    const { status, html } = await (await startSearch(fixture)).page('?q=oter')
     expect(status).toBe(200)
     expect(html).toContain('1 result for “oter”')
     expect(html).toContain('The <mark>otter</mark>')
@@ -83,13 +83,13 @@ describe('/search', () => {
   })
 
   test('is marked noindex', async () => {
-    expect((await (await started(stage())).page('?q=x')).html).toContain(
+    expect((await (await startSearch(setUp())).page('?q=x')).html).toContain(
       'name="robots" content="noindex"',
     )
   })
 
   test('shows hints for an empty query', async () => {
-    const { status, html } = await (await started(stage())).page('')
+    const { status, html } = await (await startSearch(setUp())).page('')
     expect([status, html.includes('Search covers the titles, tags and content')]).toEqual([
       200,
       true,
@@ -97,7 +97,7 @@ describe('/search', () => {
   })
 
   test('keeps the query and links to the archive if there are no results', async () => {
-    const { status, html } = await (await started(stage())).page('?q=xylophone')
+    const { status, html } = await (await startSearch(setUp())).page('?q=xylophone')
     expect(status).toBe(200)
     expect(html).toContain('No results for “xylophone”')
     expect(html).toContain('value="xylophone"')
@@ -106,8 +106,8 @@ describe('/search', () => {
 
   test('rejects an overlong query with an uncached 400 that keeps the input', async () => {
     const words = 'otter '.repeat(50).trim()
-    const on = await started(stage())
-    const { status, html, response } = await on.page(`?q=${encodeURIComponent(words)}`)
+    const fixture = await startSearch(setUp())
+    const { status, html, response } = await fixture.page(`?q=${encodeURIComponent(words)}`)
     expect(status).toBe(400)
     expect(html).toContain(`longer than ${limits.searchQueryCharsMax} characters`)
     expect(html).toContain(`value="${words}"`)
@@ -117,8 +117,8 @@ describe('/search', () => {
   test.each(['<script>alert(1)</script>', '"><img src=x onerror=alert(1)>', "'-alert(1)-'"])(
     'escapes the query (%s)',
     async (words) => {
-      const on = await started(stage())
-      const { html } = await on.page(`?q=${encodeURIComponent(words)}`)
+      const fixture = await startSearch(setUp())
+      const { html } = await fixture.page(`?q=${encodeURIComponent(words)}`)
       expect(html).not.toContain('<script>alert')
       expect(html).not.toContain('<img src=x')
       expect(html).not.toContain('"><img')
@@ -126,88 +126,92 @@ describe('/search', () => {
   )
 
   test('escapes markup in titles, tags and bodies', async () => {
-    const on = stage()
+    const fixture = setUp()
     const evil = '<img src=x onerror=alert(1)>'
-    await on.publish(`otter ${evil}`, `otter ${evil} <script>alert(2)</script>`, {
+    await fixture.publish(`otter ${evil}`, `otter ${evil} <script>alert(2)</script>`, {
       tags: [`otter${evil}`],
     })
-    await started(on)
-    const { html } = await on.page('?q=otter')
+    await startSearch(fixture)
+    const { html } = await fixture.page('?q=otter')
     expect(html).toContain('<mark>otter</mark>')
     expect(html).not.toContain('<img src=x')
     expect(html).not.toContain('<script>alert')
-    const { json } = await on.api('?q=otter')
+    const { json } = await fixture.api('?q=otter')
     expect(JSON.stringify(json['posts'])).not.toContain('"snippet":"otter <img')
     const [post] = json['posts'] as { snippet: string }[]
     expect(post?.snippet).not.toMatch(/<(?!\/?mark>)/)
   })
 
   test('paginates, and links to the first page from beyond the last', async () => {
-    const on = stage()
-    for (let n = 0; n < 25; n++) await on.publish(`Otter ${n}`, 'river')
-    await started(on)
-    const second = (await on.page('?q=otter&page=2')).html
+    const fixture = setUp()
+    for (let n = 0; n < 25; n++) await fixture.publish(`Otter ${n}`, 'river')
+    await startSearch(fixture)
+    const second = (await fixture.page('?q=otter&page=2')).html
     expect(second).toContain('Page 2 of 3')
     expect(second).toContain('href="/search?q=otter"')
     expect(second).toContain('href="/search?q=otter&amp;page=3"')
-    expect((await on.page('?q=otter&page=9')).html).toContain('to the first page')
-    expect((await on.page('?q=otter&page=9999')).status).toBe(404)
-    expect((await on.page('?q=otter&page=x')).status).toBe(404)
+    expect((await fixture.page('?q=otter&page=9')).html).toContain('to the first page')
+    expect((await fixture.page('?q=otter&page=9999')).status).toBe(404)
+    expect((await fixture.page('?q=otter&page=x')).status).toBe(404)
   })
 
   test('runs one search for concurrent equivalent URLs', async () => {
-    const on = stage()
-    await on.publish('Otter', 'river')
-    await started(on)
-    const find = vi.spyOn(on.search, 'find')
+    const fixture = setUp()
+    await fixture.publish('Otter', 'river')
+    await startSearch(fixture)
+    const find = vi.spyOn(fixture.search, 'find')
     await Promise.all(
-      ['?q=otter', '?utm_source=x&q=++otter+&page=1', '?q=otters'].map((query) => on.page(query)),
+      ['?q=otter', '?utm_source=x&q=++otter+&page=1', '?q=otters'].map((query) =>
+        fixture.page(query),
+      ),
     )
     expect(find.mock.calls.map(([words]) => words)).toEqual(['otter', 'otters'])
   })
 
   test('omits a post as soon as it is unpublished', async () => {
-    const on = stage()
-    await on.publish('Otter', 'river')
-    await started(on)
-    expect((await on.page('?q=otter')).html).toContain('river')
-    const [post] = (await on.blog.listings.page({ kind: 'all' }, { limit: 1 })).entries
+    const fixture = setUp()
+    await fixture.publish('Otter', 'river')
+    await startSearch(fixture)
+    expect((await fixture.page('?q=otter')).html).toContain('river')
+    const [post] = (await fixture.blog.listings.page({ kind: 'all' }, { limit: 1 })).entries
     const change = { ifMatch: '*', mode: 'change', by: 'ann' } as const
-    await on.blog.posts.save(post?.id ?? '', { status: 'draft' }, change)
-    expect((await on.page('?q=otter')).html).not.toContain('river')
+    await fixture.blog.posts.save(post?.id ?? '', { status: 'draft' }, change)
+    expect((await fixture.page('?q=otter')).html).not.toContain('river')
   })
 
   test('shows progress and responds with 503 to empty results while indexing', async () => {
-    const on = stage()
-    await on.publish('Otter', 'river')
-    on.blog.failing.set('walk.changedSince', new OperationError('BLOG_UNAVAILABLE', 'away'))
-    on.search.start()
-    const said = 'The search index is still being built (0 of about 1 post)'
+    const fixture = setUp()
+    await fixture.publish('Otter', 'river')
+    fixture.blog.failing.set('walk.changedSince', new OperationError('BLOG_UNAVAILABLE', 'away'))
+    fixture.search.start()
+    const notice = 'The search index is still being built (0 of about 1 post)'
     await until('the index is there', 10_000, async () =>
-      (await on.page('?q=otter')).html.includes(said),
+      (await fixture.page('?q=otter')).html.includes(notice),
     )
-    expect((await on.page('?q=heron')).status).toBe(503)
+    expect((await fixture.page('?q=heron')).status).toBe(503)
   })
 
   test('shows a notice until the index has caught up', async () => {
-    const on = await started(stage())
-    const find = on.search.find.bind(on.search)
-    on.search.find = async (...asked) => {
-      const answer = await find(...asked)
+    const fixture = await startSearch(setUp())
+    const find = fixture.search.find.bind(fixture.search)
+    fixture.search.find = async (...args) => {
+      const answer = await find(...args)
       return { ...answer, state: { ...answer.state, isWhole: false, unread: 1_049 } }
     }
-    expect((await on.page('?q=heron')).html).toContain('1,049 new posts are still being indexed')
-    expect((await on.api('?q=heron')).json).toMatchObject({ total: 0, isWhole: false })
-    on.search.find = find
-    await on.publish('Heron', 'marsh')
-    await until('it is in the index', 10_000, () => on.search.state().posts === 1)
-    const { html } = await on.page('?q=heron')
+    expect((await fixture.page('?q=heron')).html).toContain(
+      '1,049 new posts are still being indexed',
+    )
+    expect((await fixture.api('?q=heron')).json).toMatchObject({ total: 0, isWhole: false })
+    fixture.search.find = find
+    await fixture.publish('Heron', 'marsh')
+    await until('it is in the index', 10_000, () => fixture.search.state().posts === 1)
+    const { html } = await fixture.page('?q=heron')
     expect(html).toContain('1 result for “heron”')
     expect(html).not.toContain('still being indexed')
   })
 
   test('responds with 503 and keeps the query before the index exists', async () => {
-    const { status, html, response } = await stage().page('?q=otter')
+    const { status, html, response } = await setUp().page('?q=otter')
     expect(status).toBe(503)
     expect(html).toContain('starting up')
     expect(html).toContain('value="otter"')
@@ -216,20 +220,20 @@ describe('/search', () => {
   })
 
   test('responds with 503 and keeps the query when overloaded', async () => {
-    const on = stage()
-    await started(on)
-    const refused = new SearchUnavailableError(
+    const fixture = setUp()
+    await startSearch(fixture)
+    const rejected = new SearchUnavailableError(
       'BLOG_OVERLOADED',
       'Too many searches are in progress.',
     )
-    on.search.find = () => Promise.reject(refused)
-    const { status, html, response } = await on.page('?q=otter')
+    fixture.search.find = () => Promise.reject(rejected)
+    const { status, html, response } = await fixture.page('?q=otter')
     expect(status).toBe(503)
     expect(html).toContain('Search is busy')
     expect(html).toContain('value="otter"')
     expect(response.headers.get('retry-after')).toBe('5')
     expect(response.headers.get('cache-control')).toContain('no-store')
-    expect(await on.api('?q=otter')).toMatchObject({
+    expect(await fixture.api('?q=otter')).toMatchObject({
       status: 503,
       json: { code: 'BLOG_OVERLOADED' },
     })
@@ -238,26 +242,26 @@ describe('/search', () => {
   test.each(['/search?q=otter', '/api/search?q=otter'])(
     'aborts the search when the client disconnects (%s)',
     async (path) => {
-      const on = stage()
-      await started(on)
+      const fixture = setUp()
+      await startSearch(fixture)
       const leaving = new AbortController()
       let wanted: AbortSignal | undefined
-      on.search.find = (_query, _at, signal) => {
+      fixture.search.find = (_query, _at, signal) => {
         wanted = signal
         leaving.abort()
         return Promise.reject(new SearchUnavailableError('BLOG_UNAVAILABLE', 'nobody waits'))
       }
-      await on.fetch(new Request(`http://localhost${path}`, { signal: leaving.signal }))
+      await fixture.fetch(new Request(`http://localhost${path}`, { signal: leaving.signal }))
       expect(wanted?.aborted).toBe(true)
     },
   )
 
   test('responds with 503 and keeps the query during a store outage', async () => {
-    const on = stage()
-    await on.publish('Otter', 'river')
-    await started(on)
-    on.blog.failing.set('walk.look', new OperationError('BLOG_UNAVAILABLE', 'away'))
-    const { status, html } = await on.page('?q=river')
+    const fixture = setUp()
+    await fixture.publish('Otter', 'river')
+    await startSearch(fixture)
+    fixture.blog.failing.set('walk.look', new OperationError('BLOG_UNAVAILABLE', 'away'))
+    const { status, html } = await fixture.page('?q=river')
     expect(status).toBe(503)
     expect(html).toContain('value="river"')
     expect(html).toContain('Search is temporarily unavailable')
@@ -266,10 +270,10 @@ describe('/search', () => {
 
 describe('/api/search', () => {
   test('returns paginated summaries with snippets', async () => {
-    const on = stage()
-    for (let n = 0; n < 5; n++) await on.publish(`Otter ${n}`, 'A & B <i>river</i> otter')
-    await started(on)
-    const first = await on.api('?q=otter&limit=3')
+    const fixture = setUp()
+    for (let n = 0; n < 5; n++) await fixture.publish(`Otter ${n}`, 'A & B <i>river</i> otter')
+    await startSearch(fixture)
+    const first = await fixture.api('?q=otter&limit=3')
     expect(first.json).toMatchObject({ total: 5, next: 'found-3', isWhole: true, meant: null })
     const posts = first.json['posts'] as Record<string, unknown>[]
     expect(posts).toHaveLength(3)
@@ -277,7 +281,7 @@ describe('/api/search', () => {
       status: 'published',
       snippet: 'A &amp; B river <mark>otter</mark>',
     })
-    const second = await on.api('?q=otter&limit=3&cursor=found-3')
+    const second = await fixture.api('?q=otter&limit=3&cursor=found-3')
     expect(second.json['posts']).toHaveLength(2)
     expect(second.json['next']).toBeNull()
   })
@@ -290,12 +294,12 @@ describe('/api/search', () => {
     '?q=x&cursor=found-9999',
     '?q=x&limit=0',
   ])('responds with 400 to invalid parameters (%s)', async (query) => {
-    const { status, json } = await (await started(stage())).api(query)
+    const { status, json } = await (await startSearch(setUp())).api(query)
     expect([status, json['code']]).toEqual([400, 'BLOG_BAD_PARAMETER'])
   })
 
   test('responds with BLOG_UNAVAILABLE before the index exists', async () => {
-    const { status, json } = await stage().api('?q=otter')
+    const { status, json } = await setUp().api('?q=otter')
     expect([status, json['code']]).toEqual([503, 'BLOG_UNAVAILABLE'])
   })
 })
@@ -309,10 +313,10 @@ test('the OpenSearch description uses the public URL', async () => {
 })
 
 test('/metrics reports the search index state', async () => {
-  const on = stage()
-  await on.publish('Otter', 'river')
-  await started(on)
-  const text = await (await on.get('/metrics')).text()
+  const fixture = setUp()
+  await fixture.publish('Otter', 'river')
+  await startSearch(fixture)
+  const text = await (await fixture.get('/metrics')).text()
   expect(text).toMatch(/ringpost_search_posts\{site="[^"]+"\} 1/)
   expect(text).toMatch(/ringpost_search_ready\{site="[^"]+"\} 1/)
 })

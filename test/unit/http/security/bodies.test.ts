@@ -13,7 +13,7 @@ import { fillSampleBlog } from '../../../support/sample-blog.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 import { createVirtualClock } from '../../../support/virtual-clock.ts'
 
-interface Door {
+interface Endpoint {
   readonly method: string
   readonly path: string
   readonly bytesMax: number
@@ -29,7 +29,7 @@ const token = { authorization: 'Bearer W' }
 const chunkBytes = 65_536
 
 let app: TestApp
-let doors: readonly Door[]
+let endpoints: readonly Endpoint[]
 beforeEach(async () => {
   const { offer } = openSetup({
     clock: createVirtualClock(),
@@ -40,93 +40,98 @@ beforeEach(async () => {
   await fillSampleBlog(app.blog)
   const { posts } = (await (await app.get('/api/posts')).json()) as { posts: { id: string }[] }
   const id = posts[0]?.id ?? ''
-  const door = (
+  const endpoint = (
     method: string,
     path: string,
     bytesMax: number,
     headers: Readonly<Record<string, string>>,
-  ): Door => ({ method, path, bytesMax, headers })
+  ): Endpoint => ({ method, path, bytesMax, headers })
   const { requestBytesMax, formBytesMax, loginFormBytesMax } = limits
-  doors = [
-    door('POST', '/api/posts', requestBytesMax, { ...json, ...token }),
-    door('PUT', `/api/posts/${id}`, requestBytesMax, { ...json, ...token, 'if-match': '*' }),
-    door('PATCH', `/api/posts/${id}`, requestBytesMax, { ...json, ...token, 'if-match': '*' }),
-    door('POST', `/api/posts/${id}/comments`, requestBytesMax, { ...json, ...token }),
-    door('POST', `/api/posts/${id}/comments`, formBytesMax, json),
-    door('PATCH', `/api/comments/${id}`, formBytesMax, { ...json, ...token }),
-    door('POST', '/posts/short/comments', formBytesMax, form),
-    door('POST', '/admin/login', loginFormBytesMax, form),
-    door('POST', '/admin/setup', loginFormBytesMax, form),
+  endpoints = [
+    endpoint('POST', '/api/posts', requestBytesMax, { ...json, ...token }),
+    endpoint('PUT', `/api/posts/${id}`, requestBytesMax, { ...json, ...token, 'if-match': '*' }),
+    endpoint('PATCH', `/api/posts/${id}`, requestBytesMax, { ...json, ...token, 'if-match': '*' }),
+    endpoint('POST', `/api/posts/${id}/comments`, requestBytesMax, { ...json, ...token }),
+    endpoint('POST', `/api/posts/${id}/comments`, formBytesMax, json),
+    endpoint('PATCH', `/api/comments/${id}`, formBytesMax, { ...json, ...token }),
+    endpoint('POST', '/posts/short/comments', formBytesMax, form),
+    endpoint('POST', '/admin/login', loginFormBytesMax, form),
+    endpoint('POST', '/admin/setup', loginFormBytesMax, form),
     ...adminRoutes
       .filter(({ post }) => post !== undefined)
       .map(({ path, formBytesMax: own = formBytesMax }) =>
-        door('POST', path.replaceAll(/:\w+(?:\{[^/]*\})?/g, id), own, form),
+        endpoint('POST', path.replaceAll(/:\w+(?:\{[^/]*\})?/g, id), own, form),
       ),
   ]
 })
 
 /** Sends an endless body. @returns the response and the number of bytes read. */
-async function pour(door: Omit<Door, 'bytesMax'>, length?: number): Promise<[Response, number]> {
-  let poured = 0
+async function sendEndlessBody(
+  endpoint: Omit<Endpoint, 'bytesMax'>,
+  length?: number,
+): Promise<[Response, number]> {
+  let bytesRead = 0
   const body = new ReadableStream<Uint8Array>(
     {
       pull(controller) {
-        poured += chunkBytes
+        bytesRead += chunkBytes
         controller.enqueue(new Uint8Array(chunkBytes).fill(0x61))
       },
     },
     { highWaterMark: 0 },
   )
-  const { method, path, headers } = door
+  const { method, path, headers } = endpoint
   const request = new Request(`https://blog.example${path}`, {
     method,
     headers: { ...headers, ...(length === undefined ? {} : { 'content-length': String(length) }) },
     body,
     duplex: 'half',
   } as RequestInit)
-  return [await app.fetch(request), poured]
+  return [await app.fetch(request), bytesRead]
 }
 
-async function saysSo(answer: Response, { path, bytesMax }: Door): Promise<void> {
-  expect([path, answer.status]).toEqual([path, 413])
+async function expectTooLarge(response: Response, { path, bytesMax }: Endpoint): Promise<void> {
+  expect([path, response.status]).toEqual([path, 413])
   const isApi = path.startsWith('/api/')
   const type = isApi ? 'application/problem+json' : 'text/html'
-  expect(answer.headers.get('content-type'), path).toContain(type)
-  expect(await answer.text(), path).toContain(isApi ? `${bytesMax} bytes` : 'Request too large')
+  expect(response.headers.get('content-type'), path).toContain(type)
+  expect(await response.text(), path).toContain(isApi ? `${bytesMax} bytes` : 'Request too large')
 }
 
 describe('an oversized request body', () => {
   test('is read only up to the limit without Content-Length, and gets a 413', async () => {
-    expect(doors.length).toBeGreaterThan(12)
-    for (const door of doors) {
-      const [answer, poured] = await pour(door)
-      await saysSo(answer, door)
-      expect(poured, door.path).toBeLessThanOrEqual(door.bytesMax + 2 * chunkBytes)
+    expect(endpoints.length).toBeGreaterThan(12)
+    for (const endpoint of endpoints) {
+      const [response, bytesRead] = await sendEndlessBody(endpoint)
+      await expectTooLarge(response, endpoint)
+      expect(bytesRead, endpoint.path).toBeLessThanOrEqual(endpoint.bytesMax + 2 * chunkBytes)
     }
   })
 
   test('is not read at all if Content-Length exceeds the limit', async () => {
-    for (const door of doors) {
-      const [answer, poured] = await pour(door, door.bytesMax + 1)
-      await saysSo(answer, door)
-      expect(poured, door.path).toBe(0)
+    for (const endpoint of endpoints) {
+      const [response, bytesRead] = await sendEndlessBody(endpoint, endpoint.bytesMax + 1)
+      await expectTooLarge(response, endpoint)
+      expect(bytesRead, endpoint.path).toBe(0)
     }
   })
 
   test('is read only up to the limit if Content-Length is understated', async () => {
-    for (const door of doors) {
-      const [answer, poured] = await pour(door, 10)
-      await saysSo(answer, door)
-      expect(poured, door.path).toBeLessThanOrEqual(door.bytesMax + 2 * chunkBytes)
+    for (const endpoint of endpoints) {
+      const [response, bytesRead] = await sendEndlessBody(endpoint, 10)
+      await expectTooLarge(response, endpoint)
+      expect(bytesRead, endpoint.path).toBeLessThanOrEqual(endpoint.bytesMax + 2 * chunkBytes)
     }
   })
 
   test('causes no write and no password check', async () => {
     app.blog.calls.clear()
-    for (const door of doors) await pour(door)
-    const verbs = [...app.blog.calls.keys()]
+    for (const endpoint of endpoints) await sendEndlessBody(endpoint)
+    const operations = [...app.blog.calls.keys()]
     expect(
-      verbs.filter((verb) => /add|create|save|change|verify|edit|moderate/.test(verb)),
+      operations.filter((operation) =>
+        /add|create|save|change|verify|edit|moderate/.test(operation),
+      ),
     ).toEqual([])
   })
 })
@@ -134,7 +139,7 @@ describe('an oversized request body', () => {
 test('an aborted request body causes no 500 and no log entry', async () => {
   const files = { 'content-type': 'multipart/form-data; boundary=x', ...token }
   for (const { method, path, headers } of [
-    ...doors,
+    ...endpoints,
     { method: 'POST', path: '/api/media', headers: files },
     { method: 'POST', path: '/micropub', headers: files },
     { method: 'POST', path: '/xmlrpc.php', headers: { 'content-type': 'text/xml' } },
@@ -143,8 +148,8 @@ test('an aborted request body causes no 500 and no log entry', async () => {
       pull: (controller) => controller.error(new Error('aborted')),
     })
     const init = { method, headers, body, duplex: 'half' } as RequestInit
-    const answer = await app.fetch(new Request(`https://blog.example${path}`, init))
-    expect.soft(answer.status, path).toBeLessThan(500)
+    const response = await app.fetch(new Request(`https://blog.example${path}`, init))
+    expect.soft(response.status, path).toBeLessThan(500)
   }
   expect(app.logged).toEqual([])
 })
@@ -158,9 +163,9 @@ test('the body is not read for a URL that accepts none', async () => {
     '/healthz',
     '/admin/logout',
   ]) {
-    const [answer, poured] = await pour({ method: 'POST', path, headers: form })
-    expect(answer.status, path).toBeLessThan(500)
-    expect(poured, path).toBe(0)
+    const [response, bytesRead] = await sendEndlessBody({ method: 'POST', path, headers: form })
+    expect(response.status, path).toBeLessThan(500)
+    expect(bytesRead, path).toBe(0)
   }
 })
 
@@ -188,9 +193,9 @@ describe('request bodies over a socket', () => {
     const asked = new Promise<{ status: Promise<number> }>((resolve) => {
       server.attach({
         fetch(request, bindings) {
-          const answer = Promise.resolve(app.fetch(request, bindings))
-          resolve({ status: answer.then(({ status }) => status) })
-          return answer
+          const response = Promise.resolve(app.fetch(request, bindings))
+          resolve({ status: response.then(({ status }) => status) })
+          return response
         },
       })
     })

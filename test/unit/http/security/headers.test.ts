@@ -13,10 +13,10 @@ beforeEach(async () => {
 
 const pages = ['/', '/posts/short', '/tags', '/archive', '/nowhere', '/admin/login']
 const others = ['/feed.atom', '/feed.rss', '/feed.json', '/sitemap.xml', '/robots.txt']
-const programs = ['/api/posts', '/api/nowhere', '/healthz', '/readyz']
+const apiPaths = ['/api/posts', '/api/nowhere', '/healthz', '/readyz']
 
 describe('security headers', () => {
-  test.each([...pages, ...others, ...programs])(
+  test.each([...pages, ...others, ...apiPaths])(
     '%s has nosniff, a referrer policy and a CSP that forbids framing',
     async (path) => {
       // Twice: rendered, and from memory.
@@ -103,8 +103,8 @@ describe('untrusted request input', () => {
 
   test('a foreign Host appears in no link, redirect or cached page', async () => {
     for (const path of ['/', '/feed.atom', '/tags/Riak', '/sitemap.xml']) {
-      const answer = await app.get(`http://evil.example${path}`)
-      const all = `${answer.headers.get('location') ?? ''} ${await answer.text()}`
+      const response = await app.get(`http://evil.example${path}`)
+      const all = `${response.headers.get('location') ?? ''} ${await response.text()}`
       expect(all).not.toContain('evil.example')
       expect(await (await app.get(path)).text()).not.toContain('evil.example')
     }
@@ -116,10 +116,10 @@ describe('untrusted request input', () => {
     '/x%0aevil/',
     '//evil.example/',
   ])('%s causes no header injection or open redirect', async (path) => {
-    const answer = await app.get(`https://blog.example${path}`)
-    expect(answer.headers.get('set-cookie')).toBeNull()
-    expect(answer.headers.get('evil')).toBeNull()
-    const location = answer.headers.get('location') ?? '/'
+    const response = await app.get(`https://blog.example${path}`)
+    expect(response.headers.get('set-cookie')).toBeNull()
+    expect(response.headers.get('evil')).toBeNull()
+    const location = response.headers.get('location') ?? '/'
     expect(new URL(location, 'https://blog.example').origin).toBe('https://blog.example')
     expect(location).not.toMatch(/[\r\n]/)
   })

@@ -23,23 +23,23 @@ import { until } from '../../../support/program.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 import { parseXml } from '../../../support/xml.ts'
 
-const own = { 'sec-fetch-site': 'same-origin' }
-const each = payloads.map((payload, n) => [payload.slice(0, 40), n] as const)
+const sameOrigin = { 'sec-fetch-site': 'same-origin' }
+const cases = payloads.map((payload, n) => [payload.slice(0, 40), n] as const)
 const statuses: readonly CommentStatus[] = ['pending', 'spam', 'approved', 'deleted']
 
 /** Asserts that the response is HTML without executable content. @returns the HTML. */
-async function harmless(asked: Response | Promise<Response>, what: string): Promise<string> {
-  const answer = await asked
-  expect([500, 501, 502], what).not.toContain(answer.status)
-  expect(answer.headers.get('content-type'), what).toContain('text/html')
-  expect(answer.headers.get('content-security-policy'), what).not.toMatch(/unsafe|\*/)
-  const html = await answer.text()
+async function expectSafeHtml(input: Response | Promise<Response>, what: string): Promise<string> {
+  const response = await input
+  expect([500, 501, 502], what).not.toContain(response.status)
+  expect(response.headers.get('content-type'), what).toContain('text/html')
+  expect(response.headers.get('content-security-policy'), what).not.toMatch(/unsafe|\*/)
+  const html = await response.text()
   expect(findUnsafeHtml(html, { isFragment: false }), what).toEqual([])
   return html
 }
 
 /** Puts the payload into all moderation details that the queue displays. */
-function grounds(text: string): Partial<QueuedComment> {
+function moderationDetails(text: string): Partial<QueuedComment> {
   return {
     decision: { status: 'pending', by: text, at: '2026-01-01T00:00:00.000Z', isOfThisText: true },
     check: {
@@ -68,7 +68,7 @@ async function hostileAdmin(text: string): Promise<{ app: TestApp; cookie: strin
     const added = await blog.comments.add(post.id, input, { verdict: 'pending' })
     const { id } = added!.comment
     await blog.comments.moderate(id, status, text)
-    blog.stored.set(id, { author: text, email: text, url: text, ...grounds(text) })
+    blog.stored.set(id, { author: text, email: text, url: text, ...moderationDetails(text) })
   }
   blog.unread = [text]
   blog.addAccount('eve', 'admin')
@@ -81,27 +81,38 @@ async function hostileAdmin(text: string): Promise<{ app: TestApp; cookie: strin
 }
 
 describe('XSS payloads in the admin interface', () => {
-  test.each(each)('are inert in the moderation queue and its search: %s', async (_, n) => {
+  test.each(cases)('are inert in the moderation queue and its search: %s', async (_, n) => {
     const text = payloads[n] ?? ''
     const { app, cookie } = await hostileAdmin(text)
-    const coded = encodeURIComponent(text)
+    const encoded = encodeURIComponent(text)
     for (const status of statuses) {
-      const html = await harmless(app.get(`/admin/comments?status=${status}`, { cookie }), status)
+      const html = await expectSafeHtml(
+        app.get(`/admin/comments?status=${status}`, { cookie }),
+        status,
+      )
       expect(html).toContain('class="queued"')
-      await harmless(app.get(`/admin/comments?status=${status}&find=${coded}`, { cookie }), status)
+      await expectSafeHtml(
+        app.get(`/admin/comments?status=${status}&find=${encoded}`, { cookie }),
+        status,
+      )
     }
-    for (const query of [`status=${coded}`, `done=${coded}`, `nothing=${coded}`, `cursor=${coded}`])
-      await harmless(app.get(`/admin/comments?${query}`, { cookie }), query)
+    for (const query of [
+      `status=${encoded}`,
+      `done=${encoded}`,
+      `nothing=${encoded}`,
+      `cursor=${encoded}`,
+    ])
+      await expectSafeHtml(app.get(`/admin/comments?${query}`, { cookie }), query)
     const form = { one: text, all: text, shown: text, 'pick[]': text, find: text, status: text }
-    await harmless(app.form('/admin/comments', form, { ...own, cookie }), 'a decision')
+    await expectSafeHtml(app.form('/admin/comments', form, { ...sameOrigin, cookie }), 'a decision')
   })
 
-  test.each(each)('are inert in accounts, sessions and settings: %s', async (_, n) => {
+  test.each(cases)('are inert in accounts, sessions and settings: %s', async (_, n) => {
     const text = payloads[n] ?? ''
     const { app, cookie } = await hostileAdmin(text)
     setHostileSettings(app.blog, n)
     for (const path of ['/admin', '/admin/account', '/admin/settings', '/', '/posts/here'])
-      await harmless(app.get(path, { cookie }), path)
+      await expectSafeHtml(app.get(path, { cookie }), path)
     const fields = Object.fromEntries(
       ['title', 'tagline', 'about', 'colophon', 'stuff', 'language', 'spamSince', 'spamBefore']
         .concat(['displayName', 'email', 'url', 'end', 'aboutPicture', 'shown'])
@@ -110,32 +121,32 @@ describe('XSS payloads in the admin interface', () => {
     const secrets = { old: text, password: text, again: text }
     for (const path of ['settings', 'account', 'account/password', 'comments']) {
       const to = `/admin/${path}`
-      const answer = await app.form(to, { ...fields, ...secrets }, { ...own, cookie })
-      if (answer.status !== 303) await harmless(answer, to)
+      const response = await app.form(to, { ...fields, ...secrets }, { ...sameOrigin, cookie })
+      if (response.status !== 303) await expectSafeHtml(response, to)
       // After a session expires, every submitted field is echoed, including its name.
       const odd = { ...fields, [text]: text }
-      await harmless(app.form(to, odd, own), `${to} signed out`)
+      await expectSafeHtml(app.form(to, odd, sameOrigin), `${to} signed out`)
     }
   })
 })
 
 describe('XSS payloads in a visitor’s own comment', () => {
-  test.each(each)('are inert in the pending notice and the edit form: %s', async (_, n) => {
+  test.each(cases)('are inert in the pending notice and the edit form: %s', async (_, n) => {
     const text = payloads[n] ?? ''
     const app = openTestApp()
     await addHostilePost(app.blog, 0)
     const path = `/posts/${hostileSlug(0)}`
     const fields = { author: text.replaceAll(/\s/g, ' ').slice(0, 80), body: `${text} mine` }
-    const sent = await app.form(`${path}/comments`, fields, own)
+    const sent = await app.form(`${path}/comments`, fields, sameOrigin)
     expect(sent.status).toBe(303)
     const [cookie = ''] = sent.headers.getSetCookie().map((line) => line.split(';')[0] ?? '')
-    const html = await harmless(app.get(`${path}?comment=held`, { cookie }), 'held')
+    const html = await expectSafeHtml(app.get(`${path}?comment=held`, { cookie }), 'held')
     const edit = /href="([^"]*\/comments\/[^"]*\/edit)"/.exec(html)?.[1] ?? ''
     expect(edit).not.toBe('')
-    await harmless(app.get(edit, { cookie }), 'edit')
+    await expectSafeHtml(app.get(edit, { cookie }), 'edit')
     for (const more of [{ preview: '1' }, { body: '' }] as const) {
-      const answer = await app.form(edit, { body: text, ...more }, { ...own, cookie })
-      if (answer.status !== 303) await harmless(answer, JSON.stringify(more))
+      const response = await app.form(edit, { body: text, ...more }, { ...sameOrigin, cookie })
+      if (response.status !== 303) await expectSafeHtml(response, JSON.stringify(more))
     }
   })
 })
@@ -157,15 +168,15 @@ describe('XSS payloads in search results', () => {
     await until('the archive is read', 10_000, () => opened.search?.state().isWhole === true)
     expect(await (await app.get('/search?q=pwned')).text()).toContain('<mark>pwned</mark>')
     const words = ['pwned', 'script', 'onerror', 'img src', 'javascript', 'shared', 'T1 B1', 'a']
-    for (const asked of [...words, ...payloads]) {
-      const coded = encodeURIComponent(asked)
+    for (const input of [...words, ...payloads]) {
+      const encoded = encodeURIComponent(input)
       for (let page = 1; page <= 3; page++) {
-        const answer = await app.get(`/search?q=${coded}&page=${page}`)
-        await harmless(answer, asked)
+        const response = await app.get(`/search?q=${encoded}&page=${page}`)
+        await expectSafeHtml(response, input)
       }
-      const text = await (await app.get(`/api/search?q=${coded}`)).text()
+      const text = await (await app.get(`/api/search?q=${encoded}`)).text()
       for (const [, html = ''] of text.matchAll(/"(?:html|snippet)":("(?:[^"\\]|\\.)*")/g)) {
-        expect(findUnsafeHtml(JSON.parse(html) as string, { isFragment: true }), asked).toEqual([])
+        expect(findUnsafeHtml(JSON.parse(html) as string, { isFragment: true }), input).toEqual([])
       }
     }
   }, 60_000)
@@ -185,23 +196,23 @@ describe('XSS payloads in machine-readable output', () => {
   test('are served with a non-HTML content type and nosniff', async () => {
     const { app } = await hostileApp()
     for (const payload of payloads) {
-      const coded = encodeURIComponent(payload)
+      const encoded = encodeURIComponent(payload)
       for (const path of [
-        `/api/tags/${coded}`,
+        `/api/tags/${encoded}`,
         '/api/tags',
-        `/api/comments?find=${coded}&status=approved`,
-        `/api/posts?cursor=${coded}`,
-        `/api/posts?limit=${coded}`,
-        `/api/${coded}`,
+        `/api/comments?find=${encoded}&status=approved`,
+        `/api/posts?cursor=${encoded}`,
+        `/api/posts?limit=${encoded}`,
+        `/api/${encoded}`,
         '/feed.json',
         '/healthz',
         '/readyz',
       ]) {
-        const answer = await app.get(path, { authorization: 'Bearer W' })
-        const type = answer.headers.get('content-type') ?? ''
+        const response = await app.get(path, { authorization: 'Bearer W' })
+        const type = response.headers.get('content-type') ?? ''
         expect(type, path).toMatch(/^(?:application\/(?:problem\+|feed\+)?json|text\/plain)/)
-        expect(answer.headers.get('x-content-type-options')).toBe('nosniff')
-        expect(answer.headers.get('content-security-policy')).toContain("default-src 'none'")
+        expect(response.headers.get('x-content-type-options')).toBe('nosniff')
+        expect(response.headers.get('content-security-policy')).toContain("default-src 'none'")
       }
     }
   })
@@ -253,8 +264,8 @@ describe('random combinations of XSS payloads', () => {
           blog.addAccount('eve', 'editor')
           const { cookie } = await blog.signIn('eve')
           for (const path of ['/', '/posts/x', '/tags', '/archive/2020/01'])
-            await harmless(app.get(path), path)
-          await harmless(app.get('/admin/comments', { cookie }), 'the queue')
+            await expectSafeHtml(app.get(path), path)
+          await expectSafeHtml(app.get('/admin/comments', { cookie }), 'the queue')
           for (const path of ['/feed.atom', '/feed.rss', '/posts/x/comments.atom'])
             parseXml(await (await app.get(path)).text())
         },

@@ -16,27 +16,27 @@ import { payloads } from '../../../support/payloads.ts'
 import { openTestApp } from '../../../support/test-app.ts'
 import { parseXml, type XmlElement } from '../../../support/xml.ts'
 
-const each = payloads.map((payload, n) => [payload.slice(0, 40), n] as const)
+const cases = payloads.map((payload, n) => [payload.slice(0, 40), n] as const)
 
-const page = async (answer: Response | Promise<Response>): Promise<string[]> => {
-  const { headers, status } = await answer
+const page = async (response: Response | Promise<Response>): Promise<string[]> => {
+  const { headers, status } = await response
   expect([500, 501, 502]).not.toContain(status)
   if (status === 301) return []
   expect(headers.get('content-type')).toContain('text/html')
   expect(headers.get('content-security-policy')).not.toMatch(/unsafe|\*/)
-  return findUnsafeHtml(await (await answer).text(), { isFragment: false })
+  return findUnsafeHtml(await (await response).text(), { isFragment: false })
 }
 
 describe('XSS payloads on public pages', () => {
-  test.each(each)('are inert in a post and its comments: %s', async (_, n) => {
+  test.each(cases)('are inert in a post and its comments: %s', async (_, n) => {
     const app = openTestApp()
     await addHostilePost(app.blog, n)
-    const answer = await app.get(`/posts/${hostileSlug(n)}`)
-    const html = await answer.clone().text()
+    const response = await app.get(`/posts/${hostileSlug(n)}`)
+    const html = await response.clone().text()
     // Sanitising must keep the surrounding text.
     expect(html).toContain(`T${n}`)
     expect(html).toContain(`B${n}`)
-    expect(await page(answer)).toEqual([])
+    expect(await page(response)).toEqual([])
   })
 
   test('are inert in listings, archives and tags', async () => {
@@ -47,7 +47,7 @@ describe('XSS payloads on public pages', () => {
     for (const path of paths) expect(await page(app.get(path)), path).toEqual([])
   })
 
-  test.each(each)('are inert in site settings: %s', async (_, n) => {
+  test.each(cases)('are inert in site settings: %s', async (_, n) => {
     const app = openTestApp()
     await addHostilePost(app.blog, 0)
     setHostileSettings(app.blog, n)
@@ -56,33 +56,33 @@ describe('XSS payloads on public pages', () => {
     }
   })
 
-  test.each(each)('are inert in paths and query parameters: %s', async (text) => {
+  test.each(cases)('are inert in paths and query parameters: %s', async (text) => {
     const { app } = await hostileApp()
-    const coded = encodeURIComponent(text)
+    const encoded = encodeURIComponent(text)
     const paths = [
-      `/${coded}`,
-      `/posts/${coded}`,
-      `/pages/${coded}`,
-      `/archive/${coded}`,
-      `/search?q=${coded}`,
-      `/search?q=a&page=${coded}`,
-      `/?page=${coded}`,
-      `/posts/hostile-0?reply=${coded}`,
-      `/posts/hostile-0?comment=${coded}`,
-      `/posts/hostile-0?comments=${coded}`,
-      `/admin/login?next=${coded}`,
-      `/admin/setup?token=${coded}`,
+      `/${encoded}`,
+      `/posts/${encoded}`,
+      `/pages/${encoded}`,
+      `/archive/${encoded}`,
+      `/search?q=${encoded}`,
+      `/search?q=a&page=${encoded}`,
+      `/?page=${encoded}`,
+      `/posts/hostile-0?reply=${encoded}`,
+      `/posts/hostile-0?comment=${encoded}`,
+      `/posts/hostile-0?comments=${encoded}`,
+      `/admin/login?next=${encoded}`,
+      `/admin/setup?token=${encoded}`,
     ]
     for (const path of paths) {
-      const answer = await app.get(path)
-      const { location } = Object.fromEntries(answer.headers)
+      const response = await app.get(path)
+      const { location } = Object.fromEntries(response.headers)
       if (location !== undefined)
         expect(location, path).toMatch(/^\/(?![/\\])|^https:\/\/blog\.example\//)
-      else expect(await page(answer), path).toEqual([])
+      else expect(await page(response), path).toEqual([])
     }
   })
 
-  test.each(each)('are inert in previews and redisplayed forms: %s', async (_, n) => {
+  test.each(cases)('are inert in previews and redisplayed forms: %s', async (_, n) => {
     const app = openTestApp()
     await addHostilePost(app.blog, 0)
     const text = payloads[n] ?? ''
@@ -113,9 +113,9 @@ describe('XSS payloads in machine-readable output', () => {
     for (let n = 0; n < ids.length; n++) {
       setHostileSettings(app.blog, n)
       for (const path of [...paths, `/posts/${hostileSlug(n)}/comments.atom`]) {
-        const answer = await app.get(path)
-        expect(answer.headers.get('content-type')).toMatch(/^application\/(?:atom\+|rss\+)?xml/)
-        for (const html of contents(parseXml(await answer.text()))) {
+        const response = await app.get(path)
+        expect(response.headers.get('content-type')).toMatch(/^application\/(?:atom\+|rss\+)?xml/)
+        for (const html of contents(parseXml(await response.text()))) {
           expect(findUnsafeHtml(html, { isFragment: true }), path).toEqual([])
         }
       }
@@ -150,24 +150,24 @@ describe('XSS payloads in machine-readable output', () => {
     const { app, ids } = await hostileApp()
     for (const id of ids) {
       for (const path of [`/api/posts/${id}`, `/api/posts/${id}/comments`]) {
-        const answer = await app.get(path)
-        expect(answer.headers.get('content-type')).toMatch(/^application\/json/)
-        expect(answer.headers.get('x-content-type-options')).toBe('nosniff')
-        const text = await answer.text()
+        const response = await app.get(path)
+        expect(response.headers.get('content-type')).toMatch(/^application\/json/)
+        expect(response.headers.get('x-content-type-options')).toBe('nosniff')
+        const text = await response.text()
         for (const [, html = ''] of text.matchAll(/"html":("(?:[^"\\]|\\.)*")/g)) {
           expect(findUnsafeHtml(JSON.parse(html) as string, { isFragment: true })).toEqual([])
         }
       }
     }
     for (const payload of payloads) {
-      const answer = await app.get(`/api/posts/${encodeURIComponent(payload)}`)
-      expect(answer.headers.get('content-type')).toMatch(/^application\/problem\+json/)
+      const response = await app.get(`/api/posts/${encodeURIComponent(payload)}`)
+      expect(response.headers.get('content-type')).toMatch(/^application\/problem\+json/)
     }
   })
 })
 
 describe('the XSS detector', () => {
-  test.each(each)('flags the raw payload unless it is known to be inert: %s', (_, n) => {
+  test.each(cases)('flags the raw payload unless it is known to be inert: %s', (_, n) => {
     const inert =
       /^(?:&lt;|javascript:|https:|\[|!\[|`\/|\.\.|\{\{|` on|\]\]>x|> \[|```|' pwned|" pwned|<div id="main")/
     const payload = payloads[n] ?? ''

@@ -38,14 +38,18 @@ afterAll(async () => {
   for (const server of servers.splice(0)) await server.close()
 })
 
-async function ask(target: string, more: readonly string[] = [], at = port): Promise<RawResponse> {
-  const answers = parseRawResponses(await sendRaw(at, buildRawRequest('GET', target, more)))
-  expect(answers, target).toHaveLength(1)
-  return answers[0]!
+async function sendRequest(
+  target: string,
+  more: readonly string[] = [],
+  at = port,
+): Promise<RawResponse> {
+  const responses = parseRawResponses(await sendRaw(at, buildRawRequest('GET', target, more)))
+  expect(responses, target).toHaveLength(1)
+  return responses[0]!
 }
 
-const valueOf = (answer: RawResponse, name: string): string | undefined =>
-  answer.headers.find(([each]) => each === name)?.[1]
+const getHeader = (response: RawResponse, name: string): string | undefined =>
+  response.headers.find(([each]) => each === name)?.[1]
 
 describe('path traversal', () => {
   test.each([
@@ -67,7 +71,7 @@ describe('path traversal', () => {
     '//etc/passwd',
     '/\\etc\\passwd',
   ])('%s exposes no file and causes no server error', async (target) => {
-    const { status, body } = await ask(target)
+    const { status, body } = await sendRequest(target)
     expect([301, 400, 404]).toContain(status)
     expect(body).not.toMatch(/"dependencies"|root:/)
   })
@@ -93,7 +97,7 @@ describe('CRLF injection', () => {
     const known =
       /^(?:content-|access-control-allow-origin$|cache-control$|date$|connection$|etag$|vary$|location$|referrer-policy$|cross-origin-|permissions-policy$|x-content-type-options$|strict-transport-security$|allow$|x-robots-tag$|transfer-encoding$|keep-alive$)/
     for (const target of targets) {
-      const { status, headers } = await ask(target)
+      const { status, headers } = await sendRequest(target)
       expect(status, target).toBeLessThan(500)
       expect(headers.filter(([name]) => !known.test(name))).toEqual([])
     }
@@ -101,8 +105,8 @@ describe('CRLF injection', () => {
 
   test('a literal line break in the request line adds no response header', async () => {
     for (const bare of ['\r\n', '\n', '\r', '\0', '\v']) {
-      const said = await sendRaw(port, buildRawRequest('GET', `/tags/RIAK${bare}evil: 1`))
-      for (const { status, headers } of parseRawResponses(said)) {
+      const rawResponse = await sendRaw(port, buildRawRequest('GET', `/tags/RIAK${bare}evil: 1`))
+      for (const { status, headers } of parseRawResponses(rawResponse)) {
         expect([301, 400]).toContain(status)
         expect(JSON.stringify(headers)).not.toContain('evil')
       }
@@ -154,12 +158,12 @@ describe('Host spoofing', () => {
     ['ours, with headers of proxies', ['X-Forwarded-Host: evil.example', 'X-Host: evil.example']],
   ])('the Host header (%s) affects neither the response nor the cache', async (_what, lines) => {
     for (const page of pages) {
-      const answer = await ask(page, lines)
-      expect(answer.status).toBeLessThan(500)
-      expect(JSON.stringify(answer)).not.toContain('evil')
-      const next = await ask(page)
-      expect(next.body).toBe((await ask(page, [], honest)).body)
-      expect(valueOf(next, 'location') ?? '').not.toContain('evil')
+      const response = await sendRequest(page, lines)
+      expect(response.status).toBeLessThan(500)
+      expect(JSON.stringify(response)).not.toContain('evil')
+      const next = await sendRequest(page)
+      expect(next.body).toBe((await sendRequest(page, [], honest)).body)
+      expect(getHeader(next, 'location') ?? '').not.toContain('evil')
     }
   })
 
@@ -173,10 +177,10 @@ describe('Host spoofing', () => {
     '/posts/short#?reply=evil',
     '/posts/short?utm_source=evil#&page=2',
   ])('the request target %s does not poison the cache', async (target) => {
-    for (let time = 0; time < 2; time++) await ask(target)
+    for (let time = 0; time < 2; time++) await sendRequest(target)
     for (const page of ['/', '/posts/short', '/tags/riak']) {
-      const { status, body } = await ask(page)
-      expect([status, body]).toEqual([200, (await ask(page, [], honest)).body])
+      const { status, body } = await sendRequest(page)
+      expect([status, body]).toEqual([200, (await sendRequest(page, [], honest)).body])
       expect(body).not.toContain('evil')
     }
   })
@@ -203,10 +207,10 @@ describe('request smuggling', () => {
     ['an invalid chunk size', ['Transfer-Encoding: chunked'], `x\r\n\r\n0\r\n\r\n${inner}`],
     ['an overflowing chunk size', ['Transfer-Encoding: chunked'], `FFFFFFFFFFFFFFFFF\r\n${inner}`],
   ])('rejects %s and ignores the smuggled request', async (_what, lines, body) => {
-    const answers = parseRawResponses(await sendRaw(port, post(lines, body)))
-    expect(answers.length).toBeLessThanOrEqual(1)
-    for (const { status } of answers) expect(status).toBe(400)
-    expect((await ask('/posts/short')).status).toBe(200)
+    const responses = parseRawResponses(await sendRaw(port, post(lines, body)))
+    expect(responses.length).toBeLessThanOrEqual(1)
+    for (const { status } of responses) expect(status).toBe(400)
+    expect((await sendRequest('/posts/short')).status).toBe(200)
   })
 })
 
@@ -219,37 +223,37 @@ describe('HTTP/1.0 health checks without Host', () => {
     ['GET /posts/short', 200],
     ['GET /nothing', 404],
   ])('%s responds with %i', async (request, status) => {
-    const said = await sendRaw(port, `${request} HTTP/1.0\r\n\r\n`)
-    expect(said).toMatch(new RegExp(`^HTTP/1\\.1 ${status} `))
-    expect(said).not.toContain('localhost')
+    const rawResponse = await sendRaw(port, `${request} HTTP/1.0\r\n\r\n`)
+    expect(rawResponse).toMatch(new RegExp(`^HTTP/1\\.1 ${status} `))
+    expect(rawResponse).not.toContain('localhost')
   })
 })
 
 describe('the header size limit', () => {
-  const room = httpHeaderBytesMax
+  const limit = httpHeaderBytesMax
 
   test.each([
-    ['address', buildRawRequest('GET', `/${'x'.repeat(room)}`)],
-    ['query', buildRawRequest('GET', `/?${'x'.repeat(room)}`)],
-    ['cookie', buildRawRequest('GET', '/', [`Cookie: a=${'x'.repeat(room)}`])],
-    ['header name', buildRawRequest('GET', '/', [`${'x'.repeat(room)}: 1`])],
+    ['address', buildRawRequest('GET', `/${'x'.repeat(limit)}`)],
+    ['query', buildRawRequest('GET', `/?${'x'.repeat(limit)}`)],
+    ['cookie', buildRawRequest('GET', '/', [`Cookie: a=${'x'.repeat(limit)}`])],
+    ['header name', buildRawRequest('GET', '/', [`${'x'.repeat(limit)}: 1`])],
     [
       'header list',
       buildRawRequest(
         'GET',
         '/',
-        Array.from({ length: room / 4 }, (_, n) => `x${n}: 1`),
+        Array.from({ length: limit / 4 }, (_, n) => `x${n}: 1`),
       ),
     ],
   ])('rejects an oversized %s with 431 and keeps serving', async (_what, bytes) => {
-    const answers = parseRawResponses(await sendRaw(port, bytes))
-    expect(answers.map(({ status }) => status)).toEqual([431])
-    expect((await ask('/posts/short')).status).toBe(200)
+    const responses = parseRawResponses(await sendRaw(port, bytes))
+    expect(responses.map(({ status }) => status)).toEqual([431])
+    expect((await sendRequest('/posts/short')).status).toBe(200)
   })
 
   test('responds with the 404 page to a 12,000-character URL', async () => {
     for (const target of [`/${'x'.repeat(12_000)}`, `/posts/${'%41'.repeat(4_000)}`]) {
-      const { status, body } = await ask(target)
+      const { status, body } = await sendRequest(target)
       expect(status).toBe(404)
       expect(body).toContain('<h1')
     }

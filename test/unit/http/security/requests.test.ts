@@ -31,8 +31,8 @@ const shared = [
 
 describe('cache poisoning', () => {
   test.each(shared)('spoofed host headers do not affect %s', async (path) => {
-    const liar = await openSample()
-    const lies = {
+    const target = await openSample()
+    const spoofedHeaders = {
       host: 'evil.example',
       'x-forwarded-host': 'evil.example',
       'x-forwarded-proto': 'gopher',
@@ -43,10 +43,10 @@ describe('cache poisoning', () => {
       origin: 'https://evil.example',
       referer: 'https://evil.example/',
     }
-    const poisoned = await (await liar.get(path, lies)).text()
+    const poisoned = await (await target.get(path, spoofedHeaders)).text()
     const honest = await openSample()
     expect(poisoned).not.toMatch(/evil|gopher|:64666/)
-    expect(await (await liar.get(path)).text()).toBe(poisoned)
+    expect(await (await target.get(path)).text()).toBe(poisoned)
     expect(await (await honest.get(path)).text()).toBe(poisoned)
   })
 
@@ -145,7 +145,7 @@ describe('CRLF injection', () => {
 })
 
 describe('path traversal', () => {
-  const ways = [
+  const traversals = [
     '../package.json',
     '..%2fpackage.json',
     '%2e%2e/%2e%2e/package.json',
@@ -157,9 +157,9 @@ describe('path traversal', () => {
     '%2fetc%2fpasswd',
     'a%00.css',
   ]
-  test.each(ways)(
+  test.each(traversals)(
     'fails under assets, media, posts, archive and sitemap paths: %s',
-    async (way) => {
+    async (traversal) => {
       const app = await openSample()
       const roots = [
         '/assets',
@@ -170,9 +170,9 @@ describe('path traversal', () => {
         '/sitemap-',
       ]
       for (const root of roots) {
-        const answer = await app.get(`${root}/${way}`)
-        expect([400, 404], `${root}/${way}`).toContain(answer.status)
-        expect(await answer.text()).not.toMatch(/"dependencies"|root:|createApp/)
+        const response = await app.get(`${root}/${traversal}`)
+        expect([400, 404], `${root}/${traversal}`).toContain(response.status)
+        expect(await response.text()).not.toMatch(/"dependencies"|root:|createApp/)
       }
     },
   )

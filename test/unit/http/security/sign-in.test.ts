@@ -14,10 +14,10 @@ import { seededRandom } from '../../../../src/simulator/world/seeded-random.ts'
 import { testPassword } from '../../../support/watched-blog.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 
-type Sent = Readonly<Record<string, string>>
+type StringMap = Readonly<Record<string, string>>
 
-const own = { 'sec-fetch-site': 'same-origin' }
-const at = (address: string): Sent => ({ 'x-forwarded-for': address })
+const sameOrigin = { 'sec-fetch-site': 'same-origin' }
+const at = (address: string): StringMap => ({ 'x-forwarded-for': address })
 
 let app: TestApp
 
@@ -27,17 +27,17 @@ beforeEach(() => {
   app.blog.addAccount('eve', 'author')
 })
 
-const signIn = (fields: Sent = {}, headers: Sent = {}): Promise<Response> =>
+const signIn = (fields: StringMap = {}, headers: StringMap = {}): Promise<Response> =>
   app.form(
     '/admin/login',
     { name: 'ana', password: testPassword, ...fields },
-    { ...own, ...headers },
+    { ...sameOrigin, ...headers },
   )
 
 /** Returns the browser's `Cookie` header after applying the response's cookies. */
-function browserAfter(answer: Response, before = ''): string {
+function applyCookies(response: Response, before = ''): string {
   const jar = new Map<string, string>()
-  const all = [...before.split(';'), ...answer.headers.getSetCookie()]
+  const all = [...before.split(';'), ...response.headers.getSetCookie()]
   for (const each of all) {
     const [, name = '', value = ''] = /^\s*([^=]+)=([^;]*)/.exec(each) ?? []
     if (name !== '') jar.set(name, value)
@@ -63,9 +63,9 @@ describe('session fixation', () => {
     ['with special characters', async () => 'ringpost_session="a b",%0d%0a\\'],
   ])('signing in replaces and invalidates a planted session (%s)', async (_, plant) => {
     const planted = await plant()
-    const answer = await signIn({}, { cookie: planted })
-    expect(answer.status).toBe(303)
-    const cookies = answer.headers
+    const response = await signIn({}, { cookie: planted })
+    expect(response.status).toBe(303)
+    const cookies = response.headers
       .getSetCookie()
       .filter((each) => /^__Host-ringpost_session=/.test(each))
     expect(cookies).toHaveLength(1)
@@ -80,8 +80,8 @@ describe('session fixation', () => {
   test('session tokens in URLs and forms are ignored', async () => {
     const { cookie } = await app.blog.signIn('eve')
     const token = cookie.split('=')[1] ?? ''
-    const answer = await signIn({ ringpost_session: token, session: token })
-    expect(await whoIs(browserAfter(answer))).toBe('ana')
+    const response = await signIn({ ringpost_session: token, session: token })
+    expect(await whoIs(applyCookies(response))).toBe('ana')
     for (const name of ['ringpost_session', 'session', 'token']) {
       const page = await app.get(`/admin/account?${name}=${token}`)
       expect([page.status, page.headers.getSetCookie()]).toEqual([303, []])
@@ -91,8 +91,8 @@ describe('session fixation', () => {
   test('a password change and the initial setup also replace the session', async () => {
     const { cookie } = await app.blog.signIn('ana')
     const changed = { old: testPassword, password: 'some other words', again: 'some other words' }
-    const answer = await app.form('/admin/account/password', changed, { ...own, cookie })
-    expect(await whoIs(browserAfter(answer, cookie))).toBe('ana')
+    const response = await app.form('/admin/account/password', changed, { ...sameOrigin, cookie })
+    expect(await whoIs(applyCookies(response, cookie))).toBe('ana')
     expect(await whoIs(cookie)).toBeUndefined()
 
     const { offer, token } = openSetup({
@@ -103,16 +103,16 @@ describe('session fixation', () => {
     app = openTestApp({ setup: offer })
     const planted = `ringpost_session=${'B'.repeat(43)}`
     const first = { token, title: 'T', name: 'ana', password: testPassword, again: testPassword }
-    const made = await app.form('/admin/setup', first, { ...own, cookie: planted })
-    expect(await whoIs(browserAfter(made, planted))).toBe('ana')
+    const made = await app.form('/admin/setup', first, { ...sameOrigin, cookie: planted })
+    expect(await whoIs(applyCookies(made, planted))).toBe('ana')
     expect(await whoIs(planted)).toBeUndefined()
   })
 })
 
 describe('the sign-in rate limit', () => {
   /** @returns the number of attempts whose password was verified. */
-  async function looked(
-    guesses: Iterable<readonly [fields: Sent, headers: Sent]>,
+  async function countVerified(
+    guesses: Iterable<readonly [fields: StringMap, headers: StringMap]>,
   ): Promise<number> {
     const before = app.blog.calls.get('authors.verify') ?? 0
     for (const [fields, headers] of guesses) {
@@ -123,7 +123,7 @@ describe('the sign-in rate limit', () => {
   }
 
   test('allows five attempts per account and IP address, regardless of other input', async () => {
-    const count = await looked(
+    const count = await countVerified(
       Array.from({ length: 60 }, (_, n) => [
         { name: n % 2 === 0 ? ' ANA ' : 'ana', next: `/admin?${n}`, password: `guess ${n}` },
         {
@@ -152,25 +152,25 @@ describe('the sign-in rate limit', () => {
   })
 
   test('allows one IP address 30 attempts across accounts, then one every ten seconds', async () => {
-    const spray = function* (count: number): Generator<readonly [Sent, Sent]> {
+    const spray = function* (count: number): Generator<readonly [StringMap, StringMap]> {
       for (let n = 0; n < count; n++) yield [{ name: `name-${n}` }, at('203.0.113.9')]
     }
-    expect(await looked(spray(100))).toBe(loginAddressBurst)
+    expect(await countVerified(spray(100))).toBe(loginAddressBurst)
     app.clock.advance(loginAddressRefillMs)
-    expect(await looked(spray(10))).toBe(1)
+    expect(await countVerified(spray(10))).toBe(1)
   })
 
   test('allows one account 100 attempts across IP addresses, then one every six seconds', async () => {
-    const everywhere = function* (count: number): Generator<readonly [Sent, Sent]> {
+    const everywhere = function* (count: number): Generator<readonly [StringMap, StringMap]> {
       for (let n = 0; n < count; n++) yield [{}, at(`10.${n >> 8}.${n & 255}.1`)]
     }
-    expect(await looked(everywhere(300))).toBe(loginNameBurst)
+    expect(await countVerified(everywhere(300))).toBe(loginNameBurst)
     app.clock.advance(loginNameRefillMs)
-    expect(await looked(everywhere(10))).toBe(1)
+    expect(await countVerified(everywhere(10))).toBe(1)
   })
 
   test('treats an IPv6 /64 as one address', async () => {
-    const count = await looked(
+    const count = await countVerified(
       Array.from({ length: 50 }, (_, n) => [
         {},
         at(`2001:db8:0:1:${n.toString(16)}:${(n * 7).toString(16)}::${n.toString(16)}`),
@@ -180,7 +180,7 @@ describe('the sign-in rate limit', () => {
   })
 
   test('ignores forged X-Forwarded-For entries', async () => {
-    const count = await looked(
+    const count = await countVerified(
       Array.from({ length: 50 }, (_, n) => [{}, at(`10.0.${n}.1, 203.0.113.9`)]),
     )
     expect(count).toBe(loginTries)
@@ -191,7 +191,7 @@ describe('the sign-in rate limit', () => {
     const before = app.blog.calls.get('authors.verify') ?? 0
     for (let n = 0; n < 30; n++) {
       const guess = { old: `guess ${n}`, password: 'some other words', again: 'some other words' }
-      await app.form('/admin/account/password', guess, { ...own, cookie })
+      await app.form('/admin/account/password', guess, { ...sameOrigin, cookie })
     }
     expect((app.blog.calls.get('authors.verify') ?? 0) - before).toBe(loginTries)
   })
@@ -201,18 +201,21 @@ describe('account enumeration', () => {
   test('sign-in responses are identical for existing, closed and unknown accounts', async () => {
     app.blog.addAccount('ben', 'author')
     await app.blog.authors.close('ben', 'operator')
-    const told = async (name: string): Promise<readonly unknown[]> => {
-      const answers: unknown[] = []
+    const collectResponses = async (name: string): Promise<readonly unknown[]> => {
+      const responses: unknown[] = []
       for (let tries = 0; tries <= loginTries; tries++) {
-        const answer = await signIn({ name, password: 'wrong' }, at(`10.1.1.${name.charCodeAt(0)}`))
-        const html = (await answer.text()).replaceAll(`value="${name}"`, '')
-        answers.push([answer.status, [...answer.headers], html])
+        const response = await signIn(
+          { name, password: 'wrong' },
+          at(`10.1.1.${name.charCodeAt(0)}`),
+        )
+        const html = (await response.text()).replaceAll(`value="${name}"`, '')
+        responses.push([response.status, [...response.headers], html])
       }
-      return answers
+      return responses
     }
-    const known = await told('ana')
+    const known = await collectResponses('ana')
     // The names have equal lengths, so `Content-Length` is equal too.
-    for (const name of ['ben', 'zoe', 'a-b']) expect(await told(name)).toEqual(known)
+    for (const name of ['ben', 'zoe', 'a-b']) expect(await collectResponses(name)).toEqual(known)
   })
 
   test('public pages do not expose an author’s email address', async () => {

@@ -11,9 +11,9 @@ import { renderAdminStates } from '../../../support/admin-states.ts'
 import { findLatinText, latinWords } from '../../../support/latin-texts.ts'
 
 /** A pseudo-locale that replaces every Latin letter with a Greek one. */
-function greek(phrases: object): object {
+function greek(messages: object): object {
   return Object.fromEntries(
-    Object.entries(phrases).map(([name, each]: [string, string | object]) => [
+    Object.entries(messages).map(([name, each]: [string, string | object]) => [
       name,
       typeof each === 'string'
         ? each.replace(/(\{\w+:?)|[a-z]/gi, (_sign, gap?: string) => gap ?? 'ω')
@@ -23,10 +23,10 @@ function greek(phrases: object): object {
 }
 
 /** The cached Japanese locale. It is restored afterwards, because other tests share it. */
-const speech = await loadAdminLocale(['ja'], 'UTC')
-const { admin } = speech
-beforeAll(() => void Object.assign(speech, { admin: greek(english.admin) }))
-afterAll(() => void Object.assign(speech, { admin }))
+const locale = await loadAdminLocale(['ja'], 'UTC')
+const { admin } = locale
+beforeAll(() => void Object.assign(locale, { admin: greek(english.admin) }))
+afterAll(() => void Object.assign(locale, { admin }))
 
 /** Test data and proper names, which are not translated. */
 const names = [
@@ -44,7 +44,7 @@ test('no admin page contains hard-coded English', async () => {
   const known = new Set([
     ...names,
     ...latinWords(listed.join(' ')),
-    ...latinWords(JSON.stringify({ ...(await loadCatalogue('ja'))?.words, admin: {} })),
+    ...latinWords(JSON.stringify({ ...(await loadCatalogue('ja'))?.messages, admin: {} })),
   ])
   /** Maps each untranslated text to its page. */
   const found = new Map(

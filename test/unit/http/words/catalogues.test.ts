@@ -13,28 +13,32 @@ import { groupBy } from '../../../../src/kernel/group-by.ts'
 const folder = new URL('../../../../src/http/locales/', import.meta.url)
 
 /** Flattens a catalogue to keys such as `frame.skip`. */
-function phrasesIn(words: object, path = ''): ReadonlyMap<string, string> {
+function flatten(words: object, path = ''): ReadonlyMap<string, string> {
   return new Map(
-    Object.entries(words).flatMap(([name, phrase]: [string, unknown]) =>
-      typeof phrase === 'string'
-        ? [[path + name, phrase] as const]
-        : [...phrasesIn(phrase as object, `${path}${name}.`)],
+    Object.entries(words).flatMap(([name, message]: [string, unknown]) =>
+      typeof message === 'string'
+        ? [[path + name, message] as const]
+        : [...flatten(message as object, `${path}${name}.`)],
     ),
   )
 }
 
-const phrasesOf = (tag: string): ReadonlyMap<string, string> =>
-  phrasesIn(JSON.parse(readFileSync(new URL(`${tag}.json`, folder), 'utf8')) as object)
+const readCatalogue = (tag: string): ReadonlyMap<string, string> =>
+  flatten(JSON.parse(readFileSync(new URL(`${tag}.json`, folder), 'utf8')) as object)
 
-const english = phrasesOf('en')
-const counted = /^(?<name>.+)_(?<form>zero|one|two|few|many|other)$/
+const english = readCatalogue('en')
+const pluralKey = /^(?<name>.+)_(?<form>zero|one|two|few|many|other)$/
 /** `list.posts_one` → `list.posts`. */
-const nameOfForm = (key: string): string => counted.exec(key)?.groups?.['name'] ?? key
+const nameOfForm = (key: string): string => pluralKey.exec(key)?.groups?.['name'] ?? key
 const names = new Set([...english.keys()].map(nameOfForm))
 
 /** Lists a message's placeholders. `{comment:another comment}` becomes `comment:`. */
-const gapsIn = (phrase: string): readonly string[] =>
-  [...new Set(Array.from(phrase.matchAll(/\{(\w+(?::(?=.))?)/g), ([, gap = '']) => gap))].sort()
+const listPlaceholders = (message: string): readonly string[] =>
+  [
+    ...new Set(
+      Array.from(message.matchAll(/\{(\w+(?::(?=.))?)/g), ([, placeholder = '']) => placeholder),
+    ),
+  ].sort()
 
 const counts = Array.from({ length: 1_000 }, (_, count) => count)
 
@@ -44,25 +48,25 @@ test('the catalogue files match the list of supported languages', () => {
 })
 
 describe.each(['en', ...translatedLanguages])('the %s catalogue', (tag) => {
-  const phrases = phrasesOf(tag)
+  const messages = readCatalogue(tag)
   const rules = new Intl.PluralRules(tag)
 
   test('has no keys that English lacks', () => {
-    expect([...phrases.keys()].filter((key) => !names.has(nameOfForm(key)))).toEqual([])
+    expect([...messages.keys()].filter((key) => !names.has(nameOfForm(key)))).toEqual([])
   })
 
   test('has the English placeholders and no surrounding whitespace', () => {
     const countsOf = groupBy(counts.slice(1), (count): string => rules.select(count))
-    for (const [key, phrase] of phrases) {
-      expect([key, phrase.trim()]).toEqual([key, phrase])
-      const { name, form } = counted.exec(key)?.groups ?? {}
-      const all = gapsIn(english.get(name === undefined ? key : `${name}_other`) ?? '')
-      const own = gapsIn(phrase)
+    for (const [key, message] of messages) {
+      expect([key, message.trim()]).toEqual([key, message])
+      const { name, form } = pluralKey.exec(key)?.groups ?? {}
+      const all = listPlaceholders(english.get(name === undefined ? key : `${name}_other`) ?? '')
+      const own = listPlaceholders(message)
       // A plural form that covers at most one number may omit `{count}`.
       const isForOne = form !== undefined && (countsOf.get(form) ?? []).length < 2
       const mayLack = isForOne && !own.includes('count')
-      const gaps = mayLack ? all.filter((gap) => gap !== 'count') : all
-      expect([key, own]).toEqual([key, gaps])
+      const placeholders = mayLack ? all.filter((placeholder) => placeholder !== 'count') : all
+      expect([key, own]).toEqual([key, placeholders])
     }
   })
 
@@ -72,8 +76,8 @@ describe.each(['en', ...translatedLanguages])('the %s catalogue', (tag) => {
     if (!used.has('other')) used.delete('many')
     const needed = [...used.add('other')].sort()
     const forms = new Map<string, string[]>()
-    for (const key of phrases.keys()) {
-      const { name, form } = counted.exec(key)?.groups ?? {}
+    for (const key of messages.keys()) {
+      const { name, form } = pluralKey.exec(key)?.groups ?? {}
       if (name !== undefined && form !== undefined)
         forms.set(name, [...(forms.get(name) ?? []), form])
     }
@@ -87,24 +91,24 @@ describe.each(['en', ...translatedLanguages])('the %s catalogue', (tag) => {
     for (const [key, label] of english) {
       const block = key.replace(/^admin\.settings\.(\w+)\.label$/, 'sidebar.$1')
       if (block !== key && english.get(block) === label) {
-        expect([key, phrases.get(key)]).toEqual([key, phrases.get(block)])
+        expect([key, messages.get(key)]).toEqual([key, messages.get(block)])
       }
     }
   })
 
   test('quotes buttons and menus as they are labelled', () => {
-    for (const [key, phrase] of phrases) {
+    for (const [key, message] of messages) {
       for (const [, quoted] of (english.get(key) ?? '').matchAll(/“([^”{]+)”/g)) {
         const labels = [...english].flatMap(([name, label]) =>
-          label === quoted ? (phrases.get(name) ?? []) : [],
+          label === quoted ? (messages.get(name) ?? []) : [],
         )
-        const isQuoted = labels.length === 0 || labels.some((label) => phrase.includes(label))
-        expect([key, quoted, phrase, isQuoted]).toEqual([key, quoted, phrase, true])
+        const isQuoted = labels.length === 0 || labels.some((label) => message.includes(label))
+        expect([key, quoted, message, isQuoted]).toEqual([key, quoted, message, true])
       }
     }
   })
 
-  const own = new Set([...phrases.keys()].map(nameOfForm))
+  const own = new Set([...messages.keys()].map(nameOfForm))
   const lacking = [...names].filter((name) => !own.has(name))
   test.skipIf(lacking.length > 0)(['translates every message', ...lacking].join(', not '), () => {
     expect(lacking).toEqual([])
@@ -113,9 +117,9 @@ describe.each(['en', ...translatedLanguages])('the %s catalogue', (tag) => {
 
 test('English has a singular form wherever a noun follows the count', () => {
   const hasNoun = /\{count\} (?:\w+ )?\w{3,}s\b/
-  const plain = [...english].filter(([key, phrase]) => {
-    const { name } = counted.exec(key)?.groups ?? {}
-    return hasNoun.test(phrase) && !english.has(`${name}_one`)
+  const plain = [...english].filter(([key, message]) => {
+    const { name } = pluralKey.exec(key)?.groups ?? {}
+    return hasNoun.test(message) && !english.has(`${name}_one`)
   })
   expect(plain).toEqual([])
 })

@@ -22,19 +22,19 @@ describe('the language of a blog', () => {
     ['nn-NO', 'nb'],
     ['sr-Latn', undefined],
     ['la', undefined],
-  ])('%s matches %s', (asked, found) => {
-    expect(matchLanguage(asked, some)).toBe(found)
+  ])('%s matches %s', (requested, found) => {
+    expect(matchLanguage(requested, some)).toBe(found)
   })
 
   test.each(['en', 'en-GB', 'la', 'german!', ''])('“%s” uses the English messages', async (tag) => {
     expect(await loadCatalogue(tag)).toBeUndefined()
-    expect((await loadLocale(tag, 'UTC')).words).toBe(english)
+    expect((await loadLocale(tag, 'UTC')).messages).toBe(english)
   })
 
   test('uses regional date and number formats', async () => {
-    const speech = await loadLocale('de-AT', 'Europe/Vienna')
-    expect(speech.dates.longDate('2018-01-02T23:30:00Z')).toBe('Mittwoch, 3. Jänner 2018')
-    expect(speech.dates.longDate('soon')).toBe('soon')
+    const locale = await loadLocale('de-AT', 'Europe/Vienna')
+    expect(locale.dates.longDate('2018-01-02T23:30:00Z')).toBe('Mittwoch, 3. Jänner 2018')
+    expect(locale.dates.longDate('soon')).toBe('soon')
     expect((await loadLocale('de', 'UTC')).number(1_234)).toBe('1.234')
   })
 
@@ -46,8 +46,11 @@ describe('the language of a blog', () => {
 
 describe('message formatting', () => {
   test('does not interpolate braces in values', () => {
-    const said = fill('{name} to {other}, {archive:archive}', { name: '{other}', other: '$& <b>' })
-    expect(said).toBe('{other} to $& <b>, archive')
+    const result = fill('{name} to {other}, {archive:archive}', {
+      name: '{other}',
+      other: '$& <b>',
+    })
+    expect(result).toBe('{other} to $& <b>, archive')
   })
 
   test('isolates Latin values in right-to-left messages', () => {
@@ -57,9 +60,9 @@ describe('message formatting', () => {
   })
 
   test('selects the plural form for the count', async () => {
-    const speech = await loadLocale('en', 'UTC')
-    const say = (count: number): string => formatPlural(speech, english.list.comments, count)
-    expect([0, 1, 2, 1_234].map(say)).toEqual([
+    const locale = await loadLocale('en', 'UTC')
+    const format = (count: number): string => formatPlural(locale, english.list.comments, count)
+    expect([0, 1, 2, 1_234].map(format)).toEqual([
       '0 comments',
       '1 comment',
       '2 comments',
@@ -69,17 +72,22 @@ describe('message formatting', () => {
 })
 
 test('applies Russian and Polish plural rules', async () => {
-  const say = async (tag: string): Promise<readonly string[]> => {
-    const speech = await loadLocale(tag, 'UTC')
-    return [1, 2, 5, 21].map((count) => formatPlural(speech, speech.words.list.comments, count))
+  const format = async (tag: string): Promise<readonly string[]> => {
+    const locale = await loadLocale(tag, 'UTC')
+    return [1, 2, 5, 21].map((count) => formatPlural(locale, locale.messages.list.comments, count))
   }
-  expect(await say('ru')).toEqual([
+  expect(await format('ru')).toEqual([
     '1 комментарий',
     '2 комментария',
     '5 комментариев',
     '21 комментарий',
   ])
-  expect(await say('pl')).toEqual(['1 komentarz', '2 komentarze', '5 komentarzy', '21 komentarzy'])
+  expect(await format('pl')).toEqual([
+    '1 komentarz',
+    '2 komentarze',
+    '5 komentarzy',
+    '21 komentarzy',
+  ])
 })
 
 test('public scripts bundle their English messages, but not the rest of the locale', () => {

@@ -8,7 +8,7 @@ import { limits } from '../../../src/kernel/limits.ts'
 import { fillSampleBlog } from '../../support/sample-blog.ts'
 import { openTestApp, type TestApp } from '../../support/test-app.ts'
 
-const away = new OperationError('BLOG_UNAVAILABLE', 'no node answers')
+const outage = new OperationError('BLOG_UNAVAILABLE', 'no node answers')
 const unsettled = new OperationError('BLOG_UNSETTLED', 'nodes are away')
 
 let app: TestApp
@@ -42,17 +42,21 @@ const unseen = [
 ]
 
 describe.each([
-  ['unavailable', away],
+  ['unavailable', outage],
   ['unsettled', unsettled],
 ])('while the store is %s', (_state, failure) => {
   test.each(unseen)('%s is an uncacheable 503 with Retry-After', async (path) => {
     app.blog.failure = failure
     for (const method of ['GET', 'HEAD']) {
-      const answer = await app.send(method, path, undefined, { token: '' })
-      expect([method, answer.status, answer.headers.get('retry-after')]).toEqual([method, 503, '5'])
-      expect(answer.headers.get('cache-control')).toContain('no-store')
-      expect(answer.headers.get('etag')).toBeNull()
-      const text = await answer.text()
+      const response = await app.send(method, path, undefined, { token: '' })
+      expect([method, response.status, response.headers.get('retry-after')]).toEqual([
+        method,
+        503,
+        '5',
+      ])
+      expect(response.headers.get('cache-control')).toContain('no-store')
+      expect(response.headers.get('etag')).toBeNull()
+      const text = await response.text()
       if (method === 'GET')
         expect(text).toContain('This page could not be loaded. Try again in a few seconds')
       else expect(text).toBe('')
@@ -64,10 +68,10 @@ describe.each([
     async (method) => {
       app.blog.failure = failure
       for (const headers of [{}, { cookie: 'ringpost_x=1' }]) {
-        const answer = await app.fetch(new Request('https://blog.example/', { method, headers }))
-        expect([answer.status, answer.headers.get('retry-after')]).toEqual([503, '5'])
-        expect(answer.headers.get('cache-control')).toBe('private, no-store')
-        const text = await answer.text()
+        const response = await app.fetch(new Request('https://blog.example/', { method, headers }))
+        expect([response.status, response.headers.get('retry-after')]).toEqual([503, '5'])
+        expect(response.headers.get('cache-control')).toBe('private, no-store')
+        const text = await response.text()
         if (method === 'GET') expect(text).toContain('Posts are temporarily unavailable')
       }
       app.blog.failure = undefined
@@ -80,9 +84,9 @@ describe.each([
     async (path) => {
       const fresh = openTestApp()
       fresh.blog.failure = failure
-      const answer = await fresh.get(path)
-      expect([answer.status, answer.headers.get('retry-after')]).toEqual([503, '5'])
-      expect(answer.headers.get('cache-control')).toContain('no-store')
+      const response = await fresh.get(path)
+      expect([response.status, response.headers.get('retry-after')]).toEqual([503, '5'])
+      expect(response.headers.get('cache-control')).toContain('no-store')
       fresh.blog.failure = undefined
       fresh.clock.advance(pageStaleMs)
       expect((await fresh.get(path)).status).not.toBe(503)
@@ -93,19 +97,19 @@ describe.each([
     const before = await (await app.get('/robots.txt')).text()
     const fresh = openTestApp()
     fresh.blog.failure = failure
-    const answer = await fresh.get('/robots.txt')
-    expect([answer.status, await answer.text()]).toEqual([200, before])
+    const response = await fresh.get('/robots.txt')
+    expect([response.status, await response.text()]).toEqual([200, before])
   })
 
   test.each(['/api/posts', '/api/tags', '/api/tags/riak', '/api/posts/01HZZZZZZZ0000000000000001'])(
     '%s is an uncacheable problem+json response with Retry-After',
     async (path) => {
       app.blog.failure = failure
-      const answer = await app.get(path)
-      expect(answer.status).toBe(503)
-      expect(answer.headers.get('content-type')).toBe('application/problem+json')
-      expect(answer.headers.get('retry-after')).toBe('5')
-      expect(answer.headers.get('cache-control')).toBe('no-store')
+      const response = await app.get(path)
+      expect(response.status).toBe(503)
+      expect(response.headers.get('content-type')).toBe('application/problem+json')
+      expect(response.headers.get('retry-after')).toBe('5')
+      expect(response.headers.get('cache-control')).toBe('no-store')
     },
   )
 
@@ -113,10 +117,10 @@ describe.each([
     const before = await (await app.get('/feed.atom')).text()
     app.blog.failure = failure
     app.clock.advance(pageStaleMs)
-    const answer = await app.get('/feed.atom')
-    expect([answer.status, answer.headers.get('ringpost-stale')]).toEqual([200, '1'])
-    expect(answer.headers.get('cache-control')).toBe('no-cache')
-    expect(await answer.text()).toBe(before)
+    const response = await app.get('/feed.atom')
+    expect([response.status, response.headers.get('ringpost-stale')]).toEqual([200, '1'])
+    expect(response.headers.get('cache-control')).toBe('no-cache')
+    expect(await response.text()).toBe(before)
   })
 
   test('a stale page has a different ETag from the fresh one', async () => {
@@ -143,9 +147,13 @@ describe.each([
       ['/posts/short?reply=x', ''],
       ['/posts/short?comment=held', ''],
     ] as const) {
-      const answer = await app.get(path, cookie === '' ? {} : { cookie })
-      expect([path, answer.status, answer.headers.get('ringpost-stale')]).toEqual([path, 200, '1'])
-      expect(await answer.text()).toContain('The database is temporarily unavailable')
+      const response = await app.get(path, cookie === '' ? {} : { cookie })
+      expect([path, response.status, response.headers.get('ringpost-stale')]).toEqual([
+        path,
+        200,
+        '1',
+      ])
+      expect(await response.text()).toContain('The database is temporarily unavailable')
     }
     const other = await app.get('/posts/node-v8', { cookie: 'ringpost_x=1' })
     expect(other.status).toBe(503)
@@ -159,8 +167,8 @@ describe.each([
     app.blog.failure = failure
     app.clock.advance(pageStaleMs)
     const shown = async (path: string): Promise<[number, string | null]> => {
-      const answer = await app.get(path)
-      return [answer.status, answer.headers.get('ringpost-stale')]
+      const response = await app.get(path)
+      return [response.status, response.headers.get('ringpost-stale')]
     }
     expect(await shown('/posts/short')).toEqual([503, null])
     expect(await shown('/posts/node-v8')).toEqual([200, '1'])
@@ -176,7 +184,7 @@ describe.each([
 
 describe('unreadable layout data', () => {
   test('limits page caching to a second', async () => {
-    app.blog.failing.set('listings.tags', away)
+    app.blog.failing.set('listings.tags', outage)
     const half = await app.get('/posts/short')
     expect(half.status).toBe(200)
     expect(half.headers.get('cache-control')).toBe('public, max-age=1, must-revalidate')
@@ -188,13 +196,13 @@ describe('unreadable layout data', () => {
   })
 
   test('causes a 503 while its settings are unknown', async () => {
-    app.blog.failing.set('settings', away)
+    app.blog.failing.set('settings', outage)
     expect((await app.get('/posts/short')).status).toBe(503)
   })
 
   test('falls back to the last loaded values', async () => {
     await app.get('/posts/short')
-    app.blog.failing.set('settings', away)
+    app.blog.failing.set('settings', outage)
     app.clock.advance(pageStaleMs)
     const page = await app.get('/posts/short')
     expect(await page.text()).toContain('Ring of Keys')
@@ -212,7 +220,7 @@ describe('an incomplete page', () => {
     app.blog.failing.set('comments.ofPost', unsettled)
     app.clock.advance(pageStaleMs)
     await app.get('/posts/short')
-    app.blog.failure = away
+    app.blog.failure = outage
     app.clock.advance(limits.missingPageFreshMs)
     expect((await app.get('/posts/short')).headers.get('ringpost-stale')).toBe('1')
   })
@@ -239,7 +247,10 @@ describe('an empty blog', () => {
 
 test('/about falls back to the settings text while the slug lookup is inconclusive', async () => {
   app.blog.failing.set('posts.bySlug', unsettled)
-  const answer = await app.get('/about')
-  expect([answer.status, answer.headers.get('cache-control')]).toEqual([200, 'private, no-store'])
-  expect(await answer.text()).toContain('I write <strong>programs</strong>')
+  const response = await app.get('/about')
+  expect([response.status, response.headers.get('cache-control')]).toEqual([
+    200,
+    'private, no-store',
+  ])
+  expect(await response.text()).toContain('I write <strong>programs</strong>')
 })

@@ -11,7 +11,7 @@ import { createVirtualClock } from '../../../support/virtual-clock.ts'
 import { gif, png, svg, rotatedJpeg, webp } from '../../../support/image-headers.ts'
 
 const hash = 'ab'.repeat(32)
-const own = `<img src="/media/${hash}/a%20map.png" alt="A map" decoding="async" />`
+const uploadedImage = `<img src="/media/${hash}/a%20map.png" alt="A map" decoding="async" />`
 
 function sizes(bytes: Uint8Array | Error | undefined): {
   readonly put: (html: string) => Promise<{ readonly html: string; readonly isWhole: boolean }>
@@ -23,8 +23,8 @@ function sizes(bytes: Uint8Array | Error | undefined): {
     if (bytes instanceof Error) throw bytes
     return bytes
   }
-  const made = createImageSizer({ media: { beginning }, log: { write: () => undefined } })
-  return { put: (html) => made.put(html), reads: () => reads }
+  const sizer = createImageSizer({ media: { beginning }, log: { write: () => undefined } })
+  return { put: (html) => sizer.put(html), reads: () => reads }
 }
 
 describe('image dimensions', () => {
@@ -46,8 +46,8 @@ describe('image dimensions', () => {
 
   test('are added to the HTML and cached', async () => {
     const { put, reads } = sizes(png)
-    const html = `<p>${own} and ${own}</p>`
-    const sized = own.replace(' alt=', ' width="3" height="2" alt=')
+    const html = `<p>${uploadedImage} and ${uploadedImage}</p>`
+    const sized = uploadedImage.replace(' alt=', ' width="3" height="2" alt=')
     expect(await put(html)).toEqual({ html: `<p>${sized} and ${sized}</p>`, isWhole: true })
     await put(html)
     expect(reads()).toBe(1)
@@ -55,7 +55,7 @@ describe('image dimensions', () => {
 
   test('are not looked up for remote images or those with an explicit size', async () => {
     const { put, reads } = sizes(png)
-    const html = `${own.replace(' alt=', ' width="100" alt=')}<img src="https://e.example/x.png" alt="" />`
+    const html = `${uploadedImage.replace(' alt=', ' width="100" alt=')}<img src="https://e.example/x.png" alt="" />`
     expect(await put(html)).toEqual({ html, isWhole: true })
     expect(reads()).toBe(0)
   })
@@ -63,7 +63,7 @@ describe('image dimensions', () => {
   test('are looked up for at most 100 images per post', async () => {
     const { put, reads } = sizes(png)
     const many = Array.from({ length: 1_000 }, (_, n) =>
-      own.replace(hash, String(n).padStart(64, '0')),
+      uploadedImage.replace(hash, String(n).padStart(64, '0')),
     )
     await put(many.join(''))
     expect(reads()).toBe(imageLookupsMax)

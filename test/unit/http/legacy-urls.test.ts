@@ -21,9 +21,9 @@ describe('legacy URLs', () => {
       { by: 'vilem' },
     )
   })
-  const leads = async (path: string): Promise<string> => {
-    const answer = await app.get(path)
-    return `${answer.status} ${answer.headers.get('location') ?? ''}`.trim()
+  const getRedirect = async (path: string): Promise<string> => {
+    const response = await app.get(path)
+    return `${response.status} ${response.headers.get('location') ?? ''}`.trim()
   }
 
   test.each([
@@ -45,7 +45,7 @@ describe('legacy URLs', () => {
     ['/posts/a%2Fb/', '301 /posts/a%2Fb'],
     ['/posts/a%0D%0Ax:1/', '301 /posts/a%0D%0Ax:1'],
   ])('normalises trailing slashes and capitals: %s', async (path, to) => {
-    expect(await leads(path)).toBe(to)
+    expect(await getRedirect(path)).toBe(to)
   })
 
   test.each([
@@ -58,7 +58,7 @@ describe('legacy URLs', () => {
     for (const title of ['Feed', 'AMP', 'RSS2']) {
       await app.blog.posts.create({ title, status: 'published' }, { by: 'vilem' })
     }
-    expect(await leads(path)).toBe(to)
+    expect(await getRedirect(path)).toBe(to)
   })
 
   test.each([
@@ -70,7 +70,7 @@ describe('legacy URLs', () => {
     ['/posts/everything%E2%80%8B', '301 /posts/everything'],
     ['/posts/...', '404'],
   ])('strips trailing punctuation and spaces: %s', async (path, to) => {
-    expect(await leads(path)).toBe(to)
+    expect(await getRedirect(path)).toBe(to)
   })
 
   test.each([
@@ -105,17 +105,17 @@ describe('legacy URLs', () => {
     ['/blog-feed.xml', '301 /feed.rss'],
     ['/index.php?p=42', '301 /?p=42'],
   ])('redirects another platform’s conventional URL: %s', async (path, to) => {
-    expect(await leads(path)).toBe(to)
+    expect(await getRedirect(path)).toBe(to)
   })
 
   test('redirects legacy queries while the home page is cached', async () => {
     await app.get('/')
-    expect(await leads('/?feed=rss2')).toBe('301 /feed.rss')
-    expect(await leads('/blog')).toBe('301 /')
-    expect(await leads('/blog?format=rss')).toBe('301 /feed.rss')
-    expect(await leads('/?utm_source=a&s=riak')).toBe('301 /search?q=riak')
-    expect(await leads('/?m=201600')).toBe('301 /archive')
-    expect(await leads('/?m=1')).toBe('200')
+    expect(await getRedirect('/?feed=rss2')).toBe('301 /feed.rss')
+    expect(await getRedirect('/blog')).toBe('301 /')
+    expect(await getRedirect('/blog?format=rss')).toBe('301 /feed.rss')
+    expect(await getRedirect('/?utm_source=a&s=riak')).toBe('301 /search?q=riak')
+    expect(await getRedirect('/?m=201600')).toBe('301 /archive')
+    expect(await getRedirect('/?m=1')).toBe('200')
   })
 
   test.each([
@@ -130,7 +130,7 @@ describe('legacy URLs', () => {
     ['/2017/12/everything/feed/', '301 /posts/everything/comments.atom'],
     ['/2016/01/02/short.html/amp/', '301 /posts/moved-here'],
   ])('finds a post by the slug in its old path: %s', async (path, to) => {
-    expect(await leads(path)).toBe(to)
+    expect(await getRedirect(path)).toBe(to)
   })
 
   test('redirects an imported file’s old path', async () => {
@@ -144,15 +144,15 @@ describe('legacy URLs', () => {
     ])
     const old = '/wp-content/uploads/2020/%C3%84%20cat.png'
     for (const path of [old, '/assets/a.png', '/assets/a-300x200.png', '/media/b/c.png'])
-      expect(await leads(path)).toBe(`301 ${mediaPath(file)}`)
-    expect(await leads('/wp-content/uploads/2020/dog.png')).toBe('404')
+      expect(await getRedirect(path)).toBe(`301 ${mediaPath(file)}`)
+    expect(await getRedirect('/wp-content/uploads/2020/dog.png')).toBe('404')
   })
 
   test('prefers imported aliases to guesses', async () => {
-    expect(await leads('/Posts/Old')).toBe('301 /posts/Old')
-    expect(await leads('/blog/feed/')).toBe('301 /posts/moved-here')
-    expect(await leads('/2016/01/02/short.html')).toBe('301 /posts/moved-here')
-    expect(await leads('/2017/12/everything.html')).toBe('301 /posts/everything')
+    expect(await getRedirect('/Posts/Old')).toBe('301 /posts/Old')
+    expect(await getRedirect('/blog/feed/')).toBe('301 /posts/moved-here')
+    expect(await getRedirect('/2016/01/02/short.html')).toBe('301 /posts/moved-here')
+    expect(await getRedirect('/2017/12/everything.html')).toBe('301 /posts/everything')
   })
 
   test.each([
@@ -165,7 +165,7 @@ describe('legacy URLs', () => {
     '/api2/../%2e%2e/etc/passwd',
     '/%ff',
   ])('responds with 404 to %s', async (path) => {
-    expect(await leads(path)).toBe('404')
+    expect(await getRedirect(path)).toBe('404')
   })
 
   test.each([
@@ -182,13 +182,13 @@ describe('legacy URLs', () => {
     '/posts/%0d%0aset-cookie:x/',
     '/tags/%0d%0aset-cookie:x/',
   ])('prevents open redirects and header injection: %s', async (path) => {
-    const answer = await app.get(`https://blog.example${path}`)
-    const location = answer.headers.get('location')
+    const response = await app.get(`https://blog.example${path}`)
+    const location = response.headers.get('location')
     if (location !== null) {
       expect(location).toMatch(/^\/(?![/\\])/)
       expect(new URL(location, 'https://blog.example').host).toBe('blog.example')
     }
-    expect(answer.headers.get('set-cookie')).toBeNull()
+    expect(response.headers.get('set-cookie')).toBeNull()
   })
 
   test('skips the alias lookup for POST requests and /api paths', async () => {

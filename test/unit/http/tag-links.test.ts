@@ -8,7 +8,7 @@ import { withoutEndpoints } from '../../support/crawl-blog.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
 import { realClock } from '../../support/real-clock.ts'
 
-const written = [
+const tagNames = [
   ...['CI/CD', 'C#', 'C++', '50%', 'a?b', '..', '.', '#1', 'naïve café', '🐙', '👩‍💻 code'],
   ...['iOS', 'a%2Fb', '%', 'a//b', '/', 'x/feed.atom', 'feed.atom', 'Q/S-Bahn', 'R&D', '"quoted"'],
   ...["rock 'n' roll", '<b>', 'a\\b', 'Straße', 'İstanbul', '東京', 'a+b', 'a;b=c', 'a,b', '~'],
@@ -52,13 +52,13 @@ describe('tags with special characters', () => {
       config: { publicUrl: site, trustProxy: 0, secret: 'a secret of tests' },
     })
     token = (await blog.tokens.create({ name: 'pen', scope: 'write' })).token
-    const answer = await app.request(`${site}/api/posts`, {
+    const response = await app.request(`${site}/api/posts`, {
       method: 'POST',
       headers: { authorization: `Bearer ${token}`, 'content-type': 'application/json' },
-      body: JSON.stringify({ title: 'Tags', body: 'x', status: 'published', tags: written }),
+      body: JSON.stringify({ title: 'Tags', body: 'x', status: 'published', tags: tagNames }),
     })
-    expect(answer.status).toBe(201)
-    ;({ id } = (await answer.json()) as { id: string })
+    expect(response.status).toBe(201)
+    ;({ id } = (await response.json()) as { id: string })
     // Imported static pages can have tags that no post has.
     const page = { title: 'About', body: 'x', kind: 'page', tags: ['of no post'] } as const
     await blog.posts.create({ ...page, status: 'published' }, { by: 'ann' })
@@ -72,23 +72,23 @@ describe('tags with special characters', () => {
     const seen = new Set(['/', '/tags', '/archive', '/sitemap.xml', '/feed.atom', '/feed.rss'])
     const dead: string[] = []
     for (const path of seen) {
-      const answer = await get(path)
-      if (answer.status !== 200) dead.push(`${path} ${answer.status}`)
-      const text = await answer.text()
-      if (!/html|xml/.test(answer.headers.get('content-type') ?? '')) continue
+      const response = await get(path)
+      if (response.status !== 200) dead.push(`${path} ${response.status}`)
+      const text = await response.text()
+      if (!/html|xml/.test(response.headers.get('content-type') ?? '')) continue
       for (const link of linksIn(text, path)) seen.add(link)
     }
     expect(dead).toEqual([])
     // Each tag has a page, and three feeds.
     expect([...seen].filter((path) => path.startsWith('/tags/')).length).toBeGreaterThanOrEqual(
-      written.length * 4,
+      tagNames.length * 4,
     )
   }, 60_000)
 
   test('are displayed as written, and the API finds them by name and by key', async () => {
-    const answer = await get('/api/tags')
-    const { tags } = (await answer.json()) as { tags: readonly TagCount[] }
-    expect(tags.map(({ name }) => name).sort()).toEqual([...written].sort())
+    const response = await get('/api/tags')
+    const { tags } = (await response.json()) as { tags: readonly TagCount[] }
+    expect(tags.map(({ name }) => name).sort()).toEqual([...tagNames].sort())
     for (const { tag, name } of tags) {
       for (const spelling of [tag, name]) {
         // Clients normalise dot segments away.
@@ -101,7 +101,7 @@ describe('tags with special characters', () => {
     expect(post['tags']).toEqual(tags.map(({ tag }) => tag))
     expect(post['tagNames']).toEqual(tags.map(({ name }) => name))
     const home = decoded(await (await get('/')).text())
-    for (const name of written) expect(home).toContain(`>${name}</a>`)
+    for (const name of tagNames) expect(home).toContain(`>${name}</a>`)
   })
 
   test('resolve from other platforms’ spellings of their URLs', async () => {

@@ -9,16 +9,16 @@ import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { sentForm } from '../../support/sent-form.ts'
 import { createBlogServer, writerAt, type Server } from '../../support/writers.ts'
 
-let isIndexAway: boolean
+let areQueriesFailing: boolean
 let blogs: readonly [Blog, Blog]
 let other: Server
 let comment: CommentView
 
 beforeEach(async () => {
-  isIndexAway = false
+  areQueriesFailing = false
   const riak = interceptRiak(memoryRiak(), {
     beforeQuery: () => {
-      if (isIndexAway) throw new OperationError('BLOG_TIMEOUT', 'a node does not answer')
+      if (areQueriesFailing) throw new OperationError('BLOG_TIMEOUT', 'a node does not answer')
     },
   })
   blogs = [await blogOn(riak), await blogOn(riak)]
@@ -36,18 +36,18 @@ test('the moderation form works on another server while index queries fail', asy
   const html = await (await moderator.get('/admin/comments')).text()
   const value = /name="one" value="(approved [^"]+)"/.exec(html)?.[1] ?? ''
   const form = sentForm(html, 'class="queue"', { button: ['one', value] })
-  isIndexAway = true
+  areQueriesFailing = true
   await moderator.at(other).post('/admin/comments', form)
   expect(await statusNow()).toBe('approved')
 })
 
 test('moderating through the API with a postId works while index queries fail', async () => {
   const { token } = await blogs[1].tokens.create({ name: 'program', scope: 'write' })
-  isIndexAway = true
-  const answer = await other.request(`/api/comments/${comment.id}?postId=${comment.postId}`, {
+  areQueriesFailing = true
+  const response = await other.request(`/api/comments/${comment.id}?postId=${comment.postId}`, {
     method: 'PATCH',
     headers: { authorization: `Bearer ${token}`, 'content-type': 'application/json' },
     body: JSON.stringify({ status: 'spam' }),
   })
-  expect([answer.status, await statusNow()]).toEqual([200, 'spam'])
+  expect([response.status, await statusNow()]).toEqual([200, 'spam'])
 })

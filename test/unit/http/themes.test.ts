@@ -33,15 +33,21 @@ const shared = (scheme: (typeof schemes)[number]): readonly string[] => {
   })
 }
 
-async function shown(look: ThemeSettings, path = '/'): Promise<{ html: string; policy: string }> {
+async function renderWithTheme(
+  look: ThemeSettings,
+  path = '/',
+): Promise<{ html: string; policy: string }> {
   const app = openTestApp()
   await app.blog.posts.create(
     { title: 'Boats', body: '![A boat](/boat.png)\n\nThey float.', status: 'published' },
     { by: 'ann' },
   )
   app.blog.site_settings = { ...app.blog.site_settings, look }
-  const answer = await app.get(path)
-  return { html: await answer.text(), policy: answer.headers.get('content-security-policy') ?? '' }
+  const response = await app.get(path)
+  return {
+    html: await response.text(),
+    policy: response.headers.get('content-security-policy') ?? '',
+  }
 }
 
 describe('theme colours', () => {
@@ -76,7 +82,7 @@ describe('a themed page', () => {
   test('allows its stylesheet by hash for every preset and font pair', async () => {
     for (const preset of presetNames) {
       for (const fonts of ['', deviceFonts, ...fontNames]) {
-        const { html, policy } = await shown({ preset, fonts, css: 'h1 { color: red }' })
+        const { html, policy } = await renderWithTheme({ preset, fonts, css: 'h1 { color: red }' })
         const style = /<style>(.*?)<\/style>/s.exec(html)?.[1] ?? ''
         const hash = createHash('sha256').update(style).digest('base64')
         expect(policy).toContain(`style-src 'sha256-${hash}'`)
@@ -87,27 +93,27 @@ describe('a themed page', () => {
   })
 
   test('uses the base stylesheet with default settings', async () => {
-    const { html } = await shown({})
+    const { html } = await renderWithTheme({})
     expect(html).toContain(loadAssets().inlineStyle.element)
-    expect((await shown({ preset: 'quiet', home: 'full', accent: '' })).html).toBe(html)
+    expect((await renderWithTheme({ preset: 'quiet', home: 'full', accent: '' })).html).toBe(html)
   })
 
   test('loads immutable, self-hosted fonts', async () => {
     const app = openTestApp()
-    const { html } = await shown({ fonts: 'book' })
+    const { html } = await renderWithTheme({ fonts: 'book' })
     const paths = [...html.matchAll(/url\((\/assets\/[^)]+)\)/g)].map(([, path = '']) => path)
     expect(paths.length).toBeGreaterThan(3)
     for (const path of paths) {
-      const answer = await app.get(path)
-      expect([answer.status, answer.headers.get('content-type')]).toEqual([200, 'font/woff2'])
-      expect(answer.headers.get('cache-control')).toContain('immutable')
+      const response = await app.get(path)
+      expect([response.status, response.headers.get('content-type')]).toEqual([200, 'font/woff2'])
+      expect(response.headers.get('cache-control')).toContain('immutable')
     }
   })
 
   test('escapes custom CSS so that it cannot close the style element', async () => {
     const css =
       'a::after { content: "</style><script>x</script><!--visitor-->/>" } @media (width <40em) {}'
-    const { html } = await shown({ css })
+    const { html } = await renderWithTheme({ css })
     expect(html.match(/<\/style>/g)).toHaveLength(1)
     expect(html).not.toContain('<script>x')
     expect(html).toContain('(width <40em)')
@@ -115,7 +121,7 @@ describe('a themed page', () => {
   })
 
   test('applies the order, titles and visibility of sidebar blocks and menu entries', async () => {
-    const { html } = await shown({
+    const { html } = await renderWithTheme({
       blocks: [
         { id: 'stuff', title: 'My tools' },
         { id: 'about' },
@@ -139,13 +145,13 @@ describe('a themed page', () => {
 
   test('uses the custom logo, icon and default social image', async () => {
     const look = { logo: '/media/l.svg', icon: '/media/i.png', card: '/media/c.png' }
-    const { html } = await shown(look)
+    const { html } = await renderWithTheme(look)
     expect(html).toContain(
       '<a href="/"><img class="logo" src="/media/l.svg" alt="Ring of Keys"></a>',
     )
     expect(html).toContain('<link rel="icon" href="/media/i.png">')
     expect(html).toContain('property="og:image" content="https://blog.example/media/c.png"')
-    const post = await shown(look, '/posts/boats')
+    const post = await renderWithTheme(look, '/posts/boats')
     expect(post.html).toContain('property="og:image" content="https://blog.example/boat.png"')
   })
 
@@ -170,7 +176,7 @@ describe('a themed page', () => {
     ],
     ['list', ['<ol class="entries">', '>Boats</a>'], '<img src="/boat.png"'],
   ])('renders the home page in the %s layout', async (home, has, hasNot) => {
-    const { html } = await shown({ home })
+    const { html } = await renderWithTheme({ home })
     for (const part of has) expect(html).toContain(part)
     expect(html).not.toContain(hasNot)
   })
@@ -183,11 +189,11 @@ test.each([
   ['![A boat](/boat.png)\n\n![A ship](/ship.png)', true],
 ])(
   'an excerpt has "Continue reading" only if the post has more content: %#',
-  async (body, goesOn) => {
+  async (body, hasMore) => {
     const app = openTestApp()
     await app.blog.changeSettings({ look: { home: 'excerpts' } }, 'ann')
     await app.blog.posts.create({ title: 'Boats', body, status: 'published' }, { by: 'ann' })
-    expect((await (await app.get('/')).text()).includes('Continue reading')).toBe(goesOn)
+    expect((await (await app.get('/')).text()).includes('Continue reading')).toBe(hasMore)
   },
 )
 

@@ -101,9 +101,9 @@ describe('embeds in a post', () => {
     await app.blog.changeSettings({ language: 'de' }, 'ann')
     const body = 'See:\n\nhttps://bsky.app/profile/ann.example/post/3kabc'
     await app.blog.posts.create({ title: 'Seen', body, status: 'published' }, { by: 'ann' })
-    const answer = await app.get('/posts/seen')
-    expect(await answer.text()).toContain('data-card="post">Beitrag von @ann.example</a>')
-    expect(answer.headers.get('content-security-policy')).not.toContain('frame-src')
+    const response = await app.get('/posts/seen')
+    expect(await response.text()).toContain('data-card="post">Beitrag von @ann.example</a>')
+    expect(response.headers.get('content-security-policy')).not.toContain('frame-src')
   })
 
   test('URLs in sentences, code and comments are not embedded', () => {

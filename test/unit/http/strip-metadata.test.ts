@@ -47,8 +47,8 @@ async function stored(
   return (headers = {}) => app.get(`/media/${file.hash}/a`, headers)
 }
 
-const textOf = async (answer: Response): Promise<string> =>
-  Buffer.from(await answer.arrayBuffer()).toString('latin1')
+const readText = async (response: Response): Promise<string> =>
+  Buffer.from(await response.arrayBuffer()).toString('latin1')
 
 describe('metadata stripping', () => {
   test.each(files)(
@@ -56,18 +56,18 @@ describe('metadata stripping', () => {
     async (_what, bytes, shown) => {
       expect(bytes.toString('latin1')).toContain(secret)
       const get = await stored(bytes)
-      const answer = await get()
-      const text = await textOf(answer)
+      const response = await get()
+      const text = await readText(response)
       for (const word of [secret, 'Solveig', 'xmpmeta']) expect(text).not.toContain(word)
       for (const word of shown) expect(text).toContain(word)
       expect(text).toHaveLength(bytes.length)
-      expect(answer.headers.get('content-length')).toBe(String(bytes.length))
+      expect(response.headers.get('content-length')).toBe(String(bytes.length))
     },
   )
 
   test.each(files)('gives consistent range responses for %s', async (_what, bytes) => {
     const get = await stored(bytes)
-    const whole = await textOf(await get())
+    const whole = await readText(await get())
     for (const [start, end] of [
       [0, 40],
       [35, 90],
@@ -75,7 +75,7 @@ describe('metadata stripping', () => {
     ] as const) {
       const part = await get({ range: `bytes=${start}-${end}` })
       expect(part.status).toBe(206)
-      expect(await textOf(part)).toBe(whole.slice(start, end + 1))
+      expect(await readText(part)).toBe(whole.slice(start, end + 1))
     }
   })
 
@@ -84,14 +84,14 @@ describe('metadata stripping', () => {
     ['a PNG', pngWithMetadata(Buffer.from(png), 6)],
     ['a WebP', webpWithMetadata(webp, 6, { width: 4, height: 3 })],
   ])('keeps only the orientation of %s', async (_what, bytes) => {
-    const text = await textOf(await (await stored(bytes))())
+    const text = await readText(await (await stored(bytes))())
     expect(text).toContain('II*\0\x08\0\0\0\x01\0\x12\x01\x03\0\x01\0\0\0\x06\0')
     expect(text).not.toContain('Solveig')
   })
 
   test('leaves a file without metadata unchanged', async () => {
     for (const bytes of [jpeg, Buffer.from(png), webp, Buffer.from(gif.subarray(0, 20))]) {
-      expect(await textOf(await (await stored(bytes))())).toBe(bytes.toString('latin1'))
+      expect(await readText(await (await stored(bytes))())).toBe(bytes.toString('latin1'))
     }
   })
 
@@ -106,7 +106,7 @@ describe('metadata stripping', () => {
       Buffer.concat([latin1('RIFF\xff\xff\0\0WEBPEXIF\xff\xff\0\0'), exif(3)]),
     ]
     for (const bytes of broken) {
-      expect(await textOf(await (await stored(bytes))())).not.toContain('Solveig')
+      expect(await readText(await (await stored(bytes))())).not.toContain('Solveig')
     }
   })
 

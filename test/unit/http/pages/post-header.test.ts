@@ -12,7 +12,7 @@ async function articleAt(app: TestApp, slug: string): Promise<string> {
   return /<article class="post .*?<\/article>/s.exec(html)?.[0] ?? ''
 }
 
-async function articleOf(input: PostInput): Promise<string> {
+async function renderArticle(input: PostInput): Promise<string> {
   const app = openTestApp()
   await publish(app, { slug: 'tides', ...input })
   return articleAt(app, 'tides')
@@ -21,29 +21,29 @@ async function articleOf(input: PostInput): Promise<string> {
 describe('a post’s header and footer', () => {
   test('show the summary unless the body begins with it', async () => {
     const body = 'The sea *comes* twice a day, and goes as often.'
-    expect(await articleOf({ body, summary: 'On <b>water</b>' })).toContain(
+    expect(await renderArticle({ body, summary: 'On <b>water</b>' })).toContain(
       '<p class="standfirst p-summary" dir="auto">On &lt;b&gt;water&lt;/b&gt;</p>',
     )
     for (const summary of ['', 'The sea comes twice a day …', 'Tides']) {
-      expect(await articleOf({ body, summary })).not.toContain('standfirst')
+      expect(await renderArticle({ body, summary })).not.toContain('standfirst')
     }
   })
 
   test('show the reading time of longer posts, including CJK text', async () => {
-    expect(await articleOf({ body: 'ebb and flow '.repeat(310) })).toContain('· 4 min read<')
-    expect(await articleOf({ body: '潮起潮落'.repeat(350) })).toContain('· 3 min read<')
-    expect(await articleOf({ body: 'Ebb and flow.' })).not.toContain('min read')
+    expect(await renderArticle({ body: 'ebb and flow '.repeat(310) })).toContain('· 4 min read<')
+    expect(await renderArticle({ body: '潮起潮落'.repeat(350) })).toContain('· 3 min read<')
+    expect(await renderArticle({ body: 'Ebb and flow.' })).not.toContain('min read')
   })
 
   test('use a plain mailto link for sharing', async () => {
-    expect(await articleOf({ title: 'Ebb & flow+' })).toContain(
+    expect(await renderArticle({ title: 'Ebb & flow+' })).toContain(
       'href="mailto:?subject=Ebb%20%26%20flow%2B&amp;body=https%3A%2F%2Fblog.example%2Fposts%2Ftides"',
     )
   })
 
   test('have microformats for the author, date and reply target', async () => {
     const body = '↩ [a](<https://a.example/>)\n\nSo it is.\n\n★ [b](https://b.example/)'
-    const article = await articleOf({ body, author: 'Ann' })
+    const article = await renderArticle({ body, author: 'Ann' })
     const properties = article.match(/(?<=class="[^"]*)\b(?:h|p|u|e|dt)-[a-z-]+/g) ?? []
     expect(properties.join(' ')).toBe(
       'h-entry p-name dt-published p-author h-card u-url e-content u-in-reply-to',

@@ -18,7 +18,7 @@ let here: Blog
 let elsewhere: Blog
 let app: BlogApp
 let postId: string
-let ask: (path: string) => Promise<string>
+let sendRequest: (path: string) => Promise<string>
 
 beforeEach(async () => {
   clock = createVirtualClock()
@@ -27,10 +27,10 @@ beforeEach(async () => {
   here = await blogOn(riak, { clock, log })
   elsewhere = await blogOn(riak, { clock, log })
   app = createApp({ blog: here, clock, log, config })
-  ask = async (path) => {
-    const answer = await app.request(path, { headers: { cookie: 'ringpost_test=1' } })
-    expect(answer.status).toBe(200)
-    return answer.text()
+  sendRequest = async (path) => {
+    const response = await app.request(path, { headers: { cookie: 'ringpost_test=1' } })
+    expect(response.status).toBe(200)
+    return response.text()
   }
   const input = { title: 'Talk', slug: 'talk', body: 'First text', status: 'published' } as const
   postId = (await here.posts.create(input, { by: 'ann' })).post.id
@@ -47,10 +47,10 @@ describe('a page for a visitor with a cookie', () => {
       ['/', 2],
       ['/posts/talk', 5],
     ] as const) {
-      const first = await ask(path)
+      const first = await sendRequest(path)
       let again = ''
       const reads = await requests(riak, async () => {
-        again = await ask(path)
+        again = await sendRequest(path)
       })
       expect([path, reads]).toEqual([path, most])
       expect(again).toBe(first)
@@ -59,37 +59,37 @@ describe('a page for a visitor with a cookie', () => {
 
   test('immediately shows a save from any server', async () => {
     for (const blog of [here, elsewhere]) {
-      for (const path of ['/', '/posts/talk']) await ask(path)
+      for (const path of ['/', '/posts/talk']) await sendRequest(path)
       const text = blog === here ? 'Saved here' : 'Saved elsewhere'
       await save(blog, text)
       await blog.settle()
-      for (const path of ['/', '/posts/talk']) expect(await ask(path)).toContain(text)
+      for (const path of ['/', '/posts/talk']) expect(await sendRequest(path)).toContain(text)
       clock.advance(limits.listingLagMs)
     }
   })
 
   test('shows a new comment immediately and updates the count within seconds', async () => {
-    for (const path of ['/', '/posts/talk']) await ask(path)
+    for (const path of ['/', '/posts/talk']) await sendRequest(path)
     await elsewhere.comments.add(
       postId,
       { author: 'Ada', body: 'Well said' },
       { verdict: 'approved' },
     )
     await elsewhere.settle()
-    expect(await ask('/posts/talk')).toContain('Well said')
+    expect(await sendRequest('/posts/talk')).toContain('Well said')
     clock.advance(limits.pageFreshMs)
-    expect(await ask('/')).toContain('1 comment')
+    expect(await sendRequest('/')).toContain('1 comment')
   })
 
   test('finds a post whose slug changed on another server', async () => {
-    await ask('/posts/talk')
+    await sendRequest('/posts/talk')
     await elsewhere.posts.save(
       postId,
       { slug: 'old-talk' },
       { ifMatch: '*', mode: 'change', by: 'ann' },
     )
     await elsewhere.settle()
-    expect(await ask('/posts/old-talk')).toContain('First text')
+    expect(await sendRequest('/posts/old-talk')).toContain('First text')
   })
 
   test('reuses its compressed body while it is unchanged', async () => {
@@ -101,13 +101,13 @@ describe('a page for a visitor with a cookie', () => {
   })
 
   test('omits a post that another server unpublished', async () => {
-    await ask('/')
+    await sendRequest('/')
     await elsewhere.posts.save(
       postId,
       { status: 'draft' },
       { ifMatch: '*', mode: 'change', by: 'ann' },
     )
     await elsewhere.settle()
-    expect(await ask('/')).not.toContain('First text')
+    expect(await sendRequest('/')).not.toContain('First text')
   })
 })

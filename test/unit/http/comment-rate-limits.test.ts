@@ -48,10 +48,10 @@ describe('preview rate limit', () => {
       expect([n, shown.status]).toEqual([n, 200])
     }
     for (const where of ['edit', 'new'] as const) {
-      const refused = await preview('192.0.2.1', where)
-      expect([where, refused.status]).toEqual([where, 429])
-      expect(refused.headers.get('retry-after')).toBe(String(previewRefillMs / 1_000))
-      const html = await refused.text()
+      const rejected = await preview('192.0.2.1', where)
+      expect([where, rejected.status]).toEqual([where, 429])
+      expect(rejected.headers.get('retry-after')).toBe(String(previewRefillMs / 1_000))
+      const html = await rejected.text()
       expect(html).toContain('Too many previews from your IP address. Try again in 3 seconds.')
       expect(html).toContain(
         where === 'edit' ? '>Now *new*</textarea>' : '>First &amp; *best*</textarea>',
@@ -83,9 +83,9 @@ describe('comment rate limit', () => {
       const sent = await app.form(path, { ticket, ...typed, body }, from('192.0.2.1'))
       expect(sent.status).toBe(303)
     }
-    const refused = await app.form(path, { ticket, ...typed, body: 'more' }, from('192.0.2.1'))
-    expect(refused.status).toBe(429)
-    expect(refused.headers.get('retry-after')).toMatch(/^\d+$/)
+    const rejected = await app.form(path, { ticket, ...typed, body: 'more' }, from('192.0.2.1'))
+    expect(rejected.status).toBe(429)
+    expect(rejected.headers.get('retry-after')).toMatch(/^\d+$/)
     const lost = await app.form('/posts/nowhere/comments', typed, from('192.0.2.1'))
     expect(lost.status).toBe(404)
   })
@@ -96,8 +96,12 @@ describe('editing a comment', () => {
     const { edit, cookie } = await sendOwn()
     const id = /comments\/(\w+)\/edit/.exec(edit)?.[1] ?? ''
     await app.blog.comments.moderate(id, 'deleted', 'ann')
-    const refused = await app.form(edit, { body: 'Two <hours> of work' }, from('192.0.2.9', cookie))
-    expect(refused.status).toBe(410)
-    expect(await refused.text()).toContain('Two &lt;hours&gt; of work</textarea>')
+    const rejected = await app.form(
+      edit,
+      { body: 'Two <hours> of work' },
+      from('192.0.2.9', cookie),
+    )
+    expect(rejected.status).toBe(410)
+    expect(await rejected.text()).toContain('Two &lt;hours&gt; of work</textarea>')
   })
 })

@@ -32,7 +32,7 @@ test('no public page of a Japanese blog contains hard-coded English', async () =
   const pages = await renderPublicStates('ja')
   const known = new Set([
     ...names,
-    ...latinWords(JSON.stringify({ ...(await loadCatalogue('ja'))?.words, admin: {} })),
+    ...latinWords(JSON.stringify({ ...(await loadCatalogue('ja'))?.messages, admin: {} })),
   ])
   /** Maps each untranslated text to its page. */
   const found = new Map(

@@ -36,7 +36,7 @@ async function publish(title: string, body = `Words of ${title}.`): Promise<stri
   return post.id
 }
 
-const take = (name: string, post: string): Promise<string> =>
+const crosspost = (name: string, post: string): Promise<string> =>
   addFromLibrary(server, name, { site: 'blog', post })
 
 describe('a crosspost', () => {
@@ -50,7 +50,7 @@ describe('a crosspost', () => {
     expect(library.text).toContain('Cross-post')
     expect(await findHtmlErrors(library.text)).toEqual([])
 
-    await take('garden', post)
+    await crosspost('garden', post)
     const page = await garden.read('/posts/roses')
     expect(page.status).toBe(200)
     expect(page.text).toContain('Red ones.')
@@ -74,8 +74,8 @@ describe('a crosspost', () => {
 
   test('follows edits to the original but keeps a local title, summary and tags', async () => {
     const post = await publish('Roses')
-    const inGarden = await take('garden', post)
-    await take('kitchen', post)
+    const inGarden = await crosspost('garden', post)
+    await crosspost('kitchen', post)
     const form = { title: 'Our roses', summary: 'Of ours.', tags: 'Flowers', do: 'keep' }
     const { revision: was } = (await garden.blog.posts.read(inGarden))!
     const saved = await sendAs('ada', garden, `/admin/library/${inGarden}`, { ...form, was })
@@ -96,13 +96,13 @@ describe('a crosspost', () => {
   })
 
   test('keeps the form’s base revision after a validation error', async () => {
-    const id = await take('garden', await publish('Roses'))
+    const id = await crosspost('garden', await publish('Roses'))
     const { revision: was } = (await garden.blog.posts.read(id))!
     await save(garden, id, { summary: 'By somebody else.' })
     const form = { title: 'x'.repeat(301), summary: 'Of ours.', tags: '', do: 'keep', was }
-    const refused = await sendAs('ada', garden, `/admin/library/${id}`, form)
-    expect(refused.status).toBe(422)
-    expect(await refused.text()).toContain(`name="was" value="${was}"`)
+    const rejected = await sendAs('ada', garden, `/admin/library/${id}`, form)
+    expect(rejected.status).toBe(422)
+    expect(await rejected.text()).toContain(`name="was" value="${was}"`)
   })
 
   test('shows custom fields even if the site lacks the content type', async () => {
@@ -114,7 +114,7 @@ describe('a crosspost', () => {
     await home.blog.changeSettings({ kinds: [kind] }, 'ada')
     const post = await publish('Soup')
     await save(home, post, { type: 'recipe', data: { makes: 'Four plates' } })
-    await take('garden', post)
+    await crosspost('garden', post)
     expect((await garden.read('/posts/soup')).text).toMatch(/Makes.*Four plates/)
     expect((await garden.read('/feed.atom')).text).toContain('Four plates')
   })
@@ -122,7 +122,7 @@ describe('a crosspost', () => {
   test('disappears when the original is withdrawn and returns when it is republished', async () => {
     const post = await publish('Roses')
     await publish('Tulips')
-    await take('garden', post)
+    await crosspost('garden', post)
     const pages = ['/', '/tags/rosa', '/feed.atom', '/feed.rss', '/archive']
     for (const path of pages) await garden.read(path)
     await save(home, post, { status: 'deleted', withdrawn: new Date().toISOString() })
@@ -138,7 +138,7 @@ describe('a crosspost', () => {
 
   test('is a 410 if the original is erased and a 404 if its site is removed', async () => {
     const post = await publish('Roses')
-    await take('garden', post)
+    await crosspost('garden', post)
     await home.blog.erasures.erase({ kind: 'post', id: post }, 'ada')
     expect((await garden.read('/posts/roses')).status).toBe(410)
 
@@ -160,7 +160,7 @@ describe('a crosspost', () => {
     expect(await tried(garden, 'blog', post)).toBe(404)
     await signIn(home, 'bob')
     expect(await tried(garden, 'blog', draft.post.id)).toBe(404)
-    const carried = await take('garden', post)
+    const carried = await crosspost('garden', post)
     await signIn(garden, 'bob')
     expect(await tried(kitchen, 'garden', carried)).toBe(404)
     // Looking up a crosspost's URL finds the original.
@@ -175,7 +175,7 @@ describe('a crosspost', () => {
     server = await severalSites(interceptRiak(memoryRiak(), hooks), ['garden'])
     home = server.site('blog')
     const post = await publish('Roses')
-    await take('garden', post)
+    await crosspost('garden', post)
     const own = { title: 'Own', status: 'published' as const }
     await server.site('garden').blog.posts.create(own, { by: 'ada' })
     await server.site('garden').blog.settle()
@@ -222,7 +222,7 @@ describe('a crosspost', () => {
 
   test('survives export and import', async () => {
     const post = await publish('Roses')
-    await take('garden', post)
+    await crosspost('garden', post)
     const folder = exportsFolder()
     onTestFinished(folder.remove)
     const place = folder.at('garden')
@@ -246,7 +246,7 @@ describe('a crosspost', () => {
       server = await severalSites(riak, names, { clock })
       home = server.site('blog')
       const posts = [await publish('Roses'), await publish('Tulips')]
-      for (const name of names) for (const post of posts) await take(name, post)
+      for (const name of names) for (const post of posts) await crosspost(name, post)
       const ofPages: number[] = []
       for (const path of ['/posts/roses', '/', '/tags/rosa', '/feed.atom']) {
         const fresh = await server.restarted('s1')

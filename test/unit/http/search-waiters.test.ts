@@ -4,30 +4,30 @@ import { SearchWaiters } from '../../../src/http/routes/search-routes.tsx'
 
 describe('SearchWaiters', () => {
   test('aborts a search once all its clients have disconnected', () => {
-    const askers = new SearchWaiters()
+    const waiters = new SearchWaiters()
     const [ann, bob] = [new AbortController(), new AbortController()]
-    const { signal } = askers.join('otter', ann.signal)
-    expect(askers.join('otter', bob.signal).signal).toBe(signal)
+    const { signal } = waiters.join('otter', ann.signal)
+    expect(waiters.join('otter', bob.signal).signal).toBe(signal)
     ann.abort()
     expect(signal.aborted).toBe(false)
     bob.abort()
     expect(signal.aborted).toBe(true)
-    expect(askers.join('otter', new AbortController().signal).signal.aborted).toBe(false)
+    expect(waiters.join('otter', new AbortController().signal).signal.aborted).toBe(false)
   })
 
   test('does not abort other searches', () => {
-    const askers = new SearchWaiters()
+    const waiters = new SearchWaiters()
     const ann = new AbortController()
-    const { signal } = askers.join('heron', new AbortController().signal)
-    askers.join('otter', ann.signal)
+    const { signal } = waiters.join('heron', new AbortController().signal)
+    waiters.join('otter', ann.signal)
     ann.abort()
     expect(signal.aborted).toBe(false)
   })
 
   test('does not abort if a client disconnects after its response', () => {
-    const askers = new SearchWaiters()
+    const waiters = new SearchWaiters()
     const ann = new AbortController()
-    const { signal, leave } = askers.join('otter', ann.signal)
+    const { signal, leave } = waiters.join('otter', ann.signal)
     leave()
     ann.abort()
     expect(signal.aborted).toBe(false)

@@ -18,7 +18,11 @@ beforeEach(async () => {
 })
 
 /** @returns the JSON-LD nodes for the post and its subject. */
-async function thingsOf(type: string, data: PostData, author = 'Ida'): Promise<readonly object[]> {
+async function renderJsonLd(
+  type: string,
+  data: PostData,
+  author = 'Ida',
+): Promise<readonly object[]> {
   const input = {
     title: 'Rye',
     slug: 'rye',
@@ -36,7 +40,7 @@ async function thingsOf(type: string, data: PostData, author = 'Ida'): Promise<r
 
 test('a review gives the reviewed item a schema.org type', async () => {
   const data = { itemReviewed: 'The Mill', itemType: 'A film', reviewRating: 4 }
-  const [, review] = await thingsOf('review', data)
+  const [, review] = await renderJsonLd('review', data)
   expect(review).toMatchObject({
     '@type': 'Review',
     author: { '@type': 'Person', name: 'Ida' },
@@ -48,7 +52,7 @@ test('a review gives the reviewed item a schema.org type', async () => {
 
 test('a product review is nested inside its Product', async () => {
   const data = { itemReviewed: 'Oven 3', itemType: 'A product', reviewRating: 2 }
-  const [, product] = await thingsOf('review', data)
+  const [, product] = await renderJsonLd('review', data)
   expect(product).toMatchObject({
     '@type': 'Product',
     name: 'Oven 3',
@@ -58,13 +62,13 @@ test('a product review is nested inside its Product', async () => {
 })
 
 test('a post without an author is attributed to the site', async () => {
-  const things = await thingsOf('review', { itemReviewed: 'The Mill', reviewRating: 4 }, '')
+  const things = await renderJsonLd('review', { itemReviewed: 'The Mill', reviewRating: 4 }, '')
   const blog = { '@type': 'Organization', name: 'Crumbs' }
   expect(things).toMatchObject([{ author: blog }, { author: blog }])
 })
 
 test('a JobPosting has the full description, country and schema.org employment type', async () => {
-  const [, job] = await thingsOf('job', {
+  const [, job] = await renderJsonLd('job', {
     hiringOrganization: 'Oven Ltd',
     jobLocation: 'Graz',
     addressCountry: 'Austria',
@@ -85,7 +89,7 @@ test('a JobPosting has the full description, country and schema.org employment t
 
 test('a remote job has an applicant country and no location', async () => {
   const data = { hiringOrganization: 'Oven Ltd', addressCountry: 'Austria', jobLocationType: true }
-  const [, job] = await thingsOf('job', data)
+  const [, job] = await renderJsonLd('job', data)
   expect(job).toMatchObject({
     jobLocationType: 'TELECOMMUTE',
     applicantLocationRequirements: { '@type': 'Country', name: 'Austria' },
@@ -94,13 +98,16 @@ test('a remote job has an applicant country and no location', async () => {
 })
 
 test('a remote job without a country omits the location requirement', async () => {
-  const [, job] = await thingsOf('job', { hiringOrganization: 'Oven Ltd', jobLocationType: true })
+  const [, job] = await renderJsonLd('job', {
+    hiringOrganization: 'Oven Ltd',
+    jobLocationType: true,
+  })
   expect(job).toHaveProperty('jobLocationType', 'TELECOMMUTE')
   expect(job).not.toHaveProperty('applicantLocationRequirements')
 })
 
 test('an event has an address', async () => {
-  const [, event] = await thingsOf('event', {
+  const [, event] = await renderJsonLd('event', {
     startDate: '2031-05-17T18:00:00.000Z',
     location: 'Mill Lane 3, Graz',
   })
@@ -113,7 +120,7 @@ test('an event has an address', async () => {
 })
 
 test('a recipe has an image, durations and steps', async () => {
-  const [, recipe] = await thingsOf('recipe', {
+  const [, recipe] = await renderJsonLd('recipe', {
     cookTime: 50,
     recipeInstructions: ['Knead.', 'Bake.'],
   })

@@ -107,10 +107,10 @@ describe('a short media URL', () => {
     expect(html).toContain(`<img src="/media/${name}" width="1000" height="100" alt="A boat"`)
     expect(html).toContain(`<meta property="og:image" content="https://blog.example/media/${name}"`)
 
-    const whole = await app.get(`/media/${name}`)
-    expect(Buffer.from(await whole.arrayBuffer())).toEqual(photo(1_000))
-    expect(whole.headers.get('content-disposition')).toContain("''boat.jpg")
-    const tag = whole.headers.get('etag') ?? ''
+    const original = await app.get(`/media/${name}`)
+    expect(Buffer.from(await original.arrayBuffer())).toEqual(photo(1_000))
+    expect(original.headers.get('content-disposition')).toContain("''boat.jpg")
+    const tag = original.headers.get('etag') ?? ''
     expect((await app.get(`/media/${name}`, { 'if-none-match': tag })).status).toBe(304)
     expect(await (await app.get(`/media/480/${name}`)).text()).toBe('a picture of 480')
 
@@ -126,11 +126,11 @@ describe('a resized image', () => {
     const pictures = scaler()
     const app = openTestApp({ pictures })
     const hash = await upload(app, photo(2_000))
-    const ask = () => app.get(`/media/${hash}/480/boat.jpg`)
-    const [one, two] = await Promise.all([ask(), ask()])
+    const sendRequest = () => app.get(`/media/${hash}/480/boat.jpg`)
+    const [one, two] = await Promise.all([sendRequest(), sendRequest()])
     expect(one.headers.get('content-type')).toBe('image/webp')
     expect(one.headers.get('cache-control')).toContain('immutable')
-    expect([await one.text(), await two.text(), await (await ask()).text()]).toEqual(
+    expect([await one.text(), await two.text(), await (await sendRequest()).text()]).toEqual(
       Array(3).fill('a picture of 480'),
     )
     expect(pictures.asked).toEqual([480])
@@ -144,10 +144,10 @@ describe('a resized image', () => {
     pictures.fault = new Error('it is damaged')
     const app = openTestApp({ pictures })
     const hash = await upload(app, photo(2_000))
-    for (const from of [app, openTestAppOf(app)]) {
-      const answer = await from.get(`/media/${hash}/480/a%20boat.jpg`)
-      expect(answer.status).toBe(302)
-      expect(answer.headers.get('location')).toBe(`/media/${hash}/a%20boat.jpg`)
+    for (const from of [app, openWithoutScaler(app)]) {
+      const response = await from.get(`/media/${hash}/480/a%20boat.jpg`)
+      expect(response.status).toBe(302)
+      expect(response.headers.get('location')).toBe(`/media/${hash}/a%20boat.jpg`)
     }
   })
 
@@ -172,16 +172,16 @@ describe('a resized image', () => {
     const app = openTestApp({ pictures })
     const hashes: string[] = []
     for (let n = 0; n <= resizeQueueMax; n++) hashes.push(await upload(app, photo(2_000, n)))
-    const answers = hashes.map((hash) => app.get(`/media/${hash}/480/a.jpg`))
-    expect((await answers.at(-1))?.status).toBe(302)
+    const responses = hashes.map((hash) => app.get(`/media/${hash}/480/a.jpg`))
+    expect((await responses.at(-1))?.status).toBe(302)
     go()
-    expect((await answers[0])?.status).toBe(200)
-    await Promise.all(answers)
+    expect((await responses[0])?.status).toBe(200)
+    await Promise.all(responses)
   })
 })
 
 /** Opens another server on the same store, without an image scaler. */
-function openTestAppOf(app: TestApp): TestApp {
+function openWithoutScaler(app: TestApp): TestApp {
   const other = openTestApp()
   other.blog.beginWith(app.blog)
   return other

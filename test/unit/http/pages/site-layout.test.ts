@@ -13,7 +13,7 @@ beforeEach(async () => {
   await fillSampleBlog(app.blog)
 })
 const read = async (path: string): Promise<string> => (await app.get(path)).text()
-const away = new OperationError('BLOG_UNAVAILABLE', 'gone')
+const outage = new OperationError('BLOG_UNAVAILABLE', 'gone')
 
 describe('the masthead', () => {
   test.each([
@@ -76,11 +76,11 @@ describe('the masthead', () => {
   })
 
   test('pages have the lang and dir of the site language', async () => {
-    const words = { ...app.blog.site_settings }
-    app.blog.site_settings = { ...words, language: 'ar' }
+    const settings = { ...app.blog.site_settings }
+    app.blog.site_settings = { ...settings, language: 'ar' }
     expect(await read('/')).toContain('<html lang="ar" dir="rtl">')
     app.blog.change({ kind: 'settings' })
-    app.blog.site_settings = { ...words, language: 'pt-BR' }
+    app.blog.site_settings = { ...settings, language: 'pt-BR' }
     expect(await read('/archive')).toContain('<html lang="pt-BR">')
     expect(await read('/archive')).toContain('<meta property="og:locale" content="pt_BR">')
   })
@@ -128,7 +128,7 @@ describe('the sidebar', () => {
   test('hides an unknown spam count and keeps the last known one', async () => {
     app.blog.site_settings = { ...app.blog.site_settings, ...ticked }
     expect(await read('/')).not.toContain('Spam report')
-    app.blog.failing.set('spamReport', away)
+    app.blog.failing.set('spamReport', outage)
     app.blog.change({ kind: 'settings' })
     expect(await read('/')).not.toContain('Spam report')
     app.blog.failing.clear()
@@ -137,7 +137,7 @@ describe('the sidebar', () => {
     expect(await read('/')).toContain('At least 700 comment spams killed.')
     for (const lost of ['fails', 'unknown', 'less'] as const) {
       app.blog.failing.clear()
-      if (lost === 'fails') app.blog.failing.set('spamReport', away)
+      if (lost === 'fails') app.blog.failing.set('spamReport', outage)
       app.blog.spam_report = lost === 'less' ? { killed: 2 } : undefined
       app.blog.change({ kind: 'settings' })
       expect(await read('/'), lost).toContain('At least 700 comment spams killed')
@@ -147,7 +147,8 @@ describe('the sidebar', () => {
   test('is loaded once for many pages, and its read errors do not fail them', async () => {
     for (const path of ['/', '/archive', '/tags', '/posts/short']) await read(path)
     expect(app.blog.calls.get('spamReport')).toBe(1)
-    for (const verb of ['settings', 'listings.tags', 'spamReport']) app.blog.failing.set(verb, away)
+    for (const operation of ['settings', 'listings.tags', 'spamReport'])
+      app.blog.failing.set(operation, outage)
     app.clock.advance(limits.pageFreshMs)
     expect((await app.get('/posts/node-v8')).status).toBe(200)
   })
@@ -156,13 +157,13 @@ describe('the sidebar', () => {
 describe('error pages', () => {
   test('offer search and recent posts without reading listings', async () => {
     await read('/')
-    const asked = app.blog.calls.get('listings.page')
+    const callsBefore = app.blog.calls.get('listings.page')
     const answer = await app.get('/posts/nothing')
     const page = await answer.text()
     expect(answer.status).toBe(404)
     expect(page.match(/role="search"/g)).toHaveLength(1)
     expect(page).toMatch(/Recent posts.*<a href="\/posts\/everything">/s)
-    expect(app.blog.calls.get('listings.page')).toBe(asked)
+    expect(app.blog.calls.get('listings.page')).toBe(callsBefore)
   })
 
   test('do not suggest a post that was just deleted', async () => {
@@ -170,7 +171,7 @@ describe('error pages', () => {
     const answer = await app.blog.posts.bySlug('short')
     const id = answer.kind === 'post' ? answer.post.id : ''
     await app.blog.posts.save(id, { status: 'deleted' }, { ifMatch: '*', mode: 'change', by: 'x' })
-    app.blog.failing.set('listings.page', away)
+    app.blog.failing.set('listings.page', outage)
     const gone = await app.get('/posts/short')
     expect(gone.status).toBe(410)
     expect(await gone.text()).not.toContain('A short note')
@@ -206,13 +207,13 @@ describe('ids', () => {
 })
 
 describe('JSON-LD', () => {
-  const dataOf = (html: string): Record<string, unknown> => {
+  const parseJsonLd = (html: string): Record<string, unknown> => {
     const text = /<script type="application\/ld\+json">(.*?)<\/script>/.exec(html)?.[1] ?? 'null'
     return JSON.parse(text) as Record<string, unknown>
   }
 
   test('describes the site and its search on the home page, and the blog on a post', async () => {
-    expect(dataOf(await read('/'))).toMatchObject({
+    expect(parseJsonLd(await read('/'))).toMatchObject({
       '@type': 'WebSite',
       name: 'Ring of Keys',
       url: 'https://blog.example/',
@@ -220,7 +221,7 @@ describe('JSON-LD', () => {
         target: { urlTemplate: 'https://blog.example/search?q={search_term_string}' },
       },
     })
-    expect(dataOf(await read('/posts/everything'))).toMatchObject({
+    expect(parseJsonLd(await read('/posts/everything'))).toMatchObject({
       '@type': 'BlogPosting',
       inLanguage: 'en',
       isPartOf: { '@type': 'Blog', name: 'Ring of Keys' },
