@@ -42,7 +42,7 @@ export interface SpamClassification {
 
 export interface SpamClassifier {
   /** Never throws, and resolves within `akismetCheckMs`. */
-  classify(input: CommentInput, sender: CommentSender): Promise<SpamClassification>
+  judge(input: CommentInput, sender: CommentSender): Promise<SpamClassification>
   /** See `SpamCheck.refusal`. */
   refusal(): string | undefined
 }
@@ -78,7 +78,7 @@ export function createSpamClassifier(options: SpamClassifierOptions): SpamClassi
   }
 
   return {
-    async classify(input, sender) {
+    async judge(input, sender) {
       const mustHold = options.mustHold?.() === true
       const result = await runCheck(input, sender)
       const would = chooseStatus(result, sender)

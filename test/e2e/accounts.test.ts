@@ -71,7 +71,7 @@ describe('accounts', () => {
       ['add', 'Ana', '--role', 'author', '--display-name', 'Ana Lind'],
       `${password}\n`,
     )
-    expect([added.code, added.stdout]).toEqual([0, 'ana may sign in, with the role author.\n'])
+    expect([added.code, added.stdout]).toEqual([0, 'Added ana with the role author.\n'])
     expect(added.output).not.toContain(password)
     // Creating an account invalidates the setup link.
     expect((await fetch(`${server.url}${findSetupLink(server)}`)).status).toBe(410)

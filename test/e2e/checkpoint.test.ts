@@ -81,10 +81,7 @@ describe('ringpost riak checkpoint', { timeout: 150_000 }, () => {
     mkdirSync(target)
     writeFileSync(join(target, 'x'), 'x')
     const rejected = await runToEnd(['riak', 'checkpoint', target], env())
-    expect([rejected.code, rejected.output]).toEqual([
-      2,
-      expect.stringContaining('is there already'),
-    ])
+    expect([rejected.code, rejected.output]).toEqual([2, expect.stringContaining('already exists')])
     expect(readdirSync(target)).toEqual(['x'])
     const unwritable = await runToEnd(['riak', 'checkpoint', '/proc/copy'], env())
     expect(unwritable.code, unwritable.output).toBe(1)

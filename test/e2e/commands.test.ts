@@ -178,7 +178,7 @@ describe('ringpost', () => {
     await until('the server exits', 20_000, () => !server.child.kill('SIGINT'))
     expect([130, 'SIGINT']).toContain(await server.ended)
     await until('the forced exit is reported', 20_000, () =>
-      server.output().includes('Ended at once.'),
+      server.output().includes('Forced exit.'),
     )
     socket.destroy()
   })
@@ -195,7 +195,7 @@ describe('ringpost', () => {
     const result = await runToEnd(['token', 'end', id], env())
     expect([result.code, result.stdout], result.output).toEqual([
       0,
-      'The token for "me" has ended; within seconds on every server.\n',
+      'Revoked the token for "me". This takes effect on every server within seconds.\n',
     ])
     const again = await runToEnd(['token', 'end', id], env())
     expect([again.code, again.output.includes('See: ringpost token list')]).toEqual([1, true])
@@ -247,7 +247,7 @@ describe('ringpost', () => {
 
   test('commands print the data folder when they create a blog or import into it', async () => {
     const source = writePosts(1)
-    const newBlogMessage = `A new blog begins in ${data()}`
+    const newBlogMessage = `Created a new blog in ${data()}`
     const first = await runToEnd(['import', source], env())
     expect(first.output).toContain(newBlogMessage)
     expect(first.output).toContain(`in the data folder ${data()}:`)
@@ -256,7 +256,7 @@ describe('ringpost', () => {
     expect(second.output).toContain(`in the data folder ${data()}:`)
     const other = join(path(), 'other')
     const token = await runToEnd(['token', 'create', '--name', 'me'], { RINGPOST_DATA: other })
-    expect(token.output).toContain(`A new blog begins in ${other}`)
+    expect(token.output).toContain(`Created a new blog in ${other}`)
     expect(token.stdout).toMatch(/^\S{20,}\n$/)
     writeFileSync(join(path(), 'file'), '')
     const unwritable = await runToEnd(['import', source], { RINGPOST_DATA: join(path(), 'file') })
@@ -358,7 +358,7 @@ describe('ringpost', () => {
     })
     expect(result.code).toBe(1)
     expect(result.output).toContain(`127.0.0.1:${port}`)
-    expect(result.output).toContain('what to do: ringpost doctor')
+    expect(result.output).toContain('for advice, run ringpost doctor')
     expect(result.output).not.toMatch(/^\s+at /m)
   })
 

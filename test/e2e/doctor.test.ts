@@ -49,7 +49,7 @@ describe('ringpost doctor', () => {
       new RegExp(`^wrong {2}node ${hung} does not answer: ping timed out`, 'm'),
     )
     expect(result.stdout).toMatch(/^wrong {2}node nowhere\.invalid:8087 .*(ENOTFOUND|EAI_AGAIN)/m)
-    expect(result.output).toContain('ringpost: 3 findings need a hand')
+    expect(result.output).toContain('ringpost: 3 findings need attention')
     // Findings must not be repeated as JSON log lines.
     expect(result.output).not.toContain('"level"')
   })

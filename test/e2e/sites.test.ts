@@ -61,12 +61,12 @@ describe('several sites on one server', () => {
         '--site',
         site,
       ])
-      expect(commandOutput).not.toContain('No server shows')
+      expect(commandOutput).not.toContain('is not served yet')
       await runCommand(['author', 'add', 'ada', '--role', 'admin', '--site', site], `${password}\n`)
     }
     const mistyped = await runCommand(['author', 'list', '--site', 'gradn'])
-    expect(mistyped).toContain('No server shows the site "gradn" yet')
-    expect(mistyped).toContain('there are: blog, garden')
+    expect(mistyped).toContain('The site "gradn" is not served yet')
+    expect(mistyped).toContain('available sites: blog, garden')
     const token = await createToken({ ...server.env, RINGPOST_SITE: 'garden' })
     const post = (host: string): Promise<Response> =>
       fetch(`${server.url}/api/posts`, {
@@ -111,7 +111,7 @@ describe('several sites on one server', () => {
     expect((await at('garden.test').get('/admin')).status).toBe(200)
 
     const removed = await runCommand(['site', 'remove', 'garden'])
-    expect(removed).toContain('Nothing that garden holds is deleted')
+    expect(removed).toContain('The data of garden is not deleted')
     await until('the removed site gets 421', 20_000, async () => {
       return (await getWithHost(server, 'garden.test')).status === 421
     })

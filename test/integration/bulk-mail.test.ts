@@ -8,12 +8,12 @@ import { expect, onTestFinished, test } from 'vitest'
 import { openBulkMailer } from '../../src/mail/mailer.ts'
 
 const replies: Readonly<Record<string, readonly [number, string, string]>> = {
-  unknown: [550, '5.1.1 User unknown in local recipient table', 'AddressRefused'],
-  vague: [550, 'Unrouteable address', 'AddressRefused'],
-  full: [552, '5.2.2 Mailbox full', 'LetterRefused'],
-  postfix: [554, '5.7.1 Relay access denied', 'LetterRefused'],
-  exim: [550, 'relay not permitted', 'LetterRefused'],
-  grey: [450, '4.2.0 Greylisted', 'LetterDeferred'],
+  unknown: [550, '5.1.1 User unknown in local recipient table', 'MailboxMissing'],
+  vague: [550, 'Unrouteable address', 'MailboxMissing'],
+  full: [552, '5.2.2 Mailbox full', 'EmailRejected'],
+  postfix: [554, '5.7.1 Relay access denied', 'EmailRejected'],
+  exim: [550, 'relay not permitted', 'EmailRejected'],
+  grey: [450, '4.2.0 Greylisted', 'EmailDeferred'],
 }
 
 test('the bulk mailer reuses its connection and treats only an unknown mailbox as a bad address', async () => {

@@ -111,7 +111,7 @@ describe('doctor', () => {
       {
         state: 'wrong',
         what: expect.stringContaining(
-          `node ${deadAddress} does not answer: connect ECONNREFUSED`,
+          `node ${deadAddress} is unreachable: connect ECONNREFUSED`,
         ) as string,
         advice: expect.stringContaining('riak start') as string,
       },
@@ -135,7 +135,10 @@ describe('doctor', () => {
     expect(ms).toBeLessThan(30_000)
     expect(filterByCheck(findings, 'nodes')).toMatchObject([{ state: 'ok' }])
     expect(filterByCheck(findings, 'cluster')).toMatchObject([
-      { state: 'note', what: expect.stringContaining('no node said in time') as string },
+      {
+        state: 'note',
+        what: expect.stringContaining('no node reported the cluster membership in time') as string,
+      },
     ])
     expect(filterByCheck(findings, 'bucket-types')).toMatchObject([{ state: 'wrong' }])
     for (const check of ['clocks', 'jobs', 'listings'] as const) {
@@ -250,9 +253,7 @@ describe('doctor', () => {
     ).toMatchObject([
       {
         state: 'wrong',
-        what: expect.stringMatching(
-          /does not run on riak@127.0.0.1, but on riak@10.0.0.2/,
-        ) as string,
+        what: expect.stringMatching(/runs on riak@10.0.0.2, but not on riak@127.0.0.1/) as string,
       },
     ])
   })
@@ -282,8 +283,8 @@ describe('doctor', () => {
     const namesake = await openClusterNode({ name: 'riak@10.0.0.1' })
     const reported = async (...addresses: string[]): Promise<readonly string[]> =>
       filterByCheck(await runChecks(await open(addresses)), 'cluster').map(({ what }) => what)
-    expect((await reported(one, two))[0]).toContain('are of different clusters')
-    expect((await reported(one, namesake))[0]).toContain('two nodes of the same name')
+    expect((await reported(one, two))[0]).toContain('belong to different clusters')
+    expect((await reported(one, namesake))[0]).toContain('separate nodes with the same name')
     const again = one.replace('127.0.0.1', 'localhost')
     expect((await reported(one, again))[0]).toContain('are one node, riak@10.0.0.1')
   })
@@ -362,7 +363,7 @@ describe('doctor', () => {
       ]),
     )
     expect(filterByCheck(findings, 'quarantine')).toMatchObject([
-      { state: 'note', what: 'quarantine keeps 1 value that could not be read' },
+      { state: 'note', what: 'quarantine holds 1 value that could not be read' },
     ])
     await blog.settle()
   })
@@ -389,7 +390,7 @@ describe('startup checks', () => {
     const report = (text: string) => reported.push(text)
     onTestFinished(startChecks({ ...store, riak }, log, report))
     expect(reported).toEqual([
-      'the store does not answer yet (its node is away): pages say so until it does',
+      'the store is not reachable yet (its node is down): pages show an error until it is',
     ])
     up = 1
     await until('the missing bucket type is reported', 60_000, () =>

@@ -181,7 +181,7 @@ async function addComment(
     if (!isTrusted) await requireCommentsOpen(web, post)
     const { verdict, ...checked } = isTrusted
       ? { verdict: 'approved' as const }
-      : await web.spam.classify(input, {
+      : await web.spam.judge(input, {
           ...sender,
           postId,
           permalink: web.links.absolute(post === undefined ? '/' : postPath(post)),

@@ -70,7 +70,7 @@ export async function searchFailed(web: AppContext, words: string, error: unknow
   return unavailablePage(web, { words, page: 1 }, <UnavailableNotice error={error} />, error)
 }
 
-/** @throws SearchAwayError where no search runs on this server. */
+/** @throws SearchUnavailableError where no search runs on this server. */
 export function requireSearch(web: AppContext): Pick<Search, 'find'> {
   const { search, crossposts } = web
   if (search === undefined)

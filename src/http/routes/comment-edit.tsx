@@ -98,7 +98,7 @@ async function save(edit: Edit, form: Form, rateLimits: CommentRateLimits): Prom
     const stamp = classifyStamp(typed.stamp, postId, web.clock.nowMs(), web.config.secret)
     const { verdict, ...checkResult } =
       writer === undefined || comment.byAccount !== true
-        ? await web.spam.classify(changed, {
+        ? await web.spam.judge(changed, {
             ...sender,
             postId,
             permalink: web.links.absolute(path),

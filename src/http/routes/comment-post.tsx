@@ -162,7 +162,7 @@ async function storeComment(submission: CommentSubmission, postId: string, sende
   const stamp = classifyStamp(draft.stamp, postId, web.clock.nowMs(), web.config.secret)
   const { verdict, ...moderation } =
     submission.writer === undefined
-      ? await web.spam.classify(input, {
+      ? await web.spam.judge(input, {
           ...submission.sender,
           postId,
           permalink: web.links.absolute(path),

@@ -187,7 +187,7 @@ describe('search after a write', () => {
     await remote.stop()
   })
 
-  test('of another server, or of a command, is found, and read once', async () => {
+  test('finds another server’s post and reads it only once', async () => {
     const riak = memoryRiak()
     const local = await startServer(riak)
     await waitUntilIndexed(local)

@@ -36,7 +36,7 @@ function setUp(mode: 'act' | 'log' = 'act') {
     change: Partial<CommentSender> = {},
   ): Promise<SpamClassification> => {
     check.verdict = verdict
-    return classifier.classify({ author: 'ana', body: 'hello' }, { ...sender, ...change })
+    return classifier.judge({ author: 'ana', body: 'hello' }, { ...sender, ...change })
   }
   return { check, of, heard, discarded: () => discarded }
 }
@@ -114,7 +114,7 @@ describe('the spam classifier', () => {
       blog: { comments: { discard: () => undefined } },
       onChecked: (outcome) => heard.push(outcome),
     })
-    const result = await classifier.classify({ author: 'ana', body: 'hello' }, sender)
+    const result = await classifier.judge({ author: 'ana', body: 'hello' }, sender)
     expect(result).toMatchObject({
       verdict: 'pending',
       check: { said: 'unknown', reason: 'no spam check is set up' },

@@ -31,8 +31,8 @@ describe('a data folder that cannot be written is named, with what to do', () =>
         `the user .+ may not write there; .*chown -R ${process.getuid?.()}:${process.getgid?.()} /srv/notes `,
       ),
     ],
-    [ofSystem('EROFS', 'read-only file system'), /can only be read; set RINGPOST_DATA/],
-    [ofSystem('ENOSPC', 'no space left on device'), /the disk is full; make room there/],
+    [ofSystem('EROFS', 'read-only file system'), /is read-only; set RINGPOST_DATA/],
+    [ofSystem('ENOSPC', 'no space left on device'), /the disk is full; free up space/],
     [
       new OperationError('BLOG_UNREADABLE_VALUE', 'it cannot be opened', 'definite', {
         cause: new Error('IO error: /srv/notes/riak/dev1/leveldb/LOCK: Permission denied'),
@@ -129,7 +129,7 @@ describe('a file stands where the data folder must be', () => {
   })
 
   test('whoever needs the folder first says so', async () => {
-    const words = 'a file stands where a folder must be; set RINGPOST_DATA to another folder'
+    const words = 'part of the path is a file, not a folder; set RINGPOST_DATA to another folder'
     const environment = { dataFolder: place, riakNodes: undefined, sessionSecret: undefined }
     await expect(loadSessionSecret(environment, cryptoRandom())).rejects.toThrow(words)
     await expect(clusterCookie(place, undefined, cryptoRandom())).rejects.toThrow(words)

@@ -114,7 +114,7 @@ describe('importing a zip of Markdown files', () => {
   })
 
   test.each([
-    ['Export-Part-1.zip', 'it is no whole zip file'],
+    ['Export-Part-1.zip', 'not a complete zip file'],
     ['photo.jpg', 'has an unknown format'],
   ])('explains the error if there is no Markdown (%s)', async (name, why) => {
     const zip = zipped({ [name]: 'x' })

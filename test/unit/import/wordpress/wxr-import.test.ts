@@ -574,7 +574,7 @@ describe('compressed WXR exports', () => {
     )
     const zip = await createZip({ 'a.xml': channel(item(1)) })
     await expect(importCompressed('b.zip', zip.subarray(0, 60))).rejects.toThrow(
-      'no whole zip file',
+      'not a complete zip file',
     )
   })
 })
