@@ -1,6 +1,6 @@
 /**
  * Import direction, enforced in CI. Each layer lists the only layers it may import.
- * A new arrow is an architectural decision: change this table in its own commit and say why.
+ * A new dependency is an architectural decision: change this table in its own commit and say why.
  */
 const mayImport = {
   'src/kernel': [],
@@ -16,8 +16,8 @@ const mayImport = {
   'src/spam': ['src/kernel', 'src/store', 'buckets'],
   'src/search': ['src/kernel', 'src/store', 'buckets'],
   'src/mail': ['src/kernel', 'src/store'],
-  // The editor takes HTML from the clipboard as an import takes it from a file. Formulas are escaped as imports do it.
-  // It writes the letters to readers that `src/mail/email-message.ts` asks for.
+  // The editor reuses the importer to convert pasted HTML and to escape formulas. This layer also renders the emails
+  // that `src/mail` sends to readers.
   'src/http': [
     'src/bundler',
     'src/browser',
@@ -29,10 +29,10 @@ const mayImport = {
     'src/mail',
     'buckets',
   ],
-  // An export is defined by who writes it; who reads it back asks there what it is.
+  // The exporter defines the archive format, and the importer depends on that definition.
   'src/export': ['src/kernel', 'src/store', 'buckets'],
   'src/import': ['src/kernel', 'src/store', 'src/export', 'buckets'],
-  // It knows nothing of the blog, and can be packed without it.
+  // The embedded node is independent of the blog and can be packaged separately.
   'src/embedded': ['src/kernel', 'src/wire', 'src/runtime', 'src/terminal'],
   'src/bootstrap': [
     ...['src/kernel', 'src/runtime', 'src/terminal', 'src/riak', 'src/store', 'src/search'],
@@ -62,7 +62,7 @@ const mayImport = {
     'mapreduce',
     'src/simulator/cli',
   ],
-  // It assembles servers and nodes on its own ports. Only `simulate` and `chaos` load it.
+  // The simulator assembles servers and nodes with its own port implementations. Only `simulate` and `chaos` load it.
   'src/simulator': [
     ...['src/kernel', 'src/runtime', 'src/riak', 'src/store', 'src/search', 'src/spam'],
     ...['src/mail', 'src/http', 'src/embedded', 'src/bootstrap', 'src/server'],
@@ -198,7 +198,7 @@ const folders = {
   'src/import/source': ['text'],
   'src/import/check': ['text', 'html', 'source'],
   'src/import/run': ['text', 'source', 'check'],
-  // Texts in it are Markdown before anything else reads them.
+  // reStructuredText is converted to Markdown before any other processing.
   'src/import/rest': ['text', 'html'],
   'src/import/front-matter': ['text', 'html', 'source'],
   'src/import/sites': ['text', 'html', 'source', 'front-matter'],
@@ -213,7 +213,7 @@ const folders = {
   'src/import/database': ['text', 'html', 'source', 'wordpress', 'old-blog'],
   'src/import/movable-type': ['source', 'old-blog'],
   'src/import/ghost': ['text', 'html', 'source'],
-  // Disqus takes comments in the form of WordPress.
+  // Disqus uses WordPress's comment format.
   'src/import/disqus': ['text', 'html', 'source', 'run', 'wordpress', 'old-blog'],
   'src/import/restore': ['run'],
 
@@ -226,8 +226,8 @@ const folders = {
   'src/commands/store': [],
   'src/commands/checks': [],
 }
-/** What the other layers may import of one. */
-const doors = {
+/** The modules of each layer that other layers may import. */
+const entryPoints = {
   'src/export': [
     '(archive|archive-reader|format|post-file|lines|media-name|zip-reader)\\.ts',
     '(export-to|workspace|graph/graph-export)\\.ts',
@@ -256,7 +256,7 @@ const doors = {
   ],
 }
 /** The only layer that may import each package. */
-const packageHome = {
+const packageOwners = {
   hono: '^src/(http|server|simulator/report)/',
   '@hono/node-server': '^src/server/',
   'basho-riak-client': '^src/riak/',
@@ -281,13 +281,13 @@ const packageHome = {
 }
 const pure = '^(src/(kernel|store)|buckets|mapreduce)/'
 
-const arrows = Object.entries(mayImport).map(([layer, allowed]) => ({
+const layerRules = Object.entries(mayImport).map(([layer, allowed]) => ({
   name: `${layer} imports only ${allowed.join(', ') || 'itself'}`,
   severity: 'error',
   from: { path: `^${layer}/` },
   to: { path: '^(src|buckets|mapreduce|test)/', pathNot: [layer, ...allowed].map((l) => `^${l}/`) },
 }))
-const neighbours = Object.entries(folders).map(([folder, allowed]) => {
+const folderRules = Object.entries(folders).map(([folder, allowed]) => {
   const [, layer, name] = /^(.*)\/([^/]+)$/.exec(folder)
   return {
     name: `${folder} imports only ${allowed.join(', ') || 'itself'} of its layer`,
@@ -296,27 +296,27 @@ const neighbours = Object.entries(folders).map(([folder, allowed]) => {
     to: { path: `^${layer}/`, pathNot: `^${layer}/(${[name, ...allowed].join('|')})/` },
   }
 })
-const entrances = Object.entries(doors).map(([layer, open]) => ({
-  name: `others enter ${layer} by its doors`,
+const entryPointRules = Object.entries(entryPoints).map(([layer, open]) => ({
+  name: `${layer} is imported only through its entry points`,
   severity: 'error',
   from: { path: '^(src|buckets|mapreduce)/', pathNot: `^(${layer}|src/simulator)/` },
   to: { path: `^${layer}/`, pathNot: `^${layer}/(${open.join('|')})` },
 }))
-const homes = Object.entries(packageHome).map(([name, home]) => ({
-  name: `${name} stays at home`,
+const packageRules = Object.entries(packageOwners).map(([name, owner]) => ({
+  name: `${name} is imported only by the layer that owns it`,
   severity: 'error',
-  from: { path: '^(src|buckets|mapreduce)/', pathNot: [home] },
+  from: { path: '^(src|buckets|mapreduce)/', pathNot: [owner] },
   to: { path: `node_modules/${name}/` },
 }))
 
 module.exports = {
   forbidden: [
-    ...arrows,
-    ...neighbours,
-    ...entrances,
-    ...homes,
+    ...layerRules,
+    ...folderRules,
+    ...entryPointRules,
+    ...packageRules,
     {
-      name: 'the folder of one bucket never imports that of another',
+      name: 'bucket folders do not import each other',
       severity: 'error',
       from: { path: '^buckets/([^/]+)/', pathNot: '^buckets/imports/' },
       to: { path: '^buckets/[^/]+/', pathNot: '^buckets/($1|text)/' },
@@ -328,31 +328,31 @@ module.exports = {
       to: { path: '^buckets/[^/]+/', pathNot: '^buckets/(imports|sites)/' },
     },
     {
-      name: 'the node itself gets clock, disk and network as ports',
+      name: 'the embedded node uses the clock, disk and network only through ports',
       severity: 'error',
       from: { path: '^src/embedded/(?!commands/|laboratory/|testing/|[^/]+$)' },
       to: { path: '^src/(runtime|terminal)/' },
     },
     {
-      name: 'the interface of src/riak does not know its client',
+      name: 'the src/riak interfaces do not import the client implementation',
       severity: 'error',
       from: { path: '^src/riak/[^/]+$' },
       to: { path: '^src/riak/client/' },
     },
     {
-      name: 'what all buckets share imports no single one',
+      name: 'shared bucket code does not import individual buckets',
       severity: 'error',
       from: { path: '^buckets/[^/]+$' },
       to: { path: '^buckets/(?!text/)[^/]+/' },
     },
     {
-      name: 'pure layers touch no built-in, except for hashes',
+      name: 'pure layers import no Node.js built-ins, except for hashing',
       severity: 'error',
       from: { path: pure, pathNot: '^src/kernel/ids.ts$' },
       to: { dependencyTypes: ['core'] },
     },
     {
-      name: 'pages know of mail only what a letter is',
+      name: 'src/http imports only the email definitions from src/mail',
       severity: 'error',
       from: { path: '^src/http/' },
       to: { path: '^src/mail/(?!email-message\\.ts)' },
@@ -364,9 +364,9 @@ module.exports = {
       to: { path: '^(buckets|mapreduce|src/(?!simulator/|kernel/))' },
     },
     { name: 'no cycles', severity: 'error', from: {}, to: { circular: true } },
-    { name: 'everything resolves', severity: 'error', from: {}, to: { couldNotResolve: true } },
+    { name: 'no unresolved imports', severity: 'error', from: {}, to: { couldNotResolve: true } },
     {
-      name: 'no dev dependency in the program',
+      name: 'no dev dependencies in production code',
       severity: 'error',
       from: { path: '^(src|buckets|mapreduce)/', pathNot: '^src/bundler/' },
       to: { dependencyTypes: ['npm-dev'] },

@@ -1,4 +1,4 @@
-# The program, from source: docs/online.md#docker.
+# Builds Ringpost from source. See docs/online.md#docker.
 FROM node:26 AS build
 WORKDIR /srv/ringpost
 COPY . .
@@ -17,7 +17,7 @@ RUN install -d -m 700 -o node -g node /data
 USER node
 VOLUME /data
 EXPOSE 3000
-# Up, whether its store is or not: pages come from the cache meanwhile (/readyz tells that).
+# Checks liveness only: cached pages are served while the store is down. /readyz reports the store's state.
 HEALTHCHECK --start-period=30s CMD ["node", "-e", "fetch('http://127.0.0.1:' + (process.env.PORT || 3000) + '/healthz').then((a) => process.exit(a.ok ? 0 : 1), () => process.exit(1))"]
 ENTRYPOINT ["node", "/srv/ringpost/bin/ringpost.js"]
 CMD ["serve"]

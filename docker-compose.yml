@@ -1,19 +1,19 @@
-# Five OpenRiak KV nodes and a blog on them: to try on one machine what production does on several.
+# A production-like setup on one machine: five OpenRiak KV nodes and a blog.
 #
-#   docker compose up -d --build                      # some minutes, then http://127.0.0.1:3000
+#   docker compose up -d --build                      # takes a few minutes, then open http://127.0.0.1:3000
 #   docker compose exec blog node bin/ringpost.js author add ada --role admin      # asks for a password
 #   docker compose stop riak2                         # readers and writers notice nothing
 #   RIAK_ADMIN='docker compose exec -T riak1 riak admin' cluster/health.sh
 #
-# The program itself needs none of this (`npm start` runs a node of its own). All five nodes are on this
-# machine's one disk: this shows failover, it does not protect data. See cluster/README.md.
+# Ringpost does not require this setup (`npm start` runs an embedded node). All five nodes share one
+# disk, so this demonstrates failover but does not protect data. See cluster/README.md.
 #
-# The image is TI Tokyo's build of OpenRiak (no image is published by OpenRiak itself). RIAK_IMAGE takes
-# another one with the same variables.
+# The image is TI Tokyo's build of OpenRiak (no image is published by OpenRiak itself). RIAK_IMAGE selects
+# another image that supports the same variables.
 
 x-riak: &riak
   image: &riak-image ${RIAK_IMAGE:-tiotjp/openriak-kv:3.4.0-debian-12-otp26}
-  # 100,000 files, as Riak asks for; two minutes to hand its data to the disk.
+  # Riak recommends 100,000 open files. Allow two minutes to flush data on shutdown.
   ulimits: { nofile: { soft: 100000, hard: 100000 } }
   stop_grace_period: 120s
   restart: unless-stopped
@@ -26,7 +26,7 @@ x-riak: &riak
 
 x-riak-environment: &riak-environment
   OPENRIAK_CLUSTER_MODE: cluster
-  # Whoever knows the cookie may run code on the nodes; they are reachable in this network alone.
+  # Anyone with the cookie can run code on the nodes, which are reachable only within this network.
   RIAK_DISTRIBUTED_COOKIE: ${RIAK_COOKIE:-ringpost}
   # Fixed once the cluster has data. 64 is Riak's own default; the image's is 8.
   RIAK_RING_SIZE: '64'
@@ -36,18 +36,18 @@ x-riak-environment: &riak-environment
   RIAK_HTTP_LISTENER: 0.0.0.0:8098
   # `riak admin` prints nothing without it.
   USE_NODETOOL: 'true'
-  # A node that is started again finds the MapReduce module there: Erlang looks in this folder, and whenever
-  # something is called, not only at the start. cluster/advanced.config says what the other setting is for.
+  # Lets a restarted node find the MapReduce module: -pa extends the code path, and interactive mode loads modules on
+  # demand. See cluster/advanced.config for prevent_overlapping_partitions.
   ERL_FLAGS: -pa /var/lib/riak/ringpost -kernel prevent_overlapping_partitions false
   CODE_LOADING_MODE: interactive
 
-# The nodes find each other through it when they start for the first time. The image then writes /etc/riak out of the
-# variables above, but only where it is empty: Docker must not copy the package's own files there (nocopy). It needs
-# what it wrote at each later start: with data but without it, the nodes wait for each other for ever.
+# The nodes discover each other through this volume on first start. The image then generates /etc/riak from the
+# variables above, but only if it is empty, hence nocopy. /etc/riak must persist: nodes that have data but no
+# configuration wait for each other forever.
 x-control: &control control:/var/lib/openriak-cluster-control
 
 services:
-  # A node's name is openriak-kv@ and its host. Erlang takes only hosts with a dot, which the others must resolve.
+  # Nodes are named openriak-kv@HOST. Erlang requires a host name with a dot that the other nodes can resolve.
   riak1:
     <<: *riak
     hostname: riak1.internal
@@ -88,7 +88,7 @@ services:
     ports: ['127.0.0.1:10057:8087', '127.0.0.1:10058:8098']
     volumes: ['riak5:/var/lib/riak', 'riak5-etc:/etc/riak:nocopy', *control]
 
-  # What the next one needs of the program, and a secret for sessions unless SESSION_SECRET is set.
+  # Writes the bucket type definitions for `setup`, and the session secret used if SESSION_SECRET is not set.
   prepare:
     build: .
     image: ringpost
@@ -100,13 +100,13 @@ services:
         node bin/ringpost.js riak bucket-types > /data/bucket-types
     volumes: ['blog:/data']
 
-  # When the five are one cluster: the bucket types, and the MapReduce module. Each `up` looks whether they are there.
+  # Waits for the cluster, then installs the bucket types and the MapReduce module. Runs idempotently on each `up`.
   setup:
     image: *riak-image
     depends_on:
       riak1: { condition: service_healthy }
       prepare: { condition: service_completed_successfully }
-    # `riak admin` speaks to the node whose network and files it has.
+    # `riak admin` must share the node's network and files.
     network_mode: service:riak1
     volumes_from: [riak1]
     volumes:
@@ -126,9 +126,9 @@ services:
 
   blog: &blog
     image: ringpost
-    # It was built for the service above.
+    # The `prepare` service builds this image.
     pull_policy: never
-    # Node loses a signal in its first moments as process 1.
+    # As PID 1, Node.js misses signals that arrive during startup.
     init: true
     depends_on:
       setup: { condition: service_completed_successfully }
@@ -142,18 +142,18 @@ services:
       SESSION_SECRET: ${SESSION_SECRET:-}
       RINGPOST_URL: ${RINGPOST_URL:-http://127.0.0.1:3000}
       RINGPOST_SITE: ${RINGPOST_SITE:-blog}
-      # Without a proxy that says who asks, all visitors seem to be Docker's own address, with one rate limit.
+      # Without a proxy that forwards client IP addresses, all visitors share Docker's address and one rate limit.
       TRUST_PROXY: ${TRUST_PROXY:-0}
       # Without a key every comment waits for a moderator (http://127.0.0.1:3000/admin/comments).
       AKISMET_KEY: ${AKISMET_KEY:-}
       AKISMET_MODE: ${AKISMET_MODE:-act}
-      # Mail to moderators about new comments.
+      # Email notifications to moderators about new comments.
       SMTP_URL: ${SMTP_URL:-}
       MAIL_FROM: ${MAIL_FROM:-}
       MAIL_RATE: ${MAIL_RATE:-}
       LOG_LEVEL: ${LOG_LEVEL:-}
     ports: ['127.0.0.1:3000:3000']
-    # What is searched, and pages for the time without a store: both are made again where it is lost.
+    # Holds the search index and the pages cached for store outages. Both are rebuilt if lost.
     volumes: ['blog:/data']
     restart: unless-stopped
 

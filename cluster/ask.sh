@@ -1,22 +1,21 @@
 #!/bin/sh
-# How the scripts of this folder ask Riak; they read this file, it is not run by itself.
+# Shared functions for querying Riak. The other scripts source this file; do not run it directly.
 #
-#   RIAK_ADMIN              the words that start riak-admin on one node of the cluster; without it, the
-#                           riak-admin of this machine, or its `riak admin`:
+#   RIAK_ADMIN              the command that runs riak-admin on one cluster node. Defaults to the local
+#                           riak-admin or `riak admin`. Examples:
 #                           'riak admin' · riak-admin · '/opt/riak/bin/riak admin' ·
 #                           'docker exec riak1 riak admin' · 'ssh riak1 riak-admin' · 'sudo riak admin'
-#   RIAK_ADMIN_SECOND_SHELL yes where a shell on the way reads the words once more, as ssh does; no where
-#                           none does. Without it: yes if the first word is ssh.
-#   RIAK_TIMEOUT_S          how long one answer may take (120)
+#   RIAK_ADMIN_SECOND_SHELL yes if another shell parses the arguments again, as with ssh; otherwise no.
+#                           Defaults to yes if the command starts with ssh.
+#   RIAK_TIMEOUT_S          timeout for each command (120)
 #
-# riak-admin of Riak 3.2 exits 0 even on errors, and prints the error's text where others print an answer:
-# it is judged by what it says. No answer, or none in time, is an answer, too: one that says so.
+# Riak 3.2's riak-admin exits with 0 even on errors, so success is determined from its output. Empty output and
+# timeouts are converted to error messages.
 #
-# Its text comes through only where the node's scripts use nodetool, not erl_call, which drops it and cannot read
-# JSON. USE_NODETOOL=true in the environment of `riak` sees to that (3.2 and 3.4 take any other word for no), and
-# is set here: for the scripts below, and by `env` behind ssh, docker and sudo.
+# The node's scripts must use nodetool, because erl_call discards output and cannot parse JSON. This file therefore
+# sets USE_NODETOOL=true (3.2 and 3.4 accept no other value), through `env` when using ssh, docker or sudo.
 
-# Some packages of 3.x install `riak` alone.
+# Some 3.x packages install only `riak`.
 if [ -z "${RIAK_ADMIN:-}" ]; then
   RIAK_ADMIN='riak-admin'
   if ! command -v riak-admin >/dev/null 2>&1 && command -v riak >/dev/null 2>&1; then RIAK_ADMIN='riak admin'; fi
@@ -29,7 +28,7 @@ case $riak_timeout_s in '' | *[!0-9]*)
 esac
 script=${0##*/}
 
-# What a script says of itself above its first command.
+# Prints the script's header comment.
 usage_text() {
   sed -n '2,/^[^#]/s/^# \{0,1\}//p' "$0"
 }
@@ -39,7 +38,7 @@ called_wrongly() {
   exit 2
 }
 
-# only_help ARGUMENT…: for a script that takes nothing else.
+# only_help ARGUMENT…: handles --help and rejects any other argument.
 only_help() {
   case ${1:-} in
     '') ;;
@@ -48,8 +47,8 @@ only_help() {
   esac
 }
 
-# read_arguments COUNT ARGUMENT…: sets apply to yes where --apply is among them, and name to the one that is no
-# option. COUNT: 1 if there must be one, else 0.
+# read_arguments COUNT ARGUMENT…: sets $apply to yes if --apply is given, and $name to the positional argument. COUNT
+# is the required number of positional arguments (0 or 1).
 # shellcheck disable=SC2034 # The scripts use them.
 read_arguments() {
   apply=no
@@ -72,7 +71,7 @@ fail() {
   exit 1
 }
 
-# on_early_end COMMAND: runs it if the script ends before `trap - EXIT`: after an error, Ctrl-C, a lost terminal or pipe.
+# on_early_end COMMAND: runs COMMAND if the script exits before `trap - EXIT`, after an error or a signal.
 on_early_end() {
   # shellcheck disable=SC2064 # It is known now.
   trap "$1" EXIT
@@ -83,7 +82,7 @@ on_early_end() {
   trap 'exit 143' TERM
 }
 
-# One word as a POSIX shell reads it back.
+# Quotes one argument for a POSIX shell.
 quoted() {
   case $1 in
     '' | *[!A-Za-z0-9_./:@=-]*)
@@ -93,7 +92,7 @@ quoted() {
   esac
 }
 
-# Sets admin_words, and riak_words: the command `riak` beside it, empty where there is none.
+# Sets $admin_command, and $riak_command to the matching `riak` command (empty if unknown).
 read_admin_words() {
   admin_words=$RIAK_ADMIN
   riak_words=
@@ -125,7 +124,7 @@ read_admin_words() {
   riak_words=$before$riak
 }
 
-# ask_riak WORDS ARGUMENT…: what it prints, errors with it. Never fails, never prints nothing.
+# run_riak COMMAND ARGUMENT…: prints stdout and stderr. Always succeeds and always prints something.
 ask_riak() {
   words=$1
   shift
@@ -149,7 +148,7 @@ ask_riak() {
     answer=$("$@" </dev/null 2>&1) && code=0 || code=$?
   fi
   case $code in
-    # timeout, and SIGALRM: whatever was printed until then is no whole answer.
+    # Exit codes of timeout and SIGALRM. Any output so far is incomplete.
     124 | 142) printf 'no answer within %s s\n' "$riak_timeout_s" ;;
     *) if [ -n "$answer" ]; then printf '%s\n' "$answer"; else printf 'no answer, exit code %s\n' "$code"; fi ;;
   esac
@@ -159,12 +158,12 @@ admin() {
   ask_riak "$admin_words" "$@"
 }
 
-# riak_eval EXPRESSION: has one node of Riak 3.x evaluate Erlang; ends in a dot.
+# riak_eval EXPRESSION: evaluates an Erlang expression, ending in a dot, on one Riak 3.x node.
 riak_eval() {
   ask_riak "$riak_words" eval "$1"
 }
 
-# The command line that asks riak-admin this, to be pasted into a shell.
+# Prints a riak-admin command line that can be pasted into a shell.
 command_line() {
   printf '%s' "$RIAK_ADMIN"
   for argument; do
@@ -174,18 +173,18 @@ command_line() {
   printf '\n'
 }
 
-# of NODE KEY: the first 'node NODE KEY …' in $lines, what follows it.
+# node_value NODE KEY: prints VALUE from the first 'node NODE KEY VALUE' line in $lines.
 # shellcheck disable=SC2154 # The scripts set lines.
 of() {
   printf '%s\n' "$lines" | sed -n "s/^node $1 $2 //p" | head -n 1
 }
 
-# has_line TEXT LINE: TEXT has this line and no more in it.
+# has_line TEXT LINE: succeeds if a line of TEXT equals LINE.
 has_line() {
   printf '%s\n' "$1" | grep -Fqx -- "$2"
 }
 
-# 'node status availability pending' a member, of the table of `cluster status`.
+# Prints 'node status availability pending' for each member in the output of `cluster status`.
 member_rows() {
   printf '%s\n' "$1" | awk -F'|' 'NF >= 7 && $2 ~ /@/ {
     node = $2; gsub(/\([^)]*\)/, "", node); gsub(/ /, "", node)
@@ -194,13 +193,13 @@ member_rows() {
   }'
 }
 
-# need_text ANSWER: ends the script where the node's own scripts drop what Riak answers.
+# need_text OUTPUT: exits if the node's scripts discarded Riak's output.
 need_text() {
   [ "$1" != ok ] ||
     fail "riak-admin answers without text: the scripts of this node use erl_call. Set USE_NODETOOL=true for them, as in RIAK_ADMIN='env USE_NODETOOL=true riak admin'"
 }
 
-# Ends the script where the first word of RIAK_ADMIN is no command of this machine.
+# Exits if the command in RIAK_ADMIN is not installed.
 need_command() {
   set -f
   # shellcheck disable=SC2086 # It is several words.
@@ -210,7 +209,7 @@ need_command() {
     fail "there is no command '$1' here: set RIAK_ADMIN to the words that start riak admin on a node of the cluster, such as 'ssh riak1 sudo riak admin'"
 }
 
-# Ends the script in plain words if riak-admin cannot be asked.
+# Exits with an explanation if riak-admin does not work.
 check_admin() {
   need_command
   answer=$(admin bucket-type list)
@@ -224,8 +223,7 @@ check_admin() {
   fail "RIAK_ADMIN='$RIAK_ADMIN' is asked 'bucket-type list' and answers: $answer"
 }
 
-# need_eval CODE: ends the script with it where there is no `riak eval`: on Riak 2.x, and on a node that
-# Ringpost runs itself.
+# need_eval CODE: exits with CODE if `riak eval` is unavailable, as on Riak 2.x and embedded nodes.
 need_eval() {
   check_admin
   case $(admin status) in

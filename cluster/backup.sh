@@ -1,18 +1,17 @@
 #!/bin/sh
-# Backs up a Riak cluster while it runs. For Riak 3 with leveled on every node.
+# Backs up a running Riak cluster. Requires Riak 3 with leveled on every node.
 #
 #   RIAK_ADMIN='riak admin' cluster/backup.sh NAME
 #   RIAK_ADMIN='riak admin' cluster/backup.sh --apply NAME
 #
-# Says what it will do, and does it with --apply: each node puts into backup/NAME of its platform_data_dir what
-# it needs to start again: leveled (links to files that Riak does not change any more, so it takes no room at
-# first), ring and cluster_meta. Copy that folder to another machine, then delete it. cluster/README.md says
-# how to restore it.
+# Without --apply, this is a dry run. Each node saves leveled, ring and cluster_meta to backup/NAME in its
+# platform_data_dir. The leveled files are links to immutable files, so they initially use no extra space. Copy the
+# folder to another machine, then delete it. See cluster/README.md for how to restore it.
 #
-#   RIAK_ADMIN      the words that start riak-admin on any node of the cluster (see ask.sh)
-#   RIAK_TIMEOUT_S  how long Riak may take (3600)
+#   RIAK_ADMIN      the command that runs riak-admin on any cluster node (see ask.sh)
+#   RIAK_TIMEOUT_S  timeout for the backup (3600)
 #
-# Exit code: 0 done, or said what it would do; 1 it could not; 2 called wrongly.
+# Exit code: 0 success or dry run, 1 failure, 2 invalid arguments.
 set -eu
 RIAK_TIMEOUT_S=${RIAK_TIMEOUT_S:-3600}
 . "$(dirname "$0")/ask.sh"
@@ -20,7 +19,7 @@ RIAK_TIMEOUT_S=${RIAK_TIMEOUT_S:-3600}
 read_arguments 1 "$@"
 case $name in .* | *[!A-Za-z0-9._-]*) called_wrongly ;; esac
 
-# Riak takes one path for all nodes. Where theirs differ, each must be relative to where Riak runs.
+# Riak accepts one backup path for all nodes. If their data directories differ, they must share a relative path.
 look_expression='
 begin
   {ok, Ring} = riak_core_ring_manager:get_my_ring(),
@@ -49,12 +48,12 @@ begin
   [io:format("wrong ~s ~s~n", [N, Why]) || {N, Why} <- Wrong],
   Moving andalso io:format("wrong partitions are moving: wait (cluster/wait-settled.sh)~n"),'
 
-# Ring and metadata are small files, written anew or appended to: a copy can be read at any moment. Riak deletes
-# old ring files meanwhile. leveled notes where the backup is, and looks there after a restore: the link in the
-# backup leads from there to the restored files.
-# After a restore, leveled opens a new journal, but seldom notes it in the manifest: at the next restart it would
-# forget what was written since (martinsumner/leveled src/leveled_inker.erl, build_manifest/3 compares lists of
-# lists). So the manifests of the backup name that journal already.
+# Ring and metadata files are small and are only replaced or appended to, so they can be copied at any time, although
+# Riak may delete old ring files meanwhile. leveled records the backup's path and reads from it after a restore, so the
+# backup contains a symlink from that path to the restored files.
+# After a restore, leveled opens a new journal but rarely records it in the manifest, so the next restart would lose
+# later writes (martinsumner/leveled src/leveled_inker.erl, build_manifest/3 compares lists of lists). The backup's
+# manifests therefore list that journal in advance.
 copy_expression='
   {ok, Client} = riak:local_client(),
   Done = riak_client:hotbackup(filename:join(Folder, "leveled"), 3, 3, Client),

@@ -1,18 +1,19 @@
 #!/bin/sh
-# Creates and activates on a Riak cluster the bucket types that Ringpost needs, and compares those that
-# are there. Safe to run again.
+# Creates and activates the bucket types that Ringpost requires, and verifies existing ones. Safe to run again.
 #
 #   npx ringpost riak bucket-types | cluster/bucket-types.sh [--apply]
 #   npx ringpost riak bucket-types | RIAK_ADMIN='docker exec riak1 riak admin' cluster/bucket-types.sh
 #   npx ringpost riak bucket-types | RIAK_ADMIN='ssh riak1 riak-admin' cluster/bucket-types.sh
 #
-# Standard input: one type a line, its name, a space, {"props":{…}}. Once, on any one node of the cluster.
-# A property that differs is named, with the command that would change it, and is left as it is; --apply
-# runs these commands. Never changed: n_val (the copies of what is stored would not move) and datatype
-# (Riak fixes it). Riak before 3.0.8 has no sync_on_write: it is left out there, and said.
+# Run it once, against any node. Standard input has one type per line: its name, a space and {"props":{…}}. A
+# mismatched property is reported with the command that fixes it, and --apply runs those commands. n_val is never
+# changed, because existing replicas would not move, and datatype is immutable. Before Riak 3.0.8, sync_on_write is
+# omitted with a warning.
 #
-# RIAK_ADMIN: the words that start riak-admin (see ask.sh). RIAK_WAIT_S: how long all members may take to
-# hear of a new type (60). Exit code: 0 all types are as they must be, 1 not so, 2 called wrongly.
+#   RIAK_ADMIN   the command that runs riak-admin (see ask.sh)
+#   RIAK_WAIT_S  how long to wait for a new type to reach all members (60)
+#
+# Exit code: 0 all types are correct, 1 mismatch or failure, 2 invalid arguments.
 set -eu
 . "$(dirname "$0")/ask.sh"
 
@@ -22,14 +23,14 @@ read_arguments 0 "$@"
 seen=0
 differ=0
 
-# wanted_props JSON: 'name value' a line.
+# wanted_props JSON: prints one 'name value' line per property.
 wanted_props() {
   inner=$(printf '%s' "$1" | sed 's/^{"props":{\(.*\)}}$/\1/')
   case $inner in '' | *[][{}\ ]*) fail "these are not the properties of a type: $1" ;; esac
   printf '%s\n' "$inner" | tr ',' '\n' | sed 's/^"\([^"]*\)":/\1 /'
 }
 
-# wait_active TYPE: every member must have heard of a type before it may be activated.
+# wait_active TYPE: retries activation until the type has reached every member.
 wait_active() {
   waited=0
   while :; do
@@ -43,8 +44,8 @@ wait_active() {
   done
 }
 
-# says_done VERB TYPE JSON: create, or update; ends the script where Riak does not say that it is done.
-# Of a type that is not active yet, Riak takes the properties anew.
+# change_type create|update TYPE JSON: exits unless Riak reports success. Creating an inactive type again replaces its
+# properties.
 says_done() {
   answer=$(admin bucket-type "$1" "$2" "$3")
   case $answer in
@@ -56,7 +57,7 @@ says_done() {
   esac
 }
 
-# what_differs TYPE STATUS JSON: 'name is must' a line, where they are not the same.
+# diff_props TYPE STATUS JSON: prints 'name actual expected' for each mismatch.
 what_differs() {
   wanted_props "$3" | while read -r name must; do
     must=${must#\"}
@@ -66,7 +67,7 @@ what_differs() {
   done
 }
 
-# changes DIFFERENCES: those that may be changed, as {"props":{…}}; nothing where there are none.
+# changes DIFFERENCES: prints the mutable properties as {"props":{…}}, or nothing if there are none.
 changes() {
   printf '%s\n' "$1" | while read -r name is must; do
     case $name in n_val | datatype) continue ;; esac
@@ -87,7 +88,7 @@ report() {
   done
 }
 
-# compare TYPE STATUS JSON: reports, and with --apply changes, what differs of an active type.
+# compare TYPE STATUS JSON: reports the mismatches of an active type, and fixes them with --apply.
 compare() {
   differences=$(what_differs "$1" "$2" "$3")
   if [ -z "$differences" ]; then
@@ -107,7 +108,7 @@ compare() {
   [ -z "$differences" ] || differ=$((differ + 1))
 }
 
-# Sets props as this Riak knows them: without sync_on_write before 3.0.8, which does not know its name.
+# Removes sync_on_write from $props on Riak before 3.0.8, which does not support it.
 fit_props() {
   case $props in *',"sync_on_write":'*) ;; *) return 0 ;; esac
   if [ -z "$knows_sync" ]; then

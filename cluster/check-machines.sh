@@ -1,15 +1,15 @@
 #!/bin/sh
-# Says whether the machines of a Riak cluster are set up for Riak, and what to do where not. Changes nothing.
+# Checks the operating system settings of a Riak cluster's machines and suggests fixes. Changes nothing.
 #
 #   RIAK_ADMIN='riak admin' cluster/check-machines.sh
 #
-# Asks each member, through `riak eval` on one node of Riak 3.x, for its limit of open files, swap, huge pages,
-# cookie and ports; on Linux. For the cluster itself there is health.sh.
+# Uses `riak eval` to read each member's open file limit, swap, huge pages, cookie and ports. Requires Riak 3.x on
+# Linux. To check the cluster itself, use health.sh.
 #
-#   RIAK_ADMIN        the words that start riak-admin on any node of the cluster (see ask.sh)
-#   RIAK_OPEN_FILES   the fewest files that a node must be allowed to open (65536)
+#   RIAK_ADMIN        the command that runs riak-admin on any cluster node (see ask.sh)
+#   RIAK_OPEN_FILES   minimum open file limit (65536)
 #
-# Exit code: 0 all is as Riak needs it, 1 something was found, 2 called wrongly.
+# Exit code: 0 ready, 1 problems found, 2 invalid arguments.
 set -eu
 . "$(dirname "$0")/ask.sh"
 
@@ -60,7 +60,7 @@ judge() {
 }
 
 findings=0
-# found NODES WHAT: says it where there are any.
+# found NODES MESSAGE: reports a problem unless NODES is empty.
 found() {
   [ -n "$1" ] || return 0
   findings=$((findings + 1))

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Grants a Riak user what Ringpost needs, and nothing else. For a cluster whose security is on, or will be.
+# Grants a Riak user the minimum permissions that Ringpost requires when security is enabled.
 #
 #   npx ringpost riak bucket-types | cluster/grants.sh USER [--apply]
 #
@@ -8,10 +8,10 @@
 #   riak admin security add-user USER
 #   riak admin security add-source USER 10.0.0.0/24 certificate
 #
-# Standard input: the bucket types, one a line, its name first.
+# Standard input: the bucket types, one per line, starting with the name.
 #
 #   RINGPOST_SITE   as on the blog's servers (blog)
-#   RIAK_ADMIN      the words that start riak-admin (see ask.sh)
+#   RIAK_ADMIN      the command that runs riak-admin (see ask.sh)
 set -eu
 . "$(dirname "$0")/ask.sh"
 
@@ -37,14 +37,14 @@ grant() {
 seen=0
 while read -r type _; do
   [ -n "$type" ] || continue
-  # Objects are deleted by an erasure alone, and test objects by the doctor.
+  # Delete permission is used only for erasure and for the test objects of `ringpost doctor`.
   grant riak_kv.get,riak_kv.put,riak_kv.delete,riak_kv.index,riak_kv.mapreduce,riak_kv.get_preflist,riak_core.get_bucket,riak_core.get_bucket_type "$type"
   seen=$((seen + 1))
 done
 [ "$seen" -gt 0 ] || fail "no types on standard input: npx ringpost riak bucket-types | cluster/grants.sh $user"
 
-# To see which node holds what, and whether a disk lacks what it had.
+# Used to read preference lists and to detect nodes that have lost data.
 grant riak_kv.get,riak_kv.get_preflist default "${RINGPOST_SITE:-blog}"
 grant riak_kv.get,riak_kv.put,riak_kv.get_preflist default '~disk-marks'
-# For `ringpost doctor`, which removes what it has tried.
+# Used by `ringpost doctor`, which writes and deletes test objects.
 grant riak_kv.get,riak_kv.put,riak_kv.delete,riak_kv.get_preflist,riak_core.get_bucket default '~doctor'

@@ -1,19 +1,19 @@
 #!/bin/sh
-# Says whether a Riak cluster is as a blog needs it, and what to do where it is not. Changes nothing.
+# Checks the health of a Riak cluster and suggests fixes. Changes nothing.
 #
 #   RIAK_ADMIN='riak admin' cluster/health.sh
 #   RIAK_ADMIN='ssh riak1 riak-admin' cluster/health.sh
 #
-# Asks one node for members, ring, transfers; through `riak eval` on Riak 3.x each member for its version,
-# services, backend, disk, anti-entropy, siblings and clock; elsewhere only the node that is asked.
+# Queries one node for membership, ring and transfers. On Riak 3.x, `riak eval` also checks each member's version,
+# services, backend, disk, anti-entropy, siblings and clock. Otherwise only the queried node is checked.
 #
-#   RIAK_ADMIN             the words that start riak-admin (see ask.sh)
-#   RIAK_DISK_PERCENT      from here on a disk is too full (80)
-#   RIAK_SIBLINGS          from here on an object has too many siblings (10)
-#   RIAK_CLOCK_MS          from here on a clock is too far off (1000)
-#   RIAK_QUEUE             from here on too much waits for the other data centre (1000)
+#   RIAK_ADMIN             the command that runs riak-admin (see ask.sh)
+#   RIAK_DISK_PERCENT      warning threshold for disk usage (80)
+#   RIAK_SIBLINGS          warning threshold for siblings per object (10)
+#   RIAK_CLOCK_MS          warning threshold for clock skew (1000)
+#   RIAK_QUEUE             warning threshold for the replication queue length (1000)
 #
-# Exit code: 0 healthy, 1 something was found, 2 called wrongly.
+# Exit code: 0 healthy, 1 problems found, 2 invalid arguments.
 set -eu
 . "$(dirname "$0")/ask.sh"
 
@@ -37,7 +37,7 @@ judge_member() {
     joining) found "$1 is to join, but that is not committed: riak admin cluster plan, then commit; or clear, which stops it" ;;
     *) found "$1 is $2: wait for its end before anything else (cluster/wait-settled.sh)" ;;
   esac
-  # member-status and the ring say "valid" of a dead node, too: only this column tells.
+  # member-status and the ring also report a dead node as "valid". Only this column shows availability.
   case $3 in
     up) ;;
     'down!') found "$1 does not answer. Start it (riak start); if it is gone for good, replace it (cluster/README.md)" ;;
@@ -70,7 +70,7 @@ look_at_ring() {
   answer=$(admin ringready)
   case $answer in
     'TRUE '*) ;;
-    # Who is down was said above.
+    # Down nodes were already reported.
     'FALSE '*' down.'*) ;;
     *) found "riak-admin ringready answers: $answer" ;;
   esac
@@ -159,7 +159,7 @@ begin
   done
 end.'
 
-# The same of the one node that is asked, out of `riak-admin status` and `services`: 2.x, and our own.
+# Fallback for Riak 2.x and embedded nodes: reports on the queried node only, from `status` and `services`.
 node_lines() {
   answer=$(admin status)
   node=$(printf '%s\n' "$answer" | sed -n "s/^nodename : '\{0,1\}\([^']*\)'\{0,1\}$/\1/p")
@@ -167,7 +167,7 @@ node_lines() {
     echo "node ? failed $(printf '%s' "$answer" | head -n 3 | tr '\n' ' ')"
     return 0
   fi
-  # {"/data",264212084,26}: mount, KiB, percent. The first stands behind "disk : [".
+  # {"/data",264212084,26}: mount, KiB, percent. The first entry follows "disk : [".
   full=$(printf '%s\n' "$answer" | sed -n 's/^disk : \[/ /; s/^ *{"\(\/[^"]*\)",[0-9]*,\([0-9]*\)}.*/\1 \2/p' |
     awk '$1 !~ /^\/(dev|sys|proc|run|boot|snap)/ && $2 > most { most = $2 } END { print most }')
   printf '%s\n' "$answer" | sed -n "
@@ -179,7 +179,7 @@ node_lines() {
   echo "node $node services $(admin services)"
 }
 
-# A number of at least this much; what is no number counts as none.
+# reaches VALUE THRESHOLD: succeeds if VALUE is a number and at least THRESHOLD.
 reaches() {
   case $1 in '' | *[!0-9]*) return 1 ;; esac
   [ "$1" -ge "$2" ]
@@ -215,7 +215,7 @@ judge_node() {
   [ "$aae" != none ] || found "$node repairs nothing that is not read: tictacaae_active = active (cluster/riak.conf), then restart"
 }
 
-# judge_replication NODE: to another data centre, where there is one.
+# check_replication NODE: checks replication to another data centre, if configured.
 judge_replication() {
   queued=$(of "$1" queued)
   [ -n "$queued" ] || return 0

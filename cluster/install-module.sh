@@ -1,21 +1,20 @@
 #!/bin/sh
-# Installs the MapReduce module of Ringpost on every node of a Riak 3.x cluster. Safe to run again.
+# Installs Ringpost's MapReduce module on every node of a Riak 3.x cluster. Safe to run again.
 #
 #   RIAK_ADMIN='riak admin' cluster/install-module.sh [--check]
 #   RIAK_ADMIN='docker exec riak1 riak admin' cluster/install-module.sh
 #
-# The source goes to each member through `riak eval` on one node; each compiles it with its own Erlang, puts
-# it at the head of its code path, loads it, and runs it once. Jobs that run meanwhile go on. It stays over a
-# restart where advanced.config names its folder in add_paths, or -pa in ERL_FLAGS does (enough while security is
-# off); where neither does, the lines are printed.
-# --check changes nothing: exit code 1 if a node has not this module, or would lose it.
+# The source is sent through `riak eval`. Each member compiles it, prepends it to the code path, loads it and runs it
+# once, without interrupting running jobs. The module survives a restart if its folder is in add_paths in
+# advanced.config, or (with security disabled) in -pa in ERL_FLAGS. Otherwise the required configuration is printed.
+# --check changes nothing, and exits with 1 if a node lacks this version or would lose it on restart.
 #
-# Riak 2.x runs these jobs in JavaScript and needs nothing; a node that Ringpost runs itself has them.
+# Riak 2.x runs the jobs in JavaScript, and embedded nodes have the module built in.
 #
-#   RINGPOST_MODULE_DIR   the folder on the nodes, writable by Riak. Without it: what add_paths names, if
-#                         anything, else ringpost in platform_data_dir.
-#   RINGPOST_MODULE       the source (mapreduce/ringpost_mapreduce.erl of this checkout)
-#   RIAK_ADMIN            the words that start riak-admin (see ask.sh)
+#   RINGPOST_MODULE_DIR   the folder on the nodes, writable by Riak. Defaults to the folder in add_paths,
+#                         or else ringpost in platform_data_dir.
+#   RINGPOST_MODULE       the source file (mapreduce/ringpost_mapreduce.erl in this checkout)
+#   RIAK_ADMIN            the command that runs riak-admin (see ask.sh)
 set -eu
 . "$(dirname "$0")/ask.sh"
 
@@ -31,7 +30,7 @@ for argument; do
   esac
 done
 
-# Erlang has texts in double quotes; a path with one, or with a backslash, is none of ours.
+# The path is embedded in an Erlang string, so it must not contain double quotes or backslashes.
 case $folder in
   *[\"\\]*) fail "RINGPOST_MODULE_DIR='$folder': no quotes, no backslashes" ;;
   '' | /*) ;;
@@ -42,7 +41,7 @@ in_base64() {
   if command -v base64 >/dev/null 2>&1; then base64; else openssl base64; fi | tr -d '\n'
 }
 
-# The members, 'node status up|down' a line.
+# Prints 'member NODE STATUS up|down' for each member.
 members_expression='
 begin
   {ok, Ring} = riak_core_ring_manager:get_my_ring(),
@@ -52,8 +51,8 @@ begin
   done
 end.'
 
-# On one node: Node, Verb, Folder and Source are put in front of it. Next is what add_paths will say after
-# a restart, Now what it says: where security is on, Riak calls only modules from there.
+# Checks or installs the module on one node. The caller binds Node, Verb, Folder and Source. Now is the current
+# add_paths, and Next is its value after a restart. With security enabled, Riak calls only modules in add_paths.
 module_expression='
   M = ringpost_mapreduce,
   Bytes = zlib:gunzip(base64:decode(Source)),
@@ -159,7 +158,7 @@ module_expression='
   done
 end.'
 
-# A job over keys that nobody wrote, on whichever nodes hold them: one row a key if all nodes have it.
+# Runs a job over nonexistent keys across the ring. It returns one row per key if every node has the module.
 job_expression='
 begin
   Bucket = {<<"default">>, <<"ringpost module check">>},
@@ -172,17 +171,17 @@ begin
   done
 end.'
 
-# value TEXT WORD: what follows WORD at the head of a line.
+# value TEXT PREFIX: prints the rest of the first line that starts with PREFIX.
 value() {
   printf '%s\n' "$1" | sed -n "s/^$2 //p" | head -n 1
 }
 
-# ask_node NODE: its lines.
+# eval_on_node NODE: runs module_expression for NODE.
 ask_node() {
   riak_eval "begin Node = '$1', Verb = $verb, Folder = \"$folder\", Source = \"$source\", $module_expression"
 }
 
-# advise NODE: says what a restart would lose, and what keeps it.
+# advise NODE: warns if a restart would lose the module, and prints the fix.
 advise() {
   if [ "$kept" = unknown ]; then
     lost=$((lost + 1))
@@ -205,7 +204,7 @@ EOF
   fi
 }
 
-# install_on NODE: reports, and counts in wrong what is not as it must be.
+# install_on NODE: reports the result and counts problems in $failures.
 install_on() {
   answer=$(ask_node "$1")
   state=$(value "$answer" "state $1")
@@ -237,7 +236,7 @@ install_on() {
   advise "$1"
 }
 
-# The cases in which there is nothing to install.
+# Exits if this kind of node needs no module.
 check_version() {
   status=$(admin status)
   case $status in

@@ -1,18 +1,18 @@
 #!/bin/sh
-# Fills a node that has lost its data with copies from its neighbours. For Riak 3.0.13 and later.
+# Repairs a node that has lost its data from its neighbours' replicas. Requires Riak 3.0.13 or later.
 #
 #   RIAK_ADMIN='riak admin' cluster/refill-node.sh riak@riak6.example.net
 #   RIAK_ADMIN='riak admin' cluster/refill-node.sh --apply riak@riak6.example.net
 #
-# Says what it will do, and does it with --apply: takes the node out of index queries, which would be short
-# with it; copies every partition that it owns; and lets it answer index queries again. Ended early, it leaves the
-# node as it was, and not filled: run it again.
+# Without --apply, this is a dry run. The script excludes the node from index queries, which would be incomplete,
+# repairs every partition that it owns, and includes it again. If interrupted, it restores the node's settings and must
+# be run again.
 #
-#   RIAK_ADMIN      the words that start riak-admin on any node of the cluster (see ask.sh)
-#   RIAK_WAIT_S     how long to wait for the copies at most (86400)
-#   RIAK_LOOK_S     how long between two looks (5)
+#   RIAK_ADMIN      the command that runs riak-admin on any cluster node (see ask.sh)
+#   RIAK_WAIT_S     timeout for the repair (86400)
+#   RIAK_LOOK_S     polling interval (5)
 #
-# Exit code: 0 done, or said what it would do; 1 it could not, or not in time; 2 called wrongly.
+# Exit code: 0 success or dry run, 1 failure or timeout, 2 invalid arguments.
 set -eu
 . "$(dirname "$0")/ask.sh"
 
@@ -26,7 +26,7 @@ case $node in
   *) called_wrongly ;;
 esac
 
-# On the node: its status in the ring, its partitions, those beside another one of them, and how many are being copied.
+# Binds Own to the node's partitions, and Beside to those adjacent to another of its partitions.
 state_expression="
   {ok, Ring} = riak_core_ring_manager:get_my_ring(),
   Owners = riak_core_ring:all_owners(Ring),
@@ -34,7 +34,7 @@ state_expression="
   Beside = lists:usort([P || {{A, N}, {B, N}} <- lists:zip(Owners, tl(Owners) ++ [hd(Owners)]), N =:= '$node', P <- [A, B]]),
   Call = fun(M, F, A) -> rpc:call('$node', M, F, A, 60000) end,"
 
-# ask EXPRESSIONS: the answer's line 'refill …', without that word.
+# query EXPRESSIONS: evaluates them and prints the rest of the output line that starts with 'refill'.
 ask() {
   answer=$(riak_eval "begin $state_expression $1, done end.")
   said=$(printf '%s\n' "$answer" | sed -n 's/^refill //p' | head -n 1)
@@ -78,7 +78,7 @@ EOF
   exit 0
 fi
 
-# The node answers index queries as before, and its anti-entropy goes on.
+# Restores the node's participation in index queries and resumes anti-entropy.
 put_back() {
   trap '' HUP INT QUIT PIPE TERM
   [ "$was_asked" = true ] && reset='ok = Call(riak_client, reset_node_for_coverage, []),' || reset=
@@ -101,9 +101,9 @@ echo "$node answers no index queries until it is filled"
 start=$(date +%s)
 run=
 
-# fill PARTITIONS: has their neighbours copy to them, and waits.
+# fill PARTITIONS: repairs the partitions from their neighbours and waits for completion.
 fill() {
-  # riak_client:repair_node says ok even where Riak refuses: while a neighbour is down, or partitions move.
+  # riak_client:repair_node returns ok even if repair is rejected because a neighbour is down or partitions are moving.
   begun=$(ask "
     Answers = [Call(riak_kv_vnode, repair, [P]) || P <- $1],
     Refused = [A || A <- Answers, case A of {ok, _} -> false; _ -> true end],
@@ -116,7 +116,7 @@ fill() {
 
   last=
   while :; do
-    # A restart, or partitions that move, end the copying without a word.
+    # A restart or ownership change silently aborts the repair.
     looked=$(ask '
       Busy = [P || P <- Own, riak_kv_vnode:repair_status(P) =:= in_progress],
       Moving = riak_core_ring:pending_changes(Ring) =/= [],
@@ -137,10 +137,10 @@ fill() {
 }
 
 fill Own
-# Riak copies only from the partitions beside one. Where that is the node's own, it was empty, too: now it is not.
+# Riak repairs only from adjacent partitions. Neighbours on this same node were empty during the first pass.
 [ "$beside" = 0 ] || fill Beside
 
-# What riak.conf or an operator said before the join does not hold any longer.
+# Override any participate_in_coverage setting from before the join.
 ask "
   ok = Call(riak_client, tictacaae_resume_node, []),
   ok = Call(application, set_env, [riak_core, participate_in_coverage, true]),

@@ -1,18 +1,17 @@
 #!/bin/sh
-# Sends everything that the blog has stored, with all its sites, to the other data centre: once, when that is new. For Riak 3.0.7 and later.
+# Seeds a new data centre with the data of all sites. Requires Riak 3.0.7 or later.
 #
 #   npx ringpost riak bucket-types | cluster/send-all.sh [--apply]
 #
-# Says what it will do, and does it with --apply: puts the name of every object into the queues that the other
-# centre fetches from (cluster/replication.conf). What is there already is merged: nothing is replaced, and it is safe to
-# run again. New writes go first.
+# Without --apply, this is a dry run. The script adds every key to the replication queues (cluster/replication.conf),
+# where new writes take priority. Objects are merged with existing ones, so it is safe to run again.
 #
-# Standard input: the bucket types, one a line, its name first.
+# Standard input: the bucket types, one per line, starting with the name.
 #
-#   RIAK_ADMIN      the words that start riak-admin on any node of the cluster (see ask.sh)
-#   RIAK_TIMEOUT_S  how long Riak may take to list all keys (3600)
+#   RIAK_ADMIN      the command that runs riak-admin on any cluster node (see ask.sh)
+#   RIAK_TIMEOUT_S  timeout for listing all keys (3600)
 #
-# Exit code: 0 done, or said what it would do; 1 it could not; 2 called wrongly.
+# Exit code: 0 success or dry run, 1 failure, 2 invalid arguments.
 set -eu
 RIAK_TIMEOUT_S=${RIAK_TIMEOUT_S:-3600}
 . "$(dirname "$0")/ask.sh"

@@ -1,17 +1,17 @@
 #!/bin/sh
-# Waits until a Riak cluster is quiet again: every member up, the ring agreed, no partition to move, no copy on
-# its way. Between any two steps of "one node at a time"; the next step may then take a node away.
+# Waits until a Riak cluster has settled: all members are up, the ring has converged and no handoff is pending. Run it
+# between the steps of a rolling operation, before stopping the next node.
 #
 #   RIAK_ADMIN='riak admin' cluster/wait-settled.sh
 #
-# Looks every 5 s, and wants to see it three times: a node that has just come back shows nothing to be handed
-# over until its parts have started. Says what it waits for, whenever that changes.
+# Three consecutive checks must pass, because a restarted node shows no pending handoff until its vnodes have started.
+# The reason for waiting is printed whenever it changes.
 #
-#   RIAK_ADMIN     the words that start riak-admin (see ask.sh)
-#   RIAK_WAIT_S    how long to wait at most (3600)
-#   RIAK_LOOK_S    how long between two looks (5)
+#   RIAK_ADMIN     the command that runs riak-admin (see ask.sh)
+#   RIAK_WAIT_S    timeout (3600)
+#   RIAK_LOOK_S    polling interval (5)
 #
-# Exit code: 0 settled, 1 not in time, 2 called wrongly.
+# Exit code: 0 settled, 1 timeout, 2 invalid arguments.
 set -eu
 . "$(dirname "$0")/ask.sh"
 
@@ -20,7 +20,7 @@ look_s=${RIAK_LOOK_S:-5}
 only_help "$@"
 need_command
 
-# What it waits for, one line; empty: nothing.
+# Prints why the cluster has not settled, or nothing if it has.
 unsettled() {
   answer=$(admin cluster status)
   need_text "$answer"

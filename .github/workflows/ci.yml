@@ -10,12 +10,12 @@ jobs:
     steps:
       - uses: actions/checkout@v4
         with:
-          fetch-depth: 0 # the defences that a change touches are found by its history
+          fetch-depth: 0 # security mutation tests are selected from the Git history
       - run: bash .ci/run
   real-riak:
     runs-on: ubuntu-latest
     env:
-      RIAK_IMAGE: tiotjp/openriak-kv:3.4.0-debian-12-otp26 # as docker-compose.yml has it
+      RIAK_IMAGE: tiotjp/openriak-kv:3.4.0-debian-12-otp26 # the same image as in docker-compose.yml
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4

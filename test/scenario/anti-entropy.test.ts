@@ -1,5 +1,5 @@
 /**
- * Replicas that are lost behind everybody's back come again without a read, with their index entries.
+ * Anti-entropy restores silently lost replicas and their index entries without any reads.
  *
  * Source: basho/riak_test verify_aae, tictacaae_nodedown, partition_repair, verify_2i_aae, verify_2i_handoff.
  */
@@ -32,7 +32,7 @@ async function fill(): Promise<void> {
   }
 }
 
-/** Objects and index entries of one vnode, as if its folder were gone. */
+/** Deletes one vnode's objects and index entries. */
 async function empty(disk: LabDisk, partition: number): Promise<void> {
   for (const kind of ['o', 'i'] as const) {
     for await (const [key] of disk.kept.scan(partitionRange(kind, partition))) {
@@ -44,7 +44,7 @@ async function empty(disk: LabDisk, partition: number): Promise<void> {
 const partitionsOf = (n: number): readonly number[] =>
   [...cluster.ring().owners.keys()].filter((id) => cluster.ring().owners[id] === cluster.names[n])
 
-/** Every node has compared all its vnodes so many times more. */
+/** Waits until every node has completed this many more rounds of exchanges. */
 async function compared(times: number): Promise<void> {
   const count = () =>
     cluster.running().map(({ node }) => {
@@ -61,7 +61,7 @@ async function compared(times: number): Promise<void> {
 /** Each of a node's 13 vnodes compares what it shares with its neighbours. */
 const exchangesOfARound = 50
 
-test('40 verify_aae: a replica that was never written, objects lost under trees that are not, trees lost, both lost: all are equal again', async () => {
+test('40 verify_aae: replicas converge after a missed write and after losing objects, hash trees or both', async () => {
   await cluster.close()
   await open({ timers: { treeExpiryMs: 1_000 } })
   await fill()
@@ -76,7 +76,7 @@ test('40 verify_aae: a replica that was never written, objects lost under trees 
   await expectInvariants(cluster, history)
 })
 
-test('41 tictacaae_nodedown: with a node down nothing is repaired onto those that stand in for it', async () => {
+test('41 tictacaae_nodedown: anti-entropy does not write to fallbacks while a node is down', async () => {
   await fill()
   await compared(1)
   await cluster.stop(2)
@@ -88,7 +88,7 @@ test('41 tictacaae_nodedown: with a node down nothing is repaired onto those tha
   await expectInvariants(cluster, history)
 })
 
-test('42 partition_repair: the folders of two vnodes are wiped while their node is down: the neighbours give back exactly what they had', async () => {
+test('42 partition_repair: two wiped vnodes are fully restored from their neighbours', async () => {
   await fill()
   await cluster.kill(2)
   const disk = new LabDisk(cluster.at(2).disk)
@@ -100,7 +100,7 @@ test('42 partition_repair: the folders of two vnodes are wiped while their node 
   expect(await disk.objects()).toHaveLength(before.length)
 })
 
-test('39 verify_2i_aae, 2i_handoff: index entries are complete after a disk was lost and after partitions moved, at every node', async () => {
+test('39 verify_2i_aae, 2i_handoff: indexes are complete on every node after a disk loss and handoff', async () => {
   await cluster.close()
   await open({ owners: ['a@lab', 'b@lab', 'c@lab', 'd@lab'] })
   await fill()

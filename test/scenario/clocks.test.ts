@@ -1,4 +1,4 @@
-/** Clocks of objects, long and short, and those of machines that are wrong. */
+/** Vector clock growth and wall clock skew. */
 
 import { afterEach, describe, expect, test, vi } from 'vitest'
 import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
@@ -9,7 +9,7 @@ import { SmallCluster, siblingTexts } from '../support/small-cluster.ts'
 
 const nodes = ['a', 'b', 'c', 'd', 'e']
 
-test('27 verify_vclock_prune: many writers, nodes away and lost: clocks stay within their limit, and no acknowledged value is lost (6 seeds)', async () => {
+test('27 verify_vclock_prune: pruning bounds vector clocks and loses no acknowledged write while nodes fail (6 seeds)', async () => {
   const limit = 3
   const props = { small_vclock: limit, big_vclock: limit, young_vclock: 0, old_vclock: 1 }
   for (let seed = 1; seed <= 6; seed++) {
@@ -37,10 +37,10 @@ test('27 verify_vclock_prune: many writers, nodes away and lost: clocks stay wit
 })
 
 test.each([
-  ['with dots: two siblings at most', true, 2],
-  ['without: one more with every write', false, 40],
+  ['at most two siblings with dotted version vectors', true, 2],
+  ['one sibling per write without dotted version vectors', false, 40],
 ])(
-  '28 sibling_explosion: two clients read, change and write in turn, through two nodes; %s',
+  '28 sibling_explosion: interleaved writes from two clients produce %s',
   async (_, dots, most) => {
     const cluster = await SmallCluster.open({ nodes, props: { dvv_enabled: dots } })
     const [left, right] = cluster.preflist('k').map(({ node }) => node) as [string, string]
@@ -59,12 +59,12 @@ test.each([
   },
 )
 
-describe('56 clocks that jump by up to an hour, back and forth, each node by itself', () => {
+describe('56 wall clocks jump independently by up to an hour', () => {
   const hourMs = 3_600_000
   let cluster: LabCluster
   afterEach(() => cluster.close())
 
-  test('no acknowledged value is lost, whoever wrote when', async () => {
+  test('no acknowledged write is lost', async () => {
     cluster = await LabCluster.open()
     const history = new LabHistory(cluster)
     const random = seededRandom(56)
@@ -79,7 +79,7 @@ describe('56 clocks that jump by up to an hour, back and forth, each node by its
     await expectInvariants(cluster, history)
   })
 
-  test('without siblings the later date wins: a write that did not see the other is lost with a clock that is behind; one that did is not', async () => {
+  test('with allow_mult off, a node with a slow clock loses a concurrent write but not a causally later one', async () => {
     cluster = await LabCluster.open({ props: { allow_mult: false } })
     const history = new LabHistory(cluster)
     const all = { dw: 'all' } as const

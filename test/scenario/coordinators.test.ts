@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { readCounterValue } from '../../src/embedded/datatype/data-values.ts'
 import { SmallCluster, siblingTexts, type SmallClusterOptions } from '../support/small-cluster.ts'
 
-/** The first coordinator stores what it is asked to, and nobody hears of it. */
+/** Opens a cluster whose first coordinator stores writes but has its outgoing messages dropped. */
 async function silenced(options: SmallClusterOptions) {
   const cluster = await SmallCluster.open({ nodes: ['a', 'b', 'c', 'd', 'e'], ...options })
   const preflist = cluster.preflist('k')
@@ -19,7 +19,7 @@ async function silenced(options: SmallClusterOptions) {
   return { cluster, first, by, heal }
 }
 
-test('58 coordinator retry: the coordinator stores and falls silent: another is asked after 3 s, and the value is there once', async () => {
+test('58 coordinator retry: a put moves to another coordinator after 3 s, and the value is stored once', async () => {
   const { cluster, first, by, heal } = await silenced({})
   const put = cluster.put('k', 'v', undefined, { by, dw: 2 })
   await cluster.settle()
@@ -29,10 +29,12 @@ test('58 coordinator retry: the coordinator stores and falls silent: another is 
   heal()
   const left = await cluster.converged('k')
   expect(siblingTexts(left)).toEqual(['v'])
-  expect(left?.vclock.length, 'both have counted it').toBeGreaterThan(stored.vclock.length)
+  expect(left?.vclock.length, 'both coordinators are in the vector clock').toBeGreaterThan(
+    stored.vclock.length,
+  )
 })
 
-test('58 with a counter: nobody else is asked, the client is told that it cannot know, and it counts once', async () => {
+test('58 coordinator retry: a counter update times out instead of retrying, and is applied once', async () => {
   const { cluster, by, heal } = await silenced({ props: { datatype: 'counter' } })
   const counted = cluster.count('k', 1, { by, dw: 2, timeoutMs: 10_000 })
   const told = expect(counted).rejects.toThrow('timeout')

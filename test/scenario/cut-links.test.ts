@@ -1,4 +1,4 @@
-/** Whole nodes that lose sight of each other, and clients that write on every side. */
+/** Network partitions between nodes, with clients writing on every side. */
 
 import { afterEach, expect, test, vi } from 'vitest'
 import { readCounterValue } from '../../src/embedded/datatype/data-values.ts'
@@ -12,7 +12,7 @@ vi.setConfig({ testTimeout: 60_000 })
 let cluster: LabCluster
 afterEach(() => cluster.close())
 
-test('52 Jepsen counter: cuts, kills and restarts: every acknowledged increment counts, none twice, one in doubt at most once', async () => {
+test('52 Jepsen counter: under partitions and kills, acknowledged increments apply exactly once and others at most once', async () => {
   cluster = await LabCluster.open({ props: { datatype: 'counter', allow_mult: true } })
   const key = bytes('k')
   let acknowledged = 0
@@ -27,7 +27,7 @@ test('52 Jepsen counter: cuts, kills and restarts: every acknowledged increment 
         () => acknowledged++,
         () => doubtful++,
       )
-      // Where two of three replicas are this node's own, nothing else had a turn meanwhile.
+      // Yield, because a write with two local replicas can complete without an event loop turn.
       await new Promise((resolve) => setImmediate(resolve))
     }
   }
@@ -59,7 +59,7 @@ test('52 Jepsen counter: cuts, kills and restarts: every acknowledged increment 
   }
 })
 
-test('53 swizzle-clog: nodes are cut off one by one and come back in another order: each takes writes all the time, and all are equal soon after', async () => {
+test('53 swizzle-clog: nodes isolated one by one keep accepting writes and converge after reconnecting', async () => {
   cluster = await LabCluster.open()
   const history = new LabHistory(cluster)
   const random = seededRandom(53)

@@ -1,4 +1,4 @@
-/** Scenarios 12 and 14: data on its way, and what comes between. */
+/** Scenarios 12 and 14: restarts and corruption during handoff. */
 
 import { afterEach, describe, expect, test, vi } from 'vitest'
 
@@ -14,7 +14,7 @@ const all = { w: 'all', dw: 'all' } as const
 let cluster: LabCluster
 afterEach(() => cluster.close())
 
-/** Copies that nodes keep for others. */
+/** Returns the replicas that nodes hold as fallbacks. */
 async function hints(): Promise<readonly (StoredReplica & { readonly member: LabMember })[]> {
   const { owners } = cluster.ring()
   const held = cluster.running().map(async (member) => {
@@ -26,7 +26,7 @@ async function hints(): Promise<readonly (StoredReplica & { readonly member: Lab
     .filter(({ partition, member }) => owners[partition] !== member.peers.self)
 }
 
-/** The fourth is away while each key is written. */
+/** Writes every key while the fourth node is down. */
 async function writtenWithOneAway(): Promise<LabHistory> {
   cluster = await LabCluster.open({ nodes: 4 })
   const history = new LabHistory(cluster)
@@ -36,7 +36,7 @@ async function writtenWithOneAway(): Promise<LabHistory> {
   return history
 }
 
-test('12: who keeps hints is restarted, in order or not, before their owner is back: then they go home all the same', async () => {
+test('12: hinted handoff completes after the fallback nodes are stopped or killed and restarted', async () => {
   const history = await writtenWithOneAway()
   const before = (await hints()).length
   await cluster.stop(0)
@@ -50,13 +50,13 @@ test('12: who keeps hints is restarted, in order or not, before their owner is b
   await expectInvariants(cluster, history)
 })
 
-describe('14: objects are damaged on the disk of the node that hands them over', () => {
+describe('14: corrupt objects on the sending node', () => {
   const damage = async ({ member, partition, at }: Awaited<ReturnType<typeof hints>>[number]) => {
     const key = objectKey(partition, at)
     await member.disk.kept.write([{ kind: 'put', key, value: bytes('damaged') }])
   }
 
-  test('to one that was away: the rest arrives, and nothing is left behind that would be tried for ever', async () => {
+  test('hinted handoff delivers the intact objects and leaves nothing to retry', async () => {
     const history = await writtenWithOneAway()
     const kept = await hints()
     await Promise.all(kept.filter((_, n) => n % 5 === 0).map(damage))
@@ -64,7 +64,7 @@ describe('14: objects are damaged on the disk of the node that hands them over',
     await expectInvariants(cluster, history)
   })
 
-  test('to one that joins: the rest arrives, and a read finds and mends what was damaged', async () => {
+  test('ownership handoff completes, and reads repair the corrupt replicas', async () => {
     cluster = await LabCluster.alone({ nodes: 4, keptBytes: 0 })
     await cluster.join(0, 1, 2)
     await cluster.makeType()

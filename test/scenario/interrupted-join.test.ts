@@ -16,14 +16,14 @@ afterEach(async () => {
   await cluster.close()
 })
 
-/** So many nodes own something, and nothing is on its way any more. */
+/** Waits until `count` nodes own partitions and no transfer is pending. */
 const owned = (count: number): Promise<void> =>
   vi.waitFor(() => {
     expect(new Set(cluster.ring().owners).size).toBe(count)
     expect(cluster.running().flatMap(({ node }) => node.membership.transfers())).toEqual([])
   }, waitOptions)
 
-test('11: a node joins while clients write, and is killed before its data comes, and with some of it; so is one that sends: nothing is lost, and nothing that was replaced comes back (one partition at a time)', async () => {
+test('11: killing the joining node and a sender during handoff loses no writes and resurrects no overwritten values', async () => {
   cluster = await LabCluster.alone({ timers: { handoffConcurrency: 1 } })
   await cluster.join(0, 1, 2, 3)
   await cluster.makeType()
@@ -32,10 +32,10 @@ test('11: a node joins while clients write, and is killed before its data comes,
   isWriting = true
   const client = async (n: number): Promise<void> => {
     for (let round = 0; isWriting; round++) {
-      // At the pace of a client, not of the processor.
+      // Throttle to a realistic request rate.
       await pause(10)
       const key = keys[(n + 3 * round) % keys.length] ?? ''
-      // A request that a dead node was asked for ends by its timeout; what it wrote may be there or not.
+      // A request involving a dead node times out, and its write may or may not be applied.
       const soon = { timeoutMs: 2_000 }
       const seen = await history.read(n, key, soon).catch(() => undefined)
       if (seen) await history.put(n, key, `${n} ${round}`, seen, soon).catch(() => undefined)

@@ -1,4 +1,4 @@
-/** The invariants see what they are there to see: each fault is put on the disks by hand, with nothing that heals it. */
+/** Tests the invariant checker by injecting each fault directly on disk, with repair disabled. */
 
 import { afterEach, beforeEach, expect, test } from 'vitest'
 
@@ -25,11 +25,11 @@ afterEach(() => cluster.close())
 
 const diskOf = (name: string | undefined) => cluster.at(cluster.names.indexOf(name ?? '')).disk.kept
 
-test('a replica that is gone, and one on a node that should have none', async () => {
+test('the invariant checker detects a missing replica and a misplaced one', async () => {
   const [first] = home
   const key = objectKey(first?.partition ?? 0, at)
   const value = await diskOf(first?.node).get(key)
-  if (value === undefined) throw new Error('it was stored')
+  if (value === undefined) throw new Error('expected a stored replica')
   await diskOf(first?.node).write([{ kind: 'del', key }])
   await expect(expectInvariants(cluster, history, soon)).rejects.toThrow('to deeply equal')
   const stranger = cluster.names.find((name) => home.every(({ node }) => node !== name))
@@ -38,9 +38,9 @@ test('a replica that is gone, and one on a node that should have none', async ()
   await expect(expectInvariants(cluster, history, soon)).rejects.toThrow('to deeply equal')
 })
 
-test('an acknowledged value that is nowhere, and a value that nobody wrote', async () => {
+test('the invariant checker detects a lost acknowledged value and a value that no client wrote', async () => {
   const [attempt] = history.attempts
-  if (attempt === undefined) throw new Error('there was one put')
+  if (attempt === undefined) throw new Error('expected one recorded put')
   history.attempts.push({ ...attempt, text: 'w' })
   await expect(expectInvariants(cluster, history)).rejects.toThrow('that are lost')
   history.attempts.length = 0
@@ -48,7 +48,7 @@ test('an acknowledged value that is nowhere, and a value that nobody wrote', asy
   await expect(expectInvariants(cluster, history)).rejects.toThrow('nobody wrote')
 })
 
-test('an index entry without its object', async () => {
+test('the invariant checker detects an orphaned index entry', async () => {
   const entry = { field: bytes('f_bin'), term: bytes('x') }
   const key = indexKey(home[0]?.partition ?? 0, at, entry)
   await diskOf(home[0]?.node).write([{ kind: 'put', key, value: bytes('') }])

@@ -1,5 +1,5 @@
 /**
- * Clocks that go back: an acknowledged write must never look like one long seen (kv679).
+ * When a vnode loses its vector clock, a new acknowledged write must never appear already superseded (kv679).
  *
  * Source: basho/riak_test kv679_dataloss, kv679_dataloss_fb, kv679_dataloss_fb2.
  */
@@ -12,7 +12,7 @@ import { SmallCluster, siblingTexts } from '../support/small-cluster.ts'
 
 const two = { nodes: ['a', 'b', 'c', 'd', 'e'], props: { n_val: 2 } }
 
-test('22 kv679_dataloss_fb2: a primary that forgot what it counted, and fallbacks that return one by one: the last write stays (N=2, 5 nodes)', async () => {
+test('22 kv679_dataloss_fb2: the last write survives a wiped primary and fallbacks returning one by one (N=2, 5 nodes)', async () => {
   const cluster = await SmallCluster.open(two)
   const [first, second] = cluster.preflist('k').map(({ node }) => node) as [string, string]
   const fallback = (): string => cluster.preflist('k').find(({ role }) => role === 'fallback')!.node
@@ -27,7 +27,7 @@ test('22 kv679_dataloss_fb2: a primary that forgot what it counted, and fallback
   await cluster.put('k', 'charlie', bob, { by: first, dw: 2 })
   cluster.stop(later)
 
-  // The other side of the cut.
+  // Switch to the other side of the partition.
   cluster.stop(first)
   cluster.up(second)
   const other = fallback()
@@ -40,14 +40,14 @@ test('22 kv679_dataloss_fb2: a primary that forgot what it counted, and fallback
   await cluster.handOff(early, 'k')
   const found = await cluster.get('k', { r: 2 })
   await cluster.settle()
-  if (found.kind !== 'found') throw new Error('dave is there')
+  if (found.kind !== 'found') throw new Error('expected to find dave')
   await cluster.put('k', 'emma', found.object, { by: first, dw: 2 })
 
   cluster.up(later)
   expect(siblingTexts(await cluster.converged('k'))).toEqual(['charlie', 'emma'])
 })
 
-/** A client's writes, as `expectAccounted` wants them. */
+/** Records a client's writes for the final check. */
 function writer(cluster: SmallCluster) {
   const attempts: Attempt[] = []
   const put = async (text: string, by: string, over?: RiakObject): Promise<RiakObject> => {
@@ -63,7 +63,7 @@ test.each([
   ['its objects', false],
   ['its objects and the ids of its vnodes', true],
 ])(
-  '20 kv679_dataloss: a coordinator loses %s, again and again: what is written there without a context stands beside the rest',
+  '20 kv679_dataloss: when a coordinator repeatedly loses %s, writes without a context survive as siblings',
   async (_, forget) => {
     const cluster = await SmallCluster.open({ nodes: ['a', 'b', 'c', 'd', 'e'] })
     const { attempts, put } = writer(cluster)
@@ -84,10 +84,10 @@ test.each([
 )
 
 test.each([
-  ['come back at last', false],
+  ['eventually return', false],
   ['are lost', true],
 ])(
-  '21 kv679_dataloss_fb: all primaries away, what fallbacks took is gone with them; they %s: what the primaries take afterwards stays',
+  '21 kv679_dataloss_fb: writes to recovered primaries survive when the crashed fallbacks %s',
   async (_, areLost) => {
     const nodes = ['a', 'b', 'c', 'd', 'e', 'f', 'g']
     const cluster = await SmallCluster.open({ nodes, ringSize: 16 })
@@ -97,14 +97,14 @@ test.each([
     for (const node of primaries) cluster.stop(node)
     const fallbacks = cluster.preflist('k').map(({ node }) => node)
     expect(new Set([...primaries, ...fallbacks]).size).toBe(6)
-    // Over what its client had read before, and over what is there now.
+    // The first write uses the context from before the outage, and the second uses the current one.
     const kept = await put('on fallbacks', fallbacks[0]!, first)
     await put('again', fallbacks[0]!, kept)
     for (const node of fallbacks) cluster.crash(node)
     for (const node of primaries) await cluster.restart(node)
     await put('beside', primaries[0]!)
     const found = await cluster.get('k', { r: 3 })
-    if (found.kind !== 'found') throw new Error('the primaries have it')
+    if (found.kind !== 'found') throw new Error('expected the object on the primaries')
     expect(siblingTexts(found.object)).toEqual(['beside', 'first'])
     await put('after', primaries[0]!, found.object)
     for (const node of fallbacks) {

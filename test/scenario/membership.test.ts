@@ -1,4 +1,4 @@
-/** Scenarios 1 to 5 and 8: who is a member, and what follows. */
+/** Scenarios 1 to 5 and 8: membership changes. */
 
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 
@@ -27,14 +27,14 @@ const ownersOf = (n: number): readonly string[] => cluster.at(n).node.ring().own
 const membershipOf = (n: number) => cluster.at(n).node.membership
 const statusAt = (n: number, name: string) => getMemberStatus(membershipOf(n).state(), name)
 
-/** The first `count` nodes are a cluster, and have the keys. */
+/** Joins the first `count` nodes into a cluster and writes the keys. */
 async function formFirst(count: number): Promise<void> {
   if (count > 1) await cluster.join(0, ...Array.from({ length: count - 1 }, (_, n) => n + 1))
   await cluster.makeType()
   for (const [n, key] of keys.entries()) await history.put(n % count, key, `v${n}`)
 }
 
-/** Nothing is on its way any more, and these are all that own something. */
+/** Waits until exactly these nodes own partitions and no transfer is pending. */
 async function owned(...names: readonly string[]): Promise<void> {
   const members = names.map((name) => cluster.names.indexOf(name))
   await vi.waitFor(() => {
@@ -46,14 +46,14 @@ async function owned(...names: readonly string[]): Promise<void> {
   }, waitOptions)
 }
 
-/** Told that it is no member any more, a node ends. */
+/** Stops a node once it has been removed, as its process would exit. */
 async function ended(n: number): Promise<void> {
   const name = cluster.names[n]
   await vi.waitFor(() => expect(cluster.removed).toContain(name), waitOptions)
   await cluster.stop(n)
 }
 
-/** Clients that write over what they read, one to a node, until they are told to end. */
+/** Runs one read-modify-write client per node. Returns a function that stops them. */
 function writeAt(...nodes: readonly number[]): () => Promise<void> {
   isWriting = true
   const client = async (n: number): Promise<void> => {
@@ -70,7 +70,7 @@ function writeAt(...nodes: readonly number[]): () => Promise<void> {
 }
 
 describe('1: one to five nodes join', () => {
-  test('after each join all have one ring without pending changes, and every key is readable at each', async () => {
+  test('after each join, the ring converges and every key is readable', async () => {
     await formFirst(1)
     for (const joining of [1, 2, 3, 4]) {
       await cluster.join(0, joining)
@@ -84,7 +84,7 @@ describe('1: one to five nodes join', () => {
 })
 
 describe('2: staged changes', () => {
-  test('nothing changes before the commit, what is cleared is gone, and a plan leads to what it showed', async () => {
+  test('changes apply only on commit, clear discards them, and the result matches the plan', async () => {
     await formFirst(3)
     await owned(a, b, c)
     const before = ownersOf(0)
@@ -92,7 +92,7 @@ describe('2: staged changes', () => {
     expect([ownersOf(0), new Set(ownersOf(3))]).toEqual([before, new Set([d])])
     expect(await membershipOf(1).callClaimant({ op: 'clear' })).toEqual({ kind: 'done' })
     for (const n of [3, 4]) {
-      // Alone again: it may ask anew.
+      // The node is standalone again and can rejoin.
       await vi.waitFor(() => expect(statusAt(n, cluster.names[n] ?? '')).toBe('valid'), waitOptions)
       expect(await membershipOf(n).join(b)).toBe('done')
     }
@@ -121,10 +121,10 @@ describe('2: staged changes', () => {
 })
 
 describe('3: the claimant stops', () => {
-  test('owners stay until it is marked down; then another decides, also once it is back', async () => {
+  test('ownership is frozen until the claimant is marked down, and its successor keeps the role afterwards', async () => {
     await formFirst(4)
     await owned(a, b, c, d)
-    // It has no part in this.
+    // The fifth node is not needed.
     await cluster.stop(4)
     const before = ownersOf(1)
     await cluster.stop(0)
@@ -154,8 +154,8 @@ describe('3: the claimant stops', () => {
   })
 })
 
-describe('4: a member is away while another joins', () => {
-  test('the newcomer stays joining until the other is marked down; once that is back all are one', async () => {
+describe('4: a member is down while another joins', () => {
+  test('the join waits until the member is marked down, and the ring converges when it returns', async () => {
     await formFirst(4)
     await owned(a, b, c, d)
     await cluster.stop(2)
@@ -199,7 +199,7 @@ describe('5: leave, force-remove and rejoin while clients write', () => {
     await expectInvariants(cluster, history)
   })
 
-  test('one that was removed while it was away comes back, and leaves one alone that had left before', async () => {
+  test('a force-removed node that restarts does not affect a node that has already left', async () => {
     await formFirst(5)
     await owned(a, b, c, d, e)
     await cluster.kill(3)
@@ -209,7 +209,7 @@ describe('5: leave, force-remove and rejoin while clients write', () => {
     await cluster.commit(0)
     await ended(4)
     await cluster.start(4)
-    // The first that it meets is the one that has left.
+    // Make it contact the departed node first.
     for (const n of [0, 1, 2]) cluster.at(n).peers.cut([d])
     await cluster.start(3)
     await vi.waitFor(() => expect(cluster.at(3).peers.isUp(e)).toBe(true), waitOptions)
@@ -222,7 +222,7 @@ describe('5: leave, force-remove and rejoin while clients write', () => {
 })
 
 describe('8: members stop while they gossip', () => {
-  test('whatever was changed at whomever, all come to one ring and the same properties', async () => {
+  test('the ring and bucket properties converge regardless of which node was updated', async () => {
     await formFirst(5)
     const random = seededRandom(8)
     const values = [1, 2, 3]

@@ -1,4 +1,4 @@
-/** A node lost its copies, or took the place of a dead one: index queries are whole all the same, at every moment. */
+/** Coverage queries stay complete while a wiped or replacement node lacks its replicas. */
 
 import { afterEach, expect, test, vi } from 'vitest'
 import { wipeDisk } from '../../src/embedded/node/wipe-disk.ts'
@@ -24,10 +24,10 @@ async function fill(): Promise<void> {
   }
 }
 
-/** Anti-entropy would bring the copies back at once. */
+/** Disable anti-entropy, which would restore the replicas immediately. */
 const timers = { exchangeTickMs: 3_600_000 }
 
-/** What queries at this node find until `at` takes part in them. */
+/** Collects the key counts seen on node `from` until node `at` participates in coverage queries. */
 async function countsUntilCovered(from: number, at: number): Promise<ReadonlySet<number>> {
   const counts = new Set<number>()
   const { node, peers } = cluster.at(from)
@@ -38,7 +38,7 @@ async function countsUntilCovered(from: number, at: number): Promise<ReadonlySet
   return counts.add(await keysAt(node))
 }
 
-test('a node whose disk was emptied is left out of queries until it has its copies again', async () => {
+test('a wiped node is excluded from coverage queries until its replicas are restored', async () => {
   cluster = await LabCluster.form({ nodes: 5, timers })
   await fill()
   await cluster.stop(1)
@@ -49,7 +49,7 @@ test('a node whose disk was emptied is left out of queries until it has its copi
   expect(await keysAt(cluster.at(1).node)).toBe(count)
 })
 
-test('so is a node that took the place of a dead one, with a new disk', async () => {
+test('the node that force-replaces a dead one is excluded from coverage queries until it has its replicas', async () => {
   cluster = await LabCluster.alone({ nodes: 6, timers })
   await cluster.join(0, 1, 2, 3, 4)
   await cluster.makeType()

@@ -1,6 +1,6 @@
 /**
- * A node's disk is put back from an old backup. Its ring is that of the others, and it answers like them, but of then:
- * it is named, and nothing that was acknowledged is lost with it.
+ * A node restored from an old backup has the current ring but serves stale data. The blog must report it and lose no
+ * acknowledged write.
  */
 
 import { afterEach, describe, expect, test, vi } from 'vitest'
@@ -27,7 +27,7 @@ afterEach(async () => {
   for (const close of closers.splice(0).reverse()) await close()
 })
 
-/** A blog on a cluster, and a clock for all machines that a test moves on. */
+/** A blog on a cluster, with a shared clock that the test advances. */
 class World {
   readonly cluster: LabCluster
   readonly log = recordingLog()
@@ -48,9 +48,9 @@ class World {
     }
   }
 
-  /** @param members - the others run, and have not joined. */
+  /** @param members - how many nodes join. The rest run standalone. */
   static async open(nodes: number, members = nodes): Promise<World> {
-    // Anti-entropy would heal the disk before anybody looks.
+    // Anti-entropy would repair the disk before the problem is detected.
     const timers = { exchangeTickMs: 3_600_000 }
     const cluster = await LabCluster.alone({ nodes, timers })
     closers.push(() => cluster.close())
@@ -73,7 +73,7 @@ class World {
     return world
   }
 
-  /** Somebody writes every ten minutes. */
+  /** Creates the post that each ten-minute round writes. */
   async #write(): Promise<void> {
     await this.blog.posts.create({ title: 'Once more', status: 'published' }, by)
   }
@@ -86,14 +86,14 @@ class World {
     closers.push(() => listener.close())
   }
 
-  /** The blog looks at the cluster, as it does all the time. */
-  async look(): Promise<readonly string[]> {
+  /** Runs the blog's periodic cluster check and returns the incomplete nodes. */
+  async poll(): Promise<readonly string[]> {
     this.blog.ring.stop()
     await this.blog.ring.start()
     return this.blog.ring.state().incompleteNodes ?? []
   }
 
-  /** The clocks that people read; time passes as ever. */
+  /** Skews all wall clocks. Monotonic time is unaffected. */
   setClocks(wrongMs: number): void {
     this.#wrongMs = wrongMs
     for (const name of this.cluster.names) {
@@ -101,19 +101,19 @@ class World {
     }
   }
 
-  /** Ten minutes each. @returns the nodes that were named meanwhile. */
+  /** Advances ten minutes per round. @returns the nodes reported as incomplete. */
   async pass(rounds: number): Promise<readonly string[]> {
     const named: string[] = []
     for (let round = 0; round < rounds; round++) {
       this.#aheadMs += roundMs
       this.setClocks(this.#wrongMs)
       await this.#write()
-      named.push(...(await this.look()))
+      named.push(...(await this.poll()))
     }
     return named
   }
 
-  /** Nodes compare what they have, and give each other what is missing. */
+  /** Restarts the nodes with anti-entropy enabled. */
   async heal(): Promise<void> {
     const ports = this.#listeners.map(({ port }) => port)
     for (const listener of this.#listeners) await listener.close()
@@ -143,8 +143,8 @@ async function copyOf(disk: LabDisk): Promise<LabDisk> {
   return copy
 }
 
-describe('a node with an old disk', () => {
-  test('is named until it has again what it had; no write is refused, and none is lost', async () => {
+describe('stale disk detection', () => {
+  test('reports a restored node until it is repaired, and no write is rejected or lost', async () => {
     const world = await World.open(3)
     const { blog, cluster } = world
     const texts = new Map<string, string>()
@@ -186,7 +186,7 @@ describe('a node with an old disk', () => {
     expect(world.log.lines.at(-1)?.event).toBe('all Riak nodes have recovered their data')
   })
 
-  test('is no node on which an older mark has won by its date, because the clocks were put back', async () => {
+  test('ignores an older watermark that wins because the clocks were set back', async () => {
     const world = await World.open(3)
     expect(await world.pass(10)).toEqual([])
     const at = { type: 'default', bucket: '~disk-marks', key: 'blog/0' }
@@ -195,7 +195,7 @@ describe('a node with an old disk', () => {
     expect(await world.pass(2)).toEqual([])
   })
 
-  test('is no node that was killed, was away for long, has joined, has taken over from one that left, or whose clock jumps', async () => {
+  test('has no false positives after a kill, long downtime, join, leave or clock jump', async () => {
     const world = await World.open(4, 3)
     const { cluster } = world
     expect(await world.pass(10)).toEqual([])
@@ -210,7 +210,7 @@ describe('a node with an old disk', () => {
     await cluster.at(0).node.membership.callClaimant(change)
     await cluster.commit(0)
     await vi.waitFor(() => expect(cluster.removed).toEqual([cluster.names[2]]), waitOptions)
-    // The process of a node ends when it has left.
+    // A node's process exits after it leaves.
     await world.stop(2)
     expect(await world.pass(10)).toEqual([])
 

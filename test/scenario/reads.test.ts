@@ -1,4 +1,4 @@
-/** What a read answers while replicas are missing or late, and what it leaves behind. */
+/** Reads and read repair with missing or stale replicas. */
 
 import { expect, test } from 'vitest'
 import { SmallCluster, siblingTexts } from '../support/small-cluster.ts'
@@ -6,7 +6,7 @@ import { SmallCluster, siblingTexts } from '../support/small-cluster.ts'
 const nodes = ['a', 'b', 'c', 'd', 'e']
 
 test.each([0, 1, 2])(
-  '18 not found: replica %i of three came back empty and answers first: with notfound_ok=false the value is found, with true it is not, and then repaired',
+  '18 not found: when wiped replica %i responds first, notfound_ok=false finds the value, while true misses it and repairs it',
   async (fresh) => {
     const cluster = await SmallCluster.open({ nodes })
     const empty = cluster.preflist('k')[fresh]!
@@ -17,7 +17,7 @@ test.each([0, 1, 2])(
       if (kind === 'answer' && from !== empty.node) late.push(deliver)
       else deliver()
     }
-    // Asked at a node that has no replica of its own, which would answer before all others.
+    // Read through a node without a local replica, which would always respond first.
     const by = nodes.find((node) => cluster.preflist('k').every((vnode) => vnode.node !== node))!
     const read = async (notFoundOk: boolean): Promise<readonly string[]> => {
       const reading = cluster.get('k', { by, r: 1, notFoundOk })
@@ -41,11 +41,11 @@ test.each([
   ['was lost', 0],
   ['was lost', 1],
   ['was lost', 2],
-  ['is of yesterday', 0],
-  ['is of yesterday', 1],
-  ['is of yesterday', 2],
+  ['is stale', 0],
+  ['is stale', 1],
+  ['is stale', 2],
 ])(
-  '19 read repair: a replica that %s (%i): after one read all hold the value; once they are equal a read writes nothing',
+  '19 read repair: one read repairs a replica that %s (%i), and later reads write nothing',
   async (fault, which) => {
     const cluster = await SmallCluster.open({ nodes })
     const home = cluster.preflist('k')

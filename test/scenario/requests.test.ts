@@ -1,4 +1,4 @@
-/** Scenarios 13 and 15 to 17: what requests get while nodes come and go. */
+/** Scenarios 13 and 15 to 17: requests while nodes stop and start. */
 
 import { afterEach, describe, expect, test, vi } from 'vitest'
 
@@ -20,7 +20,7 @@ async function open(): Promise<void> {
 }
 
 describe('13: requests before vnodes are up', () => {
-  test('a node that can be reached, and is still reading its disk, is stood in for', async () => {
+  test('fallbacks cover for a node that is reachable but still loading its disk', async () => {
     await open()
     await cluster.kill(2)
     const disk = new LabDisk(cluster.at(2).disk)
@@ -37,7 +37,7 @@ describe('13: requests before vnodes are up', () => {
     await expectInvariants(cluster, history)
   })
 
-  test('a node that stops in order fails nobody else’s request, not even a read that wants every vnode', async () => {
+  test('a graceful stop fails no request on other nodes, even with r=all', async () => {
     await open()
     let isOver = false
     const client = async (n: number): Promise<void> => {
@@ -58,14 +58,14 @@ describe('13: requests before vnodes are up', () => {
   })
 })
 
-/** Who has a key at home while all are up, by number, in the order of the ring; then the others. */
+/** Returns node indexes: the key's primaries in ring order, then the rest. */
 function placesOf(key: string): readonly number[] {
   const home = cluster.at(0).node.preflist(labBucket, bytes(key))
   const primaries = home.map(({ node }) => cluster.names.indexOf(node))
   return [...primaries, ...cluster.names.keys()].filter((n, at, all) => all.indexOf(n) === at)
 }
 
-/** What a request ends in: `done`, or Riak's words. */
+/** Resolves to `done` or Riak's error text. */
 const outcome = (request: Promise<unknown>): Promise<string> =>
   request.then(
     () => 'done',
@@ -73,7 +73,7 @@ const outcome = (request: Promise<unknown>): Promise<string> =>
   )
 
 describe('15: PR, PW, R and W while primaries stop and come back (N=3, 5 nodes)', () => {
-  test('each is told in Riak’s words how many there were; a type’s own PR and PW count too', async () => {
+  test("errors report the number of available primaries, and a bucket type's PR and PW apply", async () => {
     await open()
     const [first = 0, second = 0, third = 0, asked = 0] = placesOf('k')
     const { node } = cluster.at(asked)
@@ -87,7 +87,7 @@ describe('15: PR, PW, R and W while primaries stop and come back (N=3, 5 nodes)'
         const value = `${up}-${wanted}`
         const written = await outcome(history.put(asked, 'k', value, seen, { pw: wanted }))
         expect(written).toBe(isMet ? 'done' : `{pw_val_unsatisfied,${wanted},${up}}`)
-        // Fallbacks count for R and W, whoever is away.
+        // Fallbacks count towards R and W.
         expect(await outcome(history.read(asked, 'k', { r: 'all' }))).toBe('done')
         const seenByAll = await history.read(asked, 'k')
         const all = { w: 'all', dw: 'all' } as const
@@ -122,7 +122,7 @@ describe('15: PR, PW, R and W while primaries stop and come back (N=3, 5 nodes)'
 })
 
 describe('16: PW against node_confirms, with two of three primaries down', () => {
-  test('PW=2 is refused, and nothing stored; node_confirms=2 is met by fallbacks; 4 is more than N', async () => {
+  test('PW=2 is rejected without storing, fallbacks satisfy node_confirms=2, and node_confirms=4 exceeds N', async () => {
     await open()
     const [first = 0, second = 0, , asked = 0] = placesOf('k')
     await cluster.stop(first)
@@ -140,7 +140,7 @@ describe('16: PW against node_confirms, with two of three primaries down', () =>
 })
 
 describe('17: nodes stop one by one until one is left (N=3, 5 nodes)', () => {
-  test('writes go on to the last; a read of primaries alone is answered exactly while R of them are up', async () => {
+  test('writes always succeed, and a strict quorum read succeeds only while R primaries are up', async () => {
     await open()
     for (const [n, key] of keys.entries()) {
       await history.put(n % 5, key, 'v', undefined, { dw: 'all' })

@@ -1,6 +1,6 @@
 /**
- * Nodes that stop and come back: in order, one after the other, and by a loss of power at any write.
- * What one node alone has on its disk after a crash is `src/embedded/test/crash.test.ts`.
+ * Rolling restarts, and power loss at every disk write. See `src/embedded/test/crash.test.ts` for single-node crash
+ * recovery.
  */
 
 import { expect, test } from 'vitest'
@@ -11,10 +11,10 @@ import { expectAccounted, expectInvariants } from '../support/lab-invariants.ts'
 import { SmallCluster, siblingTexts } from '../support/small-cluster.ts'
 
 /**
- * A key is written, changed, has siblings, is deleted, reaped and written anew, through two of its nodes in turn.
+ * Creates, updates, forks, deletes, reaps and rewrites a key, alternating between two of its primaries.
  *
- * @param at - the write of the first one, its usual coordinator, at which its power fails.
- * @returns whether it had so many.
+ * @param at - the number of the disk write at which the first primary loses power.
+ * @returns whether that write was reached.
  */
 async function lifeOfAKey(at: number, cut: 'before' | 'after'): Promise<boolean> {
   const cluster = await SmallCluster.open({ nodes: ['a', 'b', 'c', 'd', 'e'] })
@@ -48,7 +48,7 @@ async function lifeOfAKey(at: number, cut: 'before' | 'after'): Promise<boolean>
 }
 
 test.each(['before', 'after'] as const)(
-  '54 power fails just %s any write of a coordinator: the others go on, it opens again, and nothing acknowledged is lost',
+  '54 no acknowledged write is lost when a coordinator loses power just %s any disk write',
   async (cut) => {
     let writes = 0
     while (await lifeOfAKey(writes + 1, cut)) writes++
@@ -64,7 +64,7 @@ test('60 rolling restart: five nodes stop and start in turn under load: no read 
     let requests = 0
     let away: number | undefined
     const client = async (home: number): Promise<void> => {
-      // As client libraries do: the next node where one's own is away.
+      // Fail over to the next node, as client libraries do.
       const near = (): number => (home === away ? (home + 1) % 5 : home)
       for (let round = 0; !isOver; round++) {
         const key = `${home}-${round % 10}`

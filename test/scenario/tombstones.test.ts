@@ -1,4 +1,4 @@
-/** Deleted keys, and nodes that were away meanwhile: nothing comes back, and nothing new is taken for old. */
+/** Deletes while nodes are down: deleted values must not resurrect, and old tombstones must not hide new writes. */
 
 import { afterEach, describe, expect, test } from 'vitest'
 
@@ -9,7 +9,7 @@ import { SmallCluster, siblingTexts } from '../support/small-cluster.ts'
 
 const nodes = ['a', 'b', 'c', 'd', 'e']
 
-test('23 kv679_tombstone2: a node that slept through the reaping brings its tombstone back: the new value stays (N=3, delete mode 10 s)', async () => {
+test('23 kv679_tombstone2: a new value survives when a node that missed the reap returns with its tombstone (N=3, delete mode 10 s)', async () => {
   const cluster = await SmallCluster.open({ nodes, deleteMode: 10_000 })
   const [by, , patsy] = cluster.preflist('k').map(({ node }) => node) as [string, string, string]
   let context
@@ -38,7 +38,7 @@ describe('25 verify_delete_onreplace, deletewithfailure (delete mode keep, N=3)'
   let cluster: LabCluster
   afterEach(() => cluster.close())
 
-  test('keys deleted while a node is replaced, and while one is dead: none comes back, each has three tombstones', async () => {
+  test('keys deleted while a node is being replaced or is down stay deleted, with three tombstones each', async () => {
     const [a, b, c, d, e] = ['a@lab', 'b@lab', 'c@lab', 'd@lab', 'e@lab'] as const
     cluster = await LabCluster.open({ deleteMode: 'keep', owners: [a, b, c, d] })
     const history = new LabHistory(cluster)
@@ -69,7 +69,7 @@ describe('25 verify_delete_onreplace, deletewithfailure (delete mode keep, N=3)'
 describe('57 reap against a slow node', () => {
   const absences = [1_000, 2_000, 5_000, 60_000, 3_600_000]
 
-  /** A copy that waits on a fallback, which is away while the key is deleted. */
+  /** Whether a deleted key is resurrected by a fallback that was down during the delete. */
   async function isBack(deleteMode: 'keep' | number, absentMs: number): Promise<boolean> {
     const cluster = await SmallCluster.open({ nodes, deleteMode })
     const late = cluster.preflist('k')[2]!.node
@@ -95,11 +95,11 @@ describe('57 reap against a slow node', () => {
     return back
   }
 
-  test('delete mode keep: no deleted key comes back, however long the node was away', async () => {
+  test('delete mode keep never resurrects a key, regardless of downtime', async () => {
     expect(await comeBack('keep')).toEqual([])
   })
 
-  test('delete mode 3 s, as Riak has it by default: keys come back with a node that was away for longer', async () => {
+  test("Riak's default delete mode of 3 s resurrects keys if a fallback is down for longer", async () => {
     expect(await comeBack(3_000)).toEqual([5_000, 60_000, 3_600_000])
   })
 })

@@ -1,5 +1,5 @@
 /**
- * Nodes that run and do not do their work: a disk that answers late, not at all, or refuses writes.
+ * Running nodes whose disks are slow, stalled or full.
  *
  * Source: basho/riak_test verify_api_timeouts, overload, verify_readonly.
  */
@@ -33,7 +33,7 @@ async function listed(n: number, timeoutMs?: number): Promise<readonly string[]>
 }
 
 describe('33 verify_api_timeouts', () => {
-  test('while no disk answers, each request ends by its own time; what was asked may still happen, and all works afterwards', async () => {
+  test('requests time out while all disks stall, a timed-out write may still apply, and the cluster recovers', async () => {
     for (const key of keys) await history.put(0, key, 'before', undefined, { dw: 'all' })
     const [seen, other] = [await history.read(0, 'key-1'), await history.read(0, 'key-2')]
     const goOn = cluster.members.map(({ disk }) => disk.stall())
@@ -55,7 +55,7 @@ describe('33 verify_api_timeouts', () => {
   })
 })
 
-test('34 overload: what waits for a vnode that is stuck is bounded, others answer meanwhile, and afterwards it does as well', async () => {
+test('34 overload: a stuck vnode has a bounded queue, other vnodes keep responding, and it recovers', async () => {
   const few = await SmallCluster.open({ nodes: ['a', 'b', 'c', 'd', 'e'] })
   const [stuck, by] = few.preflist('k').map(({ node }) => node) as [string, string]
   const before = await few.put('k', 'before', undefined, { dw: 3 })
@@ -72,7 +72,7 @@ test('34 overload: what waits for a vnode that is stuck is bounded, others answe
   expect(siblingTexts(await few.converged('k'))).toEqual(['meanwhile'])
 })
 
-test('35 verify_readonly: a node whose disk takes no writes keeps no client from writing, and has all once there is room', async () => {
+test('35 verify_readonly: a node with a full disk blocks no writes and catches up once space is free', async () => {
   const full = cluster.at(2)
   full.disk.fill(true)
   for (const [n, key] of keys.entries()) {

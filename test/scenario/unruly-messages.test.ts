@@ -1,4 +1,4 @@
-/** Messages between nodes that come late, twice, in another order, or never. */
+/** Delayed, duplicated, reordered and dropped messages between nodes. */
 
 import { expect, test } from 'vitest'
 import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
@@ -11,15 +11,15 @@ const seeds = Array.from({ length: 20 }, (_, n) => n + 1)
 const nodes = ['a', 'b', 'c', 'd', 'e']
 const minute = 60_000
 
-/** A whole number below `limit`. */
+/** Returns a random integer below `limit`. */
 const draw = (random: Random, limit: number): number => random.uint32() % limit
 
-/** Half of all messages come twice; one in four is late, by up to minutes; one in sixteen is lost. */
+/** Opens a cluster that duplicates 1/2 of its messages, delays 1/4 by up to minutes, and drops 1/16. */
 async function unruly(random: Random, options: SmallClusterOptions): Promise<SmallCluster> {
   const cluster = await SmallCluster.open({ nodes, ...options })
   cluster.carry = ({ kind }, deliver) => {
     if (draw(random, 16) === 0) return
-    // Who is asked to count counts: a link between nodes gives each message once, in its order.
+    // Coordination requests are not idempotent. Real links deliver each message once, so do not duplicate them.
     const times = kind === 'coordinate' ? 1 : 1 + draw(random, 2)
     for (let time = 0; time < times; time++) {
       const isLate = draw(random, 4) === 0
@@ -29,7 +29,7 @@ async function unruly(random: Random, options: SmallClusterOptions): Promise<Sma
   return cluster
 }
 
-/** A client reads and writes over what it has read, or over nothing where it had no answer. */
+/** Performs a read-modify-write, without a context if the read times out. */
 async function writeOnce(
   cluster: SmallCluster,
   attempts: Attempt[],
@@ -45,14 +45,14 @@ async function writeOnce(
   attempt.acknowledged = await cluster.answered(put)
 }
 
-/** Whatever is under way arrives; from here on all is in order. */
+/** Delivers all in-flight messages and makes the network reliable. */
 async function calm(cluster: SmallCluster): Promise<void> {
   cluster.clock.advance(10 * minute)
   await cluster.settle()
   cluster.carry = (_, deliver) => deliver()
 }
 
-test(`55 packet replay, reordering, delays of minutes: no acknowledged write is lost, none comes back (N=3, 5 nodes, ${seeds.length} seeds)`, async () => {
+test(`55 duplicated, reordered and delayed messages lose no acknowledged write and resurrect none (N=3, 5 nodes, ${seeds.length} seeds)`, async () => {
   let acknowledged = 0
   for (const seed of seeds) {
     const random = seededRandom(seed)
@@ -66,13 +66,13 @@ test(`55 packet replay, reordering, delays of minutes: no acknowledged write is 
     await calm(cluster)
     const left = await cluster.converged('k')
     expectAccounted(`k, seed ${seed}`, attempts, left?.values ?? [])
-    expect(new Set(siblingTexts(left)).size, 'nothing twice').toBe(left?.values.length)
+    expect(new Set(siblingTexts(left)).size, 'no duplicate siblings').toBe(left?.values.length)
     acknowledged += attempts.filter((attempt) => attempt.acknowledged !== undefined).length
   }
   expect(acknowledged).toBeGreaterThan(seeds.length * 8)
 })
 
-test(`55 the same with counters: each acknowledged step counts once, one in doubt at most once (${seeds.length} seeds)`, async () => {
+test(`55 on an unreliable network, acknowledged increments apply exactly once and others at most once (${seeds.length} seeds)`, async () => {
   for (const seed of seeds) {
     const random = seededRandom(seed)
     const cluster = await unruly(random, { props: { datatype: 'counter', allow_mult: true } })
@@ -93,7 +93,7 @@ test(`55 the same with counters: each acknowledged step counts once, one in doub
   }
 })
 
-test(`53 swizzle-clog: links stop one by one, each way by itself, and go on in another order with all they held: nothing acknowledged is lost (${seeds.length} seeds)`, async () => {
+test(`53 swizzle-clog: one-way links that stall and resume in random order lose no acknowledged write (${seeds.length} seeds)`, async () => {
   const links = nodes.flatMap((from) =>
     nodes.filter((to) => to !== from).map((to) => `${from} ${to}`),
   )

@@ -1,5 +1,5 @@
 /**
- * Listings and jobs over a whole bucket, while nodes go away: all of it, or an error; never a part.
+ * Full-bucket listings and jobs during node failures return a complete result or an error, never a partial result.
  *
  * Source: basho/riak_test verify_listkeys, mapred_notfound_failover, mapred_dead_pipe.
  */
@@ -24,7 +24,7 @@ beforeEach(async () => {
 })
 afterEach(() => cluster.close())
 
-/** @param meanwhile - happens after the first keys have come. */
+/** @param meanwhile - runs after the first batch arrives. */
 async function listed(n: number, meanwhile?: () => Promise<void>): Promise<readonly string[]> {
   const found: string[] = []
   for await (const batch of cluster.at(n).node.listKeys(labBucket, {})) {
@@ -35,7 +35,7 @@ async function listed(n: number, meanwhile?: () => Promise<void>): Promise<reado
 }
 
 describe('37 verify_listkeys', () => {
-  test('a node that goes away while others list: each has every key once, or is told who went', async () => {
+  test('a listing interrupted by a node failure returns every key once or names the failed node', async () => {
     const all = keys.toSorted()
     const told = (error: unknown): unknown => error
     const killed = await listed(0, () => cluster.kill(2)).catch(told)
@@ -46,7 +46,7 @@ describe('37 verify_listkeys', () => {
     if (!Array.isArray(stopped)) expect(stopped).toMatchObject({ text: '{nodedown,e@lab}' })
     else expect(stopped).toEqual(all)
     for (const n of [0, 1, 3]) expect(await listed(n)).toEqual(all)
-    // Two of five are away; with a third some keys have no replica left.
+    // Two of five nodes are down. With a third, some keys have no replica left.
     await cluster.stop(3)
     await expect(listed(0)).rejects.toMatchObject({ text: 'insufficient_vnodes_available' })
     for (const n of [2, 3, 4]) await cluster.start(n)
@@ -67,7 +67,7 @@ describe('43 mapred', () => {
   const right = [(keys.length * (keys.length - 1)) / 2]
   const jobsLeft = () => cluster.running().map(({ node }) => node.stats()['pipeline_active'])
 
-  test('sums are exact with none, one and two nodes away, and with one that dies meanwhile or the job fails; no job is left over', async () => {
+  test('sums are exact with up to two nodes down, a mid-job kill never yields a partial sum, and no job leaks', async () => {
     expect(Object.values(await runJob(cluster.at(0).node, sum))).toEqual([right])
     const each = { ...sum, query: [{ map: builtIn('map_object_value') }] }
     const run = await startJob(cluster.at(0).node, each)

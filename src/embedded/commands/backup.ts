@@ -35,7 +35,7 @@ export function createBackupCommands(
   const toHandler =
     (work: (file: string, owner: string | undefined) => Promise<ConsoleResult>): ControlCommand =>
     ([verb = '', file = '', scope = '', id = '']) =>
-      longCommands.answer(id, `a ${verb} is in progress (${file})`, async () => {
+      longCommands.poll(id, `a ${verb} is in progress (${file})`, async () => {
         try {
           return await work(file, scope === 'node' ? node.name : undefined)
         } catch (error) {

@@ -44,7 +44,7 @@ export function createCheckpointCommand(
   longCommands: LongRunningCommands,
 ): ControlCommand {
   return ([, targetPath = '', id = '']) =>
-    longCommands.answer(id, `a checkpoint is being written to ${targetPath}`, async () => {
+    longCommands.poll(id, `a checkpoint is being written to ${targetPath}`, async () => {
       try {
         return plain(
           describeCheckpoint(targetPath, await writeCheckpoint(targetPath, source), source.tenant),

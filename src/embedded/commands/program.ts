@@ -5,7 +5,7 @@ import { CommandError } from '../../terminal/command-error.ts'
 import { integerInRange } from '../../terminal/option-parsers.ts'
 import type { Terminal } from '../../terminal/terminal.ts'
 import { adminUsage } from '../console/usage.ts'
-import type * as LaboratoryVerbs from '../laboratory/operations.ts'
+import type * as LabOperations from '../laboratory/operations.ts'
 import type { Host, NodeCommandContext, HostRuntime } from './host.ts'
 import type { NodeFile } from './node-file.ts'
 import type { TestRiakOptions } from './test-riak.ts'
@@ -76,7 +76,7 @@ export async function runAdminCommand(
   return riakAdmin(args, (argv) => adminEnvironment(argv, readEnvironment()))
 }
 
-type Operations = typeof LaboratoryVerbs
+type Operations = typeof LabOperations
 
 /** @returns the `riak` command, so that the caller can add subcommands. */
 export function addRiak(program: Command, terminal: Terminal, host: Host): Command {

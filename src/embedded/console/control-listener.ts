@@ -132,21 +132,21 @@ const resultsMax = 16
 
 export class LongRunningCommands {
   readonly #results = new Map<string, ConsoleResult>()
-  #running: { readonly id: string; readonly what: string } | undefined
+  #running: { readonly id: string; readonly description: string } | undefined
 
   /**
    * @param id - uniquely identifies this run.
    * @param description - shown to other clients meanwhile, e.g. `a checkpoint is being written to FOLDER`.
    * @param start - must not reject.
    */
-  answer(id: string, description: string, start: () => Promise<ConsoleResult>): ConsoleResult {
+  poll(id: string, description: string, start: () => Promise<ConsoleResult>): ConsoleResult {
     const finished = this.#results.get(id)
     if (finished !== undefined) {
       this.#results.delete(id)
       return finished
     }
     if (this.#running === undefined) {
-      this.#running = { id, what: description }
+      this.#running = { id, description }
       void start().then((result) => {
         this.#running = undefined
         this.#results.set(id, result)
@@ -154,7 +154,7 @@ export class LongRunningCommands {
         if (this.#results.size > resultsMax && oldest !== undefined) this.#results.delete(oldest)
       })
     } else if (this.#running.id !== id) {
-      return failed([`${this.#running.what}: wait until it is done`])
+      return failed([`${this.#running.description}: wait until it is done`])
     }
     return { stdout: '', exitCode: 0, retryAfterMs: pollMs }
   }

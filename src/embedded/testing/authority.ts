@@ -1,9 +1,9 @@
 /**
- * Certificates for a Riak in tests: an authority that clients trust, and what it signs for nodes and users.
+ * A certificate authority for tests, which issues server and client certificates.
  *
- * Node.js reads certificates but makes none. These have what OpenSSL, Go, Erlang and Python ask for, also in their strict
- * modes, and nothing else. Keys are elliptic, made within a millisecond, but for those of nodes: the official client for
- * Node.js speaks only RSA.
+ * Node.js can parse certificates but not create them. These contain the minimum that OpenSSL, Go, Erlang and Python
+ * require in their strict modes. Keys are elliptic-curve, which take under a millisecond to generate, except for server
+ * keys: the official Node.js client supports only RSA.
  *
  * Source: RFC 5280 §4.1 and §4.2, ITU-T X.690 §8.
  */
@@ -14,17 +14,17 @@ import { ipBytes } from '../../kernel/ip-bytes.ts'
 import type { Random } from '../../kernel/ports.ts'
 import { dayMs } from '../../kernel/time-zone.ts'
 
-/** PEM. */
+/** A PEM-encoded certificate and private key. */
 export interface Certificate {
   readonly cert: string
   readonly key: string
 }
 
 export interface Authority {
-  /** PEM: what a client must trust. */
+  /** The CA certificate that clients must trust, in PEM format. */
   readonly ca: string
   forUser(name: string): Certificate
-  /** @param hosts - names and addresses at which clients reach it. */
+  /** @param hosts - the node's host names and IP addresses. */
   forNode(hosts: readonly string[]): Promise<Certificate>
 }
 
@@ -48,7 +48,7 @@ const octets = 0x04
 const bits = 0x03
 const utf8 = 0x0c
 const utcTime = 0x17
-/** A field of a structure, by its number. */
+/** Returns the context-specific ASN.1 tag with this number. */
 const field = (number: number): number => 0xa0 + number
 
 export function createAuthority(random: Random, nowMs: number): Authority {
@@ -78,7 +78,7 @@ export function createAuthority(random: Random, nowMs: number): Authority {
     publicKey: authority.publicKey,
     extensions: [
       critical(basicConstraints, der(sequence, Uint8Array.of(0x01, 1, 0xff))),
-      // It signs certificates, and nothing else.
+      // The CA key may only sign certificates.
       critical(keyUsage, der(bits, Uint8Array.of(2, 0x04))),
       extension(subjectKeyId, der(octets, keyId)),
     ],
@@ -110,7 +110,7 @@ function spkiOf(key: KeyObject): Uint8Array {
   return key.export({ type: 'spki', format: 'der' })
 }
 
-/** Tag, length, content. */
+/** Encodes a DER value as tag, length and content. */
 function der(tag: number, ...content: readonly Uint8Array[]): Uint8Array {
   const body = Buffer.concat(content)
   const { length } = body

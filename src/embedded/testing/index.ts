@@ -1,12 +1,12 @@
 /**
- * `ringpost/riak`: a Riak for the tests of any program, in the process of the tests.
+ * `ringpost/riak`: an in-process Riak for testing any application.
  *
  *     const riak = await startRiak()
  *     // any Riak client on riak.pbPort or riak.httpPort
  *     await riak.reset()
  *     await riak.stop()
  *
- * It loads nothing of the blog.
+ * It loads no blog code.
  */
 
 export { startRiak, type Riak, type RiakOptions } from './start-riak.ts'

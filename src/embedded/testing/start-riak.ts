@@ -1,5 +1,5 @@
 /**
- * Starts nodes in this process, and makes them one cluster with the bucket types that were asked for.
+ * Starts in-process nodes, joins them into a cluster and creates the requested bucket types.
  *
  *     open all ──▶ join the first ──▶ plan, commit ──▶ wait until all hold their partitions ──▶ bucket types
  */
@@ -24,26 +24,26 @@ import { makeUsers, TestCertificates, type SecurityOptions } from './test-securi
 import { OwnNode, type NodeWorld, type TestNode } from './test-node.ts'
 
 export interface RiakOptions {
-  /** Nodes of the cluster, each on ports of its own. Default 1. */
+  /** The number of nodes, each with its own ports. Default 1. */
   readonly nodes?: number
-  /** Keeps what is stored, a folder for each node. Default: in memory, gone after `stop`. */
+  /** Persists data here, in one subfolder per node. By default, data is held in memory until `stop`. */
   readonly folder?: string
-  /** Bucket types beside `default`, active, by name: `{ carts: { allow_mult: true } }`. */
+  /** Bucket types to create and activate: `{ carts: { allow_mult: true } }`. */
   readonly bucketTypes?: Readonly<Record<string, BucketProps>>
-  /** MapReduce jobs may have JavaScript phases, as in Riak 2. Default: they are refused, as in Riak 3. */
+  /** Allows JavaScript MapReduce phases, as in Riak 2. By default they are rejected, as in Riak 3. */
   readonly javascript?: boolean
-  /** `riak`: Riak's own intervals and timeouts. Default: `laboratory`, seconds where Riak takes minutes. */
+  /** `riak` uses Riak's intervals and timeouts. The default, `laboratory`, shortens minutes to seconds. */
   readonly timers?: 'riak' | 'laboratory'
-  /** Partitions, a power of two. Default 64. */
+  /** The number of partitions, a power of two. Default 64. */
   readonly ringSize?: number
-  /** Where it listens. Default 127.0.0.1. Beyond this machine, whoever reaches it can change everything. */
+  /** The listen address. Default 127.0.0.1. Without `security`, anyone who can reach it has full access. */
   readonly host?: string
   /** Ports of the first node. Default: any free ones. */
   readonly pbPort?: number
   readonly httpPort?: number
-  /** Users who must sign in over TLS. Default: everybody may do everything. */
+  /** Requires users to authenticate over TLS. By default, access is unrestricted. */
   readonly security?: SecurityOptions
-  /** What the nodes log. Default: nothing. */
+  /** Receives the nodes' log entries. By default, they are discarded. */
   readonly log?: Log
 }
 
@@ -55,28 +55,28 @@ export interface Riak {
   readonly pbPort: number
   readonly httpPort: number
   readonly nodes: readonly TestNode[]
-  /** Cuts connections between groups of nodes: `partition([1], [2, 3])`. Nodes that are not named are alone. */
+  /** Partitions the network into groups: `partition([1], [2, 3])`. Unlisted nodes are isolated. */
   partition(...groups: readonly (readonly number[])[]): void
-  /** A slow node: each message between it and the others comes so much later. `lag(2, 0)` ends it. */
+  /** Delays every message between a node and its peers. `lag(2, 0)` removes the delay. */
   lag(node: number, ms: number): void
-  /** Ends every partition and every lag. Resolves when the nodes reach each other. */
+  /** Removes all partitions and delays. Resolves when the nodes have reconnected. */
   heal(): Promise<void>
-  /** Deletes all objects and the properties of single buckets, on all nodes. Ports, connections and bucket types stay. */
+  /** Deletes all objects and per-bucket properties on all nodes. Keeps ports, connections and bucket types. */
   reset(): Promise<void>
-  /** PEM: the authority that clients must trust for TLS. Both ports speak it. */
+  /** The CA certificate (PEM) that TLS clients must trust. Both ports support TLS. */
   readonly ca: string
-  /** PEM: with it a user signs in who has no password. Of no use if `security.tls` was given. */
+  /** Issues a client certificate for a user without a password. It is not trusted if `security.tls` is set. */
   certificate(user: string): Certificate
   /**
-   * A command of `riak admin`, a word each: `admin('security', 'revoke', 'riak_kv.put', 'on', 'any', 'from', 'ann')`.
+   * Runs a `riak admin` command: `admin('security', 'revoke', 'riak_kv.put', 'on', 'any', 'from', 'ann')`.
    *
-   * @returns what it prints. @throws Error with the same if it fails.
+   * @returns the output. @throws Error containing the output if the command fails.
    */
   admin(...words: readonly string[]): Promise<string>
   stop(): Promise<void>
 }
 
-/** In one process nobody waits for a network. */
+/** In-process nodes have no network latency, so intervals can be very short. */
 const quickTimers: ClusterTimers = {
   ...laboratoryTimers,
   redialMs: 50,
@@ -85,16 +85,16 @@ const quickTimers: ClusterTimers = {
   handoffConcurrency: 64,
 }
 const lookMs = 5
-/** For a cluster to form, on a busy machine. */
+/** Long enough for a cluster to form on a busy machine. */
 const formMsMax = 60_000
 const anyPorts = { pb: 0, http: 0 }
 
-/** @throws Error if a port is taken, a bucket type is refused, or another process uses the folder. */
+/** @throws Error if a port is in use, a bucket type is invalid, or another process has locked the folder. */
 export async function startRiak(options: RiakOptions = {}): Promise<Riak> {
   return (await openTestRiak(options)).riak
 }
 
-/** @param onIdentity - called when a certificate is needed. @returns also the first node, for `riak-admin`. */
+/** Like `startRiak`, but also returns the first node. @param onIdentity - called when a certificate is needed. */
 export async function openTestRiak(
   options: RiakOptions,
   onIdentity: (identity: TlsIdentity) => Promise<void> = () => Promise.resolve(),
@@ -111,7 +111,7 @@ export async function openTestRiak(
   const numbered = (n: number): OwnNode => {
     const node = nodes[n - 1]
     if (node === undefined)
-      throw new RangeError(`there is no node ${n}: they count from 1 to ${count}`)
+      throw new RangeError(`there is no node ${n}: nodes are numbered from 1 to ${count}`)
     return node
   }
   const stop = async (): Promise<void> => {
@@ -205,7 +205,7 @@ function worldOf(
       await onIdentity(identity)
       return identity
     },
-    // A test of a wrong password need not wait as long as an attacker.
+    // Skip the brute-force delay so that tests of wrong passwords are fast.
     refusalMs: timers === 'riak' ? limits.riakAuthFailureDelayMs : 0,
     timers: timers === 'riak' ? riakTimers : quickTimers,
     cookie: (options.nodes ?? 1) > 1 ? random.bytes(24) : undefined,
@@ -220,7 +220,7 @@ function worldOf(
         return disk
       }
       const own = join(folder, name.replace(/@.*/, ''))
-      // Most tests keep nothing: they do not load LevelDB.
+      // Import LevelDB lazily, because most tests run in memory.
       const { openLevelDisk } = await import('../../runtime/level-disk.ts')
       await mkdir(own, { recursive: true, mode: 0o700 })
       return openLevelDisk({ folder: own, lifetime: 'server' })
@@ -230,14 +230,14 @@ function worldOf(
   return { world, certificates, close: () => engine?.close() ?? Promise.resolve() }
 }
 
-/** What is in memory outlives the node that is killed. */
+/** An in-memory disk whose data survives a node being killed. */
 class LastingDisk extends MemoryDisk {
   override close(): Promise<void> {
     return Promise.resolve()
   }
 }
 
-/** On folders of an earlier cluster the nodes know each other. */
+/** Nodes restarted from an existing cluster's folders are already members and do not join again. */
 async function formCluster(nodes: readonly OwnNode[]): Promise<void> {
   const [first, ...others] = nodes.flatMap(({ running }) => running ?? [])
   if (first?.peers === undefined) return
@@ -247,7 +247,7 @@ async function formCluster(nodes: readonly OwnNode[]): Promise<void> {
     const answer = await node.membership.join(first.peers.address)
     if (answer !== 'done') throw new Error(`${node.name} cannot join the cluster: ${answer}`)
   }
-  await until('the cluster takes the new nodes', async () => {
+  await until('the joins are committed', async () => {
     if (joining.length === 0) return true
     const { kind } = await membership.callClaimant({ op: 'plan' })
     return (
@@ -262,7 +262,7 @@ async function formCluster(nodes: readonly OwnNode[]): Promise<void> {
   await whenLinked(nodes)
 }
 
-/** Nodes of one cluster serve each other, unless a partition is between them. */
+/** Waits until all members that are not separated by a partition are connected. */
 async function whenLinked(nodes: readonly OwnNode[]): Promise<void> {
   const isLinked = (one: OwnNode, other: OwnNode): boolean => {
     const here = one.running
@@ -281,7 +281,8 @@ async function whenLinked(nodes: readonly OwnNode[]): Promise<void> {
 async function until(what: string, isSo: () => boolean | Promise<boolean>): Promise<void> {
   const end = performance.now() + formMsMax
   while (!(await isSo())) {
-    if (performance.now() > end) throw new Error(`not so after ${formMsMax / 1_000} s: ${what}`)
+    if (performance.now() > end)
+      throw new Error(`timed out after ${formMsMax / 1_000} s waiting until ${what}`)
     await new Promise((resolve) => setTimeout(resolve, lookMs))
   }
 }

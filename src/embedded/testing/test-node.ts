@@ -1,7 +1,7 @@
 /**
- * One node of a Riak for tests: it can be killed and started again, and loses what it stores only by `reset`.
+ * One node of a test cluster. It can be killed and restarted, and only `reset` deletes its data.
  *
- *     client ──▶ listeners, which stay ──▶ the node, which `renew` replaces ──▶ disk
+ *     client ──▶ listeners (kept across `reset`) ──▶ node (replaced by `reset`) ──▶ disk
  */
 
 import { wipeDisk } from '../node/wipe-disk.ts'
@@ -24,14 +24,14 @@ import type {
 } from '../../kernel/ports.ts'
 
 export interface TestNode {
-  /** As Riak names it, such as `dev1@127.0.0.1`. */
+  /** The Riak node name, such as `dev1@127.0.0.1`. */
   readonly name: string
   readonly host: string
   readonly pbPort: number
   readonly httpPort: number
-  /** `kill -9`: its connections break, and no more are taken. Its disk stays. */
+  /** Simulates `kill -9`: drops all connections and stops listening. Data is preserved. */
   kill(): Promise<void>
-  /** After `kill`: the same ports, the same disk. */
+  /** Restarts a killed node with the same ports and data. */
   start(): Promise<void>
 }
 
@@ -43,14 +43,14 @@ export interface NodeWorld {
   readonly httpNetwork: HttpNetwork
   readonly host: string
   readonly timers: ClusterTimers
-  /** Shared by the nodes of a cluster. Absent: the node is a cluster of its own. */
+  /** The cluster's shared secret, or undefined for a standalone node. */
   readonly cookie: Uint8Array | undefined
   readonly settings: { readonly ringSize?: number; readonly javascript?: JavascriptEngine }
   readonly tls: () => Promise<TlsIdentity>
-  /** How long the answer to a wrong password takes. */
+  /** The delay before responding to a wrong password. */
   readonly refusalMs: number
   readonly openDisk: (name: string) => Promise<Disk>
-  /** Resolves when the nodes that run reach each other. */
+  /** Resolves when all running nodes are connected. */
   readonly whenLinked: () => Promise<void>
 }
 
@@ -97,13 +97,13 @@ export class OwnNode implements TestNode {
     await this.end()
   }
 
-  /** Lets requests under way be answered. */
+  /** Lets in-flight requests finish first. */
   async stop(): Promise<void> {
     await this.#close()
     await this.end()
   }
 
-  /** The node ends; its listeners stay for the next one. */
+  /** Stops the node but leaves the listeners open for its replacement. */
   async end(): Promise<void> {
     const running = this.running
     this.running = undefined
@@ -115,7 +115,7 @@ export class OwnNode implements TestNode {
     this.running = await this.#open()
   }
 
-  /** While it does not run: only its ring and bucket types are left. */
+  /** Deletes everything except the ring and bucket types. The node must be stopped. */
   async empty(): Promise<void> {
     const disk = await this.#world.openDisk(this.name)
     await wipeDisk(disk, false).finally(() => disk.close())
@@ -161,7 +161,7 @@ export class OwnNode implements TestNode {
     }
   }
 
-  /** Remembers its connections, so that `kill` can break them. */
+  /** Tracks connections so that `kill` can destroy them. */
   #breakable(network: Network): Network {
     return {
       listen: (at, accept) =>
@@ -172,7 +172,7 @@ export class OwnNode implements TestNode {
     }
   }
 
-  /** Whichever node runs when a request comes. */
+  /** Returns a proxy that forwards to the current node instance. */
   anyNode(): EmbeddedRiakNode {
     const current = (): EmbeddedRiakNode => {
       if (this.running === undefined) throw new Error(`${this.name} is not running`)

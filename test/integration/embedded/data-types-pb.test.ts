@@ -1,4 +1,4 @@
-/** Data types over the Protocol Buffers port of a real embedded node: texts and values as a real Riak's. */
+/** Data types over an embedded node's Protocol Buffers port. Expected values and errors are Riak's. */
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import {
@@ -52,7 +52,7 @@ async function ask<Q extends MessageName>(
   return frame!
 }
 
-/** What was answered instead, where it is an error. */
+/** Decodes a response, or fails the test with the error text. */
 function answerOf<A extends MessageName>(name: A, frame: Frame): Messages[A] {
   expect(frame.code === 0 ? errorOf(frame) : '').toBe('')
   return decodeMessage(name, frame.body)
@@ -82,23 +82,23 @@ async function fetched(key: string): Promise<bigint | undefined> {
 }
 
 describe('a counter (80–83)', () => {
-  test('that nobody has raised is absent: its type and no value', async () => {
+  test('that was never incremented has a type but no value', async () => {
     expect(await fetched('absent')).toBeUndefined()
   })
 
-  test('counts up and down, by one where nothing is said', async () => {
+  test('increments and decrements, by 1 by default', async () => {
     expect((await update('k', 5n)).counter_value).toBe(5n)
     expect((await update('k')).counter_value).toBe(6n)
     expect((await update('k', -10n)).counter_value).toBe(-4n)
     expect(await fetched('k')).toBe(-4n)
   })
 
-  test('raised by 0 is there, and 0', async () => {
+  test('incremented by 0 exists with the value 0', async () => {
     expect((await update('zero', 0n)).counter_value).toBe(0n)
     expect(await fetched('zero')).toBe(0n)
   })
 
-  test('without return_body is answered without value, without key with a new key', async () => {
+  test('update returns no value without return_body, and generates a missing key', async () => {
     const quiet = await update('quiet', 1n, { return_body: false })
     expect(quiet.counter_value).toBeUndefined()
     expect(quiet.key).toBeUndefined()
@@ -107,19 +107,19 @@ describe('a counter (80–83)', () => {
     expect(await fetched(Buffer.from(made.key ?? []).toString())).toBe(7n)
   })
 
-  test('is exact beyond 2^53, and takes the largest steps in both directions', async () => {
+  test('is exact beyond 2^53 and accepts 64-bit increments and decrements', async () => {
     await update('large', 2n ** 62n)
     expect((await update('large', 2n ** 62n - 1n)).counter_value).toBe(2n ** 63n - 1n)
     await update('large', -(2n ** 63n))
     expect(await fetched('large')).toBe(-1n)
-    // Beyond 64 bits on the way, and back: nothing was cut off inside.
+    // Intermediate values exceed 64 bits and must not be truncated.
     for (const by of [2n ** 62n, 2n ** 62n, 2n ** 62n, -(2n ** 62n), -(2n ** 63n)]) {
       await update('large', by)
     }
     expect(await fetched('large')).toBe(-1n)
   })
 
-  test('64 clients that add 100 times each add up exactly (three hot keys)', async () => {
+  test('sums exactly when 64 clients each increment three hot keys 100 times', async () => {
     const clients = await Promise.all(
       Array.from({ length: 64 }, () => pbConnect(embedded.listener.port)),
     )
@@ -138,7 +138,7 @@ describe('a counter (80–83)', () => {
     expect(sums.reduce((sum, value) => sum + value, 0n)).toBe(100n * ((63n * 64n) / 2n))
   })
 
-  test('is one value to a plain get, with its own content type; a deleted one is absent', async () => {
+  test('reads as one application/riak_counter value with a plain get, and can be deleted', async () => {
     await update('seen', 3n)
     await update('seen', 4n)
     const place = { ...counted, key: text('seen') }
@@ -151,7 +151,7 @@ describe('a counter (80–83)', () => {
     expect((await update('seen', 1n)).counter_value).toBe(1n)
   })
 
-  test('beside a plain value that a client put there still counts; that value stays', async () => {
+  test('keeps counting alongside a plain sibling, which is preserved', async () => {
     await update('mixed', 3n)
     const place = { ...counted, key: text('mixed') }
     const content = { value: text('raw'), content_type: text('text/plain') }
@@ -164,7 +164,7 @@ describe('a counter (80–83)', () => {
     ])
   })
 
-  test('where only a plain value is reads as 0, as in Riak', async () => {
+  test('reads as 0 if the key holds only a plain value, as in Riak', async () => {
     const place = { ...counted, key: text('raw-only') }
     answerOf('RpbPutResp', await ask('RpbPutReq', { ...place, content: { value: text('E') } }))
     expect(await fetched('raw-only')).toBe(0n)
@@ -178,7 +178,7 @@ async function fetchedAlone(key: string): Promise<bigint> {
   return answerOf('DtFetchResp', frame).value?.counter_value ?? 0n
 }
 
-describe('sets, maps, hyperloglogs and growing sets (80–83)', () => {
+describe('sets, maps, HyperLogLogs and grow-only sets (80–83)', () => {
   const at = (type: string) => ({ bucket: text('b'), type: text(type), key: text('k') })
   const change = async (type: string, op: Message<'DtOp'>, context?: Uint8Array) =>
     answerOf(
@@ -188,7 +188,7 @@ describe('sets, maps, hyperloglogs and growing sets (80–83)', () => {
   const fetch = async (type: string) => answerOf('DtFetchResp', await ask('DtFetchReq', at(type)))
   const strings = (of: readonly Uint8Array[] = []): string[] => of.map((each) => String(each))
 
-  test('a removal with a context leaves what was added since', async () => {
+  test('a removal with a context preserves later additions', async () => {
     const { context } = await change('sets', { set_op: { adds: [text('b'), text('a')] } })
     await change('sets', { set_op: { adds: [text('a')] } })
     const removes = [text('a'), text('b')]
@@ -202,7 +202,7 @@ describe('sets, maps, hyperloglogs and growing sets (80–83)', () => {
     expect(answerOf('DtFetchResp', alone).context).toBeUndefined()
   })
 
-  test('a map holds every kind of field, sorted by name, and loses one that is removed', async () => {
+  test('a map supports every field type, sorts fields by name and removes them', async () => {
     const field = (name: string, type: number) => ({ name: text(name), type })
     const inner = { updates: [{ field: field('n', 3), register_op: text('deep') }] }
     const updates = [
@@ -225,7 +225,7 @@ describe('sets, maps, hyperloglogs and growing sets (80–83)', () => {
     expect(value?.map_value?.map((entry) => String(entry.field?.name))).toEqual(['views'])
   })
 
-  test('a hyperloglog counts different elements, a growing set lists them; neither has a context', async () => {
+  test('a HyperLogLog counts distinct elements and a grow-only set lists them, both without a context', async () => {
     const adds = [text('b'), text('a'), text('b')]
     const counted = await change('hlls', { hll_op: { adds } })
     expect(counted).toMatchObject({ hll_value: 2n, context: undefined })
@@ -235,7 +235,7 @@ describe('sets, maps, hyperloglogs and growing sets (80–83)', () => {
   })
 })
 
-describe('errors of data types, the connection kept', () => {
+describe('data type errors that leave the connection open', () => {
   const adds = { adds: [text('x')] }
   test.each<[string, MessageName, Messages['DtUpdateReq'], string]>([
     [
@@ -257,7 +257,7 @@ describe('errors of data types, the connection kept', () => {
       'Operation type is `counter` but  bucket type is `set`.',
     ],
     [
-      'a removal from a set of what is not in it, without a context',
+      'removing an absent set element without a context',
       'DtUpdateReq',
       {
         bucket: text('b'),
@@ -268,7 +268,7 @@ describe('errors of data types, the connection kept', () => {
       '{precondition,{not_present,<<"x">>}}',
     ],
     [
-      'a removal with bytes that are no context',
+      'a removal with an invalid context',
       'DtUpdateReq',
       {
         bucket: text('b'),
@@ -310,13 +310,13 @@ describe('errors of data types, the connection kept', () => {
       '"non-counter operation on default bucket"',
     ],
     [
-      'more writes asked for than there are replicas',
+      'w greater than n_val',
       'DtUpdateReq',
       { ...counted, key: text('k'), op: increment(), w: 4 },
       '{n_val_violation,3}',
     ],
     [
-      'more reads asked for than there are replicas',
+      'r greater than n_val',
       'DtFetchReq',
       { ...counted, key: text('k'), r: 5 } as Messages['DtFetchReq'],
       '{n_val_violation,3}',
@@ -335,7 +335,7 @@ describe('errors of data types, the connection kept', () => {
 })
 
 test.each(['RpbCounterUpdateResp', 'RpbCounterGetResp', 'DtFetchResp', 'DtUpdateResp'] as const)(
-  '%s sent as a request crashes its own connection, in the words of its service',
+  "%s sent as a request closes the connection with its service's crash text",
   async (name) => {
     const own = await pbConnect(embedded.listener.port)
     own.send(encodeFrame(name, {}))
@@ -353,7 +353,7 @@ describe('counters of Riak 1.4 (50–53)', () => {
   const valueOf = async (key: string): Promise<bigint | undefined> =>
     answerOf('RpbCounterGetResp', await ask('RpbCounterGetReq', place(key))).value
 
-  test('count in a bucket of the default type with siblings; absent ones have no value', async () => {
+  test('work in a default-type bucket with allow_mult, and have no value when absent', async () => {
     expect(await valueOf('old')).toBeUndefined()
     expect(await raise('old', 3n)).toBe(3n)
     expect(await raise('old', -5n)).toBe(-2n)
@@ -363,7 +363,7 @@ describe('counters of Riak 1.4 (50–53)', () => {
     expect(await valueOf('old')).toBe(-1n)
   })
 
-  test('are the same counters through the new messages with type `default`', async () => {
+  test('are also accessible through data type requests with the type `default`', async () => {
     await raise('both', 3n)
     const at = { ...place('both'), type: text('default') }
     const request = { ...at, op: increment(4n), return_body: true }
@@ -375,7 +375,7 @@ describe('counters of Riak 1.4 (50–53)', () => {
     expect(plain.content?.map(({ value }) => value?.[1])).toEqual([1])
   })
 
-  test('are refused where the bucket keeps one value', async () => {
+  test('are rejected in a bucket without allow_mult', async () => {
     const request = { ...place('k', 'one'), amount: 1n }
     expect(errorOf(await ask('RpbCounterUpdateReq', request))).toBe(
       `"Counters require bucket property 'allow_mult=true'"`,

@@ -1,9 +1,8 @@
 /**
- * What operators typed on a cluster of a real Riak 3.2.3, in their order, and what they were told: typed again on
- * embedded nodes of the same names.
+ * Replays riak-admin commands captured from a Riak 3.2.3 cluster on embedded nodes with the same names.
  *
- * Reports are awaited, for a change takes its time here as there; what changes something is typed once. Each
- * difference stands below with its reason, and is all that is taken out before texts are compared.
+ * Reports are polled because changes take time, while mutating commands run once. Only the differences listed below are
+ * masked before comparing.
  */
 
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
@@ -13,36 +12,36 @@ import { readAdminCapture, normaliseLineOrder } from '../../support/admin-captur
 import { dev } from '../../support/captured-rings.ts'
 import { LabCluster, waitOptions } from '../../support/lab-cluster.ts'
 
-/** What is taken out of both texts, and why. */
+/** Patterns removed from both outputs, with the reason. */
 const differences: readonly (readonly [name: RegExp, what: RegExp, reason: string])[] = [
-  [/-plan/, /^Transfers resulting[^]*?\n\n/gm, 'which partitions move is the claim’s own choice'],
+  [/-plan/, /^Transfers resulting[^]*?\n\n/gm, 'the claim algorithm may move different partitions'],
   [
     /partitions/,
     /^\+[-+]+\+\n|^\|.*(ary|id) *\|.*\n|\{"type":"(prim|second)ary".*?\},?/gm,
-    'which partitions a node owns is the claim’s own choice',
+    'the claim algorithm may assign different partitions',
   ],
-  [/145|146/, /dev\d@/g, 'who owns a partition is the claim’s own choice'],
+  [/145|146/, /dev\d@/g, 'the claim algorithm may choose a different owner'],
   [/services/, /,riak_repl/g, 'there is no replication between clusters'],
 ]
 
-/** What is not asked, and why. */
+/** Captures that are not replayed, with the reason. */
 const left: Readonly<Record<string, string>> = {
-  'admin-cluster/20-aae-status': 'times of its own: src/embedded/test/console/vnode-reports',
-  'admin-cluster/26-vnode-status': 'ids of its own: src/embedded/test/console/vnode-reports',
-  'admin-membership/134c-plan-leave-while-pending': 'a moment while partitions moved',
-  'admin-membership/134d-resize-while-pending': 'a ring keeps its size',
-  'admin-membership/137-ring-status-after': 'a moment while partitions moved',
-  'admin-membership/138-transfers-after': 'copies of moved partitions wait 60 s there',
-  'admin-membership/159-cluster-status-after': 'a node that has left stays two minutes there',
-  'admin-membership/16c-cluster-status-after': 'a node that has left stays two minutes there',
-  'admin-membership/178-transfers': 'copies of moved partitions wait 60 s there',
-  'admin-membership/205-resize': 'a ring keeps its size',
-  'admin-membership/214-location-plan': 'nothing has to move for this claim: all is well placed',
+  'admin-cluster/20-aae-status': 'timings differ: see src/embedded/test/console/vnode-reports',
+  'admin-cluster/26-vnode-status': 'IDs differ: see src/embedded/test/console/vnode-reports',
+  'admin-membership/134c-plan-leave-while-pending': 'captured during handoff',
+  'admin-membership/134d-resize-while-pending': 'ring resizing is unsupported',
+  'admin-membership/137-ring-status-after': 'captured during handoff',
+  'admin-membership/138-transfers-after': 'Riak keeps moved partitions for 60 s',
+  'admin-membership/159-cluster-status-after': 'Riak lists a departed node for two minutes',
+  'admin-membership/16c-cluster-status-after': 'Riak lists a departed node for two minutes',
+  'admin-membership/178-transfers': 'Riak keeps moved partitions for 60 s',
+  'admin-membership/205-resize': 'ring resizing is unsupported',
+  'admin-membership/214-location-plan': 'the embedded ring already satisfies these locations',
 }
 
 let cluster: LabCluster
 
-/** Typed on dev`on`, one after the other. */
+/** Declares a test for each capture, run in order on node number `on`. */
 function typed(on: number, folder: string, ...names: readonly string[]): void {
   for (const name of names.map((each) => `${folder}/${each}`)) {
     const reason = left[name]
@@ -66,7 +65,7 @@ function typed(on: number, folder: string, ...names: readonly string[]): void {
         await vi.waitFor(ask, waitOptions)
         return
       }
-      // The next change was typed when the last one was over.
+      // In the capture, each change started after the previous one had finished.
       await vi.waitFor(() => {
         const states = cluster.running().map((member) => member.node.membership.state())
         expect(states.every((state) => isReady(state) && state.transfers.length === 0)).toBe(true)
@@ -79,9 +78,9 @@ function typed(on: number, folder: string, ...names: readonly string[]): void {
 const three = 'admin-cluster'
 const membership = 'admin-membership'
 
-/** Its process ends and is started anew, with an empty disk. */
+/** Declares a test that waits for the nodes to be removed and restarts them with empty disks. */
 function renewed(...nodes: readonly number[]): void {
-  test(`${nodes.map((n) => `dev${n}`).join(' and ')} may go, and start anew`, async () => {
+  test(`removal completes for ${nodes.map((n) => `dev${n}`).join(' and ')}, followed by a restart with an empty disk`, async () => {
     for (const n of nodes) {
       await vi.waitFor(() => expect(cluster.removed).toContain(dev(n)), waitOptions)
       await cluster.lose(n - 1)
@@ -90,7 +89,7 @@ function renewed(...nodes: readonly number[]): void {
   })
 }
 
-describe('riak-admin, typed again', () => {
+describe('captured riak-admin commands on a cluster', () => {
   beforeAll(async () => {
     cluster = await LabCluster.alone({
       names: [1, 2, 3, 4, 5].map(dev),
@@ -125,7 +124,7 @@ describe('riak-admin, typed again', () => {
     typed(5, membership, '118-join-dev5-after-plan')
     typed(1, membership, '119-commit-changed-plan', '120-commit-again', '121-clear')
     typed(1, membership, '122-member-status-after-clear', '125-plan-after-clear')
-    test('dev4 and dev5 start anew (there `clear` has ended them; here they go on, each alone)', async () => {
+    test('dev4 and dev5 restart empty (`clear` stops them in Riak, but leaves embedded nodes standalone)', async () => {
       await cluster.lose(3)
       await cluster.lose(4)
     })
@@ -150,7 +149,7 @@ describe('riak-admin, typed again', () => {
     renewed(4)
   })
 
-  describe('dev4 replaces dev5, and a new dev5 dev4 at once', () => {
+  describe('dev4 replaces dev5, then a new dev5 force-replaces dev4', () => {
     typed(4, membership, '160-join')
     typed(1, membership, '161-replace-bad-candidate', '162-replace-nonmember')
     typed(1, membership, '163-replace-with-unknown', '164-replace-noargs', '165-replace')
@@ -164,7 +163,7 @@ describe('riak-admin, typed again', () => {
     renewed(4)
   })
 
-  describe('dev5 is down, is marked so, and is removed', () => {
+  describe('dev5 stops, is marked down and is force-removed', () => {
     typed(1, membership, '180-down-running', '181-down-self', '182-down-nonmember')
     typed(1, membership, '183-down-noarg')
     test('dev5 stops', () => cluster.stop(4))
@@ -185,7 +184,7 @@ describe('riak-admin, typed again', () => {
   })
 })
 
-describe('riak-admin of a node alone, typed again', () => {
+describe('captured riak-admin commands on a single node', () => {
   beforeAll(async () => {
     cluster = await LabCluster.alone({ names: ['mr@127.0.0.1'] })
   })

@@ -1,7 +1,7 @@
 /**
- * What Riak's official client saw of a real Riak 3.2.3, call by call, beside what it sees of the embedded
- * node: objects, siblings, conditions, indexes, properties, counters and the texts of errors. Clocks and
- * dates, which no two runs share, are masked; keys of an unsorted query are compared as a set.
+ * Compares the official client's results on the embedded node with those captured from Riak 3.2.3: objects, siblings,
+ * conditions, indexes, properties, counters and errors. Vector clocks and dates are masked, and unsorted query results
+ * are compared as sets.
  */
 
 import { createRequire } from 'node:module'
@@ -37,7 +37,7 @@ let embedded: ListeningNode
 let client: OfficialClient
 let official: Official
 
-/** An argument of the captured form: what was answered, or `ERR` and the words. */
+/** Resolves to the callback's arguments, in the format of the captures. */
 function call(method: string, options: object): Promise<readonly unknown[]> {
   return new Promise((resolve, reject) => {
     try {
@@ -70,7 +70,7 @@ const store = (options: object, parts: Parameters<typeof object>[0]) => () =>
 const does = (method: string, options: object) => () => call(method, options)
 const text = (value: string) => ({ value })
 
-/** The context of what is stored at pb1/k now. */
+/** Returns the object's current vector clock. */
 async function contextOf(place: object): Promise<unknown> {
   const [, found] = await call('fetchValue', place)
   return (found as { readonly values: readonly { getVClock(): unknown }[] }).values[0]!.getVClock()
@@ -78,10 +78,10 @@ async function contextOf(place: object): Promise<unknown> {
 
 const pb1 = { bucket: 'pb1', key: 'k' }
 const siblings = { bucketType: 'sib', bucket: 'pb1', key: 's' }
-/** All results in one answer. */
+/** Index queries return all results in one response. */
 const idx = { bucket: 'idx', stream: false }
 
-/** By file and captured name, in the captured order; what is not here is another room's matter. */
+/** The calls to replay, by capture file and name, in captured order. Other captures are out of scope here. */
 const calls: Readonly<Record<string, Readonly<Record<string, () => Promise<readonly unknown[]>>>>> =
   {
     'pb/client': {
@@ -187,7 +187,7 @@ function capturedLines(path: string): ReadonlyMap<string, readonly unknown[]> {
   return new Map(found)
 }
 
-/** An answer without what no two runs share, and the captured words of an error without its wrapping. */
+/** Masks run-specific values and unwraps captured error messages. */
 function comparable(answer: readonly unknown[]): unknown {
   const plain = JSON.parse(JSON.stringify(answer, asText)) as readonly [string | null, unknown]
   const [error, value] = plain
@@ -195,7 +195,7 @@ function comparable(answer: readonly unknown[]): unknown {
   return JSON.parse(JSON.stringify(value), mask) as unknown
 }
 
-/** Bytes were captured as text; `toJSON` has been called already when this is. */
+/** Buffers were captured as strings. `toJSON` has already run when this replacer is called. */
 function asText(_key: string, value: unknown): unknown {
   const isBytes = typeof value === 'object' && value !== null && 'type' in value && 'data' in value
   if (!isBytes || value.type !== 'Buffer') return value
@@ -205,7 +205,7 @@ function asText(_key: string, value: unknown): unknown {
 function wordsOf(error: string): readonly string[] {
   const quoted = /^ERR (?:undefined )?(".*")$/s.exec(error)?.[1]
   const words = quoted === undefined ? error : (JSON.parse(quoted) as string)
-  // A crash is compared up to where the state of that server begins.
+  // Crash text is compared only up to the server's state dump.
   const lines = words.split('\n')
   const end = lines.findIndex((line) => line.includes('{state,'))
   return end === -1 ? [words.replace(/52\d{6}/, '<large>')] : lines.slice(0, end)
@@ -266,7 +266,7 @@ describe('the official client against the embedded node', () => {
     }
   }
 
-  test('two stores without a context make two siblings, which returnBody shows with the third', async () => {
+  test('two writes without a context create two siblings, and a third with returnBody returns all three', async () => {
     for (const value of ['a', 'b']) await store(siblings, { value })()
     const [, found] = await call('fetchValue', siblings)
     const { values } = found as { readonly values: readonly { readonly value: Buffer }[] }

@@ -1,10 +1,9 @@
 /**
- * What curl and a Protocol Buffers client got from three nodes of a real Riak 3.2.3, all up, with one and
- * with two of them stopped, and after their return: asked of three embedded nodes on the same ring.
+ * Replays HTTP and Protocol Buffers requests captured from a three-node Riak 3.2.3 cluster: with all nodes up, with one
+ * and two stopped, and after recovery.
  *
- * The ring is the captured one, so that every key has the primaries that it had there: `k0`, `k36`, `k80` …
- * on three nodes, `k1` two of them on dev3. Status, headers, bodies and frames are compared; of a clock, how
- * many writes it counts.
+ * The embedded nodes use the captured ring, so each key has the same primaries: `k0`, `k36`, `k80` … span three nodes,
+ * and `k1` has two on dev3. Status, headers, bodies and frames are compared. Vector clocks are compared by write count.
  */
 
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
@@ -19,14 +18,14 @@ import { exchange } from '../../support/http-exchange.ts'
 import { withType } from '../../support/open-embedded.ts'
 import { readExchanges, type CapturedExchange } from '../../support/pb-captures.ts'
 
-/** What is not compared, each with its reason, which is printed. */
+/** Skipped captures, with the reason shown in the test title. */
 const differences: readonly (readonly [pattern: RegExp, reason: string])[] = [
-  [/timeout=1\b/, 'a time-out of one millisecond: whoever is faster, here as there'],
-  [/^s0.* put w=3 return_body/, 'the clock is that of whichever two replicas answered first'],
+  [/timeout=1\b/, 'a 1 ms timeout is a race'],
+  [/^s0.* put w=3 return_body/, 'the vector clock depends on which two replicas respond first'],
 ]
 const differenceOf = (name: string): string | undefined =>
   differences.find(([pattern]) => pattern.test(name))?.[1]
-/** Compared as sets: vnodes answer in an order of their own. */
+/** Listings are compared as sets, because vnodes respond in any order. */
 const isList = (target: string): boolean => /keys=true|\/index\/|buckets=true/.test(target)
 
 const put = (cluster: CapturedCluster, target: string, body: string, type = 'text/plain') =>
@@ -82,7 +81,7 @@ describe('captures/quorum', () => {
 
     beforeAll(async () => {
       if (stopped === undefined) return
-      // What was deleted with all nodes up was reaped there before one stopped.
+      // In the capture, tombstones were reaped before the first node stopped.
       const isListed = async (key: string): Promise<boolean> => {
         const target = '/buckets/q/keys?keys=true'
         const { body } = await exchange(cluster.ports(1).http, { target })
@@ -117,10 +116,10 @@ describe('captures/quorum', () => {
     }
   })
 
-  describe('s4-second-return: both nodes back, what was written meanwhile is on dev1 alone', () => {
+  describe('s4-second-return: both nodes have restarted, and only dev1 has the new writes', () => {
     const [writing] = readCounts('s4-second-return')
     const reading = readRecoveryCounts('t=23.0s')
-    // The most forgiving and the strictest of eight: 320 keys each.
+    // The weakest and strictest of the eight captured quorum settings, with 320 keys each.
     const after = readCounts('s4-second-return').filter(
       ({ moment, query }) => moment.startsWith('170 s') && ['r=1', 'pr=2'].includes(query),
     )
@@ -130,14 +129,14 @@ describe('captures/quorum', () => {
       await cluster.setTransferLimit(0)
       await cluster.start(2)
       await cluster.start(3)
-      // The first read of a key repairs it, where dev1 owns a replica: only then are the numbers steady.
+      // The counts are stable only after read repair, which the first read triggers if dev1 owns a replica.
       for (const line of reading) await replayCounts(cluster, line)
     })
 
     for (const line of reading) {
       test(`before any handoff the same keys are "not found": ${line.query}`, async () => {
         const ours = await replayCounts(cluster, line)
-        // Which of two answers without a value came first decides between the others.
+        // The other statuses depend on which of two empty responses arrives first.
         if (line.query === 'notfound_ok=false') expect(ours['200']).toBe(line.answers['200'])
         else expect(ours).toEqual(line.answers)
       })

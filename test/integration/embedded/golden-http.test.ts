@@ -1,7 +1,7 @@
 /**
- * What curl sent to a real Riak 3.2.3, sent to the embedded node over a real socket in the same order,
- * and compared: status, reason, every header with its case and place, and the body byte for byte.
- * Clocks, tags, made keys, boundaries and dates, which no two runs share, are compared by their shape.
+ * Replays curl requests captured from Riak 3.2.3 over a real socket, and compares the status, reason phrase, header
+ * case and order, and body bytes. Vector clocks, ETags, generated keys, boundaries and dates are compared by format
+ * only.
  */
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -13,18 +13,21 @@ import { parseResponse, readHttpExchange, type HttpExchange } from '../../suppor
 import { openHttpNode, type HttpNode } from '../../support/http-node.ts'
 import { withType } from '../../support/open-embedded.ts'
 
-/** Their requests stand in no file: tests of their own, below. */
+/** Captures without a recorded request, which are tested separately below. */
 const apart = /^(255|26[0-2]|28[0-2])-/
-/** Differences: what is not compared, each with its reason, which is printed. */
+/** Skipped captures, with the reason shown in the test title. */
 const differences: readonly (readonly [pattern: RegExp, reason: string])[] = [
-  [/^(153|158|159|17[0128])-mr-/, 'a stack in a JSON answer: compared with the other jobs'],
-  [/^158b-mr-/, 'functions as text were allowed on that node for this one capture'],
-  [/^168-mr-/, 'the clock stands still in this test: no job takes longer than its time'],
-  [/^18/, 'search left Riak before 3.0'],
+  [
+    /^(153|158|159|17[0128])-mr-/,
+    'the JSON contains a stack trace: covered by the MapReduce captures',
+  ],
+  [/^158b-mr-/, 'the captured node allowed Erlang source functions'],
+  [/^168-mr-/, "jobs cannot time out on this test's fake clock"],
+  [/^18/, 'Search was removed before Riak 3.0'],
   [/^27/, 'folds and replication between clusters'],
   [/^29/, 'another backend (bitcask)'],
 ]
-/** A page that prints an Erlang stack: ours names what crashed, without files and lines. */
+/** Pages with an Erlang stack trace. The embedded node names the function but omits files and line numbers. */
 const crashes = new Set([
   '008-riak-old',
   '034-put-badvclock',
@@ -33,9 +36,9 @@ const crashes = new Set([
   '076-props-unknown',
   '143-2i-bad-cont',
 ])
-/** Compared as sets, whatever the batches: vnodes answer in an order of their own. */
+/** Compared as sets, because vnodes respond in any order and batch size. */
 const unordered = /^(06[1245]|13[0125-7]|14[146]|150|152|16[5-7]|177)-/
-/** Its numbers are the other machine's: the names are compared below. */
+/** Statistics are machine-specific, so only their names are compared. */
 const numbers = new Set(['005-stats', '006-stats-text'])
 
 const dataTypes = [
@@ -57,7 +60,7 @@ describe('golden HTTP exchanges', () => {
   beforeAll(async () => {
     embedded = await openHttpNode()
     await withType(embedded.node, 'sib')
-    // Updated once, as the captured one was: its properties are sorted since.
+    // The captured type was updated once, which sorts its properties.
     await embedded.node.bucketTypes.update('sib', new Map([['allow_mult', true]]))
     for (const [type, datatype] of dataTypes) await withType(embedded.node, type, { datatype })
     await withType(embedded.node, 'lww', { last_write_wins: true, dvv_enabled: false })
@@ -84,11 +87,11 @@ describe('golden HTTP exchanges', () => {
   }
 })
 
-/** What was done between two captures without being captured. */
+/** Repeats the setup that happened between captures. */
 async function prepare({ httpPort, clock }: HttpNode, name: string): Promise<void> {
   const put = (target: string, body: string) =>
     exchange(httpPort, { method: 'PUT', target, headers: [['Content-Type', 'text/plain']], body })
-  // The tombstone is reaped by a read of all replicas and a timer of 3 s: turns of the loop between.
+  // Reaping needs a read of all replicas and a 3 s timer, so yield to the event loop between ticks.
   if (name === '043-get-deleted-after4s') {
     for (let second = 0; second < 5; second++) {
       clock.advance(1_000)
@@ -136,7 +139,7 @@ function compare(captured: HttpExchange, ours: HttpTestResponse): void {
         ],
         'map',
       ).value
-    // Each vnode has an actor of its own: the bytes differ, what they say does not.
+    // Actor IDs differ, so compare decoded values instead of bytes.
     expect(map(ours.body)).toEqual(map(theirs.body))
     expect(map(ours.body)).toHaveLength(4)
     return
@@ -154,13 +157,13 @@ function comparePage(theirs: string, ours: string): void {
   const reason = /^[^[]*\[\{\w+,\w+,/.exec(term)?.[0]
   expect(reason).toBeDefined()
   expect(ourTerm.startsWith(reason!)).toBe(true)
-  // Paths were made shorter in the capture: its length is not that of its text.
+  // Paths were shortened in the capture, so its recorded length does not match its text.
   expect(ours.endsWith(theirs.slice(theirs.indexOf('</pre>')).trimEnd())).toBe(true)
   expect(ours).not.toMatch(/\.erl|\.ts|\{line,/)
   expect(ours).not.toContain(process.cwd())
 }
 
-describe('captures whose requests stand in no file', () => {
+describe('captures without a recorded request', () => {
   let embedded: HttpNode
 
   beforeAll(async () => {
@@ -182,7 +185,7 @@ describe('captures whose requests stand in no file', () => {
       body,
     })
 
-  test('255: a put on the clock of a read is stored, on an old clock or a missing key it is a 409', async () => {
+  test('255: a conditional put succeeds with the current vector clock, and returns 409 for a stale one or a missing key', async () => {
     const target = '/buckets/b1/keys/conditional'
     await put(target, 'first')
     const { header } = await exchange(embedded.httpPort, { target })
@@ -199,7 +202,7 @@ describe('captures whose requests stand in no file', () => {
     expect((await exchange(embedded.httpPort, { target })).body).toBe('second')
   })
 
-  test('260, 261: 6 MB are stored; 50 MB and a byte are too_large, in the words of the capture', async () => {
+  test('260, 261: a 6 MB value is stored, and one byte over 50 MB fails with too_large', async () => {
     expect((await put('/buckets/b1/keys/big', new Uint8Array(6_291_456))).status).toBe(204)
     const refused = await put('/buckets/b1/keys/bigger', new Uint8Array(52_428_801))
     const captured = readHttpExchange('http', '261-put-52MB').answer!
@@ -211,7 +214,7 @@ describe('captures whose requests stand in no file', () => {
     expect(gone.status).toBe(404)
   })
 
-  test('262: a key of 70,000 characters is a 400 without a body, and the end of the connection', async () => {
+  test('262: a 70,000-character key returns an empty 400 and closes the connection', async () => {
     const target = `/buckets/b1/keys/${'k'.repeat(70_000)}`
     const refused = await put(target, 'x')
     expect(`${refused.status} ${refused.reason}`).toBe('400 Bad Request')

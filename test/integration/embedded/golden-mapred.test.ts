@@ -1,9 +1,9 @@
 /**
- * Jobs that a real Riak 3.2.3 ran, given to the embedded node over HTTP's handler and over a real
- * Protocol Buffers socket: status, type, bodies and error texts.
+ * Replays MapReduce jobs captured from Riak 3.2.3 through the HTTP handler and a real Protocol Buffers socket, and
+ * compares status, content type, bodies and errors.
  *
- * Clocks, tags and dates are compared by their shape, errors without Erlang's stacks (`comparedWords`). A result's order is Riak's own chance,
- * save where the last reduce sorted: lists are compared as multisets, parts of a phase together.
+ * Vector clocks, vtags and dates are compared by format, and errors without stack traces. Result order is undefined
+ * unless the last reduce sorts, so each phase's results are compared as a multiset.
  */
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -28,10 +28,10 @@ import { openEmbedded } from '../../support/open-embedded.ts'
 import { readExchanges, type CapturedExchange } from '../../support/pb-captures.ts'
 import { pbConnect, type Frame } from '../../support/pb-socket.ts'
 
-/** Actors in clocks are made of the node's name. */
+/** Vector clock actors are derived from the node name. */
 const asCaptured = { name: 'single@127.0.0.1', modules: capturedModules, ringSize: 64 }
 
-const anyInput = 'every input fails: which one is first is chance'
+const anyInput = 'every input fails, in any order'
 /** Jobs that are not compared as they are, over either protocol, each with its reason. */
 const differences: Readonly<Record<string, string>> = {
   '082':
@@ -39,12 +39,12 @@ const differences: Readonly<Record<string, string>> = {
   '086': 'the missing key came first by chance; here the other one fails first, as in 003',
   '112': 'what is printed holds process ids of the captured run',
 }
-/** Jobs whose error names one of several inputs. */
+/** Jobs whose error names an arbitrary one of several inputs. */
 const namesAnInput: ReadonlySet<string> = new Set(
   '003 007 009 021 036 087 094 095 115 116 123 124 127 128'.split(' '),
 )
 
-/** An error without the input that it names. */
+/** Masks the input named in an error. */
 function withoutInput(job: { readonly id: string }, text: string): string {
   if (!namesAnInput.has(job.id)) return text
   return text
@@ -53,7 +53,7 @@ function withoutInput(job: { readonly id: string }, text: string): string {
     .replace(/(\\*"n\\*":)\d(,\\*"tags\\*":\[)\\*"t\d\\*",\\*"u\d\\*"/g, '$1N$2TAGS')
 }
 
-/** A body's values, sorted; a text that is no JSON as it is. */
+/** Sorts the values of a JSON body. Other bodies are returned unchanged. */
 function comparable(body: string): unknown {
   // An object with repeated names is a list of its members.
   if (/^\{"(?:num|posts)":/.test(body)) return body.slice(1, -1).split(',').toSorted()
@@ -66,7 +66,7 @@ function comparable(body: string): unknown {
   return sortedLists(json, 2)
 }
 
-/** Lists sorted, and lists of lists: results of a phase, and of several phases. */
+/** Sorts the results of one phase, or of each of several phases. */
 function sortedLists(value: unknown, levels: number): unknown {
   if (!Array.isArray(value) || levels === 0) return value
   const isOfLists = value.every((each) => Array.isArray(each) && Array.isArray(each[0]))
@@ -93,12 +93,12 @@ function partsOf(body: string): { readonly phases: unknown; readonly rest: strin
   return { phases, rest: rest.trimStart() }
 }
 
-describe('jobs over HTTP answer as Riak did', () => {
+describe('MapReduce over HTTP matches Riak', () => {
   let node: EmbeddedRiakNode
   let clock: FakeClock
 
   beforeAll(async () => {
-    // A time with six digits of microseconds, as captured: lines are broken by length.
+    // Use six digits of microseconds, as captured, because line wrapping depends on length.
     clock = fakeClock(1_795_422_165_215)
     ;({ node } = await openEmbedded({ ...asCaptured, clock }))
     await loadCapturedData(node)
@@ -107,7 +107,7 @@ describe('jobs over HTTP answer as Riak did', () => {
 
   const ask = async (job: CapturedJob) => {
     let isOver = false
-    // Jobs that wait for their timeout need time to pass; the others end without any.
+    // Only jobs that run into their timeout need the clock to advance.
     const waits = job.body.includes('"timeout":1,') || job.answer === undefined
     const tick = (): void => {
       if (isOver || !waits) return
@@ -146,7 +146,7 @@ describe('jobs over HTTP answer as Riak did', () => {
     test(`${job.id} ${title}`, async () => {
       const answer = await ask(job)
       if (job.answer === undefined) {
-        // Riak gave no answer within the half minute that was waited; its own timeout is a minute.
+        // Riak did not respond within the capture's 30 s. Its own timeout is 60 s.
         expect(answer).toMatchObject({ status: 500, body: '{"error":"timeout"}' })
         return
       }
@@ -167,7 +167,7 @@ describe('jobs over HTTP answer as Riak did', () => {
   }
 })
 
-describe('jobs over Protocol Buffers answer as Riak did', () => {
+describe('MapReduce over Protocol Buffers matches Riak', () => {
   let node: EmbeddedRiakNode
   let listener: PbListener
 
@@ -202,7 +202,7 @@ describe('jobs over Protocol Buffers answer as Riak did', () => {
   const exchanges = [...readExchanges('mapred/pb'), ...readExchanges('mapred/pb-custom')]
   for (const exchange of exchanges) {
     const [id = '', ...words] = exchange.name.split('-')
-    const reason = exchange.answers.length === 0 ? 'Riak gave no answer' : notOverPb[id]
+    const reason = exchange.answers.length === 0 ? 'Riak did not respond' : notOverPb[id]
     if (reason !== undefined) {
       test.skip(`${exchange.name} (${reason})`)
       continue
@@ -218,7 +218,7 @@ describe('jobs over Protocol Buffers answer as Riak did', () => {
       if (captured.at(-1)!.code !== 0) return
       const errorOf = (body: Uint8Array): string =>
         withoutInput({ id }, masked(errorText(body))).replaceAll('...', '')
-      // The captured text may be cut off.
+      // The captured text may be truncated.
       const whole = errorOf(captured.at(-1)!.body)
       const words = normaliseResponses(whole, errorOf(frames.at(-1)!.body))
       const wanted = words.theirs as string
@@ -234,13 +234,13 @@ const notOverPb: Readonly<Record<string, string>> = {
 }
 
 function errorText(body: Uint8Array): string {
-  // The text is the first field, and may be cut off: only its length is skipped.
+  // The text is the first field and may be truncated, so skip its length prefix instead of decoding.
   let at = 1
   while ((body[at]! & 0x80) !== 0) at++
   return Buffer.from(body.subarray(at + 1)).toString('latin1')
 }
 
-/** What each phase gave, in one list. */
+/** Collects and sorts the results of each phase. */
 function resultsOf(frames: readonly { readonly code: number; readonly body: Uint8Array }[]) {
   const phases: Record<number, string[]> = {}
   for (const { code, body } of frames) {

@@ -1,6 +1,6 @@
 /**
- * The frames of a real Riak 3.2.3, sent to the embedded node over a real socket and compared byte for
- * byte; clocks, tags and dates, which no two runs share, by their shape.
+ * Replays frames captured from Riak 3.2.3 over a real socket and compares the responses byte for byte. Vector clocks,
+ * vtags and dates are compared by format only.
  */
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -13,11 +13,11 @@ import { pbConnect, type Frame } from '../../support/pb-socket.ts'
 /** Exchanges that are not compared, each with its reason. */
 const differences: Readonly<Record<string, string>> = {
   'pb/raw http on pb port':
-    'Riak waits for 1.2 GB to arrive; a frame is bounded here, and the length refused as any other',
+    "Riak waits for a 1.2 GB frame, which exceeds the embedded node's limit",
 }
 /**
- * Lists: compared as sets, and by the frame that ends them. Keys come in the order of the partitions
- * that were asked, in as many frames as those fill, and the captured node held other buckets too.
+ * Listings are compared as sets, plus their final frame. Order and batching depend on the partitions queried, and the
+ * captured node held additional buckets.
  */
 const lists = new Set(['listkeys', 'listbuckets', 'index eq', 'index range terms stream'])
 describe.each(['pb/raw', 'pb/raw-2'])('golden frames of %s', (file) => {
@@ -44,7 +44,7 @@ describe.each(['pb/raw', 'pb/raw-2'])('golden frames of %s', (file) => {
       test.skip(`${exchange.name} (${reason})`)
       continue
     }
-    // `pb/raw` waited too short a time for these (its README): the other file has the answer.
+    // `pb/raw` timed out before these responses (see its README), so use those in `pb/raw-2`.
     const answered = exchange.isCut ? answeredElsewhere(exchange) : exchange
     test(exchange.name, async () => {
       if (lists.has(exchange.name)) {
@@ -66,7 +66,7 @@ function answeredElsewhere(cut: CapturedExchange): CapturedExchange {
   return same!
 }
 
-/** Every item of ours was captured; where the captured node held only what ours holds, all of them. */
+/** Checks that every item appears in the capture. Index results must match exactly. */
 async function compareLists(
   { listener }: ListeningNode,
   { name, sent, answers }: CapturedExchange,

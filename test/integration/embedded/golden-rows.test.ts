@@ -1,6 +1,6 @@
 /**
- * The golden table of the jobs through the embedded node: objects put by the official client, jobs over
- * Protocol Buffers, by the module's name and as JavaScript in a thread.
+ * Runs the golden MapReduce cases on the embedded node through the official client, both as the registered module and
+ * as JavaScript in a worker thread.
  */
 
 import { ringpostModule, ringpostModuleName } from '../../../mapreduce/ringpost-mapreduce.ts'

@@ -2,7 +2,7 @@
  * `riak admin security` and its effect, as captured from a real Riak 3.2.3: the same commands on an embedded node, then
  * the same requests over HTTP, HTTPS and Protocol Buffers.
  *
- * Each difference stands below with its reason.
+ * Each difference is listed below with its reason.
  */
 
 import { connect } from 'node:tls'
@@ -27,24 +27,25 @@ beforeAll(async () => {
 })
 afterAll(() => riak.stop())
 
-/** What is not typed or asked, and why. */
+/** Captures that are not replayed, with the reason. */
 const left: Readonly<Record<string, string>> = {
   '008-ciphers': 'Riak crashes',
-  '042-add-source-badcidr': 'Riak crashes; here it is refused',
-  '043-add-source-nomask': 'Riak crashes; here it is refused',
-  '04c-add-source-mask99': 'Riak crashes; here it is refused',
-  '04a-add-source-all-any': 'pam is refused',
+  '042-add-source-badcidr': 'Riak crashes; the embedded node rejects it',
+  '043-add-source-nomask': 'Riak crashes; the embedded node rejects it',
+  '04c-add-source-mask99': 'Riak crashes; the embedded node rejects it',
+  '04a-add-source-all-any': 'PAM is unsupported',
   '113-http-aaefold': 'there are no folds over the hash trees',
   '114-http-queuename': 'there is no replication between clusters',
-  '115-http-counter': 'nobody is told without a password what there is',
-  '139-https-cert-user-cert': 'Riak wants a list of revoked certificates',
-  '141-https-mapred-insecure-module': 'an unknown module is refused as while security is off',
+  '115-http-counter': 'the embedded node requires authentication for counters',
+  '139-https-cert-user-cert': 'Riak requires a certificate revocation list',
+  '141-https-mapred-insecure-module':
+    'an unknown module gets the same error as with security disabled',
   '144-https-aaefold-noauth': 'there are no folds over the hash trees',
   '145-https-aaefold': 'there are no folds over the hash trees',
-  '146-https-counter-noauth': 'nobody is told without a password what there is',
+  '146-https-counter-noauth': 'the embedded node requires authentication for counters',
   '149-https-auth-nocolon': 'Riak crashes; here it is 401',
   '14c-https-user-nopass': 'Riak crashes; here it is 401',
-  '151-http-counter-get-no-credentials': 'nobody is told without a password what there is',
+  '151-http-counter-get-no-credentials': 'the embedded node requires authentication for counters',
   '152-http-aaebucketlist': 'there are no folds over the hash trees',
   '156-http-membership': 'it is for replication between clusters',
 }
@@ -53,7 +54,7 @@ const left: Readonly<Record<string, string>> = {
 const typed = (pattern: RegExp): readonly string[] =>
   captureNames('security', 'riak admin').filter((name) => pattern.test(name))
 
-/** Hashes have a salt, rows come in the order of Riak's hash tables, and its sources have a row more, of pam. */
+/** Masks salted hashes, row order and Riak's additional PAM source. */
 function comparable(text: string): readonly string[] {
   const plain = text.replaceAll(/[0-9a-f]{40}/g, 'hash').split('\n')
   if (!text.includes('cidr')) return plain.toSorted()
@@ -68,7 +69,7 @@ describe('riak admin security', () => {
       const { argv, stdout, exitCode } = readAdminCapture(`security/${name}`)
       const answer = await runConsole(node, argv)
       expect(comparable(answer.stdout)).toEqual(comparable(stdout))
-      // Whatever was refused counts, and so does a missing command.
+      // Unlike Riak, the embedded console exits with 1 for any error or usage message.
       const isRefused = /^(?:error$|\{errors?,|Usage)/m.test(stdout)
       expect(answer.exitCode).toBe(isRefused ? 1 : exitCode)
     })
@@ -98,10 +99,10 @@ describe('over Protocol Buffers, security on', () => {
     const steps = block.split(/^ {2}> /m).slice(2)
     for (const step of steps) {
       const [, label = '', hex = ''] = /^(.*?): ([0-9a-f]+)\n/.exec(step) ?? []
-      // In the capture the answer to the job before it came late.
+      // In the capture, the previous job's response arrived late.
       const first = label === 'mapred link' ? -1 : 0
       const answers = [...step.matchAll(/code=(\d+) hex=([0-9a-f]*)/g)].slice(first)
-      // A long frame is cut in the capture.
+      // Long frames are truncated in the capture.
       const isWhole = Number.parseInt(hex.slice(0, 8), 16) * 2 === hex.length - 8
       if (!isWhole || label.startsWith('aae')) continue
       socket.send(Buffer.from(hex, 'hex'))
@@ -118,7 +119,7 @@ describe('over Protocol Buffers, security on', () => {
   })
 })
 
-/** A connection on which TLS has begun. */
+/** Opens a connection and upgrades it to TLS. */
 async function securely(): Promise<PbSocket> {
   const plain = await pbConnect(riak.pbPort)
   plain.send(Buffer.from('00000001ff', 'hex'))
@@ -152,7 +153,7 @@ describe('over HTTP and HTTPS, security on', () => {
         ...golden.sendable(captured),
         ...(isSecure && { ca: riak.ca }),
       })
-      // Riak's data types set their content type before anybody is let in.
+      // Riak's data type resource sets its content type before authentication.
       if (name === '112-http-datatypes') {
         expect(got.status).toBe(426)
         return
@@ -179,7 +180,7 @@ describe('security off again', () => {
     socket.destroy()
   })
 
-  test('wrong credentials do not matter', async () => {
+  test('wrong credentials are ignored', async () => {
     for (const name of [
       '302-http-with-credentials-security-off',
       '303-https-bad-credentials-security-off',

@@ -1,4 +1,4 @@
-/** What a hostile or broken client may send to the HTTP port, and what it costs the node. */
+/** The HTTP listener's behaviour and resource use under malformed or malicious input. */
 
 import { connect, type Socket } from 'node:net'
 import { deflateRawSync } from 'node:zlib'
@@ -32,7 +32,7 @@ function faults(): readonly string[] {
   return embedded.logged.filter(({ level }) => level === 'error').map(({ event }) => event)
 }
 
-/** Send bytes, say no more, and read until the node closes. */
+/** Sends bytes, half-closes the socket, and reads until the node closes it. */
 function send(bytes: Uint8Array): Promise<string> {
   return new Promise((resolve) => {
     const socket = connect({ host: '127.0.0.1', port: embedded.httpPort })
@@ -153,7 +153,7 @@ const parameters = [
 ]
 const bodies = ['', '{', '{"props":{}}', '{"props":{"n_val":-1}}', '{"inputs":"b","query":[]}', 'x']
 
-/** A request that a grammar allows, more or less. */
+/** Generates a mostly well-formed request. */
 function request(random: Random): Buffer {
   const some = <T>(most: number, make: () => T): readonly T[] =>
     Array.from({ length: random.uint32() % (most + 1) }, make)
@@ -186,11 +186,15 @@ function mutated(random: Random, bytes: Buffer): Buffer {
 
 describe('a hostile client', () => {
   test.each([
-    ['as a grammar allows', request, 9],
+    ['generated from a grammar', request, 9],
     ['with bytes changed', (random: Random) => mutated(random, request(random)), 5],
-    ['of noise', (random: Random) => Buffer.from(random.bytes(1 + (random.uint32() % 300))), 1],
+    [
+      'of random bytes',
+      (random: Random) => Buffer.from(random.bytes(1 + (random.uint32() % 300))),
+      1,
+    ],
   ])(
-    'requests %s are answered or refused, and the node serves on (600)',
+    '600 requests %s get a valid response or a disconnect, and the node stays up',
     async (_, make, kinds) => {
       const seed = 20_261_123
       const random = seededRandom(seed)
@@ -199,7 +203,7 @@ describe('a hostile client', () => {
         const sent = Array.from({ length: 30 }, () => make(random))
         const answers = await Promise.all(sent.map(send))
         for (const [at, answer] of answers.entries()) {
-          // Words of ours that begin no answer would be a body that the client takes for one.
+          // Output must start with a status line, or the client could mistake a body for a response.
           const isAnswer = answer === '' || /^HTTP\/1\.1 [1-5]\d\d /.test(answer)
           expect(isAnswer, JSON.stringify(sent[at]!.toString('latin1'))).toBe(true)
           expect(answer).not.toMatch(/\.ts:\d|node_modules|at Object\./)
@@ -208,12 +212,12 @@ describe('a hostile client', () => {
         await expectServed()
       }
       expect(faults(), `seed ${seed}`).toEqual([])
-      // They got past the parser: so many kinds of answers at least.
+      // A variety of statuses shows that requests got past the parser.
       expect(statuses.size, [...statuses].join(' ')).toBeGreaterThanOrEqual(kinds)
     },
   )
 
-  test('bodies that are declared and never come hold nothing (200 of 50 MiB)', async () => {
+  test('200 declared but unsent 50 MiB bodies allocate little memory', async () => {
     const before = process.memoryUsage().rss
     const head =
       'PUT /buckets/b/keys/k HTTP/1.1\r\nHost: localhost\r\nContent-Type: text/plain\r\n' +
@@ -225,7 +229,7 @@ describe('a hostile client', () => {
       socket.write(head)
       sockets.push(socket)
     }
-    await until('all have sent their heads', 20_000, () =>
+    await until('all clients have sent their headers', 20_000, () =>
       sockets.every(({ bytesWritten }) => bytesWritten === head.length),
     )
     await expectServed()
@@ -233,7 +237,7 @@ describe('a hostile client', () => {
     for (const socket of sockets) socket.destroy()
   })
 
-  test('a body over the bound is a 413, however it is sent, and the node serves on', async () => {
+  test('an oversized body returns 413, whether chunked or not', async () => {
     const target = '/buckets/b/keys/k'
     const headers = [['Content-Type', 'text/plain']] as const
     const body = new Uint8Array(riakHttpBodyBytesMax + 1)
@@ -249,7 +253,7 @@ describe('a hostile client', () => {
     await expectServed()
   })
 
-  test('a hundred thousand empty lines, headers without end and a flood of pings end nothing', async () => {
+  test('the node survives 100,000 empty lines, 20,000 headers and a flood of pings', async () => {
     await send(Buffer.from('\r\n'.repeat(100_000)))
     await send(Buffer.from(`GET /ping HTTP/1.1\r\nHost: x\r\n${'A: b\r\n'.repeat(20_000)}\r\n`))
     await send(Buffer.from('GET /ping HTTP/1.1\r\nHost: localhost\r\n\r\n'.repeat(5_000)))
@@ -257,7 +261,7 @@ describe('a hostile client', () => {
     expect(faults()).toEqual([])
   })
 
-  test('what a request deflates into is bounded: a clock that unfolds to 36 MB is refused', async () => {
+  test('a vector clock that inflates to 36 MB is rejected', async () => {
     const bomb = deflateRawSync(Buffer.alloc(36 * mebibyte)).toString('base64')
     expect(bomb.length).toBeLessThan(riakHttpHeaderBytesMax)
     const refused = await exchange(embedded.httpPort, {

@@ -1,4 +1,4 @@
-/** What a hostile or broken client may send to the Protocol Buffers port, and what it costs the node. */
+/** The Protocol Buffers listener's behaviour and resource use under malformed or malicious input. */
 
 import { execFileSync } from 'node:child_process'
 import { connect, type Socket } from 'node:net'
@@ -23,7 +23,7 @@ beforeAll(async () => {
 
 afterAll(() => embedded.close())
 
-/** The next request, on a connection of its own, is served. */
+/** Checks that the node still responds on a new connection. */
 async function expectServed(): Promise<void> {
   const socket = await pbConnect(embedded.listener.port)
   socket.send(ping)
@@ -42,7 +42,7 @@ function rssBytes(): number {
 }
 
 describe('a hostile client', () => {
-  test('a frame of 4 GB is refused in words, and what follows it is dropped (64 MiB of it)', async () => {
+  test('a 4 GB frame length gets an error, and the next 64 MiB are discarded', async () => {
     const socket = await pbConnect(embedded.listener.port)
     socket.send(Buffer.from('ffffffff', 'hex'))
     const [answer] = await socket.read(1)
@@ -58,7 +58,7 @@ describe('a hostile client', () => {
     socket.destroy()
   })
 
-  test('half frames that claim much hold what was sent, not what was claimed (1,000 of 60 MiB)', async () => {
+  test('1,000 partial frames that declare 60 MiB buffer only the bytes sent', async () => {
     const before = rssBytes()
     const half = Buffer.alloc(20)
     half.writeUInt32BE(60 * mebibyte, 0)
@@ -66,13 +66,17 @@ describe('a hostile client', () => {
       Array.from({ length: 1_000 }, () => pbConnect(embedded.listener.port)),
     )
     for (const socket of sockets) socket.send(half)
-    await until('all half frames are there', 20_000, () => embedded.listener.heldBytes === 20_000)
+    await until(
+      'all partial frames are buffered',
+      20_000,
+      () => embedded.listener.heldBytes === 20_000,
+    )
     for (const socket of sockets) socket.send(Buffer.from([1]))
     await until('one byte more of each', 20_000, () => embedded.listener.heldBytes === 21_000)
     await expectServed()
     expect(rssBytes() - before).toBeLessThan(100 * mebibyte)
     for (const socket of sockets) socket.destroy()
-    await until('all are forgotten', 20_000, () => embedded.listener.connections === 0)
+    await until('all connections are closed', 20_000, () => embedded.listener.connections === 0)
     expect(embedded.listener.heldBytes).toBe(0)
   })
 
@@ -86,7 +90,7 @@ describe('a hostile client', () => {
     await expectServed()
   })
 
-  test('whole frames of every code with random bodies are answered or closed (seed 8)', async () => {
+  test('random bodies for every message code get a response or a disconnect (seed 8)', async () => {
     const random = seededRandom(8)
     const codes = [...Object.values(messageCodes), 27, 40, 70, 100, 200]
     for (const code of codes) {
@@ -108,7 +112,7 @@ describe('a hostile client', () => {
   })
 
   test.each(['map', 'reduce'])(
-    'a job of as many %s phases as are allowed runs, one of more is refused, neither is a fault',
+    'a job runs with the maximum number of %s phases and is rejected with one more',
     async (kind) => {
       const stored = await pbConnect(embedded.listener.port)
       const content = { value: text('1'), content_type: text('application/json') }
@@ -139,7 +143,7 @@ describe('a hostile client', () => {
   )
 
   test.each(['zzz', 'AAAA', 'g2EB', '\u0000'])(
-    'a continuation that none was (%j) crashes its own request only, and is no alarm',
+    'an invalid continuation (%j) fails only its own request and logs no error',
     async (continuation) => {
       const socket = await pbConnect(embedded.listener.port)
       const query = { bucket: text('b'), index: text('n_int'), qtype: 0, key: text('1') }
@@ -156,12 +160,12 @@ describe('a hostile client', () => {
   test.each([
     ['garbage', text('zzz'), /error:data_error:\[\{zlib,/],
     [
-      'a clock that is another term',
+      'a term that is not a vector clock',
       deflateRawSync(Buffer.from('836101', 'hex')),
       /error:badarg:\[/,
     ],
     ['64 MiB of zeros, deflated', deflateRawSync(Buffer.alloc(64 * mebibyte)), /^Error processing/],
-  ])('a vector clock that is none crashes its own request only: %s', async (_, vclock, words) => {
+  ])('an invalid vector clock fails only its own request: %s', async (_, vclock, words) => {
     const socket = await pbConnect(embedded.listener.port)
     socket.send(
       encodeFrame('RpbPutReq', {
@@ -176,7 +180,7 @@ describe('a hostile client', () => {
     await expectServed()
   })
 
-  test('one who asks and never reads waits, and the answers wait on disk (2,000 gets of 100 KB)', async () => {
+  test('responses are not buffered for a client that does not read (2,000 gets of 100 KB)', async () => {
     const at = { bucket: text('b'), key: text('large') }
     const writer = await pbConnect(embedded.listener.port)
     writer.send(encodeFrame('RpbPutReq', { ...at, content: { value: Buffer.alloc(100_000, 1) } }))
@@ -194,7 +198,7 @@ describe('a hostile client', () => {
     socket.destroy()
   })
 
-  test('a hundred thousand pings at once get a hundred thousand pongs', async () => {
+  test('100,000 pipelined pings all get a response', async () => {
     const socket = await pbConnect(embedded.listener.port)
     socket.send(Buffer.concat(Array.from({ length: 100_000 }, () => ping)))
     expect(await socket.read(100_000)).toHaveLength(100_000)
@@ -202,17 +206,16 @@ describe('a hostile client', () => {
   })
 })
 
-describe('silent connections', () => {
+describe('idle connections', () => {
   /** Both ends live in this process. */
   const descriptors = Number(execFileSync('sh', ['-c', 'ulimit -n']).toString()) || 1_000_000
   const count = Math.min(5_000, Math.floor((descriptors - 500) / 2))
-  if (count < 5_000)
-    console.log(`only ${count} silent connections: this shell allows no more files`)
+  if (count < 5_000) console.log(`only ${count} idle connections because of the open file limit`)
 
-  test(`${count} of them are held cheaply, the next request is served, and none is left over`, async () => {
+  test(`${count} connections use little memory, block no requests and are all released`, async () => {
     const before = rssBytes()
     const sockets: Socket[] = []
-    // A hundred at a time: more would overrun the queue of connections to be accepted.
+    // Connect in batches of 100 to avoid overflowing the listen backlog.
     for (let opened = 0; opened < count; opened += 100) {
       const batch = Array.from({ length: Math.min(100, count - opened) }, () =>
         connect({ host: '127.0.0.1', port: embedded.listener.port }),
@@ -225,12 +228,12 @@ describe('silent connections', () => {
     await until('all are accepted', 30_000, () => embedded.listener.connections === count)
     await expectServed()
     const bytesEach = (rssBytes() - before) / count
-    // Two sockets of Node.js and one connection of ours; measured 8 to 12 KB.
+    // Each has two Node.js sockets and one `PbConnection`, measured at 8 to 12 KB.
     expect(bytesEach).toBeLessThan(60_000)
-    console.log(`${count} silent connections: ${Math.round(bytesEach)} bytes each, both ends`)
+    console.log(`${count} idle connections: ${Math.round(bytesEach)} bytes each, both ends`)
     expect(embedded.listener.heldBytes).toBe(0)
     for (const socket of sockets) socket.destroy()
-    await until('all are forgotten', 30_000, () => embedded.listener.connections === 0)
+    await until('all connections are closed', 30_000, () => embedded.listener.connections === 0)
     await expectServed()
     expect(count).toBeLessThan(limits.pbConnectionsMax)
   })

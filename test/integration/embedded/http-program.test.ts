@@ -1,4 +1,4 @@
-/** The HTTP door of the real program: one store behind two protocols, jobs, and its settings. */
+/** The embedded node's HTTP listener when started from the CLI. */
 
 import { spawnSync } from 'node:child_process'
 import { once } from 'node:events'
@@ -13,7 +13,7 @@ const { env, path, remember } = stage('http-program')
 const bytes = (text: string): Uint8Array => Buffer.from(text)
 
 describe('ringpost serve', () => {
-  test('prints its HTTP address; a put over one protocol is read over the other, clocks alike', async () => {
+  test('prints its HTTP address and shares objects and vector clocks between both protocols', async () => {
     const server = remember(await serve(env()))
     const httpPort = Number(server.env['RINGPOST_RIAK_HTTP_PORT'])
     expect(server.stdout()).toContain(`http://127.0.0.1:${httpPort} (HTTP)`)
@@ -63,7 +63,7 @@ describe('ringpost riak start', () => {
     ['on', 200, '[[1,2,3]]'],
     ['off', 400, 'The PhaseSpec part'],
   ])(
-    '--riak-javascript %s: a JavaScript phase is a %i; the functions of this blog run either way',
+    "with --riak-javascript %s, a JavaScript phase returns %i and the blog's module runs",
     async (setting, status, words) => {
       const base = await freeBasePort()
       const args = ['riak', 'start', '--base-port', String(base), '--riak-javascript', setting]
@@ -81,7 +81,7 @@ describe('ringpost riak start', () => {
     },
   )
 
-  test('the command that a node prints starts a blog on it', async () => {
+  test('prints a working command for starting a blog', async () => {
     const base = await freeBasePort()
     const node = remember(run(['riak', 'start', '--base-port', String(base)], env()))
     await until('the node is up', 60_000, () => node.stdout().includes('A blog on it'))
@@ -99,7 +99,7 @@ describe('ringpost riak start', () => {
     expect(await blog.kill('SIGINT'), blog.output()).toBe(0)
   })
 
-  test('a port in use is told by the option that it comes from', async () => {
+  test('names the responsible option when a port is in use', async () => {
     const base = await freeBasePort()
     const other = createServer().listen(base + 18, '127.0.0.1')
     await once(other, 'listening')
@@ -110,7 +110,7 @@ describe('ringpost riak start', () => {
     other.close()
   })
 
-  test('an unknown setting is named, and nothing is started', async () => {
+  test('exits with 2 and names an option with an invalid value', async () => {
     const ended = run(['riak', 'start', '--riak-javascript', 'maybe'], env())
     expect(await remember(ended).ended).toBe(2)
     expect(ended.output()).toContain('--riak-javascript')

@@ -1,4 +1,4 @@
-/** Jobs with JavaScript phases, whole: over HTTP and through the official client, as Riak 2.x ran them. */
+/** End-to-end JavaScript MapReduce as in Riak 2.x, over HTTP and through the official client. */
 
 import { createRequire } from 'node:module'
 import { monitorEventLoopDelay } from 'node:perf_hooks'
@@ -51,7 +51,7 @@ beforeAll(async () => {
     const post = { n, tags: [n % 2 === 0 ? 'even' : 'odd', 'all'], title: `Ünïcødé ${n} 😀` }
     await put(`/buckets/posts/keys/p${n}`, JSON.stringify(post))
   }
-  // An error shows its input, and Riak's printer makes a crash of what is beyond latin1 there.
+  // Errors include their input, and Riak's printer crashes on characters outside Latin-1.
   await put('/buckets/plain/keys/p', '{"n":1}')
   await put('/buckets/bad/keys/text', 'no json', 'text/plain')
   await put('/buckets/code/keys/first', 'function (v) { return [v.key] }', 'text/javascript')
@@ -98,7 +98,7 @@ async function overHttp(
   }
 }
 
-/** What the official client gives: `{phase_N, done}`, or the words of its error. */
+/** Resolves to the official client's result (`{phase_N, done}`) or its error. */
 function overPb(inputs: unknown, query: readonly Phase[]): Promise<unknown> {
   return new Promise((resolve) => {
     const tell = (error: unknown, answer: unknown): void => resolve(error ?? answer)
@@ -108,13 +108,13 @@ function overPb(inputs: unknown, query: readonly Phase[]): Promise<unknown> {
 
 const sum = (1 + 50) * 25
 
-describe('a job in JavaScript', () => {
+describe('JavaScript MapReduce', () => {
   test.each([
     ['a bucket', 'posts'],
     ['keys', keys],
     ['an index', { bucket: 'posts', index: '$bucket', key: 'posts' }],
     ['a range of keys', { bucket: 'posts', index: '$key', start: 'p', end: 'q' }],
-  ])('of %s: built-ins and functions of its own, over both protocols', async (_what, inputs) => {
+  ])('runs built-in and custom functions on %s over both protocols', async (_what, inputs) => {
     const query = [
       map(name('Riak.mapValuesJson')),
       map(source('function (post) { return [post] }')),
@@ -124,7 +124,7 @@ describe('a job in JavaScript', () => {
     const sums = [map(numbers), reduce(name('Riak.reduceSum'))]
     expect(await overHttp(inputs, sums)).toEqual({ status: 200, body: [sum] })
     expect(await overPb(inputs, sums)).toEqual({ phase_1: [sum], done: true })
-    // An object of JavaScript is a pair of Erlang's: looked up as any pair, and found nowhere.
+    // A JavaScript object becomes an Erlang pair, which is looked up as a bucket and key and not found.
     expect(await overHttp(inputs, query)).toEqual({ status: 200, body: [0] })
   })
 
@@ -148,7 +148,7 @@ describe('a job in JavaScript', () => {
     expect(await overHttp('posts', query)).toEqual({ status: 200, body: ['all!', 'even!', 'odd!'] })
   })
 
-  test('what a map emits as bucket and key is the input of the next', async () => {
+  test("bucket and key pairs emitted by a map become the next phase's inputs", async () => {
     const query = [
       map(
         source(
@@ -160,7 +160,7 @@ describe('a job in JavaScript', () => {
     expect(await overHttp([['posts', 'p1']], query)).toEqual({ status: 200, body: ['p2 from p1'] })
   })
 
-  test('a value is what Riak handed over: place, clock, metadata, text', async () => {
+  test('a map receives the bucket, key, vector clock, metadata and data, as in Riak', async () => {
     const query = [map(source('function (v) { return [v] }'))]
     const { body } = await overHttp([['posts', 'p1']], query)
     expect(body).toMatchObject([
@@ -185,7 +185,7 @@ describe('a job in JavaScript', () => {
     expect(missing).toMatchObject({ status: 500, body: { error: '[worker_startup_failed]' } })
   })
 
-  test('an object that is not there passes by the map and reaches the reduce as not_found', async () => {
+  test('a missing object skips the map and reaches the reduce as not_found', async () => {
     const inputs = [
       ['posts', 'p1'],
       ['posts', 'gone', 'why'],
@@ -203,7 +203,7 @@ describe('a job in JavaScript', () => {
     expect(found.body).toMatchObject([{ n: 1 }])
   })
 
-  test('several phases are kept as they say', async () => {
+  test('results are returned for every phase with keep set', async () => {
     const query = [
       map(source('function (v) { return [1] }', { keep: true })),
       reduce(name('Riak.reduceSum', { keep: true })),
@@ -224,7 +224,7 @@ describe('a job in JavaScript', () => {
   })
 })
 
-describe('an error in JavaScript is told as Riak told it', () => {
+describe("JavaScript errors in Riak's format", () => {
   const failing = (text: string): Promise<Answer> => overHttp([['plain', 'p']], [map(source(text))])
 
   test.each([
@@ -241,13 +241,13 @@ describe('an error in JavaScript is told as Riak told it', () => {
     expect(await failing(text)).toMatchObject({ status: 500, body: { phase: 0, error } })
   })
 
-  test('an unknown built-in names itself', async () => {
+  test('the error names an unknown built-in', async () => {
     const { status, body } = await overHttp([['plain', 'p']], [map(name('Riak.nope'))])
     expect(status).toBe(500)
     expect((body as { error: string }).error).toContain('Riak.nope not defined')
   })
 
-  test('over Protocol Buffers too; the connection goes on', async () => {
+  test('an error over Protocol Buffers leaves the connection usable', async () => {
     const told = await overPb(
       [['plain', 'p']],
       [map(source('function (v) { throw new Error("boom") }'))],
@@ -259,7 +259,7 @@ describe('an error in JavaScript is told as Riak told it', () => {
     })
   })
 
-  test('a value that is no JSON fails the job that takes it for some', async () => {
+  test('mapValuesJson fails the job for a value that is not JSON', async () => {
     const { status, body } = await overHttp([['bad', 'text']], [map(name('Riak.mapValuesJson'))])
     expect(status).toBe(500)
     expect((body as { error: string }).error).toContain('SyntaxError')
@@ -278,14 +278,14 @@ const jobsRunning = (): unknown => served.node.stats()['pipeline_active']
 describe('a hostile job', () => {
   const loop = map(source('function () { while (1); }'))
 
-  test('that never ends has the time it asked for', async () => {
+  test('with an infinite loop stops at its timeout', async () => {
     expect(await overHttp([['plain', 'p']], [loop], 500)).toEqual({
       status: 500,
       body: { error: 'timeout' },
     })
   })
 
-  test('that returns a gigabyte fails; that returns megabytes does not', async () => {
+  test('fails if it returns a gigabyte, but may return 8 MB', async () => {
     const text = (chars: number): Phase => source(`function () { return ["x".repeat(${chars})] }`)
     const huge = await overHttp([['plain', 'p']], [map(text(1e9))])
     expect(huge).toMatchObject({ status: 500, body: { phase: 0 } })
@@ -294,11 +294,11 @@ describe('a hostile job', () => {
     expect((large.body as string[])[0]?.length).toBe(8e6)
   })
 
-  test('whose client has left is not run any longer', async () => {
+  test('is cancelled when its client disconnects', async () => {
     const leave = new AbortController()
     const body = JSON.stringify({ inputs: [['plain', 'p']], query: [loop], timeout: 60_000 })
     const init = { method: 'POST', body, headers: { 'content-type': 'application/json' } }
-    // As many as there are threads, and some that wait.
+    // Enough jobs to occupy every thread and queue some more.
     const left = Array.from({ length: 6 }, () =>
       fetch(url('/mapred'), { ...init, signal: leave.signal }).catch(() => 'left'),
     )
@@ -314,7 +314,7 @@ describe('a hostile job', () => {
     expect(answer).toEqual({ status: 200, body: [1] })
   })
 
-  test('ten at once: others’ jobs, objects and the loop of the process go on', async () => {
+  test('running ten times concurrently does not block other jobs, reads or the event loop', async () => {
     const delay = monitorEventLoopDelay({ resolution: 1 })
     delay.enable()
     const progress = { isOver: false }
@@ -335,7 +335,7 @@ describe('a hostile job', () => {
     }
     delay.disable()
     expect(jobs).toBeGreaterThan(1)
-    // A loop on this thread would have held it for seconds.
+    // An infinite loop on the main thread would have blocked it for seconds.
     expect(delay.percentile(99) / 1e6).toBeLessThan(200)
   })
 })

@@ -1,4 +1,4 @@
-/** JavaScript phases in real threads: whatever a function does, the process serves on. */
+/** JavaScript phases in real worker threads. No function may block the server process. */
 
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -48,17 +48,17 @@ const run = (source: string, timeoutMs = 60_000): Promise<readonly JavascriptRes
 const one = 'function (a) { return [a] }'
 const list = [{ kind: 'list', json: '[1]' }]
 
-/** Each takes all time there is; those below `deaf` hardly ever ask whether they should stop. */
+/** Functions that never return. The uninterruptible ones rarely reach the engine's interrupt check. */
 const endless = {
   'a loop': 'function () { while (1); }',
   'a pattern': 'function () { return [/^(a+)+$/.test(new Array(80).join("a") + "b")] }',
-  'deaf: searches of a long text': `function () {
+  'uninterruptible search of a long string': `function () {
     var text = new Array(10e6).join('x')
     while (text.indexOf('y' + text.length) < 0);
   }`,
-  'deaf: recursion that catches its own end':
+  'uninterruptible recursion that catches stack overflows':
     'function f() { try { return f() } catch (e) { return f() } }',
-  'deaf: a sort of millions': `function () {
+  'uninterruptible sort of a large array': `function () {
     var many = []
     for (var i = 0; i < 5e5; i++) many.push('x' + Math.random())
     while (1) many.sort()
@@ -71,9 +71,9 @@ const hungry = {
   'bound functions': 'function () { var f = function () {}; while (1) f = f.bind(null) }',
 }
 
-describe('a function that does not end', () => {
+describe('a non-terminating function', () => {
   test.each(Object.entries(endless))(
-    '%s: a timeout, and the next call runs',
+    '%s times out, and the next call succeeds',
     async (_what, source) => {
       open({ callMsMax: 300 })
       expect(await run(source)).toMatchObject([{ kind: 'error', fault: 'timeout' }])
@@ -81,7 +81,7 @@ describe('a function that does not end', () => {
     },
   )
 
-  test('ten at once: each is answered by its job’s time, and the calls of others go on', async () => {
+  test('ten concurrent calls each time out without blocking other calls', async () => {
     open({ quickMs: 50 })
     expect(await run(one)).toEqual(list)
     const sources = Object.values(endless)
@@ -103,8 +103,8 @@ describe('a function that does not end', () => {
   })
 })
 
-describe('the process that serves', () => {
-  test('does not wait for foreign code: no turn of its loop is held up by any', async () => {
+describe('the server process', () => {
+  test('keeps its event loop responsive while untrusted code runs', async () => {
     open({ callMsMax: 300 })
     await run(one)
     const delay = monitorEventLoopDelay({ resolution: 1 })
@@ -113,12 +113,12 @@ describe('the process that serves', () => {
       [...Object.values(endless), ...Object.values(hungry)].map((each) => run(each)),
     )
     delay.disable()
-    // On its own thread, any of them would have held it for 300 ms or more. (Measured: 4 to 12 ms.)
+    // On the main thread, each function would block for at least 300 ms. The measured delay is 4 to 12 ms.
     expect(delay.percentile(99) / 1e6).toBeLessThan(100)
   })
 
   const hostileCalls = rounds(80, 200)
-  test(`stays as large as it was over ${hostileCalls} hostile calls`, async () => {
+  test(`does not leak memory over ${hostileCalls} hostile calls`, async () => {
     open({ callMsMax: 100 })
     const loops = Object.values(endless).slice(0, 2)
     const sources = [...Object.values(hungry), ...loops, 'function () { throw 1 }', 'no source']
@@ -132,12 +132,12 @@ describe('the process that serves', () => {
     await hostile(sources.length)
     const before = process.memoryUsage.rss()
     await hostile(hostileCalls)
-    // One engine that was kept would be 64 MB or more, each time.
-    await until('memory is given back', 30_000, () => process.memoryUsage.rss() < before + 200e6)
+    // Each leaked engine would add at least 64 MB.
+    await until('memory is released', 30_000, () => process.memoryUsage.rss() < before + 200e6)
     expect(await run(one)).toEqual(list)
   }, 300_000)
 
-  test('ends when it has nothing else to do, though a function runs for ever', async () => {
+  test('exits when idle, even while a function loops forever', async () => {
     open()
     const script = join(compiled.folder, 'run-for-ever.js')
     writeFileSync(
@@ -163,7 +163,7 @@ describe('the process that serves', () => {
     expect(output).toBe('[{"kind":"list","json":"[1]"}]\n')
   })
 
-  test('runs from sources as well, as the tests and a developer’s server do', async () => {
+  test('starts workers from TypeScript sources, as in tests and development', async () => {
     const deps = { clock: systemClock(), log: { write: () => undefined }, threads: workerThreads() }
     engine = openJavascriptEngine(deps)
     expect(await run(one)).toEqual(list)

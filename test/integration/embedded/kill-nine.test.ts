@@ -65,7 +65,7 @@ async function listed(node: EmbeddedRiakNode): Promise<Set<string>> {
 
 describe('kill -9 while writing', () => {
   test.each(['nosync', 'sync'])(
-    'every acknowledged put is there, whole and indexed (%s)',
+    'every acknowledged put is intact and indexed (%s)',
     async (sync) => {
       const folder = freshFolder('kill-nine')
       const acked: string[][] = []
@@ -89,7 +89,7 @@ describe('kill -9 while writing', () => {
       const all = new Set<string>()
       for (const round of acked.keys())
         for (const key of await keysByIndex(node, round)) all.add(key)
-      // An object and its index entry are there together or not at all.
+      // An object and its index entry are written atomically.
       expect(all).toEqual(await listed(node))
       expect(node.stats()['read_repairs_total']).toBe(0)
       await node.stop()
@@ -97,7 +97,7 @@ describe('kill -9 while writing', () => {
     },
   )
 
-  test('a log file that was torn in the middle of a record opens without help', async () => {
+  test('a log file truncated mid-record is recovered automatically', async () => {
     const folder = freshFolder('torn')
     await writeAndKill(folder.path, 0, 300, 'nosync')
     for (const cut of [1, 7, 100, 5_000]) {

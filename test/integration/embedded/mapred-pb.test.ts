@@ -1,4 +1,4 @@
-/** Jobs over a real Protocol Buffers socket: external terms, clients that leave, hostile jobs. */
+/** MapReduce over a real Protocol Buffers socket: Erlang terms, client disconnects and hostile jobs. */
 
 import { monitorEventLoopDelay } from 'node:perf_hooks'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -58,7 +58,7 @@ function errorIn(frames: readonly Frame[]): string {
 
 const active = (): unknown => embedded.node.stats()['pipeline_active']
 
-describe('a job as a term of Erlang', () => {
+describe('a job encoded as an Erlang term', () => {
   const termType = 'application/x-erlang-binary'
   const named = (kind: string, name: string, isKept: boolean): Term =>
     tuple(
@@ -70,7 +70,7 @@ describe('a job as a term of Erlang', () => {
   const job = (inputs: Term, query: Term): Uint8Array =>
     encodeTerm([tuple(atom('inputs'), inputs), tuple(atom('query'), query)])
 
-  test('is answered in terms', async () => {
+  test('returns results as terms', async () => {
     const inputs = [
       tuple(bytes('num'), bytes('3')),
       tuple(tuple(bytes('num'), bytes('4')), bytes('kd')),
@@ -82,7 +82,7 @@ describe('a job as a term of Erlang', () => {
     expect(decodeMessage('RpbMapRedResp', frames[1]!.body).done).toBe(true)
   })
 
-  test('an object is answered as the record it is', async () => {
+  test('returns an object as an r_object record', async () => {
     const frames = await ask(
       job([tuple(bytes('num'), bytes('3'))], [named('map', 'map_identity', true)]),
       termType,
@@ -93,21 +93,21 @@ describe('a job as a term of Erlang', () => {
 
   test.each<[string, Term, string]>([
     [
-      'keys that are none',
+      'invalid keys',
       [tuple(bytes('num'), 5)],
       '{inputs,{"Inputs target tuples must be {B,K} or {{B,K},KeyData}:",',
     ],
-    ['inputs of another kind', atom('x'), '{inputs,{"Inputs must be a binary bucket'],
+    ['an unsupported input type', atom('x'), '{inputs,{"Inputs must be a binary bucket'],
     [
-      'an index of no type',
+      'an index field without a type suffix',
       tuple(atom('index'), bytes('num'), bytes('x'), bytes('1')),
       '{inputs,[{unknown_field_type,<<"x">>}]}',
     ],
-  ])('is refused in the words of Riak: %s', async (_what, inputs, words) => {
+  ])("is rejected with Riak's message for %s", async (_what, inputs, words) => {
     expect(errorIn(await ask(job(inputs, []), termType))).toContain(words)
   })
 
-  test('bytes that are no term are a badarg, and the connection stays', async () => {
+  test('returns badarg if undecodable, and leaves the connection open', async () => {
     const socket = await pbConnect(embedded.listener.port)
     socket.send(request('no term', termType))
     expect(errorIn(await answersOf(socket))).toBe('badarg')
@@ -117,8 +117,8 @@ describe('a job as a term of Erlang', () => {
   })
 })
 
-describe('a client that goes away', () => {
-  test('ends its job, though that waits for something else', async () => {
+describe('job cancellation', () => {
+  test('a client disconnect cancels a blocked job', async () => {
     const socket = await pbConnect(embedded.listener.port)
     socket.send(request('{"inputs":{"bucket":"num","key_filters":[["between",1]]},"query":[]}'))
     await until('the job runs', 20_000, () => active() === 1)
@@ -126,7 +126,7 @@ describe('a client that goes away', () => {
     await until('the job has ended', 20_000, () => active() === 0)
   })
 
-  test('asks again in the middle of its job: an error, and the end of both', async () => {
+  test('a second request mid-job gets an error, cancels the job and closes the connection', async () => {
     const socket = await pbConnect(embedded.listener.port)
     const job = request('{"inputs":{"bucket":"num","key_filters":[["between",1]]},"query":[]}')
     socket.send(job)
@@ -149,14 +149,14 @@ describe('hostile jobs', () => {
     ['more inputs than a job may have', many, /^too_large$/],
     ['a value that is not UTF-8', '{"inputs":"\xff","query":[]}', /./],
     ['no JSON at all', '\x00\x01\x02', /^\{invalid_json,/],
-  ])('%s is refused, and the node lives on', async (_what, job, words) => {
+  ])('the node survives a job with %s', async (_what, job, words) => {
     const text = job.includes('\xff') ? Buffer.from(job, 'latin1') : job
     const frames = await ask(text)
     if (frames.at(-1)!.code === 0) expect(errorIn(frames)).toMatch(words)
     expect(await ask('{"inputs":"num","query":[]}')).not.toHaveLength(0)
   })
 
-  test('a list of 50,000 inputs is worked on in turns: others are answered meanwhile', async () => {
+  test('a job with 50,000 inputs yields so that other requests are served', async () => {
     const inputs = Array.from({ length: 50_000 }, (_, at) => ['num', String((at % 8) + 1)])
     const query = [
       { map: builtIn('map_object_value') },
@@ -177,7 +177,7 @@ describe('hostile jobs', () => {
     delay.disable()
     const frames = await asked
     expect(frames.at(-1)!.code).toBe(24)
-    // In one go it would be one turn of a second and more.
+    // Without yielding, the job would block the event loop for over a second.
     expect(pings).toBeGreaterThan(20)
     expect(delay.percentile(50) / 1e6).toBeLessThan(200)
   })

@@ -59,7 +59,7 @@ async function admin(...argv: readonly string[]): Promise<{ out: string; code: n
   return { out, code }
 }
 
-/** How a typed get is answered: `no_type`, or nothing there. */
+/** Returns the error of a get under this bucket type, or a placeholder if it succeeds. */
 async function typedGet(type: string): Promise<string> {
   const socket = await pbConnect(embedded.listener.port)
   const [bucket, key] = [Buffer.from('b'), Buffer.from('k')]
@@ -70,7 +70,7 @@ async function typedGet(type: string): Promise<string> {
   return String(decodeMessage('RpbErrorResp', answer.body).errmsg)
 }
 
-test('a bucket type is created, activated and used: each step is seen by Riak clients', async () => {
+test('clients can use a bucket type only after it is created and activated', async () => {
   expect(await typedGet('posts')).toBe('no_type')
   const created = await admin('bucket-type', 'create', 'posts', '{"props":{"n_val":2}}')
   expect(created.code).toBe(0)
@@ -85,7 +85,7 @@ test('a bucket type is created, activated and used: each step is seen by Riak cl
   expect(out).toContain("claimant: 'dev1@127.0.0.1'\n")
 })
 
-test('reports of a running node: every line of status is a name and a value', async () => {
+test('test, status and member-status report on a running node', async () => {
   expect((await admin('test')).out).toBe(
     "Successfully completed 1 read/write cycle to 'dev1@127.0.0.1'\n",
   )
@@ -102,7 +102,7 @@ test('reports of a running node: every line of status is a name and a value', as
   expect((await admin('member-status')).out).toContain('valid     100.0%      --      dev1@')
 })
 
-test('mistakes exit 1', async () => {
+test('invalid commands exit with 1', async () => {
   expect(await admin('frobnicate')).toMatchObject({ code: 1 })
   expect(await admin('bucket-type', 'activate', 'nosuch')).toEqual({
     code: 1,
@@ -127,11 +127,11 @@ describe('backup and restore', () => {
     return encodeVclock(found.object.vclock)
   }
 
-  /** Deleted, and the tombstones too: nothing knows of them any more. */
+  /** Deletes keys and waits until their tombstones are reaped. */
   const forget = async (...keys: readonly string[]): Promise<void> => {
     for (const key of keys) await embedded.node.delete(of, bytes(key), {})
     await vi.waitFor(async () => {
-      // A list of keys asks one replica of three: a tombstone on another would hide what is restored.
+      // A key listing covers only one of three replicas, and a tombstone on another would hide restored data.
       for (const key of keys) {
         expect(await embedded.node.get(of, bytes(key), { r: 'all' })).toEqual({ kind: 'notfound' })
       }
@@ -143,7 +143,7 @@ describe('backup and restore', () => {
 
   beforeEach(() => withType(embedded.node, 'posts', { allow_mult: true }))
 
-  test('what was deleted comes back with all its values; what is newer than the backup stays', async () => {
+  test('restores deleted objects with their siblings and keeps newer writes', async () => {
     await write('one', 'lost')
     await write('two', 'here')
     await write('two', 'there')
@@ -161,14 +161,14 @@ describe('backup and restore', () => {
     expect(await read('one')).toEqual(['lost'])
   })
 
-  test('half a file, another file and none are refused before anything is written', async () => {
+  test('rejects a truncated, unrelated or missing file before writing anything', async () => {
     await write('one', 'x')
     await admin('backup', 'dev1', 'cookie', file())
     const whole = readFileSync(file())
     await forget('one')
     for (const [content, words] of [
-      [whole.subarray(0, -2), 'is not whole'],
-      [bytes('no backup, but long enough'), 'is no backup'],
+      [whole.subarray(0, -2), 'is truncated'],
+      [bytes('no backup, but long enough'), 'is not a Ringpost backup'],
     ] as const) {
       writeFileSync(file(), content)
       const { code, out } = await admin('restore', 'dev1', 'cookie', file())
@@ -179,7 +179,7 @@ describe('backup and restore', () => {
     expect(await read('one')).toEqual([])
   })
 
-  test('called with too little, each says what it wants', async () => {
+  test('prints usage when arguments are missing', async () => {
     expect(await admin('backup', 'dev1')).toEqual({
       code: 1,
       out: 'riak-admin: backup requires <node> <cookie> <filename> [node|all]\n',

@@ -1,4 +1,4 @@
-/** The data folder as an owner meets it: where it is, and why it cannot be used. */
+/** Data folder locking and error messages. */
 
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -22,11 +22,11 @@ const ofSystem = (code: string, text: string): Error =>
     path: '/srv/notes',
   })
 
-describe('a data folder that cannot be written is named, with what to do', () => {
+describe('data folder errors', () => {
   test.each([
     [
       ofSystem('EACCES', 'permission denied'),
-      // The owner as a number: outside a container the name means nothing.
+      // The owner is numeric because user names differ outside a container.
       new RegExp(
         `the user .+ may not write there; .*chown -R ${process.getuid?.()}:${process.getgid?.()} /srv/notes `,
       ),
@@ -39,14 +39,14 @@ describe('a data folder that cannot be written is named, with what to do', () =>
       }),
       /the user .+ may not write there/,
     ],
-  ])('%s', (error, words) => {
+  ])('names the folder and a fix for %s', (error, words) => {
     const told = explainFolderError('/srv/notes', error)
     expect(told).toBeInstanceOf(CommandError)
     expect((told as Error).message).toMatch(/^the data folder \/srv\/notes cannot be written: /)
     expect((told as Error).message).toMatch(words)
   })
 
-  test('a store with missing files is called damaged, with the two ways back', () => {
+  test('reports a store with missing files as damaged, and suggests a checkpoint or an export', () => {
     const error = new OperationError('BLOG_UNREADABLE_VALUE', 'it cannot be opened', 'definite', {
       cause: new Error(
         'Corruption: 2 missing files; e.g.: /srv/notes/riak/dev1/leveldb/000005.ldb',
@@ -61,12 +61,12 @@ describe('a data folder that cannot be written is named, with what to do', () =>
   test.each([
     new Error('a mistake of ours'),
     new OperationError('BLOG_UNREADABLE_VALUE', 'a value that cannot be read'),
-  ])('another trouble stays what it is: %s', (error) => {
+  ])('passes an unrelated error through: %s', (error) => {
     expect(explainFolderError('/srv/notes', error)).toBe(error)
   })
 })
 
-test('a node waits for its own part of the folder, though another node runs there', async () => {
+test('a node waits for its own storage lock even if another node runs in the data folder', async () => {
   const place = mkdtempSync(join(tmpdir(), 'ringpost-folder-'))
   const address = { host: '127.0.0.1', port: 1 }
   await writeNodeFile(place, {
@@ -81,7 +81,7 @@ test('a node waits for its own part of the folder, though another node runs ther
   }
   let tried = 0
   const open = async (): Promise<string> => {
-    // The process that had this disk is ending.
+    // The process that held the lock is exiting.
     if (++tried < 3) throw new OperationError('BLOG_UNAVAILABLE', 'the disk is locked')
     return 'open'
   }
@@ -91,7 +91,7 @@ test('a node waits for its own part of the folder, though another node runs ther
   rmSync(place, { recursive: true })
 })
 
-test('a command that has long waited for one command also waits for the next', async () => {
+test('the lock timeout restarts when another process takes the lock', async () => {
   const dataFolder = mkdtempSync(join(tmpdir(), 'ringpost-folder-'))
   onTestFinished(() => {
     rmSync(dataFolder, { recursive: true })
@@ -118,7 +118,7 @@ test('a command that has long waited for one command also waits for the next', a
   await expect(whenFolderIsFree(parts, freeAt(Infinity))).rejects.toThrow('by another process')
 })
 
-describe('a file stands where the data folder must be', () => {
+describe('a data folder path that is a file', () => {
   let place = ''
   beforeAll(() => {
     place = join(mkdtempSync(join(tmpdir(), 'ringpost-folder-')), 'data')
@@ -128,7 +128,7 @@ describe('a file stands where the data folder must be', () => {
     rmSync(join(place, '..'), { recursive: true })
   })
 
-  test('whoever needs the folder first says so', async () => {
+  test('is reported when creating the session secret or the cluster cookie', async () => {
     const words = 'part of the path is a file, not a folder; set RINGPOST_DATA to another folder'
     const environment = { dataFolder: place, riakNodes: undefined, sessionSecret: undefined }
     await expect(loadSessionSecret(environment, cryptoRandom())).rejects.toThrow(words)

@@ -26,7 +26,7 @@ const content = {
   control: { host: '127.0.0.1', port: 1234, secret: 'abc' },
 } as const
 
-describe('the file that says where the node is', () => {
+describe('node file', () => {
   let folder: string
   beforeEach(() => {
     folder = mkdtempSync(join(tmpdir(), 'ringpost-node-file-'))
@@ -35,7 +35,7 @@ describe('the file that says where the node is', () => {
     rmSync(folder, { recursive: true })
   })
 
-  test('what was written is read, and only its owner may read it', async () => {
+  test('round-trips and is readable only by its owner', async () => {
     await writeNodeFile(folder, content)
     expect(await readNodeFile(folder)).toMatchObject(content)
     const listening = { ...content, http: { host: '127.0.0.1', port: 8098 } }
@@ -45,7 +45,7 @@ describe('the file that says where the node is', () => {
     expect(statSync(join(folder, 'riak')).mode & 0o777).toBe(0o700)
   })
 
-  test('no file, a broken one, half a one: no node', async () => {
+  test('is ignored if missing, malformed or incomplete', async () => {
     expect(await readNodeFile(folder)).toBeUndefined()
     mkdirSync(join(folder, 'riak'))
     for (const text of ['', '{', '[]', '{"pid":1}', JSON.stringify({ ...content, pid: -1 })]) {
@@ -54,29 +54,30 @@ describe('the file that says where the node is', () => {
     }
   })
 
-  test.runIf(existsSync('/proc/self/stat'))(
-    'a process that has ended, and whose parent never asks how: no node',
-    async () => {
-      // It ends after `exec`: a shell would ask how.
-      const parent = spawn('sh', ['-c', 'sleep 0.2 & echo $!; exec sleep 60'])
-      try {
-        const [line] = (await once(parent.stdout, 'data')) as [Buffer]
-        await writeNodeFile(folder, { ...content, pid: Number(line) })
-        await until('it has ended', 5_000, async () => (await readNodeFile(folder)) === undefined)
-        expect(readFileSync(`/proc/${Number(line)}/stat`, 'utf8')).toContain(') Z ')
-      } finally {
-        parent.kill('SIGKILL')
-      }
-    },
-  )
+  test.runIf(existsSync('/proc/self/stat'))('is ignored if its process is a zombie', async () => {
+    // The child exits after `exec`, because a shell would reap it.
+    const parent = spawn('sh', ['-c', 'sleep 0.2 & echo $!; exec sleep 60'])
+    try {
+      const [line] = (await once(parent.stdout, 'data')) as [Buffer]
+      await writeNodeFile(folder, { ...content, pid: Number(line) })
+      await until(
+        'the child has exited',
+        5_000,
+        async () => (await readNodeFile(folder)) === undefined,
+      )
+      expect(readFileSync(`/proc/${Number(line)}/stat`, 'utf8')).toContain(') Z ')
+    } finally {
+      parent.kill('SIGKILL')
+    }
+  })
 
-  test('a file left by a process that was killed: no node', async () => {
+  test('is ignored if its process has exited', async () => {
     const dead = spawnSync(process.execPath, ['-e', '0']).pid
     await writeNodeFile(folder, { ...content, pid: dead })
     expect(await readNodeFile(folder)).toBeUndefined()
   })
 
-  test('a copy of the folder, made while the node runs: no node there, or its data would be changed', async () => {
+  test('is ignored in a copy of the folder, but stays valid when the folder is moved', async () => {
     const data = join(folder, 'data')
     await writeNodeFile(data, content)
     cpSync(data, join(folder, 'copy'), { recursive: true, preserveTimestamps: true })
@@ -85,7 +86,7 @@ describe('the file that says where the node is', () => {
     expect(await readNodeFile(join(folder, 'moved'))).toMatchObject(content)
   })
 
-  test('a process removes its own file, never its successor\u2019s', async () => {
+  test('is removed only by the process that wrote it', async () => {
     await writeNodeFile(folder, content)
     await removeNodeFile(folder, content.pid + 1)
     expect(await readNodeFile(folder)).toMatchObject(content)

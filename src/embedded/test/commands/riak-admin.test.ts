@@ -36,7 +36,7 @@ async function run(
   return { out, err, code }
 }
 
-/** A node of which only the control connection exists. */
+/** Starts a mock node that has only a control port. */
 async function node(answer: (line: string) => string): Promise<number> {
   const server = createServer((socket) => {
     socket.on('error', () => undefined)
@@ -57,7 +57,7 @@ async function node(answer: (line: string) => string): Promise<number> {
 }
 
 describe('riak-admin', () => {
-  test('prints what the node answers and ends as the node says', async () => {
+  test("prints the node's output and returns its exit code", async () => {
     const asked: string[] = []
     await node((line) => {
       asked.push(line)
@@ -68,7 +68,7 @@ describe('riak-admin', () => {
     expect(asked).toEqual(['{"secret":"the secret","argv":["bucket-type","status","x"]}\n'])
   })
 
-  test('asks again until the service is up', async () => {
+  test('polls until the service is up', async () => {
     const answers = [
       '{"stdout":"s is not up: []\\n","exitCode":0,"retryAfterMs":1}',
       '{"stdout":"s is up\\n","exitCode":0}',
@@ -78,22 +78,22 @@ describe('riak-admin', () => {
     expect([out, code]).toEqual(['s is not up: []\ns is up\n', 0])
   })
 
-  test('no node: Riak says so, and the exit code is 1', async () => {
+  test("prints Riak's message and exits with 1 if no node is running", async () => {
     expect(await run(['status'])).toEqual({ out: 'Node is not running!\n', err: '', code: 1 })
   })
 
-  test('a file that was left behind (nobody listens there) is no node', async () => {
+  test('reports no running node if the node file is stale', async () => {
     await node(() => '')
     for (const server of servers) await new Promise((resolve) => server.close(resolve))
     expect((await run(['status'])).out).toBe('Node is not running!\n')
   })
 
-  test('someone else at that address is no node', async () => {
+  test('reports no running node if another service uses the port', async () => {
     await node(() => 'HTTP/1.1 400 Bad Request\r\n\r\n')
     expect((await run(['status'])).out).toBe('Node is not running!\n')
   })
 
-  test('a Riak cluster of its own has its own riak-admin', async () => {
+  test('points to RIAK_ADMIN when an external cluster is configured', async () => {
     const { out, err, code } = await run(['status'], {
       RIAK_NODES: 'riak1:8087',
       RIAK_ADMIN: 'docker exec riak1 riak-admin',
@@ -102,12 +102,12 @@ describe('riak-admin', () => {
     expect(err).toContain('`docker exec riak1 riak-admin`')
   })
 
-  test('without a command, usage, also where no node runs', async () => {
+  test('prints usage without a command, even if no node is running', async () => {
     expect(await run([])).toEqual({ out: adminUsage, err: '', code: 1 })
     expect(await run(['--help'])).toEqual({ out: adminUsage, err: '', code: 0 })
   })
 
-  test('a wrong environment is named', async () => {
+  test('exits with 2 if the environment is invalid', async () => {
     const code = await riakAdmin(
       ['status'],
       () => {

@@ -73,7 +73,7 @@ function singleNode(overrides: Partial<ConsoleNode> = {}): ConsoleNode {
   }
 }
 
-describe('text for text what a real riak-admin printed', () => {
+describe('console output matches a captured riak-admin', () => {
   test.each([
     ['usage', [], 1],
     ['nosuchcmd', ['frobnicate'], 1],
@@ -110,7 +110,7 @@ describe('text for text what a real riak-admin printed', () => {
     expect(answer).toEqual({ stdout: captured(name), exitCode })
   })
 
-  test('the life of bucket types, in the order of the captures', async () => {
+  test('for the bucket type lifecycle', async () => {
     const node = singleNode()
     const steps = [
       'bt-create-sib',
@@ -147,7 +147,7 @@ describe('text for text what a real riak-admin printed', () => {
 })
 
 describe('riak-admin', () => {
-  test('security is not enabled where nobody could sign in', async () => {
+  test('security cannot be enabled without a TLS certificate', async () => {
     const answer = await runConsole(consoleNode(dev(1)), ['security', 'enable'])
     expect(answer.exitCode).toBe(1)
     expect(answer.stdout).toMatch(/has no TLS certificate.*\n\{error,no_certificate\}\n$/)
@@ -165,7 +165,7 @@ describe('riak-admin', () => {
     'reformat-indexes',
     'downgrade-objects',
     'cluster resize-ring 128',
-  ])('%s: what an embedded node does not have is told in words, and fails', async (command) => {
+  ])('the unsupported command %s fails with an explanation', async (command) => {
     const ring = buildRing({ owners: [1, 2, 3] })
     const answer = await runConsole(consoleNode(dev(1), ring), command.split(' '))
     expect(answer.exitCode).toBe(1)
@@ -173,9 +173,9 @@ describe('riak-admin', () => {
     expect(answer.stdout).not.toContain('Usage')
   })
 
-  test('every command that Riak lists is answered with more than the list', async () => {
+  test('recognises every command in the usage text', async () => {
     const words = adminUsage.replace(/\[[^\]]*\]/g, '').match(/[a-z][\w-]*(?= *[|}])/g) ?? []
-    // The program answers these two before it asks the node: they read and write files.
+    // These two commands use files and are handled outside the console.
     const asked = words.filter((word) => word !== 'backup' && word !== 'restore')
     expect(asked).toHaveLength(33)
     for (const word of asked) {
@@ -184,7 +184,7 @@ describe('riak-admin', () => {
     }
   })
 
-  test('a failure exits 1 and keeps the line error', async () => {
+  test("a failed command prints 'error' and exits with 1", async () => {
     const answer = await runConsole(singleNode(), ['bucket-type', 'update', 'x', '{"props":{}}'])
     expect(answer).toEqual({
       stdout: 'Error updating bucket type x:\nundefined\nerror\n',
@@ -195,12 +195,12 @@ describe('riak-admin', () => {
   test.each([
     ['create', 'Error creating bucket type default:\nalready_active\nerror\n'],
     ['update', 'Error updating bucket type default:\nno_default_update\nerror\n'],
-  ])('the default type cannot be the object of %s', async (verb, stdout) => {
+  ])('bucket-type %s rejects the default type', async (verb, stdout) => {
     const answer = await runConsole(singleNode(), ['bucket-type', verb, 'default', '{"props":{}}'])
     expect(answer).toEqual({ stdout, exitCode: 1 })
   })
 
-  test('JSON without props says so', async () => {
+  test('bucket-type create rejects JSON without props', async () => {
     const answer = await runConsole(singleNode(), ['bucket-type', 'create', 't', '{"n_val":3}'])
     expect(answer.stdout).toBe('Cannot create bucket type t: no props field found in json\nerror\n')
   })
@@ -219,7 +219,7 @@ describe('riak-admin', () => {
     expect(stdout).toContain("linkfun: {modfun,a,'B'}\n")
   })
 
-  test('status prints each number once, versions last, texts as Riak quotes them', async () => {
+  test('status prints statistics as Erlang terms, with versions last', async () => {
     const node = singleNode({
       stats: () => ({
         node_gets: 12,
@@ -250,7 +250,7 @@ describe('riak-admin', () => {
     })
   })
 
-  test('a service that is not up is to be asked for again in 3 s', async () => {
+  test('wait-for-service requests a retry in 3 s if the service is not up', async () => {
     expect(await runConsole(singleNode(), ['wait-for-service', 'yokozuna'])).toEqual({
       stdout: 'yokozuna is not up: [riak_kv,riak_pipe]\n',
       exitCode: 0,
@@ -258,7 +258,7 @@ describe('riak-admin', () => {
     })
   })
 
-  test('test fails in words where the node cannot write', async () => {
+  test('test reports the error if the node cannot write', async () => {
     const node = singleNode({ put: () => Promise.reject(new RiakError('timeout')) })
     expect(await runConsole(node, ['test'])).toEqual({
       stdout: 'Failed to write test value: timeout\nerror\n',

@@ -9,7 +9,7 @@ import { consoleNode, type MockResponses } from '../../../../test/support/consol
 
 interface Announced extends Omit<MockResponses, 'transfers'> {
   readonly self?: number
-  /** Partitions that wait, by node; `undefined`: it does not answer. */
+  /** The number of partitions awaiting handoff per node, or `undefined` if the node is unreachable. */
   readonly waiting?: readonly (readonly [number, number | undefined])[]
 }
 
@@ -36,7 +36,7 @@ const withFour = buildRing({ owners: [1, 2, 3], statuses: { 4: 'joining' } })
 const five = buildRing({ owners: [1, 2, 3, 5, 4] })
 const alone = buildRing({ owners: [1] })
 
-describe('word for word what a real riak-admin said of a cluster', () => {
+describe('cluster command output matches a captured riak-admin', () => {
   const rack = { 1: 'rack1', 2: 'rack2' }
   const said: readonly (readonly [string, RingState, Announced?])[] = [
     ['admin-cluster/01-join-dev2', alone, { self: 2 }],
@@ -309,7 +309,7 @@ describe('word for word what a real riak-admin said of a cluster', () => {
     ['admin-membership/231-plan', buildPlan([[1, { kind: 'set-location', place: '' }]])],
   ])('%s', (name, plan) => replay(name, nodeOf(three, planned(plan))))
 
-  test('every partition of a node, as a table and as JSON', async () => {
+  test("for a node's partitions, as a table and as JSON", async () => {
     const name = 'admin-membership/141-partitions'
     const { stdout: captured } = readAdminCapture(name)
     const ids = (type: string): number[] =>
@@ -327,7 +327,7 @@ describe('word for word what a real riak-admin said of a cluster', () => {
     await replay('admin-membership/14e-partitions-json', node)
   })
 
-  test('what is on its way from whom to whom, index by index', async () => {
+  test('for ring-status during ownership handoff', async () => {
     const name = 'admin-cluster/10-ring-status-during'
     const { stdout: captured } = readAdminCapture(name)
     const [, second = '', third = ''] = captured.split('Next Owner: ')
@@ -344,7 +344,7 @@ describe('word for word what a real riak-admin said of a cluster', () => {
     await replay(name, nodeOf({ ...three, owners, transfers }, {}))
   })
 
-  test('a forced removal of the claimant', async () => {
+  test('for force-removing the claimant', async () => {
     const node = nodeOf(alone, refused('is-claimant'))
     const { stdout, exitCode } = await runConsole(node, ['cluster', 'force-remove', 'mr@127.0.0.1'])
     const captured = readAdminCapture('admin-membership/303-single-force-remove').stdout
@@ -352,7 +352,7 @@ describe('word for word what a real riak-admin said of a cluster', () => {
     expect(exitCode).toBe(1)
   })
 
-  test('a transfer that has only begun', async () => {
+  test('for a transfer that has just started', async () => {
     const captured = readAdminCapture('admin-membership/135-join-during-t003-transfers').stdout
     const partition = Number(981946412581700398168100746981252653831329677312n / (2n ** 160n / 64n))
     const startedMs = Date.parse('2026-11-23T08:20:44Z')
@@ -377,7 +377,7 @@ describe('word for word what a real riak-admin said of a cluster', () => {
   })
 })
 
-test('one node alone: limits, no transfers, and a limit that is no number', async () => {
+test('a single node reports no transfers and validates the transfer limit', async () => {
   const node = nodeOf(alone, {})
   expect((await runConsole(node, ['transfers'])).stdout).toContain('No transfers active\n')
   expect(await runConsole(node, ['transfer-limit', 'x'])).toEqual({

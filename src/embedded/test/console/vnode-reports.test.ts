@@ -8,14 +8,14 @@ const step = 2n ** 160n / 64n
 const partitionOf = (index: string): number => Number(BigInt(index) / step)
 const nowMs = 1e9
 
-/** `3.7 min` → when that was. */
+/** Converts an age such as `3.7 min` to a timestamp. */
 function msOf(ago: string): number | undefined {
   const [count, unit = ''] = ago.split(' ')
   const size = { s: 1_000, min: 60_000 }[unit]
   return size === undefined ? undefined : nowMs - Number(count) * size
 }
 
-describe('what a real node said of its vnodes', () => {
+describe('vnode reports match a captured riak-admin', () => {
   test('aae-status: exchanges, trees and repairs, column for column', () => {
     const text = readAdminCapture('admin-cluster/20-aae-status').stdout
     const [exchanges = [], trees = [], repairs = []] = text.split('\n\n').map((part) =>
@@ -40,7 +40,7 @@ describe('what a real node said of its vnodes', () => {
   })
 
   test('vnode-status: identity and leased counters of each vnode', () => {
-    // Erlang prints an id as text where all its bytes are letters of Latin-1: those are no UTF-8.
+    // Erlang prints an ID as a string if all its bytes are printable Latin-1, which may not be valid UTF-8.
     const text = readAdminCapture('admin-cluster/26-vnode-status').stdout
     const vnodes = new Map<number, VnodeIdentity>()
     for (const [, index = '', id = ''] of text.matchAll(/VNode: (\d+)[^<]*<<([\d,]+)>>/g)) {

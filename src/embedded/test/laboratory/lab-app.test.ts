@@ -48,8 +48,8 @@ function openLab() {
 
 const kill = { method: 'POST', body: JSON.stringify({ verb: 'kill', nodes: ['dev2@127.0.0.1'] }) }
 
-describe('the Lab answers whoever sits at this machine', () => {
-  test('its page, its script and its verbs', async () => {
+describe('Lab HTTP handler', () => {
+  test('serves the page and script, and runs node operations', async () => {
     const { acts, ask } = openLab()
     const page = await ask('/', '127.0.0.1:8000')
     expect(await page.text()).toContain('<h1>The Lab</h1>')
@@ -61,7 +61,7 @@ describe('the Lab answers whoever sits at this machine', () => {
     expect(acts).toEqual([['kill', ['dev2@127.0.0.1']]])
   })
 
-  test('which of two texts shall stand is one of the choices, and nothing else', async () => {
+  test('accepts only known choices when resolving a conflict', async () => {
     const { ask } = openLab()
     const settle = (choice: string): Promise<Response> => {
       const body = JSON.stringify({ node: 'dev1', clash: 'c', choice })
@@ -71,7 +71,7 @@ describe('the Lab answers whoever sits at this machine', () => {
     expect((await settle('neither')).status).toBe(400)
   })
 
-  test('a name that somebody made point here, and a page of another site, break nothing', async () => {
+  test('rejects a foreign Host or Origin without running the operation', async () => {
     const { acts, ask } = openLab()
     expect((await ask('/act', 'evil.example:8000', kill)).status).toBe(403)
     const foreign = { ...kill, headers: { origin: 'http://evil.example' } }
@@ -80,7 +80,7 @@ describe('the Lab answers whoever sits at this machine', () => {
     expect(acts).toEqual([])
   })
 
-  test('an unknown verb and a body that is none are refused in words', async () => {
+  test('rejects an unknown operation and a malformed body', async () => {
     const { acts, ask } = openLab()
     const odd = { method: 'POST', body: JSON.stringify({ verb: 'format', nodes: ['x'] }) }
     expect((await ask('/act', '127.0.0.1:8000', odd)).status).toBe(400)

@@ -6,23 +6,23 @@ import { clusterCookie, defaultCookieFile } from '../../laboratory/lab-folder.ts
 import { parseNodeName, getNodePorts } from '../../commands/node-file.ts'
 import { seededRandom } from '../../../simulator/world/seeded-random.ts'
 
-describe('nodes of a laboratory', () => {
-  test('one node has three names', () => {
+describe('lab node names', () => {
+  test('a node can be given by number, short name or full name', () => {
     for (const name of ['2', 'dev2', 'dev2@127.0.0.1'])
       expect(parseNodeName(name)).toBe('dev2@127.0.0.1')
     expect(parseNodeName('riak@host.example')).toBe('riak@host.example')
     for (const name of ['', '../x', 'dev 2', '2@'])
-      expect(() => parseNodeName(name)).toThrow(/no node/)
+      expect(() => parseNodeName(name)).toThrow(/not a valid node name/)
   })
 
-  test('ports follow from the number, as those of Riak development releases', () => {
+  test('ports are derived from the node number, as in Riak development releases', () => {
     expect(getNodePorts(8_000, 'dev1@127.0.0.1')).toEqual({ pb: 8_017, http: 8_018, peers: 8_019 })
     expect(getNodePorts(8_000, 'dev5@127.0.0.1')).toEqual({ pb: 8_057, http: 8_058, peers: 8_059 })
     expect(getNodePorts(8_000, 'riak@127.0.0.1')).toBeUndefined()
   })
 })
 
-describe('the cookie of a cluster', () => {
+describe('cluster cookie', () => {
   let folder: string
   beforeEach(() => {
     folder = mkdtempSync(join(tmpdir(), 'ringpost-cookie-'))
@@ -31,7 +31,7 @@ describe('the cookie of a cluster', () => {
     rmSync(folder, { recursive: true })
   })
 
-  test('is made once, for its owner alone; nodes that start at once read the same', async () => {
+  test('is generated once with owner-only permissions, even if nodes start concurrently', async () => {
     const both = [1, 2].map((seed) => clusterCookie(folder, undefined, seededRandom(seed)))
     const [one, two] = await Promise.all(both)
     expect(one).toEqual(two)
@@ -39,7 +39,7 @@ describe('the cookie of a cluster', () => {
     expect(statSync(defaultCookieFile(folder)).mode & 0o777).toBe(0o600)
   })
 
-  test('from a file: one that is missing or too short is named', async () => {
+  test('is read from a file, which must exist and be long enough', async () => {
     const file = join(folder, 'cookie')
     const random = seededRandom(1)
     await expect(clusterCookie(folder, file, random)).rejects.toThrow(file)

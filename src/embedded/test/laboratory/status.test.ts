@@ -43,7 +43,7 @@ const draw = (nodes: readonly DiscoveredNode[]): readonly string[] =>
   drawNodes(nodes, (words) => `ringpost riak ${words}`)
 
 describe('riak status', () => {
-  test('a cluster of five at rest', () => {
+  test('shows a healthy five-node cluster', () => {
     expect(draw([1, 2, 3, 4, 5].map((id) => nodeAt(id)))).toEqual([
       'node  state    ring  hints    pb  http  process',
       'dev1  up     20.3 %      0  8017  8018  4194301',
@@ -53,12 +53,12 @@ describe('riak status', () => {
       'dev5  up     18.8 %      0  8057  8058  4194305',
       '',
       '5 members, 5 up; all agree on the ring; claimant: dev1',
-      'no partition changes its owner',
+      'no ownership transfers',
       'no hints awaiting handoff',
     ])
   })
 
-  test('one down, one paused, one late, two sides, hints, and a node that joins: 80 columns', () => {
+  test('fits down, paused, lagging, partitioned and joining nodes in 80 columns', () => {
     const joining = {
       members: nodeAt(1).report!.members.map((member, n) =>
         n === 4 ? { ...member, status: 'joining', partitions: 0 } : member,
@@ -84,28 +84,30 @@ describe('riak status', () => {
       'dev5  up, joining   0.0 %  18.8 %      0  8057  8058  4194305',
       '',
       '5 members, 3 up; all agree on the ring; claimant: dev1',
-      '12 partitions on the way to a new owner (1 transfer under way)',
-      'hints: 24 partitions kept for dev3, dev4',
+      '12 partitions moving to a new owner (1 transfer in progress)',
+      'hints: 24 partitions held for dev3, dev4',
       '',
       'Faults and how to fix them:',
       '  no connection between dev1 and dev2: ringpost riak heal',
-      '  dev1 is 300 ms late: ringpost riak lag dev1 0',
+      '  dev1 has 300 ms of lag: ringpost riak lag dev1 0',
       '  dev3 is paused: ringpost riak resume dev3',
       '  dev4 is down: ringpost riak start dev4',
     ])
     for (const line of lines) expect(line.length).toBeLessThanOrEqual(80)
   })
-  test('a node that has not joined is no member, whoever comes first, and is told how to join', () => {
+  test('shows a standalone node as a non-member, with the command to join', () => {
     const { members } = nodeAt(1).report!
     const three = { members: members.slice(0, 3) }
     const alone = nodeAt(4, { members: members.slice(3, 4), claimant: names[3]! })
     const lines = draw([alone, ...[1, 2, 3].map((id) => nodeAt(id, three))])
-    expect(lines).toContain('dev4  up, no member              0  8047  8048  4194304')
+    expect(lines).toContain('dev4  up, non-member               0  8047  8048  4194304')
     expect(lines).toContain('3 members, 3 up; all agree on the ring; claimant: dev1')
-    expect(lines.at(-1)).toBe('  dev4 is alone: ringpost riak admin --node dev4 cluster join dev1')
+    expect(lines.at(-1)).toBe(
+      '  dev4 is standalone: ringpost riak admin --node dev4 cluster join dev1',
+    )
   })
 
-  test('a cluster in two halves: the cut is told once, though not all answer', () => {
+  test('reports a network partition once, even if some nodes do not respond', () => {
     const left = names.slice(0, 2)
     const right = names.slice(2)
     const lines = draw([

@@ -11,7 +11,7 @@ import { freshFolder } from '../../../../test/support/program.ts'
 let folder: ReturnType<typeof freshFolder>
 let servers: Server[]
 let sleeper: ChildProcess
-/** What each node was told. */
+/** The commands that each node received. */
 let heard: string[]
 
 beforeEach(() => {
@@ -27,7 +27,7 @@ afterEach(() => {
   folder.remove()
 })
 
-/** A node of which only the control connection exists. */
+/** Starts a mock node that has only a control port. */
 async function standIn(name: string, pid: number): Promise<void> {
   const server = createServer((socket) => {
     socket.on('data', (piece) => {
@@ -52,15 +52,15 @@ const laboratory = (): NodeCommandContext => ({
   terminal: undefined as never,
 })
 
-test('a node that was never there cannot lose its data, nor is it made', async () => {
+test('wiping a node that never existed fails', async () => {
   for (const wipe of [wipeNode, emptyNode]) {
-    await expect(wipe(laboratory(), '9')).rejects.toThrow('dev9 has stored nothing on')
+    await expect(wipe(laboratory(), '9')).rejects.toThrow('dev9 has no data in')
   }
 })
 
-// Elsewhere nothing tells a paused process from one that is slow.
+// Only Linux can distinguish a paused process from a slow one.
 test.runIf(process.platform === 'linux')(
-  'a paused node is not waited for: heal tells all others and says so, a partition is refused whole',
+  'with a paused node, partition changes nothing, and heal reaches the other nodes before failing',
   async () => {
     const pid = sleeper.pid ?? 0
     await standIn('dev1', process.pid)
@@ -71,7 +71,7 @@ test.runIf(process.platform === 'linux')(
       expect(await isPaused({ pid })).toBe(true)
     }, 10_000)
     const lab = laboratory()
-    const words = /^dev2 is paused and hears nothing: .* riak resume dev2 first$/
+    const words = /^dev2 is paused: run .* riak resume dev2 first$/
     await expect(partitionNodes(lab, '1', undefined)).rejects.toThrow(words)
     expect(heard).toEqual([])
     await expect(healNodes(lab)).rejects.toThrow(words)

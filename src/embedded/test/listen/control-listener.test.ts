@@ -35,7 +35,7 @@ async function say(peer: Peer, line: unknown): Promise<unknown> {
 }
 
 describe('control listener', () => {
-  test('a command with the right secret is answered in one line, then the connection ends', async () => {
+  test('responds to an authenticated command with one line, then closes', async () => {
     const peer = (await listening()).connect()
     expect(await say(peer, { secret, argv: ['ringready'] })).toEqual({
       stdout: 'TRUE All nodes agree on the ring [n@h]\nok\n',
@@ -44,7 +44,7 @@ describe('control listener', () => {
     expect(peer.isEnded).toBe(true)
   })
 
-  test('a line in pieces is one line', async () => {
+  test('reassembles a line sent in fragments', async () => {
     const peer = (await listening()).connect()
     for (const byte of Buffer.from(`${JSON.stringify({ secret, argv: ['services'] })}\n`)) {
       peer.send(Buffer.from([byte]))
@@ -57,21 +57,21 @@ describe('control listener', () => {
     ['a wrong secret', { secret: 'wrong', argv: ['services'] }],
     ['no secret', { argv: ['services'] }],
     ['no command line', { secret }],
-    ['words that are none', { secret, argv: ['services', 1] }],
-    ['no object', null],
-  ])('%s gets nothing but the end', async (_, line) => {
+    ['a non-string argument', { secret, argv: ['services', 1] }],
+    ['a null body', null],
+  ])('closes without responding to a request with %s', async (_, line) => {
     const peer = (await listening()).connect()
     expect(await say(peer, line)).toBeUndefined()
     expect(peer.isEnded).toBe(true)
   })
 
-  test('a line without end is cut off', async () => {
+  test('disconnects when a line exceeds the size limit', async () => {
     const peer = (await listening()).connect()
     peer.send(Buffer.alloc(controlLineBytesMax + 1, 0x20))
     expect(peer.isDestroyed).toBe(true)
   })
 
-  test('a command that fails inside says so, and nothing of the machine', async () => {
+  test('reports an internal error without leaking details', async () => {
     const network = await listening(() => {
       throw new TypeError('secret path')
     })
@@ -81,7 +81,7 @@ describe('control listener', () => {
     })
   })
 
-  test('too many at once are refused', async () => {
+  test('rejects connections beyond the limit', async () => {
     const network = await listening()
     for (let i = 0; i < controlConnectionsMax; i++) network.connect()
     expect(network.connect().isDestroyed).toBe(true)

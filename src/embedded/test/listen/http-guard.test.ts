@@ -1,4 +1,4 @@
-/** A node on loopback answers the programs of this machine, and no page in its browser. */
+/** A node on loopback serves local clients but rejects requests from web pages. */
 
 import { describe, expect, test } from 'vitest'
 import { checkRequestOrigin } from '../../listen/http/http-listener.ts'
@@ -31,7 +31,7 @@ describe('the Host header', () => {
     '127.0.0.1:1',
     '[::1]',
     '[::1]:8098',
-  ])('%s is answered', (host) => {
+  ])('%s is accepted', (host) => {
     expect(refusal({ Host: host })).toBeUndefined()
   })
 
@@ -51,23 +51,23 @@ describe('the Host header', () => {
     ':8098',
     'localhost:port',
     'local host',
-  ])('%j is refused', (host) => {
+  ])('%j is rejected', (host) => {
     expect(refusal({ Host: host })).toBe('foreign-host')
   })
 
-  test('the address listened on is answered, too, as name and in brackets', () => {
+  test('may be the listen address, in IPv4 or bracketed IPv6 form', () => {
     expect(refusal({ Host: '127.0.0.2:8098' }, '127.0.0.2')).toBeUndefined()
     expect(refusal({ Host: '[fd00::1]:8098' }, 'fd00::1')).toBeUndefined()
   })
 
-  test('without one it is no browser, and is answered (HTTP/1.0)', () => {
+  test('may be absent (HTTP/1.0)', () => {
     expect(refusal({})).toBeUndefined()
   })
 })
 
 describe.each(['Origin', 'Referer'])('the %s header', (name) => {
   test.each(['http://127.0.0.1:8098', 'http://127.0.0.1:8098/', 'http://127.0.0.1:8098/x?y'])(
-    '%s is our own, and is answered',
+    '%s is accepted as same-origin',
     (from) => {
       expect(refusal({ Host: '127.0.0.1:8098', [name]: from })).toBeUndefined()
     },
@@ -85,11 +85,11 @@ describe.each(['Origin', 'Referer'])('the %s header', (name) => {
     'about:blank',
     '',
     'nonsense',
-  ])('%j is another page, and is refused', (from) => {
+  ])('%j is rejected as cross-origin', (from) => {
     expect(refusal({ Host: '127.0.0.1:8098', [name]: from })).toBe('foreign-page')
   })
 
-  test('port 80 goes without saying', () => {
+  test('defaults to port 80', () => {
     expect(refusal({ Host: 'localhost', [name]: 'http://localhost' })).toBeUndefined()
     expect(refusal({ Host: 'localhost:80', [name]: 'http://localhost/' })).toBeUndefined()
   })

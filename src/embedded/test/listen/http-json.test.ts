@@ -4,8 +4,8 @@ import { ListJson, jsonText, prettyJson, riakJson } from '../../listen/http/http
 
 const text = fc.string({ unit: 'binary' })
 
-describe('JSON as Riak writes it', () => {
-  test('is ASCII without spaces between, and parses back to what it was', () => {
+describe('Riak-style JSON encoding', () => {
+  test('produces compact ASCII that round-trips', () => {
     fc.assert(
       fc.property(fc.jsonValue({ stringUnit: 'binary' }), (value) => {
         const json = riakJson(value)
@@ -18,7 +18,7 @@ describe('JSON as Riak writes it', () => {
     )
   })
 
-  test('a list in batches is the list in one, whatever the batches', () => {
+  test('encodes a list identically regardless of batching', () => {
     fc.assert(
       fc.property(
         fc.array(fc.array(text)),
@@ -35,7 +35,7 @@ describe('JSON as Riak writes it', () => {
     expect(Buffer.from(new ListJson({}, 'keys').finish()).toString()).toBe('{"keys":[]}')
   })
 
-  test('indented, it says the same', () => {
+  test('preserves the value when pretty-printing', () => {
     fc.assert(
       fc.property(fc.jsonValue(), (value) => {
         expect(JSON.parse(prettyJson(riakJson(value)))).toEqual(JSON.parse(JSON.stringify(value)))
@@ -46,7 +46,7 @@ describe('JSON as Riak writes it', () => {
     )
   })
 
-  test('a name that is no UTF-8 has no JSON', () => {
+  test('throws for a name that is not valid UTF-8', () => {
     expect(jsonText(Buffer.from('\u00e9t\u00e9'))).toBe('\u00e9t\u00e9')
     expect(() => jsonText(Buffer.from([0xff]))).toThrow()
   })

@@ -1,4 +1,4 @@
-/** What Riak 3.2 answers to requests that are slightly wrong, over real sockets. */
+/** Checks that edge-case HTTP requests get the same responses as from Riak 3.2, over real sockets. */
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import {
@@ -32,16 +32,16 @@ const plain = ['Content-Type', 'text/plain'] as const
 const put = (target: string, headers: Headers = [plain]): Promise<HttpTestResponse> =>
   ask('PUT', target, headers, 'x')
 
-describe('a content type', () => {
+describe('Content-Type of a PUT', () => {
   test.each(['TEXT/HTML', 'image/png ; x=y', 'text/plain ;charset=utf-8'])(
-    'that reads otherwise than it was sent is not taken (%s)',
+    'returns 415 if it is not normalised (%s)',
     async (type) => {
       expect((await put('/buckets/judged/keys/type', [['Content-Type', type]])).status).toBe(415)
       expect((await ask('GET', '/buckets/judged/keys/type')).status).toBe(404)
     },
   )
 
-  test('that is empty is a crash, one that is absent a sentence', async () => {
+  test('returns 500 if empty and 400 if absent', async () => {
     const empty = await put('/buckets/judged/keys/type', [['Content-Type', '']])
     expect(empty.status).toBe(500)
     expect(empty.body).toContain('{badmatch,[]}')
@@ -51,7 +51,7 @@ describe('a content type', () => {
 })
 
 describe('a POST', () => {
-  test('to a key takes any content type', async () => {
+  test('to a key accepts any content type', async () => {
     for (const type of ['text', '/', 'TEXT/PLAIN']) {
       const target = '/buckets/judged/keys/post'
       expect((await ask('POST', target, [['Content-Type', type]], 'x')).status).toBe(204)
@@ -59,15 +59,15 @@ describe('a POST', () => {
     }
   })
 
-  test('without a key takes none that reads otherwise, and tells where it would be', async () => {
+  test('without a key rejects an upper-case content type, but still sets Location', async () => {
     const got = await ask('POST', '/buckets/judged/keys', [['Content-Type', 'TEXT/PLAIN']], 'x')
     expect(got.status).toBe(415)
     expect(got.header('Location')).toMatch(/^\/buckets\/judged\/keys\/\w+$/)
   })
 })
 
-describe('an object', () => {
-  test('with links crashes where it is shown below a bucket type, stored all the same', async () => {
+describe('object requests', () => {
+  test('an object with links under a bucket type is stored, but reading it returns 500', async () => {
     const target = '/types/typed/buckets/judged/keys/linked'
     const link = ['Link', '</buckets/b/keys/k%201>; riaktag="t"'] as const
     expect((await put(target, [plain, link])).status).toBe(204)
@@ -78,13 +78,13 @@ describe('an object', () => {
     expect((await put(`${target}2?returnbody=true`, [plain, link])).status).toBe(500)
   })
 
-  test('without a byte that is returned after a put is a 204', async () => {
+  test('a PUT of an empty value with returnbody returns 204', async () => {
     const target = '/buckets/judged/keys/empty?returnbody=true'
     const got = await ask('PUT', target, [plain], '')
     expect([got.status, got.header('X-Riak-Vclock') === undefined]).toEqual([204, false])
   })
 
-  test('whose type is not of two parts crashes a read that wishes for one', async () => {
+  test('a GET with Accept returns 500 if the stored content type is malformed', async () => {
     const target = '/buckets/judged/keys/parts'
     await ask('POST', target, [['Content-Type', 'a/b/c']], 'x')
     expect((await ask('GET', target)).status).toBe(200)
@@ -93,7 +93,7 @@ describe('an object', () => {
     expect(got.body).toContain('<pre>[{webmachine_util,media_type_match,')
   })
 
-  test('of another tag than the one named is not there, to a write under a condition as well', async () => {
+  test('conditional writes treat an object as missing if the vtag does not match', async () => {
     const target = '/buckets/judged/keys/tag'
     await put(target)
     const match = ['If-Match', '*'] as const
@@ -105,8 +105,8 @@ describe('an object', () => {
   })
 })
 
-describe('a clock', () => {
-  test('that is empty is a crash, as any that does not inflate', async () => {
+describe('X-Riak-Vclock', () => {
+  test('returns 500 and changes nothing if empty', async () => {
     const target = '/buckets/judged/keys/clock'
     await put(target)
     for (const method of ['PUT', 'DELETE']) {
@@ -118,14 +118,14 @@ describe('a clock', () => {
   })
 })
 
-test('a digest that is no base64 is a page of the bare stack', async () => {
+test('a Content-MD5 that is not base64 returns a crash page', async () => {
   const headers: Headers = [plain, ['Content-MD5', 'xxx']]
   const got = await put('/buckets/judged/keys/digest', headers)
   expect(got.status).toBe(500)
   expect(got.body).toContain('<pre>[{base64,decode_list,')
 })
 
-test('two digits of a year are of this century', async () => {
+test('a two-digit year in a date header is read as 20xx', async () => {
   const target = '/buckets/judged/keys/year'
   await put(target)
   const got = await ask('GET', target, [['If-Unmodified-Since', 'Sunday, 06-Nov-94 08:49:37 GMT']])
@@ -134,8 +134,8 @@ test('two digits of a year are of this century', async () => {
   expect(before.status).toBe(412)
 })
 
-describe('links that are none', () => {
-  test('crash below a bucket type, and are told elsewhere', async () => {
+describe('a malformed Link header', () => {
+  test('returns 500 under a bucket type and 400 elsewhere', async () => {
     const headers: Headers = [plain, ['Link', 'garbage']]
     const term = '{invalid_link_header,"garbage"}'
     const typed = await put('/types/typed/buckets/judged/keys/link', headers)
@@ -150,7 +150,7 @@ describe('links that are none', () => {
 })
 
 describe('a timeout', () => {
-  test.each([0, -5])('of %i is over at once: nothing is read', async (ms) => {
+  test.each([0, -5])('of %i fails a read immediately', async (ms) => {
     const target = `/buckets/judged/keys/time${ms}`
     await put(target)
     const late = await ask('GET', `${target}?timeout=${ms}`)
@@ -158,14 +158,14 @@ describe('a timeout', () => {
     expect((await ask('DELETE', `${target}?timeout=${ms}`)).status).toBe(204)
   })
 
-  test('of 0 comes too late for a put, of less before it', async () => {
+  test('of 0 fails a put that is still stored, while a negative one prevents the write', async () => {
     expect((await put('/buckets/judged/keys/late?timeout=0')).status).toBe(503)
     await expect.poll(async () => (await ask('GET', '/buckets/judged/keys/late')).body).toBe('x')
     expect((await put('/buckets/judged/keys/never?timeout=-1')).status).toBe(503)
     expect((await ask('GET', '/buckets/judged/keys/never')).status).toBe(404)
   })
 
-  test('of 0 ends a list before it begins: of keys in words, of buckets in a crash', async () => {
+  test('of 0 fails a key listing with a JSON error and a bucket listing with a crash page', async () => {
     await put('/buckets/judged/keys/listed')
     for (const how of ['true', 'stream']) {
       const keys = await ask('GET', `/buckets/judged/keys?keys=${how}&timeout=0`)
@@ -176,26 +176,26 @@ describe('a timeout', () => {
     expect(buckets.body).toContain('{badmatch,{error,timeout}}')
   })
 
-  test('that is empty is printed as the empty list that it is', async () => {
+  test('that is empty is reported as an empty Erlang list', async () => {
     const got = await ask('GET', '/buckets/judged/keys/none?timeout=')
     expect([got.status, got.body]).toEqual([400, 'Bad timeout value []\n'])
   })
 })
 
-test('how soon to write names its words one a line', async () => {
+test('an invalid sync_on_write lists the valid values, wrapped as in Riak', async () => {
   const got = await put('/buckets/judged/keys/sync?sync_on_write=x')
   expect(got.status).toBe(400)
   expect(got.body).toMatch(/: \[default,\n {67}backend,\n {67}one,all\]\n$/)
 })
 
-test('a weight that is no number is a page of the bare stack', async () => {
+test('a non-numeric q-value returns a crash page', async () => {
   await put('/buckets/judged/keys/weight')
   const got = await ask('GET', '/buckets/judged/keys/weight', [['Accept-Encoding', 'x;q=y']])
   expect(got.status).toBe(500)
   expect(got.body).toContain('<pre>[{erlang,list_to_float,["y"],[')
 })
 
-test('a delete with a date to be newer than crashes before it deletes', async () => {
+test('a DELETE with If-Modified-Since returns 500 and deletes nothing', async () => {
   const target = '/buckets/judged/keys/dated'
   await put(target)
   const since = ['If-Modified-Since', 'Sun, 06 Nov 1994 08:49:37 GMT'] as const

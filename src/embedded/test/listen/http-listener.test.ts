@@ -1,4 +1,4 @@
-/** The HTTP door of the node, over real sockets, beside the Protocol Buffers one. */
+/** The node's HTTP listener and its interoperation with Protocol Buffers, over real sockets. */
 
 import { gzipSync } from 'node:zlib'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -57,7 +57,7 @@ const getByPb = async (bucket: string, key: string, type = 'default') =>
   )
 
 describe('one store behind two protocols', () => {
-  test('what is put over HTTP is read over Protocol Buffers: value, clock, links, metadata, indexes', async () => {
+  test('an HTTP write is readable over Protocol Buffers with its vector clock, links, metadata and indexes', async () => {
     const target = '/buckets/both/keys/h'
     await ask(
       'PUT',
@@ -85,7 +85,7 @@ describe('one store behind two protocols', () => {
     expect(`"${String(only!.vtag)}"`).toBe(shown.header('ETag'))
     expect(texts(only!.usermeta)).toEqual(['X-Riak-Meta-Who=me'])
     expect(texts(only!.indexes)).toEqual(['n_int=9', 'n_int=10', 'tag_bin=x', 'tag_bin=y'])
-    // Links are kept in reverse, and shown as they came.
+    // Links are stored in reverse and returned over HTTP in their original order.
     expect(only!.links?.map(({ key, tag }) => `${String(key)} ${String(tag)}`)).toEqual([
       't o b c',
       'one a',
@@ -97,7 +97,7 @@ describe('one store behind two protocols', () => {
     expect(shown.header('x-riak-index-n_int')).toBe('9, 10')
   })
 
-  test('what is put over Protocol Buffers is shown over HTTP, and resolved there by its clock', async () => {
+  test('siblings written over Protocol Buffers can be resolved over HTTP', async () => {
     const put = (value: string): Promise<Buffer> =>
       pb(
         encodeFrame('RpbPutReq', {
@@ -118,7 +118,7 @@ describe('one store behind two protocols', () => {
     expect(content!.map(({ value }) => String(value))).toEqual(['merged'])
   })
 
-  test('a delete with a clock covers what that clock has seen, and what was written beside it stays', async () => {
+  test('a delete with a vector clock preserves a concurrent write', async () => {
     const target = '/types/sib/buckets/both/keys/d'
     await ask('PUT', target, [plain], 'seen')
     const clock = (await ask('GET', target)).header('X-Riak-Vclock')!
@@ -131,8 +131,8 @@ describe('one store behind two protocols', () => {
   })
 })
 
-describe('no stored value writes a header', () => {
-  test('control characters are blanked, names that are none are left out, the frame stays ours', async () => {
+describe('header injection', () => {
+  test('control characters in stored metadata become spaces, and invalid or framing headers are dropped', async () => {
     await pb(
       encodeFrame('RpbPutReq', {
         bucket: Buffer.from('evil'),
@@ -171,7 +171,7 @@ describe('no stored value writes a header', () => {
     expect(parts.body).not.toMatch(/^X-Injected/m)
   })
 
-  test('a made address holds the bucket encoded', async () => {
+  test('the Location of a generated key has the bucket name URL-encoded', async () => {
     const made = await ask('POST', '/buckets/a%0d%0aX-Injected:%201/keys', [plain], 'x')
     expect(made.status).toBe(201)
     expect(made.header('Location')).toMatch(/^\/buckets\/a%0D%0AX-Injected%3A\+1\/keys\/\w{25,28}$/)
@@ -186,13 +186,13 @@ describe('no stored value writes a header', () => {
 
 const allowMult = '{"props":{"allow_mult":true}}'
 
-describe('who may ask', () => {
+describe('Host and Origin checks', () => {
   test.each([
     [[['Host', 'evil.example']], 'text/plain', /^Only localhost is answered here/],
     [[['Origin', 'https://evil.example']], 'text/html', /<h1>Forbidden<\/h1>/],
     [[['Origin', 'null']], 'text/html', /<h1>Forbidden<\/h1>/],
     [[['Referer', 'http://evil.example/page']], 'text/html', /<h1>Forbidden<\/h1>/],
-  ] as const)('%j is a 403 on every path, and nothing is done', async (headers, type, words) => {
+  ] as const)('%j returns 403 on every path and has no effect', async (headers, type, words) => {
     for (const [method, target] of [
       ['GET', '/ping'],
       ['GET', '/stats'],
@@ -209,7 +209,7 @@ describe('who may ask', () => {
     expect((await ask('GET', '/buckets/guard/keys/k')).status).toBe(404)
   })
 
-  test('a page of our own origin is answered', async () => {
+  test('a same-origin request is accepted', async () => {
     const own = `http://127.0.0.1:${embedded.httpPort}`
     expect((await ask('GET', '/ping', [['Origin', own]])).body).toBe('OK')
     expect((await ask('GET', '/ping', [['Referer', `${own}/stats`]])).body).toBe('OK')
@@ -217,8 +217,8 @@ describe('who may ask', () => {
 })
 
 describe('statistics', () => {
-  test('are numbers of this node under the names of Riak', async () => {
-    // What deletes before this have put off reads, too.
+  test("report this node's values under Riak's names", async () => {
+    // Run the deferred reads of earlier deletes first.
     embedded.clock.advance(10_000)
     const before = JSON.parse((await ask('GET', '/stats')).body) as Record<string, unknown>
     await ask('GET', '/buckets/stats/keys/none')
@@ -230,7 +230,7 @@ describe('statistics', () => {
     expect(Object.keys(after)).toEqual(Object.keys(after).toSorted())
   })
 
-  test('are all that a real Riak has, of its kinds', async () => {
+  test("have the same names and types as Riak's", async () => {
     const known = readCapture('http/stats-keys').trim().replaceAll(': float', ': int').split('\n')
     const ours = JSON.parse((await ask('GET', '/stats')).body) as Record<string, unknown>
     const kinds = Object.entries(ours).map(([name, value]) => {
@@ -251,8 +251,8 @@ describe('statistics', () => {
   })
 })
 
-describe('what an object request may say', () => {
-  test('all wrong parameters are named at once', async () => {
+describe('object request parameters and headers', () => {
+  test('all invalid parameters are reported together', async () => {
     const refused = await ask(
       'GET',
       '/buckets/q/keys/k?r=x&pr=1.5&notfound_ok=maybe&sync_on_write=2',
@@ -266,7 +266,7 @@ describe('what an object request may say', () => {
     ])
   })
 
-  test('quorums reach the node: words, numbers, and what it says of them', async () => {
+  test('symbolic and numeric quorums reach the node, and its errors are returned', async () => {
     await ask(
       'PUT',
       '/buckets/q/keys/k?w=all&dw=one&pw=quorum&timeout=5000&asis=false',
@@ -299,7 +299,7 @@ describe('what an object request may say', () => {
     ['/buckets/l/keys/k', '</riak/b/k>; riaktag="t"', '</buckets/BUCKET/keys/KEY>'],
     ['/buckets/l/keys/k', '</buckets/other>; rel="up"', '</buckets/BUCKET/keys/KEY>'],
     ['/riak/l/k', '</buckets/b/keys/k>; riaktag="t"', '</riak/BUCKET/KEY>'],
-  ])('%s: the link %s is refused, and the right form shown', async (target, link, form) => {
+  ])('%s rejects the link %s and shows the expected format', async (target, link, form) => {
     const refused = await ask('PUT', target, [plain, ['Link', link]], 'x')
     expect(refused.status).toBe(400)
     expect(refused.body).toBe(
@@ -307,7 +307,7 @@ describe('what an object request may say', () => {
     )
   })
 
-  test('a link to the bucket itself may be given back; the old form has old links', async () => {
+  test("a link to the object's own bucket is accepted, and links follow the request's URL style", async () => {
     const link = '</riak/l>; rel="up", </riak/b/k>; riaktag="t"'
     expect((await ask('PUT', '/riak/l/k', [plain, ['Link', link]], 'x')).status).toBe(204)
     expect((await ask('GET', '/riak/l/k')).header('Link')).toBe(
@@ -318,7 +318,7 @@ describe('what an object request may say', () => {
     )
   })
 
-  test('wrong indexes are all named, sorted, and nothing is stored', async () => {
+  test('all invalid indexes are reported in sorted order, and nothing is stored', async () => {
     const refused = await ask(
       'PUT',
       '/buckets/i/keys/k',
@@ -331,13 +331,13 @@ describe('what an object request may say', () => {
     expect((await ask('GET', '/buckets/i/keys/k')).status).toBe(404)
   })
 
-  test('a type without a slash is told in words, another name of a header does not matter', async () => {
+  test('a content type without a slash returns 415, regardless of header name case', async () => {
     const refused = await ask('PUT', '/buckets/t/keys/k', [['content-TYPE', 'nonsense; x=y']], 'x')
     expect(refused.status).toBe(415)
     expect(refused.body).toBe('"nonsense" is not a valid media type for the Content-type header.\n')
   })
 
-  test('a value stored encoded is given as it is, whatever is accepted', async () => {
+  test('a value stored with Content-Encoding is never re-encoded', async () => {
     const packed = gzipSync('packed')
     await ask('PUT', '/buckets/e/keys/k', [plain, ['Content-Encoding', 'gzip']], packed)
     for (const headers of [[], [['Accept-Encoding', 'gzip']]] as const) {
@@ -350,7 +350,7 @@ describe('what an object request may say', () => {
     expect(not.status).toBe(406)
   })
 
-  test('a name of up to 50 letters is stored with capitals, a longer one as it came', async () => {
+  test('metadata names of up to 50 characters are capitalised, and longer ones are unchanged', async () => {
     const long = `x-riak-meta-${'l'.repeat(39)}`
     await ask('PUT', '/buckets/m/keys/k', [plain, ['x-riak-meta-some-WORD', '1'], [long, '2']], 'x')
     const names = (await ask('GET', '/buckets/m/keys/k')).headers.map(([name]) => name)
@@ -358,7 +358,7 @@ describe('what an object request may say', () => {
   })
 })
 
-describe('conditions', () => {
+describe('conditional requests', () => {
   const target = '/buckets/c/keys/k'
   const later = 'Mon, 23 Nov 2099 00:00:00 GMT'
   const before = 'Mon, 23 Nov 1998 00:00:00 GMT'
@@ -374,11 +374,11 @@ describe('conditions', () => {
     ['GET', [['If-Unmodified-Since', later]], 200],
     ['GET', [['If-Unmodified-Since', 'yesterday']], 200],
     ['GET', [['If-Modified-Since', before]], 200],
-    // A date to come is no condition.
+    // A future date is ignored.
     ['GET', [['If-Modified-Since', later]], 200],
     ['DELETE', [['If-Match', '"no"']], 412],
     ['DELETE', [['If-Match', '"ETAG"']], 204],
-  ] as const)('%s with %j of what is there is %i', async (method, headers, status) => {
+  ] as const)('%s with %j on an existing object returns %i', async (method, headers, status) => {
     await ask('PUT', target, [plain], 'there')
     const etag = (await ask('GET', target)).header('ETag')!.slice(1, -1)
     const own = headers.map(([name, value]) => [name, value.replace('ETAG', etag)] as const)
@@ -390,18 +390,18 @@ describe('conditions', () => {
     ['PUT', [['If-None-Match', '*']], 204],
     ['DELETE', [['If-Match', '*']], 412],
     ['DELETE', [['If-Unmodified-Since', later]], 404],
-  ] as const)('%s with %j of what is not there is %i', async (method, headers, status) => {
+  ] as const)('%s with %j on a missing object returns %i', async (method, headers, status) => {
     const missing = `/buckets/c/keys/missing-${method}-${status}`
     expect((await ask(method, missing, [plain, ...headers], 'new')).status).toBe(status)
   })
 
-  test('a wrong digest of the body is a 400, the right one is stored', async () => {
+  test('a wrong Content-MD5 returns 400, and a correct one is accepted', async () => {
     const sent = (sum: string) => ask('PUT', target, [plain, ['Content-MD5', sum]], 'abc')
     expect((await sent('AAAAAAAAAAAAAAAAAAAAAA==')).status).toBe(400)
     expect((await sent('kAFQmDzST7DWlj99KOF/cg==')).status).toBe(204)
   })
 
-  test('several values have the tag that Riak makes of their clock (captures/http/102)', () => {
+  test('the ETag of siblings is derived from the vector clock as in Riak (captures/http/102)', () => {
     const bytes = Buffer.from('a85hYGBgzGDKBVI83IdVQvWM2F0ZGNSFM5gSmfJYGYqSKp7wZQEA', 'base64')
     const vclock = decodeVclock(bytes)
     const values = [{} as ObjectValue, {} as ObjectValue]
@@ -409,10 +409,10 @@ describe('conditions', () => {
   })
 })
 
-describe('properties', () => {
+describe('bucket properties', () => {
   const json = ['Content-Type', 'application/json'] as const
 
-  test('are set, shown and reset, and mean what they say', async () => {
+  test('can be set, read and reset, and take effect', async () => {
     const target = '/buckets/props/props'
     const props = {
       n_val: 1,
@@ -440,11 +440,11 @@ describe('properties', () => {
     ['{"props":{"n_val":null}}', 400],
     ['{"props":{"__proto__":1}}', 500],
     ['\u00ff\u00fe', 400],
-  ])('%j is a %i', async (body, status) => {
+  ])('a PUT of %j returns %i', async (body, status) => {
     expect((await ask('PUT', '/buckets/odd/props', [json], body)).status).toBe(status)
   })
 
-  test('of a type that cannot be changed say why', async () => {
+  test('a rejected bucket type update returns the reason', async () => {
     const put = (type: string) => ask('PUT', `/types/${type}/props`, [json], allowMult)
     expect(await put('default')).toMatchObject({ status: 400, body: '"no_default_update"' })
     expect(await put('nosuch')).toMatchObject({ status: 400, body: '"undefined"' })
@@ -457,7 +457,7 @@ describe('properties', () => {
     expect(JSON.parse(refused.body)).toMatchObject({ n_val: 'not_integer' })
   })
 
-  test('names beyond ASCII are escaped', async () => {
+  test('non-ASCII bucket names are escaped', async () => {
     const shown = await ask('GET', '/buckets/%C3%A9t%C3%A9/props')
     expect(shown.body).toContain('"name":"\\u00e9t\\u00e9"')
   })
@@ -481,11 +481,11 @@ describe('paths', () => {
     ['PUT', '/buckets/b/keys/k/l', 405],
     ['GET', '/buckets/b/counters/k', 404],
     ['TRACE', '/ping', 405],
-  ])('%s %s is %i', async (method, target, status) => {
+  ])('%s %s returns %i', async (method, target, status) => {
     expect((await ask(method, target, [plain])).status).toBe(status)
   })
 
-  test('keys are bytes: slashes, percent signs, zeros and whatever is no UTF-8', async () => {
+  test('keys may contain slashes, percent signs, NUL and invalid UTF-8', async () => {
     for (const key of [
       'a%2Fb',
       'a%252Fb',
@@ -509,8 +509,8 @@ describe('paths', () => {
   })
 })
 
-describe('what few clients ask for', () => {
-  test('`Range` gives parts of a value, and the whole of it where no part is inside', async () => {
+describe('rarely used HTTP features', () => {
+  test('Range returns partial content, or the full value if unsatisfiable', async () => {
     const target = '/buckets/parts/keys/k'
     await ask('PUT', target, [plain], '0123456789')
     const part = async (range: string) => {
@@ -530,7 +530,7 @@ describe('what few clients ask for', () => {
     )
   })
 
-  test('a walk follows links step by step, and shows the steps that are kept and the last one', async () => {
+  test('link walking returns the steps marked to keep and the last step', async () => {
     const link = (key: string, tag: string) =>
       ['Link', `</buckets/walk/keys/${key}>; riaktag="${tag}"`] as const
     await ask('PUT', '/buckets/walk/keys/a', [plain, link('b', 'next')], 'first')
@@ -546,7 +546,7 @@ describe('what few clients ask for', () => {
     expect((await ask('GET', '/types/sib/buckets/b/keys/k/_,_,1')).status).toBe(403)
   })
 
-  test('a put is refused where a precommit hook is in a module that is not there', async () => {
+  test("a put is rejected if its precommit hook's module does not exist", async () => {
     const hook = { props: { precommit: [{ mod: 'nope', fun: 'check' }] } }
     const json = ['Content-Type', 'application/json'] as const
     await ask('PUT', '/buckets/hooked/props', [json], JSON.stringify(hook))

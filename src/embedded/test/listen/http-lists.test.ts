@@ -38,7 +38,7 @@ const get = (target: string, headers: readonly (readonly [string, string])[] = [
 const json = ({ body }: HttpTestResponse): unknown => JSON.parse(body)
 const allKeys = Array.from({ length: keysCount }, (_, n) => `k${n}`).toSorted()
 
-/** Concatenated objects, or parts, in one list. */
+/** Merges the arrays of a streamed or multipart body. */
 function pieces(body: string, name: string): readonly string[] {
   return [...body.matchAll(new RegExp(`\\{"${name}":(\\[[^\\]]*\\])\\}`, 'g'))].flatMap(
     ([, list = '']) => JSON.parse(list) as string[],
@@ -47,8 +47,8 @@ function pieces(body: string, name: string): readonly string[] {
 
 const stat = (name: string): number => Number(embedded.node.stats()[name])
 
-describe('lists', () => {
-  test('of keys hold each key once: whole, streamed, and in the old form after the properties', async () => {
+describe('listings', () => {
+  test('return each key once, whether buffered, streamed or on the legacy path', async () => {
     const whole = json(await get('/buckets/list/keys?keys=true')) as { keys: string[] }
     expect(whole.keys.toSorted()).toEqual(allKeys)
     const stream = await get('/buckets/list/keys?keys=stream')
@@ -65,13 +65,13 @@ describe('lists', () => {
     expect(oldStream.body).toMatch(/^\{"props":\{[^]*\}\}\{"keys":\[/)
   })
 
-  test('of buckets are those of a type', async () => {
+  test('return only the buckets of the requested type', async () => {
     await put('/types/sib/buckets/typed/keys/k')
     expect(json(await get('/types/sib/buckets?buckets=true'))).toEqual({ buckets: ['typed'] })
     expect(json(await get('/riak?buckets=true'))).toEqual({ buckets: ['list'] })
   })
 
-  test('a stream is not packed, whatever is accepted; a whole list is', async () => {
+  test('are compressed when buffered but not when streamed', async () => {
     const packed = [['Accept-Encoding', 'gzip']] as const
     const stream = await get('/buckets/list/keys?keys=stream', packed)
     expect(stream.header('Content-Encoding')).toBeUndefined()
@@ -81,7 +81,7 @@ describe('lists', () => {
     )
   })
 
-  test('a wrong timeout is told; a HEAD lists nothing', async () => {
+  test('reject an invalid timeout, and do not run for HEAD', async () => {
     const refused = await get('/buckets/list/keys?keys=true&timeout=soon')
     expect(`${refused.status} ${refused.body}`).toBe('400 Bad timeout value "soon"\n')
     const before = stat('list_fsm_create_total')
@@ -93,7 +93,7 @@ describe('lists', () => {
     expect(stat('list_fsm_create_total')).toBe(before)
   })
 
-  test('a key that is no UTF-8 cannot be told in JSON: a crash page, as in Riak', async () => {
+  test('crash as in Riak if a key is not valid UTF-8', async () => {
     await put('/buckets/odd/keys/%ff')
     expect((await get('/buckets/odd/keys?keys=true')).status).toBe(500)
     const crashes = () =>
@@ -109,7 +109,7 @@ describe('lists', () => {
 describe('index queries', () => {
   const index = '/buckets/list/index'
 
-  test('an exact one, a range, its terms, and the special fields', async () => {
+  test('support exact matches, ranges, return_terms, $key and $bucket', async () => {
     expect((json(await get(`${index}/t_bin/all`)) as { keys: string[] }).keys).toHaveLength(
       keysCount,
     )
@@ -124,7 +124,7 @@ describe('index queries', () => {
     expect(byBucket.keys.toSorted()).toEqual(allKeys)
   })
 
-  test('pages laid together are the whole sorted answer; the last one has no continuation', async () => {
+  test('paginate in sorted order, with no continuation on the last page', async () => {
     const found: string[] = []
     let continuation: string | undefined = ''
     while (continuation !== undefined) {
@@ -140,7 +140,7 @@ describe('index queries', () => {
     expect(found).toEqual(Array.from({ length: keysCount }, (_, n) => `k${n}`))
   })
 
-  test('in parts: each key once, the boundary that the head names, a continuation in the last part', async () => {
+  test('stream each key once as multipart, with the continuation in the last part', async () => {
     const all = await get(`${index}/t_bin/all?stream=true`)
     const boundary = /^multipart\/mixed;boundary=(\w+)$/.exec(all.header('Content-Type')!)![1]!
     expect(all.body.endsWith(`\r\n--${boundary}--\r\n`)).toBe(true)
@@ -160,19 +160,19 @@ describe('index queries', () => {
     ['t_bin/all?timeout=-2', 'Bad timeout value -2. Must be a non-negative integer\n'],
     ['t_bin/all?timeout=x', 'Bad timeout value "x". Must be a non-negative integer\n'],
     ['n_int/1/2?term_regex=1', 'Can not use term regular expressions on integer queries'],
-  ])('%s is a 400 that says why', async (query, words) => {
+  ])('%s returns 400 with the reason', async (query, words) => {
     const refused = await get(`${index}/${query}`)
     expect(`${refused.status} ${refused.body}`).toBe(`400 ${words}`)
     expect(refused.header('Content-Type')).toBe('text/plain')
   })
 
-  test('of an unknown type are a 404, without a value empty, with three a crash page', async () => {
+  test('return 404 for an unknown type, no keys without a value, and 500 for three values', async () => {
     expect((await get('/types/nosuch/buckets/b/index/t_bin/x')).status).toBe(404)
     expect((await get(`${index}/t_bin`)).body).toBe('{"keys":[]}')
     expect((await get(`${index}/t_bin/a/b/c`)).status).toBe(500)
   })
 
-  test('one that is begun and never read is given back: refused form, HEAD, a client that leaves', async () => {
+  test('are released after a 406, a HEAD request or a client disconnect', async () => {
     const target = `${index}/t_bin/all?stream=true`
     expect((await get(target, [['Accept', 'image/png']])).status).toBe(406)
     await exchange(embedded.httpPort, { method: 'HEAD', target })
@@ -180,7 +180,7 @@ describe('index queries', () => {
     socket.write(`GET ${target} HTTP/1.1\r\nHost: localhost\r\n\r\n`)
     await new Promise((first) => socket.once('data', first))
     socket.destroy()
-    await until('none is active', 20_000, () => stat('index_fsm_active') === 0)
+    await until('no query is active', 20_000, () => stat('index_fsm_active') === 0)
     expect(stat('list_fsm_active')).toBe(0)
   })
 })

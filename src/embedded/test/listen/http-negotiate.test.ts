@@ -10,17 +10,17 @@ describe('Accept', () => {
     ['multipart/mixed', 'multipart/mixed'],
     ['multipart/mixed, */*;q=0.5', 'multipart/mixed'],
     ['multipart/mixed;q=0.4, text/plain;q=0.5', 'text/plain'],
-    // The last one named wins among equal wishes.
+    // The last entry wins among equal q-values.
     ['text/plain, multipart/mixed', 'multipart/mixed'],
     ['multipart/mixed, text/plain', 'text/plain'],
     ['TEXT/PLAIN', 'text/plain'],
     ['image/png', undefined],
     ['text/plain; charset=utf-8', undefined],
-    // A weight that cannot be read spoils the header.
+    // A malformed q-value invalidates the whole header.
     ['text/plain;q=high, */*', undefined],
     ['', undefined],
     ['*;q=.5', 'text/plain'],
-  ])('%j of two forms is %s', (accept, chosen) => {
+  ])('%j selects %s for siblings', (accept, chosen) => {
     expect(chooseMediaType(siblings, accept)).toBe(chosen)
   })
 })
@@ -41,7 +41,7 @@ describe('Accept-Encoding', () => {
     ['identity;q=0', undefined],
     ['*;q=0', undefined],
     ['', 'identity'],
-  ])('%j of identity and gzip is %s', (header, chosen) => {
+  ])('%j selects %s from identity and gzip', (header, chosen) => {
     expect(chooseCoding(usual, header, 'identity')).toBe(chosen)
   })
 
@@ -49,17 +49,17 @@ describe('Accept-Encoding', () => {
     ['identity;q=1.0,*;q=0.5', 'br'],
     ['identity', undefined],
     ['gzip, br;q=0.1', 'br'],
-  ])('%j of a value stored as br is %s', (header, chosen) => {
+  ])('%j selects %s for a value stored as br', (header, chosen) => {
     expect(chooseCoding(['br'], header, 'identity')).toBe(chosen)
   })
 
-  test('a weight that is no number is a crash, as in Riak', () => {
+  test('a non-numeric q-value crashes, as in Riak', () => {
     expect(() => chooseCoding(usual, 'gzip;q=high', 'identity')).toThrow(CrashTerm)
     expect(() => chooseCoding(usual, 'gzip;level=9', 'identity')).toThrow(CrashTerm)
   })
 })
 
-test('a media type is read with its parameters, quotes and case aside', () => {
+test('parseMediaType lower-cases names and unquotes parameters', () => {
   expect(parseMediaType('Text/Plain; Charset="utf-8" ;x=1;y')).toEqual({
     type: 'text/plain',
     parameters: [

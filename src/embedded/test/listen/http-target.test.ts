@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest'
 import { headerName, parseTarget, quotePlus } from '../../listen/http/http-request.ts'
 import { unquote } from '../../../kernel/text.ts'
 
-describe('a target', () => {
-  test('any name is read back as it was written, byte for byte', () => {
+describe('request target', () => {
+  test('any byte string round-trips through URL encoding', () => {
     fc.assert(
       fc.property(fc.uint8Array({ minLength: 1 }), (bytes) => {
         const quoted = quotePlus(bytes)
@@ -19,7 +19,7 @@ describe('a target', () => {
   })
 
   // As mochiweb_util quotes and unquotes (mochiweb 3.0, OTP 25).
-  test('is quoted and read as mochiweb does', () => {
+  test('encoding and decoding match MochiWeb', () => {
     expect(quotePlus(Buffer.from('a b/c~\u00e9,;%+', 'latin1'))).toBe('a+b%2Fc~%E9%2C%3B%25%2B')
     expect(unquote('a%2')).toBe('a%2')
     expect(unquote('%zz%4')).toBe('%zz%4')
@@ -54,6 +54,6 @@ test.each([
     'x-RIAK-meta-abcdefghij-klmnop-qrstuvwxyz-abcdefghijkl',
     'x-RIAK-meta-abcdefghij-klmnop-qrstuvwxyz-abcdefghijkl',
   ],
-])('the header %s is %s', (sent, seen) => {
+])('the header name %s is normalised to %s', (sent, seen) => {
   expect(headerName(sent)).toBe(seen)
 })

@@ -1,4 +1,4 @@
-/** What Riak 3.2 answers to requests over Protocol Buffers that are slightly odd, over real sockets. */
+/** Checks that edge-case Protocol Buffers requests get the same responses as from Riak 3.2, over real sockets. */
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import {
@@ -18,7 +18,7 @@ beforeAll(async () => {
 
 afterAll(() => embedded.close())
 
-/** The code of the answer, and its text where it is an error. */
+/** Returns the response's code, body and error text, if any. */
 async function ask<N extends MessageName>(
   name: N,
   message: Messages[N],
@@ -37,28 +37,28 @@ const key = Buffer.from('k')
 const put = (more: Partial<Messages['RpbPutReq']> = {}) =>
   ask('RpbPutReq', { bucket, key, content: { value: Buffer.from('x') }, ...more })
 
-describe('over Protocol Buffers', () => {
-  test('a timeout of 0 is none', async () => {
+describe('Protocol Buffers edge cases', () => {
+  test('a timeout of 0 is treated as unset', async () => {
     expect((await put({ timeout: 0 })).code).toBe(12)
     const got = await ask('RpbGetReq', { bucket, key, timeout: 0 })
     expect(String(decodeMessage('RpbGetResp', got.body).content?.[0]?.value)).toBe('x')
   })
 
-  test('a put of a deleted content deletes', async () => {
+  test('a put with the deleted flag deletes the object', async () => {
     const at = { bucket: Buffer.from('graves'), key }
     await put({ ...at, content: { value: Buffer.from('x'), deleted: true } })
     const got = decodeMessage('RpbGetResp', (await ask('RpbGetReq', at)).body)
     expect(got.content ?? []).toEqual([])
   })
 
-  test('an empty continuation is a crash', async () => {
+  test('an empty continuation returns a crash response', async () => {
     const query = { bucket, index: Buffer.from('t_bin'), qtype: 0, key, max_results: 1 }
     expect((await ask('RpbIndexReq', query)).code).toBe(26)
     const got = await ask('RpbIndexReq', { ...query, continuation: Buffer.alloc(0) })
     expect(got.error).toMatch(/^Error processing incoming message: error:badarg/)
   })
 
-  test('an index query of $bucket finds every key, whatever term and pattern it has', async () => {
+  test('a $bucket query returns every key, regardless of term and regex', async () => {
     await put()
     const index = Buffer.from('$bucket')
     for (const more of [
@@ -71,7 +71,7 @@ describe('over Protocol Buffers', () => {
     }
   })
 
-  test('a pattern that is none is told before the integers it cannot match', async () => {
+  test('an invalid term_regex is reported before its use on an integer index', async () => {
     const index = Buffer.from('n_int')
     const range = { range_min: Buffer.from('1'), range_max: Buffer.from('2') }
     const query = { bucket, index, qtype: 1, ...range }
@@ -81,7 +81,7 @@ describe('over Protocol Buffers', () => {
     expect(good.error).toBe('Can not use term regular expression in integer query')
   })
 
-  test('rw means nothing beside r and w, and is refused where it counts', async () => {
+  test('an invalid rw fails a delete only if it is needed as the default for r or w', async () => {
     await put()
     const absent = { bucket, key: Buffer.from('absent'), rw: 4 }
     expect((await ask('RpbDelReq', absent)).error).toBe('{n_val_violation,3}')

@@ -16,7 +16,7 @@ import { noSuchType } from '../../ring/buckets.ts'
 
 const bytes = (text: string): Buffer => Buffer.from(text, 'latin1')
 
-/** Timers that run when the test says so. */
+/** Returns a clock whose timers fire only on `runAll`. */
 function handClock(): Clock & { readonly runAll: () => void } {
   const tasks = new Set<() => void>()
   return {
@@ -56,7 +56,7 @@ async function rig(node: Partial<RiakNode> = {}): Promise<Rig> {
   return { network, listener, logged, runTimers: clock.runAll }
 }
 
-/** Let everything that is ready run. */
+/** Flushes pending microtasks. */
 async function settle(): Promise<void> {
   for (let i = 0; i < 50; i++) await Promise.resolve()
 }
@@ -95,22 +95,22 @@ async function errorOf<Q extends MessageName>(
 
 const text = (value: Uint8Array | undefined): string => Buffer.from(value ?? []).toString('latin1')
 
-describe('requests and answers', () => {
-  test('three pings in one piece get three pongs', async () => {
+describe('Protocol Buffers requests', () => {
+  test('three pings in one chunk get three responses', async () => {
     const { network } = await rig()
     const peer = network.connect()
     peer.send(Buffer.from('000000010100000001010000000101', 'hex'))
     expect(peer.received.toString('hex')).toBe('000000010200000001020000000102')
   })
 
-  test('the server names its node and version', async () => {
+  test('server info returns the node name and version', async () => {
     const { network } = await rig()
     const peer = network.connect()
     const info = await ask(peer, 'RpbGetServerInfoReq', {}, 'RpbGetServerInfoResp')
     expect([text(info.node), text(info.server_version)]).toEqual(['fake@127.0.0.1', '3.2.3'])
   })
 
-  test('the client id starts as four zero bytes and is what was set, a connection its own', async () => {
+  test('the client ID defaults to four zero bytes and is set per connection', async () => {
     const { network } = await rig()
     const peer = network.connect()
     const first = await ask(peer, 'RpbGetClientIdReq', {}, 'RpbGetClientIdResp')
@@ -122,7 +122,7 @@ describe('requests and answers', () => {
     expect(text(other.client_id)).toBe('\0\0\0\0')
   })
 
-  test('pipelined get, put and get are answered in their order (the first is the slowest)', async () => {
+  test('pipelined requests get responses in order, even if the first is slowest', async () => {
     let release = (): void => undefined
     const gate = new Promise<void>((resolve) => (release = resolve))
     let calls = 0
@@ -153,7 +153,7 @@ describe('requests and answers', () => {
     ])
   })
 
-  test('a put gives its options to the node as Riak reads them', async () => {
+  test('put options are decoded as in Riak and passed to the node', async () => {
     const seen: unknown[] = []
     const plain = fakeRiakNode()
     const { network } = await rig({
@@ -218,7 +218,7 @@ describe('requests and answers', () => {
     ])
   })
 
-  test('get with the clock one has answers unchanged, with another the object', async () => {
+  test('a get with if_modified returns the object only if its vector clock has changed', async () => {
     const { network } = await rig()
     const peer = network.connect()
     const at = { bucket: bytes('b'), key: bytes('k') }
@@ -231,7 +231,7 @@ describe('requests and answers', () => {
     expect([newer.unchanged, newer.content?.length]).toEqual([undefined, 1])
   })
 
-  test('a tombstone reads as not found, with deletedvclock as its clock alone; in siblings as deleted', async () => {
+  test('a tombstone reads as not found, returns its clock with deletedvclock, and is flagged among siblings', async () => {
     const value = {
       value: bytes(''),
       vtag: 'x',
@@ -264,7 +264,7 @@ describe('requests and answers', () => {
     expect(both.content?.map((c) => c.deleted)).toEqual([true, undefined])
   })
 
-  test('get options reach the node; a default quorum is no quorum', async () => {
+  test('get options reach the node, and a default quorum is omitted', async () => {
     const seen: NodeGetOptions[] = []
     const { network } = await rig({
       get: async (_of, _key, options) => {
@@ -297,7 +297,7 @@ describe('requests and answers', () => {
   })
 })
 
-describe('errors of Riak, connection kept', () => {
+describe('errors that leave the connection open', () => {
   test.each([
     ['RpbGetReq', 'Bucket cannot be zero-length', { bucket: bytes(''), key: bytes('k') }],
     ['RpbGetReq', 'Key cannot be zero-length', { bucket: bytes('b'), key: bytes('') }],
@@ -322,7 +322,7 @@ describe('errors of Riak, connection kept', () => {
   })
 
   test.each(['no_type', '{r_val_unsatisfied,2,1}', 'timeout', 'overload'])(
-    'a node that answers %s has it passed on word for word',
+    'the node error %s is forwarded verbatim',
     async (words) => {
       const { network } = await rig({ get: () => Promise.reject(new RiakError(words)) })
       const peer = network.connect()
@@ -332,7 +332,7 @@ describe('errors of Riak, connection kept', () => {
     },
   )
 
-  test('the words of the node for an unknown type reach the client', async () => {
+  test('the error for an unknown bucket type reaches the client', async () => {
     const noType = (): never => {
       throw noSuchType(bytes('X'))
     }
@@ -359,10 +359,10 @@ describe('errors of Riak, connection kept', () => {
   })
 })
 
-describe('crashes, answered and closed', () => {
+describe('crash responses', () => {
   const column = (count: number): string => ' '.repeat(count)
 
-  test('a body that is no message (garbage): Riak begins the text the same way', async () => {
+  test("an undecodable body gets Riak's error text and closes the connection", async () => {
     const { network } = await rig()
     const peer = network.connect()
     peer.send(Buffer.from('0000000509ffffffff' + '0000000101', 'hex'))
@@ -380,7 +380,7 @@ describe('crashes, answered and closed', () => {
     expect(peer.isEnded).toBe(true)
   })
 
-  test('an answer sent as a request', async () => {
+  test('a response code sent as a request closes the connection', async () => {
     const { network } = await rig()
     const peer = network.connect()
     peer.send(Buffer.from('0000000102', 'hex'))
@@ -394,7 +394,7 @@ describe('crashes, answered and closed', () => {
     expect(peer.isEnded).toBe(true)
   })
 
-  test('a field that is neither _bin nor _int', async () => {
+  test('an index field that is neither _bin nor _int closes the connection', async () => {
     const { network } = await rig({
       index: async function* () {
         yield []
@@ -413,7 +413,7 @@ describe('crashes, answered and closed', () => {
     expect(peer.isEnded).toBe(true)
   })
 
-  test('an index number that is none', async () => {
+  test("a non-numeric value for an integer index gets Riak's error text", async () => {
     const { network } = await rig({
       index: async function* () {
         yield []
@@ -428,7 +428,7 @@ describe('crashes, answered and closed', () => {
     )
   })
 
-  test('a failure inside the node tells nothing of the machine', async () => {
+  test('an internal error leaks no details', async () => {
     const { network, logged } = await rig({
       get: () => Promise.reject(new TypeError('secret at /home/someone/file.ts')),
     })
@@ -440,7 +440,7 @@ describe('crashes, answered and closed', () => {
     expect(logged).toEqual(['a Protocol Buffers request crashed'])
   })
 
-  test('a zero-length frame closes without a word', async () => {
+  test('a zero-length frame closes the connection without a response', async () => {
     const { network } = await rig()
     const peer = network.connect()
     peer.send(Buffer.from('00000000', 'hex'))
@@ -448,7 +448,7 @@ describe('crashes, answered and closed', () => {
   })
 
   test.each(['7fffffff', 'ffffffff', '474554202f20485454502f312e310d0a0d0a'])(
-    'a length that cannot be right is answered, and the rest is dropped unread (%s)',
+    'an invalid frame length gets an error, and later input is discarded (%s)',
     async (hex) => {
       const { network, listener } = await rig()
       const peer = network.connect()
@@ -468,7 +468,7 @@ describe('streams', () => {
       for (let i = 0; i < count; i++) yield [Buffer.from(`key${i}`.padEnd(100, '.'))]
     }
 
-  test('list keys: batches, none empty, and the last says done', async () => {
+  test('list keys skips empty batches and ends with done', async () => {
     const { network } = await rig({
       listKeys: async function* () {
         yield []
@@ -481,7 +481,7 @@ describe('streams', () => {
     expect(peer.received.toString('hex')).toBe('00000005120a026b6400000003121001')
   })
 
-  test('list buckets: one answer, or a stream when asked', async () => {
+  test('list buckets returns one response, or a stream if requested', async () => {
     const { network } = await rig()
     const peer = network.connect()
     peer.send(encodeFrame('RpbListBucketsReq', {}))
@@ -495,7 +495,7 @@ describe('streams', () => {
     ])
   })
 
-  test('a list of buckets too large for one message is refused, and its source given back', async () => {
+  test('a bucket list too large for one message is rejected, and its iterator is closed', async () => {
     let isGivenBack = false
     const { network } = await rig({
       listBuckets: async function* () {
@@ -511,7 +511,7 @@ describe('streams', () => {
     expect([isGivenBack, peer.isEnded]).toEqual([true, false])
   })
 
-  test('a slow reader stops the source, and a fast one gets everything (1,000 batches)', async () => {
+  test('a slow reader applies backpressure and still receives all 1,000 batches', async () => {
     let produced = 0
     const { network } = await rig({
       listKeys: async function* () {
@@ -530,7 +530,7 @@ describe('streams', () => {
     expect(peer.frames).toHaveLength(1_001)
   })
 
-  test('a request in the middle of a stream is an error and the end, and the source is given back', async () => {
+  test('a request sent mid-stream gets an error and closes the connection and the iterator', async () => {
     let isGivenBack = false
     const { network } = await rig({
       listKeys: async function* () {
@@ -552,7 +552,7 @@ describe('streams', () => {
     expect([peer.isEnded, isGivenBack]).toEqual([true, true])
   })
 
-  test('a request that arrived together with the stream request is answered after it', async () => {
+  test('a request pipelined with a stream request is handled after the stream', async () => {
     const { network } = await rig({ listKeys: keys(3) })
     const peer = network.connect()
     const list = encodeFrame('RpbListKeysReq', { bucket: bytes('raw') })
@@ -561,7 +561,7 @@ describe('streams', () => {
     expect(peer.frames.map(({ code }) => code)).toEqual([18, 18, 18, 18, 2])
   })
 
-  test('an error in the middle of a stream is its last frame, and the connection goes on', async () => {
+  test('an error ends the stream but leaves the connection open', async () => {
     const { network } = await rig({
       listKeys: async function* () {
         yield [Buffer.from('a')]
@@ -576,7 +576,7 @@ describe('streams', () => {
     await ask(peer, 'RpbPingReq', {}, 'RpbPingResp')
   })
 
-  test('a peer that goes away gives the source back', async () => {
+  test('a client disconnect closes the iterator', async () => {
     let isGivenBack = false
     const { network, listener } = await rig({
       listKeys: async function* () {
@@ -595,7 +595,7 @@ describe('streams', () => {
     expect([isGivenBack, listener.connections]).toEqual([true, 0])
   })
 
-  test('a reader that takes nothing for too long is given up', async () => {
+  test('a client that stops reading is disconnected after a timeout', async () => {
     const { network, listener, runTimers } = await rig({ listKeys: keys(1_000) })
     const peer = network.connect(1_000)
     peer.send(encodeFrame('RpbListKeysReq', { bucket: bytes('raw') }))
@@ -627,7 +627,7 @@ describe('secondary indexes', () => {
     }
   }
 
-  test('an exact query answers keys, whatever is asked of terms', async () => {
+  test('an exact query returns only keys, even with return_terms', async () => {
     const { node, seen } = recording([['all', 'k5']])
     const { network } = await rig(node)
     const answer = await ask(
@@ -648,7 +648,7 @@ describe('secondary indexes', () => {
     expect(seen[0]?.match.kind).toBe('equals')
   })
 
-  test('a range with terms, streamed: results, then done (bytes as captured)', async () => {
+  test('a streamed range query with terms matches the captured frames', async () => {
     const { node } = recording([['2', 'k2']])
     const { network } = await rig(node)
     const peer = network.connect()
@@ -660,7 +660,7 @@ describe('secondary indexes', () => {
     ])
   })
 
-  test('a page carries its continuation: in the answer, or in the last frame of a stream', async () => {
+  test('the continuation is in the response, or in the last frame of a stream', async () => {
     const { node, seen } = recording([['1', 'k1']], 'g2gCYQJtAAAAAmsy')
     const { network } = await rig(node)
     const peer = network.connect()
@@ -697,7 +697,7 @@ describe('secondary indexes', () => {
     expect([answer.keys?.map(text), seen[0]?.returnTerms]).toEqual([['k1'], false])
   })
 
-  test('an answer too large for one message is refused, and its source given back', async () => {
+  test('a result too large for one message is rejected, and its iterator is closed', async () => {
     let isGivenBack = false
     const { network } = await rig({
       index: async function* () {
@@ -718,8 +718,8 @@ describe('secondary indexes', () => {
   })
 })
 
-describe('bounds', () => {
-  test('reading stops while a request is answered, and goes on after it', async () => {
+describe('resource limits', () => {
+  test('reading pauses while a request is in flight, then resumes', async () => {
     let release = (): void => undefined
     const gate = new Promise<void>((resolve) => (release = resolve))
     const { network, listener } = await rig({
@@ -741,7 +741,7 @@ describe('bounds', () => {
     expect(listener.heldBytes).toBe(0)
   })
 
-  test('one connection more than allowed is closed at once, and one less lets the next in', async () => {
+  test('connections beyond the limit are closed until a slot is free', async () => {
     const { network, listener, logged } = await rig()
     const peers = Array.from({ length: limits.pbConnectionsMax }, () => network.connect())
     expect(listener.connections).toBe(limits.pbConnectionsMax)
@@ -754,7 +754,7 @@ describe('bounds', () => {
     expect(next.isDestroyed).toBe(false)
   })
 
-  test('half-sent requests that fill the memory are refused, the largest first; small ones live on', async () => {
+  test('the largest partial request is rejected when the buffer limit is exceeded', async () => {
     const { network, listener } = await rig()
     const small = network.connect()
     small.send(Buffer.from('00000009090a', 'hex'))
@@ -772,7 +772,7 @@ describe('bounds', () => {
     expect(small.received.toString('hex')).toBe('000000010a')
   })
 
-  test('close answers the request under way, closes idle connections, and refuses new ones', async () => {
+  test('close finishes in-flight requests, closes idle connections and rejects new ones', async () => {
     let release = (): void => undefined
     const gate = new Promise<void>((resolve) => (release = resolve))
     const { network, listener } = await rig({

@@ -4,7 +4,7 @@ import { defaultTypeProps, newTypeProps } from '../../ring/bucket-props.ts'
 import { encodeBody } from '../../../../test/support/pb-messages.ts'
 
 describe('bucket properties on the wire', () => {
-  test('the defaults are written as a real Riak 3.2.3 wrote them (bucket raw, type sib)', () => {
+  test('defaults are encoded exactly as by Riak 3.2.3 (bucket raw, type sib)', () => {
     const hex = [defaultTypeProps, newTypeProps].map((props) =>
       encodeBody('RpbGetBucketResp', { props: encodeProps(props) }).toString('hex'),
     )
@@ -13,7 +13,7 @@ describe('bucket properties on the wire', () => {
     expect(hex).toEqual([`0a9101080310001800${middle}c00103e00100`, `0a8b01080310011800${middle}`])
   })
 
-  test('what is written is read again', () => {
+  test('properties round-trip', () => {
     const props = new Map(
       Object.entries({
         n_val: 2,
@@ -31,12 +31,12 @@ describe('bucket properties on the wire', () => {
     expect(decodeProps(encodeProps(props))).toEqual(props)
   })
 
-  test('a list of hooks counts only where the client says it has one', () => {
+  test('precommit hooks are decoded only if has_precommit is set', () => {
     expect(decodeProps({ precommit: [{ name: Buffer.from('x') }] }).size).toBe(0)
     expect([...decodeProps({ has_precommit: true })]).toEqual([['precommit', []]])
   })
 
-  test('nothing sent, nothing set; what the wire has no field for stays here', () => {
+  test('absent properties and those without a protocol field are omitted', () => {
     expect(decodeProps(undefined).size).toBe(0)
     expect(encodeProps(new Map([['node_confirms', 1]]))).toEqual({})
   })

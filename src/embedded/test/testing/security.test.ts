@@ -1,4 +1,4 @@
-/** Users, TLS and grants of a Riak in tests, as the official client and HTTPS meet them. */
+/** Authentication, TLS and grants of a test cluster, through the official client and HTTPS. */
 
 import { createRequire } from 'node:module'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -32,7 +32,7 @@ interface Official {
 }
 const official = createRequire(import.meta.url)('basho-riak-client') as Official
 
-/** Asks with the official client, on a connection of its own. @throws what the node says. */
+/** Sends one request with the official client on a new connection. Rejects with the node's error. */
 async function ask(
   auth: object,
   method: 'fetchValue' | 'storeValue',
@@ -56,12 +56,12 @@ async function ask(
 const ann = { user: 'ann', password: 'tea' }
 
 describe('the official client', () => {
-  test('signs in with a password, and may do everything', async () => {
+  test('authenticates with a password and has all permissions by default', async () => {
     await ask(ann, 'storeValue', 'x')
     expect(await ask(ann, 'fetchValue')).toMatchObject({ isNotFound: false })
   })
 
-  test('signs in with a certificate, and is refused what was not granted', async () => {
+  test('authenticates with a certificate and is limited to its grants', async () => {
     const till = { user: 'till', ...riak.certificate('till') }
     await ask(till, 'fetchValue')
     await expect(ask(till, 'storeValue', 'x')).rejects.toThrow(
@@ -70,7 +70,7 @@ describe('the official client', () => {
   })
 })
 
-test('a grant that is revoked counts at once, on every node', async () => {
+test('revoking a grant takes effect immediately on every node', async () => {
   const put = async ({ httpPort }: { readonly httpPort: number }): Promise<number> => {
     const authorization = `Basic ${Buffer.from('ann:tea').toString('base64')}`
     const headers = Object.entries({ authorization, 'content-type': 'text/plain' })
@@ -84,7 +84,7 @@ test('a grant that is revoked counts at once, on every node', async () => {
   await riak.admin('security', 'grant', 'riak_kv.put', 'on', 'any', 'to', 'ann')
 })
 
-test('a command that fails is told in its own words', async () => {
+test('a failed admin command rejects with its output', async () => {
   await expect(riak.admin('security', 'add-source', 'all', '10.0.0.0/8', 'pam')).rejects.toThrow(
     /An embedded node supports password, certificate and trust/,
   )

@@ -1,4 +1,4 @@
-/** `ringpost/riak`: what another program's tests rely on. */
+/** The public API of `ringpost/riak`. */
 
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -28,8 +28,8 @@ async function get(port: number, path: string): Promise<string | number> {
 
 const key = '/buckets/b/keys/k'
 
-describe('one node', () => {
-  test('answers over HTTP and Protocol Buffers, beside others, and has the type default alone', async () => {
+describe('startRiak with one node', () => {
+  test('serves HTTP and Protocol Buffers, is isolated from other instances, and has only the default type', async () => {
     const [one, other] = await Promise.all([start(), start()])
     expect(await put(one.httpPort, key, 'x')).toBe(204)
     expect([await get(one.httpPort, key), await get(other.httpPort, key)]).toEqual(['x', 404])
@@ -40,7 +40,7 @@ describe('one node', () => {
     socket.destroy()
   })
 
-  test('reset deletes what was stored; connections and bucket types stay', async () => {
+  test('reset deletes objects but keeps connections and bucket types', async () => {
     const riak = await start({ bucketTypes: { carts: { allow_mult: false } } })
     const inCarts = '/types/carts/buckets/b/keys/k'
     const socket = await pbConnect(riak.pbPort)
@@ -53,7 +53,7 @@ describe('one node', () => {
     socket.destroy()
   })
 
-  test('reset forgets the properties of a bucket, and keeps those of its type', async () => {
+  test('reset clears bucket properties but keeps bucket type properties', async () => {
     const riak = await start({ bucketTypes: { carts: { n_val: 2 } }, nodes: 2 })
     const shop = at(riak.httpPort, '/types/carts/buckets/shop/props')
     const count = async (): Promise<unknown> =>
@@ -65,7 +65,7 @@ describe('one node', () => {
     expect(await count()).toBe(2)
   })
 
-  test('a type for values that are written once answers without the value, also where it is asked for', async () => {
+  test('a put to a write_once type returns no body, even with returnbody', async () => {
     const riak = await start({ bucketTypes: { events: { write_once: true } } })
     const event = at(riak.httpPort, '/types/events/buckets/doors/keys/1')
     const headers = { 'content-type': 'text/plain' }
@@ -75,7 +75,7 @@ describe('one node', () => {
     expect(await (await fetch(event)).text()).toBe('opened')
   })
 
-  test('a body that claims to be an Erlang term is one, or is refused', async () => {
+  test('an application/x-erlang-binary body must be a valid Erlang term', async () => {
     const riak = await start()
     const send = async (...body: number[]): Promise<number> => {
       const headers = { 'content-type': 'application/x-erlang-binary' }
@@ -90,14 +90,14 @@ describe('one node', () => {
     expect(await stored()).toEqual([version, small, 7])
     expect(await send(7)).toBe(500)
     expect(await send(version, small)).toBe(500)
-    // A binary comes back as what is in it.
+    // A binary is returned without its framing.
     expect(await send(version, binary, 0, 0, 0, 2, 1, 2)).toBe(204)
     expect(await stored()).toEqual([1, 2])
-    // The bytes of a pid are not looked at.
+    // The contents of a pid are not validated.
     expect(await send(version, pid, 1)).toBe(204)
   })
 
-  test('JavaScript jobs are refused, as by Riak 3, unless they are asked for', async () => {
+  test('JavaScript jobs are rejected, as in Riak 3, unless enabled', async () => {
     const job = JSON.stringify({
       inputs: [['b', 'k']],
       query: [{ map: { language: 'javascript', source: 'function() { return [1] }' } }],
@@ -111,7 +111,7 @@ describe('one node', () => {
     expect(await run(await start({ javascript: true }))).toBe(200)
   })
 
-  test('with a folder, the next start finds what was stored', async () => {
+  test('data persists across restarts when a folder is set', async () => {
     const folder = await mkdtemp(join(tmpdir(), 'ringpost-riak-'))
     onTestFinished(() => rm(folder, { recursive: true }))
     const first = await startRiak({ folder, ringSize: 8 })
@@ -120,20 +120,20 @@ describe('one node', () => {
     expect(await get((await start({ folder })).httpPort, key)).toBe('x')
   })
 
-  test('an impossible bucket type is named, and nothing is left running', async () => {
+  test('startup fails with an error that names an invalid bucket type', async () => {
     const wrong = startRiak({ bucketTypes: { carts: { n_val: 'three' } } })
     await expect(wrong).rejects.toThrow(/bucket type carts.*n_val/)
   })
 })
 
-describe('three nodes', () => {
+describe('startRiak with three nodes', () => {
   let riak: Riak
   beforeAll(async () => {
     riak = await startRiak({ nodes: 3, ringSize: 8 })
   })
   afterAll(() => riak.stop())
 
-  test('a node that was killed is back with its disk and its ports', async () => {
+  test('a killed node restarts with the same data and ports', async () => {
     const [one, , three] = riak.nodes as [Riak['nodes'][0], Riak['nodes'][0], Riak['nodes'][0]]
     await put(one.httpPort, key, 'before')
     await three.kill()
@@ -143,7 +143,7 @@ describe('three nodes', () => {
     expect(await get(three.httpPort, key)).toBe('meanwhile')
   })
 
-  test('a slow node is late with what needs others, until it is healed; a node that is not there is an error', async () => {
+  test('lag delays replicated writes until healed, and unknown node numbers throw', async () => {
     const slow = riak.nodes[2]!
     const tookMs = async (): Promise<number> => {
       const began = performance.now()
@@ -158,7 +158,7 @@ describe('three nodes', () => {
     expect(() => riak.partition([1, 2], [4])).toThrow('there is no node 4')
   })
 
-  test('both sides of a partition write, and after it both texts are there', async () => {
+  test('writes on both sides of a partition become siblings after healing', async () => {
     const [one, , three] = riak.nodes as [Riak['nodes'][0], Riak['nodes'][0], Riak['nodes'][0]]
     const props = JSON.stringify({ props: { allow_mult: true } })
     const headers = { 'content-type': 'application/json' }
