@@ -33,7 +33,7 @@ async function fill(): Promise<void> {
 }
 
 /** Deletes one vnode's objects and index entries. */
-async function empty(disk: LabDisk, partition: number): Promise<void> {
+async function wipeVnode(disk: LabDisk, partition: number): Promise<void> {
   for (const kind of ['o', 'i'] as const) {
     for await (const [key] of disk.kept.scan(partitionRange(kind, partition))) {
       await disk.kept.write([{ kind: 'del', key }])
@@ -41,11 +41,11 @@ async function empty(disk: LabDisk, partition: number): Promise<void> {
   }
 }
 
-const partitionsOf = (n: number): readonly number[] =>
+const ownedPartitions = (n: number): readonly number[] =>
   [...cluster.ring().owners.keys()].filter((id) => cluster.ring().owners[id] === cluster.names[n])
 
 /** Waits until every node has completed this many more rounds of exchanges. */
-async function compared(times: number): Promise<void> {
+async function waitForExchanges(times: number): Promise<void> {
   const count = () =>
     cluster.running().map(({ node }) => {
       const counts = node.healing.entropyReport().map(({ repaired }) => repaired.exchanges)
@@ -54,12 +54,12 @@ async function compared(times: number): Promise<void> {
   const before = count()
   await vi.waitFor(() => {
     for (const [n, exchanges] of count().entries()) {
-      expect(exchanges).toBeGreaterThan((before[n] ?? 0) + times * exchangesOfARound)
+      expect(exchanges).toBeGreaterThan((before[n] ?? 0) + times * exchangesPerRound)
     }
   }, waitOptions)
 }
 /** Each of a node's 13 vnodes compares what it shares with its neighbours. */
-const exchangesOfARound = 50
+const exchangesPerRound = 50
 
 test('40 verify_aae: replicas converge after a missed write and after losing objects, hash trees or both', async () => {
   await cluster.close()
@@ -69,7 +69,7 @@ test('40 verify_aae: replicas converge after a missed write and after losing obj
   await vi.waitFor(async () => {
     expect(await cluster.replicas('once')).toHaveLength(3)
   }, waitOptions)
-  for (const partition of partitionsOf(1)) await empty(cluster.at(1).disk, partition)
+  for (const partition of ownedPartitions(1)) await wipeVnode(cluster.at(1).disk, partition)
   await cluster.kill(2)
   await cluster.start(2)
   await cluster.lose(3)
@@ -78,11 +78,11 @@ test('40 verify_aae: replicas converge after a missed write and after losing obj
 
 test('41 tictacaae_nodedown: anti-entropy does not write to fallbacks while a node is down', async () => {
   await fill()
-  await compared(1)
+  await waitForExchanges(1)
   await cluster.stop(2)
   const written = () => cluster.running().map(({ node }) => node.stats()['vnode_puts_total'])
   const before = written()
-  await compared(3)
+  await waitForExchanges(3)
   expect(written()).toEqual(before)
   await cluster.start(2)
   await expectInvariants(cluster, history)
@@ -93,7 +93,7 @@ test('42 partition_repair: two wiped vnodes are fully restored from their neighb
   await cluster.kill(2)
   const disk = new LabDisk(cluster.at(2).disk)
   const before = await disk.objects()
-  for (const partition of partitionsOf(2).slice(0, 2)) await empty(disk, partition)
+  for (const partition of ownedPartitions(2).slice(0, 2)) await wipeVnode(disk, partition)
   expect((await disk.objects()).length).toBeLessThan(before.length)
   await cluster.start(2, disk)
   await expectInvariants(cluster, history)

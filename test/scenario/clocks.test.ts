@@ -14,23 +14,23 @@ test('27 verify_vclock_prune: pruning bounds vector clocks and loses no acknowle
   const props = { small_vclock: limit, big_vclock: limit, young_vclock: 0, old_vclock: 1 }
   for (let seed = 1; seed <= 6; seed++) {
     const random = seededRandom(seed)
-    const draw = (count: number): number => random.uint32() % count
+    const randomInt = (count: number): number => random.uint32() % count
     const cluster = await SmallCluster.open({ nodes, props })
     const attempts: Attempt[] = []
     for (let round = 0; round < 60; round++) {
-      const away = nodes[draw(5)] ?? 'a'
-      if (draw(3) === 0) cluster.stop(away)
-      const by = cluster.preflist('k')[draw(3)]!.node
+      const downNode = nodes[randomInt(5)] ?? 'a'
+      if (randomInt(3) === 0) cluster.stop(downNode)
+      const by = cluster.preflist('k')[randomInt(3)]!.node
       const found = await cluster.get('k', { r: 2 })
-      const context = found.kind === 'found' && draw(4) > 0 ? found.object : undefined
+      const context = found.kind === 'found' && randomInt(4) > 0 ? found.object : undefined
       const value = `v${round}`
       const acknowledged = await cluster.put('k', value, context, { by, dw: 2 })
       attempts.push({ key: 'k', text: value, replaces: siblingTexts(context), acknowledged })
-      const counted = cluster.preflist('k').find(({ node }) => node === by)!
-      expect((await cluster.stored(counted, 'k'))?.vclock.length).toBeLessThanOrEqual(limit)
+      const coordinator = cluster.preflist('k').find(({ node }) => node === by)!
+      expect((await cluster.stored(coordinator, 'k'))?.vclock.length).toBeLessThanOrEqual(limit)
       cluster.clock.advance(5_000)
       await cluster.settle()
-      cluster.up(away)
+      cluster.up(downNode)
     }
     expectAccounted(`k, seed ${seed}`, attempts, (await cluster.converged('k'))?.values ?? [])
   }
@@ -41,7 +41,7 @@ test.each([
   ['one sibling per write without dotted version vectors', false, 40],
 ])(
   '28 sibling_explosion: interleaved writes from two clients produce %s',
-  async (_, dots, most) => {
+  async (_, dots, maxSiblings) => {
     const cluster = await SmallCluster.open({ nodes, props: { dvv_enabled: dots } })
     const [left, right] = cluster.preflist('k').map(({ node }) => node) as [string, string]
     const seen = new Map<string, Awaited<ReturnType<typeof cluster.put>>>()
@@ -54,7 +54,7 @@ test.each([
         siblings = Math.max(siblings, stored.values.length)
       }
     }
-    expect(siblings).toBe(most)
+    expect(siblings).toBe(maxSiblings)
     await cluster.converged('k')
   },
 )
@@ -68,12 +68,12 @@ describe('56 wall clocks jump independently by up to an hour', () => {
     cluster = await LabCluster.open()
     const history = new LabHistory(cluster)
     const random = seededRandom(56)
-    const draw = (count: number): number => random.uint32() % count
+    const randomInt = (count: number): number => random.uint32() % count
     for (let round = 0; round < 200; round++) {
-      const [n, key] = [draw(5), `key-${draw(10)}`]
-      cluster.clockSkewMs.set(cluster.names[draw(5)] ?? '', draw(2 * hourMs) - hourMs)
-      const seen = draw(4) === 0 ? undefined : await history.read(n, key)
-      if (seen?.vclock !== undefined && draw(8) === 0) await history.delete(n, key, seen)
+      const [n, key] = [randomInt(5), `key-${randomInt(10)}`]
+      cluster.clockSkewMs.set(cluster.names[randomInt(5)] ?? '', randomInt(2 * hourMs) - hourMs)
+      const seen = randomInt(4) === 0 ? undefined : await history.read(n, key)
+      if (seen?.vclock !== undefined && randomInt(8) === 0) await history.delete(n, key, seen)
       else await history.put(n, key, `v${round}`, seen)
     }
     await expectInvariants(cluster, history)

@@ -5,7 +5,7 @@ import { readCounterValue } from '../../src/embedded/datatype/data-values.ts'
 import { SmallCluster, siblingTexts, type SmallClusterOptions } from '../support/small-cluster.ts'
 
 /** Opens a cluster whose first coordinator stores writes but has its outgoing messages dropped. */
-async function silenced(options: SmallClusterOptions) {
+async function openWithMutedCoordinator(options: SmallClusterOptions) {
   const cluster = await SmallCluster.open({ nodes: ['a', 'b', 'c', 'd', 'e'], ...options })
   const preflist = cluster.preflist('k')
   const first = preflist[0]!
@@ -20,28 +20,28 @@ async function silenced(options: SmallClusterOptions) {
 }
 
 test('58 coordinator retry: a put moves to another coordinator after 3 s, and the value is stored once', async () => {
-  const { cluster, first, by, heal } = await silenced({})
+  const { cluster, first, by, heal } = await openWithMutedCoordinator({})
   const put = cluster.put('k', 'v', undefined, { by, dw: 2 })
   await cluster.settle()
   expect(siblingTexts(await cluster.stored(first, 'k'))).toEqual(['v'])
   cluster.clock.advance(3_000)
   const stored = await put
   heal()
-  const left = await cluster.converged('k')
-  expect(siblingTexts(left)).toEqual(['v'])
-  expect(left?.vclock.length, 'both coordinators are in the vector clock').toBeGreaterThan(
+  const converged = await cluster.converged('k')
+  expect(siblingTexts(converged)).toEqual(['v'])
+  expect(converged?.vclock.length, 'both coordinators are in the vector clock').toBeGreaterThan(
     stored.vclock.length,
   )
 })
 
 test('58 coordinator retry: a counter update times out instead of retrying, and is applied once', async () => {
-  const { cluster, by, heal } = await silenced({ props: { datatype: 'counter' } })
-  const counted = cluster.count('k', 1, { by, dw: 2, timeoutMs: 10_000 })
-  const told = expect(counted).rejects.toThrow('timeout')
+  const { cluster, by, heal } = await openWithMutedCoordinator({ props: { datatype: 'counter' } })
+  const update = cluster.count('k', 1, { by, dw: 2, timeoutMs: 10_000 })
+  const rejection = expect(update).rejects.toThrow('timeout')
   await cluster.settle()
   cluster.clock.advance(10_000)
-  await told
+  await rejection
   heal()
-  const left = await cluster.converged('k')
-  expect(readCounterValue(left?.values ?? [], 'counter')).toBe(1n)
+  const converged = await cluster.converged('k')
+  expect(readCounterValue(converged?.values ?? [], 'counter')).toBe(1n)
 })

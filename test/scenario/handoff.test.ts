@@ -27,7 +27,7 @@ async function hints(): Promise<readonly (StoredReplica & { readonly member: Lab
 }
 
 /** Writes every key while the fourth node is down. */
-async function writtenWithOneAway(): Promise<LabHistory> {
+async function writeWithOneNodeDown(): Promise<LabHistory> {
   cluster = await LabCluster.open({ nodes: 4 })
   const history = new LabHistory(cluster)
   await cluster.stop(3)
@@ -37,7 +37,7 @@ async function writtenWithOneAway(): Promise<LabHistory> {
 }
 
 test('12: hinted handoff completes after the fallback nodes are stopped or killed and restarted', async () => {
-  const history = await writtenWithOneAway()
+  const history = await writeWithOneNodeDown()
   const before = (await hints()).length
   await cluster.stop(0)
   await cluster.start(0)
@@ -57,9 +57,9 @@ describe('14: corrupt objects on the sending node', () => {
   }
 
   test('hinted handoff delivers the intact objects and leaves nothing to retry', async () => {
-    const history = await writtenWithOneAway()
-    const kept = await hints()
-    await Promise.all(kept.filter((_, n) => n % 5 === 0).map(damage))
+    const history = await writeWithOneNodeDown()
+    const hinted = await hints()
+    await Promise.all(hinted.filter((_, n) => n % 5 === 0).map(damage))
     await cluster.start(3)
     await expectInvariants(cluster, history)
   })

@@ -17,7 +17,7 @@ afterEach(async () => {
 })
 
 /** Waits until `count` nodes own partitions and no transfer is pending. */
-const owned = (count: number): Promise<void> =>
+const waitForOwners = (count: number): Promise<void> =>
   vi.waitFor(() => {
     expect(new Set(cluster.ring().owners).size).toBe(count)
     expect(cluster.running().flatMap(({ node }) => node.membership.transfers())).toEqual([])
@@ -27,7 +27,7 @@ test('11: killing the joining node and a sender during handoff loses no writes a
   cluster = await LabCluster.alone({ timers: { handoffConcurrency: 1 } })
   await cluster.join(0, 1, 2, 3)
   await cluster.makeType()
-  await owned(4)
+  await waitForOwners(4)
   const history = new LabHistory(cluster)
   isWriting = true
   const client = async (n: number): Promise<void> => {
@@ -36,9 +36,10 @@ test('11: killing the joining node and a sender during handoff loses no writes a
       await pause(10)
       const key = keys[(n + 3 * round) % keys.length] ?? ''
       // A request involving a dead node times out, and its write may or may not be applied.
-      const soon = { timeoutMs: 2_000 }
-      const seen = await history.read(n, key, soon).catch(() => undefined)
-      if (seen) await history.put(n, key, `${n} ${round}`, seen, soon).catch(() => undefined)
+      const shortTimeout = { timeoutMs: 2_000 }
+      const seen = await history.read(n, key, shortTimeout).catch(() => undefined)
+      if (seen)
+        await history.put(n, key, `${n} ${round}`, seen, shortTimeout).catch(() => undefined)
     }
   }
   const clients = Promise.all([0, 2].map(client))
@@ -55,7 +56,7 @@ test('11: killing the joining node and a sender during handoff loses no writes a
   await cluster.start(4)
   isWriting = false
   await clients
-  await owned(5)
+  await waitForOwners(5)
   await expectInvariants(cluster, history)
   for (const key of keys) {
     const { texts } = await history.read(4, key, { r: 'all' })

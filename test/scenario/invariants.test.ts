@@ -10,32 +10,33 @@ import { bytes } from '../support/open-embedded.ts'
 
 const at = { ...labBucket, key: bytes('k') }
 const never = 600_000
-const soon = { timeout: 200, interval: 50 }
+const shortWait = { timeout: 200, interval: 50 }
 
 let cluster: LabCluster
 let history: LabHistory
-let home: readonly { readonly partition: number; readonly node: string }[]
+let primaries: readonly { readonly partition: number; readonly node: string }[]
 beforeEach(async () => {
   cluster = await LabCluster.open({ timers: { exchangeTickMs: never, handoffTickMs: never } })
   history = new LabHistory(cluster)
   await history.put(0, 'k', 'v', undefined, { dw: 'all' })
-  home = cluster.at(0).node.preflist(labBucket, at.key)
+  primaries = cluster.at(0).node.preflist(labBucket, at.key)
 })
 afterEach(() => cluster.close())
 
-const diskOf = (name: string | undefined) => cluster.at(cluster.names.indexOf(name ?? '')).disk.kept
+const getDisk = (name: string | undefined) =>
+  cluster.at(cluster.names.indexOf(name ?? '')).disk.kept
 
 test('the invariant checker detects a missing replica and a misplaced one', async () => {
-  const [first] = home
+  const [first] = primaries
   const key = objectKey(first?.partition ?? 0, at)
-  const value = await diskOf(first?.node).get(key)
+  const value = await getDisk(first?.node).get(key)
   if (value === undefined) throw new Error('expected a stored replica')
-  await diskOf(first?.node).write([{ kind: 'del', key }])
-  await expect(expectInvariants(cluster, history, soon)).rejects.toThrow('to deeply equal')
-  const stranger = cluster.names.find((name) => home.every(({ node }) => node !== name))
-  await diskOf(first?.node).write([{ kind: 'put', key, value }])
-  await diskOf(stranger).write([{ kind: 'put', key, value }])
-  await expect(expectInvariants(cluster, history, soon)).rejects.toThrow('to deeply equal')
+  await getDisk(first?.node).write([{ kind: 'del', key }])
+  await expect(expectInvariants(cluster, history, shortWait)).rejects.toThrow('to deeply equal')
+  const nonOwner = cluster.names.find((name) => primaries.every(({ node }) => node !== name))
+  await getDisk(first?.node).write([{ kind: 'put', key, value }])
+  await getDisk(nonOwner).write([{ kind: 'put', key, value }])
+  await expect(expectInvariants(cluster, history, shortWait)).rejects.toThrow('to deeply equal')
 })
 
 test('the invariant checker detects a lost acknowledged value and a value that no client wrote', async () => {
@@ -50,7 +51,7 @@ test('the invariant checker detects a lost acknowledged value and a value that n
 
 test('the invariant checker detects an orphaned index entry', async () => {
   const entry = { field: bytes('f_bin'), term: bytes('x') }
-  const key = indexKey(home[0]?.partition ?? 0, at, entry)
-  await diskOf(home[0]?.node).write([{ kind: 'put', key, value: bytes('') }])
+  const key = indexKey(primaries[0]?.partition ?? 0, at, entry)
+  await getDisk(primaries[0]?.node).write([{ kind: 'put', key, value: bytes('') }])
   await expect(expectInvariants(cluster, history)).rejects.toThrow('index entries')
 })

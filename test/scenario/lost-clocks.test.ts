@@ -50,9 +50,9 @@ test('22 kv679_dataloss_fb2: the last write survives a wiped primary and fallbac
 /** Records a client's writes for the final check. */
 function writer(cluster: SmallCluster) {
   const attempts: Attempt[] = []
-  const put = async (text: string, by: string, over?: RiakObject): Promise<RiakObject> => {
-    const acknowledged = await cluster.put('k', text, over, { by, dw: 2 })
-    attempts.push({ key: 'k', text, replaces: siblingTexts(over), acknowledged })
+  const put = async (text: string, by: string, context?: RiakObject): Promise<RiakObject> => {
+    const acknowledged = await cluster.put('k', text, context, { by, dw: 2 })
+    attempts.push({ key: 'k', text, replaces: siblingTexts(context), acknowledged })
     await cluster.settle()
     return acknowledged
   }
@@ -77,9 +77,9 @@ test.each([
       await cluster.wipe(by, forget)
     }
     await put('last', by)
-    const left = await cluster.converged('k')
-    expect(siblingTexts(left).toSorted()).toEqual([...written, 'last'].toSorted())
-    expectAccounted('k', attempts, left?.values ?? [])
+    const converged = await cluster.converged('k')
+    expect(siblingTexts(converged).toSorted()).toEqual([...written, 'last'].toSorted())
+    expectAccounted('k', attempts, converged?.values ?? [])
   },
 )
 
@@ -98,8 +98,8 @@ test.each([
     const fallbacks = cluster.preflist('k').map(({ node }) => node)
     expect(new Set([...primaries, ...fallbacks]).size).toBe(6)
     // The first write uses the context from before the outage, and the second uses the current one.
-    const kept = await put('on fallbacks', fallbacks[0]!, first)
-    await put('again', fallbacks[0]!, kept)
+    const onFallbacks = await put('on fallbacks', fallbacks[0]!, first)
+    await put('again', fallbacks[0]!, onFallbacks)
     for (const node of fallbacks) cluster.crash(node)
     for (const node of primaries) await cluster.restart(node)
     await put('beside', primaries[0]!)
@@ -111,8 +111,8 @@ test.each([
       await cluster.restart(node)
       if (areLost) await cluster.wipe(node, true)
     }
-    const left = await cluster.converged('k')
-    expect(siblingTexts(left)).toEqual(areLost ? ['after'] : ['after', 'again'])
-    if (!areLost) expectAccounted('k', attempts, left?.values ?? [])
+    const converged = await cluster.converged('k')
+    expect(siblingTexts(converged)).toEqual(areLost ? ['after'] : ['after', 'again'])
+    if (!areLost) expectAccounted('k', attempts, converged?.values ?? [])
   },
 )

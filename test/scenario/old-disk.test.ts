@@ -28,13 +28,13 @@ afterEach(async () => {
 })
 
 /** A blog on a cluster, with a shared clock that the test advances. */
-class World {
+class Fixture {
   readonly cluster: LabCluster
   readonly log = recordingLog()
   blog!: Blog
   riak!: RiakKv
   #aheadMs = 0
-  #wrongMs = 0
+  #skewMs = 0
   readonly #listeners: PbListener[] = []
   readonly #clock: Clock
 
@@ -43,13 +43,13 @@ class World {
     const system = systemClock()
     this.#clock = {
       ...system,
-      nowMs: () => system.nowMs() + this.#aheadMs + this.#wrongMs,
+      nowMs: () => system.nowMs() + this.#aheadMs + this.#skewMs,
       monotonicMs: () => system.monotonicMs() + this.#aheadMs,
     }
   }
 
   /** @param members - how many nodes join. The rest run standalone. */
-  static async open(nodes: number, members = nodes): Promise<World> {
+  static async open(nodes: number, members = nodes): Promise<Fixture> {
     // Anti-entropy would repair the disk before the problem is detected.
     const timers = { exchangeTickMs: 3_600_000 }
     const cluster = await LabCluster.alone({ nodes, timers })
@@ -59,18 +59,22 @@ class World {
       () => ensureBucketTypes(cluster.at(0).node.bucketTypes, blogTenant.bucketTypes),
       waitOptions,
     )
-    const world = new World(cluster)
-    for (let n = 0; n < members; n++) await world.#listen(n, 0)
+    const fixture = new Fixture(cluster)
+    for (let n = 0; n < members; n++) await fixture.#listen(n, 0)
     const riak = await connectRiak({
-      nodes: world.#listeners.map(({ port }) => `${host}:${port}`),
+      nodes: fixture.#listeners.map(({ port }) => `${host}:${port}`),
       clock: systemClock(),
       random: seededRandom(1),
-      log: world.log,
+      log: fixture.log,
     })
     closers.push(() => riak.stop())
-    world.riak = riak
-    world.blog = await blogOn(riak, { clock: world.#clock, log: world.log, isSingleNode: false })
-    return world
+    fixture.riak = riak
+    fixture.blog = await blogOn(riak, {
+      clock: fixture.#clock,
+      log: fixture.log,
+      isSingleNode: false,
+    })
+    return fixture
   }
 
   /** Creates the post that each ten-minute round writes. */
@@ -94,23 +98,23 @@ class World {
   }
 
   /** Skews all wall clocks. Monotonic time is unaffected. */
-  setClocks(wrongMs: number): void {
-    this.#wrongMs = wrongMs
+  setClocks(skewMs: number): void {
+    this.#skewMs = skewMs
     for (const name of this.cluster.names) {
-      this.cluster.clockSkewMs.set(name, this.#aheadMs + wrongMs)
+      this.cluster.clockSkewMs.set(name, this.#aheadMs + skewMs)
     }
   }
 
   /** Advances ten minutes per round. @returns the nodes reported as incomplete. */
   async pass(rounds: number): Promise<readonly string[]> {
-    const named: string[] = []
+    const reported: string[] = []
     for (let round = 0; round < rounds; round++) {
       this.#aheadMs += roundMs
-      this.setClocks(this.#wrongMs)
+      this.setClocks(this.#skewMs)
       await this.#write()
-      named.push(...(await this.poll()))
+      reported.push(...(await this.poll()))
     }
-    return named
+    return reported
   }
 
   /** Restarts the nodes with anti-entropy enabled. */
@@ -135,7 +139,7 @@ class World {
   }
 }
 
-async function copyOf(disk: LabDisk): Promise<LabDisk> {
+async function cloneDisk(disk: LabDisk): Promise<LabDisk> {
   const copy = new LabDisk()
   for await (const [key, value] of disk.scan({ gte: Buffer.alloc(0), lt: Buffer.alloc(9, 0xff) })) {
     await copy.kept.write([{ kind: 'put', key, value }])
@@ -145,8 +149,8 @@ async function copyOf(disk: LabDisk): Promise<LabDisk> {
 
 describe('stale disk detection', () => {
   test('reports a restored node until it is repaired, and no write is rejected or lost', async () => {
-    const world = await World.open(3)
-    const { blog, cluster } = world
+    const fixture = await Fixture.open(3)
+    const { blog, cluster } = fixture
     const texts = new Map<string, string>()
     const write = async (count: number): Promise<void> => {
       for (let n = 0; n < count; n++) {
@@ -159,65 +163,65 @@ describe('stale disk detection', () => {
         texts.set(id, body)
       }
     }
-    await world.pass(2)
+    await fixture.pass(2)
     await write(10)
     let backup = new LabDisk()
-    await world.restart(1, undefined, async () => {
-      backup = await copyOf(cluster.at(1).disk)
+    await fixture.restart(1, undefined, async () => {
+      backup = await cloneDisk(cluster.at(1).disk)
     })
     await write(10)
-    expect(await world.pass(10)).toEqual([])
+    expect(await fixture.pass(10)).toEqual([])
 
-    await world.restart(1, backup)
-    expect(await world.pass(1)).toEqual(['b@lab'])
-    expect(world.log.lines).toContainEqual({
+    await fixture.restart(1, backup)
+    expect(await fixture.pass(1)).toEqual(['b@lab'])
+    expect(fixture.log.lines).toContainEqual({
       level: 'warn',
       event: 'Riak nodes have lost data',
       fields: { nodes: ['b@lab'] },
     })
     await write(10)
     for (const [id, body] of texts) expect((await blog.posts.read(id))?.body).toBe(body)
-    expect(await world.pass(3)).toEqual(['b@lab', 'b@lab', 'b@lab'])
+    expect(await fixture.pass(3)).toEqual(['b@lab', 'b@lab', 'b@lab'])
 
-    await world.heal()
+    await fixture.heal()
     await vi.waitFor(async () => {
-      expect(await world.pass(1)).toEqual([])
+      expect(await fixture.pass(1)).toEqual([])
     }, waitOptions)
-    expect(world.log.lines.at(-1)?.event).toBe('all Riak nodes have recovered their data')
+    expect(fixture.log.lines.at(-1)?.event).toBe('all Riak nodes have recovered their data')
   })
 
   test('ignores an older watermark that wins because the clocks were set back', async () => {
-    const world = await World.open(3)
-    expect(await world.pass(10)).toEqual([])
+    const fixture = await Fixture.open(3)
+    expect(await fixture.pass(10)).toEqual([])
     const at = { type: 'default', bucket: '~disk-marks', key: 'blog/0' }
-    await world.riak.put(at, { value: Buffer.from('1'), contentType: 'text/plain' }, { w: 3 })
-    world.setClocks(-24 * 3_600_000)
-    expect(await world.pass(2)).toEqual([])
+    await fixture.riak.put(at, { value: Buffer.from('1'), contentType: 'text/plain' }, { w: 3 })
+    fixture.setClocks(-24 * 3_600_000)
+    expect(await fixture.pass(2)).toEqual([])
   })
 
   test('has no false positives after a kill, long downtime, join, leave or clock jump', async () => {
-    const world = await World.open(4, 3)
-    const { cluster } = world
-    expect(await world.pass(10)).toEqual([])
+    const fixture = await Fixture.open(4, 3)
+    const { cluster } = fixture
+    expect(await fixture.pass(10)).toEqual([])
     await cluster.kill(2)
-    expect(await world.pass(10)).toEqual([])
+    expect(await fixture.pass(10)).toEqual([])
     await cluster.start(2)
-    expect(await world.pass(1)).toEqual([])
+    expect(await fixture.pass(1)).toEqual([])
 
     await cluster.join(0, 3)
-    expect(await world.pass(10)).toEqual([])
+    expect(await fixture.pass(10)).toEqual([])
     const change = { op: 'stage', node: cluster.names[2]!, change: { kind: 'leave' } } as const
     await cluster.at(0).node.membership.callClaimant(change)
     await cluster.commit(0)
     await vi.waitFor(() => expect(cluster.removed).toEqual([cluster.names[2]]), waitOptions)
     // A node's process exits after it leaves.
-    await world.stop(2)
-    expect(await world.pass(10)).toEqual([])
+    await fixture.stop(2)
+    expect(await fixture.pass(10)).toEqual([])
 
-    world.setClocks(-400 * 24 * 3_600_000)
-    expect(await world.pass(10)).toEqual([])
-    world.setClocks(400 * 24 * 3_600_000)
-    expect(await world.pass(10)).toEqual([])
-    expect(world.log.lines.map(({ event }) => event)).not.toContain('Riak nodes have lost data')
+    fixture.setClocks(-400 * 24 * 3_600_000)
+    expect(await fixture.pass(10)).toEqual([])
+    fixture.setClocks(400 * 24 * 3_600_000)
+    expect(await fixture.pass(10)).toEqual([])
+    expect(fixture.log.lines.map(({ event }) => event)).not.toContain('Riak nodes have lost data')
   })
 })

@@ -12,9 +12,9 @@ test.each([0, 1, 2])(
     const empty = cluster.preflist('k')[fresh]!
     await cluster.put('k', 'v', undefined, { dw: 3 })
     await cluster.wipe(empty.node)
-    const late: (() => void)[] = []
+    const delayed: (() => void)[] = []
     cluster.carry = ({ from, kind }, deliver) => {
-      if (kind === 'answer' && from !== empty.node) late.push(deliver)
+      if (kind === 'answer' && from !== empty.node) delayed.push(deliver)
       else deliver()
     }
     // Read through a node without a local replica, which would always respond first.
@@ -22,7 +22,7 @@ test.each([0, 1, 2])(
     const read = async (notFoundOk: boolean): Promise<readonly string[]> => {
       const reading = cluster.get('k', { by, r: 1, notFoundOk })
       await cluster.settle()
-      for (const deliver of late.splice(0)) deliver()
+      for (const deliver of delayed.splice(0)) deliver()
       const found = await reading
       await cluster.settle()
       return found.kind === 'found' ? siblingTexts(found.object) : [found.kind]
@@ -46,11 +46,11 @@ test.each([
   ['is stale', 2],
 ])(
   '19 read repair: one read repairs a replica that %s (%i), and later reads write nothing',
-  async (fault, which) => {
+  async (fault, replicaIndex) => {
     const cluster = await SmallCluster.open({ nodes })
-    const home = cluster.preflist('k')
-    const faulty = home[which]!
-    const by = home[(which + 1) % 3]!.node
+    const primaries = cluster.preflist('k')
+    const faulty = primaries[replicaIndex]!
+    const by = primaries[(replicaIndex + 1) % 3]!.node
     const first = await cluster.put('k', 'yesterday', undefined, { by, dw: 3 })
     if (fault === 'was lost') {
       await cluster.put('k', 'today', first, { by, dw: 3 })
@@ -64,7 +64,7 @@ test.each([
     }
     await cluster.get('k', { by, r: 1 })
     await cluster.settle()
-    const held = await Promise.all(home.map((vnode) => cluster.bytes(vnode, 'k')))
+    const held = await Promise.all(primaries.map((vnode) => cluster.bytes(vnode, 'k')))
     expect(held).toEqual([held[0], held[0], held[0]])
     expect(siblingTexts(await cluster.stored(faulty, 'k'))).toEqual(['today'])
     expect(cluster.repaired).toBe(1)

@@ -59,9 +59,9 @@ describe('13: requests before vnodes are up', () => {
 })
 
 /** Returns node indexes: the key's primaries in ring order, then the rest. */
-function placesOf(key: string): readonly number[] {
-  const home = cluster.at(0).node.preflist(labBucket, bytes(key))
-  const primaries = home.map(({ node }) => cluster.names.indexOf(node))
+function nodesByPreference(key: string): readonly number[] {
+  const preferred = cluster.at(0).node.preflist(labBucket, bytes(key))
+  const primaries = preferred.map(({ node }) => cluster.names.indexOf(node))
   return [...primaries, ...cluster.names.keys()].filter((n, at, all) => all.indexOf(n) === at)
 }
 
@@ -75,23 +75,23 @@ const outcome = (request: Promise<unknown>): Promise<string> =>
 describe('15: PR, PW, R and W while primaries stop and come back (N=3, 5 nodes)', () => {
   test("errors report the number of available primaries, and a bucket type's PR and PW apply", async () => {
     await open()
-    const [first = 0, second = 0, third = 0, asked = 0] = placesOf('k')
-    const { node } = cluster.at(asked)
-    await history.put(asked, 'k', 'before', undefined, { dw: 'all' })
+    const [first = 0, second = 0, third = 0, entryNode = 0] = nodesByPreference('k')
+    const { node } = cluster.at(entryNode)
+    await history.put(entryNode, 'k', 'before', undefined, { dw: 'all' })
     const tryAll = async (up: number): Promise<void> => {
-      for (const wanted of [1, 2, 3]) {
-        const isMet = wanted <= up
-        const read = await outcome(history.read(asked, 'k', { pr: wanted }))
-        expect(read).toBe(isMet ? 'done' : `{pr_val_unsatisfied,${wanted},${up}}`)
-        const seen = await history.read(asked, 'k')
-        const value = `${up}-${wanted}`
-        const written = await outcome(history.put(asked, 'k', value, seen, { pw: wanted }))
-        expect(written).toBe(isMet ? 'done' : `{pw_val_unsatisfied,${wanted},${up}}`)
+      for (const required of [1, 2, 3]) {
+        const isMet = required <= up
+        const read = await outcome(history.read(entryNode, 'k', { pr: required }))
+        expect(read).toBe(isMet ? 'done' : `{pr_val_unsatisfied,${required},${up}}`)
+        const seen = await history.read(entryNode, 'k')
+        const value = `${up}-${required}`
+        const written = await outcome(history.put(entryNode, 'k', value, seen, { pw: required }))
+        expect(written).toBe(isMet ? 'done' : `{pw_val_unsatisfied,${required},${up}}`)
         // Fallbacks count towards R and W.
-        expect(await outcome(history.read(asked, 'k', { r: 'all' }))).toBe('done')
-        const seenByAll = await history.read(asked, 'k')
+        expect(await outcome(history.read(entryNode, 'k', { r: 'all' }))).toBe('done')
+        const seenByAll = await history.read(entryNode, 'k')
         const all = { w: 'all', dw: 'all' } as const
-        await history.put(asked, 'k', `${value}-all`, seenByAll, all)
+        await history.put(entryNode, 'k', `${value}-all`, seenByAll, all)
       }
     }
     await tryAll(3)
@@ -106,10 +106,10 @@ describe('15: PR, PW, R and W while primaries stop and come back (N=3, 5 nodes)'
         ['pw', 'quorum'],
       ]),
     )
-    expect(await outcome(history.read(asked, 'k'))).toBe('{pr_val_unsatisfied,2,0}')
-    expect(await outcome(history.put(asked, 'k', 'never'))).toBe('{pw_val_unsatisfied,2,0}')
+    expect(await outcome(history.read(entryNode, 'k'))).toBe('{pr_val_unsatisfied,2,0}')
+    expect(await outcome(history.put(entryNode, 'k', 'never'))).toBe('{pw_val_unsatisfied,2,0}')
     for (const n of [first, second, third]) await cluster.start(n)
-    expect(await outcome(history.read(asked, 'k'))).toBe('done')
+    expect(await outcome(history.read(entryNode, 'k'))).toBe('done')
     await node.buckets.setTypeProps(
       labBucket.type,
       new Map([
@@ -124,15 +124,15 @@ describe('15: PR, PW, R and W while primaries stop and come back (N=3, 5 nodes)'
 describe('16: PW against node_confirms, with two of three primaries down', () => {
   test('PW=2 is rejected without storing, fallbacks satisfy node_confirms=2, and node_confirms=4 exceeds N', async () => {
     await open()
-    const [first = 0, second = 0, , asked = 0] = placesOf('k')
+    const [first = 0, second = 0, , entryNode = 0] = nodesByPreference('k')
     await cluster.stop(first)
     await cluster.stop(second)
     const put = (value: string, options: { pw?: number; nodeConfirms?: number }) =>
-      outcome(history.put(asked, 'k', value, undefined, options))
+      outcome(history.put(entryNode, 'k', value, undefined, options))
     expect(await put('refused', { pw: 2 })).toBe('{pw_val_unsatisfied,2,1}')
     expect(await put('confirmed', { nodeConfirms: 2 })).toBe('done')
     expect(await put('too many', { nodeConfirms: 4 })).toBe('{n_val_violation,3}')
-    expect((await history.read(asked, 'k')).texts).toEqual(['confirmed'])
+    expect((await history.read(entryNode, 'k')).texts).toEqual(['confirmed'])
     await cluster.start(first)
     await cluster.start(second)
     await expectInvariants(cluster, history)
@@ -145,11 +145,11 @@ describe('17: nodes stop one by one until one is left (N=3, 5 nodes)', () => {
     for (const [n, key] of keys.entries()) {
       await history.put(n % 5, key, 'v', undefined, { dw: 'all' })
     }
-    const homes = new Map(keys.map((key) => [key, placesOf(key).slice(0, 3)]))
+    const primariesByKey = new Map(keys.map((key) => [key, nodesByPreference(key).slice(0, 3)]))
     for (const stopped of [1, 2, 3, 4]) {
       await cluster.stop(stopped)
-      for (const [n, [key, home]] of [...homes].entries()) {
-        const up = home.filter((place) => place === 0 || place > stopped).length
+      for (const [n, [key, preferred]] of [...primariesByKey].entries()) {
+        const up = preferred.filter((nodeIndex) => nodeIndex === 0 || nodeIndex > stopped).length
         const r = (n % 3) + 1
         const read = await outcome(history.read(0, key, { r, sloppyQuorum: false }))
         expect(read).toBe(up >= r ? 'done' : `{insufficient_vnodes,${up},need,${r}}`)

@@ -16,19 +16,19 @@ import { SmallCluster, siblingTexts } from '../support/small-cluster.ts'
  * @param at - the number of the disk write at which the first primary loses power.
  * @returns whether that write was reached.
  */
-async function lifeOfAKey(at: number, cut: 'before' | 'after'): Promise<boolean> {
+async function runKeyLifecycle(at: number, crashPoint: 'before' | 'after'): Promise<boolean> {
   const cluster = await SmallCluster.open({ nodes: ['a', 'b', 'c', 'd', 'e'] })
   const [first, second] = cluster.preflist('k').map(({ node }) => node) as [string, string]
-  cluster.disk(first).crashAt(at, cut, () => cluster.stop(first))
+  cluster.disk(first).crashAt(at, crashPoint, () => cluster.stop(first))
   const attempts: Attempt[] = []
   const write = async (by: string, value: string | undefined, isBlind = false): Promise<void> => {
-    const asked = cluster.isDown(by) ? second : by
-    const found = await cluster.answered(cluster.get('k', { by: asked }))
+    const entryNode = cluster.isDown(by) ? second : by
+    const found = await cluster.answered(cluster.get('k', { by: entryNode }))
     const context = found?.kind === 'notfound' || isBlind ? undefined : found?.object
     const replaces = siblingTexts(context)
     const attempt: Attempt = { key: 'k', text: value, replaces, acknowledged: undefined }
     attempts.push(attempt)
-    const put = cluster.put('k', value, context, { by: asked, timeoutMs: 10_000 })
+    const put = cluster.put('k', value, context, { by: entryNode, timeoutMs: 10_000 })
     attempt.acknowledged = await cluster.answered(put)
   }
   await write(first, 'one')
@@ -41,17 +41,17 @@ async function lifeOfAKey(at: number, cut: 'before' | 'after'): Promise<boolean>
   await write(first, 'five')
   if (!cluster.isDown(first)) return false
   await cluster.restart(first)
-  const left = await cluster.converged('k')
-  const live = left?.values.filter(({ isTombstone }) => !isTombstone) ?? []
-  expectAccounted(`k, cut ${cut} write ${at}`, attempts, live)
+  const converged = await cluster.converged('k')
+  const live = converged?.values.filter(({ isTombstone }) => !isTombstone) ?? []
+  expectAccounted(`k, cut ${crashPoint} write ${at}`, attempts, live)
   return true
 }
 
 test.each(['before', 'after'] as const)(
   '54 no acknowledged write is lost when a coordinator loses power just %s any disk write',
-  async (cut) => {
+  async (crashPoint) => {
     let writes = 0
-    while (await lifeOfAKey(writes + 1, cut)) writes++
+    while (await runKeyLifecycle(writes + 1, crashPoint)) writes++
     expect(writes).toBeGreaterThan(5)
   },
 )
@@ -62,20 +62,20 @@ test('60 rolling restart: five nodes stop and start in turn under load: no read 
     const history = new LabHistory(cluster)
     let isOver = false
     let requests = 0
-    let away: number | undefined
+    let downNode: number | undefined
     const client = async (home: number): Promise<void> => {
       // Fail over to the next node, as client libraries do.
-      const near = (): number => (home === away ? (home + 1) % 5 : home)
+      const pickNode = (): number => (home === downNode ? (home + 1) % 5 : home)
       for (let round = 0; !isOver; round++) {
         const key = `${home}-${round % 10}`
-        const seen = await history.read(near(), key, { r: 'quorum' })
-        await history.put(near(), key, `v${round}`, seen, { w: 'quorum' })
+        const seen = await history.read(pickNode(), key, { r: 'quorum' })
+        await history.put(pickNode(), key, `v${round}`, seen, { w: 'quorum' })
         requests += 2
       }
     }
     const clients = Promise.all([0, 1, 2, 3, 4].map(client))
     for (const n of cluster.names.keys()) {
-      away = n
+      downNode = n
       await cluster.stop(n)
       const before = requests
       await expect.poll(() => requests, { timeout: 20_000 }).toBeGreaterThan(before + 50)

@@ -67,10 +67,10 @@ describe('25 verify_delete_onreplace, deletewithfailure (delete mode keep, N=3)'
 })
 
 describe('57 reap against a slow node', () => {
-  const absences = [1_000, 2_000, 5_000, 60_000, 3_600_000]
+  const downtimes = [1_000, 2_000, 5_000, 60_000, 3_600_000]
 
   /** Whether a deleted key is resurrected by a fallback that was down during the delete. */
-  async function isBack(deleteMode: 'keep' | number, absentMs: number): Promise<boolean> {
+  async function isResurrected(deleteMode: 'keep' | number, downtimeMs: number): Promise<boolean> {
     const cluster = await SmallCluster.open({ nodes, deleteMode })
     const late = cluster.preflist('k')[2]!.node
     cluster.stop(late)
@@ -83,23 +83,24 @@ describe('57 reap against a slow node', () => {
     await cluster.put('k', undefined, stored, { dw: 3 })
     await cluster.get('k', { r: 3 })
     await cluster.settle()
-    cluster.clock.advance(absentMs)
+    cluster.clock.advance(downtimeMs)
     await cluster.settle()
-    const left = await cluster.converged('k')
-    return siblingTexts(left).includes('v')
+    const converged = await cluster.converged('k')
+    return siblingTexts(converged).includes('v')
   }
 
-  const comeBack = async (deleteMode: 'keep' | number): Promise<readonly number[]> => {
-    const back = []
-    for (const absentMs of absences) if (await isBack(deleteMode, absentMs)) back.push(absentMs)
-    return back
+  const findResurrections = async (deleteMode: 'keep' | number): Promise<readonly number[]> => {
+    const resurrections = []
+    for (const downtimeMs of downtimes)
+      if (await isResurrected(deleteMode, downtimeMs)) resurrections.push(downtimeMs)
+    return resurrections
   }
 
   test('delete mode keep never resurrects a key, regardless of downtime', async () => {
-    expect(await comeBack('keep')).toEqual([])
+    expect(await findResurrections('keep')).toEqual([])
   })
 
   test("Riak's default delete mode of 3 s resurrects keys if a fallback is down for longer", async () => {
-    expect(await comeBack(3_000)).toEqual([5_000, 60_000, 3_600_000])
+    expect(await findResurrections(3_000)).toEqual([5_000, 60_000, 3_600_000])
   })
 })

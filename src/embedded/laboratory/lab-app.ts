@@ -75,7 +75,7 @@ export type LabOperation = (typeof labOperations)[number]
 
 /** Inspects and controls the cluster. */
 export interface LabNodes {
-  look(): Promise<LabView>
+  inspect(): Promise<LabView>
   /** @param nodes - one node, or one side of the partition for `cut`. @returns a status message. */
   act(operation: LabOperation, nodes: readonly string[]): Promise<string>
 }
@@ -154,7 +154,7 @@ export function createLab(
     }
     switch (`${method} ${url.pathname}`) {
       case 'GET /state':
-        return json(await nodes.look())
+        return json(await nodes.inspect())
       case 'GET /text':
         return json(await texts.read(url.searchParams.get('node') ?? ''))
       case 'POST /text': {

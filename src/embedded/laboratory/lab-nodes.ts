@@ -52,7 +52,7 @@ export function createLabNodes(
       })
   }
   return {
-    look: async () => {
+    inspect: async () => {
       const nodes = await inspectNodes(environment.dataFolder)
       const view = buildView(nodes, await fetchReplicas(environment.dataFolder, nodes, texts.at))
       mergeLater(view)

@@ -53,7 +53,7 @@ const field = (number: number): number => 0xa0 + number
 
 export function createAuthority(random: Random, nowMs: number): Authority {
   const authority = newKeys()
-  const keyId = createHash('sha1').update(spkiOf(authority.publicKey)).digest()
+  const keyId = createHash('sha1').update(exportSpki(authority.publicKey)).digest()
   const certify = ({ name, publicKey, extensions }: Subject): string => {
     const algorithm = der(sequence, oid('2a8648ce3d040302'))
     const isoTime = (days: number): string => new Date(nowMs + days * dayMs).toISOString()
@@ -64,11 +64,11 @@ export function createAuthority(random: Random, nowMs: number): Authority {
       der(field(0), integer(Uint8Array.of(2))),
       integer(Uint8Array.of(1, ...random.bytes(15))),
       ...[algorithm, nameTerm(authorityName), der(sequence, time(-1), time(daysValid))],
-      ...[nameTerm(name), spkiOf(publicKey), der(field(3), der(sequence, ...extensions))],
+      ...[nameTerm(name), exportSpki(publicKey), der(field(3), der(sequence, ...extensions))],
     )
     const signature = sign('sha256', body, authority.privateKey)
-    const whole = der(sequence, body, algorithm, der(bits, Uint8Array.of(0), signature))
-    const lines = Buffer.from(whole)
+    const certificate = der(sequence, body, algorithm, der(bits, Uint8Array.of(0), signature))
+    const lines = Buffer.from(certificate)
       .toString('base64')
       .replace(/.{64}(?=.)/g, '$&\n')
     return `-----BEGIN CERTIFICATE-----\n${lines}\n-----END CERTIFICATE-----\n`
@@ -97,7 +97,7 @@ export function createAuthority(random: Random, nowMs: number): Authority {
     forUser: (name) => issue(name, newKeys()),
     forNode: async (hosts) => {
       const keys = await promisify(generateKeyPair)('rsa', { modulusLength: 2_048 })
-      return issue('riak', keys, extension(otherNames, der(sequence, ...hosts.map(host))))
+      return issue('riak', keys, extension(subjectAltName, der(sequence, ...hosts.map(host))))
     },
   }
 }
@@ -106,7 +106,7 @@ function newKeys(): Keys {
   return generateKeyPairSync('ec', { namedCurve: 'prime256v1' })
 }
 
-function spkiOf(key: KeyObject): Uint8Array {
+function exportSpki(key: KeyObject): Uint8Array {
   return key.export({ type: 'spki', format: 'der' })
 }
 
@@ -133,7 +133,7 @@ function nameTerm(commonName: string): Uint8Array {
 
 const subjectKeyId = 14
 const keyUsage = 15
-const otherNames = 17
+const subjectAltName = 17
 const basicConstraints = 19
 const authorityKeyId = 35
 

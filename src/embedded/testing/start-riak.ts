@@ -20,8 +20,8 @@ import { systemClock } from '../../runtime/system-clock.ts'
 import { tcpNetwork } from '../../runtime/tcp-network.ts'
 import { workerThreads } from '../../runtime/worker-threads.ts'
 import type { Certificate } from './authority.ts'
-import { makeUsers, TestCertificates, type SecurityOptions } from './test-security.ts'
-import { OwnNode, type NodeWorld, type TestNode } from './test-node.ts'
+import { createRiakUsers, TestCertificates, type SecurityOptions } from './test-security.ts'
+import { InProcessNode, type TestNodeDeps, type TestNode } from './test-node.ts'
 
 export interface RiakOptions {
   /** The number of nodes, each with its own ports. Default 1. */
@@ -72,7 +72,7 @@ export interface Riak {
    *
    * @returns the output. @throws Error containing the output if the command fails.
    */
-  admin(...words: readonly string[]): Promise<string>
+  admin(...args: readonly string[]): Promise<string>
   stop(): Promise<void>
 }
 
@@ -84,7 +84,7 @@ const quickTimers: ClusterTimers = {
   handoffTickMs: 20,
   handoffConcurrency: 64,
 }
-const lookMs = 5
+const pollMs = 5
 /** Long enough for a cluster to form on a busy machine. */
 const formMsMax = 60_000
 const anyPorts = { pb: 0, http: 0 }
@@ -101,14 +101,16 @@ export async function openTestRiak(
 ): Promise<{ readonly riak: Riak; readonly node: EmbeddedRiakNode }> {
   const count = options.nodes ?? 1
   if (!Number.isInteger(count) || count < 1) throw new RangeError('nodes must be 1 or more')
-  const nodes: OwnNode[] = []
-  const { world, certificates, close } = worldOf(options, onIdentity, () => whenLinked(nodes))
+  const nodes: InProcessNode[] = []
+  const { world, certificates, close } = createEnvironment(options, onIdentity, () =>
+    whenLinked(nodes),
+  )
   for (let n = 1; n <= count; n++) {
     const ports = n === 1 ? { pb: options.pbPort ?? 0, http: options.httpPort ?? 0 } : anyPorts
-    nodes.push(new OwnNode(`dev${n}@127.0.0.1`, world, ports))
+    nodes.push(new InProcessNode(`dev${n}@127.0.0.1`, world, ports))
   }
-  const [first] = nodes as [OwnNode]
-  const numbered = (n: number): OwnNode => {
+  const [first] = nodes as [InProcessNode]
+  const getNode = (n: number): InProcessNode => {
     const node = nodes[n - 1]
     if (node === undefined)
       throw new RangeError(`there is no node ${n}: nodes are numbered from 1 to ${count}`)
@@ -118,9 +120,9 @@ export async function openTestRiak(
     await Promise.all(nodes.map((node) => node.stop()))
     await close()
   }
-  const admin = async (...words: readonly string[]): Promise<string> => {
-    const { stdout, exitCode } = await runConsole(first.anyNode(), words)
-    if (exitCode !== 0) throw new Error(`riak admin ${words.join(' ')}: ${stdout.trim()}`)
+  const admin = async (...args: readonly string[]): Promise<string> => {
+    const { stdout, exitCode } = await runConsole(first.nodeProxy(), args)
+    if (exitCode !== 0) throw new Error(`riak admin ${args.join(' ')}: ${stdout.trim()}`)
     return stdout
   }
   try {
@@ -128,12 +130,12 @@ export async function openTestRiak(
     if (count > 1) await formCluster(nodes)
     const types = Object.entries(options.bucketTypes ?? {})
     await ensureBucketTypes(
-      first.anyNode().bucketTypes,
+      first.nodeProxy().bucketTypes,
       new Map(types.map(([type, props]) => [type, new Map(Object.entries(props))])),
     )
     if (options.security !== undefined) {
-      const { security } = first.anyNode()
-      await makeUsers(options.security, admin, (name) => security.state.users.has(name))
+      const { security } = first.nodeProxy()
+      await createRiakUsers(options.security, admin, (name) => security.state.users.has(name))
     }
   } catch (error) {
     await stop()
@@ -145,14 +147,14 @@ export async function openTestRiak(
     httpPort: first.httpPort,
     nodes,
     partition: (...groups) => {
-      for (const n of groups.flat()) numbered(n)
+      for (const n of groups.flat()) getNode(n)
       for (const [n, node] of nodes.entries()) {
-        const own = groups.find((group) => group.includes(n + 1)) ?? [n + 1]
-        const others = nodes.filter((_, other) => !own.includes(other + 1))
+        const side = groups.find((group) => group.includes(n + 1)) ?? [n + 1]
+        const others = nodes.filter((_, other) => !side.includes(other + 1))
         node.running?.peers?.cut(others.map(({ name }) => name))
       }
     },
-    lag: (n, ms) => numbered(n).running?.peers?.lag(ms),
+    lag: (n, ms) => getNode(n).running?.peers?.lag(ms),
     heal: async () => {
       for (const node of nodes) node.running?.peers?.heal()
       await whenLinked(nodes)
@@ -171,15 +173,15 @@ export async function openTestRiak(
     admin,
     stop,
   }
-  return { riak, node: first.anyNode() }
+  return { riak, node: first.nodeProxy() }
 }
 
-function worldOf(
+function createEnvironment(
   options: RiakOptions,
   onIdentity: (identity: TlsIdentity) => Promise<void>,
   linked: () => Promise<void>,
 ): {
-  readonly world: NodeWorld
+  readonly world: TestNodeDeps
   readonly certificates: TestCertificates
   readonly close: () => Promise<void>
 } {
@@ -193,7 +195,7 @@ function worldOf(
   const disks = new Map<string, MemoryDisk>()
   const host = options.host ?? '127.0.0.1'
   const certificates = new TestCertificates(random, clock.nowMs(), host, options.security?.tls)
-  const world: NodeWorld = {
+  const world: TestNodeDeps = {
     clock,
     random,
     log,
@@ -215,15 +217,15 @@ function worldOf(
     },
     openDisk: async (name) => {
       if (folder === undefined) {
-        const disk = disks.get(name) ?? new LastingDisk()
+        const disk = disks.get(name) ?? new ReopenableDisk()
         disks.set(name, disk)
         return disk
       }
-      const own = join(folder, name.replace(/@.*/, ''))
+      const nodeFolder = join(folder, name.replace(/@.*/, ''))
       // Import LevelDB lazily, because most tests run in memory.
       const { openLevelDisk } = await import('../../runtime/level-disk.ts')
-      await mkdir(own, { recursive: true, mode: 0o700 })
-      return openLevelDisk({ folder: own, lifetime: 'server' })
+      await mkdir(nodeFolder, { recursive: true, mode: 0o700 })
+      return openLevelDisk({ folder: nodeFolder, lifetime: 'server' })
     },
     whenLinked: linked,
   }
@@ -231,21 +233,21 @@ function worldOf(
 }
 
 /** An in-memory disk whose data survives a node being killed. */
-class LastingDisk extends MemoryDisk {
+class ReopenableDisk extends MemoryDisk {
   override close(): Promise<void> {
     return Promise.resolve()
   }
 }
 
 /** Nodes restarted from an existing cluster's folders are already members and do not join again. */
-async function formCluster(nodes: readonly OwnNode[]): Promise<void> {
+async function formCluster(nodes: readonly InProcessNode[]): Promise<void> {
   const [first, ...others] = nodes.flatMap(({ running }) => running ?? [])
   if (first?.peers === undefined) return
   const { membership } = first.node
   const joining = others.filter(({ node }) => !membership.state().members.has(node.name))
   for (const { node } of joining) {
-    const answer = await node.membership.join(first.peers.address)
-    if (answer !== 'done') throw new Error(`${node.name} cannot join the cluster: ${answer}`)
+    const result = await node.membership.join(first.peers.address)
+    if (result !== 'done') throw new Error(`${node.name} cannot join the cluster: ${result}`)
   }
   await until('the joins are committed', async () => {
     if (joining.length === 0) return true
@@ -263,8 +265,8 @@ async function formCluster(nodes: readonly OwnNode[]): Promise<void> {
 }
 
 /** Waits until all members that are not separated by a partition are connected. */
-async function whenLinked(nodes: readonly OwnNode[]): Promise<void> {
-  const isLinked = (one: OwnNode, other: OwnNode): boolean => {
+async function whenLinked(nodes: readonly InProcessNode[]): Promise<void> {
+  const isLinked = (one: InProcessNode, other: InProcessNode): boolean => {
     const here = one.running
     const there = other.running
     if (here?.peers === undefined || there?.peers === undefined) return true
@@ -278,11 +280,14 @@ async function whenLinked(nodes: readonly OwnNode[]): Promise<void> {
   )
 }
 
-async function until(what: string, isSo: () => boolean | Promise<boolean>): Promise<void> {
-  const end = performance.now() + formMsMax
-  while (!(await isSo())) {
-    if (performance.now() > end)
-      throw new Error(`timed out after ${formMsMax / 1_000} s waiting until ${what}`)
-    await new Promise((resolve) => setTimeout(resolve, lookMs))
+async function until(
+  description: string,
+  condition: () => boolean | Promise<boolean>,
+): Promise<void> {
+  const deadline = performance.now() + formMsMax
+  while (!(await condition())) {
+    if (performance.now() > deadline)
+      throw new Error(`timed out after ${formMsMax / 1_000} s waiting until ${description}`)
+    await new Promise((resolve) => setTimeout(resolve, pollMs))
   }
 }

@@ -35,7 +35,7 @@ export interface TestNode {
   start(): Promise<void>
 }
 
-export interface NodeWorld {
+export interface TestNodeDeps {
   readonly clock: Clock
   readonly random: Random
   readonly log: Log
@@ -59,13 +59,13 @@ interface Running {
   readonly peers: Peers | undefined
 }
 
-export class OwnNode implements TestNode {
+export class InProcessNode implements TestNode {
   readonly name: string
   readonly host: string
   pbPort: number
   httpPort: number
   running: Running | undefined
-  readonly #world: NodeWorld
+  readonly #deps: TestNodeDeps
   readonly #connections = new Set<Connection>()
   #peerPort = 0
 
@@ -73,21 +73,21 @@ export class OwnNode implements TestNode {
 
   constructor(
     name: string,
-    world: NodeWorld,
+    deps: TestNodeDeps,
     ports: { readonly pb: number; readonly http: number },
   ) {
     this.name = name
-    this.host = world.host
+    this.host = deps.host
     this.pbPort = ports.pb
     this.httpPort = ports.http
-    this.#world = world
+    this.#deps = deps
   }
 
   async start(): Promise<void> {
     if (this.running !== undefined) return
     await this.begin()
     await this.#listen()
-    await this.#world.whenLinked()
+    await this.#deps.whenLinked()
   }
 
   async kill(): Promise<void> {
@@ -117,13 +117,13 @@ export class OwnNode implements TestNode {
 
   /** Deletes everything except the ring and bucket types. The node must be stopped. */
   async empty(): Promise<void> {
-    const disk = await this.#world.openDisk(this.name)
+    const disk = await this.#deps.openDisk(this.name)
     await wipeDisk(disk, false).finally(() => disk.close())
   }
 
   async #open(): Promise<Running> {
-    const { clock, random, log, network, host, timers, cookie, settings, tls } = this.#world
-    const disk = await this.#world.openDisk(this.name)
+    const { clock, random, log, network, host, timers, cookie, settings, tls } = this.#deps
+    const disk = await this.#deps.openDisk(this.name)
     const common = { clock, random, log }
     const peers =
       cookie &&
@@ -144,10 +144,10 @@ export class OwnNode implements TestNode {
   }
 
   async #listen(): Promise<void> {
-    const { clock, random, log, httpNetwork, host, refusalMs } = this.#world
-    const node = this.anyNode()
+    const { clock, random, log, httpNetwork, host, refusalMs } = this.#deps
+    const node = this.nodeProxy()
     const common = { node, clock, random, log, host }
-    const network = this.#breakable(this.#world.network)
+    const network = this.#trackConnections(this.#deps.network)
     const pb = await startPbListener({ ...common, network, refusalMs, port: this.pbPort })
     const http = await startHttpListener({
       ...common,
@@ -162,7 +162,7 @@ export class OwnNode implements TestNode {
   }
 
   /** Tracks connections so that `kill` can destroy them. */
-  #breakable(network: Network): Network {
+  #trackConnections(network: Network): Network {
     return {
       listen: (at, accept) =>
         network.listen(at, (connection) => {
@@ -173,7 +173,7 @@ export class OwnNode implements TestNode {
   }
 
   /** Returns a proxy that forwards to the current node instance. */
-  anyNode(): EmbeddedRiakNode {
+  nodeProxy(): EmbeddedRiakNode {
     const current = (): EmbeddedRiakNode => {
       if (this.running === undefined) throw new Error(`${this.name} is not running`)
       return this.running.node

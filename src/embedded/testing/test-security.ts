@@ -27,53 +27,53 @@ export class TestCertificates {
   readonly #random: Random
   readonly #nowMs: number
   readonly #hosts: readonly string[]
-  readonly #given: TlsIdentity | undefined
+  readonly #provided: TlsIdentity | undefined
   #authority: Authority | undefined
   #identity: Promise<TlsIdentity> | undefined
 
   /** @param host - the nodes' listen address. @param provided - replaces the generated server identity. */
-  constructor(random: Random, nowMs: number, host: string, given: TlsIdentity | undefined) {
-    this.#given = given
-    this.#identity = given && Promise.resolve(given)
+  constructor(random: Random, nowMs: number, host: string, provided: TlsIdentity | undefined) {
+    this.#provided = provided
+    this.#identity = provided && Promise.resolve(provided)
     this.#random = random
     this.#nowMs = nowMs
     this.#hosts = [...new Set(['localhost', '127.0.0.1', '::1', host, hostname()])]
   }
 
-  #made(): Authority {
+  #getAuthority(): Authority {
     this.#authority ??= createAuthority(this.#random, this.#nowMs)
     return this.#authority
   }
 
   get ca(): string {
-    return this.#given?.ca ?? this.#made().ca
+    return this.#provided?.ca ?? this.#getAuthority().ca
   }
 
   issue(user: string): Certificate {
-    return this.#made().forUser(user)
+    return this.#getAuthority().forUser(user)
   }
 
   /** Returns the server identity, which all nodes share. */
   identity(): Promise<TlsIdentity> {
-    this.#identity ??= this.#made()
+    this.#identity ??= this.#getAuthority()
       .forNode(this.#hosts)
       .then((certificate) => ({ ...certificate, ca: this.ca }))
     return this.#identity
   }
 }
 
-type Admin = (...words: readonly string[]) => Promise<string>
+type Admin = (...args: readonly string[]) => Promise<string>
 
-const everything = `${permissions.join(',')} on any`
+const allGrants = `${permissions.join(',')} on any`
 
 /** @param admin - runs a `riak admin` command. @param isKnown - whether the user exists from an earlier run. */
-export async function makeUsers(
+export async function createRiakUsers(
   { users }: SecurityOptions,
   admin: Admin,
   isKnown: (name: string) => boolean,
 ): Promise<void> {
   const all = Object.entries(users)
-  for (const [name, { password, grants = [everything] }] of all) {
+  for (const [name, { password, grants = [allGrants] }] of all) {
     const option = password === undefined ? 'groups=' : `password=${password}`
     await admin('security', isKnown(name) ? 'alter-user' : 'add-user', name, option)
     const method = password === undefined ? 'certificate' : 'password'

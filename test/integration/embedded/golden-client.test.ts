@@ -11,7 +11,7 @@ import { openListeningNode, type ListeningNode } from '../../support/listening-n
 
 type Call = (
   options: object,
-  done: (error: unknown, answer: unknown, data?: unknown) => void,
+  done: (error: unknown, response: unknown, data?: unknown) => void,
 ) => void
 interface OfficialClient {
   readonly [method: string]: Call
@@ -41,8 +41,8 @@ let official: Official
 function call(method: string, options: object): Promise<readonly unknown[]> {
   return new Promise((resolve, reject) => {
     try {
-      client[method]!(options, (error, answer, data) => {
-        resolve([error ?? null, answer ?? null, data ?? null])
+      client[method]!(options, (error, response, data) => {
+        resolve([error ?? null, response ?? null, data ?? null])
       })
     } catch (error) {
       reject(error instanceof Error ? error : new Error(String(error)))
@@ -56,23 +56,23 @@ function object(parts: {
   readonly indexes?: Readonly<Record<string, unknown>>
   readonly meta?: Readonly<Record<string, string>>
 }): StoredObject {
-  const made = new official.Commands.KV.RiakObject()
-  made.setContentType(parts.contentType ?? 'text/plain')
-  made.setValue(parts.value)
-  for (const [name, value] of Object.entries(parts.indexes ?? {})) made.addToIndex(name, value)
+  const instance = new official.Commands.KV.RiakObject()
+  instance.setContentType(parts.contentType ?? 'text/plain')
+  instance.setValue(parts.value)
+  for (const [name, value] of Object.entries(parts.indexes ?? {})) instance.addToIndex(name, value)
   const pairs = Object.entries(parts.meta ?? {}).map(([key, value]) => ({ key, value }))
-  if (pairs.length > 0) made.setUserMeta(pairs)
-  return made
+  if (pairs.length > 0) instance.setUserMeta(pairs)
+  return instance
 }
 
 const store = (options: object, parts: Parameters<typeof object>[0]) => () =>
   call('storeValue', { ...options, value: object(parts) })
-const does = (method: string, options: object) => () => call(method, options)
+const deferCall = (method: string, options: object) => () => call(method, options)
 const text = (value: string) => ({ value })
 
 /** Returns the object's current vector clock. */
-async function contextOf(place: object): Promise<unknown> {
-  const [, found] = await call('fetchValue', place)
+async function fetchVclock(location: object): Promise<unknown> {
+  const [, found] = await call('fetchValue', location)
   return (found as { readonly values: readonly { getVClock(): unknown }[] }).values[0]!.getVClock()
 }
 
@@ -85,7 +85,7 @@ const idx = { bucket: 'idx', stream: false }
 const calls: Readonly<Record<string, Readonly<Record<string, () => Promise<readonly unknown[]>>>>> =
   {
     'pb/client': {
-      ping: () => bare('ping'),
+      ping: () => callWithoutOptions('ping'),
       store2: store(
         { bucket: 'pb1', key: 'k2' },
         {
@@ -95,47 +95,47 @@ const calls: Readonly<Record<string, Readonly<Record<string, () => Promise<reado
           meta: { Who: 'me' },
         },
       ),
-      fetch: does('fetchValue', { bucket: 'pb1', key: 'k2' }),
-      'fetch-missing': does('fetchValue', { bucket: 'pb1', key: 'none' }),
-      'fetch-badtype': does('fetchValue', { bucketType: 'nosuch', bucket: 'pb1', key: 'k' }),
-      'fetch-r5': does('fetchValue', { ...pb1, r: 5 }),
+      fetch: deferCall('fetchValue', { bucket: 'pb1', key: 'k2' }),
+      'fetch-missing': deferCall('fetchValue', { bucket: 'pb1', key: 'none' }),
+      'fetch-badtype': deferCall('fetchValue', { bucketType: 'nosuch', bucket: 'pb1', key: 'k' }),
+      'fetch-r5': deferCall('fetchValue', { ...pb1, r: 5 }),
       'store-w5': store({ ...pb1, w: 5 }, text('v')),
       'store-nokey': store({ bucket: 'pb1' }, text('v')),
-      del: does('deleteValue', pb1),
-      'fetch-deleted': does('fetchValue', pb1),
-      '2i': does('secondaryIndexQuery', {
+      del: deferCall('deleteValue', pb1),
+      'fetch-deleted': deferCall('fetchValue', pb1),
+      '2i': deferCall('secondaryIndexQuery', {
         ...idx,
         bucket: 'pb1',
         indexName: 'tag_bin',
         indexKey: 't',
       }),
-      '2i-range': does('secondaryIndexQuery', {
+      '2i-range': deferCall('secondaryIndexQuery', {
         ...idx,
         indexName: 'n_int',
         rangeStart: 1,
         rangeEnd: 3,
         returnKeyAndIndex: true,
       }),
-      '2i-page': does('secondaryIndexQuery', {
+      '2i-page': deferCall('secondaryIndexQuery', {
         ...idx,
         indexName: 'n_int',
         rangeStart: 1,
         rangeEnd: 3,
         maxResults: 2,
       }),
-      '2i-badfield': does('secondaryIndexQuery', { ...idx, indexName: 'foo', indexKey: 'x' }),
-      props: does('fetchBucketProps', { bucket: 'pb1' }),
-      'props-type': does('fetchBucketTypeProps', { bucketType: 'sib' }),
-      'props-badtype': does('fetchBucketTypeProps', { bucketType: 'nosuch' }),
-      storeprops: does('storeBucketProps', { bucket: 'pb2', allowMult: true }),
-      counter: does('updateCounter', { ...counterAt('n'), increment: 2 }),
-      'counter-fetch': does('fetchCounter', counterAt('n')),
-      'counter-wrongtype': does('updateCounter', { ...counterAt('n', 'sets'), increment: 2 }),
-      'counter-notdt': does('updateCounter', { ...counterAt('n', 'sib'), increment: 2 }),
-      search: does('search', { indexName: 'x', q: '*:*' }),
-      fetchIndex: does('fetchIndex', {}),
-      storeIndex: does('storeIndex', { indexName: 'x' }),
-      fetchSchema: does('fetchSchema', { schemaName: 'x' }),
+      '2i-badfield': deferCall('secondaryIndexQuery', { ...idx, indexName: 'foo', indexKey: 'x' }),
+      props: deferCall('fetchBucketProps', { bucket: 'pb1' }),
+      'props-type': deferCall('fetchBucketTypeProps', { bucketType: 'sib' }),
+      'props-badtype': deferCall('fetchBucketTypeProps', { bucketType: 'nosuch' }),
+      storeprops: deferCall('storeBucketProps', { bucket: 'pb2', allowMult: true }),
+      counter: deferCall('updateCounter', { ...counterAt('n'), increment: 2 }),
+      'counter-fetch': deferCall('fetchCounter', counterAt('n')),
+      'counter-wrongtype': deferCall('updateCounter', { ...counterAt('n', 'sets'), increment: 2 }),
+      'counter-notdt': deferCall('updateCounter', { ...counterAt('n', 'sib'), increment: 2 }),
+      search: deferCall('search', { indexName: 'x', q: '*:*' }),
+      fetchIndex: deferCall('fetchIndex', {}),
+      storeIndex: deferCall('storeIndex', { indexName: 'x' }),
+      fetchSchema: deferCall('fetchSchema', { schemaName: 'x' }),
       big52: store({ bucket: 'pb1', key: 'big' }, text('x'.repeat(52_600_000))),
       ifnonematch: store({ bucket: 'pb1', key: 'fresh', ifNoneMatch: true }, text('v')),
       'ifnotmodified-novclock': store({ bucket: 'pb1', key: 'k2', ifNotModified: true }, text('v')),
@@ -151,16 +151,20 @@ const calls: Readonly<Record<string, Readonly<Record<string, () => Promise<reado
         call('storeValue', {
           ...pb1,
           ifNotModified: true,
-          vclock: await contextOf(pb1),
+          vclock: await fetchVclock(pb1),
           value: object({ value: { a: 2 }, contentType: 'application/json' }),
         }),
       'ifnotmodified-stale': store({ ...pb1, ifNotModified: true }, text('v')),
-      headOnly: does('fetchValue', { ...pb1, headOnly: true }),
-      '2i-badfield': does('secondaryIndexQuery', { ...idx, indexName: 'foo', indexKey: 'x' }),
-      '2i-badint': does('secondaryIndexQuery', { ...idx, indexName: 'n_int', indexKey: 'abc' }),
+      headOnly: deferCall('fetchValue', { ...pb1, headOnly: true }),
+      '2i-badfield': deferCall('secondaryIndexQuery', { ...idx, indexName: 'foo', indexKey: 'x' }),
+      '2i-badint': deferCall('secondaryIndexQuery', {
+        ...idx,
+        indexName: 'n_int',
+        indexKey: 'abc',
+      }),
       'store-badindex': store(pb1, { value: 'v', indexes: { bad: 'x' } }),
-      emptykey: does('fetchValue', { bucket: 'pb1', key: Buffer.alloc(0) }),
-      'delete-missing': does('deleteValue', { bucket: 'pb1', key: 'never' }),
+      emptykey: deferCall('fetchValue', { bucket: 'pb1', key: Buffer.alloc(0) }),
+      'delete-missing': deferCall('deleteValue', { bucket: 'pb1', key: 'never' }),
     },
   }
 
@@ -169,9 +173,10 @@ function counterAt(key: string, bucketType = 'counters'): object {
 }
 
 /** These take their callback first. */
-function bare(method: 'ping' | 'stop'): Promise<readonly unknown[]> {
+function callWithoutOptions(method: 'ping' | 'stop'): Promise<readonly unknown[]> {
   return new Promise((resolve) => {
-    const done = (error: unknown, answer: unknown): void => resolve([error ?? null, answer ?? null])
+    const done = (error: unknown, response: unknown): void =>
+      resolve([error ?? null, response ?? null])
     client[method]!(done, () => undefined)
   })
 }
@@ -179,19 +184,19 @@ function bare(method: 'ping' | 'stop'): Promise<readonly unknown[]> {
 function capturedLines(path: string): ReadonlyMap<string, readonly unknown[]> {
   const lines = Buffer.from(readCapture(path), 'latin1').toString().split('\n')
   const found = lines.flatMap((line): [string, readonly unknown[]][] => {
-    const [, name, answer] = /^(\S+) (\[.*\])$/.exec(line) ?? []
-    return name === undefined || answer === undefined
+    const [, name, response] = /^(\S+) (\[.*\])$/.exec(line) ?? []
+    return name === undefined || response === undefined
       ? []
-      : [[name, JSON.parse(answer) as readonly unknown[]]]
+      : [[name, JSON.parse(response) as readonly unknown[]]]
   })
   return new Map(found)
 }
 
 /** Masks run-specific values and unwraps captured error messages. */
-function comparable(answer: readonly unknown[]): unknown {
-  const plain = JSON.parse(JSON.stringify(answer, asText)) as readonly [string | null, unknown]
+function comparable(response: readonly unknown[]): unknown {
+  const plain = JSON.parse(JSON.stringify(response, asText)) as readonly [string | null, unknown]
   const [error, value] = plain
-  if (error !== null) return { error: wordsOf(error) }
+  if (error !== null) return { error: normaliseError(error) }
   return JSON.parse(JSON.stringify(value), mask) as unknown
 }
 
@@ -202,13 +207,13 @@ function asText(_key: string, value: unknown): unknown {
   return Buffer.from(value.data as number[]).toString()
 }
 
-function wordsOf(error: string): readonly string[] {
+function normaliseError(error: string): readonly string[] {
   const quoted = /^ERR (?:undefined )?(".*")$/s.exec(error)?.[1]
-  const words = quoted === undefined ? error : (JSON.parse(quoted) as string)
+  const message = quoted === undefined ? error : (JSON.parse(quoted) as string)
   // Crash text is compared only up to the server's state dump.
-  const lines = words.split('\n')
+  const lines = message.split('\n')
   const end = lines.findIndex((line) => line.includes('{state,'))
-  return end === -1 ? [words.replace(/52\d{6}/, '<large>')] : lines.slice(0, end)
+  return end === -1 ? [message.replace(/52\d{6}/, '<large>')] : lines.slice(0, end)
 }
 
 function mask(key: string, value: unknown): unknown {
@@ -237,10 +242,10 @@ describe('the official client against the embedded node', () => {
     }
     official = createRequire(import.meta.url)('basho-riak-client') as Official
     client = await new Promise<OfficialClient>((resolve, reject) => {
-      const made: OfficialClient = new official.Client(
+      const instance: OfficialClient = new official.Client(
         [`127.0.0.1:${embedded.listener.port}`],
         (error) => {
-          if (error === undefined || error === null) resolve(made)
+          if (error === undefined || error === null) resolve(instance)
           else reject(new Error(JSON.stringify(error)))
         },
       )
@@ -252,7 +257,7 @@ describe('the official client against the embedded node', () => {
   })
 
   afterAll(async () => {
-    await bare('stop')
+    await callWithoutOptions('stop')
     await embedded.close()
   })
 

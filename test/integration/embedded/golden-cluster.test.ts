@@ -23,7 +23,7 @@ const differences: readonly (readonly [pattern: RegExp, reason: string])[] = [
   [/timeout=1\b/, 'a 1 ms timeout is a race'],
   [/^s0.* put w=3 return_body/, 'the vector clock depends on which two replicas respond first'],
 ]
-const differenceOf = (name: string): string | undefined =>
+const findSkipReason = (name: string): string | undefined =>
   differences.find(([pattern]) => pattern.test(name))?.[1]
 /** Listings are compared as sets, because vnodes respond in any order. */
 const isList = (target: string): boolean => /keys=true|\/index\/|buckets=true/.test(target)
@@ -41,17 +41,18 @@ async function compareHttp(
   golden: GoldenHttp,
   captured: HttpExchange,
 ): Promise<void> {
-  const ours = await exchange(cluster.ports(1).http, golden.sendable(captured))
-  const theirs = golden.compareHeads(captured, ours)
-  if (isList(captured.target) && theirs.body.includes('[')) compareItems(theirs.body, ours.body)
-  else golden.compareBody(theirs, ours)
+  const actual = await exchange(cluster.ports(1).http, golden.sendable(captured))
+  const expected = golden.compareHeads(captured, actual)
+  if (isList(captured.target) && expected.body.includes('['))
+    compareItems(expected.body, actual.body)
+  else golden.compareBody(expected, actual)
 }
 
 async function comparePb(cluster: CapturedCluster, captured: CapturedExchange): Promise<void> {
-  const answers = await replayExchange(cluster.ports(1).pb, captured)
-  expect(answers.map(({ code }) => code)).toEqual(captured.answers.map(({ code }) => code))
+  const responses = await replayExchange(cluster.ports(1).pb, captured)
+  expect(responses.map(({ code }) => code)).toEqual(captured.answers.map(({ code }) => code))
   for (const [at, frame] of captured.answers.entries()) {
-    compareFrame(frame, answers[at]!, countWrites)
+    compareFrame(frame, responses[at]!, countWrites)
   }
 }
 
@@ -103,7 +104,7 @@ describe('captures/quorum', () => {
 
     for (const captured of readExchanges(`quorum/${state}/pb`)) {
       const name = `${state} pb ${captured.name}`
-      const reason = differenceOf(name)
+      const reason = findSkipReason(name)
       if (reason === undefined) test(name, () => comparePb(cluster, captured))
       else test.skip(`${name} (${reason})`)
     }
@@ -135,10 +136,10 @@ describe('captures/quorum', () => {
 
     for (const line of reading) {
       test(`before any handoff the same keys are "not found": ${line.query}`, async () => {
-        const ours = await replayCounts(cluster, line)
+        const actual = await replayCounts(cluster, line)
         // The other statuses depend on which of two empty responses arrives first.
-        if (line.query === 'notfound_ok=false') expect(ours['200']).toBe(line.answers['200'])
-        else expect(ours).toEqual(line.answers)
+        if (line.query === 'notfound_ok=false') expect(actual['200']).toBe(line.answers['200'])
+        else expect(actual).toEqual(line.answers)
       })
     }
 

@@ -14,7 +14,7 @@ import { openHttpNode, type HttpNode } from '../../support/http-node.ts'
 import { withType } from '../../support/open-embedded.ts'
 
 /** Captures without a recorded request, which are tested separately below. */
-const apart = /^(255|26[0-2]|28[0-2])-/
+const withoutRequest = /^(255|26[0-2]|28[0-2])-/
 /** Skipped captures, with the reason shown in the test title. */
 const differences: readonly (readonly [pattern: RegExp, reason: string])[] = [
   [
@@ -39,7 +39,7 @@ const crashes = new Set([
 /** Compared as sets, because vnodes respond in any order and batch size. */
 const unordered = /^(06[1245]|13[0125-7]|14[146]|150|152|16[5-7]|177)-/
 /** Statistics are machine-specific, so only their names are compared. */
-const numbers = new Set(['005-stats', '006-stats-text'])
+const statsCaptures = new Set(['005-stats', '006-stats-text'])
 
 const dataTypes = [
   ['maps', 'map'],
@@ -49,7 +49,7 @@ const dataTypes = [
   ['gsets', 'gset'],
 ] as const
 
-const all = captureNames('http', '# curl').filter((name) => !apart.test(name))
+const all = captureNames('http', '# curl').filter((name) => !withoutRequest.test(name))
 const names = all.filter((name) => !differences.some(([pattern]) => pattern.test(name)))
 
 const golden = new GoldenHttp()
@@ -81,8 +81,8 @@ describe('golden HTTP exchanges', () => {
     const captured = readHttpExchange('http', name)
     test(`${name}: ${captured.method} ${captured.target}`, async () => {
       await prepare(embedded, name)
-      const ours = await exchange(embedded.httpPort, golden.sendable(captured))
-      compare(captured, ours)
+      const actual = await exchange(embedded.httpPort, golden.sendable(captured))
+      compare(captured, actual)
     })
   }
 })
@@ -115,16 +115,16 @@ async function prepare({ httpPort, clock }: HttpNode, name: string): Promise<voi
   if (name === '117-sib-del-then-put-concurrent') {
     await put('/types/sib/buckets/s/keys/y', 'y')
     const { header } = await exchange(httpPort, { target: '/types/sib/buckets/s/keys/y' })
-    const theirs = 'a85hYGBgzGDKBVI83IdVQvX0ZncyMKgLZjAlMuaxMhQlVTzhywIA'
-    golden.learned.set(theirs, header('X-Riak-Vclock') ?? '')
+    const expected = 'a85hYGBgzGDKBVI83IdVQvX0ZncyMKgLZjAlMuaxMhQlVTzhywIA'
+    golden.learned.set(expected, header('X-Riak-Vclock') ?? '')
   }
 }
 
-function compare(captured: HttpExchange, ours: HttpTestResponse): void {
-  const theirs = golden.compareHeads(captured, ours)
+function compare(captured: HttpExchange, actual: HttpTestResponse): void {
+  const expected = golden.compareHeads(captured, actual)
   if (captured.name === '005-stats') {
     const names = (text: string) => Object.keys(JSON.parse(text) as object).toSorted()
-    expect(names(ours.body)).toEqual(names(theirs.body))
+    expect(names(actual.body)).toEqual(names(expected.body))
   }
   if (captured.name === '216-dt-kv-get') {
     const map = (body: string) =>
@@ -140,27 +140,27 @@ function compare(captured: HttpExchange, ours: HttpTestResponse): void {
         'map',
       ).value
     // Actor IDs differ, so compare decoded values instead of bytes.
-    expect(map(ours.body)).toEqual(map(theirs.body))
-    expect(map(ours.body)).toHaveLength(4)
+    expect(map(actual.body)).toEqual(map(expected.body))
+    expect(map(actual.body)).toHaveLength(4)
     return
   }
-  if (numbers.has(captured.name)) return
-  if (crashes.has(captured.name)) comparePage(theirs.body, ours.body)
-  else if (unordered.test(captured.name)) compareItems(theirs.body, ours.body)
-  else golden.compareBody(theirs, ours)
+  if (statsCaptures.has(captured.name)) return
+  if (crashes.has(captured.name)) comparePage(expected.body, actual.body)
+  else if (unordered.test(captured.name)) compareItems(expected.body, actual.body)
+  else golden.compareBody(expected, actual)
 }
 
-function comparePage(theirs: string, ours: string): void {
-  const [head = '', term = ''] = theirs.split('<pre>')
-  const [ourHead, ourTerm = ''] = ours.split('<pre>')
+function comparePage(expected: string, actual: string): void {
+  const [head = '', term = ''] = expected.split('<pre>')
+  const [ourHead, ourTerm = ''] = actual.split('<pre>')
   expect(ourHead).toBe(head)
   const reason = /^[^[]*\[\{\w+,\w+,/.exec(term)?.[0]
   expect(reason).toBeDefined()
   expect(ourTerm.startsWith(reason!)).toBe(true)
   // Paths were shortened in the capture, so its recorded length does not match its text.
-  expect(ours.endsWith(theirs.slice(theirs.indexOf('</pre>')).trimEnd())).toBe(true)
-  expect(ours).not.toMatch(/\.erl|\.ts|\{line,/)
-  expect(ours).not.toContain(process.cwd())
+  expect(actual.endsWith(expected.slice(expected.indexOf('</pre>')).trimEnd())).toBe(true)
+  expect(actual).not.toMatch(/\.erl|\.ts|\{line,/)
+  expect(actual).not.toContain(process.cwd())
 }
 
 describe('captures without a recorded request', () => {
@@ -190,36 +190,36 @@ describe('captures without a recorded request', () => {
     await put(target, 'first')
     const { header } = await exchange(embedded.httpPort, { target })
     const condition = [['X-Riak-If-Not-Modified', header('X-Riak-Vclock')!]] as const
-    const answers = [
+    const responses = [
       await put(target, 'second', condition),
       await put(target, 'third', condition),
       await put('/buckets/b1/keys/none', 'x', condition),
     ]
-    expect(answers.map(({ status }) => status)).toEqual([204, 409, 409])
+    expect(responses.map(({ status }) => status)).toEqual([204, 409, 409])
     const captured = readCapture('http/255-if-not-modified-http')
     const page = /<html>.*<\/html>/.exec(captured)?.[0]
-    expect(answers.slice(1).map(({ body }) => body)).toEqual([page, page])
+    expect(responses.slice(1).map(({ body }) => body)).toEqual([page, page])
     expect((await exchange(embedded.httpPort, { target })).body).toBe('second')
   })
 
   test('260, 261: a 6 MB value is stored, and one byte over 50 MB fails with too_large', async () => {
     expect((await put('/buckets/b1/keys/big', new Uint8Array(6_291_456))).status).toBe(204)
-    const refused = await put('/buckets/b1/keys/bigger', new Uint8Array(52_428_801))
+    const rejected = await put('/buckets/b1/keys/bigger', new Uint8Array(52_428_801))
     const captured = readHttpExchange('http', '261-put-52MB').answer!
-    expect(`${refused.status} ${refused.reason}`).toBe('500 Internal Server Error')
+    expect(`${rejected.status} ${rejected.reason}`).toBe('500 Internal Server Error')
     const size = (text: string) => text.replace(/\d+/, 'N')
-    expect(size(refused.body)).toBe(size(captured.body))
-    expect(Number(/\d+/.exec(refused.body))).toBeGreaterThan(52_428_801)
+    expect(size(rejected.body)).toBe(size(captured.body))
+    expect(Number(/\d+/.exec(rejected.body))).toBeGreaterThan(52_428_801)
     const gone = await exchange(embedded.httpPort, { target: '/buckets/b1/keys/bigger' })
     expect(gone.status).toBe(404)
   })
 
   test('262: a 70,000-character key returns an empty 400 and closes the connection', async () => {
     const target = `/buckets/b1/keys/${'k'.repeat(70_000)}`
-    const refused = await put(target, 'x')
-    expect(`${refused.status} ${refused.reason}`).toBe('400 Bad Request')
-    expect(refused.header('Connection')).toBe('close')
-    expect(refused.body).toBe('')
+    const rejected = await put(target, 'x')
+    expect(`${rejected.status} ${rejected.reason}`).toBe('400 Bad Request')
+    expect(rejected.header('Connection')).toBe('close')
+    expect(rejected.body).toBe('')
   })
 
   test('280 to 282: a hundred siblings are stored, one more is too_many_siblings', async () => {
@@ -227,9 +227,9 @@ describe('captures without a recorded request', () => {
     for (let n = 1; n <= 100; n++) expect((await put(target, `value ${n}`)).status).toBe(204)
     for (const name of ['281-sibling-max-101', '282-sibling-max-102']) {
       const captured = parseResponse(readCapture(`http/${name}`).replace(/^#.*\n/, ''), false)
-      const refused = await put(target, name)
-      expect(refused.status).toBe(captured!.status)
-      expect(refused.body.trimEnd()).toBe(captured!.body.trimEnd())
+      const rejected = await put(target, name)
+      expect(rejected.status).toBe(captured!.status)
+      expect(rejected.body.trimEnd()).toBe(captured!.body.trimEnd())
     }
   })
 })

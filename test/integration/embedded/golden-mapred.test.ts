@@ -69,25 +69,25 @@ function comparable(body: string): unknown {
 /** Sorts the results of one phase, or of each of several phases. */
 function sortedLists(value: unknown, levels: number): unknown {
   if (!Array.isArray(value) || levels === 0) return value
-  const isOfLists = value.every((each) => Array.isArray(each) && Array.isArray(each[0]))
-  if (isOfLists && levels === 2) return value.map((each) => sortedLists(each, 1))
-  const inside = value.some((each) => Array.isArray(each) && each.length > 2)
-    ? value.map((each) => sortedLists(each, levels - 1))
+  const isOfLists = value.every((item) => Array.isArray(item) && Array.isArray(item[0]))
+  if (isOfLists && levels === 2) return value.map((item) => sortedLists(item, 1))
+  const inside = value.some((item) => Array.isArray(item) && item.length > 2)
+    ? value.map((item) => sortedLists(item, levels - 1))
     : value
-  return inside.map((each) => JSON.stringify(each)).toSorted()
+  return inside.map((item) => JSON.stringify(item)).toSorted()
 }
 
 /** Parts of a chunked body by phase, and what follows the last part. */
-function partsOf(body: string): { readonly phases: unknown; readonly rest: string } {
+function parseChunkedBody(body: string): { readonly phases: unknown; readonly rest: string } {
   const phases: Record<string, unknown[]> = {}
   let rest = body
   const part =
     /^\r?\n--\w+\r?\nContent-Type: application\/json\r?\n\r?\n(\{"phase":(\d+),"data":\[.*?\]\})(?=\r?\n--|\{"phase"|$)/s
   for (let found = part.exec(rest); found !== null; found = part.exec(rest)) {
-    const [whole, json = '', phase = ''] = found
+    const [fullText, json = '', phase = ''] = found
     const { data } = JSON.parse(json) as { data: unknown[] }
     phases[phase] = [...(phases[phase] ?? []), ...data.map((value) => JSON.stringify(value))]
-    rest = rest.slice(whole.length)
+    rest = rest.slice(fullText.length)
   }
   for (const values of Object.values(phases)) values.sort()
   return { phases, rest: rest.trimStart() }
@@ -105,7 +105,7 @@ describe('MapReduce over HTTP matches Riak', () => {
   })
   afterAll(() => node.stop())
 
-  const ask = async (job: CapturedJob) => {
+  const submit = async (job: CapturedJob) => {
     let isOver = false
     // Only jobs that run into their timeout need the clock to advance.
     const waits = job.body.includes('"timeout":1,') || job.answer === undefined
@@ -115,7 +115,7 @@ describe('MapReduce over HTTP matches Riak', () => {
       setImmediate(tick)
     }
     tick()
-    const answer = await handleMapReduce(
+    const response = await handleMapReduce(
       node,
       parseRequest({
         method: 'POST',
@@ -128,12 +128,12 @@ describe('MapReduce over HTTP matches Riak', () => {
       { write: () => undefined },
       seededRandom(3),
     )
-    const pieces: Uint8Array[] = []
-    if (answer.body instanceof Uint8Array) pieces.push(answer.body)
-    else for await (const piece of answer.body) pieces.push(piece)
+    const chunks: Uint8Array[] = []
+    if (response.body instanceof Uint8Array) chunks.push(response.body)
+    else for await (const chunk of response.body) chunks.push(chunk)
     isOver = true
-    const contentType = answer.headers.find(([name]) => name === 'Content-Type')?.[1] ?? ''
-    return { status: answer.status, contentType, body: Buffer.concat(pieces).toString('latin1') }
+    const contentType = response.headers.find(([name]) => name === 'Content-Type')?.[1] ?? ''
+    return { status: response.status, contentType, body: Buffer.concat(chunks).toString('latin1') }
   }
 
   for (const job of readJobs()) {
@@ -144,24 +144,24 @@ describe('MapReduce over HTTP matches Riak', () => {
     }
     const title = namesAnInput.has(job.id) ? `${job.name} (${anyInput})` : job.name
     test(`${job.id} ${title}`, async () => {
-      const answer = await ask(job)
+      const response = await submit(job)
       if (job.answer === undefined) {
         // Riak did not respond within the capture's 30 s. Its own timeout is 60 s.
-        expect(answer).toMatchObject({ status: 500, body: '{"error":"timeout"}' })
+        expect(response).toMatchObject({ status: 500, body: '{"error":"timeout"}' })
         return
       }
-      expect(answer.status).toBe(job.answer.status)
-      expect(masked(answer.contentType)).toBe(masked(job.answer.contentType))
+      expect(response.status).toBe(job.answer.status)
+      expect(masked(response.contentType)).toBe(masked(job.answer.contentType))
       const shape = (body: string): unknown => {
         if (!job.isChunked) return comparable(withoutInput(job, masked(body)))
-        const { phases, rest } = partsOf(body)
+        const { phases, rest } = parseChunkedBody(body)
         // A job that fails may have sent results before, or not.
         return {
           phases: rest.includes('"error"') ? {} : phases,
           rest: comparable(withoutInput(job, masked(rest))),
         }
       }
-      const words = normaliseResponses(shape(job.answer.body), shape(answer.body))
+      const words = normaliseResponses(shape(job.answer.body), shape(response.body))
       expect(words.ours).toEqual(words.theirs)
     })
   }
@@ -185,7 +185,7 @@ describe('MapReduce over Protocol Buffers matches Riak', () => {
   })
 
   /** Frames until the last one: an error, or `done`. */
-  const ask = async (exchange: CapturedExchange): Promise<readonly Frame[]> => {
+  const submit = async (exchange: CapturedExchange): Promise<readonly Frame[]> => {
     const socket = await pbConnect(listener.port)
     socket.send(exchange.sent)
     const frames: Frame[] = []
@@ -202,32 +202,32 @@ describe('MapReduce over Protocol Buffers matches Riak', () => {
   const exchanges = [...readExchanges('mapred/pb'), ...readExchanges('mapred/pb-custom')]
   for (const exchange of exchanges) {
     const [id = '', ...words] = exchange.name.split('-')
-    const reason = exchange.answers.length === 0 ? 'Riak did not respond' : notOverPb[id]
+    const reason = exchange.answers.length === 0 ? 'Riak did not respond' : skippedOverPb[id]
     if (reason !== undefined) {
       test.skip(`${exchange.name} (${reason})`)
       continue
     }
     test(`${id} ${words.join(' ')}`, async () => {
-      const frames = await ask(exchange)
+      const frames = await submit(exchange)
       const captured = exchange.answers
       expect(frames.at(-1)!.code).toBe(captured.at(-1)!.code)
-      expect(resultsOf(frames)).toEqual(
+      expect(collectResults(frames)).toEqual(
         // Riak had sent some results before the error, or none.
-        captured.at(-1)!.code === 0 ? resultsOf(frames) : resultsOf(captured),
+        captured.at(-1)!.code === 0 ? collectResults(frames) : collectResults(captured),
       )
       if (captured.at(-1)!.code !== 0) return
-      const errorOf = (body: Uint8Array): string =>
+      const normaliseError = (body: Uint8Array): string =>
         withoutInput({ id }, masked(errorText(body))).replaceAll('...', '')
       // The captured text may be truncated.
-      const whole = errorOf(captured.at(-1)!.body)
-      const words = normaliseResponses(whole, errorOf(frames.at(-1)!.body))
+      const fullText = normaliseError(captured.at(-1)!.body)
+      const words = normaliseResponses(fullText, normaliseError(frames.at(-1)!.body))
       const wanted = words.theirs as string
       expect((words.ours as string).slice(0, wanted.length)).toBe(wanted)
     })
   }
 })
 
-const notOverPb: Readonly<Record<string, string>> = {
+const skippedOverPb: Readonly<Record<string, string>> = {
   '086': differences['086']!,
   '112': differences['112']!,
   '065': 'a timeout of 1 ms by the real clock: the job may be faster',
@@ -241,7 +241,7 @@ function errorText(body: Uint8Array): string {
 }
 
 /** Collects and sorts the results of each phase. */
-function resultsOf(frames: readonly { readonly code: number; readonly body: Uint8Array }[]) {
+function collectResults(frames: readonly { readonly code: number; readonly body: Uint8Array }[]) {
   const phases: Record<number, string[]> = {}
   for (const { code, body } of frames) {
     if (code !== 24) continue
@@ -251,8 +251,8 @@ function resultsOf(frames: readonly { readonly code: number; readonly body: Uint
     const isObject = /^\{"(?:num|posts)":/.test(text)
     const values = isObject
       ? text.slice(1, -1).split(',')
-      : (JSON.parse(text.startsWith('[') ? text : `[${text}]`) as unknown[]).map((each) =>
-          JSON.stringify(each),
+      : (JSON.parse(text.startsWith('[') ? text : `[${text}]`) as unknown[]).map((item) =>
+          JSON.stringify(item),
         )
     phases[phase ?? 0] = [...(phases[phase ?? 0] ?? []), ...values].toSorted()
   }

@@ -45,23 +45,23 @@ describe.each(['pb/raw', 'pb/raw-2'])('golden frames of %s', (file) => {
       continue
     }
     // `pb/raw` timed out before these responses (see its README), so use those in `pb/raw-2`.
-    const answered = exchange.isCut ? answeredElsewhere(exchange) : exchange
+    const complete = exchange.isCut ? findCompleteExchange(exchange) : exchange
     test(exchange.name, async () => {
       if (lists.has(exchange.name)) {
-        await compareLists(embedded, answered)
+        await compareLists(embedded, complete)
         return
       }
-      const answers = await replayExchange(embedded.listener.port, answered)
-      expect(answers.map(({ code }) => code)).toEqual(answered.answers.map(({ code }) => code))
-      for (const [at, captured] of answered.answers.entries()) {
+      const answers = await replayExchange(embedded.listener.port, complete)
+      expect(answers.map(({ code }) => code)).toEqual(complete.answers.map(({ code }) => code))
+      for (const [at, captured] of complete.answers.entries()) {
         compareFrame(captured, answers[at]!)
       }
     })
   }
 })
 
-function answeredElsewhere(cut: CapturedExchange): CapturedExchange {
-  const same = readExchanges('pb/raw-2').find(({ sent }) => sent.equals(cut.sent))
+function findCompleteExchange(truncated: CapturedExchange): CapturedExchange {
+  const same = readExchanges('pb/raw-2').find(({ sent }) => sent.equals(truncated.sent))
   expect(same?.answers.length).toBeGreaterThan(0)
   return same!
 }
@@ -74,20 +74,20 @@ async function compareLists(
   const last = answers.at(-1)!
   const socket = await pbConnect(listener.port)
   socket.send(sent)
-  const ours: Frame[] = []
+  const actual: Frame[] = []
   do {
-    ours.push(...(await socket.read(1)))
-  } while (answers.length > 1 && !ours.at(-1)!.body.equals(last.body))
+    actual.push(...(await socket.read(1)))
+  } while (answers.length > 1 && !actual.at(-1)!.body.equals(last.body))
   socket.destroy()
-  expect(new Set(ours.map(({ code }) => code))).toEqual(new Set([last.code]))
-  const captured = answers.flatMap(({ code, body }) => itemsOf({ code, body })).toSorted()
-  const items = ours.flatMap(itemsOf).toSorted()
+  expect(new Set(actual.map(({ code }) => code))).toEqual(new Set([last.code]))
+  const captured = answers.flatMap(({ code, body }) => decodeItems({ code, body })).toSorted()
+  const items = actual.flatMap(decodeItems).toSorted()
   if (name.startsWith('index')) expect(items).toEqual(captured)
   // `k` was deleted above; a tombstone is listed until it is reaped.
   else expect([...captured, 'k']).toEqual(expect.arrayContaining(items))
 }
 
-function itemsOf({ code, body }: Frame): readonly string[] {
+function decodeItems({ code, body }: Frame): readonly string[] {
   if (code === 16) return (decodeMessage('RpbListBucketsResp', body).buckets ?? []).map(String)
   if (code === 18) return (decodeMessage('RpbListKeysResp', body).keys ?? []).map(String)
   const { keys, results } = decodeMessage('RpbIndexResp', body)

@@ -28,7 +28,7 @@ beforeAll(async () => {
 afterAll(() => riak.stop())
 
 /** Captures that are not replayed, with the reason. */
-const left: Readonly<Record<string, string>> = {
+const skipped: Readonly<Record<string, string>> = {
   '008-ciphers': 'Riak crashes',
   '042-add-source-badcidr': 'Riak crashes; the embedded node rejects it',
   '043-add-source-nomask': 'Riak crashes; the embedded node rejects it',
@@ -51,7 +51,7 @@ const left: Readonly<Record<string, string>> = {
 }
 
 /** Commands, sorted by their numbers. */
-const typed = (pattern: RegExp): readonly string[] =>
+const adminCaptures = (pattern: RegExp): readonly string[] =>
   captureNames('security', 'riak admin').filter((name) => pattern.test(name))
 
 /** Masks salted hashes, row order and Riak's additional PAM source. */
@@ -63,15 +63,15 @@ function comparable(text: string): readonly string[] {
 }
 
 describe('riak admin security', () => {
-  for (const name of typed(/^0/)) {
-    const reason = left[name]
+  for (const name of adminCaptures(/^0/)) {
+    const reason = skipped[name]
     test.skipIf(reason !== undefined)(`${name}${reason ? ` (${reason})` : ''}`, async () => {
       const { argv, stdout, exitCode } = readAdminCapture(`security/${name}`)
-      const answer = await runConsole(node, argv)
-      expect(comparable(answer.stdout)).toEqual(comparable(stdout))
+      const result = await runConsole(node, argv)
+      expect(comparable(result.stdout)).toEqual(comparable(stdout))
       // Unlike Riak, the embedded console exits with 1 for any error or usage message.
       const isRefused = /^(?:error$|\{errors?,|Usage)/m.test(stdout)
-      expect(answer.exitCode).toBe(isRefused ? 1 : exitCode)
+      expect(result.exitCode).toBe(isRefused ? 1 : exitCode)
     })
   }
 })
@@ -82,8 +82,8 @@ describe('over Protocol Buffers, security on', () => {
     async ({ name, sent, answers }) => {
       const socket = await pbConnect(riak.pbPort)
       socket.send(sent)
-      const got = await socket.read(answers.length)
-      expect(got).toEqual(answers.map(({ code, body }) => ({ code, body })))
+      const actual = await socket.read(answers.length)
+      expect(actual).toEqual(answers.map(({ code, body }) => ({ code, body })))
       if (name.includes('instead of a TLS hello')) await socket.closed
       socket.destroy()
     },
@@ -95,7 +95,7 @@ describe('over Protocol Buffers, security on', () => {
       block.includes('> auth') ? [[block.split('\n', 1)[0]!, block] as const] : [],
     ),
   )('in TLS: %s', async ([, block]) => {
-    const socket = await securely()
+    const socket = await connectTls()
     const steps = block.split(/^ {2}> /m).slice(2)
     for (const step of steps) {
       const [, label = '', hex = ''] = /^(.*?): ([0-9a-f]+)\n/.exec(step) ?? []
@@ -103,15 +103,18 @@ describe('over Protocol Buffers, security on', () => {
       const first = label === 'mapred link' ? -1 : 0
       const answers = [...step.matchAll(/code=(\d+) hex=([0-9a-f]*)/g)].slice(first)
       // Long frames are truncated in the capture.
-      const isWhole = Number.parseInt(hex.slice(0, 8), 16) * 2 === hex.length - 8
-      if (!isWhole || label.startsWith('aae')) continue
+      const isComplete = Number.parseInt(hex.slice(0, 8), 16) * 2 === hex.length - 8
+      if (!isComplete || label.startsWith('aae')) continue
       socket.send(Buffer.from(hex, 'hex'))
-      const got = await socket.read(answers.length)
+      const actual = await socket.read(answers.length)
       for (const [at, [, code, body]] of answers.entries()) {
-        const isOwn = ['8', '10', '20'].includes(code!)
-        expect([label, got[at]!.code]).toEqual([label, Number(code)])
-        if (!isOwn)
-          expect([label, String(got[at]!.body)]).toEqual([label, String(Buffer.from(body!, 'hex'))])
+        const isNodeSpecific = ['8', '10', '20'].includes(code!)
+        expect([label, actual[at]!.code]).toEqual([label, Number(code)])
+        if (!isNodeSpecific)
+          expect([label, String(actual[at]!.body)]).toEqual([
+            label,
+            String(Buffer.from(body!, 'hex')),
+          ])
       }
     }
     if (block.includes('closed-by-server=true')) await socket.closed
@@ -120,7 +123,7 @@ describe('over Protocol Buffers, security on', () => {
 })
 
 /** Opens a connection and upgrades it to TLS. */
-async function securely(): Promise<PbSocket> {
+async function connectTls(): Promise<PbSocket> {
   const plain = await pbConnect(riak.pbPort)
   plain.send(Buffer.from('00000001ff', 'hex'))
   await plain.read(1)
@@ -145,27 +148,27 @@ describe('over HTTP and HTTPS, security on', () => {
   )
   for (const name of captureNames('security', '# curl')) {
     if (!/^1/.test(name)) continue
-    const reason = left[name]
+    const reason = skipped[name]
     test.skipIf(reason !== undefined)(`${name}${reason ? ` (${reason})` : ''}`, async () => {
       const captured = readHttpExchange('security', name)
       const isSecure = name.includes('-https-')
-      const got = await exchange(riak.httpPort, {
+      const actual = await exchange(riak.httpPort, {
         ...golden.sendable(captured),
         ...(isSecure && { ca: riak.ca }),
       })
       // Riak's data type resource sets its content type before authentication.
       if (name === '112-http-datatypes') {
-        expect(got.status).toBe(426)
+        expect(actual.status).toBe(426)
         return
       }
-      const theirs = golden.compareHeads(captured, got)
-      if (!/stats|root|props/.test(name)) golden.compareBody(theirs, got)
+      const theirs = golden.compareHeads(captured, actual)
+      if (!/stats|root|props/.test(name)) golden.compareBody(theirs, actual)
     })
   }
 })
 
 describe('security off again', () => {
-  for (const name of typed(/^3/)) {
+  for (const name of adminCaptures(/^3/)) {
     test(name, async () => {
       const { argv, stdout } = readAdminCapture(`security/${name}`)
       expect(comparable((await runConsole(node, argv)).stdout)).toEqual(comparable(stdout))
@@ -175,8 +178,8 @@ describe('security off again', () => {
   test.for(readExchanges('security/220-pb-security-off'))('$name', async ({ sent, answers }) => {
     const socket = await pbConnect(riak.pbPort)
     socket.send(sent)
-    const got = await socket.read(answers.length)
-    expect(got).toEqual(answers.map(({ code, body }) => ({ code, body })))
+    const actual = await socket.read(answers.length)
+    expect(actual).toEqual(answers.map(({ code, body }) => ({ code, body })))
     socket.destroy()
   })
 
@@ -187,8 +190,8 @@ describe('security off again', () => {
     ]) {
       const captured = readHttpExchange('security', name)
       const secure = name.includes('https') && { ca: riak.ca }
-      const got = await exchange(riak.httpPort, { ...captured, ...secure })
-      expect(got.status).toBe(200)
+      const actual = await exchange(riak.httpPort, { ...captured, ...secure })
+      expect(actual.status).toBe(200)
     }
   })
 })

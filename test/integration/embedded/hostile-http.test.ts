@@ -28,7 +28,7 @@ async function expectServed(): Promise<void> {
   expect(pong.body).toBe('OK')
 }
 
-function faults(): readonly string[] {
+function loggedErrors(): readonly string[] {
   return embedded.logged.filter(({ level }) => level === 'error').map(({ event }) => event)
 }
 
@@ -36,10 +36,10 @@ function faults(): readonly string[] {
 function send(bytes: Uint8Array): Promise<string> {
   return new Promise((resolve) => {
     const socket = connect({ host: '127.0.0.1', port: embedded.httpPort })
-    let got = ''
-    socket.setEncoding('latin1').on('data', (piece: string) => (got += piece))
+    let received = ''
+    socket.setEncoding('latin1').on('data', (chunk: string) => (received += chunk))
     socket.on('error', () => undefined)
-    socket.on('close', () => resolve(got))
+    socket.on('close', () => resolve(received))
     socket.end(bytes)
   })
 }
@@ -195,25 +195,25 @@ describe('a hostile client', () => {
     ],
   ])(
     '600 requests %s get a valid response or a disconnect, and the node stays up',
-    async (_, make, kinds) => {
+    async (_, make, minStatuses) => {
       const seed = 20_261_123
       const random = seededRandom(seed)
       const statuses = new Set<string>()
       for (let round = 0; round < 20; round++) {
         const sent = Array.from({ length: 30 }, () => make(random))
-        const answers = await Promise.all(sent.map(send))
-        for (const [at, answer] of answers.entries()) {
+        const responses = await Promise.all(sent.map(send))
+        for (const [at, response] of responses.entries()) {
           // Output must start with a status line, or the client could mistake a body for a response.
-          const isAnswer = answer === '' || /^HTTP\/1\.1 [1-5]\d\d /.test(answer)
-          expect(isAnswer, JSON.stringify(sent[at]!.toString('latin1'))).toBe(true)
-          expect(answer).not.toMatch(/\.ts:\d|node_modules|at Object\./)
-          statuses.add(answer.slice(9, 12))
+          const isValid = response === '' || /^HTTP\/1\.1 [1-5]\d\d /.test(response)
+          expect(isValid, JSON.stringify(sent[at]!.toString('latin1'))).toBe(true)
+          expect(response).not.toMatch(/\.ts:\d|node_modules|at Object\./)
+          statuses.add(response.slice(9, 12))
         }
         await expectServed()
       }
-      expect(faults(), `seed ${seed}`).toEqual([])
+      expect(loggedErrors(), `seed ${seed}`).toEqual([])
       // A variety of statuses shows that requests got past the parser.
-      expect(statuses.size, [...statuses].join(' ')).toBeGreaterThanOrEqual(kinds)
+      expect(statuses.size, [...statuses].join(' ')).toBeGreaterThanOrEqual(minStatuses)
     },
   )
 
@@ -258,13 +258,13 @@ describe('a hostile client', () => {
     await send(Buffer.from(`GET /ping HTTP/1.1\r\nHost: x\r\n${'A: b\r\n'.repeat(20_000)}\r\n`))
     await send(Buffer.from('GET /ping HTTP/1.1\r\nHost: localhost\r\n\r\n'.repeat(5_000)))
     await expectServed()
-    expect(faults()).toEqual([])
+    expect(loggedErrors()).toEqual([])
   })
 
   test('a vector clock that inflates to 36 MB is rejected', async () => {
     const bomb = deflateRawSync(Buffer.alloc(36 * mebibyte)).toString('base64')
     expect(bomb.length).toBeLessThan(riakHttpHeaderBytesMax)
-    const refused = await exchange(embedded.httpPort, {
+    const rejected = await exchange(embedded.httpPort, {
       method: 'PUT',
       target: '/buckets/b/keys/k',
       headers: [
@@ -273,7 +273,7 @@ describe('a hostile client', () => {
       ],
       body: 'x',
     })
-    expect(refused.status).toBe(500)
+    expect(rejected.status).toBe(500)
     await expectServed()
   })
 })

@@ -45,11 +45,11 @@ describe('a hostile client', () => {
   test('a 4 GB frame length gets an error, and the next 64 MiB are discarded', async () => {
     const socket = await pbConnect(embedded.listener.port)
     socket.send(Buffer.from('ffffffff', 'hex'))
-    const [answer] = await socket.read(1)
-    expect(errorText(answer)).toBe('Invalid message packet, reason: invalid')
-    const piece = Buffer.alloc(mebibyte)
+    const [response] = await socket.read(1)
+    expect(errorText(response)).toBe('Invalid message packet, reason: invalid')
+    const chunk = Buffer.alloc(mebibyte)
     for (let i = 0; i < 64; i++) {
-      if (!socket.socket.write(piece)) {
+      if (!socket.socket.write(chunk)) {
         await new Promise((resolve) => socket.socket.once('drain', resolve))
       }
     }
@@ -60,12 +60,12 @@ describe('a hostile client', () => {
 
   test('1,000 partial frames that declare 60 MiB buffer only the bytes sent', async () => {
     const before = rssBytes()
-    const half = Buffer.alloc(20)
-    half.writeUInt32BE(60 * mebibyte, 0)
+    const partialFrame = Buffer.alloc(20)
+    partialFrame.writeUInt32BE(60 * mebibyte, 0)
     const sockets = await Promise.all(
       Array.from({ length: 1_000 }, () => pbConnect(embedded.listener.port)),
     )
-    for (const socket of sockets) socket.send(half)
+    for (const socket of sockets) socket.send(partialFrame)
     await until(
       'all partial frames are buffered',
       20_000,
@@ -101,8 +101,8 @@ describe('a hostile client', () => {
         frame[4] = code
         const socket = await pbConnect(embedded.listener.port)
         socket.send(Buffer.concat([frame, body]))
-        const answered = socket.read(1).catch(() => [])
-        await Promise.race([answered, socket.closed])
+        const responded = socket.read(1).catch(() => [])
+        await Promise.race([responded, socket.closed])
         socket.destroy()
       }
     }
@@ -149,9 +149,9 @@ describe('a hostile client', () => {
       const query = { bucket: text('b'), index: text('n_int'), qtype: 0, key: text('1') }
       const paged = { ...query, max_results: 2, continuation: text(continuation) }
       socket.send(encodeFrame('RpbIndexReq', paged))
-      const [answer] = await socket.closed
-      expect(errorText(answer)).toMatch(/^Error processing incoming message: error:/)
-      expect(errorText(answer)).toContain('{riak_index,decode_continuation,1,[]}')
+      const [response] = await socket.closed
+      expect(errorText(response)).toMatch(/^Error processing incoming message: error:/)
+      expect(errorText(response)).toContain('{riak_index,decode_continuation,1,[]}')
       await expectServed()
       expect(embedded.logged.filter(({ level }) => level === 'error')).toEqual([])
     },
@@ -165,7 +165,7 @@ describe('a hostile client', () => {
       /error:badarg:\[/,
     ],
     ['64 MiB of zeros, deflated', deflateRawSync(Buffer.alloc(64 * mebibyte)), /^Error processing/],
-  ])('an invalid vector clock fails only its own request: %s', async (_, vclock, words) => {
+  ])('an invalid vector clock fails only its own request: %s', async (_, vclock, expected) => {
     const socket = await pbConnect(embedded.listener.port)
     socket.send(
       encodeFrame('RpbPutReq', {
@@ -175,8 +175,8 @@ describe('a hostile client', () => {
         content: { value: text('v') },
       }),
     )
-    const [answer] = await socket.closed
-    expect(errorText(answer)).toMatch(words)
+    const [response] = await socket.closed
+    expect(errorText(response)).toMatch(expected)
     await expectServed()
   })
 

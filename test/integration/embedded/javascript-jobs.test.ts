@@ -15,7 +15,7 @@ import { until } from '../../support/program.ts'
 interface OfficialClient {
   mapReduce(
     query: string,
-    done: (error: unknown, answer: unknown, data?: unknown) => void,
+    done: (error: unknown, response: unknown, data?: unknown) => void,
     isStreamed: boolean,
   ): void
   stop(done: () => void): void
@@ -34,12 +34,12 @@ let client: OfficialClient
 const url = (path: string): string => `http://127.0.0.1:${served.httpPort}${path}`
 
 async function put(path: string, body: string, contentType = 'application/json'): Promise<void> {
-  const answer = await fetch(url(path), {
+  const response = await fetch(url(path), {
     method: 'PUT',
     headers: { 'content-type': contentType },
     body,
   })
-  expect(answer.status).toBe(204)
+  expect(response.status).toBe(204)
 }
 
 beforeAll(async () => {
@@ -57,7 +57,7 @@ beforeAll(async () => {
   await put('/buckets/code/keys/first', 'function (v) { return [v.key] }', 'text/javascript')
   const official = createRequire(import.meta.url)('basho-riak-client') as Official
   client = await new Promise<OfficialClient>((resolve) => {
-    const made = new official.Client([`127.0.0.1:${served.pbPort}`], () => resolve(made))
+    const instance = new official.Client([`127.0.0.1:${served.pbPort}`], () => resolve(instance))
   })
 })
 
@@ -75,7 +75,7 @@ const source = (text: string, more: Phase = {}): Phase => ({ source: text, ...mo
 
 const keys = Array.from({ length: 50 }, (_each, at) => ['posts', `p${at + 1}`])
 
-interface Answer {
+interface JobResponse {
   readonly status: number
   readonly body: unknown
 }
@@ -84,25 +84,25 @@ async function overHttp(
   inputs: unknown,
   query: readonly Phase[],
   timeout = 60_000,
-): Promise<Answer> {
-  const answer = await fetch(url('/mapred'), {
+): Promise<JobResponse> {
+  const response = await fetch(url('/mapred'), {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify({ inputs, query, timeout }),
   })
-  const text = await answer.text()
+  const text = await response.text()
   try {
-    return { status: answer.status, body: JSON.parse(text) as unknown }
+    return { status: response.status, body: JSON.parse(text) as unknown }
   } catch {
-    return { status: answer.status, body: text }
+    return { status: response.status, body: text }
   }
 }
 
 /** Resolves to the official client's result (`{phase_N, done}`) or its error. */
 function overPb(inputs: unknown, query: readonly Phase[]): Promise<unknown> {
   return new Promise((resolve) => {
-    const tell = (error: unknown, answer: unknown): void => resolve(error ?? answer)
-    client.mapReduce(JSON.stringify({ inputs, query }), tell, false)
+    const onResult = (error: unknown, response: unknown): void => resolve(error ?? response)
+    client.mapReduce(JSON.stringify({ inputs, query }), onResult, false)
   })
 }
 
@@ -196,9 +196,9 @@ describe('JavaScript MapReduce', () => {
         'function (v) { return v.map(function (each) { return each.not_found ? each.not_found.keydata : each.n || each }) }',
       ),
     )
-    const answer = await overHttp(inputs, [values, kinds])
-    expect(answer.status).toBe(200)
-    expect(new Set(answer.body as unknown[])).toEqual(new Set([1, 'why']))
+    const response = await overHttp(inputs, [values, kinds])
+    expect(response.status).toBe(200)
+    expect(new Set(response.body as unknown[])).toEqual(new Set([1, 'why']))
     const found = await overHttp(inputs, [values, reduce(name('Riak.filterNotFound'))])
     expect(found.body).toMatchObject([{ n: 1 }])
   })
@@ -225,7 +225,8 @@ describe('JavaScript MapReduce', () => {
 })
 
 describe("JavaScript errors in Riak's format", () => {
-  const failing = (text: string): Promise<Answer> => overHttp([['plain', 'p']], [map(source(text))])
+  const failing = (text: string): Promise<JobResponse> =>
+    overHttp([['plain', 'p']], [map(source(text))])
 
   test.each([
     [
@@ -248,11 +249,11 @@ describe("JavaScript errors in Riak's format", () => {
   })
 
   test('an error over Protocol Buffers leaves the connection usable', async () => {
-    const told = await overPb(
+    const result = await overPb(
       [['plain', 'p']],
       [map(source('function (v) { throw new Error("boom") }'))],
     )
-    expect(JSON.stringify(told)).toContain('boom')
+    expect(JSON.stringify(result)).toContain('boom')
     expect(await overPb([['plain', 'p']], [map(source('function (v) { return [2] }'))])).toEqual({
       phase_0: [2],
       done: true,
@@ -295,23 +296,23 @@ describe('a hostile job', () => {
   })
 
   test('is cancelled when its client disconnects', async () => {
-    const leave = new AbortController()
+    const controller = new AbortController()
     const body = JSON.stringify({ inputs: [['plain', 'p']], query: [loop], timeout: 60_000 })
     const init = { method: 'POST', body, headers: { 'content-type': 'application/json' } }
     // Enough jobs to occupy every thread and queue some more.
     const left = Array.from({ length: 6 }, () =>
-      fetch(url('/mapred'), { ...init, signal: leave.signal }).catch(() => 'left'),
+      fetch(url('/mapred'), { ...init, signal: controller.signal }).catch(() => 'left'),
     )
     await until('the jobs run', 20_000, () => jobsRunning() === 6)
-    leave.abort()
+    controller.abort()
     expect(await Promise.all(left)).toEqual(left.map(() => 'left'))
     await until('the jobs are over', 20_000, () => jobsRunning() === 0)
-    const answer = await overHttp(
+    const response = await overHttp(
       [['plain', 'p']],
       [map(source('function (v) { return [1] }'))],
       2_000,
     )
-    expect(answer).toEqual({ status: 200, body: [1] })
+    expect(response).toEqual({ status: 200, body: [1] })
   })
 
   test('running ten times concurrently does not block other jobs, reads or the event loop', async () => {
@@ -330,8 +331,8 @@ describe('a hostile job', () => {
       await object.arrayBuffer()
       jobs += 1
     }
-    for (const answer of await hostile) {
-      expect(answer).toEqual({ status: 500, body: { error: 'timeout' } })
+    for (const response of await hostile) {
+      expect(response).toEqual({ status: 500, body: { error: 'timeout' } })
     }
     delay.disable()
     expect(jobs).toBeGreaterThan(1)

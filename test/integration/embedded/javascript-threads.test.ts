@@ -64,7 +64,7 @@ const endless = {
     while (1) many.sort()
   }`,
 }
-const hungry = {
+const memoryHogs = {
   'a list': 'function () { var a = []; while (1) a.push(new Array(1e5).fill(1.5)) }',
   'a text': 'function () { var s = "x"; while (1) s += s + s.length }',
   'a result': 'function () { return [new Array(2e7).join("x")] }',
@@ -85,11 +85,11 @@ describe('a non-terminating function', () => {
     open({ quickMs: 50 })
     expect(await run(one)).toEqual(list)
     const sources = Object.values(endless)
-    const answers = Array.from({ length: 10 }, (_each, n) =>
+    const results = Array.from({ length: 10 }, (_each, n) =>
       run(sources[n % sources.length] ?? one, 4_000),
     )
     const progress = { isOver: false }
-    const all = Promise.all(answers).finally(() => (progress.isOver = true))
+    const all = Promise.all(results).finally(() => (progress.isOver = true))
     let others = 0
     while (!progress.isOver) {
       expect(await run(one)).toEqual(list)
@@ -110,7 +110,7 @@ describe('the server process', () => {
     const delay = monitorEventLoopDelay({ resolution: 1 })
     delay.enable()
     await Promise.all(
-      [...Object.values(endless), ...Object.values(hungry)].map((each) => run(each)),
+      [...Object.values(endless), ...Object.values(memoryHogs)].map((each) => run(each)),
     )
     delay.disable()
     // On the main thread, each function would block for at least 300 ms. The measured delay is 4 to 12 ms.
@@ -121,7 +121,7 @@ describe('the server process', () => {
   test(`does not leak memory over ${hostileCalls} hostile calls`, async () => {
     open({ callMsMax: 100 })
     const loops = Object.values(endless).slice(0, 2)
-    const sources = [...Object.values(hungry), ...loops, 'function () { throw 1 }', 'no source']
+    const sources = [...Object.values(memoryHogs), ...loops, 'function () { throw 1 }', 'no source']
     const call = async (n: number): Promise<void> => {
       const [result] = await run(sources[n % sources.length] ?? one)
       expect(result?.kind, sources[n % sources.length]).toBe('error')
@@ -157,9 +157,9 @@ describe('the server process', () => {
     const child = spawn(process.execPath, [script], { stdio: ['ignore', 'pipe', 'inherit'] })
     let output = ''
     child.stdout.setEncoding('utf8').on('data', (text: string) => (output += text))
-    const patience = setTimeout(() => child.kill(), 30_000)
+    const killTimer = setTimeout(() => child.kill(), 30_000)
     expect(await once(child, 'close')).toEqual([0, null])
-    clearTimeout(patience)
+    clearTimeout(killTimer)
     expect(output).toBe('[{"kind":"list","json":"[1]"}]\n')
   })
 

@@ -55,7 +55,7 @@ async function keysByIndex(node: EmbeddedRiakNode, round: number): Promise<Set<s
   return keys
 }
 
-async function listed(node: EmbeddedRiakNode): Promise<Set<string>> {
+async function listAllKeys(node: EmbeddedRiakNode): Promise<Set<string>> {
   const keys = new Set<string>()
   for await (const batch of node.listKeys(of, {})) {
     for (const key of batch) keys.add(Buffer.from(key).toString())
@@ -90,7 +90,7 @@ describe('kill -9 while writing', () => {
       for (const round of acked.keys())
         for (const key of await keysByIndex(node, round)) all.add(key)
       // An object and its index entry are written atomically.
-      expect(all).toEqual(await listed(node))
+      expect(all).toEqual(await listAllKeys(node))
       expect(node.stats()['read_repairs_total']).toBe(0)
       await node.stop()
       folder.remove()
@@ -100,14 +100,14 @@ describe('kill -9 while writing', () => {
   test('a log file truncated mid-record is recovered automatically', async () => {
     const folder = freshFolder('torn')
     await writeAndKill(folder.path, 0, 300, 'nosync')
-    for (const cut of [1, 7, 100, 5_000]) {
+    for (const truncatedBytes of [1, 7, 100, 5_000]) {
       const copy = freshFolder('torn-copy')
       cpSync(folder.path, copy.path, { recursive: true })
       const log = readdirSync(copy.path).find((name) => name.endsWith('.log')) ?? ''
       const at = join(copy.path, log)
-      truncateSync(at, Math.max(0, statSync(at).size - cut))
+      truncateSync(at, Math.max(0, statSync(at).size - truncatedBytes))
       const node = await open(copy.path)
-      const keys = await listed(node)
+      const keys = await listAllKeys(node)
       expect(keys.size).toBeGreaterThan(0)
       expect(keys).toEqual(await keysByIndex(node, 0))
       for (const key of keys) {

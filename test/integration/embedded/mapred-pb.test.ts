@@ -32,7 +32,7 @@ function request(job: string | Uint8Array, type = 'application/json'): Buffer {
   return encodeFrame('RpbMapRedReq', { request: Buffer.from(job), content_type: Buffer.from(type) })
 }
 
-async function answersOf(socket: PbSocket): Promise<readonly Frame[]> {
+async function readResponses(socket: PbSocket): Promise<readonly Frame[]> {
   const frames: Frame[] = []
   for (;;) {
     const [frame] = await socket.read(1)
@@ -42,15 +42,15 @@ async function answersOf(socket: PbSocket): Promise<readonly Frame[]> {
   }
 }
 
-async function ask(job: string | Uint8Array, type?: string): Promise<readonly Frame[]> {
+async function submit(job: string | Uint8Array, type?: string): Promise<readonly Frame[]> {
   const socket = await pbConnect(embedded.listener.port)
   socket.send(request(job, type))
-  const frames = await answersOf(socket)
+  const frames = await readResponses(socket)
   socket.destroy()
   return frames
 }
 
-function errorIn(frames: readonly Frame[]): string {
+function lastError(frames: readonly Frame[]): string {
   const last = frames.at(-1)!
   expect(last.code).toBe(0)
   return Buffer.from(decodeMessage('RpbErrorResp', last.body).errmsg!).toString('latin1')
@@ -76,14 +76,14 @@ describe('a job encoded as an Erlang term', () => {
       tuple(tuple(bytes('num'), bytes('4')), bytes('kd')),
     ]
     const query = [named('map', 'map_object_value', false), named('reduce', 'reduce_sort', true)]
-    const frames = await ask(job(inputs, query), termType)
+    const frames = await submit(job(inputs, query), termType)
     const { phase, response } = decodeMessage('RpbMapRedResp', frames[0]!.body)
     expect([phase, prettyTerm(decodeTerm(response!))]).toEqual([1, '[<<"3">>,<<"4">>]'])
     expect(decodeMessage('RpbMapRedResp', frames[1]!.body).done).toBe(true)
   })
 
   test('returns an object as an r_object record', async () => {
-    const frames = await ask(
+    const frames = await submit(
       job([tuple(bytes('num'), bytes('3'))], [named('map', 'map_identity', true)]),
       termType,
     )
@@ -103,16 +103,16 @@ describe('a job encoded as an Erlang term', () => {
       tuple(atom('index'), bytes('num'), bytes('x'), bytes('1')),
       '{inputs,[{unknown_field_type,<<"x">>}]}',
     ],
-  ])("is rejected with Riak's message for %s", async (_what, inputs, words) => {
-    expect(errorIn(await ask(job(inputs, []), termType))).toContain(words)
+  ])("is rejected with Riak's message for %s", async (_what, inputs, expected) => {
+    expect(lastError(await submit(job(inputs, []), termType))).toContain(expected)
   })
 
   test('returns badarg if undecodable, and leaves the connection open', async () => {
     const socket = await pbConnect(embedded.listener.port)
     socket.send(request('no term', termType))
-    expect(errorIn(await answersOf(socket))).toBe('badarg')
+    expect(lastError(await readResponses(socket))).toBe('badarg')
     socket.send(request('{"inputs":[["num","1"]],"query":[]}'))
-    expect(await answersOf(socket)).toHaveLength(2)
+    expect(await readResponses(socket)).toHaveLength(2)
     socket.destroy()
   })
 })
@@ -133,7 +133,7 @@ describe('job cancellation', () => {
     await until('the job runs', 20_000, () => active() === 1)
     socket.send(job)
     const frames = await socket.closed
-    expect(errorIn(frames)).toBe('Cannot send another request while one is in progress')
+    expect(lastError(frames)).toBe('Cannot send another request while one is in progress')
     await until('the job has ended', 20_000, () => active() === 0)
   })
 })
@@ -149,11 +149,11 @@ describe('hostile jobs', () => {
     ['more inputs than a job may have', many, /^too_large$/],
     ['a value that is not UTF-8', '{"inputs":"\xff","query":[]}', /./],
     ['no JSON at all', '\x00\x01\x02', /^\{invalid_json,/],
-  ])('the node survives a job with %s', async (_what, job, words) => {
+  ])('the node survives a job with %s', async (_what, job, expected) => {
     const text = job.includes('\xff') ? Buffer.from(job, 'latin1') : job
-    const frames = await ask(text)
-    if (frames.at(-1)!.code === 0) expect(errorIn(frames)).toMatch(words)
-    expect(await ask('{"inputs":"num","query":[]}')).not.toHaveLength(0)
+    const frames = await submit(text)
+    if (frames.at(-1)!.code === 0) expect(lastError(frames)).toMatch(expected)
+    expect(await submit('{"inputs":"num","query":[]}')).not.toHaveLength(0)
   })
 
   test('a job with 50,000 inputs yields so that other requests are served', async () => {
@@ -165,7 +165,7 @@ describe('hostile jobs', () => {
     const delay = monitorEventLoopDelay({ resolution: 1 })
     delay.enable()
     const job = { isOver: false }
-    const asked = ask(JSON.stringify({ inputs, query })).finally(() => (job.isOver = true))
+    const pending = submit(JSON.stringify({ inputs, query })).finally(() => (job.isOver = true))
     let pings = 0
     const socket = await pbConnect(embedded.listener.port)
     while (!job.isOver) {
@@ -175,7 +175,7 @@ describe('hostile jobs', () => {
     }
     socket.destroy()
     delay.disable()
-    const frames = await asked
+    const frames = await pending
     expect(frames.at(-1)!.code).toBe(24)
     // Without yielding, the job would block the event loop for over a second.
     expect(pings).toBeGreaterThan(20)

@@ -54,8 +54,8 @@ afterEach(async () => {
 async function admin(...argv: readonly string[]): Promise<{ out: string; code: number }> {
   let out = ''
   const streams = { out: (text: string) => (out += text), err: (text: string) => (out += text) }
-  const environmentOf = () => readEnvironment({ RINGPOST_DATA: folder.path })
-  const code = await riakAdmin(argv, environmentOf, streams)
+  const resolveEnvironment = () => readEnvironment({ RINGPOST_DATA: folder.path })
+  const code = await riakAdmin(argv, resolveEnvironment, streams)
   return { out, code }
 }
 
@@ -64,10 +64,10 @@ async function typedGet(type: string): Promise<string> {
   const socket = await pbConnect(embedded.listener.port)
   const [bucket, key] = [Buffer.from('b'), Buffer.from('k')]
   socket.send(encodeFrame('RpbGetReq', { bucket, key, type: Buffer.from(type) }))
-  const [answer] = await socket.read(1)
+  const [response] = await socket.read(1)
   socket.destroy()
-  if (answer?.code !== 0) return 'found or not'
-  return String(decodeMessage('RpbErrorResp', answer.body).errmsg)
+  if (response?.code !== 0) return 'found or not'
+  return String(decodeMessage('RpbErrorResp', response.body).errmsg)
 }
 
 test('clients can use a bucket type only after it is created and activated', async () => {
@@ -121,14 +121,14 @@ describe('backup and restore', () => {
   }
   const write = (key: string, value: string, vclock?: Uint8Array) =>
     embedded.node.put(of, bytes(key), { value: bytes(value) }, { ...(vclock && { vclock }) })
-  const clockOf = async (key: string): Promise<Uint8Array> => {
+  const readVclock = async (key: string): Promise<Uint8Array> => {
     const found = await embedded.node.get(of, bytes(key), {})
     if (found.kind !== 'found') throw new Error(`${key} is not there`)
     return encodeVclock(found.object.vclock)
   }
 
   /** Deletes keys and waits until their tombstones are reaped. */
-  const forget = async (...keys: readonly string[]): Promise<void> => {
+  const deleteAndReap = async (...keys: readonly string[]): Promise<void> => {
     for (const key of keys) await embedded.node.delete(of, bytes(key), {})
     await vi.waitFor(async () => {
       // A key listing covers only one of three replicas, and a tombstone on another would hide restored data.
@@ -136,7 +136,7 @@ describe('backup and restore', () => {
         expect(await embedded.node.get(of, bytes(key), { r: 'all' })).toEqual({ kind: 'notfound' })
       }
       const listed: string[] = []
-      for await (const some of embedded.node.listKeys(of, {})) listed.push(...some.map(text))
+      for await (const batch of embedded.node.listKeys(of, {})) listed.push(...batch.map(text))
       expect(listed.filter((key) => keys.includes(key))).toEqual([])
     }, 30_000)
   }
@@ -151,8 +151,8 @@ describe('backup and restore', () => {
     const backedUp = await admin('backup', 'dev1', 'cookie', file())
     expect(backedUp.out).toMatch(/^Backing up \(all nodes\) to '.*'[^]*Backed up 3 objects/)
     expect(backedUp.code).toBe(0)
-    await write('three', 'new', await clockOf('three'))
-    await forget('one', 'two')
+    await write('three', 'new', await readVclock('three'))
+    await deleteAndReap('one', 'two')
     const restored = await admin('restore', 'dev1', 'cookie', file())
     expect(restored.out).toContain('Restored 3 records.\n')
     expect(restored.code).toBe(0)
@@ -164,15 +164,15 @@ describe('backup and restore', () => {
   test('rejects a truncated, unrelated or missing file before writing anything', async () => {
     await write('one', 'x')
     await admin('backup', 'dev1', 'cookie', file())
-    const whole = readFileSync(file())
-    await forget('one')
-    for (const [content, words] of [
-      [whole.subarray(0, -2), 'is truncated'],
+    const backup = readFileSync(file())
+    await deleteAndReap('one')
+    for (const [content, expected] of [
+      [backup.subarray(0, -2), 'is truncated'],
       [bytes('no backup, but long enough'), 'is not a Ringpost backup'],
     ] as const) {
       writeFileSync(file(), content)
       const { code, out } = await admin('restore', 'dev1', 'cookie', file())
-      expect(out).toContain(words)
+      expect(out).toContain(expected)
       expect(code).toBe(1)
     }
     expect((await admin('restore', 'dev1', 'cookie', `${file()}-none`)).code).toBe(1)

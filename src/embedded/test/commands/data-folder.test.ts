@@ -15,7 +15,7 @@ import { firstNode, removeNodeFile, writeNodeFile } from '../../commands/node-fi
 import { systemClock } from '../../../runtime/system-clock.ts'
 import { cryptoRandom } from '../../../runtime/crypto-random.ts'
 
-const ofSystem = (code: string, text: string): Error =>
+const systemError = (code: string, text: string): Error =>
   Object.assign(new Error(`${code}: ${text}, mkdir '/srv/notes'`), {
     code,
     syscall: 'mkdir',
@@ -25,25 +25,25 @@ const ofSystem = (code: string, text: string): Error =>
 describe('data folder errors', () => {
   test.each([
     [
-      ofSystem('EACCES', 'permission denied'),
+      systemError('EACCES', 'permission denied'),
       // The owner is numeric because user names differ outside a container.
       new RegExp(
         `the user .+ may not write there; .*chown -R ${process.getuid?.()}:${process.getgid?.()} /srv/notes `,
       ),
     ],
-    [ofSystem('EROFS', 'read-only file system'), /is read-only; set RINGPOST_DATA/],
-    [ofSystem('ENOSPC', 'no space left on device'), /the disk is full; free up space/],
+    [systemError('EROFS', 'read-only file system'), /is read-only; set RINGPOST_DATA/],
+    [systemError('ENOSPC', 'no space left on device'), /the disk is full; free up space/],
     [
       new OperationError('BLOG_UNREADABLE_VALUE', 'it cannot be opened', 'definite', {
         cause: new Error('IO error: /srv/notes/riak/dev1/leveldb/LOCK: Permission denied'),
       }),
       /the user .+ may not write there/,
     ],
-  ])('names the folder and a fix for %s', (error, words) => {
-    const told = explainFolderError('/srv/notes', error)
-    expect(told).toBeInstanceOf(CommandError)
-    expect((told as Error).message).toMatch(/^the data folder \/srv\/notes cannot be written: /)
-    expect((told as Error).message).toMatch(words)
+  ])('names the folder and a fix for %s', (error, expected) => {
+    const reported = explainFolderError('/srv/notes', error)
+    expect(reported).toBeInstanceOf(CommandError)
+    expect((reported as Error).message).toMatch(/^the data folder \/srv\/notes cannot be written: /)
+    expect((reported as Error).message).toMatch(expected)
   })
 
   test('reports a store with missing files as damaged, and suggests a checkpoint or an export', () => {
@@ -52,8 +52,8 @@ describe('data folder errors', () => {
         'Corruption: 2 missing files; e.g.: /srv/notes/riak/dev1/leveldb/000005.ldb',
       ),
     })
-    const told = explainFolderError('/srv/notes', error) as Error
-    expect(told.message).toMatch(
+    const reported = explainFolderError('/srv/notes', error) as Error
+    expect(reported.message).toMatch(
       /^the store in the data folder \/srv\/notes is damaged.*000005.*riak checkpoint.*an export$/,
     )
   })
@@ -67,28 +67,28 @@ describe('data folder errors', () => {
 })
 
 test('a node waits for its own storage lock even if another node runs in the data folder', async () => {
-  const place = mkdtempSync(join(tmpdir(), 'ringpost-folder-'))
+  const dataPath = mkdtempSync(join(tmpdir(), 'ringpost-folder-'))
   const address = { host: '127.0.0.1', port: 1 }
-  await writeNodeFile(place, {
+  await writeNodeFile(dataPath, {
     ...{ pid: process.pid, name: 'dev1@127.0.0.1', lifetime: 'server', program: 'ringpost serve' },
     ...{ pb: address, control: { ...address, secret: 'a secret' } },
   })
-  const environment = readEnvironment({ RINGPOST_DATA: place })
-  const parts = {
+  const environment = readEnvironment({ RINGPOST_DATA: dataPath })
+  const deps = {
     environment,
     machine: { clock: systemClock() },
     terminal: { tell: () => undefined },
   }
-  let tried = 0
+  let attempts = 0
   const open = async (): Promise<string> => {
     // The process that held the lock is exiting.
-    if (++tried < 3) throw new OperationError('BLOG_UNAVAILABLE', 'the disk is locked')
+    if (++attempts < 3) throw new OperationError('BLOG_UNAVAILABLE', 'the disk is locked')
     return 'open'
   }
-  expect(await whenFolderIsFree({ ...parts, node: 'dev5@127.0.0.1' }, open)).toBe('open')
-  tried = 0
-  await expect(whenFolderIsFree(parts, open)).rejects.toThrow('in use by ringpost serve')
-  rmSync(place, { recursive: true })
+  expect(await whenFolderIsFree({ ...deps, node: 'dev5@127.0.0.1' }, open)).toBe('open')
+  attempts = 0
+  await expect(whenFolderIsFree(deps, open)).rejects.toThrow('in use by ringpost serve')
+  rmSync(dataPath, { recursive: true })
 })
 
 test('the lock timeout restarts when another process takes the lock', async () => {
@@ -102,7 +102,7 @@ test('the lock timeout restarts when another process takes the lock', async () =
     ...{ pb: address, control: { ...address, secret: 'a secret' } },
   })
   let nowMs = 0
-  const parts = {
+  const deps = {
     environment: { dataFolder },
     machine: { clock: { ...systemClock(), monotonicMs: () => nowMs } },
     terminal: { tell: () => undefined },
@@ -114,24 +114,24 @@ test('the lock timeout restarts when another process takes the lock', async () =
     if (nowMs < freeMs) throw new OperationError('BLOG_UNAVAILABLE', 'the disk is locked')
     return 'open'
   }
-  expect(await whenFolderIsFree(parts, freeAt(35_000))).toBe('open')
-  await expect(whenFolderIsFree(parts, freeAt(Infinity))).rejects.toThrow('by another process')
+  expect(await whenFolderIsFree(deps, freeAt(35_000))).toBe('open')
+  await expect(whenFolderIsFree(deps, freeAt(Infinity))).rejects.toThrow('by another process')
 })
 
 describe('a data folder path that is a file', () => {
-  let place = ''
+  let dataPath = ''
   beforeAll(() => {
-    place = join(mkdtempSync(join(tmpdir(), 'ringpost-folder-')), 'data')
-    writeFileSync(place, '')
+    dataPath = join(mkdtempSync(join(tmpdir(), 'ringpost-folder-')), 'data')
+    writeFileSync(dataPath, '')
   })
   afterAll(() => {
-    rmSync(join(place, '..'), { recursive: true })
+    rmSync(join(dataPath, '..'), { recursive: true })
   })
 
   test('is reported when creating the session secret or the cluster cookie', async () => {
-    const words = 'part of the path is a file, not a folder; set RINGPOST_DATA to another folder'
-    const environment = { dataFolder: place, riakNodes: undefined, sessionSecret: undefined }
-    await expect(loadSessionSecret(environment, cryptoRandom())).rejects.toThrow(words)
-    await expect(clusterCookie(place, undefined, cryptoRandom())).rejects.toThrow(words)
+    const expected = 'part of the path is a file, not a folder; set RINGPOST_DATA to another folder'
+    const environment = { dataFolder: dataPath, riakNodes: undefined, sessionSecret: undefined }
+    await expect(loadSessionSecret(environment, cryptoRandom())).rejects.toThrow(expected)
+    await expect(clusterCookie(dataPath, undefined, cryptoRandom())).rejects.toThrow(expected)
   })
 })

@@ -37,10 +37,10 @@ async function run(
 }
 
 /** Starts a mock node that has only a control port. */
-async function node(answer: (line: string) => string): Promise<number> {
+async function startMockNode(respond: (line: string) => string): Promise<number> {
   const server = createServer((socket) => {
     socket.on('error', () => undefined)
-    socket.on('data', (piece) => socket.end(answer(piece.toString())))
+    socket.on('data', (chunk) => socket.end(respond(chunk.toString())))
   })
   servers.push(server)
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
@@ -58,22 +58,22 @@ async function node(answer: (line: string) => string): Promise<number> {
 
 describe('riak-admin', () => {
   test("prints the node's output and returns its exit code", async () => {
-    const asked: string[] = []
-    await node((line) => {
-      asked.push(line)
+    const requests: string[] = []
+    await startMockNode((line) => {
+      requests.push(line)
       return '{"stdout":"x is not an existing bucket type\\n{error,undefined}\\n","exitCode":1}\n'
     })
     const { out, code } = await run(['bucket-type', 'status', 'x'])
     expect([out, code]).toEqual(['x is not an existing bucket type\n{error,undefined}\n', 1])
-    expect(asked).toEqual(['{"secret":"the secret","argv":["bucket-type","status","x"]}\n'])
+    expect(requests).toEqual(['{"secret":"the secret","argv":["bucket-type","status","x"]}\n'])
   })
 
   test('polls until the service is up', async () => {
-    const answers = [
+    const responses = [
       '{"stdout":"s is not up: []\\n","exitCode":0,"retryAfterMs":1}',
       '{"stdout":"s is up\\n","exitCode":0}',
     ]
-    await node(() => answers.shift() ?? '')
+    await startMockNode(() => responses.shift() ?? '')
     const { out, code } = await run(['wait-for-service', 's'])
     expect([out, code]).toEqual(['s is not up: []\ns is up\n', 0])
   })
@@ -83,13 +83,13 @@ describe('riak-admin', () => {
   })
 
   test('reports no running node if the node file is stale', async () => {
-    await node(() => '')
+    await startMockNode(() => '')
     for (const server of servers) await new Promise((resolve) => server.close(resolve))
     expect((await run(['status'])).out).toBe('Node is not running!\n')
   })
 
   test('reports no running node if another service uses the port', async () => {
-    await node(() => 'HTTP/1.1 400 Bad Request\r\n\r\n')
+    await startMockNode(() => 'HTTP/1.1 400 Bad Request\r\n\r\n')
     expect((await run(['status'])).out).toBe('Node is not running!\n')
   })
 

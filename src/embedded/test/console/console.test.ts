@@ -40,11 +40,11 @@ function memoryTypes(): Pick<
       if (status(type).kind === 'active') return { kind: 'refused', reason: 'already_active' }
       const checked = validateProps('create', newTypeProps, props)
       if (checked.kind === 'invalid') return checked
-      const own = [
+      const stateProps = [
         ['active', false],
         ['claimant', 'single@127.0.0.1'],
       ] as const
-      types.set(type, new Map([...newTypeProps, ...checked.props, ...own]))
+      types.set(type, new Map([...newTypeProps, ...checked.props, ...stateProps]))
       return { kind: 'done' }
     },
     activate: async (type) => {
@@ -106,8 +106,8 @@ describe('console output matches a captured riak-admin', () => {
     ['repair-2i-status', ['repair-2i', 'status'], 0],
     ['tictacaae', ['tictacaae'], 1],
   ] as const)('%s', async (name, argv, exitCode) => {
-    const answer = await runConsole(singleNode(), argv)
-    expect(answer).toEqual({ stdout: captured(name), exitCode })
+    const result = await runConsole(singleNode(), argv)
+    expect(result).toEqual({ stdout: captured(name), exitCode })
   })
 
   test('for the bucket type lifecycle', async () => {
@@ -136,21 +136,21 @@ describe('console output matches a captured riak-admin', () => {
     ]
     for (const step of steps) {
       const { argv } = readAdminCapture(`admin-single/${step}`)
-      const answer = await runConsole(node, argv)
-      expect([step, answer.stdout]).toEqual([step, captured(step)])
+      const result = await runConsole(node, argv)
+      expect([step, result.stdout]).toEqual([step, captured(step)])
       const isError = /^(error|\{error,.*\})$/.test(
-        answer.stdout.trimEnd().split('\n').at(-1) ?? '',
+        result.stdout.trimEnd().split('\n').at(-1) ?? '',
       )
-      expect([step, answer.exitCode]).toEqual([step, isError ? 1 : 0])
+      expect([step, result.exitCode]).toEqual([step, isError ? 1 : 0])
     }
   })
 })
 
 describe('riak-admin', () => {
   test('security cannot be enabled without a TLS certificate', async () => {
-    const answer = await runConsole(consoleNode(dev(1)), ['security', 'enable'])
-    expect(answer.exitCode).toBe(1)
-    expect(answer.stdout).toMatch(/has no TLS certificate.*\n\{error,no_certificate\}\n$/)
+    const result = await runConsole(consoleNode(dev(1)), ['security', 'enable'])
+    expect(result.exitCode).toBe(1)
+    expect(result.stdout).toMatch(/has no TLS certificate.*\n\{error,no_certificate\}\n$/)
   })
 
   test.each([
@@ -167,26 +167,28 @@ describe('riak-admin', () => {
     'cluster resize-ring 128',
   ])('the unsupported command %s fails with an explanation', async (command) => {
     const ring = buildRing({ owners: [1, 2, 3] })
-    const answer = await runConsole(consoleNode(dev(1), ring), command.split(' '))
-    expect(answer.exitCode).toBe(1)
-    expect(answer.stdout).toMatch(/^[^:]+[.:][^]*\nerror\n$/)
-    expect(answer.stdout).not.toContain('Usage')
+    const result = await runConsole(consoleNode(dev(1), ring), command.split(' '))
+    expect(result.exitCode).toBe(1)
+    expect(result.stdout).toMatch(/^[^:]+[.:][^]*\nerror\n$/)
+    expect(result.stdout).not.toContain('Usage')
   })
 
   test('recognises every command in the usage text', async () => {
-    const words = adminUsage.replace(/\[[^\]]*\]/g, '').match(/[a-z][\w-]*(?= *[|}])/g) ?? []
+    const commands = adminUsage.replace(/\[[^\]]*\]/g, '').match(/[a-z][\w-]*(?= *[|}])/g) ?? []
     // These two commands use files and are handled outside the console.
-    const asked = words.filter((word) => word !== 'backup' && word !== 'restore')
-    expect(asked).toHaveLength(33)
-    for (const word of asked) {
-      const { stdout } = await runConsole(singleNode(), [word])
-      expect([word, stdout === adminUsage]).toEqual([word, false])
+    const consoleCommands = commands.filter(
+      (command) => command !== 'backup' && command !== 'restore',
+    )
+    expect(consoleCommands).toHaveLength(33)
+    for (const command of consoleCommands) {
+      const { stdout } = await runConsole(singleNode(), [command])
+      expect([command, stdout === adminUsage]).toEqual([command, false])
     }
   })
 
   test("a failed command prints 'error' and exits with 1", async () => {
-    const answer = await runConsole(singleNode(), ['bucket-type', 'update', 'x', '{"props":{}}'])
-    expect(answer).toEqual({
+    const result = await runConsole(singleNode(), ['bucket-type', 'update', 'x', '{"props":{}}'])
+    expect(result).toEqual({
       stdout: 'Error updating bucket type x:\nundefined\nerror\n',
       exitCode: 1,
     })
@@ -196,13 +198,13 @@ describe('riak-admin', () => {
     ['create', 'Error creating bucket type default:\nalready_active\nerror\n'],
     ['update', 'Error updating bucket type default:\nno_default_update\nerror\n'],
   ])('bucket-type %s rejects the default type', async (verb, stdout) => {
-    const answer = await runConsole(singleNode(), ['bucket-type', verb, 'default', '{"props":{}}'])
-    expect(answer).toEqual({ stdout, exitCode: 1 })
+    const result = await runConsole(singleNode(), ['bucket-type', verb, 'default', '{"props":{}}'])
+    expect(result).toEqual({ stdout, exitCode: 1 })
   })
 
   test('bucket-type create rejects JSON without props', async () => {
-    const answer = await runConsole(singleNode(), ['bucket-type', 'create', 't', '{"n_val":3}'])
-    expect(answer.stdout).toBe('Cannot create bucket type t: no props field found in json\nerror\n')
+    const result = await runConsole(singleNode(), ['bucket-type', 'create', 't', '{"n_val":3}'])
+    expect(result.stdout).toBe('Cannot create bucket type t: no props field found in json\nerror\n')
   })
 
   test('hooks and functions are printed as Erlang terms', async () => {

@@ -7,30 +7,33 @@ import { readAdminCapture, normaliseLineOrder } from '../../../../test/support/a
 import { dev, buildPlan, buildRing, transitionTo } from '../../../../test/support/captured-rings.ts'
 import { consoleNode, type MockResponses } from '../../../../test/support/console-node.ts'
 
-interface Announced extends Omit<MockResponses, 'transfers'> {
+interface MockState extends Omit<MockResponses, 'transfers'> {
   readonly self?: number
   /** The number of partitions awaiting handoff per node, or `undefined` if the node is unreachable. */
   readonly waiting?: readonly (readonly [number, number | undefined])[]
 }
 
-function nodeOf(ring: RingState, { self = 1, waiting = [], ...told }: Announced): ConsoleNode {
+function createMockNode(
+  ring: RingState,
+  { self = 1, waiting = [], ...state }: MockState,
+): ConsoleNode {
   const reports = waiting.map(([id, count]) => {
     const held = Array.from({ length: count ?? 0 }, (_, partition) => ({ partition, to: '' }))
     return [dev(id), count === undefined ? undefined : { active: [], waiting: held }] as const
   })
   const transfers = new Map([[dev(self), { active: [], waiting: [] }], ...reports])
-  return consoleNode(dev(self), ring, { transfers, limits: [1, 2, 3].map(dev), ...told })
+  return consoleNode(dev(self), ring, { transfers, limits: [1, 2, 3].map(dev), ...state })
 }
 
 async function replay(name: string, node: ConsoleNode): Promise<void> {
   const captured = readAdminCapture(name)
-  const answer = await runConsole(node, captured.argv)
-  expect(normaliseLineOrder(answer.stdout)).toEqual(normaliseLineOrder(captured.stdout))
-  expect(answer.exitCode).toBe(captured.exitCode)
+  const result = await runConsole(node, captured.argv)
+  expect(normaliseLineOrder(result.stdout)).toEqual(normaliseLineOrder(captured.stdout))
+  expect(result.exitCode).toBe(captured.exitCode)
 }
 
-const refused = (reason: ClaimantError): Announced => ({ ask: { kind: 'refused', reason } })
-const planned = (plan: Plan): Announced => ({ ask: { kind: 'planned', plan } })
+const refused = (reason: ClaimantError): MockState => ({ ask: { kind: 'refused', reason } })
+const planned = (plan: Plan): MockState => ({ ask: { kind: 'planned', plan } })
 const three = buildRing({ owners: [1, 2, 3] })
 const withFour = buildRing({ owners: [1, 2, 3], statuses: { 4: 'joining' } })
 const five = buildRing({ owners: [1, 2, 3, 5, 4] })
@@ -38,7 +41,7 @@ const alone = buildRing({ owners: [1] })
 
 describe('cluster command output matches a captured riak-admin', () => {
   const rack = { 1: 'rack1', 2: 'rack2' }
-  const said: readonly (readonly [string, RingState, Announced?])[] = [
+  const captures: readonly (readonly [string, RingState, MockState?])[] = [
     ['admin-cluster/01-join-dev2', alone, { self: 2 }],
     ['admin-cluster/03-join-again', three, { join: 'not-single-node' }],
     ['admin-cluster/03-join-already', three, { join: 'self-join' }],
@@ -192,7 +195,9 @@ describe('cluster command output matches a captured riak-admin', () => {
     ['admin-membership/309-single-old-join', five],
     ['admin-membership/310-single-old-remove', five],
   ]
-  const cases = said.map(([name, ring, told = {}]) => [name, nodeOf(ring, told)] as const)
+  const cases = captures.map(
+    ([name, ring, state = {}]) => [name, createMockNode(ring, state)] as const,
+  )
   test.each(cases)('%s', replay)
 
   test.each<readonly [string, Plan]>([
@@ -307,7 +312,7 @@ describe('cluster command output matches a captured riak-admin', () => {
       ),
     ],
     ['admin-membership/231-plan', buildPlan([[1, { kind: 'set-location', place: '' }]])],
-  ])('%s', (name, plan) => replay(name, nodeOf(three, planned(plan))))
+  ])('%s', (name, plan) => replay(name, createMockNode(three, planned(plan))))
 
   test("for a node's partitions, as a table and as JSON", async () => {
     const name = 'admin-membership/141-partitions'
@@ -341,11 +346,11 @@ describe('cluster command output matches a captured riak-admin', () => {
       .toSorted(([a], [b]) => a - b)
       .map(([partition, to]) => ({ partition, from: dev(1), to: dev(to), isComplete: false }))
     const owners = three.owners.map(() => dev(1))
-    await replay(name, nodeOf({ ...three, owners, transfers }, {}))
+    await replay(name, createMockNode({ ...three, owners, transfers }, {}))
   })
 
   test('for force-removing the claimant', async () => {
-    const node = nodeOf(alone, refused('is-claimant'))
+    const node = createMockNode(alone, refused('is-claimant'))
     const { stdout, exitCode } = await runConsole(node, ['cluster', 'force-remove', 'mr@127.0.0.1'])
     const captured = readAdminCapture('admin-membership/303-single-force-remove').stdout
     expect(stdout).toBe(captured)
@@ -356,7 +361,7 @@ describe('cluster command output matches a captured riak-admin', () => {
     const captured = readAdminCapture('admin-membership/135-join-during-t003-transfers').stdout
     const partition = Number(981946412581700398168100746981252653831329677312n / (2n ** 160n / 64n))
     const startedMs = Date.parse('2026-11-23T08:20:44Z')
-    const begun = {
+    const transfer = {
       kind: 'ownership',
       partition,
       to: dev(5),
@@ -365,7 +370,7 @@ describe('cluster command output matches a captured riak-admin', () => {
       bytes: 0,
     } as const
     const node = consoleNode(dev(1), five, {
-      transfers: new Map([[dev(1), { active: [begun], waiting: [] }]]),
+      transfers: new Map([[dev(1), { active: [transfer], waiting: [] }]]),
     })
     const healing = { ...node.healing, nowMs: () => startedMs + 2_560 }
     const { stdout } = await runConsole({ ...node, healing }, ['transfers'])
@@ -378,7 +383,7 @@ describe('cluster command output matches a captured riak-admin', () => {
 })
 
 test('a single node reports no transfers and validates the transfer limit', async () => {
-  const node = nodeOf(alone, {})
+  const node = createMockNode(alone, {})
   expect((await runConsole(node, ['transfers'])).stdout).toContain('No transfers active\n')
   expect(await runConsole(node, ['transfer-limit', 'x'])).toEqual({
     stdout: 'Invalid limit: x\nerror\n',

@@ -5,11 +5,11 @@ import type { VnodeIdentity } from '../../vnode/actor.ts'
 import { readAdminCapture } from '../../../../test/support/admin-captures.ts'
 
 const step = 2n ** 160n / 64n
-const partitionOf = (index: string): number => Number(BigInt(index) / step)
+const indexToPartition = (index: string): number => Number(BigInt(index) / step)
 const nowMs = 1e9
 
 /** Converts an age such as `3.7 min` to a timestamp. */
-function msOf(ago: string): number | undefined {
+function parseAge(ago: string): number | undefined {
   const [count, unit = ''] = ago.split(' ')
   const size = { s: 1_000, min: 60_000 }[unit]
   return size === undefined ? undefined : nowMs - Number(count) * size
@@ -28,15 +28,15 @@ describe('vnode reports match a captured riak-admin', () => {
       const built = trees.find(([of]) => of === index)?.[1] ?? ''
       const isCompared = repairs.some(([of]) => of === index)
       return {
-        partition: partitionOf(index),
-        builtMs: msOf(built),
-        lastMs: msOf(last),
-        allMs: msOf(all),
+        partition: indexToPartition(index),
+        builtMs: parseAge(built),
+        lastMs: parseAge(last),
+        allMs: parseAge(all),
         repaired: { last: 0, most: 0, sum: 0, exchanges: isCompared ? 1 : 0 },
       }
     })
-    const own = reports.map(({ partition }) => partition)
-    expect(aaeStatus(own, reports, 64, nowMs)).toEqual({ stdout: text, exitCode: 0 })
+    const partitions = reports.map(({ partition }) => partition)
+    expect(aaeStatus(partitions, reports, 64, nowMs)).toEqual({ stdout: text, exitCode: 0 })
   })
 
   test('vnode-status: identity and leased counters of each vnode', () => {
@@ -44,7 +44,7 @@ describe('vnode reports match a captured riak-admin', () => {
     const text = readAdminCapture('admin-cluster/26-vnode-status').stdout
     const vnodes = new Map<number, VnodeIdentity>()
     for (const [, index = '', id = ''] of text.matchAll(/VNode: (\d+)[^<]*<<([\d,]+)>>/g)) {
-      vnodes.set(partitionOf(index), {
+      vnodes.set(indexToPartition(index), {
         id: Uint8Array.from(id.split(',').map(Number)),
         counter: 0,
         lease: 10_000,

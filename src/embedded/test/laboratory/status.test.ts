@@ -5,7 +5,7 @@ import { drawNodes } from '../../laboratory/status.ts'
 const names = [1, 2, 3, 4, 5].map((id) => `dev${id}@127.0.0.1`)
 const shares = [13, 13, 13, 13, 12]
 
-function nodeAt(id: number, told: Partial<NodeReport> = {}): DiscoveredNode {
+function nodeAt(id: number, overrides: Partial<NodeReport> = {}): DiscoveredNode {
   const name = names[id - 1] ?? ''
   const report: NodeReport = {
     name,
@@ -22,7 +22,7 @@ function nodeAt(id: number, told: Partial<NodeReport> = {}): DiscoveredNode {
     hints: 0,
     hintsFor: [],
     active: [],
-    ...told,
+    ...overrides,
   }
   const at = (port: number) => ({ host: '127.0.0.1', port })
   const file = {
@@ -34,13 +34,13 @@ function nodeAt(id: number, told: Partial<NodeReport> = {}): DiscoveredNode {
   return { name, state: 'up', file, report }
 }
 
-const without = (state: 'down' | 'paused', id: number): DiscoveredNode => {
+const unavailableNode = (state: 'down' | 'paused', id: number): DiscoveredNode => {
   const { name, file } = nodeAt(id)
   return { name, state, file: state === 'down' ? undefined : file, report: undefined }
 }
 
 const draw = (nodes: readonly DiscoveredNode[]): readonly string[] =>
-  drawNodes(nodes, (words) => `ringpost riak ${words}`)
+  drawNodes(nodes, (args) => `ringpost riak ${args}`)
 
 describe('riak status', () => {
   test('shows a healthy five-node cluster', () => {
@@ -67,12 +67,12 @@ describe('riak status', () => {
     }
     const [one = '', two = ''] = names
     const active = [{ kind: 'ownership', partition: 3, to: names[4] ?? '', objects: 9 }]
-    const kept = { hints: 24, hintsFor: [names[3] ?? '', names[2] ?? ''] }
+    const withHints = { hints: 24, hintsFor: [names[3] ?? '', names[2] ?? ''] }
     const lines = draw([
       nodeAt(1, { ...joining, cut: [two], lagMs: 300 }),
-      nodeAt(2, { ...joining, cut: [one], ...kept, active }),
-      without('paused', 3),
-      without('down', 4),
+      nodeAt(2, { ...joining, cut: [one], ...withHints, active }),
+      unavailableNode('paused', 3),
+      unavailableNode('down', 4),
       nodeAt(5, joining),
     ])
     expect(lines).toEqual([
@@ -113,7 +113,7 @@ describe('riak status', () => {
     const lines = draw([
       ...[1, 2].map((id) => nodeAt(id, { cut: right })),
       nodeAt(3, { cut: left }),
-      ...[4, 5].map((id) => without('paused', id)),
+      ...[4, 5].map((id) => unavailableNode('paused', id)),
     ])
     expect(lines.filter((line) => line.includes('no connection'))).toEqual([
       '  no connection between dev1, dev2 and dev3, dev4, dev5: ringpost riak heal',

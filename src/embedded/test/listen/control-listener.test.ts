@@ -28,7 +28,7 @@ async function settle(): Promise<void> {
   for (let i = 0; i < 50; i++) await Promise.resolve()
 }
 
-async function say(peer: Peer, line: unknown): Promise<unknown> {
+async function send(peer: Peer, line: unknown): Promise<unknown> {
   peer.send(Buffer.from(`${JSON.stringify(line)}\n`))
   await settle()
   return peer.received.length === 0 ? undefined : JSON.parse(peer.received.toString())
@@ -37,7 +37,7 @@ async function say(peer: Peer, line: unknown): Promise<unknown> {
 describe('control listener', () => {
   test('responds to an authenticated command with one line, then closes', async () => {
     const peer = (await listening()).connect()
-    expect(await say(peer, { secret, argv: ['ringready'] })).toEqual({
+    expect(await send(peer, { secret, argv: ['ringready'] })).toEqual({
       stdout: 'TRUE All nodes agree on the ring [n@h]\nok\n',
       exitCode: 0,
     })
@@ -61,7 +61,7 @@ describe('control listener', () => {
     ['a null body', null],
   ])('closes without responding to a request with %s', async (_, line) => {
     const peer = (await listening()).connect()
-    expect(await say(peer, line)).toBeUndefined()
+    expect(await send(peer, line)).toBeUndefined()
     expect(peer.isEnded).toBe(true)
   })
 
@@ -75,7 +75,7 @@ describe('control listener', () => {
     const network = await listening(() => {
       throw new TypeError('secret path')
     })
-    expect(await say(network.connect(), { secret, argv: ['status'] })).toEqual({
+    expect(await send(network.connect(), { secret, argv: ['status'] })).toEqual({
       stdout: 'The command failed, see log for details\nerror\n',
       exitCode: 1,
     })

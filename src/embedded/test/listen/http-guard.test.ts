@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { checkRequestOrigin } from '../../listen/http/http-listener.ts'
 import { parseRequest } from '../../listen/http/http-request.ts'
 
-function refusal(headers: Record<string, string>, listeningAt = '127.0.0.1', isSecure = false) {
+function check(headers: Record<string, string>, listeningAt = '127.0.0.1', isSecure = false) {
   const raw = {
     method: 'GET',
     target: '/ping',
@@ -19,7 +19,7 @@ function refusal(headers: Record<string, string>, listeningAt = '127.0.0.1', isS
 
 describe('the Host header', () => {
   test('may be any name over TLS, where the certificate proves it', () => {
-    expect(refusal({ Host: 'riak.test' }, '127.0.0.1', true)).toBeUndefined()
+    expect(check({ Host: 'riak.test' }, '127.0.0.1', true)).toBeUndefined()
   })
 
   test.each([
@@ -32,7 +32,7 @@ describe('the Host header', () => {
     '[::1]',
     '[::1]:8098',
   ])('%s is accepted', (host) => {
-    expect(refusal({ Host: host })).toBeUndefined()
+    expect(check({ Host: host })).toBeUndefined()
   })
 
   test.each([
@@ -52,16 +52,16 @@ describe('the Host header', () => {
     'localhost:port',
     'local host',
   ])('%j is rejected', (host) => {
-    expect(refusal({ Host: host })).toBe('foreign-host')
+    expect(check({ Host: host })).toBe('foreign-host')
   })
 
   test('may be the listen address, in IPv4 or bracketed IPv6 form', () => {
-    expect(refusal({ Host: '127.0.0.2:8098' }, '127.0.0.2')).toBeUndefined()
-    expect(refusal({ Host: '[fd00::1]:8098' }, 'fd00::1')).toBeUndefined()
+    expect(check({ Host: '127.0.0.2:8098' }, '127.0.0.2')).toBeUndefined()
+    expect(check({ Host: '[fd00::1]:8098' }, 'fd00::1')).toBeUndefined()
   })
 
   test('may be absent (HTTP/1.0)', () => {
-    expect(refusal({})).toBeUndefined()
+    expect(check({})).toBeUndefined()
   })
 })
 
@@ -69,7 +69,7 @@ describe.each(['Origin', 'Referer'])('the %s header', (name) => {
   test.each(['http://127.0.0.1:8098', 'http://127.0.0.1:8098/', 'http://127.0.0.1:8098/x?y'])(
     '%s is accepted as same-origin',
     (from) => {
-      expect(refusal({ Host: '127.0.0.1:8098', [name]: from })).toBeUndefined()
+      expect(check({ Host: '127.0.0.1:8098', [name]: from })).toBeUndefined()
     },
   )
 
@@ -86,11 +86,11 @@ describe.each(['Origin', 'Referer'])('the %s header', (name) => {
     '',
     'nonsense',
   ])('%j is rejected as cross-origin', (from) => {
-    expect(refusal({ Host: '127.0.0.1:8098', [name]: from })).toBe('foreign-page')
+    expect(check({ Host: '127.0.0.1:8098', [name]: from })).toBe('foreign-page')
   })
 
   test('defaults to port 80', () => {
-    expect(refusal({ Host: 'localhost', [name]: 'http://localhost' })).toBeUndefined()
-    expect(refusal({ Host: 'localhost:80', [name]: 'http://localhost/' })).toBeUndefined()
+    expect(check({ Host: 'localhost', [name]: 'http://localhost' })).toBeUndefined()
+    expect(check({ Host: 'localhost:80', [name]: 'http://localhost/' })).toBeUndefined()
   })
 })

@@ -27,8 +27,8 @@ describe('Riak-style JSON encoding', () => {
           const after = more === undefined ? {} : { continuation: more }
           const body = new ListJson({ a: 1 }, 'keys')
           for (const batch of batches) body.add(batch)
-          const whole = riakJson({ a: 1, keys: batches.flat(), ...after })
-          expect(Buffer.from(body.finish(after)).toString()).toBe(whole)
+          const expected = riakJson({ a: 1, keys: batches.flat(), ...after })
+          expect(Buffer.from(body.finish(after)).toString()).toBe(expected)
         },
       ),
     )

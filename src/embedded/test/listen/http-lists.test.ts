@@ -39,7 +39,7 @@ const json = ({ body }: HttpTestResponse): unknown => JSON.parse(body)
 const allKeys = Array.from({ length: keysCount }, (_, n) => `k${n}`).toSorted()
 
 /** Merges the arrays of a streamed or multipart body. */
-function pieces(body: string, name: string): readonly string[] {
+function mergeChunks(body: string, name: string): readonly string[] {
   return [...body.matchAll(new RegExp(`\\{"${name}":(\\[[^\\]]*\\])\\}`, 'g'))].flatMap(
     ([, list = '']) => JSON.parse(list) as string[],
   )
@@ -49,11 +49,11 @@ const stat = (name: string): number => Number(embedded.node.stats()[name])
 
 describe('listings', () => {
   test('return each key once, whether buffered, streamed or on the legacy path', async () => {
-    const whole = json(await get('/buckets/list/keys?keys=true')) as { keys: string[] }
-    expect(whole.keys.toSorted()).toEqual(allKeys)
+    const buffered = json(await get('/buckets/list/keys?keys=true')) as { keys: string[] }
+    expect(buffered.keys.toSorted()).toEqual(allKeys)
     const stream = await get('/buckets/list/keys?keys=stream')
     expect(stream.header('Transfer-Encoding')).toBe('chunked')
-    expect(pieces(stream.body, 'keys').toSorted()).toEqual(allKeys)
+    expect(mergeChunks(stream.body, 'keys').toSorted()).toEqual(allKeys)
     expect(stream.body.endsWith('{"keys":[]}')).toBe(true)
     const old = json(await get('/riak/list?keys=true')) as { keys: string[]; props: object }
     expect(old.keys.toSorted()).toEqual(allKeys)
@@ -72,18 +72,18 @@ describe('listings', () => {
   })
 
   test('are compressed when buffered but not when streamed', async () => {
-    const packed = [['Accept-Encoding', 'gzip']] as const
-    const stream = await get('/buckets/list/keys?keys=stream', packed)
+    const acceptGzip = [['Accept-Encoding', 'gzip']] as const
+    const stream = await get('/buckets/list/keys?keys=stream', acceptGzip)
     expect(stream.header('Content-Encoding')).toBeUndefined()
-    expect(pieces(stream.body, 'keys')).toHaveLength(keysCount)
-    expect((await get('/buckets/list/keys?keys=true', packed)).header('Content-Encoding')).toBe(
+    expect(mergeChunks(stream.body, 'keys')).toHaveLength(keysCount)
+    expect((await get('/buckets/list/keys?keys=true', acceptGzip)).header('Content-Encoding')).toBe(
       'gzip',
     )
   })
 
   test('reject an invalid timeout, and do not run for HEAD', async () => {
-    const refused = await get('/buckets/list/keys?keys=true&timeout=soon')
-    expect(`${refused.status} ${refused.body}`).toBe('400 Bad timeout value "soon"\n')
+    const rejected = await get('/buckets/list/keys?keys=true&timeout=soon')
+    expect(`${rejected.status} ${rejected.body}`).toBe('400 Bad timeout value "soon"\n')
     const before = stat('list_fsm_create_total')
     const head = await exchange(embedded.httpPort, {
       method: 'HEAD',
@@ -144,9 +144,9 @@ describe('index queries', () => {
     const all = await get(`${index}/t_bin/all?stream=true`)
     const boundary = /^multipart\/mixed;boundary=(\w+)$/.exec(all.header('Content-Type')!)![1]!
     expect(all.body.endsWith(`\r\n--${boundary}--\r\n`)).toBe(true)
-    expect(pieces(all.body, 'keys').toSorted()).toEqual(allKeys)
+    expect(mergeChunks(all.body, 'keys').toSorted()).toEqual(allKeys)
     const page = await get(`${index}/t_bin/all?stream=true&max_results=3`)
-    expect(pieces(page.body, 'keys')).toEqual(['k0', 'k1', 'k10'])
+    expect(mergeChunks(page.body, 'keys')).toEqual(['k0', 'k1', 'k10'])
     expect(page.body).toMatch(/\{"continuation":"[A-Za-z0-9+/=]+"\}\r\n--\w+--\r\n$/)
   })
 
@@ -160,10 +160,10 @@ describe('index queries', () => {
     ['t_bin/all?timeout=-2', 'Bad timeout value -2. Must be a non-negative integer\n'],
     ['t_bin/all?timeout=x', 'Bad timeout value "x". Must be a non-negative integer\n'],
     ['n_int/1/2?term_regex=1', 'Can not use term regular expressions on integer queries'],
-  ])('%s returns 400 with the reason', async (query, words) => {
-    const refused = await get(`${index}/${query}`)
-    expect(`${refused.status} ${refused.body}`).toBe(`400 ${words}`)
-    expect(refused.header('Content-Type')).toBe('text/plain')
+  ])('%s returns 400 with the reason', async (query, expected) => {
+    const rejected = await get(`${index}/${query}`)
+    expect(`${rejected.status} ${rejected.body}`).toBe(`400 ${expected}`)
+    expect(rejected.header('Content-Type')).toBe('text/plain')
   })
 
   test('return 404 for an unknown type, no keys without a value, and 500 for three values', async () => {

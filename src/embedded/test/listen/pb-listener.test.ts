@@ -17,7 +17,7 @@ import { noSuchType } from '../../ring/buckets.ts'
 const bytes = (text: string): Buffer => Buffer.from(text, 'latin1')
 
 /** Returns a clock whose timers fire only on `runAll`. */
-function handClock(): Clock & { readonly runAll: () => void } {
+function manualClock(): Clock & { readonly runAll: () => void } {
   const tasks = new Set<() => void>()
   return {
     nowMs: () => 0,
@@ -34,16 +34,16 @@ function handClock(): Clock & { readonly runAll: () => void } {
   }
 }
 
-interface Rig {
+interface Fixture {
   readonly network: FakeNetwork
   readonly listener: PbListener
   readonly logged: string[]
   readonly runTimers: () => void
 }
 
-async function rig(node: Partial<RiakNode> = {}): Promise<Rig> {
+async function setUp(node: Partial<RiakNode> = {}): Promise<Fixture> {
   const network = fakeNetwork()
-  const clock = handClock()
+  const clock = manualClock()
   const logged: string[] = []
   const listener = await startPbListener({
     node: fakeRiakNode(node),
@@ -61,18 +61,18 @@ async function settle(): Promise<void> {
   for (let i = 0; i < 50; i++) await Promise.resolve()
 }
 
-async function ask<Q extends MessageName, A extends MessageName>(
+async function call<Q extends MessageName, A extends MessageName>(
   peer: Peer,
-  question: Q,
+  requestName: Q,
   message: Messages[Q],
-  answer: A,
+  responseName: A,
 ): Promise<Messages[A]> {
   const before = peer.frames.length
-  peer.send(encodeFrame(question, message))
+  peer.send(encodeFrame(requestName, message))
   await settle()
   const frame = peer.frames[before]
   expect(frame?.code === 0 ? errorText(frame) : frame?.code).not.toBeUndefined()
-  return decodeMessage(answer, frame?.body ?? new Uint8Array(0))
+  return decodeMessage(responseName, frame?.body ?? new Uint8Array(0))
 }
 
 function errorText(frame: { readonly body: Uint8Array } | undefined): string {
@@ -81,13 +81,13 @@ function errorText(frame: { readonly body: Uint8Array } | undefined): string {
   ).toString('latin1')
 }
 
-async function errorOf<Q extends MessageName>(
+async function callForError<Q extends MessageName>(
   peer: Peer,
-  question: Q,
+  requestName: Q,
   message: Messages[Q],
 ): Promise<string> {
   const before = peer.frames.length
-  peer.send(encodeFrame(question, message))
+  peer.send(encodeFrame(requestName, message))
   await settle()
   expect(peer.frames[before]?.code).toBe(0)
   return errorText(peer.frames[before])
@@ -97,28 +97,28 @@ const text = (value: Uint8Array | undefined): string => Buffer.from(value ?? [])
 
 describe('Protocol Buffers requests', () => {
   test('three pings in one chunk get three responses', async () => {
-    const { network } = await rig()
+    const { network } = await setUp()
     const peer = network.connect()
     peer.send(Buffer.from('000000010100000001010000000101', 'hex'))
     expect(peer.received.toString('hex')).toBe('000000010200000001020000000102')
   })
 
   test('server info returns the node name and version', async () => {
-    const { network } = await rig()
+    const { network } = await setUp()
     const peer = network.connect()
-    const info = await ask(peer, 'RpbGetServerInfoReq', {}, 'RpbGetServerInfoResp')
+    const info = await call(peer, 'RpbGetServerInfoReq', {}, 'RpbGetServerInfoResp')
     expect([text(info.node), text(info.server_version)]).toEqual(['fake@127.0.0.1', '3.2.3'])
   })
 
   test('the client ID defaults to four zero bytes and is set per connection', async () => {
-    const { network } = await rig()
+    const { network } = await setUp()
     const peer = network.connect()
-    const first = await ask(peer, 'RpbGetClientIdReq', {}, 'RpbGetClientIdResp')
+    const first = await call(peer, 'RpbGetClientIdReq', {}, 'RpbGetClientIdResp')
     expect(text(first.client_id)).toBe('\0\0\0\0')
-    await ask(peer, 'RpbSetClientIdReq', { client_id: bytes('abcd') }, 'RpbSetClientIdResp')
-    const second = await ask(peer, 'RpbGetClientIdReq', {}, 'RpbGetClientIdResp')
+    await call(peer, 'RpbSetClientIdReq', { client_id: bytes('abcd') }, 'RpbSetClientIdResp')
+    const second = await call(peer, 'RpbGetClientIdReq', {}, 'RpbGetClientIdResp')
     expect(text(second.client_id)).toBe('abcd')
-    const other = await ask(network.connect(), 'RpbGetClientIdReq', {}, 'RpbGetClientIdResp')
+    const other = await call(network.connect(), 'RpbGetClientIdReq', {}, 'RpbGetClientIdResp')
     expect(text(other.client_id)).toBe('\0\0\0\0')
   })
 
@@ -127,7 +127,7 @@ describe('Protocol Buffers requests', () => {
     const gate = new Promise<void>((resolve) => (release = resolve))
     let calls = 0
     const plain = fakeRiakNode()
-    const { network } = await rig({
+    const { network } = await setUp({
       put: (of, key, content, options) => plain.put(of, key, content, options),
       get: async (of, key, options) => {
         if (calls++ === 0) await gate
@@ -156,13 +156,13 @@ describe('Protocol Buffers requests', () => {
   test('put options are decoded as in Riak and passed to the node', async () => {
     const seen: unknown[] = []
     const plain = fakeRiakNode()
-    const { network } = await rig({
+    const { network } = await setUp({
       put: (of, key, content, options) => {
         seen.push(of, key, content, options)
         return plain.put(of, key, content, options)
       },
     })
-    const answer = await ask(
+    const response = await call(
       network.connect(),
       'RpbPutReq',
       {
@@ -183,7 +183,7 @@ describe('Protocol Buffers requests', () => {
       },
       'RpbPutResp',
     )
-    expect(text(answer.key)).toMatch(/^made/)
+    expect(text(response.key)).toMatch(/^made/)
     const [of, key, content, options] = seen as [
       { type: Uint8Array },
       undefined,
@@ -199,35 +199,35 @@ describe('Protocol Buffers requests', () => {
   })
 
   test('returned content carries vtag, date and clock; return_head leaves the value out', async () => {
-    const { network } = await rig()
+    const { network } = await setUp()
     const put = {
       bucket: bytes('b'),
       key: bytes('k'),
       content: { value: bytes('v'), charset: bytes('utf-8') },
     }
     const peer = network.connect()
-    const body = await ask(peer, 'RpbPutReq', { ...put, return_body: true }, 'RpbPutResp')
+    const body = await call(peer, 'RpbPutReq', { ...put, return_body: true }, 'RpbPutResp')
     expect(body.key).toBeUndefined()
     expect(body.vclock?.length).toBeGreaterThan(0)
     expect(body.content?.map((c) => [text(c.value), text(c.charset), c.last_mod])).toEqual([
       ['v', 'utf-8', 1_795_419_343],
     ])
-    const head = await ask(peer, 'RpbPutReq', { ...put, return_head: true }, 'RpbPutResp')
+    const head = await call(peer, 'RpbPutReq', { ...put, return_head: true }, 'RpbPutResp')
     expect(head.content?.map((c) => [text(c.value), text(c.vtag)])).toEqual([
       ['', '1KI89UurrjIXiRCxnOtPVj'],
     ])
   })
 
   test('a get with if_modified returns the object only if its vector clock has changed', async () => {
-    const { network } = await rig()
+    const { network } = await setUp()
     const peer = network.connect()
     const at = { bucket: bytes('b'), key: bytes('k') }
     const put = { ...at, content: { value: bytes('v') }, return_body: true }
-    const { vclock } = await ask(peer, 'RpbPutReq', put, 'RpbPutResp')
-    const same = await ask(peer, 'RpbGetReq', { ...at, if_modified: vclock }, 'RpbGetResp')
+    const { vclock } = await call(peer, 'RpbPutReq', put, 'RpbPutResp')
+    const same = await call(peer, 'RpbGetReq', { ...at, if_modified: vclock }, 'RpbGetResp')
     expect([same.unchanged, same.content]).toEqual([true, []])
-    await ask(peer, 'RpbPutReq', put, 'RpbPutResp')
-    const newer = await ask(peer, 'RpbGetReq', { ...at, if_modified: vclock }, 'RpbGetResp')
+    await call(peer, 'RpbPutReq', put, 'RpbPutResp')
+    const newer = await call(peer, 'RpbGetReq', { ...at, if_modified: vclock }, 'RpbGetResp')
     expect([newer.unchanged, newer.content?.length]).toEqual([undefined, 1])
   })
 
@@ -239,7 +239,7 @@ describe('Protocol Buffers requests', () => {
       dot: undefined,
     }
     const vclock = [{ actor: bytes('12345678'), counter: 1, timestamp: 1 }]
-    const { network } = await rig({
+    const { network } = await setUp({
       get: async (_of, key) =>
         text(key) === 'siblings'
           ? {
@@ -256,17 +256,17 @@ describe('Protocol Buffers requests', () => {
     })
     const peer = network.connect()
     const at = { bucket: bytes('b'), key: bytes('k') }
-    const plain = await ask(peer, 'RpbGetReq', at, 'RpbGetResp')
+    const plain = await call(peer, 'RpbGetReq', at, 'RpbGetResp')
     expect([plain.vclock, plain.content]).toEqual([undefined, []])
-    const asked = await ask(peer, 'RpbGetReq', { ...at, deletedvclock: true }, 'RpbGetResp')
-    expect([asked.vclock?.length, asked.content]).toEqual([expect.any(Number), []])
-    const both = await ask(peer, 'RpbGetReq', { ...at, key: bytes('siblings') }, 'RpbGetResp')
+    const withClock = await call(peer, 'RpbGetReq', { ...at, deletedvclock: true }, 'RpbGetResp')
+    expect([withClock.vclock?.length, withClock.content]).toEqual([expect.any(Number), []])
+    const both = await call(peer, 'RpbGetReq', { ...at, key: bytes('siblings') }, 'RpbGetResp')
     expect(both.content?.map((c) => c.deleted)).toEqual([true, undefined])
   })
 
   test('get options reach the node, and a default quorum is omitted', async () => {
     const seen: NodeGetOptions[] = []
-    const { network } = await rig({
+    const { network } = await setUp({
       get: async (_of, _key, options) => {
         seen.push(options)
         return { kind: 'notfound' }
@@ -283,7 +283,7 @@ describe('Protocol Buffers requests', () => {
       sloppy_quorum: false,
       node_confirms: 2,
     }
-    await ask(network.connect(), 'RpbGetReq', request, 'RpbGetResp')
+    await call(network.connect(), 'RpbGetReq', request, 'RpbGetResp')
     expect(seen).toEqual([
       {
         r: 'all',
@@ -313,21 +313,21 @@ describe('errors that leave the connection open', () => {
     ['DtFetchReq', 'Error no bucket type `undefined`', {}],
     ['RpbAuthReq', 'Unknown message code: 253', { user: bytes('u') }],
     ['RpbStartTls', 'Security not enabled; STARTTLS not allowed.', {}],
-  ] as const)('%s: %s', async (name, words, message) => {
-    const { network } = await rig()
+  ] as const)('%s: %s', async (name, errorMessage, message) => {
+    const { network } = await setUp()
     const peer = network.connect()
-    expect(await errorOf(peer, name, message)).toBe(words)
-    await ask(peer, 'RpbPingReq', {}, 'RpbPingResp')
+    expect(await callForError(peer, name, message)).toBe(errorMessage)
+    await call(peer, 'RpbPingReq', {}, 'RpbPingResp')
     expect(peer.frames.at(-1)?.code).toBe(2)
   })
 
   test.each(['no_type', '{r_val_unsatisfied,2,1}', 'timeout', 'overload'])(
     'the node error %s is forwarded verbatim',
-    async (words) => {
-      const { network } = await rig({ get: () => Promise.reject(new RiakError(words)) })
+    async (errorMessage) => {
+      const { network } = await setUp({ get: () => Promise.reject(new RiakError(errorMessage)) })
       const peer = network.connect()
       const at = { bucket: bytes('b'), key: bytes('k') }
-      expect(await errorOf(peer, 'RpbGetReq', at)).toBe(words)
+      expect(await callForError(peer, 'RpbGetReq', at)).toBe(errorMessage)
       expect(peer.isEnded).toBe(false)
     },
   )
@@ -336,7 +336,7 @@ describe('errors that leave the connection open', () => {
     const noType = (): never => {
       throw noSuchType(bytes('X'))
     }
-    const { network } = await rig({
+    const { network } = await setUp({
       listKeys: noType,
       listBuckets: noType,
       buckets: { ...fakeRiakNode().buckets, props: noType },
@@ -344,14 +344,14 @@ describe('errors that leave the connection open', () => {
     const peer = network.connect()
     const of = { bucket: bytes('b'), type: bytes('X') }
     for (const name of ['RpbListKeysReq', 'RpbGetBucketReq'] as const) {
-      expect(await errorOf(peer, name, of)).toBe("No bucket-type named 'X'")
+      expect(await callForError(peer, name, of)).toBe("No bucket-type named 'X'")
     }
-    const words = await errorOf(peer, 'RpbListBucketsReq', { type: bytes('X') })
-    expect(words).toBe("No bucket-type named 'X'")
+    const errorMessage = await callForError(peer, 'RpbListBucketsReq', { type: bytes('X') })
+    expect(errorMessage).toBe("No bucket-type named 'X'")
   })
 
   test('a get or delete without a key finds nothing, as in Riak', async () => {
-    const { network } = await rig()
+    const { network } = await setUp()
     const peer = network.connect()
     peer.send(Buffer.from('00000006090a03726177' + '000000060d0a03726177', 'hex'))
     await settle()
@@ -363,7 +363,7 @@ describe('crash responses', () => {
   const column = (count: number): string => ' '.repeat(count)
 
   test("an undecodable body gets Riak's error text and closes the connection", async () => {
-    const { network } = await rig()
+    const { network } = await setUp()
     const peer = network.connect()
     peer.send(Buffer.from('0000000509ffffffff' + '0000000101', 'hex'))
     await settle()
@@ -381,7 +381,7 @@ describe('crash responses', () => {
   })
 
   test('a response code sent as a request closes the connection', async () => {
-    const { network } = await rig()
+    const { network } = await setUp()
     const peer = network.connect()
     peer.send(Buffer.from('0000000102', 'hex'))
     expect(errorText(peer.frames[0])).toMatch(
@@ -395,7 +395,7 @@ describe('crash responses', () => {
   })
 
   test('an index field that is neither _bin nor _int closes the connection', async () => {
-    const { network } = await rig({
+    const { network } = await setUp({
       index: async function* () {
         yield []
         throw new RiakError('{unknown_field_type,<<"foo">>}')
@@ -403,8 +403,8 @@ describe('crash responses', () => {
     })
     const peer = network.connect()
     const query = { bucket: bytes('b'), index: bytes('foo'), qtype: 0, key: bytes('all') }
-    const words = await errorOf(peer, 'RpbIndexReq', query)
-    expect(words).toMatch(
+    const errorMessage = await callForError(peer, 'RpbIndexReq', query)
+    expect(errorMessage).toMatch(
       new RegExp(
         '^Error processing incoming message: error:function_clause:\\[\\{riak_api_pb_server,\n' +
           `${column(59)}send_error,\n${column(59)}\\[\\{unknown_field_type,\n${column(61)}<<"foo">>\\},\n`,
@@ -414,34 +414,37 @@ describe('crash responses', () => {
   })
 
   test("a non-numeric value for an integer index gets Riak's error text", async () => {
-    const { network } = await rig({
+    const { network } = await setUp({
       index: async function* () {
         yield []
         throw new RiakError('{field_parsing_failed,{<<"n_int">>,<<"abc">>}}')
       },
     })
     const query = { bucket: bytes('b'), index: bytes('n_int'), qtype: 0, key: bytes('abc') }
-    const words = await errorOf(network.connect(), 'RpbIndexReq', query)
-    expect(words).toContain(
+    const errorMessage = await callForError(network.connect(), 'RpbIndexReq', query)
+    expect(errorMessage).toContain(
       `\n${column(59)}[{field_parsing_failed,\n${column(61)}{<<"n_int">>,\n${column(62)}<<"abc">>}},\n` +
         `${column(60)}{state,\n${column(61)}{gen_tcp,inet}`,
     )
   })
 
   test('an internal error leaks no details', async () => {
-    const { network, logged } = await rig({
+    const { network, logged } = await setUp({
       get: () => Promise.reject(new TypeError('secret at /home/someone/file.ts')),
     })
     const peer = network.connect()
-    const words = await errorOf(peer, 'RpbGetReq', { bucket: bytes('b'), key: bytes('k') })
-    expect(words).toMatch(/^Error processing incoming message: error:badarg:\[/)
-    expect(words).not.toMatch(/home|secret|TypeError|\.ts/)
+    const errorMessage = await callForError(peer, 'RpbGetReq', {
+      bucket: bytes('b'),
+      key: bytes('k'),
+    })
+    expect(errorMessage).toMatch(/^Error processing incoming message: error:badarg:\[/)
+    expect(errorMessage).not.toMatch(/home|secret|TypeError|\.ts/)
     expect(peer.isEnded).toBe(true)
     expect(logged).toEqual(['a Protocol Buffers request crashed'])
   })
 
   test('a zero-length frame closes the connection without a response', async () => {
-    const { network } = await rig()
+    const { network } = await setUp()
     const peer = network.connect()
     peer.send(Buffer.from('00000000', 'hex'))
     expect([peer.received.length, peer.isEnded]).toEqual([0, true])
@@ -450,7 +453,7 @@ describe('crash responses', () => {
   test.each(['7fffffff', 'ffffffff', '474554202f20485454502f312e310d0a0d0a'])(
     'an invalid frame length gets an error, and later input is discarded (%s)',
     async (hex) => {
-      const { network, listener } = await rig()
+      const { network, listener } = await setUp()
       const peer = network.connect()
       peer.send(Buffer.from(hex, 'hex'))
       peer.send(Buffer.from('0000000101', 'hex'))
@@ -469,7 +472,7 @@ describe('streams', () => {
     }
 
   test('list keys skips empty batches and ends with done', async () => {
-    const { network } = await rig({
+    const { network } = await setUp({
       listKeys: async function* () {
         yield []
         yield [Buffer.from('kd')]
@@ -482,7 +485,7 @@ describe('streams', () => {
   })
 
   test('list buckets returns one response, or a stream if requested', async () => {
-    const { network } = await rig()
+    const { network } = await setUp()
     const peer = network.connect()
     peer.send(encodeFrame('RpbListBucketsReq', {}))
     await settle()
@@ -496,24 +499,24 @@ describe('streams', () => {
   })
 
   test('a bucket list too large for one message is rejected, and its iterator is closed', async () => {
-    let isGivenBack = false
-    const { network } = await rig({
+    let isReleased = false
+    const { network } = await setUp({
       listBuckets: async function* () {
         try {
           for (;;) yield [Buffer.alloc(limits.pbFrameBytesMax / 4)]
         } finally {
-          isGivenBack = true
+          isReleased = true
         }
       },
     })
     const peer = network.connect()
-    expect(await errorOf(peer, 'RpbListBucketsReq', {})).toMatch(/^\{too_large,\d+\}$/)
-    expect([isGivenBack, peer.isEnded]).toEqual([true, false])
+    expect(await callForError(peer, 'RpbListBucketsReq', {})).toMatch(/^\{too_large,\d+\}$/)
+    expect([isReleased, peer.isEnded]).toEqual([true, false])
   })
 
   test('a slow reader applies backpressure and still receives all 1,000 batches', async () => {
     let produced = 0
-    const { network } = await rig({
+    const { network } = await setUp({
       listKeys: async function* () {
         for (; produced < 1_000; produced++) yield [Buffer.alloc(100)]
       },
@@ -531,13 +534,13 @@ describe('streams', () => {
   })
 
   test('a request sent mid-stream gets an error and closes the connection and the iterator', async () => {
-    let isGivenBack = false
-    const { network } = await rig({
+    let isReleased = false
+    const { network } = await setUp({
       listKeys: async function* () {
         try {
           for (;;) yield [Buffer.alloc(100)]
         } finally {
-          isGivenBack = true
+          isReleased = true
         }
       },
     })
@@ -547,13 +550,13 @@ describe('streams', () => {
     peer.send(encodeFrame('RpbPingReq', {}))
     await settle()
     peer.take()
-    const words = 'Cannot send another request while one is in progress'
-    expect(errorText(peer.frames.at(-1))).toBe(words)
-    expect([peer.isEnded, isGivenBack]).toEqual([true, true])
+    const errorMessage = 'Cannot send another request while one is in progress'
+    expect(errorText(peer.frames.at(-1))).toBe(errorMessage)
+    expect([peer.isEnded, isReleased]).toEqual([true, true])
   })
 
   test('a request pipelined with a stream request is handled after the stream', async () => {
-    const { network } = await rig({ listKeys: keys(3) })
+    const { network } = await setUp({ listKeys: keys(3) })
     const peer = network.connect()
     const list = encodeFrame('RpbListKeysReq', { bucket: bytes('raw') })
     peer.send(Buffer.concat([list, encodeFrame('RpbPingReq', {})]))
@@ -562,7 +565,7 @@ describe('streams', () => {
   })
 
   test('an error ends the stream but leaves the connection open', async () => {
-    const { network } = await rig({
+    const { network } = await setUp({
       listKeys: async function* () {
         yield [Buffer.from('a')]
         throw new RiakError('timeout')
@@ -573,17 +576,17 @@ describe('streams', () => {
     await settle()
     expect(peer.frames.map(({ code }) => code)).toEqual([18, 0])
     expect(errorText(peer.frames[1])).toBe('timeout')
-    await ask(peer, 'RpbPingReq', {}, 'RpbPingResp')
+    await call(peer, 'RpbPingReq', {}, 'RpbPingResp')
   })
 
   test('a client disconnect closes the iterator', async () => {
-    let isGivenBack = false
-    const { network, listener } = await rig({
+    let isReleased = false
+    const { network, listener } = await setUp({
       listKeys: async function* () {
         try {
           for (;;) yield [Buffer.alloc(100)]
         } finally {
-          isGivenBack = true
+          isReleased = true
         }
       },
     })
@@ -592,11 +595,11 @@ describe('streams', () => {
     await settle()
     peer.close()
     await settle()
-    expect([isGivenBack, listener.connections]).toEqual([true, 0])
+    expect([isReleased, listener.connections]).toEqual([true, 0])
   })
 
   test('a client that stops reading is disconnected after a timeout', async () => {
-    const { network, listener, runTimers } = await rig({ listKeys: keys(1_000) })
+    const { network, listener, runTimers } = await setUp({ listKeys: keys(1_000) })
     const peer = network.connect(1_000)
     peer.send(encodeFrame('RpbListKeysReq', { bucket: bytes('raw') }))
     await settle()
@@ -629,8 +632,8 @@ describe('secondary indexes', () => {
 
   test('an exact query returns only keys, even with return_terms', async () => {
     const { node, seen } = recording([['all', 'k5']])
-    const { network } = await rig(node)
-    const answer = await ask(
+    const { network } = await setUp(node)
+    const response = await call(
       network.connect(),
       'RpbIndexReq',
       {
@@ -642,15 +645,19 @@ describe('secondary indexes', () => {
       },
       'RpbIndexResp',
     )
-    expect(answer.keys?.map(text)).toEqual(['k5'])
-    expect([answer.results, answer.done, answer.continuation]).toEqual([[], undefined, undefined])
+    expect(response.keys?.map(text)).toEqual(['k5'])
+    expect([response.results, response.done, response.continuation]).toEqual([
+      [],
+      undefined,
+      undefined,
+    ])
     expect(seen[0]?.returnTerms).toBe(false)
     expect(seen[0]?.match.kind).toBe('equals')
   })
 
   test('a streamed range query with terms matches the captured frames', async () => {
     const { node } = recording([['2', 'k2']])
-    const { network } = await rig(node)
+    const { network } = await setUp(node)
     const peer = network.connect()
     peer.send(Buffer.from('00000019190a0369647812056e5f696e7418012a013132013338014001', 'hex'))
     await settle()
@@ -662,7 +669,7 @@ describe('secondary indexes', () => {
 
   test('the continuation is in the response, or in the last frame of a stream', async () => {
     const { node, seen } = recording([['1', 'k1']], 'g2gCYQJtAAAAAmsy')
-    const { network } = await rig(node)
+    const { network } = await setUp(node)
     const peer = network.connect()
     const query = {
       bucket: bytes('idx'),
@@ -672,7 +679,7 @@ describe('secondary indexes', () => {
       range_max: bytes('5'),
       max_results: 2,
     }
-    const page = await ask(peer, 'RpbIndexReq', query, 'RpbIndexResp')
+    const page = await call(peer, 'RpbIndexReq', query, 'RpbIndexResp')
     expect(text(page.continuation)).toBe('g2gCYQJtAAAAAmsy')
     const next = { ...query, stream: true, continuation: page.continuation }
     peer.send(encodeFrame('RpbIndexReq', next))
@@ -684,7 +691,7 @@ describe('secondary indexes', () => {
 
   test('$bucket and $key have no terms to return', async () => {
     const { node, seen } = recording([['x', 'k1']])
-    const { network } = await rig(node)
+    const { network } = await setUp(node)
     const query = {
       bucket: bytes('idx'),
       index: bytes('$key'),
@@ -693,18 +700,18 @@ describe('secondary indexes', () => {
       range_max: bytes('z'),
       return_terms: true,
     }
-    const answer = await ask(network.connect(), 'RpbIndexReq', query, 'RpbIndexResp')
-    expect([answer.keys?.map(text), seen[0]?.returnTerms]).toEqual([['k1'], false])
+    const response = await call(network.connect(), 'RpbIndexReq', query, 'RpbIndexResp')
+    expect([response.keys?.map(text), seen[0]?.returnTerms]).toEqual([['k1'], false])
   })
 
   test('a result too large for one message is rejected, and its iterator is closed', async () => {
-    let isGivenBack = false
-    const { network } = await rig({
+    let isReleased = false
+    const { network } = await setUp({
       index: async function* () {
         try {
           for (;;) yield Array.from({ length: 1_000 }, () => ({ term: undefined, key: big }))
         } finally {
-          isGivenBack = true
+          isReleased = true
         }
       },
     })
@@ -714,7 +721,7 @@ describe('secondary indexes', () => {
     peer.send(encodeFrame('RpbIndexReq', query))
     await settle()
     expect(errorText(peer.frames[0])).toMatch(/^\{too_large,\d+\}$/)
-    expect(isGivenBack).toBe(true)
+    expect(isReleased).toBe(true)
   })
 })
 
@@ -722,7 +729,7 @@ describe('resource limits', () => {
   test('reading pauses while a request is in flight, then resumes', async () => {
     let release = (): void => undefined
     const gate = new Promise<void>((resolve) => (release = resolve))
-    const { network, listener } = await rig({
+    const { network, listener } = await setUp({
       get: async () => {
         await gate
         return { kind: 'notfound' }
@@ -742,7 +749,7 @@ describe('resource limits', () => {
   })
 
   test('connections beyond the limit are closed until a slot is free', async () => {
-    const { network, listener, logged } = await rig()
+    const { network, listener, logged } = await setUp()
     const peers = Array.from({ length: limits.pbConnectionsMax }, () => network.connect())
     expect(listener.connections).toBe(limits.pbConnectionsMax)
     expect(network.connect().isDestroyed).toBe(true)
@@ -750,12 +757,12 @@ describe('resource limits', () => {
     expect(logged).toEqual(['rejecting connections: connection limit reached'])
     peers[0]?.close()
     const next = network.connect()
-    await ask(next, 'RpbPingReq', {}, 'RpbPingResp')
+    await call(next, 'RpbPingReq', {}, 'RpbPingResp')
     expect(next.isDestroyed).toBe(false)
   })
 
   test('the largest partial request is rejected when the buffer limit is exceeded', async () => {
-    const { network, listener } = await rig()
+    const { network, listener } = await setUp()
     const small = network.connect()
     small.send(Buffer.from('00000009090a', 'hex'))
     const half = Buffer.alloc(limits.pbFrameBytesMax)
@@ -775,7 +782,7 @@ describe('resource limits', () => {
   test('close finishes in-flight requests, closes idle connections and rejects new ones', async () => {
     let release = (): void => undefined
     const gate = new Promise<void>((resolve) => (release = resolve))
-    const { network, listener } = await rig({
+    const { network, listener } = await setUp({
       get: async () => {
         await gate
         return { kind: 'notfound' }

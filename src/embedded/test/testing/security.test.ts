@@ -22,8 +22,8 @@ afterAll(() => riak.stop())
 
 interface OfficialClient {
   stop(stopped: () => void): void
-  storeValue(options: object, callback: (error: unknown, answer: unknown) => void): void
-  fetchValue(options: object, callback: (error: unknown, answer: unknown) => void): void
+  storeValue(options: object, callback: (error: unknown, response: unknown) => void): void
+  fetchValue(options: object, callback: (error: unknown, response: unknown) => void): void
 }
 interface Official {
   readonly Client: new (cluster: object) => OfficialClient
@@ -33,7 +33,7 @@ interface Official {
 const official = createRequire(import.meta.url)('basho-riak-client') as Official
 
 /** Sends one request with the official client on a new connection. Rejects with the node's error. */
-async function ask(
+async function request(
   auth: object,
   method: 'fetchValue' | 'storeValue',
   value?: string,
@@ -43,8 +43,8 @@ async function ask(
   const client = new official.Client(new official.Cluster({ nodes: [node] }))
   try {
     return await new Promise((resolve, reject) => {
-      client[method]({ bucket: 'shop', key: 'k', ...(value && { value }) }, (error, answer) => {
-        if (error === null || error === undefined) resolve(answer)
+      client[method]({ bucket: 'shop', key: 'k', ...(value && { value }) }, (error, response) => {
+        if (error === null || error === undefined) resolve(response)
         else reject(new Error(error instanceof Error ? error.message : JSON.stringify(error)))
       })
     })
@@ -57,14 +57,14 @@ const ann = { user: 'ann', password: 'tea' }
 
 describe('the official client', () => {
   test('authenticates with a password and has all permissions by default', async () => {
-    await ask(ann, 'storeValue', 'x')
-    expect(await ask(ann, 'fetchValue')).toMatchObject({ isNotFound: false })
+    await request(ann, 'storeValue', 'x')
+    expect(await request(ann, 'fetchValue')).toMatchObject({ isNotFound: false })
   })
 
   test('authenticates with a certificate and is limited to its grants', async () => {
     const till = { user: 'till', ...riak.certificate('till') }
-    await ask(till, 'fetchValue')
-    await expect(ask(till, 'storeValue', 'x')).rejects.toThrow(
+    await request(till, 'fetchValue')
+    await expect(request(till, 'storeValue', 'x')).rejects.toThrow(
       "Permission denied: User 'till' does not have 'riak_kv.put' on default/shop",
     )
   })

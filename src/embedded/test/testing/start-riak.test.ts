@@ -14,16 +14,16 @@ async function start(options: RiakOptions = {}): Promise<Riak> {
   return riak
 }
 
-const at = (port: number, path: string): string => `http://127.0.0.1:${port}${path}`
+const toUrl = (port: number, path: string): string => `http://127.0.0.1:${port}${path}`
 
 async function put(port: number, path: string, body: string): Promise<number> {
   const headers = { 'content-type': 'text/plain' }
-  return (await fetch(at(port, path), { method: 'PUT', headers, body })).status
+  return (await fetch(toUrl(port, path), { method: 'PUT', headers, body })).status
 }
 
 async function get(port: number, path: string): Promise<string | number> {
-  const answer = await fetch(at(port, path))
-  return answer.ok ? answer.text() : answer.status
+  const response = await fetch(toUrl(port, path))
+  return response.ok ? response.text() : response.status
 }
 
 const key = '/buckets/b/keys/k'
@@ -55,7 +55,7 @@ describe('startRiak with one node', () => {
 
   test('reset clears bucket properties but keeps bucket type properties', async () => {
     const riak = await start({ bucketTypes: { carts: { n_val: 2 } }, nodes: 2 })
-    const shop = at(riak.httpPort, '/types/carts/buckets/shop/props')
+    const shop = toUrl(riak.httpPort, '/types/carts/buckets/shop/props')
     const count = async (): Promise<unknown> =>
       ((await (await fetch(shop)).json()) as { props: { n_val: unknown } }).props.n_val
     const headers = { 'content-type': 'application/json' }
@@ -67,11 +67,11 @@ describe('startRiak with one node', () => {
 
   test('a put to a write_once type returns no body, even with returnbody', async () => {
     const riak = await start({ bucketTypes: { events: { write_once: true } } })
-    const event = at(riak.httpPort, '/types/events/buckets/doors/keys/1')
+    const event = toUrl(riak.httpPort, '/types/events/buckets/doors/keys/1')
     const headers = { 'content-type': 'text/plain' }
-    const sent = { method: 'PUT', headers, body: 'opened' }
-    const answer = await fetch(`${event}?returnbody=true`, sent)
-    expect([answer.status, await answer.text()]).toEqual([204, ''])
+    const init = { method: 'PUT', headers, body: 'opened' }
+    const response = await fetch(`${event}?returnbody=true`, init)
+    expect([response.status, await response.text()]).toEqual([204, ''])
     expect(await (await fetch(event)).text()).toBe('opened')
   })
 
@@ -79,11 +79,11 @@ describe('startRiak with one node', () => {
     const riak = await start()
     const send = async (...body: number[]): Promise<number> => {
       const headers = { 'content-type': 'application/x-erlang-binary' }
-      const sent = { method: 'PUT', headers, body: Uint8Array.from(body) }
-      return (await fetch(at(riak.httpPort, key), sent)).status
+      const init = { method: 'PUT', headers, body: Uint8Array.from(body) }
+      return (await fetch(toUrl(riak.httpPort, key), init)).status
     }
     const stored = async (): Promise<number[]> => [
-      ...new Uint8Array(await (await fetch(at(riak.httpPort, key))).arrayBuffer()),
+      ...new Uint8Array(await (await fetch(toUrl(riak.httpPort, key))).arrayBuffer()),
     ]
     const [version, small, binary, pid] = [131, 97, 109, 88]
     expect(await send(version, small, 7)).toBe(204)
@@ -105,7 +105,8 @@ describe('startRiak with one node', () => {
     const run = async ({ httpPort }: Riak): Promise<number> => {
       await put(httpPort, key, 'x')
       const headers = { 'content-type': 'application/json' }
-      return (await fetch(at(httpPort, '/mapred'), { method: 'POST', headers, body: job })).status
+      return (await fetch(toUrl(httpPort, '/mapred'), { method: 'POST', headers, body: job }))
+        .status
     }
     expect(await run(await start())).toBe(400)
     expect(await run(await start({ javascript: true }))).toBe(200)
@@ -146,9 +147,9 @@ describe('startRiak with three nodes', () => {
   test('lag delays replicated writes until healed, and unknown node numbers throw', async () => {
     const slow = riak.nodes[2]!
     const tookMs = async (): Promise<number> => {
-      const began = performance.now()
+      const startedMs = performance.now()
       await put(slow.httpPort, '/buckets/s/keys/slow', 'x')
-      return performance.now() - began
+      return performance.now() - startedMs
     }
     riak.lag(3, 300)
     expect(await tookMs()).toBeGreaterThan(500)
@@ -162,7 +163,7 @@ describe('startRiak with three nodes', () => {
     const [one, , three] = riak.nodes as [Riak['nodes'][0], Riak['nodes'][0], Riak['nodes'][0]]
     const props = JSON.stringify({ props: { allow_mult: true } })
     const headers = { 'content-type': 'application/json' }
-    await fetch(at(one.httpPort, '/buckets/s/props'), { method: 'PUT', headers, body: props })
+    await fetch(toUrl(one.httpPort, '/buckets/s/props'), { method: 'PUT', headers, body: props })
     riak.partition([1, 2], [3])
     await put(one.httpPort, '/buckets/s/keys/k', 'left')
     await put(three.httpPort, '/buckets/s/keys/k', 'right')

@@ -23,10 +23,10 @@ afterEach(() => cluster.close())
 
 const keys = Array.from({ length: 30 }, (_, n) => `key-${n}`)
 
-async function listed(n: number, timeoutMs?: number): Promise<readonly string[]> {
+async function listAllKeys(n: number, timeoutMs?: number): Promise<readonly string[]> {
   const found: string[] = []
-  const how = timeoutMs === undefined ? {} : { timeoutMs }
-  for await (const batch of cluster.at(n).node.listKeys(labBucket, how)) {
+  const options = timeoutMs === undefined ? {} : { timeoutMs }
+  for await (const batch of cluster.at(n).node.listKeys(labBucket, options)) {
     found.push(...batch.map(text))
   }
   return found.toSorted()
@@ -36,40 +36,43 @@ describe('33 verify_api_timeouts', () => {
   test('requests time out while all disks stall, a timed-out write may still apply, and the cluster recovers', async () => {
     for (const key of keys) await history.put(0, key, 'before', undefined, { dw: 'all' })
     const [seen, other] = [await history.read(0, 'key-1'), await history.read(0, 'key-2')]
-    const goOn = cluster.members.map(({ disk }) => disk.stall())
+    const resume = cluster.members.map(({ disk }) => disk.stall())
     const timeoutMs = 100
-    const late = { text: 'timeout' }
+    const timeoutError = { text: 'timeout' }
     const match = { kind: 'equals', value: bytes('x') } as const
     const query = { of: labBucket, field: bytes('f_bin'), match, returnTerms: false, timeoutMs }
     await Promise.all([
-      expect(history.read(1, 'key-1', { timeoutMs })).rejects.toMatchObject(late),
-      expect(history.put(2, 'key-1', 'late', seen, { timeoutMs })).rejects.toMatchObject(late),
-      expect(history.delete(3, 'key-2', other, { timeoutMs })).rejects.toMatchObject(late),
-      expect(listed(3, timeoutMs)).rejects.toMatchObject(late),
-      expect(cluster.at(4).node.index(query).next()).rejects.toMatchObject(late),
+      expect(history.read(1, 'key-1', { timeoutMs })).rejects.toMatchObject(timeoutError),
+      expect(history.put(2, 'key-1', 'late', seen, { timeoutMs })).rejects.toMatchObject(
+        timeoutError,
+      ),
+      expect(history.delete(3, 'key-2', other, { timeoutMs })).rejects.toMatchObject(timeoutError),
+      expect(listAllKeys(3, timeoutMs)).rejects.toMatchObject(timeoutError),
+      expect(cluster.at(4).node.index(query).next()).rejects.toMatchObject(timeoutError),
     ])
-    for (const each of goOn) each()
+    for (const resumeDisk of resume) resumeDisk()
     await expect.poll(async () => (await history.read(1, 'key-1')).texts).toEqual(['late'])
-    expect(await listed(3)).toEqual(keys.toSorted())
+    expect(await listAllKeys(3)).toEqual(keys.toSorted())
     await expectInvariants(cluster, history)
   })
 })
 
 test('34 overload: a stuck vnode has a bounded queue, other vnodes keep responding, and it recovers', async () => {
-  const few = await SmallCluster.open({ nodes: ['a', 'b', 'c', 'd', 'e'] })
-  const [stuck, by] = few.preflist('k').map(({ node }) => node) as [string, string]
-  const before = await few.put('k', 'before', undefined, { dw: 3 })
-  await few.settle()
-  const goOn = few.disk(stuck).stall()
-  const waiting = Array.from({ length: vnodeQueueMax }, () => few.get('k', { r: 3, by }))
-  await expect(few.get('k', { r: 3, by })).rejects.toThrow('overload')
-  const others = () => few.get('k', { r: 2, by }).then((read) => siblingTexts(found(read)), String)
+  const small = await SmallCluster.open({ nodes: ['a', 'b', 'c', 'd', 'e'] })
+  const [stuck, by] = small.preflist('k').map(({ node }) => node) as [string, string]
+  const before = await small.put('k', 'before', undefined, { dw: 3 })
+  await small.settle()
+  const resume = small.disk(stuck).stall()
+  const waiting = Array.from({ length: vnodeQueueMax }, () => small.get('k', { r: 3, by }))
+  await expect(small.get('k', { r: 3, by })).rejects.toThrow('overload')
+  const others = () =>
+    small.get('k', { r: 2, by }).then((read) => siblingTexts(found(read)), String)
   await expect.poll(others).toEqual(['before'])
-  await expect(few.put('k', 'refused', before, { dw: 3, by })).rejects.toThrow('overload')
-  await few.put('k', 'meanwhile', found(await few.get('k', { by })), { by: stuck })
-  goOn()
+  await expect(small.put('k', 'refused', before, { dw: 3, by })).rejects.toThrow('overload')
+  await small.put('k', 'meanwhile', found(await small.get('k', { by })), { by: stuck })
+  resume()
   for (const read of await Promise.all(waiting)) expect(read.kind).toBe('found')
-  expect(siblingTexts(await few.converged('k'))).toEqual(['meanwhile'])
+  expect(siblingTexts(await small.converged('k'))).toEqual(['meanwhile'])
 })
 
 test('35 verify_readonly: a node with a full disk blocks no writes and catches up once space is free', async () => {

@@ -24,9 +24,9 @@ describe('ringpost serve', () => {
     expect(put.status).toBe(204)
     const at = { type: 'posts', bucket: 'blog', key: 'both' }
     const read = await riak.get(at)
-    const shown = await exchange(httpPort, { target })
+    const httpRead = await exchange(httpPort, { target })
     expect(read?.siblings.map(({ value }) => Buffer.from(value).toString())).toEqual(['one'])
-    const clock = shown.header('X-Riak-Vclock')!
+    const clock = httpRead.header('X-Riak-Vclock')!
     expect(Buffer.from(read!.context).toString('base64')).toBe(clock)
     await riak.put(
       at,
@@ -64,7 +64,7 @@ describe('ringpost riak start', () => {
     ['off', 400, 'The PhaseSpec part'],
   ])(
     "with --riak-javascript %s, a JavaScript phase returns %i and the blog's module runs",
-    async (setting, status, words) => {
+    async (setting, status, expected) => {
       const base = await freeBasePort()
       const args = ['riak', 'start', '--base-port', String(base), '--riak-javascript', setting]
       const node = remember(run(args, env()))
@@ -72,9 +72,9 @@ describe('ringpost riak start', () => {
       const target = '/types/posts/buckets/b/keys/k'
       const headers = [['Content-Type', 'text/plain']] as const
       await exchange(base + 18, { method: 'PUT', target, headers, body: 'no post' })
-      const answer = await post(base + 18, javascript)
-      expect(`${answer.status} ${answer.body}`).toContain(`${status} `)
-      expect(answer.body).toContain(words)
+      const response = await post(base + 18, javascript)
+      expect(`${response.status} ${response.body}`).toContain(`${status} `)
+      expect(response.body).toContain(expected)
       const rows = await post(base + 18, registered)
       expect(`${rows.status} ${rows.body}`).toBe('200 [["unresolved","posts","b","k"]]')
       expect(await node.kill('SIGINT'), node.output()).toBe(0)

@@ -12,12 +12,12 @@ let folder: ReturnType<typeof freshFolder>
 let servers: Server[]
 let sleeper: ChildProcess
 /** The commands that each node received. */
-let heard: string[]
+let received: string[]
 
 beforeEach(() => {
   folder = freshFolder('laboratory')
   servers = []
-  heard = []
+  received = []
   sleeper = spawn('sleep', ['600'], { stdio: 'ignore' })
 })
 
@@ -28,11 +28,11 @@ afterEach(() => {
 })
 
 /** Starts a mock node that has only a control port. */
-async function standIn(name: string, pid: number): Promise<void> {
+async function startMockNode(name: string, pid: number): Promise<void> {
   const server = createServer((socket) => {
-    socket.on('data', (piece) => {
-      const { argv } = JSON.parse(piece.toString()) as { readonly argv: readonly string[] }
-      heard.push([name, ...argv].join(' '))
+    socket.on('data', (chunk) => {
+      const { argv } = JSON.parse(chunk.toString()) as { readonly argv: readonly string[] }
+      received.push([name, ...argv].join(' '))
       socket.end('{"stdout":"","exitCode":0}\n')
     })
   })
@@ -63,18 +63,18 @@ test.runIf(process.platform === 'linux')(
   'with a paused node, partition changes nothing, and heal reaches the other nodes before failing',
   async () => {
     const pid = sleeper.pid ?? 0
-    await standIn('dev1', process.pid)
-    await standIn('dev2', pid)
-    await standIn('dev3', process.pid)
+    await startMockNode('dev1', process.pid)
+    await startMockNode('dev2', pid)
+    await startMockNode('dev3', process.pid)
     sleeper.kill('SIGSTOP')
     await vi.waitFor(async () => {
       expect(await isPaused({ pid })).toBe(true)
     }, 10_000)
     const lab = laboratory()
-    const words = /^dev2 is paused: run .* riak resume dev2 first$/
-    await expect(partitionNodes(lab, '1', undefined)).rejects.toThrow(words)
-    expect(heard).toEqual([])
-    await expect(healNodes(lab)).rejects.toThrow(words)
-    expect(heard.toSorted()).toEqual(['dev1 laboratory heal', 'dev3 laboratory heal'])
+    const expected = /^dev2 is paused: run .* riak resume dev2 first$/
+    await expect(partitionNodes(lab, '1', undefined)).rejects.toThrow(expected)
+    expect(received).toEqual([])
+    await expect(healNodes(lab)).rejects.toThrow(expected)
+    expect(received.toSorted()).toEqual(['dev1 laboratory heal', 'dev3 laboratory heal'])
   },
 )

@@ -12,18 +12,21 @@ const nodes = ['a', 'b', 'c', 'd', 'e']
 const minute = 60_000
 
 /** Returns a random integer below `limit`. */
-const draw = (random: Random, limit: number): number => random.uint32() % limit
+const randomInt = (random: Random, limit: number): number => random.uint32() % limit
 
 /** Opens a cluster that duplicates 1/2 of its messages, delays 1/4 by up to minutes, and drops 1/16. */
-async function unruly(random: Random, options: SmallClusterOptions): Promise<SmallCluster> {
+async function openUnreliableCluster(
+  random: Random,
+  options: SmallClusterOptions,
+): Promise<SmallCluster> {
   const cluster = await SmallCluster.open({ nodes, ...options })
   cluster.carry = ({ kind }, deliver) => {
-    if (draw(random, 16) === 0) return
+    if (randomInt(random, 16) === 0) return
     // Coordination requests are not idempotent. Real links deliver each message once, so do not duplicate them.
-    const times = kind === 'coordinate' ? 1 : 1 + draw(random, 2)
+    const times = kind === 'coordinate' ? 1 : 1 + randomInt(random, 2)
     for (let time = 0; time < times; time++) {
-      const isLate = draw(random, 4) === 0
-      cluster.clock.after(draw(random, isLate ? 5 * minute : 20), deliver)
+      const isLate = randomInt(random, 4) === 0
+      cluster.clock.after(randomInt(random, isLate ? 5 * minute : 20), deliver)
     }
   }
   return cluster
@@ -46,7 +49,7 @@ async function writeOnce(
 }
 
 /** Delivers all in-flight messages and makes the network reliable. */
-async function calm(cluster: SmallCluster): Promise<void> {
+async function healNetwork(cluster: SmallCluster): Promise<void> {
   cluster.clock.advance(10 * minute)
   await cluster.settle()
   cluster.carry = (_, deliver) => deliver()
@@ -56,17 +59,19 @@ test(`55 duplicated, reordered and delayed messages lose no acknowledged write a
   let acknowledged = 0
   for (const seed of seeds) {
     const random = seededRandom(seed)
-    const cluster = await unruly(random, {})
+    const cluster = await openUnreliableCluster(random, {})
     const attempts: Attempt[] = []
     const write = (value: string): Promise<void> =>
-      writeOnce(cluster, attempts, value, nodes[draw(random, 5)] ?? 'a')
+      writeOnce(cluster, attempts, value, nodes[randomInt(random, 5)] ?? 'a')
     for (let round = 0; round < 8; round++) {
       await Promise.all([write(`${round} left`), write(`${round} right`)])
     }
-    await calm(cluster)
-    const left = await cluster.converged('k')
-    expectAccounted(`k, seed ${seed}`, attempts, left?.values ?? [])
-    expect(new Set(siblingTexts(left)).size, 'no duplicate siblings').toBe(left?.values.length)
+    await healNetwork(cluster)
+    const converged = await cluster.converged('k')
+    expectAccounted(`k, seed ${seed}`, attempts, converged?.values ?? [])
+    expect(new Set(siblingTexts(converged)).size, 'no duplicate siblings').toBe(
+      converged?.values.length,
+    )
     acknowledged += attempts.filter((attempt) => attempt.acknowledged !== undefined).length
   }
   expect(acknowledged).toBeGreaterThan(seeds.length * 8)
@@ -75,21 +80,23 @@ test(`55 duplicated, reordered and delayed messages lose no acknowledged write a
 test(`55 on an unreliable network, acknowledged increments apply exactly once and others at most once (${seeds.length} seeds)`, async () => {
   for (const seed of seeds) {
     const random = seededRandom(seed)
-    const cluster = await unruly(random, { props: { datatype: 'counter', allow_mult: true } })
-    const sure = { up: 0, doubtful: 0 }
+    const cluster = await openUnreliableCluster(random, {
+      props: { datatype: 'counter', allow_mult: true },
+    })
+    const totals = { up: 0, doubtful: 0 }
     const count = async (): Promise<void> => {
-      const by = nodes[draw(random, 5)] ?? 'a'
+      const by = nodes[randomInt(random, 5)] ?? 'a'
       const counted = cluster.count('k', 1, { by, timeoutMs: 5_000 })
-      if ((await cluster.answered(counted)) === undefined) sure.doubtful++
-      else sure.up++
+      if ((await cluster.answered(counted)) === undefined) totals.doubtful++
+      else totals.up++
     }
     for (let round = 0; round < 8; round++) await Promise.all([count(), count(), count()])
-    await calm(cluster)
+    await healNetwork(cluster)
     await cluster.converged('k')
     const value = Number(await cluster.count('k', 0, { dw: 3 }))
-    expect(value, `seed ${seed}`).toBeGreaterThanOrEqual(sure.up)
-    expect(value, `seed ${seed}`).toBeLessThanOrEqual(sure.up + sure.doubtful)
-    expect(sure.up).toBeGreaterThan(0)
+    expect(value, `seed ${seed}`).toBeGreaterThanOrEqual(totals.up)
+    expect(value, `seed ${seed}`).toBeLessThanOrEqual(totals.up + totals.doubtful)
+    expect(totals.up).toBeGreaterThan(0)
   }
 })
 
@@ -113,7 +120,7 @@ test(`53 swizzle-clog: one-way links that stall and resume in random order lose 
     }
     const attempts: Attempt[] = []
     const write = async (): Promise<void> => {
-      await writeOnce(cluster, attempts, `v${attempts.length}`, nodes[draw(random, 5)] ?? 'a')
+      await writeOnce(cluster, attempts, `v${attempts.length}`, nodes[randomInt(random, 5)] ?? 'a')
     }
     const clogged = shuffled(links).slice(0, 12)
     for (const link of clogged) {
@@ -126,8 +133,8 @@ test(`53 swizzle-clog: one-way links that stall and resume in random order lose 
       for (const deliver of waiting) deliver()
       await write()
     }
-    await calm(cluster)
-    const left = await cluster.converged('k')
-    expectAccounted(`k, seed ${seed}`, attempts, left?.values ?? [])
+    await healNetwork(cluster)
+    const converged = await cluster.converged('k')
+    expectAccounted(`k, seed ${seed}`, attempts, converged?.values ?? [])
   }
 })

@@ -16,7 +16,7 @@ test('52 Jepsen counter: under partitions and kills, acknowledged increments app
   cluster = await LabCluster.open({ props: { datatype: 'counter', allow_mult: true } })
   const key = bytes('k')
   let acknowledged = 0
-  let doubtful = 0
+  let indeterminate = 0
   let isOver = false
   let killed: number | undefined
   const op = { form: 'counter', by: 1n } as const
@@ -25,24 +25,24 @@ test('52 Jepsen counter: under partitions and kills, acknowledged increments app
       const { node } = cluster.at(home === killed ? (home + 1) % 5 : home)
       await node.update(labBucket, key, op, { timeoutMs: 500 }).then(
         () => acknowledged++,
-        () => doubtful++,
+        () => indeterminate++,
       )
       // Yield, because a write with two local replicas can complete without an event loop turn.
       await new Promise((resolve) => setImmediate(resolve))
     }
   }
   const clients = Promise.all([0, 1, 2, 3, 4].map(client))
-  const goOn = async (): Promise<void> => {
+  const waitForProgress = async (): Promise<void> => {
     const before = acknowledged
     await expect.poll(() => acknowledged, { timeout: 20_000 }).toBeGreaterThan(before + 50)
   }
   for (const n of [0, 2, 4]) {
     cluster.part(n, (n + 1) % 5)
-    await goOn()
+    await waitForProgress()
     await cluster.heal()
     killed = n
     await cluster.kill(n)
-    await goOn()
+    await waitForProgress()
     await cluster.start(n)
     killed = undefined
   }
@@ -55,7 +55,7 @@ test('52 Jepsen counter: under partitions and kills, acknowledged increments app
       readCounterValue(found.kind === 'found' ? found.object.values : [], 'counter'),
     )
     expect(value).toBeGreaterThanOrEqual(acknowledged)
-    expect(value).toBeLessThanOrEqual(acknowledged + doubtful)
+    expect(value).toBeLessThanOrEqual(acknowledged + indeterminate)
   }
 })
 
@@ -71,8 +71,8 @@ test('53 swizzle-clog: nodes isolated one by one keep accepting writes and conve
       await history.put(n, key, `v${writes++}`, await history.read(n, key))
     }
   }
-  for (const alone of [[1], [1, 3], [1, 3, 4], [1, 4], [4], []]) {
-    cluster.isolate(...alone)
+  for (const isolated of [[1], [1, 3], [1, 3, 4], [1, 4], [4], []]) {
+    cluster.isolate(...isolated)
     await cluster.linked()
     await writeAll()
   }

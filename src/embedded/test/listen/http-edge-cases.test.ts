@@ -20,7 +20,7 @@ afterAll(() => embedded.close())
 
 type Headers = HttpTestRequest['headers']
 
-const ask = (
+const request = (
   method: string,
   target: string,
   headers: Headers = [],
@@ -30,14 +30,14 @@ const ask = (
 
 const plain = ['Content-Type', 'text/plain'] as const
 const put = (target: string, headers: Headers = [plain]): Promise<HttpTestResponse> =>
-  ask('PUT', target, headers, 'x')
+  request('PUT', target, headers, 'x')
 
 describe('Content-Type of a PUT', () => {
   test.each(['TEXT/HTML', 'image/png ; x=y', 'text/plain ;charset=utf-8'])(
     'returns 415 if it is not normalised (%s)',
     async (type) => {
       expect((await put('/buckets/judged/keys/type', [['Content-Type', type]])).status).toBe(415)
-      expect((await ask('GET', '/buckets/judged/keys/type')).status).toBe(404)
+      expect((await request('GET', '/buckets/judged/keys/type')).status).toBe(404)
     },
   )
 
@@ -54,15 +54,20 @@ describe('a POST', () => {
   test('to a key accepts any content type', async () => {
     for (const type of ['text', '/', 'TEXT/PLAIN']) {
       const target = '/buckets/judged/keys/post'
-      expect((await ask('POST', target, [['Content-Type', type]], 'x')).status).toBe(204)
-      expect((await ask('GET', target)).header('Content-Type')).toBe(type)
+      expect((await request('POST', target, [['Content-Type', type]], 'x')).status).toBe(204)
+      expect((await request('GET', target)).header('Content-Type')).toBe(type)
     }
   })
 
   test('without a key rejects an upper-case content type, but still sets Location', async () => {
-    const got = await ask('POST', '/buckets/judged/keys', [['Content-Type', 'TEXT/PLAIN']], 'x')
-    expect(got.status).toBe(415)
-    expect(got.header('Location')).toMatch(/^\/buckets\/judged\/keys\/\w+$/)
+    const response = await request(
+      'POST',
+      '/buckets/judged/keys',
+      [['Content-Type', 'TEXT/PLAIN']],
+      'x',
+    )
+    expect(response.status).toBe(415)
+    expect(response.header('Location')).toMatch(/^\/buckets\/judged\/keys\/\w+$/)
   })
 })
 
@@ -71,26 +76,26 @@ describe('object requests', () => {
     const target = '/types/typed/buckets/judged/keys/linked'
     const link = ['Link', '</buckets/b/keys/k%201>; riaktag="t"'] as const
     expect((await put(target, [plain, link])).status).toBe(204)
-    const got = await ask('GET', target)
-    expect(got.status).toBe(500)
-    expect(got.header('X-Riak-Vclock')).toBeUndefined()
-    expect(got.body).toContain('{riak_kv_wm_utils,format_uri,["b","k+1","riak",3],[')
+    const response = await request('GET', target)
+    expect(response.status).toBe(500)
+    expect(response.header('X-Riak-Vclock')).toBeUndefined()
+    expect(response.body).toContain('{riak_kv_wm_utils,format_uri,["b","k+1","riak",3],[')
     expect((await put(`${target}2?returnbody=true`, [plain, link])).status).toBe(500)
   })
 
   test('a PUT of an empty value with returnbody returns 204', async () => {
     const target = '/buckets/judged/keys/empty?returnbody=true'
-    const got = await ask('PUT', target, [plain], '')
-    expect([got.status, got.header('X-Riak-Vclock') === undefined]).toEqual([204, false])
+    const response = await request('PUT', target, [plain], '')
+    expect([response.status, response.header('X-Riak-Vclock') === undefined]).toEqual([204, false])
   })
 
   test('a GET with Accept returns 500 if the stored content type is malformed', async () => {
     const target = '/buckets/judged/keys/parts'
-    await ask('POST', target, [['Content-Type', 'a/b/c']], 'x')
-    expect((await ask('GET', target)).status).toBe(200)
-    const got = await ask('GET', target, [['Accept', 'text/plain']])
-    expect(got.status).toBe(500)
-    expect(got.body).toContain('<pre>[{webmachine_util,media_type_match,')
+    await request('POST', target, [['Content-Type', 'a/b/c']], 'x')
+    expect((await request('GET', target)).status).toBe(200)
+    const response = await request('GET', target, [['Accept', 'text/plain']])
+    expect(response.status).toBe(500)
+    expect(response.body).toContain('<pre>[{webmachine_util,media_type_match,')
   })
 
   test('conditional writes treat an object as missing if the vtag does not match', async () => {
@@ -100,8 +105,8 @@ describe('object requests', () => {
     expect((await put(`${target}?vtag=other`, [plain, match])).status).toBe(412)
     expect((await put(target, [plain, match])).status).toBe(204)
     const since = ['If-Unmodified-Since', 'Fri, 01 Jan 2038 00:00:00 GMT'] as const
-    expect((await ask('DELETE', `${target}?vtag=other`, [since])).status).toBe(404)
-    expect((await ask('GET', target)).status).toBe(200)
+    expect((await request('DELETE', `${target}?vtag=other`, [since])).status).toBe(404)
+    expect((await request('GET', target)).status).toBe(200)
   })
 })
 
@@ -110,27 +115,29 @@ describe('X-Riak-Vclock', () => {
     const target = '/buckets/judged/keys/clock'
     await put(target)
     for (const method of ['PUT', 'DELETE']) {
-      const got = await ask(method, target, [plain, ['X-Riak-Vclock', '']], 'y')
-      expect(got.status).toBe(500)
-      expect(got.body).toContain('data_error')
+      const response = await request(method, target, [plain, ['X-Riak-Vclock', '']], 'y')
+      expect(response.status).toBe(500)
+      expect(response.body).toContain('data_error')
     }
-    expect((await ask('GET', target)).body).toBe('x')
+    expect((await request('GET', target)).body).toBe('x')
   })
 })
 
 test('a Content-MD5 that is not base64 returns a crash page', async () => {
   const headers: Headers = [plain, ['Content-MD5', 'xxx']]
-  const got = await put('/buckets/judged/keys/digest', headers)
-  expect(got.status).toBe(500)
-  expect(got.body).toContain('<pre>[{base64,decode_list,')
+  const response = await put('/buckets/judged/keys/digest', headers)
+  expect(response.status).toBe(500)
+  expect(response.body).toContain('<pre>[{base64,decode_list,')
 })
 
 test('a two-digit year in a date header is read as 20xx', async () => {
   const target = '/buckets/judged/keys/year'
   await put(target)
-  const got = await ask('GET', target, [['If-Unmodified-Since', 'Sunday, 06-Nov-94 08:49:37 GMT']])
-  expect(got.status).toBe(200)
-  const before = await ask('GET', target, [['If-Unmodified-Since', 'Sun Nov  6 08:49:37 1994']])
+  const response = await request('GET', target, [
+    ['If-Unmodified-Since', 'Sunday, 06-Nov-94 08:49:37 GMT'],
+  ])
+  expect(response.status).toBe(200)
+  const before = await request('GET', target, [['If-Unmodified-Since', 'Sun Nov  6 08:49:37 1994']])
   expect(before.status).toBe(412)
 })
 
@@ -142,9 +149,9 @@ describe('a malformed Link header', () => {
     expect(typed.status).toBe(500)
     expect(typed.body).toContain(`{case_clause,${term}}`)
     for (const target of ['/buckets/judged/keys/link', '/riak/judged/link']) {
-      const told = await put(target, headers)
-      expect(told.status).toBe(400)
-      expect(told.body).toMatch(/^Invalid Link header/)
+      const response = await put(target, headers)
+      expect(response.status).toBe(400)
+      expect(response.body).toMatch(/^Invalid Link header/)
     }
   })
 })
@@ -153,54 +160,58 @@ describe('a timeout', () => {
   test.each([0, -5])('of %i fails a read immediately', async (ms) => {
     const target = `/buckets/judged/keys/time${ms}`
     await put(target)
-    const late = await ask('GET', `${target}?timeout=${ms}`)
+    const late = await request('GET', `${target}?timeout=${ms}`)
     expect([late.status, late.body]).toEqual([503, 'request timed out\n'])
-    expect((await ask('DELETE', `${target}?timeout=${ms}`)).status).toBe(204)
+    expect((await request('DELETE', `${target}?timeout=${ms}`)).status).toBe(204)
   })
 
   test('of 0 fails a put that is still stored, while a negative one prevents the write', async () => {
     expect((await put('/buckets/judged/keys/late?timeout=0')).status).toBe(503)
-    await expect.poll(async () => (await ask('GET', '/buckets/judged/keys/late')).body).toBe('x')
+    await expect
+      .poll(async () => (await request('GET', '/buckets/judged/keys/late')).body)
+      .toBe('x')
     expect((await put('/buckets/judged/keys/never?timeout=-1')).status).toBe(503)
-    expect((await ask('GET', '/buckets/judged/keys/never')).status).toBe(404)
+    expect((await request('GET', '/buckets/judged/keys/never')).status).toBe(404)
   })
 
   test('of 0 fails a key listing with a JSON error and a bucket listing with a crash page', async () => {
     await put('/buckets/judged/keys/listed')
-    for (const how of ['true', 'stream']) {
-      const keys = await ask('GET', `/buckets/judged/keys?keys=${how}&timeout=0`)
+    for (const mode of ['true', 'stream']) {
+      const keys = await request('GET', `/buckets/judged/keys?keys=${mode}&timeout=0`)
       expect([keys.status, keys.body]).toEqual([200, '{"error":"timeout"}'])
     }
-    const buckets = await ask('GET', '/buckets?buckets=true&timeout=0')
+    const buckets = await request('GET', '/buckets?buckets=true&timeout=0')
     expect(buckets.status).toBe(500)
     expect(buckets.body).toContain('{badmatch,{error,timeout}}')
   })
 
   test('that is empty is reported as an empty Erlang list', async () => {
-    const got = await ask('GET', '/buckets/judged/keys/none?timeout=')
-    expect([got.status, got.body]).toEqual([400, 'Bad timeout value []\n'])
+    const response = await request('GET', '/buckets/judged/keys/none?timeout=')
+    expect([response.status, response.body]).toEqual([400, 'Bad timeout value []\n'])
   })
 })
 
 test('an invalid sync_on_write lists the valid values, wrapped as in Riak', async () => {
-  const got = await put('/buckets/judged/keys/sync?sync_on_write=x')
-  expect(got.status).toBe(400)
-  expect(got.body).toMatch(/: \[default,\n {67}backend,\n {67}one,all\]\n$/)
+  const response = await put('/buckets/judged/keys/sync?sync_on_write=x')
+  expect(response.status).toBe(400)
+  expect(response.body).toMatch(/: \[default,\n {67}backend,\n {67}one,all\]\n$/)
 })
 
 test('a non-numeric q-value returns a crash page', async () => {
   await put('/buckets/judged/keys/weight')
-  const got = await ask('GET', '/buckets/judged/keys/weight', [['Accept-Encoding', 'x;q=y']])
-  expect(got.status).toBe(500)
-  expect(got.body).toContain('<pre>[{erlang,list_to_float,["y"],[')
+  const response = await request('GET', '/buckets/judged/keys/weight', [
+    ['Accept-Encoding', 'x;q=y'],
+  ])
+  expect(response.status).toBe(500)
+  expect(response.body).toContain('<pre>[{erlang,list_to_float,["y"],[')
 })
 
 test('a DELETE with If-Modified-Since returns 500 and deletes nothing', async () => {
   const target = '/buckets/judged/keys/dated'
   await put(target)
   const since = ['If-Modified-Since', 'Sun, 06 Nov 1994 08:49:37 GMT'] as const
-  const got = await ask('DELETE', target, [since])
-  expect(got.status).toBe(500)
-  expect(got.body).toContain('<pre>[{webmachine_util,escape_quotes,')
-  expect((await ask('GET', target)).status).toBe(200)
+  const response = await request('DELETE', target, [since])
+  expect(response.status).toBe(500)
+  expect(response.body).toContain('<pre>[{webmachine_util,escape_quotes,')
+  expect((await request('GET', target)).status).toBe(200)
 })

@@ -11,7 +11,7 @@ const count = 300
 let cluster: LabCluster
 afterEach(() => cluster.close())
 
-async function keysAt(node: EmbeddedRiakNode): Promise<number> {
+async function countKeys(node: EmbeddedRiakNode): Promise<number> {
   let found = 0
   for await (const batch of node.listKeys(labBucket, {})) found += batch.length
   return found
@@ -32,10 +32,10 @@ async function countsUntilCovered(from: number, at: number): Promise<ReadonlySet
   const counts = new Set<number>()
   const { node, peers } = cluster.at(from)
   await vi.waitFor(async () => {
-    counts.add(await keysAt(node))
+    counts.add(await countKeys(node))
     expect(peers.isCovering(cluster.names[at] ?? '')).toBe(true)
   }, waitOptions)
-  return counts.add(await keysAt(node))
+  return counts.add(await countKeys(node))
 }
 
 test('a wiped node is excluded from coverage queries until its replicas are restored', async () => {
@@ -46,7 +46,7 @@ test('a wiped node is excluded from coverage queries until its replicas are rest
   await wipeDisk(disk)
   await cluster.start(1, disk)
   expect(await countsUntilCovered(0, 1)).toEqual(new Set([count]))
-  expect(await keysAt(cluster.at(1).node)).toBe(count)
+  expect(await countKeys(cluster.at(1).node)).toBe(count)
 })
 
 test('the node that force-replaces a dead one is excluded from coverage queries until it has its replicas', async () => {
