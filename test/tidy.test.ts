@@ -1,4 +1,4 @@
-/** Rules of the house that no linter knows. One pass over the sources. */
+/** Checks project conventions that the linter does not cover. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { limits } from '../src/kernel/limits.ts'
@@ -12,20 +12,20 @@ const under = (root: string, pattern: RegExp): string[] =>
 const sources = roots.flatMap((root) => under(root, /\.tsx?$/))
 const text = (file: string): string => readFileSync(file, 'utf8')
 
-describe('tidy', () => {
-  test('files after a published algorithm open with a header that names its source', () => {
+describe('project conventions', () => {
+  test('files that implement a published algorithm cite its source in their header', () => {
     const after = /^src\/embedded\/(ring|vnode|quorum|query|handoff|entropy|terms)\//
     const header = /^\/\*\*[\s\S]*?(Source:)[\s\S]*?\*\//
     expect(sources.filter((file) => after.test(file) && !header.test(text(file)))).toEqual([])
   })
 
-  test('every limit is a positive whole number', () => {
+  test('every limit is a positive integer', () => {
     for (const [name, value] of Object.entries(limits)) {
       expect(Number.isSafeInteger(value) && value > 0, name).toBe(true)
     }
   })
 
-  test('only the program itself takes time and random numbers from Node.js', () => {
+  test('only entry points and runtime adapters use system time and randomness directly', () => {
     const program =
       /^src\/(main|browser\/|runtime\/|bootstrap\/|server\/|commands\/|embedded\/commands\/|simulator\/(chaos|cli)\/)/
     const own = /new Date\(\)|\brandom(UUID|Bytes)\b/
@@ -36,7 +36,7 @@ describe('tidy', () => {
     expect(text('package-lock.json')).not.toMatch(/"resolved": "https?:/)
   })
 
-  test('no source or document names a path of one machine', () => {
+  test('no source file or document contains a machine-specific path', () => {
     const places = ['docs', ...roots]
     const documents = ['README.md', ...places.flatMap((root) => under(root, /\.(md|tsx?)$/))]
     for (const file of documents) {

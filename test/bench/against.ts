@@ -1,21 +1,21 @@
 /**
- * `--against REV`: the same parts for two builds, each in a process of its own, one round of one and one of the other.
+ * Implements `--against REV`: runs the same suites for two builds in separate processes, alternating rounds.
  *
- *     main --against REV ──▶ main, of this build    ◀─┐ "go", back with "turn" before each round:
- *                       └──▶ main, of the other one ◀─┘ only one of them works at any time
+ *     main --against REV ──▶ main (this build)    ◀─┐ each sends "turn" before a round and waits
+ *                       └──▶ main (other build)   ◀─┘ for "go", so only one runs at a time
  */
 
 import { type ChildProcess, fork } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import type { Failure, Measured } from './report.ts'
 
-/** What a side says: it waits for its turn, or all that it measured. */
+/** A child either requests its next turn or reports its results. */
 type Word = { readonly turn: true } | Measured
 
-/** Names the folder of the program that is measured. */
+/** The environment variable that holds the folder of the build under test. */
 export const programVariable = 'RINGPOST_BENCH_PROGRAM'
 
-/** @param args - of the bench, without `--against`. @param folders - of the builds. */
+/** @param args - the benchmark arguments without `--against`. @param folders - one per build. */
 export async function measureInTurn(
   args: readonly string[],
   folders: readonly string[],
@@ -63,12 +63,12 @@ function startSide(args: readonly string[], folder: string) {
     child,
     isOver: () => code !== undefined,
     end: (): Measured => measured ?? { results: [], failures: [endedEarly(code)] },
-    /** @returns when it waits for its next turn, or has ended. */
+    /** Resolves when the child requests its next turn or exits. */
     go: async () => {
       await atTurn()
       if (code !== undefined) return
       waiting -= 1
-      // That it has just ended is told by `exit`.
+      // Ignore send errors: the `exit` handler reports a child that has just exited.
       child.send('go', () => undefined)
       await atTurn()
     },
@@ -76,7 +76,7 @@ function startSide(args: readonly string[], folder: string) {
 }
 
 function endedEarly(code: number | string | undefined): Failure {
-  return { names: [], reason: `its process ended with ${code ?? 'unknown'}` }
+  return { names: [], reason: `the process exited with ${code ?? 'unknown'}` }
 }
 
 /** Whether this process is one of the two that are compared. */
@@ -84,7 +84,7 @@ export function isSide(): boolean {
   return process.env[programVariable] !== undefined
 }
 
-/** In a side: waits until the other one rests. Elsewhere nobody is waited for. */
+/** During a comparison, waits until the other build is idle. Otherwise returns immediately. */
 export async function takeTurn(): Promise<void> {
   if (!isSide()) return
   const going = new Promise((resolve) => process.once('message', resolve))
@@ -92,7 +92,7 @@ export async function takeTurn(): Promise<void> {
   await going
 }
 
-/** The last word of a side: an open channel would keep its process alive. */
+/** Sends the results and closes the IPC channel, which would keep the process alive. */
 export function tellResults(measured: Measured): void {
   process.send?.(measured satisfies Word, () => process.disconnect())
 }

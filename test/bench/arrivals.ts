@@ -1,37 +1,37 @@
 /**
- * Visitors who come at their own times, so many a second, and wait in one line for a free connection.
+ * An open-loop arrival process: requests arrive at a fixed average rate and queue for a free connection.
  *
- * A connection that asks only once it was answered lets a slow server set the pace: of what would have waited
- * meanwhile nothing is measured. Here each has a time at which it was due, and is late from then on. Pure.
+ * In a closed loop, a slow server sets the pace and hides queueing delay (coordinated omission). Here latency counts
+ * from each request's scheduled time.
  */
 
 import type { Below } from './blog-data.ts'
 
-/** A power of two, so that no number is drawn more often than another. */
+/** A power of two, to avoid modulo bias. */
 const drawnBelow = 2 ** 30
 
 export class Arrivals {
   readonly #meanGapMs: number
   readonly #below: Below
   #nextMs: number
-  /** When each of those who wait was due, ms, ascending; taken from `#first` on. */
+  /** The scheduled times of queued requests, ascending. The queue starts at `#first`. */
   #line: number[] = []
   #first = 0
 
-  /** @param perSecond - on average, each without regard to the others (Poisson). */
+  /** @param perSecond - the mean rate of the Poisson process. */
   constructor(perSecond: number, below: Below, beganMs: number) {
     this.#meanGapMs = 1_000 / perSecond
     this.#below = below
     this.#nextMs = beganMs + this.#gapMs()
   }
 
-  /** Lets in all who were due by now. @returns how many wait. */
+  /** Enqueues all requests that are due. @returns the queue length. */
   come(nowMs: number): number {
     for (; this.#nextMs <= nowMs; this.#nextMs += this.#gapMs()) this.#line.push(this.#nextMs)
     return this.#line.length - this.#first
   }
 
-  /** @returns when the one who has waited longest was due, ms; undefined: nobody waits. */
+  /** Dequeues the oldest request. @returns its scheduled time, or undefined if the queue is empty. */
   take(): number | undefined {
     const due = this.#line[this.#first]
     if (due === undefined) return undefined
@@ -43,7 +43,7 @@ export class Arrivals {
     return due
   }
 
-  /** How long each of those who still wait has done so, ms. */
+  /** How long each queued request has waited, in ms. */
   waiting(nowMs: number): readonly number[] {
     return this.#line.slice(this.#first).map((due) => nowMs - due)
   }

@@ -1,15 +1,16 @@
 /**
- * A blog to measure with: the same for every run, in the likeness of a real one.
+ * Generates a deterministic, realistic blog for benchmarks.
  *
- * A tenth of the thousand posts of nodejs.org's blog is below 2 KB, half below 8 KB, a tenth above 40 KB; most
- * hold headings, lists, links and code. These are made of the same things, from 1 to 24 KB, half below 5 KB.
+ * Of the 1,000 posts on the nodejs.org blog, 10% are under 2 KB, half are under 8 KB and 10% are over 40 KB. Most have
+ * headings, lists, links and code. Generated posts use the same elements and range from 1 to 24 KB, with a median of 5
+ * KB.
  */
 
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 
-/** A whole number from 0 to below `n`. */
+/** Returns a random integer in [0, n). */
 export type Below = (n: number) => number
 
 export function seeded(seed: number): Below {
@@ -20,7 +21,7 @@ export function seeded(seed: number): Below {
 const syllables = 'ba de fi go lu ma ne pi ro su ta ve wi xo ya ze tri sto kla mern'.split(' ')
 const tagNames = 'riak erlang node tests release security http notes ideas travel'.split(' ')
 
-/** Enough different words that a text compresses as one does. */
+/** Generates a vocabulary large enough for realistic compression ratios. */
 function makeWords(below: Below): readonly string[] {
   return Array.from({ length: 1_500 }, () => {
     const length = 1 + below(4)
@@ -74,7 +75,7 @@ function block(words: readonly string[], below: Below): string {
   }
 }
 
-/** Markdown of at least so many characters, a block more at most. */
+/** Generates Markdown of at least `charsMin` characters, rounded up to a whole block. */
 export function makeText(charsMin: number, below: Below): string {
   const words = makeWords(below)
   const blocks: string[] = [paragraph(words, below)]
@@ -93,7 +94,7 @@ export interface BlogPost {
 
 const weekMs = 7 * 86_400_000
 
-/** `count` posts a week apart, the last in 2024. */
+/** Generates `count` posts a week apart, ending in 2024. */
 export function makePosts(count: number): readonly BlogPost[] {
   const below = seeded(2_017)
   return Array.from({ length: count }, (_, n) => {
@@ -111,7 +112,7 @@ export function makePosts(count: number): readonly BlogPost[] {
   })
 }
 
-/** Writes them as the importer takes them. */
+/** Writes the posts as Markdown files for the importer. */
 export function writePosts(folder: string, posts: readonly BlogPost[]): void {
   mkdirSync(folder, { recursive: true })
   for (const { slug, markdown } of posts) writeFileSync(join(folder, `${slug}.md`), markdown)

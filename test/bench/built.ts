@@ -1,6 +1,6 @@
-/** Modules of the build: what is measured is what is shipped, not what tsx makes of the sources. */
+/** Imports modules from `dist`, so that benchmarks measure the shipped code instead of tsx output. */
 
-/** @param path - as under the root, without its ending: `src/riak/client/connect-riak`. */
+/** @param path - relative to the project root, without an extension: `src/riak/client/connect-riak`. */
 export async function built<M>(path: string): Promise<M> {
   return (await import(new URL(`../../dist/${path}.js`, import.meta.url).href)) as M
 }

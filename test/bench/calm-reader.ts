@@ -1,11 +1,11 @@
-/** Worker: asks for one page twenty times a second. */
+/** Worker that requests one page 20 times per second. */
 
 import { setTimeout as rest } from 'node:timers/promises'
 
 import { answerParent } from './worker.ts'
 
 export type CalmReader = {
-  /** @returns ms of each request. */
+  /** @returns the latency of each request in ms. */
   read: (what: { readonly url: string; readonly seconds: number }) => Promise<readonly number[]>
 }
 
@@ -17,7 +17,7 @@ answerParent({
       const beganMs = performance.now()
       const answer = await fetch(url)
       await answer.arrayBuffer()
-      if (!answer.ok) throw new Error(`${url} answers ${answer.status}`)
+      if (!answer.ok) throw new Error(`${url} responded with ${answer.status}`)
       waits.push(performance.now() - beganMs)
       await rest(50)
     }

@@ -1,4 +1,4 @@
-/** Worker: reads and writes of a cluster, on connections of its own to every node, with bare frames. */
+/** Worker that generates cluster load with pre-encoded frames, over connections to every node. */
 
 import { randomBytes } from 'node:crypto'
 import { built } from './built.ts'
@@ -17,13 +17,13 @@ export interface ClusterRound {
 export interface Watched {
   readonly reads: number
   readonly failed: number
-  /** ms of one read. */
+  /** Read latency in ms. */
   readonly p50: number
   readonly p99: number
 }
 
 export type ClusterLoad = {
-  /** Connects as often as given, to the nodes in turn, and stores every key once. */
+  /** Opens the connections round-robin across the nodes and writes every key once. */
   fill: (of: {
     readonly addresses: readonly string[]
     readonly connections: number
@@ -41,7 +41,7 @@ const answerCodes = { get: 10, put: 12 } as const
 let clients: readonly RawClient[] = []
 let frames: Record<'get' | 'put', readonly Buffer[]> = { get: [], put: [] }
 let isStopped = false
-/** Connections that read during a join, one or two a node: they leave the joining node some of the machine. */
+/** The number of readers during a join. One or two per node leave CPU time for the joining node. */
 const watchers = 4
 
 async function makeFrames(keys: number): Promise<void> {
@@ -62,7 +62,7 @@ async function makeFrames(keys: number): Promise<void> {
   }
 }
 
-/** @returns whether it was answered as it should be. */
+/** @returns whether the response was as expected. */
 async function ask(client: RawClient, kind: 'get' | 'put', n: number): Promise<boolean> {
   const frame = frames[kind][n]
   if (frame === undefined) throw new Error(`no key ${n}`)
@@ -94,7 +94,7 @@ answerParent({
       const client = free.pop()
       if (client === undefined) throw new Error('more loops than connections')
       const n = Math.floor(Math.random() * frames[kind].length)
-      if (!(await ask(client, kind, n))) throw new Error(`a wrong answer to a ${kind}`)
+      if (!(await ask(client, kind, n))) throw new Error(`unexpected response to a ${kind}`)
       free.push(client)
     }
     return measureLoops(operation, { concurrency: clients.length, seconds })

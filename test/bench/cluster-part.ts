@@ -1,8 +1,8 @@
 /**
- * `cluster.*`: real processes on one machine, each figure beside the line that it has to reach.
+ * `cluster.*`: measures real node processes on one machine against fixed targets.
  *
- *     three nodes: memory at rest ─▶ gets, puts on 64 connections      five nodes: the start
- *     three nodes with 100,000 objects ─▶ a fourth joins, and everything is read meanwhile
+ *     three nodes: idle memory ─▶ gets and puts on 64 connections      five nodes: startup time
+ *     three nodes with 100,000 objects ─▶ a fourth joins under continuous reads
  */
 
 import { join } from 'node:path'
@@ -17,12 +17,12 @@ import { type Round, median, summarise } from './statistics.ts'
 import { type Worker, startWorker } from './worker.ts'
 
 const connections = 64
-/** What is asked of a cluster of three on two cores; a real Riak 3.2 does 900 to 1,700 and 1,000 to 1,260. */
+/** Targets for three nodes on two cores. Real Riak 3.2 reaches 900–1,700 gets/s and 1,000–1,260 puts/s. */
 const lines = { get: 3_000, put: 2_500 } as const
 const startSecondsMax = 10
 const memoryMibMax = 150
 const joinedKeys = 100_000
-/** Percent of the data: the share of the fourth of four, and ten more. */
+/** The fourth node's share of the data, plus ten percentage points. */
 const movedPercentMax = 100 / 4 + 10
 
 export const clusterPart: Part = {
@@ -95,7 +95,7 @@ async function measureLoad(context: Context): Promise<void> {
   }
   const kinds = (['get', 'put'] as const).filter((kind) => wants(`cluster.${kind}`))
   if (kinds.length === 0) return
-  tell(`cluster: ${keyCount} objects are stored`)
+  tell(`cluster: storing ${keyCount} objects`)
   const load = await fill(context, laboratory, keyCount)
   for (const kind of kinds) {
     tell(`cluster.${kind}`)
@@ -106,7 +106,7 @@ async function measureLoad(context: Context): Promise<void> {
   }
 }
 
-/** @returns with the CPU time of all nodes for one operation, µs. */
+/** @returns the rounds and the CPU time per operation, summed over all nodes. */
 async function measureRounds(
   { seconds, rounds: count, turn }: Context,
   load: Worker<ClusterLoad>,
@@ -130,7 +130,7 @@ async function measureRounds(
 async function measureJoin(context: Context): Promise<void> {
   const { tell, done } = context
   const laboratory = await open(context, 3)
-  tell(`cluster.join: ${joinedKeys} objects are stored`)
+  tell(`cluster.join: storing ${joinedKeys} objects`)
   const load = await fill(context, laboratory, joinedKeys)
   const before = await storedBy(laboratory)
   const watching = load.call('watch', {})
@@ -141,12 +141,11 @@ async function measureJoin(context: Context): Promise<void> {
   const { reads, failed, p50, p99 } = await watching
   if (failed > 0) throw new Error(`${failed} of ${reads} reads failed while a node joined`)
   const moved = (await storedBy(laboratory)) - before
-  tell(`cluster.join: ${seconds.toFixed(1)} s, ${moved} copies moved, ${reads} reads meanwhile`)
+  tell(`cluster.join: ${seconds.toFixed(1)} s, ${moved} replicas moved, ${reads} concurrent reads`)
   const value = (moved * 100) / (3 * joinedKeys)
   done({ name: 'cluster.join', value, unit: '%', floor: movedPercentMax, p50, p99 })
 }
 
-/** Objects that vnodes have written since their nodes were started. */
 async function storedBy(laboratory: Laboratory): Promise<number> {
   const counts = (await laboratory.nodes()).map(async ({ http }) => {
     const answer = await fetch(`http://${http?.host}:${http?.port}/stats`)

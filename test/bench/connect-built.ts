@@ -1,4 +1,4 @@
-/** The facade over the official client, as it is shipped. */
+/** Connects with the built version of the Riak client facade. */
 
 import { built } from './built.ts'
 import type * as riakModule from '../../src/riak/client/connect-riak.ts'

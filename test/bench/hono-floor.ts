@@ -1,4 +1,4 @@
-/** Worker: a bare Hono app that answers one Buffer with the headers it is given, on the server the pages use. */
+/** Baseline worker: a bare Hono app that returns a fixed body and headers, on the same HTTP server as the blog. */
 
 import { serve } from '@hono/node-server'
 import { Hono } from 'hono'

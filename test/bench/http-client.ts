@@ -1,8 +1,8 @@
 /**
- * One connection that is kept open, one request at a time on it.
+ * A keep-alive HTTP connection with one request in flight.
  *
- * As light as can be, so that the server is what is measured: requests are bytes made beforehand, of an answer
- * only the head is read, and the body is counted.
+ * It does minimal work so that the server is the bottleneck: requests are pre-encoded, only response headers are
+ * parsed, and body bytes are just counted.
  */
 
 import { type Socket, connect } from 'node:net'
@@ -15,16 +15,15 @@ export interface Answered {
 }
 
 export interface Script {
-  /** The bytes of the next request; undefined: nothing to ask for until `wake`. */
+  /** Returns the next request, or undefined to idle until `wake`. */
   readonly next: () => Buffer | undefined
-  /** @throws Error for an answer that must not be: the client then ends with it. */
+  /** Throw on an unexpected response to stop the client with that error. */
   readonly took: (answer: Answered) => void
 }
 
 const endOfHead = Buffer.from('\r\n\r\n')
-/** The end of a chunked body; none of our texts ends so by itself. */
+/** Terminates a chunked body. None of the benchmark content ends with these bytes. */
 const lastChunk = Buffer.from('0\r\n\r\n')
-/** A server that does not answer at all is not waited for. */
 const silenceMsMax = 20_000
 
 export class HttpClient {
@@ -35,19 +34,18 @@ export class HttpClient {
   #sentMs = 0
   #status = 0
   #head = ''
-  /** Bytes of a head that has not ended yet. */
   #begun: Buffer | undefined
-  /** Bytes of the body that are still to come; undefined: until the last chunk. */
+  /** The remaining body bytes, or undefined for a chunked body. */
   #left: number | undefined = 0
   #isInBody = false
-  /** The server closes after this answer: it renews connections now and then. */
+  /** The server will close the connection after this response, as it does periodically. */
   #isLast = false
-  /** Open, and nothing was left to ask for. */
+  /** The connection is open, but there is no request to send. */
   #isIdle = false
   #resolve: () => void = () => undefined
   #reject: (error: Error) => void = () => undefined
 
-  /** @param endMs - on `performance.now()`: the request that is under way then is the last. */
+  /** @param endMs - the `performance.now()` time after which no new request starts. */
   constructor(url: URL, endMs: number, script: Script) {
     this.#url = url
     this.#endMs = endMs
@@ -62,14 +60,14 @@ export class HttpClient {
     })
   }
 
-  /** There is something to ask for. Does nothing where a request is under way. */
+  /** Resumes an idle connection. Does nothing while a request is in flight. */
   wake(): void {
     if (!this.#isIdle || this.#socket === undefined) return
     this.#isIdle = false
     this.#send(this.#socket)
   }
 
-  /** Ends it where it is idle; else when its answer is there. */
+  /** Stops an idle client. A busy one stops when its response arrives. */
   finish(): void {
     if (!this.#isIdle) return
     this.#isIdle = false
@@ -99,7 +97,7 @@ export class HttpClient {
       if (this.#socket === socket) this.#reject(new Error('the server closed the connection'))
     })
     socket.setTimeout(silenceMsMax, () => {
-      if (!this.#isIdle) this.#reject(new Error('the server does not answer'))
+      if (!this.#isIdle) this.#reject(new Error('timed out waiting for a response'))
     })
   }
 
@@ -140,7 +138,7 @@ export class HttpClient {
       return
     }
     this.#left -= bytes.length
-    if (this.#left < 0) throw new Error('the answer has more bytes than it said')
+    if (this.#left < 0) throw new Error('the response is longer than its Content-Length')
     if (this.#left === 0) this.#ended(socket)
   }
 
@@ -164,16 +162,16 @@ export class HttpClient {
   }
 }
 
-/** @returns undefined where the body comes in chunks. */
+/** @returns undefined for a chunked body. */
 function lengthOf(head: string, status: number): number | undefined {
   if (status === 304 || status === 204) return 0
   const length = /\r\ncontent-length: *(\d+)/i.exec(head)?.[1]
   if (length !== undefined) return Number(length)
   if (/\r\ntransfer-encoding: *chunked/i.test(head)) return undefined
-  throw new Error(`an answer without a length:\n${head}`)
+  throw new Error(`the response has no length:\n${head}`)
 }
 
-/** @param body - of a form; its length and type are said. */
+/** @param body - a URL-encoded form. Its length and type headers are added. */
 export function requestBytes(
   url: URL,
   method: 'GET' | 'POST',

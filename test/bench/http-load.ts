@@ -1,4 +1,4 @@
-/** Worker: the same few pages, asked for in turn over connections that are kept open. */
+/** Worker that requests a fixed set of pages over keep-alive connections. */
 
 import { HttpClient, requestBytes } from './http-client.ts'
 import { type Round, roundOf } from './statistics.ts'
@@ -6,7 +6,7 @@ import { answerParent } from './worker.ts'
 
 export interface LoadOf {
   readonly url: string
-  /** Asked for in turn. */
+  /** Requested round-robin. */
   readonly paths: readonly string[]
   readonly headers: Readonly<Record<string, string>>
   readonly connections: number
@@ -28,11 +28,11 @@ answerParent({
       return new HttpClient(url, beganMs + seconds * 1_000, {
         next() {
           const request = requests[next++ % requests.length]
-          if (request === undefined) throw new Error('nothing to ask for')
+          if (request === undefined) throw new Error('no paths to request')
           return request
         },
         took({ status, head, ms }) {
-          if (status !== 200) throw new Error(`not an answer of 200:\n${head}`)
+          if (status !== 200) throw new Error(`expected status 200:\n${head}`)
           latencies.push(ms)
         },
       })

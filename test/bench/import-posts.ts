@@ -1,4 +1,4 @@
-/** `import.*`: a whole blog into an empty store by `ringpost import`, beside LevelDB writing the same bytes. */
+/** `import.*`: runs `ringpost import` into an empty store. The baseline is LevelDB writing the same bytes. */
 
 import { join } from 'node:path'
 import { ClassicLevel } from 'classic-level'
@@ -10,30 +10,30 @@ import { median } from './statistics.ts'
 
 export interface ImportOf {
   readonly name: 'import.posts' | 'import.wordpress'
-  /** Where data folders may be made. */
+  /** The parent of the data folders. */
   readonly folder: string
-  /** What is imported. */
+  /** The path to import. */
   readonly blog: string
   readonly posts: number
 }
 
 interface Import {
   readonly tookMs: number
-  /** CPU time of the process, all its threads; undefined where the system does not tell. */
+  /** CPU time of all threads, or undefined if the OS does not report it. */
   readonly cpuMs: number | undefined
-  /** The most that it held while it stored the first half of the time, and in all, MiB. */
+  /** Peak memory during the first half of the run. */
   readonly halfMib: number
   readonly mostMib: number
 }
 
-/** CPU time and memory are looked at so often: after the end there is nobody to ask. */
+/** CPU time and memory are polled, because they cannot be read after the process exits. */
 const lookMs = 100
 
 /** @returns a data folder that holds the imported blog. */
 export async function measureImport(context: Context, of: ImportOf): Promise<string> {
   const { name } = of
   const isMeasured = context.wants(name)
-  context.tell(isMeasured ? name : 'pages: a blog is imported')
+  context.tell(isMeasured ? name : 'pages: importing a blog')
   const data = join(of.folder, 'data-0')
   const imports: Import[] = []
   const rounds = isMeasured ? context.rounds : 1
@@ -44,7 +44,7 @@ export async function measureImport(context: Context, of: ImportOf): Promise<str
   if (!isMeasured) return data
   for (const { halfMib, mostMib } of imports) {
     context.tell(
-      `  at most ${Math.round(halfMib)} MiB in its first half, ${Math.round(mostMib)} in all`,
+      `  peak memory: ${Math.round(halfMib)} MiB in the first half, ${Math.round(mostMib)} MiB overall`,
     )
   }
   const floorMs: number[] = []
@@ -65,7 +65,7 @@ export async function measureImport(context: Context, of: ImportOf): Promise<str
   return data
 }
 
-/** The whole command, from its start to its end. */
+/** Measures the complete command, including startup. */
 async function importOnce({ profileFolder }: Context, of: ImportOf, data: string): Promise<Import> {
   const beganMs = performance.now()
   const running = startProgram({
@@ -83,7 +83,8 @@ async function importOnce({ profileFolder }: Context, of: ImportOf, data: string
     memory.stop()
   })
   const counts = `created ${of.posts}, updated 0, unchanged 0, failed 0`
-  if (!running.output().includes(counts)) throw new Error(`not ${counts}:\n${running.output()}`)
+  if (!running.output().includes(counts))
+    throw new Error(`expected ${counts}:\n${running.output()}`)
   const samples = memory.samples()
   const mostOf = (some: typeof samples): number => Math.max(0, ...some.map(({ mib }) => mib))
   return {
@@ -94,17 +95,16 @@ async function importOnce({ profileFolder }: Context, of: ImportOf, data: string
   }
 }
 
-/** Batches that are held while they are written. */
 const readAtOnce = 1_000
 
-/** LevelDB alone: everything that the import left behind, written to an empty database. @returns ms. */
+/** Copies the imported data into an empty LevelDB. @returns the write time in ms. */
 async function copyOnce(data: string, folder: string): Promise<number> {
   type Db = ClassicLevel<Uint8Array, Uint8Array>
   const encodings = { keyEncoding: 'view', valueEncoding: 'view' }
   const from: Db = new ClassicLevel(join(data, 'riak/dev1/leveldb'), encodings)
   const to: Db = new ClassicLevel(folder, encodings)
   await to.open()
-  // A batch for each object: three copies and what their indexes take.
+  // One batch per object: three replicas and their index entries.
   const batchSize = 6
   let tookMs = 0
   const entries = from.iterator()

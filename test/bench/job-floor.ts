@@ -1,4 +1,4 @@
-/** Worker: LevelDB alone reading the same posts, a thousand at a time, and `JSON.parse` of each. */
+/** Baseline worker: reads the same posts directly from LevelDB, 1,000 at a time, and parses their JSON. */
 
 import { openLevel } from '../../src/runtime/open-level.ts'
 import { jobKey, jobPageKeys, jobPost, jobPostCount } from './job-posts.ts'
@@ -8,7 +8,7 @@ type Level = Awaited<ReturnType<typeof openLevel>>
 
 export type JobFloor = {
   fill: (at: { readonly folder: string }) => Promise<void>
-  /** @returns ms. */
+  /** @returns the duration in ms. */
   run: (none: object) => Promise<number>
   close: (none: object) => Promise<void>
 }
@@ -18,7 +18,7 @@ const decoder = new TextDecoder()
 let db: Level | undefined
 
 function opened(): Level {
-  if (db === undefined) throw new Error('nothing is open yet')
+  if (db === undefined) throw new Error('the database is not open')
   return db
 }
 

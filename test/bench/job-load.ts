@@ -1,6 +1,6 @@
 /**
- * Worker: the tag job as the product runs it, through the facade of the build: pages of a thousand keys of
- * `$bucket`, each mapped over by `map_tags`, the rows parsed.
+ * Worker that runs the tag job as the product does, with the built client: it pages through `$bucket` 1,000 keys at a
+ * time, runs `map_tags` and parses the rows.
  */
 
 import { jobKey, jobPost, jobPostCount, tagsOfPost } from './job-posts.ts'
@@ -28,7 +28,7 @@ const of = { type: 'posts', bucket: 'bench' }
 let riak: RiakKv | undefined
 
 function opened(): RiakKv {
-  if (riak === undefined) throw new Error('nothing is connected yet')
+  if (riak === undefined) throw new Error('the client is not connected')
   return riak
 }
 
@@ -56,7 +56,8 @@ answerParent({
     for await (const keys of pageKeys(opened(), of)) {
       const results = await opened().mapReduce({ inputs: jobInputs(of, keys), query })
       const { rows, unresolved, unknown } = parsePostRows(results)
-      if (unresolved.length + unknown.length > 0) throw new Error('rows that are none')
+      if (unresolved.length + unknown.length > 0)
+        throw new Error('the job returned unresolved or unknown rows')
       rowCount += rows.length
       const now = performance.now()
       pages.push(now - pageBeganMs)

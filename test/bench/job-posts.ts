@@ -1,4 +1,4 @@
-/** The posts of `mapreduce.tags.*` and of their floor: 10,000 of 2 KB as the store keeps them, each with three tags. */
+/** Test data for `mapreduce.tags.*` and its baseline: 10,000 stored posts of 2 KB with three tags each. */
 
 import { makeRevision } from '../../buckets/posts/schema.ts'
 import {
@@ -13,10 +13,10 @@ import { defaultFields } from '../../buckets/post-fields.ts'
 
 export const jobPostCount = 10_000
 export const tagsOfPost = 3
-/** Asked for at once, by the product's jobs too (`limits.sweepPageKeys`). */
+/** The page size that the product's jobs also use (`limits.sweepPageKeys`). */
 export const jobPageKeys = 1_000
 
-/** With its head, its slug and its places some 2 KB in all. */
+/** Gives about 2 KB together with the head revision, slug and memberships. */
 const bodyCharsMin = 700
 const bodies = Array.from({ length: 50 }, (_, n) => makeText(bodyCharsMin, seeded(n)))
 const firstMs = Date.UTC(2005, 0, 1)

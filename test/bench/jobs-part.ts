@@ -1,4 +1,4 @@
-/** `mapreduce.tags.*`: the tag job over 10,000 posts, by the registered function and by JavaScript. */
+/** `mapreduce.tags.*`: the tag job over 10,000 posts, as a registered function and as JavaScript. */
 
 import { join } from 'node:path'
 import type { JobFloor } from './job-floor.ts'
@@ -11,7 +11,7 @@ import { median, percentile } from './statistics.ts'
 import { startWorker } from './worker.ts'
 
 const cases = [
-  // Named as Riak 3.x names a module it has loaded: the embedded node has this one in TypeScript.
+  // Addressed like an Erlang module on Riak 3.x. The embedded node implements it in TypeScript.
   { name: 'mapreduce.tags.ts', language: 'erlang' },
   { name: 'mapreduce.tags.js', language: 'javascript' },
 ] as const
@@ -29,7 +29,7 @@ export const jobsPart: Part = {
     cleanUp(load.end)
     const floor = startWorker<JobFloor>('job-floor.ts')
     cleanUp(floor.end)
-    tell(`mapreduce: ${jobPostCount} posts are stored`)
+    tell(`mapreduce: storing ${jobPostCount} posts`)
     await load.call('fill', { address: node.address })
     await floor.call('fill', { folder: join(folder.path, 'floor') })
     for (const { name, language } of cases) {

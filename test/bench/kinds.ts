@@ -1,4 +1,6 @@
-/** What visitors of the mix ask for. In a file of its own: whoever imports `mix-load.ts` answers as a worker. */
+/**
+ * The request types in the traffic mix. They are in a separate file because importing `mix-load.ts` starts a worker.
+ */
 
 export const kinds = ['home', 'post', 'tag', 'feed', 'search', 'comment'] as const
 export type Kind = (typeof kinds)[number]

@@ -1,4 +1,4 @@
-/** The built program as a cluster: `ringpost riak start --nodes N`, and what its nodes say of themselves. */
+/** Starts a cluster with the built `ringpost riak start --nodes N` and queries its nodes. */
 
 import { createServer } from 'node:net'
 import { once } from 'node:events'
@@ -10,17 +10,17 @@ import type * as filesModule from '../../src/embedded/commands/node-file.ts'
 import type * as adminModule from '../../src/embedded/commands/riak-admin.ts'
 
 export interface Laboratory extends Program {
-  /** From the command to the cluster that has nothing left to do, s. */
+  /** The time from launch until the cluster has settled. */
   readonly startSeconds: number
   readonly nodes: () => Promise<readonly filesModule.NodeFile[]>
-  /** One more node, with all that becomes its own. @returns when nothing moves any more. */
+  /** Adds a node and waits until its transfers finish. */
   readonly join: (name: string) => Promise<void>
 }
 
 const settleMsMax = 300_000
 const lookMs = 100
 
-/** @param dataFolder - new. */
+/** @param dataFolder - must be unused. */
 export async function startLaboratory(
   dataFolder: string,
   nodes: number,
@@ -42,7 +42,7 @@ export async function startLaboratory(
       const [first] = await readNodeFiles(dataFolder)
       await startProgram({ args: ['riak', 'start', name], env }).done()
       await tell(dataFolder, name, 'join', first?.name ?? '')
-      // Refused until gossip has come round.
+      // The commit is rejected until the ring has converged.
       await until(async () => (await ask(dataFolder, undefined, 'commit'))?.exitCode === 0)
       await until(() => isSettled(dataFolder, name))
     },
@@ -62,12 +62,12 @@ async function tell(dataFolder: string, node: string, ...words: readonly string[
 
 async function until(isSo: () => Promise<boolean>): Promise<void> {
   for (let waitedMs = 0; !(await isSo()); waitedMs += lookMs) {
-    if (waitedMs > settleMsMax) throw new Error('the cluster does not come to rest')
+    if (waitedMs > settleMsMax) throw new Error('the cluster did not settle')
     await rest(lookMs)
   }
 }
 
-/** Every node knows the newest ring, and holds what is its own and nothing else. */
+/** Whether every node has the latest ring and no pending handoff. */
 async function isSettled(dataFolder: string, joined: string): Promise<boolean> {
   const { fetchNodeReport } = await built<typeof reportModule>('src/embedded/commands/node-report')
   const { readNodeFiles, shortName } = await built<typeof filesModule>(
@@ -86,10 +86,9 @@ function isAtRest({ transfers, hints, active }: reportModule.NodeReport): boolea
   return transfers + hints + active.length === 0
 }
 
-/** So far apart are the ports of a laboratory's first and last node. */
 const portsWanted = 100
 
-/** Below the range from which the system gives ports to clients. */
+/** Finds a base port below the ephemeral range. */
 async function freeBase(): Promise<number> {
   for (let base = 12_000 + (process.pid % 100) * portsWanted; ; base += portsWanted) {
     const server = createServer()

@@ -1,7 +1,6 @@
 /**
- * Worker: LevelDB alone doing the reads and writes of `riak.*`: three copies of an object are three values,
- * read by one `getMany` and written by one `batch`, as many operations at once as the load has loops. A write
- * reads the three first, as a put does: what is there decides what is written.
+ * Baseline worker for `riak.*`: uses LevelDB directly at the same concurrency. An object's three replicas are read with
+ * one `getMany` and written with one `batch`. Like a put, a write reads them first.
  */
 
 import { randomBytes } from 'node:crypto'
@@ -20,7 +19,7 @@ export type LevelFloor = {
   close: (none: object) => Promise<void>
 }
 
-/** What Riak's object adds to a value: its clock and metadata. */
+/** The size of a Riak object's vector clock and metadata. */
 const overheadBytes = 100
 const replicas = 3
 const partitions = 64
@@ -30,13 +29,13 @@ let db: Level | undefined
 let places: Uint8Array[][] = []
 
 function opened(): Level {
-  if (db === undefined) throw new Error('nothing is open yet')
+  if (db === undefined) throw new Error('the database is not open')
   return db
 }
 
-/** Keys of the copies of an object: beside each other on the ring, apart on the disk. */
+/** An object's replicas are adjacent on the ring but far apart on disk. */
 function placesOf(n: number): Uint8Array[] {
-  // Fibonacci hashing: neighbours in number are far apart on the ring, as with SHA-1.
+  // Fibonacci hashing spreads consecutive numbers around the ring, as SHA-1 does.
   const first = Math.imul(n, 0x9e3779b1) >>> 26
   return Array.from({ length: replicas }, (_, copy) =>
     encoder.encode(`${(first + copy) % partitions}/default/bench/${keyOf(n)}`),
@@ -64,7 +63,7 @@ answerParent({
   round({ kind, concurrency, seconds }) {
     const get = async (): Promise<void> => {
       const copies = await opened().getMany(anyPlaces())
-      if (copies[0] === undefined) throw new Error('a wrong answer')
+      if (copies[0] === undefined) throw new Error('key not found')
     }
     const put = async (n: number): Promise<void> => {
       const at = anyPlaces()

@@ -1,4 +1,4 @@
-/** Builds a listing in one go from entries in their order, with the same cuts that the store would make. */
+/** Builds a listing in one pass from sorted entries, with the same segment splits as the store. */
 
 import type { Bucket } from '../../buckets/bucket.ts'
 import type { Directory, Entry, Listing, Segment } from '../../buckets/listing-schema.ts'
@@ -21,7 +21,7 @@ export class ListingBuilder<D> {
   readonly #put: Put
   readonly #clock: number
   #directory: Directory<D> = emptyDirectory()
-  /** The last one: it may still grow. */
+  /** The last segment, which may still grow. */
   #open: Segment<D> | undefined
   #waiting: Entry<D>[] = []
   #bytes = 0
@@ -34,14 +34,14 @@ export class ListingBuilder<D> {
     this.#clock = clock
   }
 
-  /** @param entry - its sort key is above all before. */
+  /** @param entry - must sort after all previous entries. */
   add(entry: Entry<D>): void {
     this.#waiting.push(entry)
     this.#bytes += JSON.stringify(entry).length
     if (this.#bytes > limits.segmentBytesMax) this.#cut()
   }
 
-  /** @returns its directory. */
+  /** Writes the remaining data. @returns the listing's directory. */
   end(): Directory<D> {
     this.#take()
     if (this.#open !== undefined) this.#close(this.#open)

@@ -1,12 +1,12 @@
 /**
- * `load.mix`, `load.peak`, `load.memory`: a whole blog under the traffic of a busy day.
+ * `load.mix`, `load.peak` and `load.memory`: a complete blog under heavy mixed traffic.
  *
  *     posts ─▶ ringpost import ─▶ data ─▶ ringpost serve ◀─ 64 connections: pages, feeds, searches, comments
  *                                             └ resident memory, sampled meanwhile
  *
- * The mix asks as fast as it is answered: how many requests there can be. The peak comes at its own pace, 2,500 a
- * second, and each visitor is late from the moment he came: how long people wait, and whether memory stays flat.
- * Any answer that is no 200, 303 or 304 fails the part: what is refused costs little, and is not counted.
+ * `load.mix` is a closed loop that measures throughput. `load.peak` is an open loop at 2,500 requests per second that
+ * measures latency and memory growth. Any status other than 200, 303 or 304 fails the suite, because cheap rejections
+ * would inflate the result.
  */
 
 import { join } from 'node:path'
@@ -33,11 +33,11 @@ const realPosts = corpusPath('nodejs-blog')
 const madePosts = 1_000
 const roundSeconds = 10
 const mixRounds = 3
-/** Compilers have seen the code, and every page has been asked for. */
+/** Long enough to warm up the JIT and request every page. */
 const warmUpSeconds = 10
 const browser = { 'accept-encoding': 'gzip, deflate, br, zstd', accept: 'text/html,*/*;q=0.8' }
 
-/** The blog, and who asks for it; its floor, and who asks for that. */
+/** The blog server and the load generators for it and for the baseline. */
 interface Stage {
   readonly server: Served
   readonly load: Worker<MixLoad>
@@ -54,7 +54,7 @@ export const loadPart: Part = {
     const data = await importBlog(context, folder.path)
     const server = await startServe(data, {
       ...context,
-      // As it is started by people; behind a proxy, which tells the visitors apart.
+      // Use the production sync setting, and trust a proxy so that visitors have distinct IP addresses.
       sync: true,
       env: { TRUST_PROXY: '1' },
     })
@@ -67,7 +67,10 @@ export const loadPart: Part = {
   },
 }
 
-/** @returns the data folder of a blog: of real posts, where they are and no number is asked for. */
+/**
+ * Imports the real corpus if it is available and `--posts` is not set, otherwise generated posts. @returns the data
+ * folder.
+ */
 export async function importBlog({ tell, posts }: Context, folder: string): Promise<string> {
   const isReal = posts === undefined && realPosts !== undefined
   const blog = isReal ? realPosts : join(folder, 'blog')
@@ -80,10 +83,10 @@ export async function importBlog({ tell, posts }: Context, folder: string): Prom
   return data
 }
 
-/** The floor answers with what the blog answers: its front page, its newest post, its most used tag. */
+/** The baseline server replays the blog's responses for the home page, newest post and most used tag. */
 async function prepare({ tell, cleanUp }: Context, server: Served): Promise<Stage> {
   const { url } = server
-  tell('load: every post is read once')
+  tell('load: reading every post once')
   const site = await readSite(url)
   const load = startWorker<MixLoad>('mix-load.ts')
   cleanUp(load.end)
@@ -181,8 +184,8 @@ async function measureRound(
   if (before === undefined || after === undefined) return { made, cpuMicros: [] }
   const coreMs = made.all.seconds * 1_000
   const cores = `cores ${((after - before) / coreMs).toFixed(2)}`
-  const ofLoad = `of the load ${(((loadAfter ?? 0) - (loadBefore ?? 0)) / coreMs).toFixed(2)}`
-  const stolen = `taken by the host ${((stolenMs() - stolenBefore) / coreMs).toFixed(2)}`
+  const ofLoad = `load generator ${(((loadAfter ?? 0) - (loadBefore ?? 0)) / coreMs).toFixed(2)}`
+  const stolen = `steal ${((stolenMs() - stolenBefore) / coreMs).toFixed(2)}`
   tell(`${name}: ${describeRound(made, memory)}; ${cores}, ${ofLoad}, ${stolen}`)
   return { made, cpuMicros: [((after - before) * 1_000) / made.all.operations] }
 }
@@ -191,7 +194,7 @@ function assertServed({ statuses }: MixRound): void {
   const refused = Object.entries(statuses).filter(([name]) => !/ (?:200|303|304)$/.test(name))
   if (refused.length > 0) {
     const list = refused.map(([name, count]) => `${name}: ${count} times`).join(', ')
-    throw new Error(`not everything was served: ${list}`)
+    throw new Error(`unexpected statuses: ${list}`)
   }
 }
 
@@ -204,12 +207,12 @@ function describeRound(
     return some === undefined ? [] : [`${kind} ${some.p50.toFixed(1)}/${some.p99.toFixed(1)}`]
   })
   const rate = Math.round(all.operations / all.seconds)
-  const late = left === 0 ? '' : `, ${left} still waited at the end`
+  const late = left === 0 ? '' : `, ${left} still queued at the end`
   const resident = memory === undefined ? '' : `, ${Math.round(memory.mib)} MiB`
   return `${rate}/s, p50/p99 ms ${all.p50.toFixed(1)}/${all.p99.toFixed(1)} (${each.join(', ')})${late}${resident}`
 }
 
-/** The same requests at a bare Hono app. */
+/** Sends the same requests to a bare Hono app. */
 async function measureFloor(
   { tell, seconds, rounds }: Context,
   { floor }: Stage,
@@ -219,10 +222,10 @@ async function measureFloor(
   const made: MixRound[] = []
   for (let round = 0; round <= rounds; round++) {
     const one = await floor.call('round', { ...roundOf(round), ...pace, seconds })
-    // The first warms up.
+    // The first round is a warm-up.
     if (round > 0) made.push(one)
   }
   const { perSecond, p99 } = summarise(made.map(({ all }) => all))
-  tell(`${name}: its floor ${Math.round(perSecond)}/s, p99 ms ${p99.toFixed(1)}`)
+  tell(`${name}: baseline ${Math.round(perSecond)}/s, p99 ms ${p99.toFixed(1)}`)
   return { perSecond, p99 }
 }

@@ -1,8 +1,8 @@
-/** The usual load: so many loops, each of which begins its next operation when its last has ended. */
+/** Closed-loop load: each loop starts its next operation when the previous one finishes. */
 
 import { type Round, roundOf } from './statistics.ts'
 
-/** @param operation - given a running number. */
+/** @param operation - receives a sequence number. */
 export async function measureLoops(
   operation: (n: number) => Promise<void>,
   options: { readonly concurrency: number; readonly seconds: number },

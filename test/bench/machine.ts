@@ -1,10 +1,10 @@
-/** What the figures were measured on. */
+/** Describes the benchmark machine and reads its CPU counters. */
 
 import { execFileSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { cpus, totalmem } from 'node:os'
 
-/** Two lines: processor, cores, memory and Node; the commit, and whether files differ from it. */
+/** Returns one line for the hardware and Node.js version, and one for the commit and whether the tree is dirty. */
 export function describeMachine(root: string): string {
   const processors = cpus()
   const model = processors[0]?.model.trim().replace(/\s+/g, ' ') ?? 'unknown processor'
@@ -28,14 +28,14 @@ function commitOf(root: string): string {
   }
 }
 
-/** Linux counts CPU time in hundredths of a second, whatever its own ticks are. */
+/** Linux reports CPU time in hundredths of a second, regardless of the kernel's tick rate. */
 const ticksPerSecond = 100
 
-/** CPU time of a process so far, user and system, ms; undefined where /proc does not tell. */
+/** A process's user and system CPU time, or undefined if /proc is unavailable. */
 export function cpuMs(pid: number): number | undefined {
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, 'utf8')
-    // The name in parentheses may hold spaces: fields are counted after it.
+    // The command name in parentheses may contain spaces, so count fields after it.
     const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ')
     const ticks = Number(fields[11]) + Number(fields[12])
     return Number.isFinite(ticks) ? (ticks * 1_000) / ticksPerSecond : undefined
@@ -44,7 +44,7 @@ export function cpuMs(pid: number): number | undefined {
   }
 }
 
-/** Time in which the host has run others instead of this virtual machine, over all cores, ms; 0 where /proc does not tell. */
+/** The VM's steal time over all cores, or 0 if /proc is unavailable. */
 export function stolenMs(): number {
   if (!existsSync('/proc/stat')) return 0
   const ticks = Number(readFileSync('/proc/stat', 'utf8').split(/ +/, 9)[8])

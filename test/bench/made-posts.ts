@@ -1,6 +1,6 @@
 /**
- * Worker: a part of what an import of the posts of `size-posts.ts` would leave. The store's own functions make each value;
- * nothing is read, because nothing is there, and each object is written once.
+ * Worker that generates part of the data that importing `size-posts.ts` would store. It builds values with the store's
+ * own functions, reads nothing and writes each object once.
  */
 
 import type { Bucket } from '../../buckets/bucket.ts'
@@ -34,11 +34,11 @@ import { answerParent } from './worker.ts'
 export interface FillOf {
   readonly dataFolder: string
   readonly posts: number
-  /** The listings of all posts, or all else of every other one. */
+  /** Either the listings of all posts, or the other objects of the even or odd posts. */
   readonly part: 'listings' | 'even' | 'odd'
   /** The actor id of each vnode. */
   readonly actors: readonly string[]
-  /** When everything is saved. */
+  /** The save time of all objects. */
   readonly nowMs: number
 }
 
@@ -62,7 +62,7 @@ answerParent({
   },
 } satisfies StoreWriter)
 
-/** @returns what makes a post as the store saves it first. */
+/** @returns a function that builds a post as the store would first save it. */
 function seer(nowMs: number): (post: SourcePost) => Promise<MergedPost> {
   const clock = systemClock()
   const log = { write: (): void => undefined }
@@ -73,7 +73,7 @@ function seer(nowMs: number): (post: SourcePost) => Promise<MergedPost> {
   return async (post) => {
     const revision = makeRevision({
       parents: [],
-      // As an import has it: no date of change is known, so that of publication counts.
+      // As in an import, the revision date defaults to the publication date.
       fields: normaliseFields({
         ...pickPostFields(post),
         ...(post.publishedAt === null ? {} : { revisedAt: post.publishedAt }),
@@ -120,7 +120,7 @@ class Listings {
     }
   }
 
-  /** Writes what is left, and how many posts each has. */
+  /** Flushes the listings and writes their post counts to the catalogs. */
   end(): void {
     const counts = new Map<string, ListingBuilder<CatalogRow>>()
     for (const [name, { builder, times }] of [...this.#all].sort(([a], [b]) => (a < b ? -1 : 1))) {

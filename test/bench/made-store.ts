@@ -2,7 +2,7 @@
  * Fills the store of a new embedded node many times as fast as an import, with the same result
  * (`test/integration/generated-store.test.ts`).
  *
- *     two writers: posts, addresses, threads ─┐
+ *     two writers: posts, slugs, threads     ─┐
  *     one writer: listings                    ─┴─▶ sorted files ─▶ LevelDB
  */
 
@@ -19,21 +19,21 @@ import { startWorker } from './worker.ts'
 
 const writers: readonly FillOf['part'][] = ['listings', 'even', 'odd']
 
-/** @param dataFolder - of a node that has run, and holds no post. */
+/** @param dataFolder - an initialised node's folder without posts. */
 export async function makeStore(dataFolder: string, posts: number, clock: Clock): Promise<void> {
   const actors = await takeActors(dataFolder)
   const nowMs = clock.nowMs()
   await markImport(clock, new NodeObjects(dataFolder, 'marks', actors, nowMs))
   await Promise.all(
     writers.map(async (part) => {
-      const worker = startWorker<StoreWriter>('made-posts.ts')
+      const worker = startWorker<StoreWriter>('generate-posts.ts')
       await worker.call('fill', { dataFolder, posts, part, actors, nowMs }).finally(worker.end)
     }),
   )
   await storeSorted(dataFolder)
 }
 
-/** What an import writes of itself, before its first post and after its last. */
+/** Writes the records that an import stores when it begins and ends. */
 async function markImport(clock: Clock, objects: NodeObjects): Promise<void> {
   const riak = new RecordingRiak({ clock, random: seededRandom(2) })
   const { importRuns } = await openBlog({
@@ -53,7 +53,7 @@ async function markImport(clock: Clock, objects: NodeObjects): Promise<void> {
 }
 
 class RecordingRiak extends MemoryRiakKv {
-  /** By key: what was put last. */
+  /** The most recent put of each key. */
   readonly last = new Map<string, { readonly at: Location; readonly content: Content }>()
 
   override put(at: Location, content: Content, options?: PutOptions): Promise<Fetched | undefined> {

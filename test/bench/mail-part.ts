@@ -1,7 +1,7 @@
 /**
- * `mail.letters`: one post to 10,000 subscribers.
+ * `mail.letters`: emails one post to 10,000 subscribers.
  *
- *     CSV ─▶ ringpost serve ─▶ a mail server in this process, which discards ◀─ the mailer alone, with as many bytes
+ *     CSV ─▶ ringpost serve ─▶ in-process SMTP sink ◀─ baseline: the mailer alone, same email size
  */
 
 import { once } from 'node:events'
@@ -35,7 +35,7 @@ export const mailPart: Part = {
     cleanUp(folder.remove)
     const data = join(keep ?? folder.path, 'mail')
     const isFilled = existsSync(data)
-    // This one sends nothing; the next looks for news soon after its start.
+    // This server sends no email. The next one finds the new post shortly after it starts.
     const writer = await startServe(data)
     cleanUp(writer.stop)
     if (!isFilled) await subscribeAll(writer, tell)
@@ -54,9 +54,10 @@ export const mailPart: Part = {
     })
     const seconds = ((letters.at(-1)?.atMs ?? 0) - (letters[0]?.atMs ?? 0)) / 1_000
     const cpuMicros = (((cpuMs(server.pid) ?? 0) - beforeMs) * 1_000) / count
-    if (new Set(letters.map(({ to }) => to)).size < count) throw new Error('a letter came twice')
+    if (new Set(letters.map(({ to }) => to)).size < count)
+      throw new Error('an email was delivered twice')
     tell(
-      `sent in ${seconds.toFixed(0)} s; ${beforeMib.toFixed(0)} MiB before, ${mostMib.toFixed(0)} at most`,
+      `sent in ${seconds.toFixed(0)} s; ${beforeMib.toFixed(0)} MiB before, ${mostMib.toFixed(0)} MiB peak`,
     )
 
     const mailer = openBulkMailer({ url, from })
@@ -129,10 +130,10 @@ async function publish({ url }: Served, dataFolder: string): Promise<void> {
     headers: { authorization: `Bearer ${token}`, 'content-type': 'application/json' },
     body: JSON.stringify({ title: 'Bread', body, status: 'published' }),
   })
-  if (!response.ok) throw new Error(`the post is answered with ${response.status}`)
+  if (!response.ok) throw new Error(`creating the post failed with status ${response.status}`)
 }
 
-/** Makes the first account. @returns what opens a page of `/admin`, or sends a form to it. */
+/** Creates the first account. @returns a function that fetches an admin page or submits a form to it. */
 async function signIn({ url, says }: Served) {
   const [link = ''] = await says(/http\S+\/admin\/setup\S+/)
   const password = 'ferns under a quiet granite bridge'
@@ -154,7 +155,7 @@ async function signIn({ url, says }: Served) {
   return async (path: string, sent?: URLSearchParams | FormData): Promise<string> => {
     const how = sent === undefined ? {} : { method: 'POST', body: sent }
     const response = await fetch(`${url}/admin${path}`, { headers, ...how })
-    if (!response.ok) throw new Error(`/admin${path} answers ${response.status}`)
+    if (!response.ok) throw new Error(`/admin${path} responded with ${response.status}`)
     return response.text()
   }
 }

@@ -1,15 +1,7 @@
 /**
- * `npm run bench`: what the program does in a second, beside its floor in the same run.
+ * `npm run bench`: measures Ringpost against a baseline ("floor") from the same run. See README.md for the options.
  *
- *     npm run bench                                  all names, as a table
- *     npm run --silent bench -- --json               exactly one line of JSON on standard output
- *     npm run bench -- --only riak.get --seconds 3   names that begin so, rounds of 3 s
- *     npm run bench -- --only load --minutes 10      the whole blog under load, for so long
- *     npm run bench -- --against main~20             beside another revision, measured in turn
- *     npm run bench -- --only import.wordpress --rounds 1 --posts 100000   a blog of so many posts
- *     npm run bench -- --only size --posts 10,10000,1000000                blogs of all these sizes
- *
- * Exit code 0: all was measured; 1: a part failed (the others are shown); 2: called wrongly.
+ * Exit code: 0 on success, 1 if a suite failed (other results are still printed), 2 for invalid arguments.
  */
 
 import { mkdirSync } from 'node:fs'
@@ -62,11 +54,11 @@ interface Settings {
   readonly sizes: readonly number[]
   readonly keep: string | undefined
   readonly profileFolder: string | undefined
-  /** The revision that this one is compared with. */
+  /** The revision to compare with. */
   readonly against: string | undefined
 }
 
-/** @throws Error in words, for a call that cannot be carried out. */
+/** @throws if the arguments are invalid. */
 function readArguments(args: string[]): Settings {
   const { values } = parseArgs({
     args,
@@ -85,7 +77,7 @@ function readArguments(args: string[]): Settings {
   const only = values.only.flatMap((text) => text.split(','))
   const unknown = only.find((prefix) => !names.some((name) => name.startsWith(prefix)))
   if (unknown !== undefined) {
-    throw new Error(`--only ${unknown} is the beginning of no name; there are ${names.join(', ')}`)
+    throw new Error(`--only ${unknown} matches no benchmark; available: ${names.join(', ')}`)
   }
   const folder = values['cpu-prof']
   const sizes = values.posts?.split(',').map((text) => count('--posts', text)) ?? []
@@ -111,10 +103,10 @@ function positive(option: string, text: string): number {
 
 function count(option: string, text: string): number {
   if (/^[1-9]\d{0,6}$/.test(text)) return Number(text)
-  throw new Error(`${option} ${text}: expected a number of posts, from 1 on`)
+  throw new Error(`${option} ${text}: expected a positive number of posts`)
 }
 
-/** Runs one part and clears away behind it. @returns the first error; undefined: it ended well. */
+/** Runs one suite and cleans up. @returns the first failure, if any. */
 async function runPart(
   part: Part,
   context: Omit<Context, 'cleanUp' | 'turn'>,
@@ -165,7 +157,7 @@ async function main(): Promise<number> {
     results.push(result)
   }
   const failures: Failure[] = []
-  // It runs no program, so there is nothing of the other revision in it.
+  // The merge suite does not start the CLI, so it cannot measure another revision.
   const wanted = parts.filter(
     (part) => !(isSide() && part === mergePart) && !(only.length === 0 && part.isExtra),
   )
@@ -175,7 +167,7 @@ async function main(): Promise<number> {
   }
   tellResults({ results, failures })
   const inOrder = names.flatMap((name) =>
-    // A name may be measured at several sizes: `size.home@10000`.
+    // A benchmark may run at several sizes, e.g. `size.home@10000`.
     results.filter((result) => result.name.split('@')[0] === name),
   )
   process.stdout.write(
@@ -184,7 +176,7 @@ async function main(): Promise<number> {
   return failures.length === 0 ? 0 : 1
 }
 
-/** This build and that of another revision, round by round in turn. */
+/** Compares this build with another revision in alternating rounds. */
 async function compare(revision: string, tell: (text: string) => void): Promise<number> {
   const other = buildOther(revision, tell)
   try {

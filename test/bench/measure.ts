@@ -1,4 +1,4 @@
-/** One name: the program and its floor in turn, so that a machine that gets slower slows both. */
+/** Runs one benchmark, alternating with its baseline so that changes in machine speed affect both. */
 
 import { setTimeout as rest } from 'node:timers/promises'
 import { cpuMs } from './machine.ts'
@@ -13,14 +13,14 @@ export interface Beside {
   readonly pid: number
   readonly program: (seconds: number) => Promise<Round>
   readonly floor: (seconds: number) => Promise<Round>
-  /** After each round, ms: what a store still writes out must not slow the other's round. Default 0. */
+  /** A pause after each round, so that background writes do not slow the next one. Defaults to 0. */
   readonly restMs?: number
 }
 
-/** Before the first round, in rounds: compilers have seen the code, caches the data. */
+/** The warm-up time for the JIT and caches, as a multiple of the round length. */
 const warmUpShare = 2
 const floorWarmUpShare = 0.5
-/** After its start a program reads its archive for the search, and comments change pages: nobody measures that. */
+/** The longest wait for background work, such as building the search index after startup. */
 const settleMsMax = 30_000
 const lookMs = 500
 const idleShare = 0.1
@@ -56,7 +56,7 @@ export async function measureBeside(context: Context, of: Beside): Promise<void>
   done({ name: of.name, value: perSecond, unit: of.unit, p50, p99, floor, cpuMicros })
 }
 
-/** Resolves when the process has hardly used a processor for a moment, or has been waited for long enough. */
+/** Waits until the process is nearly idle or `settleMsMax` has passed. */
 async function untilIdle(pid: number): Promise<void> {
   for (let waitedMs = 0; waitedMs < settleMsMax; waitedMs += lookMs) {
     const before = cpuMs(pid)

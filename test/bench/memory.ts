@@ -3,12 +3,12 @@
 import { readFileSync } from 'node:fs'
 
 export interface MemorySample {
-  /** Since the first sample. */
+  /** Time since the first sample. */
   readonly minutes: number
   readonly mib: number
 }
 
-/** Samples until stopped; none where /proc does not tell. */
+/** Samples until stopped. Records nothing if /proc is unavailable. */
 export function watchMemory(
   pid: number,
   everyMs: number,
@@ -34,7 +34,7 @@ export function watchMemory(
   }
 }
 
-/** undefined where /proc does not tell. */
+/** Returns undefined if /proc is unavailable. */
 export function residentMib(pid: number): number | undefined {
   try {
     const kib = /VmRSS:\s+(\d+) kB/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1]
@@ -44,10 +44,12 @@ export function residentMib(pid: number): number | undefined {
   }
 }
 
-/** Caches and heaps fill during this share of the time: what follows tells whether memory is flat. */
+/** The initial share of the run that is ignored while caches and the heap fill. */
 const fillingShare = 1 / 3
 
-/** MiB a minute, by least squares after a third of the time. @param samples - ascending by time, at least three. */
+/**
+ * The least-squares growth in MiB per minute, ignoring the first third. @param samples - at least three, in time order.
+ */
 export function memorySlope(samples: readonly MemorySample[]): number {
   const last = samples.at(-1)?.minutes ?? 0
   const late = samples.filter(({ minutes }) => minutes >= last * fillingShare)

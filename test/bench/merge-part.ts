@@ -1,4 +1,4 @@
-/** `store.merge`: what a reader waits for when two authors have saved at once. */
+/** `store.merge`: the read-time cost of merging two concurrent saves. */
 
 import type { MergeWork } from './merge-work.ts'
 import type { Part } from './part.ts'

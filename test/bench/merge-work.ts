@@ -1,6 +1,6 @@
 /**
- * Worker: two siblings of a post, each with its own edit of one text of 10 KB, read as the store reads them: bytes
- * to values, values to one, one to the merged text. The code is that of the build.
+ * Worker that decodes and merges two siblings of a post with the built code, as the store does. Each sibling has a
+ * different edit of a 10 KB body.
  */
 
 import type * as bucketModule from '../../buckets/posts/bucket.ts'
@@ -16,7 +16,7 @@ import { answerParent } from './worker.ts'
 
 export type MergeWork = {
   prepare: (none: object) => Promise<void>
-  /** Merges, or its floor. */
+  /** Runs one round of merges or of the baseline. */
   round: (of: { readonly seconds: number; readonly isFloor: boolean }) => Round
 }
 
@@ -40,7 +40,7 @@ let modules: Modules | undefined
 let pairs: readonly Pair[] = []
 
 function loaded(): Modules {
-  if (modules === undefined) throw new Error('nothing is prepared yet')
+  if (modules === undefined) throw new Error('prepare() has not been called')
   return modules
 }
 
@@ -77,12 +77,12 @@ function makePair(n: number): Pair {
 function mergedText({ siblings, bases }: Pair): string {
   const { bucket, view, siblings: read } = loaded()
   const { value } = read.resolveSiblings(bucket.posts, siblings)
-  if (value === undefined) throw new Error('nothing could be read')
+  if (value === undefined) throw new Error('no sibling could be decoded')
   if (view.neededBases(value, bases).length > 0) throw new Error('a base is missing')
   return view.view(value, bases)?.fields.body ?? ''
 }
 
-/** The same bytes, read and written as JSON by the machine's own code. */
+/** The baseline: parses and serialises the same bytes with native JSON. */
 function copied({ siblings }: Pair): number {
   let bytes = 0
   for (const { value } of siblings) {
@@ -113,7 +113,7 @@ answerParent({
     let now = beganMs
     for (let n = 0; now < beganMs + seconds * 1_000; n++) {
       const pair = pairs[n % pairs.length]
-      if (pair === undefined) throw new Error('nothing is prepared yet')
+      if (pair === undefined) throw new Error('prepare() has not been called')
       if (isFloor) copied(pair)
       else mergedText(pair)
       const then = now

@@ -1,6 +1,6 @@
 /**
- * Worker: the floor of the mix: a bare Hono app, on the server the pages use, that answers each kind of request
- * with bytes it was given. What the load itself costs, and how late it sees an answer that takes no time.
+ * Baseline worker for the traffic mix: a bare Hono app, on the same HTTP server as the blog, that replays one response
+ * per request type. It shows the load generator's own cost and latency.
  */
 
 import { serve } from '@hono/node-server'
@@ -26,7 +26,7 @@ answerParent({
     answer('/tags/:tag', answers.tag)
     answer('/search', answers.search)
     answer('/:feed{feed\\..+}', answers.feed)
-    // Form and all: what is read and never looked at is still a request.
+    // Read the form body too, since that is part of handling the request.
     app.post('/posts/:slug/comments', async (c) => {
       await c.req.text()
       return c.redirect('/', 303)

@@ -1,6 +1,6 @@
 /**
- * Worker: a blog on a busy day. Each connection asks for one thing after another, drawn by weight: the front
- * page, posts and tags by popularity, feeds as readers fetch them, words in the search, a comment now and then.
+ * Worker that generates a weighted mix of requests: the home page, posts and tags by popularity, feeds, searches and
+ * comments.
  */
 
 import { Arrivals } from './arrivals.ts'
@@ -10,10 +10,10 @@ import { type Round, percentile, roundOf } from './statistics.ts'
 import { type Kind, kinds } from './kinds.ts'
 import { answerParent } from './worker.ts'
 
-/** How many of a hundred requests are of each kind. */
+/** The percentage of requests of each type. */
 export type Weights = Readonly<Record<Kind, number>>
 
-/** What there is to ask for, the most popular first. */
+/** The site's content, most popular first. */
 export interface Site {
   readonly url: string
   readonly posts: readonly {
@@ -23,10 +23,10 @@ export interface Site {
   }[]
   readonly tags: readonly string[]
   readonly words: readonly string[]
-  /** Where another program than ours has what ours has elsewhere. */
+  /** Overrides for another CMS's paths and field names. */
   readonly other?: {
     readonly feeds: readonly string[]
-    /** The words follow. */
+    /** The URL prefix to which the query is appended. */
     readonly search: string
     /** Name of the field for a comment's text. */
     readonly text: string
@@ -40,13 +40,13 @@ export interface MixOf {
   readonly connections: number
   readonly seconds: number
   readonly seed: number
-  /** So many visitors come; absent: each connection asks again as soon as it was answered. */
+  /** The open-loop arrival rate. If absent, each connection sends requests back to back. */
   readonly perSecond?: number
 }
 
 export interface OfKind {
   readonly count: number
-  /** ms. */
+  /** Latency in ms. */
   readonly p50: number
   readonly p99: number
 }
@@ -54,9 +54,9 @@ export interface OfKind {
 export interface MixRound {
   readonly all: Round
   readonly kinds: Partial<Readonly<Record<Kind, OfKind>>>
-  /** How often each status came, by kind: `post 200`. */
+  /** Response counts by request type and status, e.g. `post 200`. */
   readonly statuses: Readonly<Record<string, number>>
-  /** Who still waited for a free connection at the end, and was never served. */
+  /** The number of requests still queued at the end. */
   readonly left: number
 }
 
@@ -65,7 +65,6 @@ export type MixLoad = {
   round: (of: MixOf) => Promise<MixRound>
 }
 
-/** What a browser says of itself. */
 const browser = { 'accept-encoding': 'gzip, deflate, br, zstd', accept: 'text/html,*/*;q=0.8' }
 const feedReader = { 'accept-encoding': 'gzip', accept: 'application/atom+xml,*/*;q=0.5' }
 const own: NonNullable<Site['other']> = {
@@ -74,7 +73,7 @@ const own: NonNullable<Site['other']> = {
   text: 'body',
 }
 
-/** Ranks from 0, the n-th with a weight of 1/n: what is known of how popular pages are. */
+/** Samples 0-based ranks from a Zipf distribution, the usual model of page popularity. */
 function zipf(count: number, below: Below): () => number {
   const sums: number[] = []
   for (let n = 1; n <= count; n++) sums.push((sums.at(-1) ?? 0) + 1 / n)
@@ -93,11 +92,11 @@ function zipf(count: number, below: Below): () => number {
 
 function at<T>(from: readonly T[], index: number): T {
   const found = from[index]
-  if (found === undefined) throw new RangeError('nothing to ask for')
+  if (found === undefined) throw new RangeError('no content to request')
   return found
 }
 
-/** Requests of the mix, without end. */
+/** Generates an endless stream of requests. */
 class Visitors {
   readonly #url: URL
   readonly #site: Site
@@ -108,7 +107,7 @@ class Visitors {
   readonly #tag: () => number
   readonly #texts: readonly string[]
   readonly #gets = new Map<string, Buffer>()
-  /** What a feed reader holds of each feed. */
+  /** The last ETag of each feed. */
   readonly #etags = new Map<string, string>()
   #comments = 0
 
@@ -149,7 +148,7 @@ class Visitors {
     }
   }
 
-  /** A feed reader remembers the tag of what it got. */
+  /** Stores a feed's ETag, as a feed reader does. */
   took(path: string, { head }: Answered): void {
     if (!this.#names.feeds.includes(path)) return
     const etag = /\r\netag: *(\S+)/i.exec(head)?.[1]
@@ -164,7 +163,7 @@ class Visitors {
     return { path, bytes }
   }
 
-  /** Every other reader has fetched it before. */
+  /** Half of the feed requests are conditional. */
   #feed(path: string): { readonly path: string; readonly bytes: Buffer } {
     const etag = this.#below(2) === 0 ? undefined : this.#etags.get(path)
     const headers = etag === undefined ? feedReader : { ...feedReader, 'if-none-match': etag }
@@ -186,7 +185,7 @@ class Visitors {
     const fields = {
       ...form.hidden,
       author: `Reader ${this.#below(100_000)}`,
-      // WordPress takes all readers without an address for one.
+      // WordPress treats all commenters without an email address as one person.
       email: this.#site.other === undefined ? '' : `r${this.#below(2 ** 30)}@example.org`,
       url: '',
       [this.#names.text]:
@@ -204,7 +203,7 @@ class Visitors {
   }
 }
 
-/** What came of the requests of one round. */
+/** Collects the statuses and latencies of one round. */
 class Tally {
   readonly #latencies = new Map<Kind, number[]>()
   readonly #statuses: Record<string, number> = {}
@@ -217,7 +216,7 @@ class Tally {
     else some.push(ms)
   }
 
-  /** @param left - how long those have waited who were never served, ms: late, as all others. */
+  /** @param left - the waiting times of unserved requests in ms, which count towards the percentiles. */
   round(seconds: number, left: readonly number[]): MixRound {
     const served = [...this.#latencies.values()].flat()
     const { p50, p99 } = roundOf(Float64Array.from([...served, ...left]), seconds)
@@ -232,17 +231,16 @@ class Tally {
   }
 }
 
-/** How often it is looked whether somebody has come, ms. */
 const lookMs = 1
 
-/** @param endMs - on `performance.now()`. @returns what ends it. */
+/** Wakes clients as requests arrive. @param endMs - a `performance.now()` time. @returns a function that stops it. */
 function letIn(arrivals: Arrivals, clients: readonly HttpClient[], endMs: number): () => void {
   let first = 0
   const look = setInterval(() => {
     const now = performance.now()
     if (now >= endMs) for (const client of clients) client.finish()
     else if (arrivals.come(now) > 0) {
-      // Each in its turn: no connection is so idle that it is closed.
+      // Rotate the order so that no connection is closed for being idle.
       first = (first + 1) % clients.length
       for (const client of clients.slice(first)) client.wake()
       for (const client of clients.slice(0, first)) client.wake()
@@ -259,7 +257,7 @@ answerParent({
   },
 
   async round({ weights, connections, seconds, seed, perSecond }) {
-    if (site === undefined) throw new Error('nothing is known of the site')
+    if (site === undefined) throw new Error('setSite() has not been called')
     const visitors = new Visitors(site, seed)
     const tally = new Tally()
     const url = new URL(site.url)

@@ -1,8 +1,8 @@
 /**
- * New objects for an embedded node that does not run: the bytes that its vnodes would write, sorted before LevelDB gets
- * them, so that it has nothing to merge.
+ * Bulk-loads objects into a stopped embedded node. It produces the bytes that vnodes would write and sorts them first,
+ * so that LevelDB has nothing to compact.
  *
- *     put ─▶ three copies with their index entries ─▶ a file for each partition ─▶ LevelDB, in the order of its keys
+ *     put ─▶ three replicas with index entries ─▶ one file per partition ─▶ LevelDB, in key order
  */
 
 import { closeSync, openSync, readFileSync, readdirSync, rmSync, writeSync } from 'node:fs'
@@ -22,14 +22,14 @@ import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 const ringSize = 64
 const copies = 3
 const batchEntries = 1_000
-/** The name of a file in `riak/` says who wrote it, and the first three bytes of its keys, their kind and partition. */
+/** Spool files in `riak/` are named after their writer and the first three key bytes (kind and partition). */
 const unsorted = /^unsorted-\w+-(\d+)$/
 
 function openDisk(dataFolder: string): Promise<Disk> {
   return openLevelDisk({ folder: join(dataFolder, 'riak/dev1/leveldb') })
 }
 
-/** An actor of each vnode, hex: for the first write of any number of keys. */
+/** Allocates one hex actor id per vnode, valid for the first write of any number of keys. */
 export async function takeActors(dataFolder: string): Promise<readonly string[]> {
   const disk = await openDisk(dataFolder)
   const actors = new VnodeActors(disk, seededRandom(3), 'dev1@127.0.0.1')
@@ -42,7 +42,7 @@ export async function takeActors(dataFolder: string): Promise<readonly string[]>
   return ids
 }
 
-/** Gives LevelDB what all writers have left. */
+/** Sorts all spool files and writes them to LevelDB. */
 export async function storeSorted(dataFolder: string): Promise<void> {
   const folder = join(dataFolder, 'riak')
   const starts = new Map<number, string[]>()
@@ -68,7 +68,7 @@ interface Spool {
   end: number
 }
 
-/** The lengths of key and value. */
+/** A record header holds the key and value lengths. */
 const headBytes = 8
 /** More than the largest object. */
 const spoolBytes = 2 * 1_048_576
@@ -80,7 +80,7 @@ export class NodeObjects {
   readonly #spools = new Map<number, Spool>()
   #micros: number
 
-  /** @param writer - its name; several write at the same time. */
+  /** @param writer - a unique name, since several writers run concurrently. */
   constructor(dataFolder: string, writer: string, actors: readonly string[], nowMs: number) {
     this.#folder = join(dataFolder, 'riak')
     this.#writer = writer
@@ -88,7 +88,7 @@ export class NodeObjects {
     this.#micros = nowMs * 1_000
   }
 
-  /** Each object once. */
+  /** Must be called only once per object. */
   put(
     { type, bucket, key }: Location,
     bytes: Uint8Array,
@@ -126,7 +126,7 @@ export class NodeObjects {
 
   #add(changes: readonly DiskChange[]): void {
     for (const change of changes) {
-      if (change.kind === 'del') throw new Error('a new object deletes nothing')
+      if (change.kind === 'del') throw new Error('unexpected delete for a new object')
       const { key, value } = change
       const spool = this.#spoolOf(((key[0] ?? 0) << 16) | ((key[1] ?? 0) << 8) | (key[2] ?? 0))
       if (spool.end + headBytes + key.length + value.length > spoolBytes) flush(spool)

@@ -1,4 +1,4 @@
-/** Another revision of the program, built in a temporary folder. */
+/** Builds another revision in a temporary folder. */
 
 import { execFileSync, spawnSync } from 'node:child_process'
 import { existsSync, readFileSync, symlinkSync } from 'node:fs'
@@ -12,8 +12,8 @@ interface Lock {
 }
 
 /**
- * @param revision - as git names it, or the folder of a checkout that is built.
- * @throws Error in words where there is no such revision, or it cannot be built.
+ * @param revision - a git revision, or the folder of a built checkout.
+ * @throws if the revision does not exist or fails to build.
  */
 export function buildOther(revision: string, tell: (text: string) => void): Folder {
   if (existsSync(join(revision, 'bin/ringpost.js'))) {
@@ -23,16 +23,16 @@ export function buildOther(revision: string, tell: (text: string) => void): Fold
     cwd: root,
     encoding: 'utf8',
   })
-  if (found.status !== 0) throw new Error(`--against ${revision}: git knows no such revision`)
+  if (found.status !== 0) throw new Error(`--against ${revision}: unknown git revision`)
   const folder = freshFolder('against')
   try {
-    tell(`${revision} is built`)
+    tell(`building ${revision}`)
     const files = execFileSync('git', ['archive', found.stdout.trim()], {
       cwd: root,
       maxBuffer: 2 ** 30,
     })
     execFileSync('tar', ['-x', '-C', folder.path], { input: files })
-    // What is compared is the program: with the same libraries, where it asks for the same.
+    // Share node_modules if the dependency versions match, so that only our code differs.
     if (hasSameLibraries(folder.path)) {
       symlinkSync(join(root, 'node_modules'), join(folder.path, 'node_modules'))
     } else run(folder.path, 'npm', ['ci', '--ignore-scripts', '--no-audit', '--no-fund'])

@@ -1,5 +1,5 @@
 /**
- * `import.posts` and `page.*`: a blog is imported, commented on, and read, with the cache and past it.
+ * `import.posts` and `page.*`: imports a blog, adds comments and reads pages with and without the cache.
  *
  *     posts as files ─▶ ringpost import ─▶ data ─▶ ringpost serve ◀─ requests
  *                                                  bare Hono app  ◀─ the same requests, same bytes back
@@ -17,15 +17,14 @@ import { askUntilCompressed, settledAnswer } from './settled-answer.ts'
 import { startWorker } from './worker.ts'
 
 const postCount = 400
-/** Comments on each of the posts that are read. */
+/** The maximum number of comments per measured post. */
 const commentsMax = 6
-/** Past the cache so many posts are read in turn: what one post's page keeps helps no other. */
+/** Uncached reads cycle through this many posts, so that per-post caches do not dominate. */
 const readInTurn = 100
 const connections = 16
 
-/** What a browser says of itself. */
 const browser = { 'accept-encoding': 'gzip, deflate, br, zstd', accept: 'text/html,*/*;q=0.8' }
-/** A cookie of ours: the page is this visitor's own and goes past the cache. */
+/** A Ringpost cookie makes the request bypass the page cache. */
 const visitor = { ...browser, cookie: 'ringpost_fresh=1' }
 
 const pageNames = [
@@ -65,7 +64,7 @@ export const pagesPart: Part = {
   },
 }
 
-/** @returns a token that may write. */
+/** @returns a token with write scope. */
 export async function createToken(data: string): Promise<string> {
   const args = ['token', 'create', '--name', 'bench', '--scope', 'write']
   const made = startProgram({ args, env: { RINGPOST_DATA: data } })
@@ -79,7 +78,7 @@ async function addComments(
   token: string,
   slugs: readonly string[],
 ): Promise<void> {
-  context.tell('pages: comments are written')
+  context.tell('pages: adding comments')
   const below = seeded(8)
   const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' }
   const ids = await idsBySlug(url)

@@ -1,35 +1,35 @@
-/** What a part of the bench is: some names, measured on one stage that it sets up and clears away. */
+/** A suite is a group of benchmarks that share setup and cleanup. */
 
 import type { Shown } from './report.ts'
 
 export interface Context {
-  /** Length of one round, s. Every figure is the median of `rounds` of them. */
+  /** The length of one round. Each result is the median of `rounds` rounds. */
   readonly seconds: number
   readonly rounds: number
-  /** How long the whole blog is under load, s. */
+  /** The duration of the load tests. */
   readonly loadSeconds: number
-  /** The size of the blog that `import.wordpress` brings; undefined: as many as take seconds. */
+  /** The number of posts to import. The default takes a few seconds. */
   readonly posts: number | undefined
-  /** The sizes of the blogs that `size` compares, the smallest first; none: its own choice. */
+  /** The blog sizes that `size` compares, ascending. Empty selects the defaults. */
   readonly sizes: readonly number[]
-  /** Where the stores of `size` are kept and found again; undefined: they are removed. */
+  /** A folder in which `size` saves its stores for reuse. Without it, they are deleted. */
   readonly keep: string | undefined
-  /** Before each round: where two builds are compared, the other one may have its round first. */
+  /** Call before each round. When comparing builds, it waits for the other build's round. */
   readonly turn: () => Promise<void>
-  /** Whether this name is asked for. */
+  /** Whether the benchmark is selected. */
   readonly wants: (name: string) => boolean
-  /** Programs that are measured write their CPU profiles here. */
+  /** The folder for CPU profiles of the measured processes. */
   readonly profileFolder: string | undefined
-  /** Progress, for people. */
+  /** Prints a progress message. */
   readonly tell: (text: string) => void
   readonly done: (result: Shown) => void
-  /** Runs when the part ends, last first, however it ends. */
+  /** Registers a cleanup step. Steps run in reverse order, even after a failure. */
   readonly cleanUp: (step: () => Promise<void> | void) => void
 }
 
 export interface Part {
   readonly names: readonly string[]
-  /** Runs only where `--only` names it. */
+  /** Runs only when selected with `--only`. */
   readonly isExtra?: true
   readonly run: (context: Context) => Promise<void>
 }

@@ -1,10 +1,10 @@
 /**
- * `peer.*`: the blog beside WordPress, with the same posts and the same visitors, in turn. The floor is WordPress as it
- * comes, without a cache of pages.
+ * `peer.*`: compares Ringpost with WordPress on the same posts and traffic, in alternating rounds. The baseline is
+ * stock WordPress without a page cache.
  *
- *     posts ─▶ ringpost import ─▶ serve ◀─ visitors, also past its cache
+ *     posts ─▶ ringpost import ─▶ serve ◀─ traffic, cached and uncached
  *                                   │
- *                                   └ as HTML ─▶ WordPress ◀─ the same, also with a cache of nginx before it
+ *                                   └ as HTML ─▶ WordPress ◀─ traffic, with and without an nginx cache
  */
 
 import { setTimeout as rest } from 'node:timers/promises'
@@ -20,11 +20,11 @@ import { type Round, median, summarise } from './statistics.ts'
 import { type Worker, startWorker } from './worker.ts'
 
 const connections = 16
-/** Fewer, as for `search.query`: who would wait for long is refused. */
+/** Fewer connections, as in `search.query`, because searches are rejected when the queue is long. */
 const searchers = 4
 const restMs = 300
 
-/** Who answers: `peer.home@wordpress`. */
+/** A system under test, such as `wordpress` in `peer.home@wordpress`. */
 interface Contender {
   readonly name: string
   readonly load: Worker<MixLoad>
@@ -45,7 +45,7 @@ export const peerPart: Part = {
     const server = await startServe(data, { ...context, sync: true, env: { TRUST_PROXY: '1' } })
     cleanUp(server.stop)
     const site = await readSite(server.url)
-    tell('peer: WordPress gets the same posts')
+    tell('peer: loading the same posts into WordPress')
     const peer = await startPeer(folder.path, await postsOf(site), cleanUp)
     const ownCpu = (): number => cpuMs(server.pid) ?? 0
     const other = siteOf(peer, site)
@@ -72,7 +72,7 @@ export const peerPart: Part = {
   },
 }
 
-/** The posts as readers see them: WordPress stores HTML. */
+/** Fetches the rendered posts, because WordPress stores HTML. */
 async function postsOf({ url, posts }: Site): Promise<readonly PeerPost[]> {
   const all: PeerPost[] = []
   let cursor = ''
@@ -130,8 +130,8 @@ async function measureKind(
       const before = cpu()
       const { all, statuses } = await load.call('round', { ...of, seed: 1 + round })
       const refused = Object.keys(statuses).filter((each) => !/ (?:200|302|303|304)$/.test(each))
-      if (refused.length > 0) throw new Error(`${name} answered ${refused.join(', ')}`)
-      // The first warms up.
+      if (refused.length > 0) throw new Error(`${name} responded with ${refused.join(', ')}`)
+      // The first round is a warm-up.
       if (round > 0) {
         measured[at]?.rounds.push(all)
         measured[at]?.micros.push(((cpu() - before) * 1_000) / all.operations)

@@ -1,9 +1,9 @@
 /**
- * WordPress from Debian's packages, as its manual sets it up: MariaDB, PHP-FPM with OPcache, nginx. It runs in a temporary
- * folder and on ports of 127.0.0.1, and all of it ends with `stop`.
+ * Runs WordPress from Debian's packages in its documented setup: MariaDB, PHP-FPM with OPcache, and nginx. It uses a
+ * temporary folder and listens only on 127.0.0.1.
  *
- *     nginx ─┬ port ─────────────────────────▶ php-fpm ─▶ mariadbd
- *            └ cached port ─▶ pages of the last 5 s ─▶ the same
+ *     nginx ─┬ port ─────────────────────────────▶ php-fpm ─▶ mariadbd
+ *            └ cached port ─▶ 5 s page cache ────▶ php-fpm ─▶ mariadbd
  */
 
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
@@ -36,24 +36,24 @@ export interface PeerPost {
   readonly tags: readonly string[]
 }
 
-/** What it has stored, the newest first. */
+/** A running WordPress site, with its posts newest first. */
 export interface Peer {
   readonly url: string
-  /** The same, with nginx keeping each page for 5 s. */
+  /** The same site behind a 5 s nginx page cache. */
   readonly cachedUrl: string
   readonly posts: readonly { readonly path: string; readonly id: number }[]
   readonly tags: readonly string[]
-  /** Processor time of all its processes so far, ms. */
+  /** The total CPU time of its processes. */
   readonly cpuMs: () => number
 }
 
-/** @throws Error that says what to install. */
+/** @throws an error that lists the packages to install. */
 export function assertInstalled(): void {
   if ([...needed, ...Object.values(programs)].every((path) => existsSync(path))) return
   throw new Error(`WordPress is not installed: apt-get install --no-install-recommends ${packages}`)
 }
 
-/** @param cleanUp - gets what ends each of its processes. */
+/** @param cleanUp - receives a stop function for each process. */
 export async function startPeer(
   folder: string,
   posts: readonly PeerPost[],
@@ -126,10 +126,10 @@ function run(command: string, args: readonly string[], input = ''): string {
     maxBuffer: 64 * 1_048_576,
   })
   if (status === 0) return stdout
-  throw new Error(`${command} ended with ${status}: ${error?.message ?? ''}${stderr}${stdout}`)
+  throw new Error(`${command} exited with ${status}: ${error?.message ?? ''}${stderr}${stdout}`)
 }
 
-/** No request leaves this machine, and no visitor waits for WordPress's own tasks. */
+/** Blocks outgoing requests and disables WP-Cron, which would delay visitors. */
 function settingsOf(folder: string): string {
   return `<?php
 define('DB_NAME', 'wordpress');
@@ -227,7 +227,7 @@ async function freePort(): Promise<number> {
 async function until(isSo: () => boolean | Promise<boolean>): Promise<void> {
   const endMs = performance.now() + startMsMax
   while (!(await isSo())) {
-    if (performance.now() > endMs) throw new Error('WordPress does not start')
+    if (performance.now() > endMs) throw new Error('WordPress did not start')
     await rest(100)
   }
 }
@@ -241,7 +241,7 @@ function childrenOf(pid: number): readonly number[] {
   }
 }
 
-/** A server ends its own children. */
+/** Each server stops its own child processes. */
 async function endOf(child: ChildProcess): Promise<void> {
   if (child.exitCode !== null || child.signalCode !== null) return
   const ended = once(child, 'exit')

@@ -1,4 +1,4 @@
-/** The built program as child processes: each in a data folder of its own, on free ports, ended by its pid. */
+/** Runs the built CLI in child processes, each with its own data folder and free ports. */
 
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
 import { existsSync, mkdtempSync, readFileSync, readdirSync, rmSync, statSync } from 'node:fs'
@@ -8,12 +8,12 @@ import { fileURLToPath } from 'node:url'
 import { programVariable } from './against.ts'
 
 export const root: string = fileURLToPath(new URL('../../', import.meta.url))
-/** The program of this checkout, or of the revision that it is compared with. */
+/** The CLI of this checkout, or of the revision being compared. */
 const program = join(process.env[programVariable] ?? root, 'bin/ringpost.js')
 const startMsMax = 30_000
 const stopMsMax = 15_000
 
-/** What is measured is what is in the checkout: a build older than any source is made again. */
+/** Rebuilds if any source file is newer than the build. */
 export function buildIfOld(tell: (text: string) => void): void {
   const built = join(root, 'dist/src/main.js')
   const builtAtMs = existsSync(built) ? statSync(built).mtimeMs : 0
@@ -23,7 +23,6 @@ export function buildIfOld(tell: (text: string) => void): void {
   if (build.status !== 0) throw new Error('the build failed: nothing is measured')
 }
 
-/** When the youngest source was changed, ms. */
 function newest(folders: readonly string[]): number {
   const files = folders.flatMap((folder) =>
     readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
@@ -48,20 +47,20 @@ export function freshFolder(name: string): Folder {
 
 export interface Program {
   readonly pid: number
-  /** What it said so far on standard output and on standard error. */
+  /** The combined stdout and stderr so far. */
   readonly output: () => string
-  /** @throws Error with its output where it does not say so in time, or ends before. */
+  /** Waits for matching output. @throws with the output on a timeout or early exit. */
   readonly says: (pattern: RegExp, withinMs?: number) => Promise<RegExpExecArray>
-  /** Asks it to stop as Ctrl-C does, and waits. Idempotent. */
+  /** Stops the process gracefully and waits for it. Idempotent. */
   readonly stop: () => Promise<void>
-  /** Waits until it ends. @throws Error with its output unless it ended with 0. */
+  /** Waits for the process to exit. @throws with its output unless the exit code is 0. */
   readonly done: () => Promise<void>
 }
 
 export interface StartOptions {
   readonly args: readonly string[]
   readonly env: Readonly<Record<string, string>>
-  /** Write a CPU profile here when it ends. */
+  /** The folder to which a CPU profile is written on exit. */
   readonly profileFolder?: string | undefined
 }
 
@@ -80,7 +79,7 @@ export function startProgram({ args, env, profileFolder }: StartOptions): Progra
     says: watched.says,
     done: async () => {
       const code = await watched.ended
-      if (code !== 0) throw watched.failure(`ended with ${code}`)
+      if (code !== 0) throw watched.failure(`exited with ${code}`)
     },
     stop: async () => {
       if (child.exitCode !== null || child.signalCode !== null) return
@@ -121,12 +120,12 @@ function watch(child: ChildProcess, name: string) {
         if (found) settle(() => resolve(found))
       }
       const patience = setTimeout(() => {
-        settle(() => reject(failure(`did not say ${String(pattern)} in time`)))
+        settle(() => reject(failure(`did not print ${String(pattern)} in time`)))
       }, withinMs)
       readers.add(look)
       look()
       void ended.then((code) => {
-        settle(() => reject(failure(`ended with ${code}`)))
+        settle(() => reject(failure(`exited with ${code}`)))
       })
     })
   return { output: () => output, ended, failure, says }
@@ -137,7 +136,7 @@ export interface Node extends Program {
   readonly address: string
 }
 
-/** `ringpost riak start` on free ports. @param dataFolder - its data, which it may already hold. */
+/** Runs `ringpost riak start` on free ports. @param dataFolder - may already contain data. */
 export async function startNode(
   dataFolder: string,
   options: { readonly profileFolder?: string | undefined } = {},
@@ -153,7 +152,7 @@ export async function startNode(
 
 export interface Served extends Program {
   readonly url: string
-  /** The address of its own node: `host:port`, Protocol Buffers. */
+  /** The Protocol Buffers `host:port` of the server's embedded node. */
   readonly address: string
 }
 

@@ -1,6 +1,6 @@
 /**
- * A Protocol Buffers client that costs next to nothing: frames made beforehand, answers looked at by their
- * code and length alone. What shares its processors with a cluster must take few of them.
+ * A minimal Protocol Buffers client that sends pre-encoded frames and reads only the code and length of responses. It
+ * shares CPUs with the cluster, so it must be cheap.
  */
 
 import { connect, type Socket } from 'node:net'
@@ -8,7 +8,7 @@ import { connect, type Socket } from 'node:net'
 const headerBytes = 5
 
 export interface RawClient {
-  /** One request at a time. @returns the answer's code and whole length, bytes. */
+  /** Allows one request at a time. @returns the response's code and total size. */
   ask(frame: Uint8Array): Promise<{ readonly code: number; readonly bytes: number }>
   close(): void
 }
@@ -18,7 +18,7 @@ interface Asked {
   readonly reject: (error: Error) => void
 }
 
-/** @param address - `host:port`. @throws Error where nobody listens. */
+/** @param address - `host:port`. @throws if the connection fails. */
 export async function connectRaw(address: string): Promise<RawClient> {
   const [host = '', port] = address.split(':')
   const socket = connect({ host, port: Number(port), noDelay: true })
@@ -34,7 +34,6 @@ class RawConnection implements RawClient {
   #code = -1
   #bytes = 0
   #arrived = 0
-  /** The first bytes of an answer that came cut within its header. */
   #begun: Buffer = Buffer.alloc(0)
 
   constructor(socket: Socket) {

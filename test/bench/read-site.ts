@@ -1,4 +1,4 @@
-/** What a blog has that visitors ask for, read as one of them: posts with their forms, tags, words. */
+/** Discovers a blog's posts, comment forms, tags and search terms as an anonymous visitor. */
 
 import type { Site } from './mix-load.ts'
 
@@ -11,7 +11,7 @@ interface Listed {
   readonly body: string
 }
 
-/** @throws Error where a page or a form is not as it should be. */
+/** @throws if a page fails or has no comment form. */
 export async function readSite(url: string): Promise<Site> {
   const listed = await readListing(url)
   const posts: Site['posts'][number][] = []
@@ -22,7 +22,7 @@ export async function readSite(url: string): Promise<Site> {
   return { url, posts, tags: await readTags(url), words: wordsOf(listed) }
 }
 
-/** Different words of its posts, from the rare ones to the common ones. */
+/** Returns distinct words from the posts, both rare and common. */
 export async function readWords(url: string): Promise<readonly string[]> {
   return wordsOf(await readListing(url))
 }
@@ -30,7 +30,7 @@ export async function readWords(url: string): Promise<readonly string[]> {
 async function textOf(address: string): Promise<string> {
   const answer = await fetch(address)
   const text = await answer.text()
-  if (answer.status !== 200) throw new Error(`${address} answered ${answer.status}: ${text}`)
+  if (answer.status !== 200) throw new Error(`${address} responded with ${answer.status}: ${text}`)
   return text
 }
 
@@ -70,7 +70,7 @@ function formOf(page: string, path: string): Site['posts'][number]['form'] {
   return { action, hidden: Object.fromEntries(hidden) }
 }
 
-/** Different words of the texts, as people look for them: from the rare ones to the common ones. */
+/** Samples distinct words from the posts as search terms. */
 function wordsOf(posts: readonly Listed[]): readonly string[] {
   const words = new Set<string>()
   for (const { title, body } of posts) {

@@ -1,6 +1,6 @@
-/** Results as a table for people and as JSON for programs. Pure. */
+/** Formats results as a table or as JSON. */
 
-/** Units in which more is better; in all others less is. */
+/** Units for which higher is better. For all others, lower is better. */
 const rates = new Set<Unit>(['ops/s', 'requests/s', 'posts/s', 'seeds/min'])
 
 export type Unit =
@@ -14,59 +14,59 @@ export type Unit =
   | '%'
   | 'MiB/min'
 
-/** One line of the report: what was measured, beside the same work without the program. */
+/** One measurement and its baseline. */
 export interface Result {
   readonly name: string
   readonly value: number
   readonly unit: Unit
-  /** ms of one operation; of `MiB/min` the memory itself, MiB, and `p99` the most of it. */
+  /** Latency per operation in ms. For `MiB/min`, `p50` and `p99` are the median and peak memory in MiB. */
   readonly p50: number
   readonly p99: number
-  /** In `unit`, measured in the same run. */
+  /** The baseline in `unit`, measured in the same run. */
   readonly floor: number
 }
 
-/** What stands beside a result for people only. */
+/** A result with fields that appear only in the table. */
 export interface Shown extends Result {
-  /** CPU time of the program for one operation, µs; undefined where the system does not tell. */
+  /** CPU time per operation, or undefined if the OS does not report it. */
   readonly cpuMicros?: number | undefined
 }
 
-/** A part of the bench that ended with an error. */
+/** A suite that failed. */
 export interface Failure {
-  /** What it did not measure, or not wholly; none: nothing was measured at all. */
+  /** The benchmarks it did not complete. Empty if the entire run failed. */
   readonly names: readonly string[]
   readonly reason: string
 }
 
-/** What the bench found out about one build. */
+/** The outcome for one build. */
 export interface Measured {
   readonly results: readonly Shown[]
   readonly failures: readonly Failure[]
 }
 
-/** How near to the floor, 1 being as fast as it. */
+/** Performance relative to the baseline, where 1 is equal. */
 export function ratio(result: Pick<Result, 'value' | 'unit' | 'floor'>): number {
   return rates.has(result.unit) ? result.value / result.floor : result.floor / result.value
 }
 
-/** Three figures that count; whole numbers from 100 on, with thousands set off. */
+/** Formats with three significant digits, or from 100 as an integer with thousands separators. */
 export function showNumber(value: number): string {
   if (!Number.isFinite(value)) return '-'
   if (Math.abs(value) >= 100) return Math.round(value).toLocaleString('en')
   return String(Number(value.toPrecision(3)))
 }
 
-/** What differs by less is as fast: rounds of one build differ as much. */
+/** Smaller differences are ignored, because rounds of one build vary as much. */
 const noise = 0.1
 
 const comparedHeading = ['name', 'this', 'other', 'unit', 'CPU µs', 'other', 'speed ×', 'CPU ×']
 
 /**
- * Two builds that were measured in turn, and in words what is slower. Above 1 this one is better.
+ * Formats a comparison of two builds and lists regressions. Ratios above 1 favour this build.
  *
- * @param other - in any order; what only one of them has is named, and why.
- * @returns `isWhole`: each name was measured in both.
+ * @param other - results in any order. Benchmarks missing from either build are listed with the reason.
+ * @returns the report, and whether every benchmark ran in both builds.
  */
 export function showComparison(
   own: Measured,
@@ -89,7 +89,7 @@ export function showComparison(
   const slower = pairs.flatMap(({ own: { name, unit }, speed, cpu }) => {
     const gain = cpu ?? speed
     if (gain >= 1 - noise) return []
-    const time = cpu === undefined ? 'the time' : 'the processor time'
+    const time = cpu === undefined ? 'the time' : 'the CPU time'
     const what = unit === 'MiB' ? 'the memory' : time
     return [`${name} takes ${(1 / gain).toFixed(2)} × ${what} that it takes at ${revision}.`]
   })
@@ -100,7 +100,7 @@ export function showComparison(
     ...other.failures.map((failure) => showFailure(failure, revision)),
     ...[...all]
       .filter((name) => !failed.includes(name) && !pairs.some((pair) => pair.own.name === name))
-      .map((name) => `${name} was measured in one of the two only.`),
+      .map((name) => `${name} was measured in only one build.`),
   ]
   const isWhole = missing.length === 0 && pairs.length > 0
   const nothing = pairs.length === 0 ? 'Nothing was compared.' : undefined
@@ -111,7 +111,7 @@ export function showComparison(
   return { text: [...table, ...words].join('\n'), isWhole }
 }
 
-/** Growth of memory may be zero or below, and has no ratio: the median of the memory stands for it. */
+/** Memory growth can be zero or negative, so compare median memory instead. */
 function comparable(result: Shown): Shown {
   return result.unit === 'MiB/min' ? { ...result, value: result.p50, unit: 'MiB' } : result
 }
@@ -121,7 +121,7 @@ function showFailure({ names, reason }: Failure, build: string): string {
   return `${what}: not measured at ${build}: ${reason}`
 }
 
-/** How many times as much is done in the same time, and with the same processor time. */
+/** Computes the speedup in wall-clock time and in CPU time. */
 function gainOf(own: Shown, other: Shown): { speed: number; cpu: number | undefined } {
   const speed = ratio({ ...own, floor: other.value })
   if (own.cpuMicros === undefined || other.cpuMicros === undefined) return { speed, cpu: undefined }
@@ -130,7 +130,7 @@ function gainOf(own: Shown, other: Shown): { speed: number; cpu: number | undefi
 
 const heading = ['name', 'value', 'unit', 'p50 ms', 'p99 ms', 'floor', 'ratio', 'CPU µs']
 
-/** @returns lines of one width, names to the left and numbers to the right. */
+/** @returns a table with text aligned left and numbers aligned right. */
 export function showTable(results: readonly Shown[]): string {
   const rows = results.map((result) => [
     result.name,
@@ -139,14 +139,14 @@ export function showTable(results: readonly Shown[]): string {
     showNumber(result.p50),
     showNumber(result.p99),
     showNumber(result.floor),
-    // Memory that stays as it is has no floor to be near to.
+    // The baseline for memory growth is 0, so it has no ratio.
     result.floor === 0 ? '' : ratio(result).toFixed(2),
     result.cpuMicros === undefined ? '' : showNumber(result.cpuMicros),
   ])
   return showRows(heading, rows, new Set([0, 2]))
 }
 
-/** @param texts - the columns that are set to the left. */
+/** @param texts - the indexes of the left-aligned columns. */
 function showRows(
   titles: readonly string[],
   rows: readonly (readonly string[])[],
@@ -170,7 +170,7 @@ function rounded(value: number): number {
   return Number(value.toPrecision(6))
 }
 
-/** The interface that other programs read: exactly these fields, in this order. */
+/** Scripts parse this output, so its fields and their order must not change. */
 export function showJson(results: readonly Result[]): string {
   return JSON.stringify({
     results: results.map(({ name, value, unit, p50, p99, floor }) => ({

@@ -1,9 +1,8 @@
-/** What the reads and writes of `riak.*` and of their floor have in common. */
+/** Keys and sizes shared by `riak.*` and its baseline. */
 
-/** Bytes of a value. */
 export const valueBytes = 1_024
 
-/** 33 MB in three copies: more than LevelDB keeps in memory, less than the system does. */
+/** 33 MB with three replicas: larger than LevelDB's cache but smaller than the OS page cache. */
 export const keyCount = 10_000
 
 export function keyOf(n: number): string {

@@ -1,4 +1,4 @@
-/** Worker: reads and writes through the facade (`connectRiak`, so the official client) of the build. */
+/** Worker that reads and writes through the built `connectRiak` facade, which uses the official client. */
 
 import { randomBytes } from 'node:crypto'
 import { keyOf, valueBytes } from './riak-keys.ts'
@@ -33,7 +33,7 @@ const at = (n: number): { type: string; bucket: string; key: string } => ({
 })
 
 function opened(): RiakKv {
-  if (riak === undefined) throw new Error('nothing is connected yet')
+  if (riak === undefined) throw new Error('the client is not connected')
   return riak
 }
 
@@ -59,7 +59,7 @@ answerParent({
     const anyKey = (): number => Math.floor(Math.random() * keys)
     const get = async (): Promise<void> => {
       const found = await kv.get(at(anyKey()))
-      if (found?.siblings[0]?.value.length !== valueBytes) throw new Error('a wrong answer')
+      if (found?.siblings[0]?.value.length !== valueBytes) throw new Error('unexpected value')
     }
     const put = async (n: number): Promise<void> => {
       await kv.put(at(anyKey()), { ...content, value: valueAt(n) })

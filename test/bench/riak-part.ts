@@ -1,4 +1,4 @@
-/** `riak.get.*` and `riak.put.*`: the embedded node over Protocol Buffers, beside LevelDB alone. */
+/** `riak.get.*` and `riak.put.*`: the embedded node over Protocol Buffers, compared with plain LevelDB. */
 
 import { join } from 'node:path'
 import type { LevelFloor } from './level-floor.ts'
@@ -28,7 +28,7 @@ export const riakPart: Part = {
     cleanUp(load.end)
     const floor = startWorker<LevelFloor>('level-floor.ts')
     cleanUp(floor.end)
-    tell(`riak: ${keyCount} objects are stored`)
+    tell(`riak: storing ${keyCount} objects`)
     await load.call('fill', { address: node.address, keys: keyCount })
     await floor.call('fill', { folder: join(folder.path, 'floor'), keys: keyCount })
     for (const { name, kind, concurrency } of cases) {

@@ -1,8 +1,8 @@
 /**
- * `search.query`: one question after another, each another word of the posts, by the API.
+ * `search.query`: sends API searches, each for a different word from the posts.
  *
  *     posts ─▶ ringpost import ─▶ data ─▶ ringpost serve ◀─ 4 connections: /api/search?q=…
- *                                         bare Hono app  ◀─ the same, with the bytes of one answer
+ *                                         bare Hono app  ◀─ the same requests, one fixed response
  */
 
 import { setTimeout as rest } from 'node:timers/promises'
@@ -17,7 +17,7 @@ import { settledAnswer } from './settled-answer.ts'
 import { startWorker } from './worker.ts'
 
 const name = 'search.query'
-/** Few: the index answers one at a time, and what waits in line is not its work. */
+/** The index handles one query at a time, so more connections would only measure queueing. */
 const connections = 4
 const headers = { accept: 'application/json' }
 const wholeMsMax = 120_000
@@ -54,7 +54,7 @@ export const searchPart: Part = {
   },
 }
 
-/** The archive is read in the background after a start. */
+/** The search index is built in the background after startup. */
 async function untilWhole(address: string): Promise<void> {
   const endMs = performance.now() + wholeMsMax
   while (performance.now() < endMs) {
@@ -63,5 +63,5 @@ async function untilWhole(address: string): Promise<void> {
     if (isWhole === true) return
     await rest(200)
   }
-  throw new Error(`the search has not read the archive in ${wholeMsMax / 1_000} s`)
+  throw new Error(`the search index was not ready after ${wholeMsMax / 1_000} s`)
 }

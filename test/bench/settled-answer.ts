@@ -1,10 +1,10 @@
-/** What a server answers once its compressing has ended: the same as for the thousandth reader. */
+/** Records a server's steady-state response, after background compression has finished. */
 
 import { request } from 'node:http'
 import { readersBeforeBrotli } from '../../src/http/cache/cached-page.ts'
 import type { Answer } from './hono-floor.ts'
 
-/** A page gets its brotli once, after some readers: that belongs to the warm-up, not to a round. */
+/** A page is compressed with Brotli once, after several requests. Trigger that during warm-up. */
 export async function askUntilCompressed(
   url: string,
   headers: Record<string, string>,
@@ -18,7 +18,7 @@ export async function settledAnswer(url: string, headers: Record<string, string>
   return answerOf(url, headers)
 }
 
-/** The bytes as they are on the wire, and the headers that the program gave. */
+/** Fetches the undecoded body and the headers set by the app. */
 function answerOf(url: string, headers: Record<string, string>): Promise<Answer> {
   return new Promise((resolve, reject) => {
     const sent = request(url, { headers }, (answer) => {
@@ -26,7 +26,8 @@ function answerOf(url: string, headers: Record<string, string>): Promise<Answer>
       answer.on('data', (chunk: Buffer) => chunks.push(chunk))
       answer.on('error', reject)
       answer.on('end', () => {
-        if (answer.statusCode !== 200) reject(new Error(`${url} answered ${answer.statusCode}`))
+        if (answer.statusCode !== 200)
+          reject(new Error(`${url} responded with ${answer.statusCode}`))
         const all = Object.entries(answer.headers).filter(([name]) => !ofTheServer.has(name))
         resolve({
           headers: Object.fromEntries(all.map(([name, value]) => [name, String(value)])),
@@ -39,5 +40,5 @@ function answerOf(url: string, headers: Record<string, string>): Promise<Answer>
   })
 }
 
-/** Written by Node's server itself, for both. */
+/** Headers that Node's HTTP server adds for both the app and the baseline. */
 const ofTheServer = new Set(['date', 'connection', 'keep-alive', 'transfer-encoding'])

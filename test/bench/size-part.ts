@@ -1,9 +1,9 @@
 /**
- * `size.*`: what a blog of 10, 10,000 or a million posts costs. The floor of each name is the smallest blog of the run.
+ * `size.*`: measures blogs of 10, 10,000 or a million posts. The baseline is the smallest blog in the run.
  *
- *     made-store.ts ─▶ data ─▶ ringpost index verify, index rebuild
- *                        └───▶ ringpost serve ◀─ one connection: pages, searches, saves
- *                              the smallest   ◀─ the same, in turn
+ *     generate-store.ts ─▶ data ─▶ ringpost index verify, index rebuild
+ *                            └───▶ ringpost serve ◀─ one connection: pages, searches, saves
+ *                                  smallest blog  ◀─ the same requests, in alternating rounds
  */
 
 import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs'
@@ -23,18 +23,18 @@ import { median, percentile } from './statistics.ts'
 import { type Worker, startWorker } from './worker.ts'
 
 const sizesDefault = [10, 10_000]
-/** Posts and words that are asked for in turn, from the whole blog. */
+/** The number of posts and search terms sampled from across the blog. */
 const inTurn = 500
 const saves = 20
 const wholeMsMax = 3_600_000
 const html = { accept: 'text/html,*/*;q=0.8', 'accept-encoding': 'gzip, deflate, br, zstd' }
-/** A cookie of ours: the page goes past the cache. */
+/** A Ringpost cookie makes the request bypass the page cache. */
 const visitor = { ...html, cookie: 'ringpost_fresh=1' }
 
 interface Blog {
   readonly posts: number
   readonly data: string
-  /** Tells a figure, beside that of the smallest blog. @param p99 - ms, or MiB for memory. */
+  /** Reports a result with the smallest blog as its baseline. @param p99 - ms, or MiB for memory. */
   readonly tell: (name: string, value: number, unit: Unit, p99?: number) => void
 }
 
@@ -58,7 +58,7 @@ export const sizePart: Part = {
         posts,
         data: await dataOf(context, posts),
         tell(name, value, unit, p99 = value) {
-          // A large blog takes long: whoever waits sees what is known.
+          // Large blogs are slow, so print each result immediately.
           context.tell(`  ${name} ${value.toFixed(1)} ${unit}`)
           const floor = floors.get(name) ?? value
           floors.set(name, floor)
@@ -79,13 +79,13 @@ export const sizePart: Part = {
   },
 }
 
-/** A store of so many posts: the one that was kept, or a new one. */
+/** Reuses or generates a store with the given number of posts. */
 async function dataOf({ keep, cleanUp, tell }: Context, posts: number): Promise<string> {
   const folder = keep === undefined ? freshFolder('size') : { path: keep, remove: () => undefined }
   cleanUp(folder.remove)
   const path = join(folder.path, String(posts))
   if (existsSync(path)) return path
-  tell(`size: a store of ${posts} posts is made`)
+  tell(`size: generating a store of ${posts} posts`)
   const begun = `${path}-begun`
   rmSync(begun, { recursive: true, force: true })
   mkdirSync(begun, { recursive: true })
@@ -105,12 +105,12 @@ async function measureCommands(context: Context, { data, tell }: Blog): Promise<
     const memory = watchMemory(running.pid, 200)
     await running.done().finally(memory.stop)
     const most = Math.max(0, ...memory.samples().map(({ mib }) => mib))
-    context.tell(`  index ${verb}: at most ${Math.round(most)} MiB`)
+    context.tell(`  index ${verb}: peak ${Math.round(most)} MiB`)
     tell(`size.${verb}`, (performance.now() - beganMs) / 1_000, 's')
   }
 }
 
-/** From a first start, without a saved index, to the first page and to the whole search. */
+/** Measures a cold start without a saved search index, until the first page and until the index is complete. */
 async function measureStart(context: Context, { data, tell }: Blog): Promise<Served> {
   rmSync(join(data, 'search'), { recursive: true, force: true })
   const beganMs = performance.now()
@@ -120,10 +120,10 @@ async function measureStart(context: Context, { data, tell }: Blog): Promise<Ser
   const memory = watchMemory(server.pid, 500)
   await textOf(`${server.url}/`)
   tell('size.start', seconds(), 's')
-  // Few posts have this word: looking for it takes nothing from the work that is waited for.
+  // Poll with a rare word, so that the query does not slow down indexing.
   const asked = `${server.url}/api/search?q=${sizeWord(30_000)}`
   while (!(await textOf(asked)).includes('"isWhole":true')) {
-    if (seconds() > wholeMsMax / 1_000) throw new Error('the search does not get ready')
+    if (seconds() > wholeMsMax / 1_000) throw new Error('timed out waiting for the search index')
     await rest(200)
   }
   tell('size.search.ready', seconds(), 's')
@@ -135,7 +135,7 @@ async function measureStart(context: Context, { data, tell }: Blog): Promise<Ser
 async function textOf(address: string, init?: RequestInit): Promise<string> {
   const answer = await fetch(address, init)
   const text = await answer.text()
-  if (!answer.ok) throw new Error(`${address} answered ${answer.status}: ${text}`)
+  if (!answer.ok) throw new Error(`${address} responded with ${answer.status}: ${text}`)
   return text
 }
 
@@ -170,7 +170,7 @@ async function measurePages(
   }
 }
 
-/** A post gets another title: its entry is written anew in every list that shows it. */
+/** Changes a post's title, which rewrites its entry in every listing. */
 async function measureSaves({ data, posts, tell }: Blog, { url }: Served): Promise<void> {
   const authorization = `Bearer ${await createToken(data)}`
   const address = `${url}/api/posts/${sizeId(posts - 1)}`

@@ -1,8 +1,8 @@
 /**
- * Short posts for blogs of every size, as an import format gives them: the same for every run.
+ * Generates deterministic short posts, as import sources, for blogs of any size.
  *
- * Twenty years in even steps, a third of the posts under one tag, thousands of tags that hold a few, and words as often
- * as in a language: a few hundred are in most texts, most are in a handful.
+ * They are spread evenly over 20 years. One tag covers a third of them and thousands of tags are rare. Word frequencies
+ * follow Zipf's law.
  */
 
 import type { SourceItem, SourcePost } from '../../src/import/source/import-source.ts'
@@ -12,14 +12,14 @@ import { type Below, seeded } from './blog-data.ts'
 const firstMs = Date.UTC(2004, 0, 1)
 const lastMs = Date.UTC(2024, 0, 1)
 const wordCount = 40_000
-/** As many times as all of them are drawn from. */
+/** The size of the pool from which words are sampled. */
 const drawn = 500_000
 const syllables = 'ba de fi go lu ma ne pi ro su ta ve wi xo ya ze tri sto kla mern'.split(' ')
 const commonTags = 'releases notes security travel recipes'.split(' ')
 
 export const sizeId = (n: number): string => derivedId('size', String(n))
 export const sizeSlug = (n: number): string => `entry-${n}`
-/** A third of the posts have it. */
+/** The tag on a third of the posts. */
 export const sizeTag = 'news'
 
 /** The n-th word; the first ones are the shortest and the most frequent. */
@@ -31,10 +31,10 @@ export function sizeWord(n: number): string {
   return word
 }
 
-/** The oldest first. */
+/** Yields posts, oldest first. */
 export function* sizePosts(count: number): Generator<SourcePost> {
   const below = seeded(count)
-  // The n-th word is about as frequent as 1/n.
+  // The nth word has a frequency proportional to 1/n.
   const words = Array.from({ length: drawn }, (_, n) => {
     return sizeWord(Math.floor(wordCount ** (n / drawn)) - 1)
   })

@@ -1,20 +1,18 @@
-/** Samples become figures: percentiles of one round, medians of several. Pure. */
+/** Computes percentiles within a round and medians across rounds. */
 
-/** One round of the same work, repeated for some seconds. */
+/** The result of repeating one operation for a few seconds. */
 export interface Round {
-  /** Operations that ended within the round. */
+  /** The number of completed operations. */
   readonly operations: number
-  /** Length of the round, s. */
   readonly seconds: number
-  /** ms of one operation. */
+  /** Latency in ms. */
   readonly p50: number
   readonly p99: number
 }
 
 export interface Summary {
-  /** Operations a second. */
   readonly perSecond: number
-  /** ms. */
+  /** Latency in ms. */
   readonly p50: number
   readonly p99: number
 }
@@ -28,20 +26,21 @@ export interface Summary {
 export function percentile(sorted: ArrayLike<number>, share: number): number {
   const rank = Math.max(1, Math.ceil(share * sorted.length))
   const value = sorted[rank - 1]
-  if (value === undefined) throw new RangeError('no values, no percentile')
+  if (value === undefined) throw new RangeError('cannot compute a percentile of no values')
   return value
 }
 
-/** The middle value; of an even count the mean of the two in the middle. */
+/** For an even count, returns the mean of the two middle values. */
 export function median(values: readonly number[]): number {
   const sorted = values.toSorted((a, b) => a - b)
   const upper = sorted[Math.floor(sorted.length / 2)]
   const lower = sorted[Math.ceil(sorted.length / 2) - 1]
-  if (upper === undefined || lower === undefined) throw new RangeError('no values, no median')
+  if (upper === undefined || lower === undefined)
+    throw new RangeError('cannot compute the median of no values')
   return (upper + lower) / 2
 }
 
-/** What one round showed. @param latencies - ms of each operation, in any order; at least one. */
+/** @param latencies - at least one latency in ms, in any order. */
 export function roundOf(latencies: Float64Array, seconds: number): Round {
   const sorted = latencies.toSorted()
   return {
@@ -52,7 +51,7 @@ export function roundOf(latencies: Float64Array, seconds: number): Round {
   }
 }
 
-/** The median of each figure over rounds of the same work: one slow round moves nothing. */
+/** Takes the median of each metric, so that one slow round has no effect. */
 export function summarise(rounds: readonly Round[]): Summary {
   return {
     perSecond: median(rounds.map((round) => round.operations / round.seconds)),

@@ -1,7 +1,7 @@
 /**
- * `together.*`: ten people write in a text of 500 KB that has had 20,000 keystrokes all over it, while somebody reads.
+ * `together.*`: ten authors edit a 500 KB post with 20,000 earlier scattered keystrokes while a reader loads pages.
  *
- *     ten windows, with the requests and pauses of the editor's script ─▶ one server, then two ◀─ a reader
+ *     ten simulated editors (same requests and delays as the browser) ─▶ one server, then two ◀─ reader
  */
 
 import { randomBytes } from 'node:crypto'
@@ -29,9 +29,9 @@ import { startWorker } from './worker.ts'
 
 const writerCount = 10
 const earlierKeys = 20_000
-/** Five keys a second, every tenth of which deletes. */
+/** Five keystrokes per second. Every tenth is a deletion. */
 const keyMs = 200
-/** As in `assets/editor`: between two reports, and between two unsaved texts of this size. */
+/** The editor's intervals between sync requests, and between autosaves of a post of this size. */
 const pausesMs = { typing: 60, together: 200, draft: 28_000 }
 const below = seeded(45)
 
@@ -46,7 +46,7 @@ export const togetherPart: Part = {
     const first = await startServe(folder.path, { env, sync: true, profileFolder })
     cleanUp(first.stop)
     const writers = await sitDown(first)
-    const reader = startWorker<CalmReader>('calm-reader.ts')
+    const reader = startWorker<CalmReader>('paced-reader.ts')
     cleanUp(reader.end)
     const read = (seconds: number) =>
       reader.call('read', { url: `${first.url}/posts/short`, seconds })
@@ -74,7 +74,7 @@ export const togetherPart: Part = {
       const each = (what: keyof typeof after, share: number): string =>
         showNumber((after[what] - before[what]) / share)
       tell(
-        `${name}: ${keys} keys, ${each('bytes', keys)} bytes each; a second: ${each('puts', loadSeconds)} puts, ` +
+        `${name}: ${keys} keystrokes, ${each('bytes', keys)} bytes each; per second: ${each('puts', loadSeconds)} puts, ` +
           `${each('cpu', loadSeconds)} ms of CPU; ${showNumber(residentMib(first.pid) ?? 0)} MiB, ${showNumber(restMib)} before`,
       )
       if (wants(name)) done({ name, ...figuresOf(delays), floor })
@@ -108,7 +108,7 @@ async function putsOf(dataFolder: string): Promise<number> {
   return (stats as { node_puts_total: number }).node_puts_total
 }
 
-/** Makes the accounts and the posts. */
+/** Creates the accounts and posts. */
 async function sitDown({ address }: Served): Promise<readonly Writer[]> {
   const riak = await connectBuilt(address)
   const parts = { clock: realClock(), random: seededRandom(45), passwords: cheapPasswords() }
@@ -163,7 +163,7 @@ class Writer {
       readonly shared: WorkingCopyUpdate
       readonly others: readonly { readonly account: string }[]
     }
-    if (answer.shared.isFull) throw new Error('the shared text is full')
+    if (answer.shared.isFull) throw new Error('the working copy is full')
     this.#names = answer.others.map(({ account }) => account).join(' ')
     this.window.take(answer.shared)
   }
@@ -191,12 +191,13 @@ class Writer {
       cookie: `ringpost_session=${this.#token}`,
     }
     const answer = await fetch(url, { method: 'POST', headers, body })
-    if (!answer.ok) throw new Error(`${url} answers ${answer.status}: ${await answer.text()}`)
+    if (!answer.ok)
+      throw new Error(`${url} responded with ${answer.status}: ${await answer.text()}`)
     return answer.json()
   }
 }
 
-/** @returns ms from each letter to each other window. */
+/** @returns the latency in ms from each keystroke to each other editor. */
 async function writeFor(writers: readonly Writer[], urls: readonly string[], seconds: number) {
   const endMs = performance.now() + seconds * 1_000
   const typedAtMs = new Map<string, number>()
@@ -246,6 +247,7 @@ async function writeFor(writers: readonly Writer[], urls: readonly string[], sec
   }
   await Promise.all(writers.map(write))
   const texts = new Set(writers.map(({ window }) => window.text.toJSON()))
-  if (texts.size > 1) throw new Error('two seconds after the last key the windows still differ')
+  if (texts.size > 1)
+    throw new Error('the editors still differ two seconds after the last keystroke')
   return { delays, keys }
 }

@@ -1,4 +1,4 @@
-/** `import.wordpress`: an old and busy blog, in the export that WordPress makes of it. */
+/** `import.wordpress`: imports the WordPress export of an old, busy blog. */
 
 import { createWriteStream } from 'node:fs'
 import { join } from 'node:path'

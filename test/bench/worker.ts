@@ -1,11 +1,11 @@
 /**
- * A part of a measurement in a process of its own, so that load and floor share no event loop with each
- * other or with what is measured.
+ * Runs part of a benchmark in a child process, so that the load generator, baseline and server never share an event
+ * loop.
  *
- *     main: startWorker('http-load.ts') ── {id, name, args} ──▶ worker: answerParent({measure})
+ *     main: startWorker('http-load.ts') ── {id, name, args} ──▶ worker: exposeToParent({measure})
  *           call(…) ◀────────────────── {id, value | error} ──┘
  *
- * A worker ends with its parent: its channel closes, and then it exits.
+ * A worker exits when the IPC channel to its parent closes.
  */
 
 import { type ChildProcess, fork } from 'node:child_process'
@@ -22,12 +22,12 @@ type Answer =
   | { readonly id: number; readonly value: unknown }
   | { readonly id: number; readonly error: string }
 
-/** The calls of a worker by name, each with what it takes and gives (JSON values). */
+/** A worker's methods. Arguments and results must be JSON values. */
 export type Calls = Readonly<Record<string, (args: never) => unknown>>
 
 export interface Worker<C extends Calls> {
   readonly pid: number
-  /** @throws Error what the worker threw, or that it ended. */
+  /** @throws if the method throws or the worker exits. */
   call<N extends keyof C & string>(
     name: N,
     args: Parameters<C[N]>[0],
@@ -35,7 +35,7 @@ export interface Worker<C extends Calls> {
   readonly end: () => Promise<void>
 }
 
-/** @param file - beside this one. */
+/** @param file - relative to this folder. */
 export function startWorker<C extends Calls>(file: string): Worker<C> {
   const path = fileURLToPath(new URL(file, import.meta.url))
   const child = fork(path, {
@@ -51,7 +51,7 @@ export function startWorker<C extends Calls>(file: string): Worker<C> {
     else call?.resolve(message.value as never)
   })
   child.on('exit', (code, signal) => {
-    const error = new Error(`${file} ended (${code ?? signal})`)
+    const error = new Error(`${file} exited (${code ?? signal})`)
     for (const call of waiting.values()) call.reject(error)
     waiting.clear()
   })
@@ -73,13 +73,13 @@ async function endOf(child: ChildProcess): Promise<void> {
   if (child.exitCode !== null || child.signalCode !== null) return
   const ended = once(child, 'exit')
   if (child.connected) child.disconnect()
-  // It exits when its channel closes; one that hangs is not waited for.
+  // Kill a worker that does not exit after its channel closes.
   const patience = setTimeout(() => child.kill('SIGKILL'), 5_000)
   await ended
   clearTimeout(patience)
 }
 
-/** In a worker's own file: what its parent may call. */
+/** Registers the methods that the parent may call. */
 export function answerParent(calls: Calls): void {
   process.on('message', (call: Call) => {
     void answer(calls, call).then((answered) => process.send?.(answered))

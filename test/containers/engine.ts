@@ -1,9 +1,8 @@
 /**
- * A container engine for testcontainers: the one that runs already, else podman's Docker-compatible
- * service started for the suite, on a socket of its own, and ended by pid.
+ * Provides a container engine for testcontainers: a running Docker daemon, or otherwise podman's Docker-compatible
+ * service on a private socket.
  *
- * No image is pulled: the suite makes its own from this machine's Node.js and the built program, so
- * that it runs where no registry can be reached. The Dockerfile is for people who can pull.
+ * The suite builds its image from the local Node.js and `dist` instead of the Dockerfile, so it needs no registry.
  */
 import { execFileSync, spawn } from 'node:child_process'
 import {
@@ -38,7 +37,7 @@ function works(command: string, args: readonly string[]): boolean {
   }
 }
 
-/** A root file system with Node.js, the libraries it is linked against, and the program. */
+/** Builds a root file system with Node.js, its shared libraries and Ringpost. */
 function makeRootFileSystem(into: string): void {
   const runtime = realpathSync(process.execPath)
   const libraries = execFileSync('ldd', [runtime], { encoding: 'utf8' }).match(/\/[^\s]+/g) ?? []
@@ -59,7 +58,7 @@ function makeRootFileSystem(into: string): void {
   }
 }
 
-/** What the engine would keep after the containers are gone. */
+/** Tracks the volumes and image to remove after the containers stop. */
 function leftovers(
   command: string,
   env: NodeJS.ProcessEnv,
@@ -80,7 +79,7 @@ function leftovers(
   }
 }
 
-/** Why there is no engine, or undefined. */
+/** Why container tests must be skipped, or undefined if they can run. */
 export function whyNoEngine(): string | undefined {
   if (works('docker', ['info']) || works('podman', ['--version'])) return undefined
   return 'no container engine: install podman and runc, or start a Docker daemon (.ci/install does)'
@@ -127,7 +126,7 @@ export async function startEngine(): Promise<Engine> {
     env,
     stdio: 'ignore',
   })
-  await until('podman answers on its socket', 30_000, () => existsSync(socket))
+  await until("podman's socket exists", 30_000, () => existsSync(socket))
   process.env['DOCKER_HOST'] = `unix://${socket}`
   const { volume, clean } = leftovers('podman', env, image)
   return {

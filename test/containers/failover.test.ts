@@ -1,4 +1,4 @@
-/** The program in containers: what a machine's death and a store's absence look like from outside. */
+/** Black-box test of a Riak outage, with the server and the node in separate containers. */
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import type { StartedTestContainer } from 'testcontainers'
 import { freshFolder, until } from '../support/program.ts'
@@ -10,7 +10,7 @@ if (reason !== undefined) console.log(`container tests skipped: ${reason}`)
 
 const riakName = riakImage ?? 'an embedded node'
 
-describe.skipIf(reason !== undefined)(`in containers, on ${riakName}`, () => {
+describe.skipIf(reason !== undefined)(`container failover on ${riakName}`, () => {
   let engine: Engine
   const started: StartedTestContainer[] = []
   beforeAll(async () => {
@@ -23,9 +23,9 @@ describe.skipIf(reason !== undefined)(`in containers, on ${riakName}`, () => {
 
   const program = ['/usr/bin/node', '/srv/ringpost/bin/ringpost.js']
 
-  test('a killed Riak node: pages stay up from the cache, writes say 503 with Retry-After, and after its return every acknowledged post is there', async () => {
+  test('serves cached pages and rejects writes with 503 while Riak is down, and loses no acknowledged post', async () => {
     const { GenericContainer, Wait } = await import('testcontainers')
-    // Owner of the network namespace, so that nodes and servers share a loopback and may die alone.
+    // This container owns the network namespace, so the others share a loopback interface but can be killed separately.
     const net = await new GenericContainer(engine.image)
       .withCommand(['/usr/bin/node', '-e', 'console.log("up"); setInterval(() => {}, 1e6)'])
       .withExposedPorts(3000)
@@ -97,12 +97,12 @@ describe.skipIf(reason !== undefined)(`in containers, on ${riakName}`, () => {
     await riak.stop({ timeout: 0, remove: true })
     started.splice(started.indexOf(riak), 1)
 
-    const home = await until('the home page answers without a store', 30_000, async () => {
+    const home = await until('the home page is served without the store', 30_000, async () => {
       const answer = await fetch(`${url}/`)
       return answer.ok && answer
     })
     expect(await home.text()).toContain('Before the crash')
-    const refused = await until('a write is refused', 30_000, async () => {
+    const refused = await until('a write is rejected', 30_000, async () => {
       const answer = await write('While away')
       return answer.status === 503 && answer
     })
@@ -111,7 +111,7 @@ describe.skipIf(reason !== undefined)(`in containers, on ${riakName}`, () => {
     expect((await fetch(`${url}/readyz`)).status).toBe(503)
 
     const returned = await startRiak()
-    const after = await until('a write is taken again', 60_000, async () => {
+    const after = await until('a write is accepted again', 60_000, async () => {
       const answer = await write('After the return')
       return answer.status === 201 && answer
     })

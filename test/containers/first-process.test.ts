@@ -1,4 +1,4 @@
-/** The program as process 1, which a container makes of it: the system then drops signals that nobody listens for. */
+/** Runs the server as PID 1, as in a container. The kernel drops signals to PID 1 that have no handler. */
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, readFileSync } from 'node:fs'
@@ -15,12 +15,12 @@ const mayUnshare = (() => {
   }
 })()
 
-if (!mayUnshare) console.log('skipped: unshare may not make process namespaces here')
+if (!mayUnshare) console.log('skipped: unshare cannot create PID namespaces here')
 
 const { env } = stage('first-process')
 
 test.skipIf(!mayUnshare)(
-  'a server that is told to stop while it is loaded ends then, not after it has started',
+  'a server running as PID 1 exits on SIGTERM while it is still loading',
   async () => {
     const around = spawn('unshare', [...asFirst, process.execPath, ringpost, 'serve'], {
       env: { PATH: process.env['PATH'] ?? '', PORT: '0', RINGPOST_PB_PORT: '0', ...env() },
@@ -32,12 +32,12 @@ test.skipIf(!mayUnshare)(
     }
     const closed = once(around, 'close')
     const first = await until(
-      'the program runs',
+      'the server process exists',
       10_000,
       () =>
         Number(readFileSync(`/proc/${around.pid}/task/${around.pid}/children`, 'utf8')) || false,
     )
-    // Node itself drops the first ones: it takes them before it runs any line of ours.
+    // Repeat the signal, because Node drops those that arrive before our code runs.
     const telling = setInterval(() => {
       if (existsSync(`/proc/${first}`)) process.kill(first, 'SIGTERM')
     }, 20)

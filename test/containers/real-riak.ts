@@ -1,6 +1,6 @@
 /**
- * A real Riak node in a container, from an image that takes the variables of `tiotjp/openriak-kv`, as docker-compose.yml
- * does: RIAK_IMAGE names it. Without it the stories run on an embedded node.
+ * Runs real Riak in a container. RIAK_IMAGE names an image that accepts the variables of `tiotjp/openriak-kv`, as in
+ * docker-compose.yml. If it is unset, the tests use an embedded node.
  */
 import { fileURLToPath } from 'node:url'
 import type { GenericContainer, StartedTestContainer } from 'testcontainers'
@@ -10,9 +10,9 @@ export const riakImage: string | undefined = process.env['RIAK_IMAGE']
 const scripts = fileURLToPath(new URL('../../cluster', import.meta.url))
 
 /**
- * @param container - of `riakImage`, with a network.
- * @param kept - what outlives the container: a volume of its data, and an empty folder of this machine, where it writes its
- *   settings. In a volume it would find those of the package, and keep them.
+ * @param container - a `riakImage` container with its network configured.
+ * @param mounts - a data volume and an empty host folder for the configuration. A volume would be prefilled with the
+ *   package's configuration, which Riak would then keep.
  */
 export async function startRealRiak(
   container: GenericContainer,
@@ -38,16 +38,16 @@ export async function startRealRiak(
     .start()
 }
 
-/** Its settings belong to the user of the container: only there they can be deleted. */
+/** The configuration files belong to the container's user, so they must be deleted from inside it. */
 export async function forgetSettings(riak: StartedTestContainer): Promise<void> {
   await riak.exec(['sh', '-c', 'rm -rf /etc/riak/* /etc/riak/.[!.]*'])
 }
 
-/** As an operator makes them, once. @param types - what `ringpost riak bucket-types` prints. */
+/** Creates the bucket types as an operator would. @param types - the output of `ringpost riak bucket-types`. */
 export async function makeBucketTypes(riak: StartedTestContainer, types: string): Promise<void> {
   const { exitCode, output } = await riak.exec(
     ['sh', '-c', 'printf "%s" "$TYPES" | sh /ringpost/bucket-types.sh --apply'],
     { env: { TYPES: types, RIAK_ADMIN: 'riak admin', USE_NODETOOL: 'true' } },
   )
-  if (exitCode !== 0) throw new Error(`the bucket types were not made: ${output}`)
+  if (exitCode !== 0) throw new Error(`could not create the bucket types: ${output}`)
 }

@@ -1,6 +1,6 @@
 /**
- * All nodes of the cluster stopped, and started again, under a server: pages from the cache, writes
- * refused with `Retry-After`, the process as it was; and soon after Riak itself answers, all as before.
+ * Stops and restarts all nodes under a running server. It must serve cached pages, reject writes with `Retry-After`,
+ * and recover without a restart.
  */
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -9,15 +9,15 @@ import { serverEnv } from './blog.ts'
 import type { LiveCluster } from './cluster.ts'
 import { powerOf } from './power.ts'
 
-/** A node of a real cluster takes this long to start, or to stop, at the worst. */
+/** The worst-case time for a real node to start or stop. */
 const powerMsMax = 180_000
-/** The promise is 5 s; on a machine that does other things besides, this. */
+/** The recovery target is 5 s. This timeout allows for a busy machine. */
 const normalMsMax = 50_000
 const promisedMs = 5_000
 const quietMs = 4_000
 
 export function allGone(live: LiveCluster): void {
-  describe.skipIf(typeof live.power === 'string')('all nodes gone, and back', () => {
+  describe.skipIf(typeof live.power === 'string')('outage of all nodes', () => {
     const folder = freshFolder('live-gone')
     let server: RunningServer
     let headers: Record<string, string>
@@ -42,7 +42,10 @@ export function allGone(live: LiveCluster): void {
     const statusOf = async (path: string, cookie = ''): Promise<number> =>
       (await fetch(server.url + path, { headers: cookie === '' ? {} : { cookie } })).status
     const pastCache = 'ringpost_x=1'
-    /** It says so, and has stayed the same for longer than what follows from a write may drop it. */
+    /**
+     * Waits until the page shows the title and its ETag has been stable long enough for pending invalidations to
+     * finish.
+     */
     const cached = async (path: string, title: string): Promise<void> => {
       let last = { etag: '', sinceMs: 0 }
       await until(`${path} is cached`, 60_000, async () => {
@@ -54,7 +57,7 @@ export function allGone(live: LiveCluster): void {
       })
     }
 
-    test('cached pages stay, other pages and writes are 503 with Retry-After; back: normal, with all that was acknowledged', async () => {
+    test('serves cached pages, returns 503 with Retry-After otherwise, and recovers with all acknowledged writes', async () => {
       const power = powerOf(live)
       const nodes = live.nodes.map((_, node) => node)
       for (const title of ['kept', 'uncached']) expect((await write(title)).status).toBe(201)
@@ -62,7 +65,11 @@ export function allGone(live: LiveCluster): void {
         await cached(path, path === '/' ? 'uncached' : 'kept')
 
       await Promise.all(nodes.map((node) => power.stop(node)))
-      await until('the server knows', powerMsMax, async () => (await statusOf('/readyz')) === 503)
+      await until(
+        'the server detects the outage',
+        powerMsMax,
+        async () => (await statusOf('/readyz')) === 503,
+      )
       expect(await statusOf('/healthz')).toBe(200)
       for (const path of ['/', '/posts/kept']) {
         const copy = await fetch(server.url + path)
@@ -81,9 +88,9 @@ export function allGone(live: LiveCluster): void {
       await Promise.all(nodes.map((node) => power.start(node)))
       await Promise.all(nodes.map((node) => power.isUp(node, powerMsMax)))
       const upAt = performance.now()
-      await until('a write is taken', normalMsMax, async () => (await write('after')).ok)
+      await until('a write is accepted', normalMsMax, async () => (await write('after')).ok)
       const writtenMs = performance.now() - upAt
-      await until('pages past the cache are back', normalMsMax, async () => {
+      await until('uncached pages are served again', normalMsMax, async () => {
         const paths = ['/posts/kept', '/posts/uncached', '/posts/after']
         const answers = await Promise.all(paths.map((path) => statusOf(path, pastCache)))
         return answers.every((status) => status === 200)

@@ -1,6 +1,6 @@
 /**
- * A blog on the cluster, end to end, by the real program: two servers, each with another node first;
- * imported, read, written, commented on, merged, damaged, healed, examined.
+ * End-to-end tests with two server processes that prefer different nodes: import, reads, writes, comments, merges,
+ * index repair and `doctor`.
  */
 
 import { readdirSync } from 'node:fs'
@@ -17,12 +17,12 @@ import { connectTo } from './connection.ts'
 const generated = 60
 const realBlog = corpusPath('nodejs-blog') ?? ''
 const eventuallyMs = 60_000
-/** Until "not found" is believed, after a node was away. */
+/** How long after a node outage the store may distrust "not found". */
 const settledMsMax = 360_000
-/** All servers share it: with it they write and read addresses and cookies. */
+/** The secret that all servers use to sign URLs and cookies. */
 export const secret = 'a secret of thirty-two characters!!'
 
-/** What a server of a blog on the cluster is started with. @param first - of `nodes`, asked first. */
+/** Builds a server's environment. @param first - the index of its preferred node. */
 export function serverEnv(
   { nodes }: LiveCluster,
   site: string,
@@ -104,7 +104,7 @@ class Stage {
   }
 }
 
-/** A page as any reader gets it: 200, and its text. */
+/** Fetches a page anonymously, expects 200 and returns the body. */
 async function page(server: RunningServer, path: string): Promise<string> {
   const answer = await fetch(server.url + path)
   expect(answer.status, path).toBe(200)
@@ -114,7 +114,7 @@ async function page(server: RunningServer, path: string): Promise<string> {
 const lastLine = (text: string): string => text.trimEnd().split('\n').at(-1) ?? ''
 
 export function blogEndToEnd(live: LiveCluster): void {
-  describe('a blog by the real program', () => {
+  describe('blog end to end', () => {
     let stage: Stage
     const on = (): Stage => stage
     beforeAll(async () => {
@@ -127,8 +127,8 @@ export function blogEndToEnd(live: LiveCluster): void {
     readingTests(on)
     writingTests(on)
 
-    test('doctor finds nothing wrong, beside two servers', async () => {
-      // A busy cluster may not answer each of its questions in time.
+    test('doctor reports no problems while two servers run', async () => {
+      // Retry, because a check may time out on a busy cluster.
       await until('doctor finds nothing wrong', 300_000, async () => {
         const { code, output } = await on().command('doctor')
         if (code !== 0) throw new Error(output)
@@ -141,7 +141,7 @@ export function blogEndToEnd(live: LiveCluster): void {
 }
 
 function importTests(on: () => Stage): void {
-  test(`${generated} posts are imported beside two servers, and a second time none is written`, async () => {
+  test(`imports ${generated} posts while two servers run, and writes nothing on a second import`, async () => {
     const source = join(on().folder.path, 'posts')
     writePosts(source, makePosts(generated))
     const first = await on().command('import', source)
@@ -154,7 +154,7 @@ function importTests(on: () => Stage): void {
     )
   })
 
-  test.runIf(realBlog !== '')('the Node.js blog is imported, every file of it', async () => {
+  test.runIf(realBlog !== '')('imports every file of the Node.js blog', async () => {
     const files = readdirSync(realBlog, { recursive: true, encoding: 'utf8' })
     const count = files.filter((file) => /\.mdx?$/.test(file)).length
     const began = performance.now()
@@ -166,7 +166,7 @@ function importTests(on: () => Stage): void {
 }
 
 function readingTests(on: () => Stage): void {
-  test('home, archive, tags, a post and its comments, feeds, sitemap and the API show what was imported, on both servers', async () => {
+  test('both servers show imported posts in pages, listings, feeds, the sitemap and the API', async () => {
     const { one, two } = on()
     for (const server of [one, two]) {
       await until('the server shows the import', eventuallyMs, async () => {
@@ -177,13 +177,13 @@ function readingTests(on: () => Stage): void {
       expect(await page(server, '/archive/2024/10')).toContain('/posts/')
       expect(await page(server, '/tags')).toContain('/tags/riak')
       expect(await page(server, '/tags/riak')).toContain('/posts/')
-      // 503 for five minutes after a node was away: a page of that name may have taken its place.
+      // Returns 503 for five minutes after a node outage, because a custom page with this slug might exist.
       const about = await until('/about is there', settledMsMax, () => page(server, '/about'))
       expect(about).toContain('<h1')
       for (const feed of ['/feed.atom', '/feed.rss', '/tags/riak/feed.atom']) {
         expect(parseXml(await page(server, feed)).children.length, feed).toBeGreaterThan(0)
       }
-      // 503 with Retry-After while the server looks through all posts for pages, once.
+      // Returns 503 with Retry-After during the one-time scan of all posts for pages.
       const sitemap = await until('the sitemap is there', 300_000, () =>
         page(server, '/sitemap.xml'),
       )
@@ -198,9 +198,9 @@ function readingTests(on: () => Stage): void {
     }
   })
 
-  test('what is not there is a 404, as a page and in the API', async () => {
+  test('returns 404 for missing content in pages and the API', async () => {
     const { one } = on()
-    await until('absence is known', settledMsMax, async () => {
+    await until('missing content returns 404', settledMsMax, async () => {
       const answers = await Promise.all(
         ['/posts/nosuch', '/tags/nosuch', '/api/posts/01ARZ3NDEKTSV4RRFFQ69G5FAV'].map((path) =>
           fetch(one.url + path),
@@ -212,7 +212,7 @@ function readingTests(on: () => Stage): void {
 }
 
 function writingTests(on: () => Stage): void {
-  test('a post is created, changed, replaced and deleted; each server shows what the other wrote', async () => {
+  test('each server sees the other create, update, replace and delete a post', async () => {
     const { one, two } = on()
     const made = await on().create(one, { title: 'Live and well', body: 'First.', tags: ['live'] })
     const { id } = made.post
@@ -234,13 +234,13 @@ function writingTests(on: () => Stage): void {
     expect(await read(two)).toMatchObject({ title: 'Live', body: 'Third.', tags: [] })
     const any = { 'if-match': '*' }
     expect((await on().send(two, 'DELETE', path, {}, any)).status).toBe(200)
-    await until('its page says that it is gone, on both', eventuallyMs, async () => {
+    await until('both servers return 410', eventuallyMs, async () => {
       const pages = [one, two].map((server) => fetch(`${server.url}/posts/${made.post.slug}`))
       return (await Promise.all(pages)).every(({ status }) => status === 410)
     })
   })
 
-  test('a post sent twice with one Idempotency-Key, to two servers, is one post', async () => {
+  test('creates one post when two servers receive the same Idempotency-Key', async () => {
     const { one, two } = on()
     const key = { 'idempotency-key': `once-${on().site}` }
     const body = { title: 'Once only', body: 'x', status: 'published' }
@@ -252,7 +252,7 @@ function writingTests(on: () => Stage): void {
     expect(posts[0]!.id).toBe(posts[1]!.id)
   })
 
-  test('two stale saves through two servers at once become one text, on both', async () => {
+  test('merges concurrent saves made through two servers', async () => {
     const { one, two } = on()
     const lines = ['one', 'two', 'three', 'four']
     const text = (...of: readonly string[]): string => of.join('\n\n')
@@ -273,7 +273,7 @@ function writingTests(on: () => Stage): void {
     })
   })
 
-  test('comments by the API and by the form: readers of the other server see the approved ones, the held ones nobody', async () => {
+  test('shows approved comments on the other server and hides pending ones', async () => {
     const { one, two } = on()
     const { post } = await on().create(one, { title: 'Talk', body: 'x' })
     const path = `/api/posts/${post.id}/comments`
@@ -300,11 +300,11 @@ function writingTests(on: () => Stage): void {
 }
 
 function indexTests(on: () => Stage): void {
-  test('a damaged and a deleted listing, with no server that heals them: verify names both and exits 1, rebuild heals them', async () => {
+  test('index verify reports a corrupt and a deleted listing, and index rebuild repairs them', async () => {
     await until('verify finds no difference before', eventuallyMs, async () => {
       return (await on().command('index', 'verify')).code === 0
     })
-    // Their sweepers would heal what is damaged here before anybody looks.
+    // Stop the servers, or their sweepers would repair the damage before verify runs.
     await Promise.all([on().one.kill('SIGTERM'), on().two.kill('SIGTERM')])
     const riak = await connectTo(on().nodes)
     const at = (key: string) => ({ type: 'indexes', bucket: on().site, key })
@@ -314,7 +314,7 @@ function indexTests(on: () => Stage): void {
     const tag = await riak.get(at('tag/riak'))
     await riak.delete(at('tag/riak'), { context: tag!.context, rw: 'all' })
     await riak.stop()
-    // A busy cluster that answered late counts as unsettled for five minutes: nothing is absent then.
+    // After a slow response, the cluster counts as unsettled for five minutes and nothing is reported missing.
     await until('verify names both and exits 1', 400_000, async () => {
       const { code, output } = await on().command('index', 'verify')
       const names = ['all', 'tag/riak'].map((key) => `indexes/${on().site}/${key}`)

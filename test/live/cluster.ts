@@ -1,30 +1,33 @@
-/** What the set-up found and made ready, as the tests are given it: `inject('live')`. */
+/** The cluster description that global setup provides to tests through `inject('live')`. */
 
 import type { JobLanguage } from '../../mapreduce/job.ts'
 
-/** Can, or why not. */
+/** `true` if supported, otherwise the reason why not. */
 export type Can = true | string
 
 export interface LiveCluster {
-  /** For people: `the Riak nodes a:8087, b:8087`. */
+  /** A display name, e.g. `the Riak nodes a:8087, b:8087`. */
   readonly name: string
-  /** `host:port` each, as RIAK_NODES has them. */
+  /** The `host:port` entries of RIAK_NODES. */
   readonly nodes: readonly string[]
-  /** Nodes that hold partitions, by Riak's own names; those of RIAK_NODES are some of them. */
+  /** The Riak names of all partition owners. RIAK_NODES may list only some of them. */
   readonly members: readonly string[]
-  /** What every bucket of this run begins with; see `names.ts`. */
+  /** The prefix of this run's buckets. See `names.ts`. */
   readonly names: string
-  /** In which index jobs run, on every node. */
+  /** The languages in which index jobs run on every node. */
   readonly languages: readonly JobLanguage[]
-  /** A tombstone goes by itself. */
+  /** Whether tombstones are reaped automatically. */
   readonly reaping: Can
-  /** The functions of the contract's jobs are loaded. */
+  /** Whether the contract suite's MapReduce functions are loaded. */
   readonly contractJobs: Can
-  /** Commands for sh, with a node's number in RIAK_NODES as `$1` and its address as `$2`. */
+  /**
+   * Shell commands that take a node's position in RIAK_NODES as `$1` and its address as `$2`, or the reason there are
+   * none.
+   */
   readonly power: { readonly stop: string; readonly start: string } | string
-  /** Whether times are asserted, besides being printed. */
+  /** Whether timings are asserted as well as printed. */
   readonly isTimed: boolean
-  /** How long reads and writes go on after a node's return, s. */
+  /** How long traffic continues after a node recovers. */
   readonly returnSeconds: number
 }
 

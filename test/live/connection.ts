@@ -1,25 +1,25 @@
-/** Connections of the suite itself, apart from those of the programs that it starts. */
+/** The suite's own Riak connections, separate from those of the servers it starts. */
 
 import { connectRiak } from '../../src/riak/client/connect-riak.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
 import { cryptoRandom } from '../../src/runtime/crypto-random.ts'
 import { systemClock } from '../../src/runtime/system-clock.ts'
 
-/** @throws OperationError where none of them answers. */
+/** @throws OperationError if no node responds. */
 export function connectTo(nodes: readonly string[]): Promise<RiakKv> {
   const log = { write: () => undefined }
   return connectRiak({ nodes, clock: systemClock(), random: cryptoRandom(), log })
 }
 
 /**
- * The same cluster, whose writes end on every replica's disk: index queries, key lists and jobs ask one
- * replica, and are asked right after the write by those who wrote it for a cluster of one.
+ * Makes writes wait for every replica by default. Index queries, key listings and jobs read one replica, and tests
+ * written for a single node run them immediately after writing.
  */
 export function thorough(riak: RiakKv): RiakKv {
   return withWrites(riak, (options) => ({ w: 'all', dw: 'all', ...options }))
 }
 
-/** The same for whoever names a quorum with each write, as the store does. */
+/** Also overrides explicit write quorums, such as the store's. */
 export function insistent(riak: RiakKv): RiakKv {
   return withWrites(riak, (options) => ({ ...options, w: 'all', dw: 'all' }))
 }

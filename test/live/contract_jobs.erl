@@ -1,5 +1,4 @@
-%%% @doc The functions that the jobs of the contract name (`contractModule' of the contract suite), as a
-%%% real Riak runs them.
+%%% @doc The contract suite's MapReduce functions (`contractModule'), implemented for real Riak.
 -module(contract_jobs).
 -export([rows/3, keys/3, keyData/3, fails/3, count/2, batches/2]).
 

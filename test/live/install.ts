@@ -1,4 +1,4 @@
-/** Bucket types and the MapReduce module: installed through RIAK_ADMIN, or found to be there. */
+/** Installs the bucket types and MapReduce module through RIAK_ADMIN, or checks that they exist. */
 
 import { fileURLToPath } from 'node:url'
 import {
@@ -13,7 +13,7 @@ import { shell } from './power.ts'
 
 type Tell = (text: string) => void
 
-/** @throws Error with what the script said. */
+/** @throws with the script's output if it fails. */
 export async function installTypes(riakAdmin: string, tell: Tell): Promise<void> {
   const types = await runToEnd(['riak', 'bucket-types'])
   await script('cluster/bucket-types.sh', riakAdmin, tell, types.stdout)
@@ -24,18 +24,18 @@ export async function installModule(riakAdmin: string, tell: Tell): Promise<void
 }
 
 /**
- * The functions of the contract's jobs: in the memory of each node alone, until `unloadContractJobs`.
+ * Loads the contract suite's MapReduce functions into each node's memory until `unloadContractJobs`.
  *
- * @returns whether they could be: a node that Ringpost runs, and Riak 2.x, take none.
+ * @returns false if they cannot be loaded, as on the embedded node and Riak 2.x.
  */
 export async function loadContractJobs(riakAdmin: string): Promise<boolean> {
   return (await contractJobs('load', riakAdmin)).code === 0
 }
 
-/** @throws Error with what the script said. */
+/** @throws with the script's output if it fails. */
 export async function unloadContractJobs(riakAdmin: string): Promise<void> {
   const { code, output } = await contractJobs('unload', riakAdmin)
-  if (code !== 0) throw new Error(`contract-jobs.sh unload ended with ${code}: ${output.trim()}`)
+  if (code !== 0) throw new Error(`contract-jobs.sh unload exited with ${code}: ${output.trim()}`)
 }
 
 function contractJobs(verb: 'load' | 'unload', riakAdmin: string): ReturnType<typeof shell> {
@@ -49,10 +49,10 @@ async function script(path: string, riakAdmin: string, tell: Tell, input = ''): 
   const env = { ...commandEnv, RIAK_ADMIN: riakAdmin }
   const { code, output } = await shell(`sh '${file}'`, [], { env, input })
   for (const line of output.trimEnd().split('\n')) tell(`  ${line}`)
-  if (code !== 0) throw new Error(`${path} ended with ${code}: ${output.trim()}`)
+  if (code !== 0) throw new Error(`${path} exited with ${code}: ${output.trim()}`)
 }
 
-/** @throws Error that names each type that is missing or other, and the command that makes them. */
+/** @throws an error that lists missing or misconfigured types and the command that creates them. */
 export async function assertTypes(
   riak: RiakKv,
   site: string,
@@ -63,8 +63,8 @@ export async function assertTypes(
   const how =
     riakAdmin === undefined
       ? `run \`RIAK_ADMIN='riak admin' sh -c '${bucketTypeAdvice}'\` on a node, or set RIAK_ADMIN`
-      : 'the script ended well all the same'
-  throw new Error(`the bucket types are not as they must be: ${wrong.join('; ')}: ${how}`)
+      : 'the script reported success'
+  throw new Error(`the bucket types are misconfigured: ${wrong.join('; ')}: ${how}`)
 }
 
 function sayFault(fault: BucketTypeFault): string {
@@ -73,7 +73,7 @@ function sayFault(fault: BucketTypeFault): string {
   return `${type}: ${property} is ${shown}, must be ${String(wanted)}`
 }
 
-/** @throws Error where index jobs run in no language: they are what a run is to prove. */
+/** @throws if no language can run the index jobs, which a live run must test. */
 export function assertJobs(
   languages: readonly string[],
   refusals: readonly string[],
@@ -83,6 +83,6 @@ export function assertJobs(
   const how =
     riakAdmin === undefined
       ? "run `RIAK_ADMIN='riak admin' cluster/install-module.sh`, or set RIAK_ADMIN"
-      : 'cluster/install-module.sh ended well all the same'
-  throw new Error(`index jobs run in no language (${refusals.join('; ')}): ${how}`)
+      : 'cluster/install-module.sh reported success'
+  throw new Error(`index jobs cannot run in any language (${refusals.join('; ')}): ${how}`)
 }

@@ -1,6 +1,6 @@
 /**
- * Everything on a cluster that someone else started, in this order: what takes nodes down comes last,
- * for afterwards the store believes no absence for five minutes.
+ * Runs all live tests against an existing cluster. Outage tests come last, because the store distrusts "not found" for
+ * five minutes afterwards.
  */
 
 import { describe, inject } from 'vitest'
@@ -20,10 +20,10 @@ import { oneGone } from './node-loss.ts'
 const live = inject('live')
 const { name, names, nodes } = live
 
-/** A connection to one node alone: the second speaks to another, where there is one. */
+/** Connects to a single node. The index wraps around in smaller clusters. */
 const connectOne = (node: number) => connectTo([nodes[node % nodes.length]!])
 
-/** Two programs, each on another node. @param as - what becomes of their connections. */
+/** Connects to two different nodes. @param wrap - applied to each connection. */
 async function twoConnections(
   as: (riak: RiakKv) => RiakKv = (riak) => riak,
 ): Promise<ClusterConnections> {
@@ -40,7 +40,7 @@ describe(`on ${name}`, () => {
     buckets: `${names}contract`,
     supports: {
       reaping: live.reaping,
-      settingTypes: 'the types are those of the cluster, and stay as they are',
+      settingTypes: "the cluster's bucket types must not be modified",
       jobs: live.contractJobs,
       javascriptOff: live.languages.includes('javascript') ? 'this cluster runs JavaScript' : true,
       counters: true,
@@ -52,7 +52,7 @@ describe(`on ${name}`, () => {
   })
 
   defineStoreSuite('two connections', () => twoConnections(), `${names}story`)
-  // What is in no index yet is in no list: an index query asks one replica of each key.
+  // An index query reads one replica per key, so writes must reach all replicas before they are listed.
   const openIndexed = (): Promise<ClusterConnections> => twoConnections(insistent)
   defineQueueSuite('two connections', openIndexed, `${names}queue`)
   defineAdministrationSuite('two connections', openIndexed, `${names}moderators`)

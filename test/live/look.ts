@@ -1,4 +1,4 @@
-/** What a cluster is and can, found out by asking it. */
+/** Probes a cluster's members and capabilities. */
 
 import { jobInputs, jobPhases, type JobLanguage } from '../../mapreduce/job.ts'
 import { StoreError } from '../../src/kernel/errors.ts'
@@ -7,11 +7,11 @@ import { until } from '../support/program.ts'
 import type { Can } from './cluster.ts'
 import { connectTo } from './connection.ts'
 
-/** Keys enough to meet every partition of a ring of 64. */
+/** Enough keys to cover all 64 partitions. */
 const manyKeys: readonly string[] = Array.from({ length: 400 }, (_, n) => `key-${n}`)
 const reapMsMax = 20_000
 
-/** A line for each address: who answers there. @throws Error that names those where nobody does. */
+/** Describes the node at each address. @throws an error that lists the unreachable ones. */
 export async function lookAtNodes(nodes: readonly string[]): Promise<readonly string[]> {
   const looked = await Promise.all(
     nodes.map(async (address) => {
@@ -27,12 +27,12 @@ export async function lookAtNodes(nodes: readonly string[]): Promise<readonly st
   const silent = looked.filter(({ answers }) => !answers)
   if (silent.length > 0) {
     const lines = silent.map(({ line }) => line).join('; ')
-    throw new Error(`every node of RIAK_NODES must answer before a run begins: ${lines}`)
+    throw new Error(`all nodes in RIAK_NODES must be reachable: ${lines}`)
   }
   return looked.map(({ line }) => line)
 }
 
-/** @throws Error where a node is away: a run must begin on a healthy cluster. */
+/** @throws if a node is down, since a run must start on a healthy cluster. */
 export async function membersOf(riak: RiakKv, bucket: string): Promise<readonly string[]> {
   const lists = await Promise.all(
     manyKeys.slice(0, 100).map((key) => riak.preflist({ type: 'posts', bucket, key })),
@@ -41,13 +41,13 @@ export async function membersOf(riak: RiakKv, bucket: string): Promise<readonly 
   const members = [...new Set(entries.map(({ node }) => node))].sort()
   if (!entries.every(({ isPrimary }) => isPrimary)) {
     throw new Error(
-      `a node of the cluster is away: ${members.join(', ')} answer, some in its place; start it first`,
+      `a node is down and some of ${members.join(', ')} are acting as fallbacks; start it first`,
     )
   }
   return members
 }
 
-/** @throws Error in plain words where the storage backend has no secondary indexes. */
+/** @throws if the storage backend has no secondary indexes. */
 export async function assertIndexes(riak: RiakKv, bucket: string): Promise<void> {
   const at = { type: 'posts', bucket, key: 'indexed' }
   const content = { value: Buffer.from('probe'), contentType: 'text/plain' }
@@ -59,14 +59,14 @@ export async function assertIndexes(riak: RiakKv, bucket: string): Promise<void>
   } catch (error) {
     throw new Error(
       `the storage backend has no secondary indexes (${wordsOf(error)}): ` +
-        'set storage_backend = leveled (or leveldb) in riak.conf; bitcask cannot carry Ringpost',
+        'set storage_backend = leveled (or leveldb) in riak.conf; Ringpost does not support bitcask',
       { cause: error },
     )
   }
-  if (found.join() !== at.key) throw new Error('an index query does not find what was just stored')
+  if (found.join() !== at.key) throw new Error('an index query did not find the object just stored')
 }
 
-/** In which languages index jobs run on every node: asked over keys that meet every partition. */
+/** Finds the languages in which index jobs run on every node, using keys that cover all partitions. */
 export async function languagesOf(
   riak: RiakKv,
   bucket: string,
@@ -96,11 +96,11 @@ export async function reapsTombstones(riak: RiakKv, bucket: string): Promise<Can
     await until('the tombstone is gone', reapMsMax, async () => (await riak.get(at)) === undefined)
     return true
   } catch {
-    return `a tombstone was there after ${reapMsMax / 1_000} s: delete_mode is not Riak’s default`
+    return `a tombstone still existed after ${reapMsMax / 1_000} s: delete_mode is not Riak’s default`
   }
 }
 
-/** Whether the functions that the contract’s jobs name are loaded, on every node. */
+/** Whether the contract suite's MapReduce functions are loaded on every node. */
 export async function hasContractJobs(riak: RiakKv, bucket: string): Promise<Can> {
   const phase = { language: 'erlang', module: 'contract_jobs', function: 'keys' } as const
   const inputs = manyKeys.map((key) => ({ type: 'posts', bucket, key }))
@@ -109,7 +109,7 @@ export async function hasContractJobs(riak: RiakKv, bucket: string): Promise<Can
     return true
   } catch (error) {
     if (!(error instanceof StoreError)) throw error
-    return 'the functions they name (contract_jobs) are not loaded on this cluster'
+    return 'the contract_jobs module is not loaded on this cluster'
   }
 }
 

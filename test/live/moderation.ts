@@ -1,10 +1,10 @@
 /**
- * Comments and their moderators on two servers: by forms and cookies of the one at the other; and while
- * the nodes of the cluster are stopped and started again, one after another.
+ * Tests moderation across two servers with shared forms and cookies, including during a rolling restart of the cluster.
  *
- *     visitors ──comments, by turns──▶ server 1   server 2 ◀──pages of the queue, decided by turns── moderator
- *                                          └── the cluster, a node of which is away ──┘
- *     afterwards: every comment in one list, that of the last decision about it, on both servers
+ *     visitors ──comments──▶ server 1   server 2 ◀──bulk decisions── moderator
+ *                                └── cluster with one node down ──┘
+ *
+ * Afterwards, both servers must list each comment exactly once, under its last decision.
  */
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -19,7 +19,7 @@ import { powerOf } from './power.ts'
 
 const eventuallyMs = 60_000
 const powerMsMax = 180_000
-/** Until hinted handoff has brought the last copy home, and the store believes it. */
+/** Long enough for hinted handoff to finish and the store to consider the cluster settled. */
 const settledMsMax = 420_000
 const downMs = 15_000
 const backMs = 10_000
@@ -30,14 +30,14 @@ const lists = ['pending', 'approved', 'spam'] as const
 const sleep = (ms: number): Promise<void> => new Promise((over) => setTimeout(over, ms))
 
 export function moderation(live: LiveCluster): void {
-  describe('moderation by the real program', () => {
+  describe('moderation end to end', () => {
     let blog: ModeratedBlog
     beforeAll(async () => {
       blog = await ModeratedBlog.open(live, 'moderated')
     })
     afterAll(() => blog.close())
 
-    test('a session of one server is known at the other; a comment by the form of the one waits in the queue of the other, is approved there, edited by its author, waits again', async () => {
+    test('a comment posted on one server is approved on the other, and returns to the queue when edited', async () => {
       const [one, two] = blog.servers
       expect((await blog.signIn(one)).status).toBe(303)
       expect((await blog.browser.at(two.url).get('/admin')).status).toBe(200)
@@ -59,7 +59,7 @@ export function moderation(live: LiveCluster): void {
       })
     })
 
-    test('what a moderator decides is told to Akismet once, by whichever server, and spam is counted at both', async () => {
+    test('reports a spam decision to Akismet and counts it on both servers', async () => {
       const [one, two] = blog.servers
       const { id } = await blog.publish(two, 'Spam')
       const before = blog.akismet.callsOf('submit-spam').length
@@ -69,7 +69,7 @@ export function moderation(live: LiveCluster): void {
       blog.akismet.behave('well')
       const decided = await blog.decidePage(one, two, 'spam')
       expect(decided).toMatchObject({ failed: [], changed: [], gone: [] })
-      await until('Akismet was told', 120_000, () => {
+      await until('Akismet receives the report', 120_000, () => {
         const told = blog.akismet.callsOf('submit-spam').slice(before)
         return told.some(({ fields }) => fields['comment_content'] === 'cheap watches')
       })
@@ -78,11 +78,11 @@ export function moderation(live: LiveCluster): void {
       }
     })
 
-    test('signed out at one server, the browser is a stranger at the other', async () => {
+    test('signing out on one server ends the session on the other', async () => {
       const [one, two] = blog.servers
       await blog.browser.at(two.url).post('/admin/logout', {})
       for (const server of [two, one]) {
-        await until('it is asked to sign in', eventuallyMs, async () => {
+        await until('the browser is redirected to sign in', eventuallyMs, async () => {
           return (await blog.browser.at(server.url).get('/admin/comments')).status === 303
         })
       }
@@ -121,15 +121,15 @@ async function editByForm(
   expect((await visitor.post(path, form)).status).toBe(303)
 }
 
-/** An index asks one replica of a comment, which may have it a moment later than the others. */
+/** Polls, because an index query reads one replica, which may lag behind the others. */
 async function inQueue(blog: ModeratedBlog, server: RunningServer, words: string): Promise<void> {
-  await until(`${words} waits`, eventuallyMs, async () => {
+  await until(`${words} is pending`, eventuallyMs, async () => {
     const waiting = await blog.list(server, 'pending')
     return !(waiting instanceof Response) && waiting.some(({ body }) => body === words)
   })
 }
 
-/** What visitors and a moderator do, and what breaks what they were promised. */
+/** Generates visitor and moderator traffic and records violated guarantees. */
 class Bustle {
   readonly acknowledged = new Set<string>()
   readonly decided = new Map<string, CommentStatus>()
@@ -170,7 +170,7 @@ class Bustle {
       const at = (share: number): number => Math.round(sorted[Math.floor(share * ms.length)] ?? 0)
       return `${what.padEnd(44)} ${ms.length}×  p50 ${at(0.5)} ms, p99 ${at(0.99)} ms, max ${at(1 - 1 / ms.length)} ms`
     })
-    const again = `comments sent again after a 503: ${this.#sentAgain}; decisions that the page left ticked: ${this.#failed}`
+    const again = `comments retried after a 503: ${this.#sentAgain}; failed decisions: ${this.#failed}`
     return [...lines, again]
   }
 
@@ -214,7 +214,7 @@ class Bustle {
     }
   }
 
-  /** Every second time past the cache. */
+  /** Every second pass bypasses the cache. */
   async #read(): Promise<void> {
     const own = `/posts/${this.#slug}`
     const paths = [own, '/', `${own}/comments.atom`, '/archive', '/search?q=lossy', '/feed.atom']
@@ -223,7 +223,7 @@ class Bustle {
       const isPastCache = Math.floor(n / paths.length) % 2 === 1
       const headers = isPastCache ? { cookie: 'ringpost_x=1' } : {}
       const reading = fetch(this.#server(n >> 2).url + path, { headers, redirect: 'manual' })
-      const what = isPastCache ? 'a page past the cache' : 'a page'
+      const what = isPastCache ? 'an uncached page' : 'a page'
       const answer = await this.#timed(what, reading)
       await answer.arrayBuffer()
       if (answer.status !== 200) this.#break(`${path}: ${answer.status}`)
@@ -231,7 +231,7 @@ class Bustle {
     }
   }
 
-  /** On a second device: anew at one server, and in at the other. */
+  /** On a second device, signs in on one server and uses the session on the other. */
   async #signIn(): Promise<void> {
     const device = new FormBrowser(this.#server(0).url)
     for (let n = 0; !this.#isOver; n++) {
@@ -245,19 +245,19 @@ class Bustle {
     }
   }
 
-  /** By turns shown by one server and sent to the other, and called good and spam. */
+  /** Moderates queue pages, varying the server that renders, the server that receives, and the decision. */
   async #decide(): Promise<void> {
     for (let n = 0; !this.#isOver; n++) {
       const to = n % 3 === 0 ? 'spam' : 'approved'
       const deciding = this.#blog.decidePage(this.#server(n), this.#server(n >> 1), to)
-      const told = await this.#timed('a page of the queue, decided', deciding)
+      const told = await this.#timed('moderating a queue page', deciding)
       if (told instanceof Response) {
         this.#break(`a moderator: ${told.status} ${(await told.text()).slice(0, 300)}`)
       } else {
         for (const id of told.done) this.decided.set(id, told.to)
         this.#failed += told.failed.length
-        // It was on the page: it cannot be gone.
-        for (const id of told.gone) this.#break(`${id} was said to be gone`)
+        // The page just listed this comment, so it must exist.
+        for (const id of told.gone) this.#break(`${id} was reported missing`)
       }
       await sleep(20 * pauseMs)
     }
@@ -266,33 +266,36 @@ class Bustle {
 
 function lossOfEachNode(live: LiveCluster): void {
   const isPossible = typeof live.power !== 'string' && live.members.length > 1
-  describe.skipIf(!isPossible || live.nodes.length < 2)('moderation while nodes are away', () => {
-    let blog: ModeratedBlog
-    beforeAll(async () => {
-      blog = await ModeratedBlog.open(live, 'lossy')
-    })
-    afterAll(() => blog.close())
+  describe.skipIf(!isPossible || live.nodes.length < 2)(
+    'moderation during a rolling restart',
+    () => {
+      let blog: ModeratedBlog
+      beforeAll(async () => {
+        blog = await ModeratedBlog.open(live, 'lossy')
+      })
+      afterAll(() => blog.close())
 
-    test('each node stopped in turn: no comment is refused, no decision is lost, no page is an error, a session of one server is good at the other; then each comment is in one list, on both servers, and the spam counter is one number on all nodes', async () => {
-      await blog.signIn(blog.servers[0])
-      // With Akismet away all are held, which is work for a moderator.
-      blog.akismet.behave('fails')
-      const bustle = new Bustle(blog, await readable(blog))
-      bustle.phase('healthy')
-      bustle.start()
-      await sleep(downMs)
-      await stopInTurn(live, bustle)
-      await bustle.stop()
-      for (const line of bustle.report()) console.log(`live  ${line}`)
-      expect(bustle.broken).toEqual([])
-      expect(bustle.decided.size).toBeGreaterThan(0)
-      await expectWhole(blog, bustle)
-      await expectOneCount(live, bustle)
-    })
-  })
+      test('keeps comments, decisions, pages and sessions working, and lists and spam counts converge afterwards', async () => {
+        await blog.signIn(blog.servers[0])
+        // With Akismet failing, every comment is held for moderation.
+        blog.akismet.behave('fails')
+        const bustle = new Bustle(blog, await readable(blog))
+        bustle.phase('healthy')
+        bustle.start()
+        await sleep(downMs)
+        await stopInTurn(live, bustle)
+        await bustle.stop()
+        for (const line of bustle.report()) console.log(`live  ${line}`)
+        expect(bustle.broken).toEqual([])
+        expect(bustle.decided.size).toBeGreaterThan(0)
+        await expectWhole(blog, bustle)
+        await expectOneCount(live, bustle)
+      })
+    },
+  )
 }
 
-/** A post that both servers list and find. */
+/** Publishes a post and waits until both servers list it and find it in search. */
 async function readable(
   blog: ModeratedBlog,
 ): Promise<{ readonly id: string; readonly slug: string }> {
@@ -313,7 +316,7 @@ async function stopInTurn(live: LiveCluster, bustle: Bustle): Promise<void> {
   for (let node = live.nodes.length - 1; node >= 0; node--) {
     bustle.phase(`node ${node + 1} stops`)
     await power.stop(node)
-    bustle.phase(`node ${node + 1} is away`)
+    bustle.phase(`node ${node + 1} is down`)
     await sleep(downMs)
     bustle.phase(`node ${node + 1} starts`)
     await power.start(node)
@@ -355,7 +358,7 @@ async function expectWhole(blog: ModeratedBlog, bustle: Bustle): Promise<void> {
 async function expectOneCount(live: LiveCluster, bustle: Bustle): Promise<void> {
   const spam = [...bustle.decided.values()].filter((status) => status === 'spam').length
   const at = { type: 'counters', bucket: `${live.names}lossy`, key: 'spam-killed' }
-  const counts = await until('all nodes say one number', settledMsMax, async () => {
+  const counts = await until('all nodes report the same count', settledMsMax, async () => {
     const said = await Promise.all(
       live.nodes.map(async (node) => {
         const riak = await connectTo([node])
@@ -364,7 +367,7 @@ async function expectOneCount(live: LiveCluster, bustle: Bustle): Promise<void> 
     )
     return new Set(said).size === 1 && said
   })
-  console.log(`live  ${spam} called spam, counted ${String(counts[0])} at each node`)
+  console.log(`live  ${spam} marked as spam, counter is ${String(counts[0])} on every node`)
   expect(counts[0]).toBeGreaterThan(spam * 0.9)
   expect(counts[0]).toBeLessThan(spam * 1.1)
 }

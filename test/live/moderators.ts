@@ -1,7 +1,4 @@
-/**
- * Two servers on the cluster with those who moderate: signed in at the one and known at the other, with
- * Akismet as a stand-in; what they do by forms, and lists read to their end.
- */
+/** A fixture with two servers, a moderator and a mock Akismet, plus helpers for moderation forms and lists. */
 
 import { expect } from 'vitest'
 import { rightKey, startAkismet, type MockAkismet } from '../support/mock-akismet.ts'
@@ -28,7 +25,7 @@ export interface ListedComment {
   readonly status: CommentStatus
 }
 
-/** What the page said after a decision, by ids. */
+/** The comment ids in each outcome of a moderation request. */
 export interface Told {
   readonly to: CommentStatus
   readonly done: readonly string[]
@@ -41,9 +38,9 @@ export class ModeratedBlog {
   readonly #folder: ReturnType<typeof freshFolder>
   readonly akismet: MockAkismet
   readonly servers: readonly [RunningServer, RunningServer]
-  /** The browser of the account `mo`, a moderator; not signed in. */
+  /** The browser of the moderator `mo`, initially signed out. */
   readonly browser: FormBrowser
-  /** The browser of somebody who comments: what the signed-in moderator writes does not wait. */
+  /** A separate browser for commenting, because the moderator's own comments skip the queue. */
   readonly visitor: FormBrowser
   readonly #token: string
   #visitors = 0
@@ -69,7 +66,7 @@ export class ModeratedBlog {
       ...serverEnv(live, `${live.names}${site}`, folder.path, first),
       AKISMET_KEY: rightKey,
       AKISMET_URL: akismet.url,
-      // Every visitor has an address: from one, five comments are taken and then one each 20 s.
+      // Give each visitor its own IP address. The limit per address is five comments, then one every 20 s.
       TRUST_PROXY: '1',
     }))
     const [env = {}, envOfTwo = {}] = envs
@@ -86,7 +83,7 @@ export class ModeratedBlog {
     this.#folder.remove()
   }
 
-  /** Ends the session that this browser had. */
+  /** Replaces the browser's previous session. */
   signIn(server: RunningServer, browser = this.browser): Promise<Response> {
     return browser.at(server.url).post('/admin/login', { name: 'mo', password })
   }
@@ -110,7 +107,7 @@ export class ModeratedBlog {
     return JSON.parse(text) as { id: string; slug: string }
   }
 
-  /** A stranger's comment, each from an address of its own. The same text is the same comment. */
+  /** Posts an anonymous comment from a new IP address, with its body as the idempotency key. */
   comment(server: RunningServer, postId: string, body: string): Promise<Response> {
     this.#visitors++
     const address = `198.18.${this.#visitors >> 8}.${this.#visitors & 255}`
@@ -121,7 +118,7 @@ export class ModeratedBlog {
     })
   }
 
-  /** All that the page of the list shows, decided by its bar; the form may be sent to the other server. */
+  /** Applies a bulk action to one page of comments. The form may be submitted to the other server. */
   async decidePage(
     shownBy: RunningServer,
     sentTo: RunningServer,
@@ -141,7 +138,7 @@ export class ModeratedBlog {
     return toldBy(sent.headers.get('location') ?? '')
   }
 
-  /** A list to its end. @returns the answer where it could not be read whole. */
+  /** Reads all pages of a list. @returns the failed response if any page fails. */
   async list(
     server: RunningServer,
     status: CommentStatus,
@@ -174,7 +171,7 @@ function soleButton(html: string, to: CommentStatus): string {
   return value
 }
 
-/** The outcome is in the address. */
+/** Decodes the outcome from the redirect URL. */
 function toldBy(location: string): Told {
   const sealed = new URL(location, 'http://blog.example').searchParams.get('done') ?? ''
   const told = openOutcome(sealed, secret)

@@ -1,6 +1,6 @@
 /**
- * One node of the cluster stopped, and started again, under a server that is read and written
- * throughout: what was acknowledged is readable or its page says 503, none is a 404, none is lost.
+ * Stops and restarts one node under continuous traffic. Acknowledged writes must be readable or return 503. They must
+ * never return 404 or be lost.
  */
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -12,10 +12,10 @@ import { powerOf } from './power.ts'
 
 const healthyMs = 15_000
 const downMs = 20_000
-/** A node may stop or start at once; until then a write has been taken. */
+/** A node may stop or start instantly, so each phase lasts long enough for one write. */
 const phaseMsMin = 2_000
 const powerMsMax = 180_000
-/** Until hinted handoff has brought the last copy home, and the store believes it. */
+/** Long enough for hinted handoff to finish and the store to consider the cluster settled. */
 const settledMsMax = 420_000
 const readers = 8
 
@@ -23,7 +23,7 @@ const sleep = (ms: number): Promise<void> => new Promise((over) => setTimeout(ov
 
 export function oneGone(live: LiveCluster): void {
   const isPossible = typeof live.power !== 'string' && live.members.length > 1
-  describe.skipIf(!isPossible || live.nodes.length < 2)('one node gone, and back', () => {
+  describe.skipIf(!isPossible || live.nodes.length < 2)('outage of one node', () => {
     const folder = freshFolder('live-loss')
     let server: RunningServer
     let traffic: Traffic
@@ -41,7 +41,7 @@ export function oneGone(live: LiveCluster): void {
       folder.remove()
     })
 
-    test('every acknowledged post and comment is readable or its page says 503, none is a 404, none is lost; writes go on', async () => {
+    test('keeps accepting writes, and never loses or returns 404 for an acknowledged post or comment', async () => {
       const power = powerOf(live)
       const last = live.nodes.length - 1
       const phases: string[] = []
@@ -70,7 +70,7 @@ export function oneGone(live: LiveCluster): void {
       expect(server.child.exitCode).toBe(null)
 
       const began = performance.now()
-      await until('all that was acknowledged is there, once', settledMsMax, async () => {
+      await until('every acknowledged write exists exactly once', settledMsMax, async () => {
         const missing = await findMissingWrites(server.url, traffic.acknowledged)
         if (missing.length > 0) throw new Error(missing.slice(0, 20).join('\n'))
         return true

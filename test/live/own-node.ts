@@ -1,6 +1,6 @@
 /**
- * An embedded node for a run without RIAK_NODES: a process of its own, on free ports, in a folder that
- * is gone afterwards. Its writes survive the kill that stops it, not a power cut, which nobody plans. It is stopped and started by commands, as a cluster that is somebody else's.
+ * Starts an embedded node process, with free ports and a temporary folder, for runs without RIAK_NODES. Like an
+ * external cluster, it is controlled by shell commands. Its writes survive SIGKILL; power failures are not tested.
  */
 
 import { readFileSync } from 'node:fs'
@@ -12,13 +12,13 @@ import { shell } from './power.ts'
 export interface OwnNode {
   readonly address: string
   readonly riakAdmin: string
-  /** For sh; the first is as hard as a power cut is to a process. */
+  /** Shell commands. `stop` sends SIGKILL. */
   readonly stop: string
   readonly start: string
   end(): Promise<void>
 }
 
-/** Commands name the runtime that runs us, and files from the root of the project. */
+/** Makes commands use the current Node.js binary. Their paths are relative to the project root. */
 export const commandEnv: Readonly<Record<string, string>> = {
   PATH: `${dirname(process.execPath)}:${process.env['PATH'] ?? ''}`,
 }
@@ -40,7 +40,7 @@ export async function startOwnNode(): Promise<OwnNode> {
   }
   try {
     await shell(start, [], { env: commandEnv })
-    await until(`the embedded node answers at ${address}`, 60_000, async () => {
+    await until(`the embedded node responds at ${address}`, 60_000, async () => {
       const riak = await connectTo([address])
       await riak.stop()
       return true

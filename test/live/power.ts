@@ -1,4 +1,4 @@
-/** Stops and starts nodes of the cluster by the commands that were given for it. */
+/** Stops and starts cluster nodes with the configured shell commands. */
 
 import { spawn } from 'node:child_process'
 import type { GetOptions } from '../../src/riak/riak-kv.ts'
@@ -6,12 +6,12 @@ import { until } from '../support/program.ts'
 import type { LiveCluster } from './cluster.ts'
 import { connectTo } from './connection.ts'
 
-/** Longer than a slow node takes to write out what it holds. */
+/** Longer than a slow node takes to flush its data. */
 const commandMsMax = 180_000
 
 /**
- * Runs a command as `sh -c COMMAND sh ARGS…` to its end, without our own RIAK_NODES: the embedded
- * riak-admin would take the cluster for another's.
+ * Runs `sh -c COMMAND sh ARGS…` and waits for it. RIAK_NODES is unset, because the embedded riak-admin would otherwise
+ * treat the cluster as external.
  */
 export function shell(
   command: string,
@@ -25,7 +25,7 @@ export function shell(
     stdio: ['pipe', 'pipe', 'pipe'],
     timeout: commandMsMax,
   })
-  // A command that reads nothing may be gone before it is written to.
+  // A command that ignores stdin may exit before the write.
   child.stdin.on('error', () => undefined)
   child.stdin.end(options.input ?? '')
   let output = ''
@@ -36,7 +36,7 @@ export function shell(
   }
   return new Promise((resolve, reject) => {
     child.on('error', reject)
-    // Not `close`: a node that it started may keep the pipes.
+    // Do not wait for `close`, because a node started by the command may hold the pipes open.
     child.on('exit', (code) => {
       child.stdout.destroy()
       child.stderr.destroy()
@@ -46,24 +46,26 @@ export function shell(
 }
 
 export interface Power {
-  /** Resolves when the command has ended; the node may have been gone before. */
+  /** Resolves when the command exits. The node may have stopped earlier. */
   stop(node: number): Promise<void>
   start(node: number): Promise<void>
-  /** Resolves when the node answers a read. A real Riak does so from the other nodes before its own vnodes have started. */
+  /** Resolves when the node serves a read. Real Riak does so through other nodes before its own vnodes start. */
   isUp(node: number, withinMs: number): Promise<void>
-  /** Resolves when all primaries of a dozen keys answer: the node's vnodes run, and another node may be stopped. */
+  /**
+   * Resolves when all primaries of 12 keys respond, so the node's vnodes are running and another node can be stopped.
+   */
   isServing(node: number, withinMs: number): Promise<void>
 }
 
-/** @param nodes - counted from 0, unlike in the commands. */
+/** The methods number nodes from 0, whereas the shell commands number them from 1. */
 export function powerOf({ nodes, power }: LiveCluster): Power {
   if (typeof power === 'string') throw new Error(power)
   const run = async (command: string, node: number): Promise<void> => {
     const { code, output } = await shell(command, [String(node + 1), nodes[node] ?? ''])
-    if (code !== 0) throw new Error(`${command} ended with ${code}: ${output}`)
+    if (code !== 0) throw new Error(`${command} exited with ${code}: ${output}`)
   }
   const reads = async (node: number, withinMs: number, keys: number, options: GetOptions) => {
-    await until(`${nodes[node] ?? ''} answers`, withinMs, async () => {
+    await until(`${nodes[node] ?? ''} responds`, withinMs, async () => {
       const riak = await connectTo(nodes.slice(node, node + 1))
       try {
         for (let n = 0; n < keys; n++) {

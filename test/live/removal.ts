@@ -1,9 +1,7 @@
 /**
- * Removes what a run stored, and what an earlier one left behind when it was interrupted: every key of
- * every bucket of such a name, in every type. Nothing else on the cluster is touched.
+ * Deletes all keys in the buckets of this run and of interrupted earlier runs. Nothing else on the cluster is touched.
  *
- * A node that was away may bring keys back, by hinted handoff, after they were removed: what is listed
- * is removed again, until nothing is listed for good.
+ * Hinted handoff can restore deleted keys after an outage, so deletion repeats until no keys remain.
  */
 
 import { bucketTypes } from '../../buckets/bucket-types.ts'
@@ -11,15 +9,15 @@ import { StoreError, type StoreErrorCode } from '../../src/kernel/errors.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
 import { isRemovable } from './names.ts'
 
-/** Ours, and the type in which the contract shows that untyped buckets keep one value. */
+/** Our types, plus `default`, which the contract suite uses to test untyped buckets. */
 const types: readonly string[] = [...bucketTypes.map(({ type }) => type), 'default']
 const atOnce = 64
 const pageKeys = 1_000
-/** The timeout of one request: a list of all buckets reads every key of a type. */
+/** A long request timeout, because listing buckets scans every key of a type. */
 const timeoutMs = 60_000
-/** Two minutes and a half: the longest return of a node in the captures, and a little. */
+/** About 150 s in total, slightly more than the slowest node recovery in the captures. */
 const passesMax = 38
-/** Riak's `delete_mode` is 3 s: until then what was deleted is listed. */
+/** Deleted keys stay listed until Riak's `delete_mode` of 3 s has passed. */
 const restMs = 4_000
 
 export interface Removed {
@@ -33,7 +31,7 @@ interface Bucket {
   readonly bucket: string
 }
 
-/** @throws Error that names the buckets where something is left, with the last error of Riak as its cause. */
+/** @throws an error that lists the buckets if keys remain, with Riak's last error as its cause. */
 export async function removeAll(riak: RiakKv, own: string): Promise<Removed> {
   const nowMs = Date.now()
   const seen = new Map<string, Bucket>()
@@ -60,7 +58,7 @@ export async function removeAll(riak: RiakKv, own: string): Promise<Removed> {
     }
   }
   const places = [...seen.keys()].join(', ')
-  throw new Error(`not everything could be removed from ${places}`, { cause: failure })
+  throw new Error(`could not delete all keys from ${places}`, { cause: failure })
 }
 
 async function bucketsOf(
@@ -76,8 +74,9 @@ async function bucketsOf(
 }
 
 /**
- * @param isAgain - what is listed may be a tombstone, which would live longer if it were deleted again.
- * @returns the keys that were there. @throws StoreError where some of them may still be.
+ * @param isRetry - skips tombstones, because deleting them again would delay reaping.
+ * @returns the deleted keys.
+ * @throws StoreError if some may remain.
  */
 async function removeFrom(riak: RiakKv, of: Bucket, isAgain: boolean): Promise<readonly string[]> {
   const removed: string[] = []
@@ -89,7 +88,7 @@ async function removeFrom(riak: RiakKv, of: Bucket, isAgain: boolean): Promise<r
     await each(keys, async (key) => {
       const at = { ...of, key }
       if (isAgain && !(await isAlive(riak, at))) return
-      // Without a context Riak reads first what is there: siblings go with it.
+      // Without a context, Riak reads the object first and so deletes all siblings.
       await riak.delete(at, { timeoutMs })
       removed.push(key)
     })
@@ -98,7 +97,7 @@ async function removeFrom(riak: RiakKv, of: Bucket, isAgain: boolean): Promise<r
   }
 }
 
-/** Whether any replica has a value of it, or cannot say. */
+/** Whether any replica has a value. Also true if the read fails. */
 async function isAlive(riak: RiakKv, at: Bucket & { readonly key: string }): Promise<boolean> {
   try {
     const found = await riak.get(at, { head: true, r: 1, notFoundOk: false, deletedContext: false })
@@ -109,7 +108,7 @@ async function isAlive(riak: RiakKv, at: Bucket & { readonly key: string }): Pro
   }
 }
 
-/** @returns undefined where the cluster refused with this code: it cannot, or there is nothing. */
+/** @returns undefined if the call fails with the given code. */
 async function unless<T>(code: StoreErrorCode, call: Promise<T>): Promise<T | undefined> {
   try {
     return await call
@@ -119,7 +118,7 @@ async function unless<T>(code: StoreErrorCode, call: Promise<T>): Promise<T | un
   }
 }
 
-/** A test that failed half way may have left properties of its own on a bucket. */
+/** A failed test may have left custom bucket properties. */
 async function resetProps(riak: RiakKv, of: Bucket): Promise<void> {
   const [props, typeProps] = await Promise.all([riak.bucketProps(of), riak.typeProps(of.type)])
   const isOwn = Object.entries(props).some(

@@ -1,10 +1,10 @@
 /**
- * Before and after a live run, in vitest's own process:
+ * Global setup and teardown for a live run:
  *
- *     RIAK_NODES, or a node of our own ─▶ look ─▶ types, module (RIAK_ADMIN) ─▶ probes ─▶ tests
- *     remove every key of this run, and leftovers of interrupted ones ─▶ end our own node
+ *     RIAK_NODES or a local node ─▶ install types and module (RIAK_ADMIN) ─▶ probes ─▶ tests
+ *     delete the keys of this run and of interrupted runs ─▶ stop the local node
  *
- * What cannot be run here is said once, with the reason, before the first test.
+ * Skipped tests and the reasons are printed once, before the first test.
  */
 
 import type { TestProject } from 'vitest/node'
@@ -51,7 +51,7 @@ export async function setup(project: TestProject): Promise<() => Promise<void>> 
   let isPrepared = false
   const names = freshNames(Date.now(), () => cryptoRandom().uint32())
   const reinstall = async (): Promise<void> => {
-    // It stays: a node that was restarted meanwhile may have come back without it.
+    // The module should stay installed, but a restarted node may have lost it.
     if (!isPrepared || target.riakAdmin === undefined || typeof target.power === 'string') return
     await installModule(target.riakAdmin, tell)
   }
@@ -80,7 +80,7 @@ export async function setup(project: TestProject): Promise<() => Promise<void>> 
   }
 }
 
-/** One after the other; what fails keeps none of the others from being done. */
+/** Runs all steps in order, even after a failure, then throws the first error. */
 async function allOf(steps: readonly (() => Promise<unknown>)[]): Promise<void> {
   const failures: unknown[] = []
   for (const step of steps) {
@@ -98,7 +98,7 @@ async function chooseTarget(): Promise<Target> {
   if (riakNodes === undefined) {
     const own = await startOwnNode()
     return {
-      name: 'an embedded node of its own (RIAK_NODES is not set)',
+      name: 'a local embedded node (RIAK_NODES is not set)',
       nodes: [own.address],
       riakAdmin: own.riakAdmin,
       power: { stop: own.stop, start: own.start },
@@ -149,10 +149,8 @@ function returnSeconds(text: string): number {
 }
 
 function tellPlan({ names, power, members }: LiveCluster): void {
-  tell(`will store in buckets that begin with ${names}, and remove every key of them`)
-  tell(
-    'will run: contract, merges, moderation, MapReduce golden table, the blog by the real program',
-  )
+  tell(`will write to buckets prefixed with ${names} and delete their keys afterwards`)
+  tell('will run: contract, merges, moderation, MapReduce golden table, blog end to end')
   if (typeof power === 'string') {
     tell(`will not run: loss of one node, loss of all nodes: ${power}`)
     return

@@ -1,17 +1,17 @@
-/** Finds the marks `// defence: NAME` in the sources. */
+/** Finds the `// defence: NAME` markers in the source. */
 
 import { readdirSync, readFileSync } from 'node:fs'
 
 export const mark = /\/\/ defence: (\S+)\n\s*/g
 
-/** @returns the file in which each marked defence stands. */
+/** @returns the file of each defence, by name. */
 export function markedDefences(): ReadonlyMap<string, string> {
   const found = new Map<string, string>()
   for (const root of ['src', 'buckets', 'mapreduce']) {
     for (const name of readdirSync(root, { recursive: true, encoding: 'utf8' })) {
       if (!/\.tsx?$/.test(name)) continue
       for (const [, defence = ''] of readFileSync(`${root}/${name}`, 'utf8').matchAll(mark)) {
-        if (found.has(defence)) throw new Error(`two defences are called ${defence}`)
+        if (found.has(defence)) throw new Error(`duplicate defence name: ${defence}`)
         found.set(defence, `${root}/${name}`)
       }
     }

@@ -1,9 +1,9 @@
 /**
- * `npm run test:defences`: takes one defence away after the other, and sees that its tests notice. Prints the table of
- * what holds. Exit 1 where nobody misses one.
+ * Security mutation tests (`npm run test:defences`). Removes each defence in turn, checks that one of its tests fails,
+ * and prints a table. Exits with 1 if a removal goes undetected.
  *
- * `npm run test:defences -- csrf` takes away those whose name or words contain it. `--changed`: those of which the
- * function, or a test, was changed since the branch began.
+ * An argument such as `csrf` filters by name and description. `--changed` selects defences whose function or tests
+ * changed on this branch.
  */
 
 import { resolve } from 'node:path'
@@ -14,7 +14,7 @@ import { markedDefences } from './marks.ts'
 import { takeAway } from './take-away.ts'
 import { readTouched } from './touched.ts'
 
-/** As many as the machine has cores, and no more than it can bear. */
+/** One runner per core on a two-core machine. */
 const atOnce = 2
 
 interface Judge {
@@ -23,7 +23,7 @@ interface Judge {
   close(): Promise<void>
 }
 
-/** The sources stay as they are: the defence goes when a test loads its file. */
+/** Removes the defence in a Vite transform, so the files on disk are never modified. */
 async function openJudge(): Promise<Judge> {
   let gone: { readonly name: string; readonly file: string } | undefined
   const vitest = await createVitest(
@@ -62,7 +62,8 @@ async function openJudge(): Promise<Judge> {
       vitest.invalidateFile(file)
       const ran = tests.flatMap(({ testModule }) => testModule ?? [])
       const [broken] = ran.flatMap((each) => each.errors())
-      if (broken !== undefined) throw new Error(`without ${name} no test runs: ${broken.message}`)
+      if (broken !== undefined)
+        throw new Error(`the tests fail to load without ${name}: ${broken.message}`)
       const [failed] = ran.flatMap((each) => [...each.children.allTests('failed')])
       return failed?.fullName
     },
@@ -79,11 +80,11 @@ const named = all.filter(([name, { against, by }]) => {
   const text = `${name} ${against} ${by}`.toLowerCase()
   return words.length === 0 || words.some((word) => text.includes(word))
 })
-if (named.length === 0) throw new Error(`no defence is called "${words.join(' ')}"`)
+if (named.length === 0) throw new Error(`no defence matches "${words.join(' ')}`)
 const wanted = named.filter(([name, defence]) => isTouched(name, defence))
 if (wanted.length < all.length) {
   console.log(
-    `${wanted.length} of ${all.length} defences are taken away; all: npm run test:defences`,
+    `testing ${wanted.length} of ${all.length} defences; to test all, run npm run test:defences`,
   )
 }
 if (wanted.length === 0) process.exit()
@@ -92,7 +93,7 @@ const beganMs = performance.now()
 const missed: string[] = []
 const queue = wanted.values()
 
-/** The next one that nobody has taken yet, until there is none. */
+/** Processes defences from the shared queue until it is empty. */
 async function work(): Promise<void> {
   const judge = await openJudge()
   for (const [name, { against, by }] of queue) {
@@ -106,6 +107,6 @@ async function work(): Promise<void> {
 console.log('| defence | against | by | test that fails without it |\n|---|---|---|---|')
 await Promise.all(Array.from({ length: atOnce }, work))
 const seconds = Math.round((performance.now() - beganMs) / 1_000)
-console.log(`${wanted.length} taken away in ${seconds} s, ${missed.length} missed by their tests`)
-// Vitest has set it: tests have failed, as they should.
+console.log(`${wanted.length} removed in ${seconds} s, ${missed.length} missed by their tests`)
+// Override the exit code that Vitest set for the expected test failures.
 process.exitCode = missed.length > 0 ? 1 : 0

@@ -1,4 +1,4 @@
-/** Which defences a change touches, as git knows it. */
+/** Uses git to find the defences that a change affects. */
 
 import { spawnSync } from 'node:child_process'
 
@@ -9,7 +9,10 @@ function git(...args: readonly string[]): string | undefined {
   return status === 0 ? stdout.trim() : undefined
 }
 
-/** @returns where the branch left `main`; on `main` itself, where several commits may land at once, an hour before. */
+/**
+ * @returns the merge base with `main`. On `main` itself, where several commits may land together, returns the commit
+ *   from an hour earlier.
+ */
 function beginning(): string | undefined {
   const head = git('rev-parse', 'HEAD')
   const left = git('merge-base', 'HEAD', 'origin/main') ?? git('merge-base', 'HEAD', 'main')
@@ -19,14 +22,14 @@ function beginning(): string | undefined {
 }
 
 /**
- * @returns whether the change touches the function in which a defence stands, or a test of it. Everything is touched
- *   where git does not know (a clone of one commit).
+ * @returns a predicate for whether a defence's function or tests changed. It is always true without history, as in a
+ *   shallow clone.
  */
 export function readTouched(): (name: string, defence: Defence) => boolean {
   const since = beginning()
   if (since === undefined) return () => true
   const diff = (...args: readonly string[]): string => git('diff', '--find-renames', ...args) ?? ''
-  // Whole functions around what was changed. A mark alone is no change.
+  // Include the whole function around each change, and ignore changes to markers alone.
   const functions = ['--function-context', '--ignore-matching-lines=// defence: ']
   const code = diff(...functions, since, '--', 'src', 'buckets', 'mapreduce')
   const changed = diff('--diff-filter=AM', '--name-only', since, '--', 'test').split('\n')

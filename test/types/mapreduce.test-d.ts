@@ -4,11 +4,11 @@ import type { RingpostModule } from '../../mapreduce/ringpost-mapreduce.ts'
 import type { RegisteredModule } from '../../src/embedded/mapreduce/flow.ts'
 import type { MapReduceJob, MapReducePhase } from '../../src/riak/riak-kv.ts'
 
-test('the reference module fits what the embedded node registers', () => {
+test('the reference module is assignable to RegisteredModule', () => {
   expectTypeOf<RingpostModule>().toExtend<RegisteredModule>()
 })
 
-test('jobs fit the facade: phases and inputs', () => {
+test('job phases and inputs are assignable to the Riak client types', () => {
   expectTypeOf<JobPhase>().toExtend<MapReducePhase>()
   expectTypeOf<readonly JobInput[]>().toExtend<MapReduceJob['inputs']>()
 })

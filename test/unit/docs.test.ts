@@ -1,4 +1,4 @@
-/** What the README and `docs/` name is there, and what people can set or type stands in them. */
+/** Checks that everything the docs refer to exists, and that every setting and command is documented. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import type { Command } from 'commander'
@@ -13,7 +13,7 @@ const pages = ['README.md', ...readdirSync('docs').map((name) => `docs/${name}`)
 const found = (text: string, pattern: RegExp): readonly string[] =>
   [...text.matchAll(pattern)].map((match) => match[1] ?? '')
 
-/** The addresses that GitHub gives to the headings of a page. */
+/** Returns the anchors that GitHub generates for a page's headings. */
 function anchorsOf(path: string): readonly string[] {
   const slugger = new GithubSlugger()
   const text = read(path).replaceAll(/^```[^]*?^```$/gm, '')
@@ -24,7 +24,7 @@ describe.each(pages)('%s', (page) => {
   const text = read(page)
 
   test('links to files and headings that exist', () => {
-    // What stands in backquotes is an example.
+    // Links inside code spans are only examples.
     const links = found(text.replaceAll(/`[^`\n]+`/g, ''), /(?:\]\(|src="|srcset=")([^)"\s]+)/g)
     for (const link of links.filter((each) => !/^https?:/.test(each))) {
       const [path = '', anchor] = link.split('#')
@@ -44,7 +44,7 @@ describe.each(pages)('%s', (page) => {
   })
 })
 
-test('docs/configuration.md has each environment variable in one row, and no other', () => {
+test('docs/configuration.md lists exactly the supported environment variables', () => {
   const names: string[] = []
   const asked = new Proxy({}, { get: (_, name) => void names.push(String(name)) })
   readEnvironment(asked)
@@ -52,13 +52,13 @@ test('docs/configuration.md has each environment variable in one row, and no oth
   expect([...rows].sort()).toEqual(names.sort())
 })
 
-test('docs/configuration.md has each of the site’s settings in one row, and no other', () => {
+test('docs/configuration.md lists exactly the site settings', () => {
   const [, section = ''] = read('docs/configuration.md').split(/^## .*settings$/m)
   const [table = ''] = section.split(/^## /m)
   expect(found(table, /^\| `(\w+)` /gm)).toEqual(settingNames)
 })
 
-test('docs/commands.md has each command and option, and no other option', () => {
+test('docs/commands.md lists every command and exactly the supported options', () => {
   const page = read('docs/commands.md')
   const options = new Set<string>()
   const look = (command: Command, name: string): void => {
@@ -80,12 +80,12 @@ test('docs/contributors.md names every folder of src', () => {
   for (const { name } of folders) expect(page).toContain(`\`src/${name}\``)
 })
 
-test('the run book has riak admin print its answers before it asks for a plan', () => {
+test('the runbook sets USE_NODETOOL before running riak admin cluster plan', () => {
   const [before] = read('cluster/README.md').split(/^ *riak admin cluster plan$/m)
   expect(before).toMatch(/^ *export USE_NODETOOL=true$/m)
 })
 
-test('the first Node that the README names has fixes', () => {
+test('the first Node.js version in the README is 24 or later', () => {
   const [first] = found(read('README.md'), /\bNode(?:\.js)? (\d+)/g)
   expect(Number(first)).toBeGreaterThanOrEqual(24)
 })

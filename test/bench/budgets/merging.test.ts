@@ -60,7 +60,7 @@ test('skips the word diff when a megabyte is replaced completely', () => {
     Array.from({ length: 200_000 }, (_, n) => `w${(n * seed) % 1_009}`).join(' ')
   const startedMs = cpuMs()
   const [only] = diffTexts(words(7), words(11))
-  // 4 ms; word by word it would be 600.
+  // This takes 4 ms. A word diff would take 600 ms.
   expect(cpuMs() - startedMs).toBeLessThan(300)
   expect(only?.pieces.map(({ kind }) => kind)).toEqual(['gone', 'new'])
 })

@@ -25,7 +25,7 @@ test.each(['*a_', '[', '![', '<b>', '`a', '> ', '- '])(
     const source = piece.repeat(Math.floor(32_768 / piece.length))
     const start = cpuMs()
     const html = renderCommentMarkdown(source)
-    // Measured: below 300 ms; rendered as Markdown the worst takes ten seconds.
+    // This takes under 300 ms. Rendering the worst case as Markdown would take 10 s.
     expect(cpuMs() - start).toBeLessThan(3_000)
     expect(html).toContain('<')
   },

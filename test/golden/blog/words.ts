@@ -1,4 +1,4 @@
-/** What is in the stored blogs of this folder. They are not written again: a change here is none there. */
+/** The expected content of the archives in this folder. Editing this file does not change the archives. */
 
 export const accounts = [
   {
@@ -19,7 +19,7 @@ export const tokens = [
   { name: 'keeper', scope: 'admin' },
 ] as const
 
-/** The tokens themselves, which the program drew: in the order of `tokens`, by data folder. */
+/** The generated token secrets for each archive, in the order of `tokens`. */
 export const drawnTokens = {
   'format-2.tar.gz': [
     'ringpost_fe1SDd-loZGxRy0eO_O-ldV7jUs28Avh0RkEyasv3QY',
@@ -50,13 +50,13 @@ export const picture = {
   size: { width: 2, height: 1 },
 }
 
-/** SHA-256 of its bytes: its address. */
+/** The image's SHA-256, which is also its key. */
 export const pictureHash = '6c7ccea414f515c18c38b31e5996f0fcb42fee61c6d4b675bee11ad974685c0f'
 
-/** What two people made of the one line of the post `apart` at once. */
+/** Two concurrent edits of the only line in the post `apart`. */
 export const sides = { ann: "Ann's line.", bob: "Bob's line." }
 
-/** What Bob has typed and not saved. */
+/** Bob's autosave. */
 export const unsaved = { title: 'Not saved yet', body: 'Half a sen' }
 
 export const posts = [
@@ -91,10 +91,10 @@ export const posts = [
   { title: 'Thrown away', slug: 'away', body: 'Gone.', edits: [{ status: 'deleted' }] },
 ] as const
 
-/** The tags of the first post as these versions kept them. */
+/** The first post's tags as these versions stored them. */
 export const keptTags = ['ring', 'tea-&-cake']
 
-/** The comments of the first post; all others answer the first comment. */
+/** The first post's comments. All later ones reply to the first. */
 export const comments = [
   { author: 'Dana', email: 'dana@blog.example', body: 'It does *boil*.', status: 'approved' },
   { author: 'Eve', email: '', body: 'Does it?', status: 'approved' },

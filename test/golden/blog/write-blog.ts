@@ -59,7 +59,7 @@ try {
   }
   const riak = await connectRiak({ nodes: [`127.0.0.1:${pbPort}`], ...ports })
   const open = async (on: RiakKv): Promise<Blog> => {
-    // Accounts are made by the commands: here nobody signs in.
+    // No password hasher is needed, because the CLI creates the accounts.
     const passwords = undefined as never
     const blog = await openBlog({ riak: on, ...ports, passwords, site: 'blog', isSingleNode: true })
     await blog.ring.start()
@@ -119,7 +119,7 @@ async function discuss(blog: Blog, postId: string): Promise<void> {
   }
 }
 
-/** Two saves at once of one post that change the same line: siblings in the store, that nobody has read yet. */
+/** Saves two concurrent edits of one line and leaves them as unmerged siblings. */
 async function saveApart(
   blog: Blog,
   riak: RiakKv,
@@ -144,7 +144,7 @@ async function saveApart(
   if (siblings !== 2) throw new Error(`${siblings} siblings instead of 2`)
 }
 
-/** One object as from beyond a cut cable: it is read as it is now, and what is written to it arrives at `send`. */
+/** Simulates a partition for one object: reads see a snapshot, and writes are buffered until `send`. */
 async function cutOff(
   riak: RiakKv,
   at: Location,

@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest'
 import { Arrivals } from '../../bench/arrivals.ts'
 import { seeded } from '../../bench/blog-data.ts'
 
-describe('visitors who come by themselves', () => {
-  test('are as many as were asked for, whether anybody serves them or not', () => {
+describe('Arrivals', () => {
+  test('generates requests at the given rate even if none are served', () => {
     const arrivals = new Arrivals(2_500, seeded(1), 1_000)
     expect(arrivals.come(999)).toBe(0)
     const waiting = arrivals.come(11_000)
@@ -11,7 +11,7 @@ describe('visitors who come by themselves', () => {
     expect(waiting).toBeLessThan(25_500)
   })
 
-  test('are taken in the order in which they were due, each once, and at no time before', () => {
+  test('dequeues each request once, in order and never early', () => {
     const arrivals = new Arrivals(100, seeded(2), 0)
     const taken: number[] = []
     for (let now = 0; now < 2_000; now += 10) {
@@ -26,7 +26,7 @@ describe('visitors who come by themselves', () => {
     expect(taken.length).toBeGreaterThan(150)
   })
 
-  test('who were not served are known by how long they have waited', () => {
+  test('reports how long unserved requests have waited', () => {
     const arrivals = new Arrivals(10, seeded(4), 0)
     const come = arrivals.come(1_000)
     const first = arrivals.take() ?? Number.NaN
@@ -35,7 +35,7 @@ describe('visitors who come by themselves', () => {
     expect(1_000 - second).toBeGreaterThan(first)
   })
 
-  test('do not come in step: some gaps are many times as long as others', () => {
+  test('varies the intervals between requests', () => {
     const arrivals = new Arrivals(1_000, seeded(3), 0)
     arrivals.come(1_000)
     const due: number[] = []

@@ -13,15 +13,15 @@ const gets: Shown = {
 }
 const merge: Shown = { name: 'store.merge', value: 0.5, unit: 'ms', p50: 0.5, p99: 1, floor: 0.1 }
 
-describe('the report of the bench', () => {
-  test('the ratio says how near to the floor, for rates and for times: 1 is as fast', () => {
+describe('benchmark report', () => {
+  test('computes the ratio to the baseline for both rates and durations', () => {
     expect(ratio(gets)).toBeCloseTo(0.247, 3)
     expect(ratio(merge)).toBeCloseTo(0.2)
     expect(ratio({ value: 2, unit: 's', floor: 1 })).toBe(0.5)
     expect(ratio({ value: 900, unit: 'requests/s', floor: 900 })).toBe(1)
   })
 
-  test('JSON holds one list named results, of exactly the six fields in their order', () => {
+  test('writes a JSON results array with exactly six fields in order', () => {
     const parsed = JSON.parse(showJson([gets, merge])) as { results: object[] }
     expect(Object.keys(parsed)).toEqual(['results'])
     for (const result of parsed.results) {
@@ -37,11 +37,11 @@ describe('the report of the bench', () => {
     })
   })
 
-  test('nothing measured is still the same shape', () => {
+  test('writes an empty JSON array when there are no results', () => {
     expect(showJson([])).toBe('{"results":[]}')
   })
 
-  test('a number is shown with three figures that count, thousands set off', () => {
+  test('formats numbers with three significant digits and thousands separators', () => {
     expect(showNumber(12_345.6)).toBe('12,346')
     expect(showNumber(99.96)).toBe('100')
     expect(showNumber(1.2345)).toBe('1.23')
@@ -49,7 +49,7 @@ describe('the report of the bench', () => {
     expect(showNumber(Number.NaN)).toBe('-')
   })
 
-  test('a table has one heading and a line for each result, its columns below each other', () => {
+  test('formats a table with a heading and one aligned row per result', () => {
     const lines = showTable([gets, merge]).split('\n')
     expect(lines).toEqual([
       'name           value  unit   p50 ms  p99 ms   floor  ratio  CPU µs',
@@ -62,10 +62,10 @@ describe('the report of the bench', () => {
 const compare = (own: readonly Shown[], other: readonly Shown[]) =>
   showComparison({ results: own, failures: [] }, { results: other, failures: [] }, 'main~1')
 
-describe('two revisions beside each other', () => {
+describe('formatComparison', () => {
   const slower: Shown = { ...gets, value: 6_172.8, cpuMicros: 160.8 }
 
-  test('above 1 this one is better, in a rate as in a time', () => {
+  test('shows ratios above 1 when this build is faster, for both rates and durations', () => {
     const { text, isWhole } = compare([gets, merge], [slower, { ...merge, value: 1 }])
     expect(isWhole).toBe(true)
     expect(text.split('\n').slice(0, 3)).toEqual([
@@ -76,13 +76,13 @@ describe('two revisions beside each other', () => {
     expect(text).toContain('Nothing is slower than at main~1.')
   })
 
-  test('words name what is slower, by processor time where it is known', () => {
+  test('lists regressions, using CPU time when available', () => {
     const { text } = compare([slower, { ...merge, value: 1 }], [gets, merge])
-    expect(text).toContain('riak.get.c64 takes 2.00 × the processor time that it takes at main~1.')
+    expect(text).toContain('riak.get.c64 takes 2.00 × the CPU time that it takes at main~1.')
     expect(text).toContain('store.merge takes 2.00 × the time that it takes at main~1.')
   })
 
-  test('memory is compared by its size, since its growth may be below zero', () => {
+  test('compares memory by size, because growth can be negative', () => {
     const memory = { name: 'load.memory', unit: 'MiB/min', p99: 900, floor: 0 } as const
     const own = { ...memory, value: 7, p50: 750 }
     const beside = (p50: number) => compare([own], [{ ...memory, value: -3, p50 }]).text
@@ -90,14 +90,14 @@ describe('two revisions beside each other', () => {
     expect(beside(500)).toContain('load.memory takes 1.50 × the memory that it takes at main~1.')
   })
 
-  test('what one of them could not measure is named', () => {
+  test('lists benchmarks that ran in only one build', () => {
     const { text, isWhole } = compare([gets, merge], [gets])
-    expect(text).toContain('store.merge was measured in one of the two only.')
+    expect(text).toContain('store.merge was measured in only one build.')
     expect(text).not.toContain('Nothing is slower')
     expect(isWhole).toBe(false)
   })
 
-  test('a part that failed is named with its build and its error, and nothing is said to be as fast', () => {
+  test('reports a failed suite with its build and error instead of claiming success', () => {
     const failures = [{ names: ['page.home.cached', 'page.post.cached'], reason: 'Error: no port' }]
     const { text, isWhole } = showComparison(
       { results: [gets], failures: [] },
@@ -111,7 +111,7 @@ describe('two revisions beside each other', () => {
     expect(isWhole).toBe(false)
   })
 
-  test('nothing measured is said, without a table', () => {
+  test('prints a message without a table when there are no results', () => {
     expect(compare([], [])).toEqual({ text: 'Nothing was compared.', isWhole: false })
   })
 })
