@@ -7,10 +7,10 @@
 
 import { type ChildProcess, fork } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
-import type { Failure, Measured } from './report.ts'
+import type { Failure, BuildResults } from './report.ts'
 
 /** A child either requests its next turn or reports its results. */
-type Word = { readonly turn: true } | Measured
+type ChildMessage = { readonly turn: true } | BuildResults
 
 /** The environment variable that holds the folder of the build under test. */
 export const programVariable = 'RINGPOST_BENCH_PROGRAM'
@@ -19,8 +19,8 @@ export const programVariable = 'RINGPOST_BENCH_PROGRAM'
 export async function measureInTurn(
   args: readonly string[],
   folders: readonly string[],
-): Promise<Measured[]> {
-  const sides = folders.map((folder) => startSide(args, folder))
+): Promise<BuildResults[]> {
+  const sides = folders.map((folder) => startChild(args, folder))
   const stop = (): void => {
     for (const { child } of sides) child.kill('SIGTERM')
   }
@@ -32,18 +32,18 @@ export async function measureInTurn(
   return sides.map(({ end }) => end())
 }
 
-function startSide(args: readonly string[], folder: string) {
+function startChild(args: readonly string[], folder: string) {
   const child: ChildProcess = fork(fileURLToPath(new URL('main.ts', import.meta.url)), args, {
     execArgv: ['--import', 'tsx'],
     env: { ...process.env, [programVariable]: folder },
     stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
   })
-  let measured: Measured | undefined
+  let measured: BuildResults | undefined
   let code: number | string | undefined
   let waiting = 0
   let wake = (): void => undefined
-  child.on('message', (word: Word) => {
-    if ('results' in word) measured = word
+  child.on('message', (message: ChildMessage) => {
+    if ('results' in message) measured = message
     else waiting += 1
     wake()
   })
@@ -62,7 +62,7 @@ function startSide(args: readonly string[], folder: string) {
   return {
     child,
     isOver: () => code !== undefined,
-    end: (): Measured => measured ?? { results: [], failures: [endedEarly(code)] },
+    end: (): BuildResults => measured ?? { results: [], failures: [endedEarly(code)] },
     /** Resolves when the child requests its next turn or exits. */
     go: async () => {
       await atTurn()
@@ -80,19 +80,19 @@ function endedEarly(code: number | string | undefined): Failure {
 }
 
 /** Whether this process is one of the two that are compared. */
-export function isSide(): boolean {
+export function isComparisonChild(): boolean {
   return process.env[programVariable] !== undefined
 }
 
 /** During a comparison, waits until the other build is idle. Otherwise returns immediately. */
 export async function takeTurn(): Promise<void> {
-  if (!isSide()) return
-  const going = new Promise((resolve) => process.once('message', resolve))
-  process.send?.({ turn: true } satisfies Word)
-  await going
+  if (!isComparisonChild()) return
+  const goSignal = new Promise((resolve) => process.once('message', resolve))
+  process.send?.({ turn: true } satisfies ChildMessage)
+  await goSignal
 }
 
 /** Sends the results and closes the IPC channel, which would keep the process alive. */
-export function tellResults(measured: Measured): void {
-  process.send?.(measured satisfies Word, () => process.disconnect())
+export function sendResults(measured: BuildResults): void {
+  process.send?.(measured satisfies ChildMessage, () => process.disconnect())
 }

@@ -5,39 +5,39 @@
  * from each request's scheduled time.
  */
 
-import type { Below } from './blog-data.ts'
+import type { RandomInt } from './blog-data.ts'
 
 /** A power of two, to avoid modulo bias. */
-const drawnBelow = 2 ** 30
+const randomRange = 2 ** 30
 
 export class Arrivals {
   readonly #meanGapMs: number
-  readonly #below: Below
+  readonly #randomInt: RandomInt
   #nextMs: number
   /** The scheduled times of queued requests, ascending. The queue starts at `#first`. */
-  #line: number[] = []
+  #queue: number[] = []
   #first = 0
 
   /** @param perSecond - the mean rate of the Poisson process. */
-  constructor(perSecond: number, below: Below, beganMs: number) {
+  constructor(perSecond: number, randomInt: RandomInt, startMs: number) {
     this.#meanGapMs = 1_000 / perSecond
-    this.#below = below
-    this.#nextMs = beganMs + this.#gapMs()
+    this.#randomInt = randomInt
+    this.#nextMs = startMs + this.#gapMs()
   }
 
   /** Enqueues all requests that are due. @returns the queue length. */
-  come(nowMs: number): number {
-    for (; this.#nextMs <= nowMs; this.#nextMs += this.#gapMs()) this.#line.push(this.#nextMs)
-    return this.#line.length - this.#first
+  enqueueDue(nowMs: number): number {
+    for (; this.#nextMs <= nowMs; this.#nextMs += this.#gapMs()) this.#queue.push(this.#nextMs)
+    return this.#queue.length - this.#first
   }
 
   /** Dequeues the oldest request. @returns its scheduled time, or undefined if the queue is empty. */
   take(): number | undefined {
-    const due = this.#line[this.#first]
+    const due = this.#queue[this.#first]
     if (due === undefined) return undefined
     this.#first++
-    if (this.#first === this.#line.length) {
-      this.#line = []
+    if (this.#first === this.#queue.length) {
+      this.#queue = []
       this.#first = 0
     }
     return due
@@ -45,11 +45,11 @@ export class Arrivals {
 
   /** How long each queued request has waited, in ms. */
   waiting(nowMs: number): readonly number[] {
-    return this.#line.slice(this.#first).map((due) => nowMs - due)
+    return this.#queue.slice(this.#first).map((due) => nowMs - due)
   }
 
   #gapMs(): number {
-    const drawn = (this.#below(drawnBelow) + 1) / drawnBelow
-    return -Math.log(drawn) * this.#meanGapMs
+    const uniform = (this.#randomInt(randomRange) + 1) / randomRange
+    return -Math.log(uniform) * this.#meanGapMs
   }
 }

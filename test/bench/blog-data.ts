@@ -11,9 +11,9 @@ import { join } from 'node:path'
 import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 
 /** Returns a random integer in [0, n). */
-export type Below = (n: number) => number
+export type RandomInt = (n: number) => number
 
-export function seeded(seed: number): Below {
+export function seeded(seed: number): RandomInt {
   const random = seededRandom(seed)
   return (n) => random.uint32() % n
 }
@@ -22,23 +22,23 @@ const syllables = 'ba de fi go lu ma ne pi ro su ta ve wi xo ya ze tri sto kla m
 const tagNames = 'riak erlang node tests release security http notes ideas travel'.split(' ')
 
 /** Generates a vocabulary large enough for realistic compression ratios. */
-function makeWords(below: Below): readonly string[] {
+function makeWords(randomInt: RandomInt): readonly string[] {
   return Array.from({ length: 1_500 }, () => {
-    const length = 1 + below(4)
-    return Array.from({ length }, () => syllables[below(syllables.length)] ?? '').join('')
+    const length = 1 + randomInt(4)
+    return Array.from({ length }, () => syllables[randomInt(syllables.length)] ?? '').join('')
   })
 }
 
-function pick<T>(from: readonly T[], below: Below): T {
-  const picked = from[below(from.length)]
+function pick<T>(from: readonly T[], randomInt: RandomInt): T {
+  const picked = from[randomInt(from.length)]
   if (picked === undefined) throw new RangeError('nothing to pick from')
   return picked
 }
 
-function sentence(words: readonly string[], below: Below): string {
-  const some = Array.from({ length: 6 + below(12) }, () => {
-    const word = pick(words, below)
-    switch (below(24)) {
+function sentence(words: readonly string[], randomInt: RandomInt): string {
+  const tokens = Array.from({ length: 6 + randomInt(12) }, () => {
+    const word = pick(words, randomInt)
+    switch (randomInt(24)) {
       case 0:
         return `*${word}*`
       case 1:
@@ -49,38 +49,42 @@ function sentence(words: readonly string[], below: Below): string {
         return word
     }
   })
-  return `${some.join(' ')}.`
+  return `${tokens.join(' ')}.`
 }
 
-function paragraph(words: readonly string[], below: Below): string {
-  return Array.from({ length: 2 + below(4) }, () => sentence(words, below)).join(' ')
+function paragraph(words: readonly string[], randomInt: RandomInt): string {
+  return Array.from({ length: 2 + randomInt(4) }, () => sentence(words, randomInt)).join(' ')
 }
 
-function block(words: readonly string[], below: Below): string {
-  switch (below(8)) {
+function block(words: readonly string[], randomInt: RandomInt): string {
+  switch (randomInt(8)) {
     case 0:
-      return `## ${pick(words, below)} ${pick(words, below)}`
+      return `## ${pick(words, randomInt)} ${pick(words, randomInt)}`
     case 1:
-      return Array.from({ length: 3 + below(6) }, () => `- ${sentence(words, below)}`).join('\n')
+      return Array.from({ length: 3 + randomInt(6) }, () => `- ${sentence(words, randomInt)}`).join(
+        '\n',
+      )
     case 2: {
-      const lines = Array.from({ length: 3 + below(8) }, (_, n) => {
-        return `  const ${pick(words, below)}${n} = ${pick(words, below)}(${below(100)}) // ${pick(words, below)}`
+      const lines = Array.from({ length: 3 + randomInt(8) }, (_, n) => {
+        return `  const ${pick(words, randomInt)}${n} = ${pick(words, randomInt)}(${randomInt(100)}) // ${pick(words, randomInt)}`
       })
-      return ['```js', `export function ${pick(words, below)}() {`, ...lines, '}', '```'].join('\n')
+      return ['```js', `export function ${pick(words, randomInt)}() {`, ...lines, '}', '```'].join(
+        '\n',
+      )
     }
     case 3:
-      return `> ${sentence(words, below)}`
+      return `> ${sentence(words, randomInt)}`
     default:
-      return paragraph(words, below)
+      return paragraph(words, randomInt)
   }
 }
 
 /** Generates Markdown of at least `charsMin` characters, rounded up to a whole block. */
-export function makeText(charsMin: number, below: Below): string {
-  const words = makeWords(below)
-  const blocks: string[] = [paragraph(words, below)]
+export function makeText(charsMin: number, randomInt: RandomInt): string {
+  const words = makeWords(randomInt)
+  const blocks: string[] = [paragraph(words, randomInt)]
   for (let chars = 0; chars < charsMin;) {
-    const next = block(words, below)
+    const next = block(words, randomInt)
     blocks.push(next)
     chars += next.length + 2
   }
@@ -96,18 +100,20 @@ const weekMs = 7 * 86_400_000
 
 /** Generates `count` posts a week apart, ending in 2024. */
 export function makePosts(count: number): readonly BlogPost[] {
-  const below = seeded(2_017)
+  const randomInt = seeded(2_017)
   return Array.from({ length: count }, (_, n) => {
     // Between 1 and 24 KB, short ones more often.
-    const chars = 1_000 + Math.floor(23_000 * (below(1_000) / 1_000) ** 2.5)
+    const chars = 1_000 + Math.floor(23_000 * (randomInt(1_000) / 1_000) ** 2.5)
     const slug = `post-${String(n).padStart(4, '0')}`
     const date = new Date(Date.UTC(2024, 11, 1, 9) - (count - n) * weekMs).toISOString()
-    const tags = [...new Set(Array.from({ length: 1 + below(4) }, () => pick(tagNames, below)))]
-    const head = ['---', `title: The ${slug} of this blog`, `slug: ${slug}`, `date: ${date}`]
-    const text = makeText(chars, below)
+    const tags = [
+      ...new Set(Array.from({ length: 1 + randomInt(4) }, () => pick(tagNames, randomInt))),
+    ]
+    const frontMatter = ['---', `title: The ${slug} of this blog`, `slug: ${slug}`, `date: ${date}`]
+    const text = makeText(chars, randomInt)
     return {
       slug,
-      markdown: [...head, `tags: [${tags.join(', ')}]`, '---', '', text, ''].join('\n'),
+      markdown: [...frontMatter, `tags: [${tags.join(', ')}]`, '---', '', text, ''].join('\n'),
     }
   })
 }

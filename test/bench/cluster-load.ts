@@ -1,12 +1,12 @@
 /** Worker that generates cluster load with pre-encoded frames, over connections to every node. */
 
 import { randomBytes } from 'node:crypto'
-import { built } from './built.ts'
+import { importBuilt } from './built.ts'
 import { measureLoops } from './loops.ts'
 import { connectRaw, type RawClient } from './raw-client.ts'
-import { keyOf, valueBytes } from './riak-keys.ts'
-import { type Round, roundOf } from './statistics.ts'
-import { answerParent } from './worker.ts'
+import { formatKey, valueBytes } from './riak-keys.ts'
+import { type Round, summariseRound } from './statistics.ts'
+import { exposeToParent } from './worker.ts'
 import type * as messagesModule from '../../src/wire/messages.ts'
 
 export interface ClusterRound {
@@ -14,7 +14,7 @@ export interface ClusterRound {
   readonly seconds: number
 }
 
-export interface Watched {
+export interface ReadStats {
   readonly reads: number
   readonly failed: number
   /** Read latency in ms. */
@@ -31,13 +31,13 @@ export type ClusterLoad = {
   }) => Promise<void>
   round: (of: ClusterRound) => Promise<Round>
   /** Reads every key in turn until `stop`, four at a time. */
-  watch: (none: object) => Promise<Watched>
+  watch: (none: object) => Promise<ReadStats>
   stop: (none: object) => void
 }
 
 const text = (value: string): Buffer => Buffer.from(value)
 const bucket = text('bench')
-const answerCodes = { get: 10, put: 12 } as const
+const responseCodes = { get: 10, put: 12 } as const
 let clients: readonly RawClient[] = []
 let frames: Record<'get' | 'put', readonly Buffer[]> = { get: [], put: [] }
 let isStopped = false
@@ -45,17 +45,17 @@ let isStopped = false
 const watchers = 4
 
 async function makeFrames(keys: number): Promise<void> {
-  const { encodeFrame } = await built<typeof messagesModule>('src/wire/messages')
+  const { encodeFrame } = await importBuilt<typeof messagesModule>('src/wire/messages')
   const content_type = text('application/octet-stream')
   const values = Array.from({ length: 64 }, () => randomBytes(valueBytes))
   const numbers = Array.from({ length: keys }, (_, n) => n)
   frames = {
-    get: numbers.map((n) => encodeFrame('RpbGetReq', { bucket, key: text(keyOf(n)) })),
+    get: numbers.map((n) => encodeFrame('RpbGetReq', { bucket, key: text(formatKey(n)) })),
     put: numbers.map((n) => {
       const value = values[n % values.length] ?? randomBytes(valueBytes)
       return encodeFrame('RpbPutReq', {
         bucket,
-        key: text(keyOf(n)),
+        key: text(formatKey(n)),
         content: { value, content_type },
       })
     }),
@@ -63,14 +63,14 @@ async function makeFrames(keys: number): Promise<void> {
 }
 
 /** @returns whether the response was as expected. */
-async function ask(client: RawClient, kind: 'get' | 'put', n: number): Promise<boolean> {
+async function sendRequest(client: RawClient, kind: 'get' | 'put', n: number): Promise<boolean> {
   const frame = frames[kind][n]
   if (frame === undefined) throw new Error(`no key ${n}`)
-  const { code, bytes } = await client.ask(frame)
-  return code === answerCodes[kind] && (kind === 'put' || bytes > valueBytes)
+  const { code, bytes } = await client.request(frame)
+  return code === responseCodes[kind] && (kind === 'put' || bytes > valueBytes)
 }
 
-answerParent({
+exposeToParent({
   async fill({ addresses, connections, keys }) {
     await makeFrames(keys)
     clients = await Promise.all(
@@ -82,7 +82,7 @@ answerParent({
     await Promise.all(
       clients.map(async (client) => {
         for (let n = next++; n < keys; n = next++) {
-          if (!(await ask(client, 'put', n))) throw new Error(`key ${n} was not stored`)
+          if (!(await sendRequest(client, 'put', n))) throw new Error(`key ${n} was not stored`)
         }
       }),
     )
@@ -94,7 +94,7 @@ answerParent({
       const client = free.pop()
       if (client === undefined) throw new Error('more loops than connections')
       const n = Math.floor(Math.random() * frames[kind].length)
-      if (!(await ask(client, kind, n))) throw new Error(`unexpected response to a ${kind}`)
+      if (!(await sendRequest(client, kind, n))) throw new Error(`unexpected response to a ${kind}`)
       free.push(client)
     }
     return measureLoops(operation, { concurrency: clients.length, seconds })
@@ -109,12 +109,12 @@ answerParent({
       clients.slice(0, watchers).map(async (client) => {
         while (!isStopped) {
           const beganMs = performance.now()
-          if (!(await ask(client, 'get', next++ % frames.get.length))) failed++
+          if (!(await sendRequest(client, 'get', next++ % frames.get.length))) failed++
           times.push(performance.now() - beganMs)
         }
       }),
     )
-    const { p50, p99 } = roundOf(Float64Array.from(times), 1)
+    const { p50, p99 } = summariseRound(Float64Array.from(times), 1)
     return { reads: times.length, failed, p50, p99 }
   },
 

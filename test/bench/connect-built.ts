@@ -1,6 +1,6 @@
 /** Connects with the built version of the Riak client facade. */
 
-import { built } from './built.ts'
+import { importBuilt } from './built.ts'
 import type * as riakModule from '../../src/riak/client/connect-riak.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
 import type * as randomModule from '../../src/runtime/crypto-random.ts'
@@ -8,9 +8,9 @@ import type * as clockModule from '../../src/runtime/system-clock.ts'
 
 /** @param address - `host:port`, Protocol Buffers. */
 export async function connectBuilt(address: string): Promise<RiakKv> {
-  const { connectRiak } = await built<typeof riakModule>('src/riak/client/connect-riak')
-  const { systemClock } = await built<typeof clockModule>('src/runtime/system-clock')
-  const { cryptoRandom } = await built<typeof randomModule>('src/runtime/crypto-random')
+  const { connectRiak } = await importBuilt<typeof riakModule>('src/riak/client/connect-riak')
+  const { systemClock } = await importBuilt<typeof clockModule>('src/runtime/system-clock')
+  const { cryptoRandom } = await importBuilt<typeof randomModule>('src/runtime/crypto-random')
   const log = { write: () => undefined }
   return connectRiak({ nodes: [address], clock: systemClock(), random: cryptoRandom(), log })
 }

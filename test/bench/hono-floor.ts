@@ -2,9 +2,9 @@
 
 import { serve } from '@hono/node-server'
 import { Hono } from 'hono'
-import { answerParent } from './worker.ts'
+import { exposeToParent } from './worker.ts'
 
-export interface Answer {
+export interface RecordedResponse {
   readonly headers: Readonly<Record<string, string>>
   /** Base64. */
   readonly body: string
@@ -12,21 +12,21 @@ export interface Answer {
 
 export type HonoFloor = {
   /** @returns its URL. */
-  start: (answer: Answer) => Promise<string>
-  change: (answer: Answer) => void
+  start: (response: RecordedResponse) => Promise<string>
+  change: (response: RecordedResponse) => void
 }
 
 let headers: Record<string, string> = {}
 let body = Buffer.alloc(0)
 
-function change(answer: Answer): void {
-  headers = { ...answer.headers }
-  body = Buffer.from(answer.body, 'base64')
+function change(response: RecordedResponse): void {
+  headers = { ...response.headers }
+  body = Buffer.from(response.body, 'base64')
 }
 
-answerParent({
-  start(answer) {
-    change(answer)
+exposeToParent({
+  start(response) {
+    change(response)
     const app = new Hono()
     app.get('*', (c) => c.body(body, 200, headers))
     return new Promise((resolve) => {

@@ -7,7 +7,7 @@
 
 import { type Socket, connect } from 'node:net'
 
-export interface Answered {
+export interface TimedResponse {
   readonly status: number
   readonly head: string
   /** From the first byte sent to the last one received. */
@@ -18,13 +18,13 @@ export interface Script {
   /** Returns the next request, or undefined to idle until `wake`. */
   readonly next: () => Buffer | undefined
   /** Throw on an unexpected response to stop the client with that error. */
-  readonly took: (answer: Answered) => void
+  readonly onResponse: (response: TimedResponse) => void
 }
 
 const endOfHead = Buffer.from('\r\n\r\n')
 /** Terminates a chunked body. None of the benchmark content ends with these bytes. */
 const lastChunk = Buffer.from('0\r\n\r\n')
-const silenceMsMax = 20_000
+const responseTimeoutMs = 20_000
 
 export class HttpClient {
   readonly #url: URL
@@ -34,9 +34,9 @@ export class HttpClient {
   #sentMs = 0
   #status = 0
   #head = ''
-  #begun: Buffer | undefined
+  #partialHead: Buffer | undefined
   /** The remaining body bytes, or undefined for a chunked body. */
-  #left: number | undefined = 0
+  #remainingBytes: number | undefined = 0
   #isInBody = false
   /** The server will close the connection after this response, as it does periodically. */
   #isLast = false
@@ -71,7 +71,7 @@ export class HttpClient {
   finish(): void {
     if (!this.#isIdle) return
     this.#isIdle = false
-    this.#leave()
+    this.#disconnect()
     this.#resolve()
   }
 
@@ -87,7 +87,7 @@ export class HttpClient {
     socket.on('connect', () => this.#send(socket))
     socket.on('data', (chunk) => {
       try {
-        this.#take(socket, chunk)
+        this.#onData(socket, chunk)
       } catch (error) {
         this.#reject(error instanceof Error ? error : new Error(String(error)))
       }
@@ -96,7 +96,7 @@ export class HttpClient {
     socket.on('close', () => {
       if (this.#socket === socket) this.#reject(new Error('the server closed the connection'))
     })
-    socket.setTimeout(silenceMsMax, () => {
+    socket.setTimeout(responseTimeoutMs, () => {
       if (!this.#isIdle) this.#reject(new Error('timed out waiting for a response'))
     })
   }
@@ -112,50 +112,51 @@ export class HttpClient {
     socket.write(request)
   }
 
-  #take(socket: Socket, chunk: Buffer): void {
+  #onData(socket: Socket, chunk: Buffer): void {
     if (this.#isInBody) {
-      this.#takeBody(socket, chunk)
+      this.#onBody(socket, chunk)
       return
     }
-    const bytes = this.#begun === undefined ? chunk : Buffer.concat([this.#begun, chunk])
+    const bytes =
+      this.#partialHead === undefined ? chunk : Buffer.concat([this.#partialHead, chunk])
     const end = bytes.indexOf(endOfHead)
     if (end === -1) {
-      this.#begun = bytes
+      this.#partialHead = bytes
       return
     }
-    this.#begun = undefined
+    this.#partialHead = undefined
     this.#head = bytes.toString('latin1', 0, end)
     this.#status = Number(this.#head.slice(9, 12))
     this.#isLast = /\r\nconnection: *close/i.test(this.#head)
-    this.#left = lengthOf(this.#head, this.#status)
+    this.#remainingBytes = parseBodyLength(this.#head, this.#status)
     this.#isInBody = true
-    this.#takeBody(socket, bytes.subarray(end + endOfHead.length))
+    this.#onBody(socket, bytes.subarray(end + endOfHead.length))
   }
 
-  #takeBody(socket: Socket, bytes: Buffer): void {
-    if (this.#left === undefined) {
-      if (bytes.subarray(-lastChunk.length).equals(lastChunk)) this.#ended(socket)
+  #onBody(socket: Socket, bytes: Buffer): void {
+    if (this.#remainingBytes === undefined) {
+      if (bytes.subarray(-lastChunk.length).equals(lastChunk)) this.#onResponseEnd(socket)
       return
     }
-    this.#left -= bytes.length
-    if (this.#left < 0) throw new Error('the response is longer than its Content-Length')
-    if (this.#left === 0) this.#ended(socket)
+    this.#remainingBytes -= bytes.length
+    if (this.#remainingBytes < 0) throw new Error('the response is longer than its Content-Length')
+    if (this.#remainingBytes === 0) this.#onResponseEnd(socket)
   }
 
-  #ended(socket: Socket): void {
+  #onResponseEnd(socket: Socket): void {
     this.#isInBody = false
     const now = performance.now()
-    this.#script.took({ status: this.#status, head: this.#head, ms: now - this.#sentMs })
+    this.#script.onResponse({ status: this.#status, head: this.#head, ms: now - this.#sentMs })
     if (now < this.#endMs && !this.#isLast) {
       this.#send(socket)
       return
     }
-    this.#leave()
+    this.#disconnect()
     if (now >= this.#endMs) this.#resolve()
     else this.#open()
   }
 
-  #leave(): void {
+  #disconnect(): void {
     const socket = this.#socket
     this.#socket = undefined
     socket?.destroy()
@@ -163,7 +164,7 @@ export class HttpClient {
 }
 
 /** @returns undefined for a chunked body. */
-function lengthOf(head: string, status: number): number | undefined {
+function parseBodyLength(head: string, status: number): number | undefined {
   if (status === 304 || status === 204) return 0
   const length = /\r\ncontent-length: *(\d+)/i.exec(head)?.[1]
   if (length !== undefined) return Number(length)
@@ -179,14 +180,14 @@ export function requestBytes(
   headers: Readonly<Record<string, string>>,
   body = '',
 ): Buffer {
-  const ofBody =
+  const bodyHeaders =
     method === 'GET'
       ? {}
       : {
           'content-type': 'application/x-www-form-urlencoded',
           'content-length': String(Buffer.byteLength(body)),
         }
-  const fields = Object.entries({ host: url.host, ...headers, ...ofBody })
+  const fields = Object.entries({ host: url.host, ...headers, ...bodyHeaders })
   const lines = fields.map(([name, value]) => `${name}: ${value}\r\n`).join('')
   return Buffer.from(`${method} ${path} HTTP/1.1\r\n${lines}\r\n${body}`)
 }

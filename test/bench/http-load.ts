@@ -1,10 +1,10 @@
 /** Worker that requests a fixed set of pages over keep-alive connections. */
 
 import { HttpClient, requestBytes } from './http-client.ts'
-import { type Round, roundOf } from './statistics.ts'
-import { answerParent } from './worker.ts'
+import { type Round, summariseRound } from './statistics.ts'
+import { exposeToParent } from './worker.ts'
 
-export interface LoadOf {
+export interface LoadOptions {
   readonly url: string
   /** Requested round-robin. */
   readonly paths: readonly string[]
@@ -14,10 +14,10 @@ export interface LoadOf {
 }
 
 export type HttpLoad = {
-  round: (of: LoadOf) => Promise<Round>
+  round: (options: LoadOptions) => Promise<Round>
 }
 
-answerParent({
+exposeToParent({
   async round({ url: text, paths, headers, connections, seconds }) {
     const url = new URL(text)
     const requests = paths.map((path) => requestBytes(url, 'GET', path, headers))
@@ -31,7 +31,7 @@ answerParent({
           if (request === undefined) throw new Error('no paths to request')
           return request
         },
-        took({ status, head, ms }) {
+        onResponse({ status, head, ms }) {
           if (status !== 200) throw new Error(`expected status 200:\n${head}`)
           latencies.push(ms)
         },
@@ -39,7 +39,7 @@ answerParent({
     })
     try {
       await Promise.all(clients.map((client) => client.run()))
-      return roundOf(Float64Array.from(latencies), (performance.now() - beganMs) / 1_000)
+      return summariseRound(Float64Array.from(latencies), (performance.now() - beganMs) / 1_000)
     } finally {
       for (const client of clients) client.close()
     }

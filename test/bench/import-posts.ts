@@ -4,11 +4,11 @@ import { join } from 'node:path'
 import { ClassicLevel } from 'classic-level'
 import { cpuMs } from './machine.ts'
 import { watchMemory } from './memory.ts'
-import type { Context } from './part.ts'
+import type { Context } from './suite.ts'
 import { startProgram } from './program.ts'
 import { median } from './statistics.ts'
 
-export interface ImportOf {
+export interface ImportOptions {
   readonly name: 'import.posts' | 'import.wordpress'
   /** The parent of the data folders. */
   readonly folder: string
@@ -17,85 +17,89 @@ export interface ImportOf {
   readonly posts: number
 }
 
-interface Import {
+interface ImportStats {
   readonly tookMs: number
   /** CPU time of all threads, or undefined if the OS does not report it. */
   readonly cpuMs: number | undefined
   /** Peak memory during the first half of the run. */
   readonly halfMib: number
-  readonly mostMib: number
+  readonly peakMib: number
 }
 
 /** CPU time and memory are polled, because they cannot be read after the process exits. */
-const lookMs = 100
+const pollMs = 100
 
 /** @returns a data folder that holds the imported blog. */
-export async function measureImport(context: Context, of: ImportOf): Promise<string> {
-  const { name } = of
+export async function measureImport(context: Context, options: ImportOptions): Promise<string> {
+  const { name } = options
   const isMeasured = context.wants(name)
-  context.tell(isMeasured ? name : 'pages: importing a blog')
-  const data = join(of.folder, 'data-0')
-  const imports: Import[] = []
+  context.logProgress(isMeasured ? name : 'pages: importing a blog')
+  const data = join(options.folder, 'data-0')
+  const imports: ImportStats[] = []
   const rounds = isMeasured ? context.rounds : 1
   for (let round = 0; round < rounds; round++) {
     await context.turn()
-    imports.push(await importOnce(context, of, join(of.folder, `data-${round}`)))
+    imports.push(await importOnce(context, options, join(options.folder, `data-${round}`)))
   }
   if (!isMeasured) return data
-  for (const { halfMib, mostMib } of imports) {
-    context.tell(
-      `  peak memory: ${Math.round(halfMib)} MiB in the first half, ${Math.round(mostMib)} MiB overall`,
+  for (const { halfMib, peakMib } of imports) {
+    context.logProgress(
+      `  peak memory: ${Math.round(halfMib)} MiB in the first half, ${Math.round(peakMib)} MiB overall`,
     )
   }
   const floorMs: number[] = []
   for (let round = 0; round < rounds; round++) {
-    floorMs.push(await copyOnce(data, join(of.folder, `floor-${round}`)))
+    floorMs.push(await copyOnce(data, join(options.folder, `floor-${round}`)))
   }
-  const perPost = imports.map(({ tookMs }) => tookMs / of.posts)
+  const perPost = imports.map(({ tookMs }) => tookMs / options.posts)
   const cpus = imports.flatMap((each) => each.cpuMs ?? [])
-  context.done({
+  context.addResult({
     name,
     value: 1_000 / median(perPost),
     unit: 'posts/s',
     p50: median(perPost),
     p99: Math.max(...perPost),
-    floor: (of.posts * 1_000) / median(floorMs),
-    cpuMicros: cpus.length === 0 ? undefined : (median(cpus) * 1_000) / of.posts,
+    floor: (options.posts * 1_000) / median(floorMs),
+    cpuMicros: cpus.length === 0 ? undefined : (median(cpus) * 1_000) / options.posts,
   })
   return data
 }
 
 /** Measures the complete command, including startup. */
-async function importOnce({ profileFolder }: Context, of: ImportOf, data: string): Promise<Import> {
+async function importOnce(
+  { profileFolder }: Context,
+  options: ImportOptions,
+  data: string,
+): Promise<ImportStats> {
   const beganMs = performance.now()
   const running = startProgram({
-    args: ['import', of.blog, '--storage-sync', 'off'],
+    args: ['import', options.blog, '--storage-sync', 'off'],
     env: { RINGPOST_DATA: data },
     profileFolder,
   })
-  const memory = watchMemory(running.pid, lookMs)
+  const memory = watchMemory(running.pid, pollMs)
   let cpu: number | undefined
-  const looking = setInterval(() => {
+  const poller = setInterval(() => {
     cpu = cpuMs(running.pid) ?? cpu
-  }, lookMs)
+  }, pollMs)
   await running.done().finally(() => {
-    clearInterval(looking)
+    clearInterval(poller)
     memory.stop()
   })
-  const counts = `created ${of.posts}, updated 0, unchanged 0, failed 0`
+  const counts = `created ${options.posts}, updated 0, unchanged 0, failed 0`
   if (!running.output().includes(counts))
     throw new Error(`expected ${counts}:\n${running.output()}`)
   const samples = memory.samples()
-  const mostOf = (some: typeof samples): number => Math.max(0, ...some.map(({ mib }) => mib))
+  const peak = (chunk: typeof samples): number => Math.max(0, ...chunk.map(({ mib }) => mib))
   return {
     tookMs: performance.now() - beganMs,
     cpuMs: cpu,
-    halfMib: mostOf(samples.slice(0, Math.ceil(samples.length / 2))),
-    mostMib: mostOf(samples),
+    halfMib: peak(samples.slice(0, Math.ceil(samples.length / 2))),
+    peakMib: peak(samples),
   }
 }
 
-const readAtOnce = 1_000
+const batchesPerRead = 1_000
 
 /** Copies the imported data into an empty LevelDB. @returns the write time in ms. */
 async function copyOnce(data: string, folder: string): Promise<number> {
@@ -109,11 +113,11 @@ async function copyOnce(data: string, folder: string): Promise<number> {
   let tookMs = 0
   const entries = from.iterator()
   for (;;) {
-    const some = await entries.nextv(readAtOnce * batchSize)
-    if (some.length === 0) break
+    const chunk = await entries.nextv(batchesPerRead * batchSize)
+    if (chunk.length === 0) break
     const beganMs = performance.now()
-    for (let at = 0; at < some.length; at += batchSize) {
-      const batch = some.slice(at, at + batchSize)
+    for (let at = 0; at < chunk.length; at += batchSize) {
+      const batch = chunk.slice(at, at + batchSize)
       await to.batch(batch.map(([key, value]) => ({ type: 'put' as const, key, value })))
     }
     tookMs += performance.now() - beganMs

@@ -2,7 +2,7 @@
 
 import { openLevel } from '../../src/runtime/open-level.ts'
 import { jobKey, jobPageKeys, jobPost, jobPostCount } from './job-posts.ts'
-import { answerParent } from './worker.ts'
+import { exposeToParent } from './worker.ts'
 
 type Level = Awaited<ReturnType<typeof openLevel>>
 
@@ -17,7 +17,7 @@ const encoder = new TextEncoder()
 const decoder = new TextDecoder()
 let db: Level | undefined
 
-function opened(): Level {
+function requireDb(): Level {
   if (db === undefined) throw new Error('the database is not open')
   return db
 }
@@ -26,7 +26,7 @@ function pageAt(from: number): Uint8Array[] {
   return Array.from({ length: jobPageKeys }, (_, n) => encoder.encode(jobKey(from + n)))
 }
 
-answerParent({
+exposeToParent({
   async fill({ folder }) {
     db = await openLevel({ folder })
     for (let from = 0; from < jobPostCount; from += jobPageKeys) {
@@ -40,7 +40,7 @@ answerParent({
   async run() {
     const beganMs = performance.now()
     for (let from = 0; from < jobPostCount; from += jobPageKeys) {
-      for (const value of await opened().getMany(pageAt(from))) {
+      for (const value of await requireDb().getMany(pageAt(from))) {
         JSON.parse(decoder.decode(value))
       }
     }

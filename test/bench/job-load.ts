@@ -3,14 +3,14 @@
  * time, runs `map_tags` and parses the rows.
  */
 
-import { jobKey, jobPost, jobPostCount, tagsOfPost } from './job-posts.ts'
-import { built } from './built.ts'
+import { jobKey, jobPost, jobPostCount, tagsPerPost } from './job-posts.ts'
+import { importBuilt } from './built.ts'
 import { connectBuilt } from './connect-built.ts'
 import type * as jobModule from '../../mapreduce/job.ts'
 import type { JobLanguage } from '../../mapreduce/job.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
 import type * as pagesModule from '../../src/riak/index-pages.ts'
-import { answerParent } from './worker.ts'
+import { exposeToParent } from './worker.ts'
 
 export interface JobTimes {
   readonly ms: number
@@ -27,34 +27,35 @@ export type JobLoad = {
 const of = { type: 'posts', bucket: 'bench' }
 let riak: RiakKv | undefined
 
-function opened(): RiakKv {
+function requireClient(): RiakKv {
   if (riak === undefined) throw new Error('the client is not connected')
   return riak
 }
 
-answerParent({
+exposeToParent({
   async fill({ address }) {
     riak = await connectBuilt(address)
     let next = 0
     const fillSome = async (): Promise<void> => {
       for (let n = next++; n < jobPostCount; n = next++) {
         const content = { value: jobPost(n), contentType: 'application/json' }
-        await opened().put({ ...of, key: jobKey(n) }, content)
+        await requireClient().put({ ...of, key: jobKey(n) }, content)
       }
     }
     await Promise.all(Array.from({ length: 32 }, fillSome))
   },
 
   async run({ language }) {
-    const { jobInputs, jobPhases, parsePostRows } = await built<typeof jobModule>('mapreduce/job')
-    const { pageKeys } = await built<typeof pagesModule>('src/riak/index-pages')
+    const { jobInputs, jobPhases, parsePostRows } =
+      await importBuilt<typeof jobModule>('mapreduce/job')
+    const { pageKeys } = await importBuilt<typeof pagesModule>('src/riak/index-pages')
     const query = jobPhases(language, 'map_tags', of)
     const pages: number[] = []
     const beganMs = performance.now()
     let rowCount = 0
     let pageBeganMs = beganMs
-    for await (const keys of pageKeys(opened(), of)) {
-      const results = await opened().mapReduce({ inputs: jobInputs(of, keys), query })
+    for await (const keys of pageKeys(requireClient(), of)) {
+      const results = await requireClient().mapReduce({ inputs: jobInputs(of, keys), query })
       const { rows, unresolved, unknown } = parsePostRows(results)
       if (unresolved.length + unknown.length > 0)
         throw new Error('the job returned unresolved or unknown rows')
@@ -64,7 +65,7 @@ answerParent({
       pageBeganMs = now
     }
     const ms = performance.now() - beganMs
-    if (rowCount !== jobPostCount * tagsOfPost) throw new Error(`${rowCount} rows`)
+    if (rowCount !== jobPostCount * tagsPerPost) throw new Error(`${rowCount} rows`)
     return { ms, pages }
   },
 

@@ -12,7 +12,7 @@ import { makeText, seeded } from './blog-data.ts'
 import { defaultFields } from '../../buckets/post-fields.ts'
 
 export const jobPostCount = 10_000
-export const tagsOfPost = 3
+export const tagsPerPost = 3
 /** The page size that the product's jobs also use (`limits.sweepPageKeys`). */
 export const jobPageKeys = 1_000
 

@@ -3,7 +3,7 @@
 import { createServer } from 'node:net'
 import { once } from 'node:events'
 import { setTimeout as rest } from 'node:timers/promises'
-import { built } from './built.ts'
+import { importBuilt } from './built.ts'
 import { type Program, startProgram } from './program.ts'
 import type * as reportModule from '../../src/embedded/commands/node-report.ts'
 import type * as filesModule from '../../src/embedded/commands/node-file.ts'
@@ -18,7 +18,7 @@ export interface Laboratory extends Program {
 }
 
 const settleMsMax = 300_000
-const lookMs = 100
+const pollMs = 100
 
 /** @param dataFolder - must be unused. */
 export async function startLaboratory(
@@ -26,14 +26,14 @@ export async function startLaboratory(
   nodes: number,
   options: { readonly profileFolder?: string | undefined } = {},
 ): Promise<Laboratory> {
-  const quick = ['--timers', 'laboratory', '--storage-sync', 'off', '--riak-javascript', 'off']
-  const args = ['--nodes', String(nodes), '--base-port', String(await freeBase()), ...quick]
+  const fastFlags = ['--timers', 'laboratory', '--storage-sync', 'off', '--riak-javascript', 'off']
+  const args = ['--nodes', String(nodes), '--base-port', String(await freeBase()), ...fastFlags]
   const env = { RINGPOST_DATA: dataFolder }
   const beganMs = performance.now()
   const started = startProgram({ args: ['riak', 'start', ...args], env, ...options })
-  await started.says(/form one cluster/)
+  await started.waitForOutput(/form one cluster/)
   const startSeconds = (performance.now() - beganMs) / 1_000
-  const { readNodeFiles } = await built<typeof filesModule>('src/embedded/commands/node-file')
+  const { readNodeFiles } = await importBuilt<typeof filesModule>('src/embedded/commands/node-file')
   return {
     ...started,
     startSeconds,
@@ -41,56 +41,68 @@ export async function startLaboratory(
     join: async (name) => {
       const [first] = await readNodeFiles(dataFolder)
       await startProgram({ args: ['riak', 'start', name], env }).done()
-      await tell(dataFolder, name, 'join', first?.name ?? '')
+      await runCommand(dataFolder, name, 'join', first?.name ?? '')
       // The commit is rejected until the ring has converged.
-      await until(async () => (await ask(dataFolder, undefined, 'commit'))?.exitCode === 0)
+      await until(async () => (await tryCommand(dataFolder, undefined, 'commit'))?.exitCode === 0)
       await until(() => isSettled(dataFolder, name))
     },
   }
 }
 
-async function ask(dataFolder: string, node: string | undefined, ...words: readonly string[]) {
-  const { sendNodeCommand } = await built<typeof adminModule>('src/embedded/commands/riak-admin')
+async function tryCommand(
+  dataFolder: string,
+  node: string | undefined,
+  ...args: readonly string[]
+) {
+  const { sendNodeCommand } = await importBuilt<typeof adminModule>(
+    'src/embedded/commands/riak-admin',
+  )
   const name = node === undefined ? undefined : `${node}@127.0.0.1`
-  return sendNodeCommand(dataFolder, ['laboratory', ...words], undefined, name)
+  return sendNodeCommand(dataFolder, ['laboratory', ...args], undefined, name)
 }
 
-async function tell(dataFolder: string, node: string, ...words: readonly string[]): Promise<void> {
-  const answer = await ask(dataFolder, node, ...words)
-  if (answer?.exitCode !== 0) throw new Error(`${node}: ${words.join(' ')}: ${answer?.stdout}`)
+async function runCommand(
+  dataFolder: string,
+  node: string,
+  ...args: readonly string[]
+): Promise<void> {
+  const result = await tryCommand(dataFolder, node, ...args)
+  if (result?.exitCode !== 0) throw new Error(`${node}: ${args.join(' ')}: ${result?.stdout}`)
 }
 
-async function until(isSo: () => Promise<boolean>): Promise<void> {
-  for (let waitedMs = 0; !(await isSo()); waitedMs += lookMs) {
+async function until(condition: () => Promise<boolean>): Promise<void> {
+  for (let waitedMs = 0; !(await condition()); waitedMs += pollMs) {
     if (waitedMs > settleMsMax) throw new Error('the cluster did not settle')
-    await rest(lookMs)
+    await rest(pollMs)
   }
 }
 
 /** Whether every node has the latest ring and no pending handoff. */
 async function isSettled(dataFolder: string, joined: string): Promise<boolean> {
-  const { fetchNodeReport } = await built<typeof reportModule>('src/embedded/commands/node-report')
-  const { readNodeFiles, shortName } = await built<typeof filesModule>(
+  const { fetchNodeReport } = await importBuilt<typeof reportModule>(
+    'src/embedded/commands/node-report',
+  )
+  const { readNodeFiles, shortName } = await importBuilt<typeof filesModule>(
     'src/embedded/commands/node-file',
   )
   const files = await readNodeFiles(dataFolder)
   const reports = await Promise.all(files.map(({ name }) => fetchNodeReport(dataFolder, name)))
   return reports.every((report) => {
     if (report?.isReady !== true) return false
-    const own = report.members.find(({ name }) => shortName(name) === joined)
-    return own?.status === 'valid' && own.partitions > 0 && isAtRest(report)
+    const member = report.members.find(({ name }) => shortName(name) === joined)
+    return member?.status === 'valid' && member.partitions > 0 && isIdle(report)
   })
 }
 
-function isAtRest({ transfers, hints, active }: reportModule.NodeReport): boolean {
+function isIdle({ transfers, hints, active }: reportModule.NodeReport): boolean {
   return transfers + hints + active.length === 0
 }
 
-const portsWanted = 100
+const portsPerCluster = 100
 
 /** Finds a base port below the ephemeral range. */
 async function freeBase(): Promise<number> {
-  for (let base = 12_000 + (process.pid % 100) * portsWanted; ; base += portsWanted) {
+  for (let base = 12_000 + (process.pid % 100) * portsPerCluster; ; base += portsPerCluster) {
     const server = createServer()
     const listening = once(server, 'listening').then(
       () => true,

@@ -23,7 +23,7 @@ export class ListingBuilder<D> {
   #directory: Directory<D> = emptyDirectory()
   /** The last segment, which may still grow. */
   #open: Segment<D> | undefined
-  #waiting: Entry<D>[] = []
+  #pending: Entry<D>[] = []
   #bytes = 0
   #openBytes = 0
 
@@ -36,26 +36,26 @@ export class ListingBuilder<D> {
 
   /** @param entry - must sort after all previous entries. */
   add(entry: Entry<D>): void {
-    this.#waiting.push(entry)
+    this.#pending.push(entry)
     this.#bytes += JSON.stringify(entry).length
-    if (this.#bytes > limits.segmentBytesMax) this.#cut()
+    if (this.#bytes > limits.segmentBytesMax) this.#relocate()
   }
 
   /** Writes the remaining data. @returns the listing's directory. */
   end(): Directory<D> {
-    this.#take()
+    this.#flushPending()
     if (this.#open !== undefined) this.#close(this.#open)
     this.#put(this.#name, this.#bucket.encode(this.#directory))
     return this.#directory
   }
 
-  #take(): void {
-    this.#directory = putEntries<Directory<D>, D>(this.#directory, this.#waiting)
-    this.#waiting = []
+  #flushPending(): void {
+    this.#directory = putEntries<Directory<D>, D>(this.#directory, this.#pending)
+    this.#pending = []
   }
 
-  #cut(): void {
-    this.#take()
+  #relocate(): void {
+    this.#flushPending()
     const plan = planRelocation(this.#directory, this.#directory)
     if (plan === undefined) return
     this.#directory = applyRelocation<Directory<D>, D>(this.#directory, plan)

@@ -1,6 +1,6 @@
 /** Closed-loop load: each loop starts its next operation when the previous one finishes. */
 
-import { type Round, roundOf } from './statistics.ts'
+import { type Round, summariseRound } from './statistics.ts'
 
 /** @param operation - receives a sequence number. */
 export async function measureLoops(
@@ -20,5 +20,5 @@ export async function measureLoops(
     }
   }
   await Promise.all(Array.from({ length: options.concurrency }, loop))
-  return roundOf(Float64Array.from(latencies), (performance.now() - beganMs) / 1_000)
+  return summariseRound(Float64Array.from(latencies), (performance.now() - beganMs) / 1_000)
 }

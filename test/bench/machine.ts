@@ -12,11 +12,11 @@ export function describeMachine(root: string): string {
   const system = `${process.platform} ${process.arch}`
   return [
     `${model}, ${processors.length} cores, ${memory}, ${system}, Node ${process.version}`,
-    `commit ${commitOf(root)}`,
+    `commit ${describeCommit(root)}`,
   ].join('\n')
 }
 
-function commitOf(root: string): string {
+function describeCommit(root: string): string {
   const git = (...args: string[]): string =>
     execFileSync('git', args, { cwd: root, encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] })
   try {

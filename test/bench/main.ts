@@ -7,42 +7,48 @@
 import { mkdirSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { parseArgs } from 'node:util'
-import { isSide, measureInTurn, takeTurn, tellResults } from './against.ts'
-import { clusterPart } from './cluster-part.ts'
-import { jobsPart } from './jobs-part.ts'
-import { loadPart } from './load-part.ts'
+import { isComparisonChild, measureInTurn, takeTurn, sendResults } from './against.ts'
+import { clusterSuite } from './cluster-suite.ts'
+import { mapReduceSuite } from './mapreduce-suite.ts'
+import { loadSuite } from './load-suite.ts'
 import { describeMachine } from './machine.ts'
-import { mergePart } from './merge-part.ts'
-import { pagesPart } from './pages-part.ts'
+import { mergeSuite } from './merge-suite.ts'
+import { pagesSuite } from './pages-suite.ts'
 import { buildOther } from './other-build.ts'
-import type { Context, Part } from './part.ts'
-import { buildIfOld, root } from './program.ts'
-import { type Failure, type Shown, showComparison, showJson, showTable } from './report.ts'
-import { riakPart } from './riak-part.ts'
-import { mailPart } from './mail-part.ts'
-import { peerPart } from './peer-part.ts'
-import { searchPart } from './search-part.ts'
-import { simulatorPart } from './simulator-part.ts'
-import { sizePart } from './size-part.ts'
-import { togetherPart } from './together-part.ts'
-import { wordpressPart } from './wordpress-part.ts'
+import type { Context, Suite } from './suite.ts'
+import { buildIfStale, root } from './program.ts'
+import {
+  type Failure,
+  type TableResult,
+  formatComparison,
+  formatJson,
+  formatTable,
+} from './report.ts'
+import { riakSuite } from './riak-suite.ts'
+import { mailSuite } from './mail-suite.ts'
+import { peerSuite } from './peer-suite.ts'
+import { searchSuite } from './search-suite.ts'
+import { simulatorSuite } from './simulator-suite.ts'
+import { sizeSuite } from './size-suite.ts'
+import { collaborationSuite } from './collaboration-suite.ts'
+import { wordpressSuite } from './wordpress-suite.ts'
 
-const parts: readonly Part[] = [
-  riakPart,
-  mergePart,
-  pagesPart,
-  wordpressPart,
-  jobsPart,
-  searchPart,
-  clusterPart,
-  loadPart,
-  sizePart,
-  peerPart,
-  mailPart,
-  togetherPart,
-  simulatorPart,
+const suites: readonly Suite[] = [
+  riakSuite,
+  mergeSuite,
+  pagesSuite,
+  wordpressSuite,
+  mapReduceSuite,
+  searchSuite,
+  clusterSuite,
+  loadSuite,
+  sizeSuite,
+  peerSuite,
+  mailSuite,
+  collaborationSuite,
+  simulatorSuite,
 ]
-const names = parts.flatMap((part) => part.names)
+const names = suites.flatMap((suite) => suite.names)
 
 interface Settings {
   readonly isJson: boolean
@@ -80,13 +86,13 @@ function readArguments(args: string[]): Settings {
     throw new Error(`--only ${unknown} matches no benchmark; available: ${names.join(', ')}`)
   }
   const folder = values['cpu-prof']
-  const sizes = values.posts?.split(',').map((text) => count('--posts', text)) ?? []
+  const sizes = values.posts?.split(',').map((text) => parseCount('--posts', text)) ?? []
   return {
     isJson: values.json,
     only,
-    seconds: positive('--seconds', values.seconds),
-    rounds: Math.ceil(positive('--rounds', values.rounds)),
-    loadSeconds: 60 * positive('--minutes', values.minutes),
+    seconds: parsePositive('--seconds', values.seconds),
+    rounds: Math.ceil(parsePositive('--rounds', values.rounds)),
+    loadSeconds: 60 * parsePositive('--minutes', values.minutes),
     posts: sizes[0],
     sizes: sizes.toSorted((a, b) => a - b),
     keep: values.keep === undefined ? undefined : resolve(values.keep),
@@ -95,20 +101,20 @@ function readArguments(args: string[]): Settings {
   }
 }
 
-function positive(option: string, text: string): number {
+function parsePositive(option: string, text: string): number {
   const number = Number(text)
   if (number > 0 && number <= 600) return number
   throw new Error(`${option} ${text}: expected a number above 0, at most 600`)
 }
 
-function count(option: string, text: string): number {
+function parseCount(option: string, text: string): number {
   if (/^[1-9]\d{0,6}$/.test(text)) return Number(text)
   throw new Error(`${option} ${text}: expected a positive number of posts`)
 }
 
 /** Runs one suite and cleans up. @returns the first failure, if any. */
-async function runPart(
-  part: Part,
+async function runSuite(
+  suite: Suite,
   context: Omit<Context, 'cleanUp' | 'turn'>,
 ): Promise<Failure | undefined> {
   const steps: (() => Promise<void> | void)[] = []
@@ -119,7 +125,7 @@ async function runPart(
     } catch (error) {
       const text = error instanceof Error ? (error.stack ?? error.message) : String(error)
       reason ??= text.split('\n', 1)[0]
-      context.tell(`FAILED: ${text}`)
+      context.logProgress(`FAILED: ${text}`)
     }
   }
   const clear = async (): Promise<void> => {
@@ -129,10 +135,12 @@ async function runPart(
     void clear().then(() => process.exit(1))
   }
   process.once('SIGINT', stopEarly).once('SIGTERM', stopEarly)
-  await attempt(() => part.run({ ...context, turn: takeTurn, cleanUp: (step) => steps.push(step) }))
+  await attempt(() =>
+    suite.run({ ...context, turn: takeTurn, cleanUp: (step) => steps.push(step) }),
+  )
   await clear()
   process.off('SIGINT', stopEarly).off('SIGTERM', stopEarly)
-  return reason === undefined ? undefined : { names: part.names.filter(context.wants), reason }
+  return reason === undefined ? undefined : { names: suite.names.filter(context.wants), reason }
 }
 
 async function main(): Promise<number> {
@@ -147,31 +155,37 @@ async function main(): Promise<number> {
     return 2
   }
   const { isJson, only, profileFolder, against } = settings
-  buildIfOld(tell)
+  buildIfStale(tell)
   if (against !== undefined) return compare(against, tell)
   if (profileFolder !== undefined) mkdirSync(profileFolder, { recursive: true })
-  const results: Shown[] = []
+  const results: TableResult[] = []
   const wants = (name: string): boolean =>
     only.length === 0 || only.some((prefix) => name.startsWith(prefix))
-  const done = (result: Shown): void => {
+  const done = (result: TableResult): void => {
     results.push(result)
   }
   const failures: Failure[] = []
   // The merge suite does not start the CLI, so it cannot measure another revision.
-  const wanted = parts.filter(
-    (part) => !(isSide() && part === mergePart) && !(only.length === 0 && part.isExtra),
+  const wanted = suites.filter(
+    (suite) =>
+      !(isComparisonChild() && suite === mergeSuite) && !(only.length === 0 && suite.isExtra),
   )
-  for (const part of wanted.filter((each) => each.names.some(wants))) {
-    const failure = await runPart(part, { ...settings, wants, tell, done })
+  for (const suite of wanted.filter((suite) => suite.names.some(wants))) {
+    const failure = await runSuite(suite, {
+      ...settings,
+      wants,
+      logProgress: tell,
+      addResult: done,
+    })
     if (failure !== undefined) failures.push(failure)
   }
-  tellResults({ results, failures })
+  sendResults({ results, failures })
   const inOrder = names.flatMap((name) =>
     // A benchmark may run at several sizes, e.g. `size.home@10000`.
     results.filter((result) => result.name.split('@')[0] === name),
   )
   process.stdout.write(
-    isJson ? `${showJson(inOrder)}\n` : `${describeMachine(root)}\n\n${showTable(inOrder)}\n`,
+    isJson ? `${formatJson(inOrder)}\n` : `${describeMachine(root)}\n\n${formatTable(inOrder)}\n`,
   )
   return failures.length === 0 ? 0 : 1
 }
@@ -181,10 +195,12 @@ async function compare(revision: string, tell: (text: string) => void): Promise<
   const other = buildOther(revision, tell)
   try {
     const args = withoutOption(process.argv.slice(2), '--against')
-    const [own, its] = await measureInTurn(args, [root, other.path])
-    if (own === undefined || its === undefined) return 1
-    const results = names.flatMap((name) => own.results.filter((result) => result.name === name))
-    const { text, isWhole } = showComparison({ ...own, results }, its, revision)
+    const [current, reference] = await measureInTurn(args, [root, other.path])
+    if (current === undefined || reference === undefined) return 1
+    const results = names.flatMap((name) =>
+      current.results.filter((result) => result.name === name),
+    )
+    const { text, isWhole } = formatComparison({ ...current, results }, reference, revision)
     process.stdout.write(`${describeMachine(root)}\n\n${text}\n`)
     return isWhole ? 0 : 1
   } finally {

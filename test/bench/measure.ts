@@ -2,11 +2,11 @@
 
 import { setTimeout as rest } from 'node:timers/promises'
 import { cpuMs } from './machine.ts'
-import type { Context } from './part.ts'
+import type { Context } from './suite.ts'
 import type { Unit } from './report.ts'
 import { type Round, median, summarise } from './statistics.ts'
 
-export interface Beside {
+export interface Benchmark {
   readonly name: string
   readonly unit: Extract<Unit, 'ops/s' | 'requests/s'>
   /** The process that is measured. */
@@ -22,46 +22,54 @@ const warmUpShare = 2
 const floorWarmUpShare = 0.5
 /** The longest wait for background work, such as building the search index after startup. */
 const settleMsMax = 30_000
-const lookMs = 500
+const pollMs = 500
 const idleShare = 0.1
 
-export async function measureBeside(context: Context, of: Beside): Promise<void> {
-  const { seconds, rounds, turn, tell, done } = context
-  tell(of.name)
-  const { restMs = 0 } = of
-  await untilIdle(of.pid)
+export async function measureWithBaseline(context: Context, benchmark: Benchmark): Promise<void> {
+  const { seconds, rounds, turn, logProgress, addResult } = context
+  logProgress(benchmark.name)
+  const { restMs = 0 } = benchmark
+  await untilIdle(benchmark.pid)
   await turn()
-  await of.program(seconds * warmUpShare)
-  await of.floor(seconds * floorWarmUpShare)
+  await benchmark.program(seconds * warmUpShare)
+  await benchmark.floor(seconds * floorWarmUpShare)
   await rest(restMs)
   const measured: Round[] = []
   const floors: Round[] = []
   const micros: number[] = []
   for (let round = 0; round < rounds; round++) {
     await turn()
-    const before = cpuMs(of.pid)
-    const made = await of.program(seconds)
-    const after = cpuMs(of.pid)
-    measured.push(made)
+    const before = cpuMs(benchmark.pid)
+    const result = await benchmark.program(seconds)
+    const after = cpuMs(benchmark.pid)
+    measured.push(result)
     if (before !== undefined && after !== undefined) {
-      micros.push(((after - before) * 1_000) / made.operations)
+      micros.push(((after - before) * 1_000) / result.operations)
     }
     await rest(restMs)
-    floors.push(await of.floor(seconds))
+    floors.push(await benchmark.floor(seconds))
     await rest(restMs)
   }
   const { perSecond, p50, p99 } = summarise(measured)
   const floor = summarise(floors).perSecond
   const cpuMicros = micros.length === 0 ? undefined : median(micros)
-  done({ name: of.name, value: perSecond, unit: of.unit, p50, p99, floor, cpuMicros })
+  addResult({
+    name: benchmark.name,
+    value: perSecond,
+    unit: benchmark.unit,
+    p50,
+    p99,
+    floor,
+    cpuMicros,
+  })
 }
 
 /** Waits until the process is nearly idle or `settleMsMax` has passed. */
 async function untilIdle(pid: number): Promise<void> {
-  for (let waitedMs = 0; waitedMs < settleMsMax; waitedMs += lookMs) {
+  for (let waitedMs = 0; waitedMs < settleMsMax; waitedMs += pollMs) {
     const before = cpuMs(pid)
-    await rest(lookMs)
+    await rest(pollMs)
     const after = cpuMs(pid)
-    if (before === undefined || after === undefined || after - before < lookMs * idleShare) return
+    if (before === undefined || after === undefined || after - before < pollMs * idleShare) return
   }
 }

@@ -18,17 +18,17 @@ export function watchMemory(
 } {
   const samples: MemorySample[] = []
   const beganMs = performance.now()
-  const look = (): void => {
+  const takeSample = (): void => {
     const mib = residentMib(pid)
     if (mib !== undefined) samples.push({ minutes: (performance.now() - beganMs) / 60_000, mib })
   }
-  look()
-  const timer = setInterval(look, everyMs)
+  takeSample()
+  const timer = setInterval(takeSample, everyMs)
   return {
     samples: () => samples,
     stop: () => {
       clearInterval(timer)
-      look()
+      takeSample()
       return samples
     },
   }
@@ -45,14 +45,14 @@ export function residentMib(pid: number): number | undefined {
 }
 
 /** The initial share of the run that is ignored while caches and the heap fill. */
-const fillingShare = 1 / 3
+const warmUpShare = 1 / 3
 
 /**
  * The least-squares growth in MiB per minute, ignoring the first third. @param samples - at least three, in time order.
  */
 export function memorySlope(samples: readonly MemorySample[]): number {
   const last = samples.at(-1)?.minutes ?? 0
-  const late = samples.filter(({ minutes }) => minutes >= last * fillingShare)
+  const late = samples.filter(({ minutes }) => minutes >= last * warmUpShare)
   const mean = (of: (sample: MemorySample) => number): number =>
     late.reduce((sum, sample) => sum + of(sample), 0) / late.length
   const meanMinutes = mean(({ minutes }) => minutes)

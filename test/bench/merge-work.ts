@@ -10,9 +10,9 @@ import type * as siblingsModule from '../../buckets/bucket.ts'
 import type { Revision } from '../../buckets/posts/schema.ts'
 import { defaultFields } from '../../buckets/post-fields.ts'
 import { makeText, seeded } from './blog-data.ts'
-import { built } from './built.ts'
-import { type Round, roundOf } from './statistics.ts'
-import { answerParent } from './worker.ts'
+import { importBuilt } from './built.ts'
+import { type Round, summariseRound } from './statistics.ts'
+import { exposeToParent } from './worker.ts'
 
 export type MergeWork = {
   prepare: (none: object) => Promise<void>
@@ -48,8 +48,10 @@ function loaded(): Modules {
 function makePair(n: number): Pair {
   const { revision, bucket } = loaded()
   const blocks = makeText(bodyCharsMin, seeded(n)).split('\n\n')
-  const edited = (share: number, words: string): string =>
-    blocks.map((text, at) => (at === Math.floor(blocks.length * share) ? words : text)).join('\n\n')
+  const edited = (share: number, replacement: string): string =>
+    blocks
+      .map((text, at) => (at === Math.floor(blocks.length * share) ? replacement : text))
+      .join('\n\n')
   const save = (parents: readonly string[], by: string, fields: object): Revision =>
     revision.makeRevision({
       parents,
@@ -83,7 +85,7 @@ function mergedText({ siblings, bases }: Pair): string {
 }
 
 /** The baseline: parses and serialises the same bytes with native JSON. */
-function copied({ siblings }: Pair): number {
+function roundTripJson({ siblings }: Pair): number {
   let bytes = 0
   for (const { value } of siblings) {
     bytes += encoder.encode(JSON.stringify(JSON.parse(decoder.decode(value)))).length
@@ -91,13 +93,13 @@ function copied({ siblings }: Pair): number {
   return bytes
 }
 
-answerParent({
+exposeToParent({
   async prepare() {
     modules = {
-      bucket: await built('buckets/posts/bucket'),
-      revision: await built('buckets/posts/revision'),
-      view: await built('buckets/posts/view'),
-      siblings: await built('buckets/bucket'),
+      bucket: await importBuilt('buckets/posts/bucket'),
+      revision: await importBuilt('buckets/posts/revision'),
+      view: await importBuilt('buckets/posts/view'),
+      siblings: await importBuilt('buckets/bucket'),
     }
     pairs = Array.from({ length: pairCount }, (_, n) => makePair(n))
     for (const pair of pairs) {
@@ -114,12 +116,12 @@ answerParent({
     for (let n = 0; now < beganMs + seconds * 1_000; n++) {
       const pair = pairs[n % pairs.length]
       if (pair === undefined) throw new Error('prepare() has not been called')
-      if (isFloor) copied(pair)
+      if (isFloor) roundTripJson(pair)
       else mergedText(pair)
       const then = now
       now = performance.now()
       latencies.push(now - then)
     }
-    return roundOf(Float64Array.from(latencies), (now - beganMs) / 1_000)
+    return summariseRound(Float64Array.from(latencies), (now - beganMs) / 1_000)
   },
 } satisfies MergeWork)

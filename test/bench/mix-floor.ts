@@ -5,27 +5,29 @@
 
 import { serve } from '@hono/node-server'
 import { Hono } from 'hono'
-import type { Answer } from './hono-floor.ts'
-import type { Kind } from './kinds.ts'
-import { answerParent } from './worker.ts'
+import type { RecordedResponse } from './hono-floor.ts'
+import type { RequestKind } from './request-kinds.ts'
+import { exposeToParent } from './worker.ts'
 
 export type MixFloor = {
   /** @returns its URL. */
-  start: (answers: Readonly<Record<Exclude<Kind, 'comment'>, Answer>>) => Promise<string>
+  start: (
+    responses: Readonly<Record<Exclude<RequestKind, 'comment'>, RecordedResponse>>,
+  ) => Promise<string>
 }
 
-answerParent({
-  start(answers) {
+exposeToParent({
+  start(responses) {
     const app = new Hono()
-    const answer = (path: string, { headers, body }: Answer): void => {
+    const addRoute = (path: string, { headers, body }: RecordedResponse): void => {
       const bytes = Buffer.from(body, 'base64')
       app.get(path, (c) => c.body(bytes, 200, { ...headers }))
     }
-    answer('/', answers.home)
-    answer('/posts/:slug', answers.post)
-    answer('/tags/:tag', answers.tag)
-    answer('/search', answers.search)
-    answer('/:feed{feed\\..+}', answers.feed)
+    addRoute('/', responses.home)
+    addRoute('/posts/:slug', responses.post)
+    addRoute('/tags/:tag', responses.tag)
+    addRoute('/search', responses.search)
+    addRoute('/:feed{feed\\..+}', responses.feed)
     // Read the form body too, since that is part of handling the request.
     app.post('/posts/:slug/comments', async (c) => {
       await c.req.text()

@@ -4,14 +4,14 @@
  */
 
 import { Arrivals } from './arrivals.ts'
-import { seeded, makeText, type Below } from './blog-data.ts'
-import { type Answered, HttpClient, requestBytes } from './http-client.ts'
-import { type Round, percentile, roundOf } from './statistics.ts'
-import { type Kind, kinds } from './kinds.ts'
-import { answerParent } from './worker.ts'
+import { seeded, makeText, type RandomInt } from './blog-data.ts'
+import { type TimedResponse, HttpClient, requestBytes } from './http-client.ts'
+import { type Round, percentile, summariseRound } from './statistics.ts'
+import { type RequestKind, kinds } from './request-kinds.ts'
+import { exposeToParent } from './worker.ts'
 
 /** The percentage of requests of each type. */
-export type Weights = Readonly<Record<Kind, number>>
+export type Weights = Readonly<Record<RequestKind, number>>
 
 /** The site's content, most popular first. */
 export interface Site {
@@ -35,7 +35,7 @@ export interface Site {
   readonly cookie?: string
 }
 
-export interface MixOf {
+export interface MixOptions {
   readonly weights: Weights
   readonly connections: number
   readonly seconds: number
@@ -44,7 +44,7 @@ export interface MixOf {
   readonly perSecond?: number
 }
 
-export interface OfKind {
+export interface LatencyStats {
   readonly count: number
   /** Latency in ms. */
   readonly p50: number
@@ -53,7 +53,7 @@ export interface OfKind {
 
 export interface MixRound {
   readonly all: Round
-  readonly kinds: Partial<Readonly<Record<Kind, OfKind>>>
+  readonly kinds: Partial<Readonly<Record<RequestKind, LatencyStats>>>
   /** Response counts by request type and status, e.g. `post 200`. */
   readonly statuses: Readonly<Record<string, number>>
   /** The number of requests still queued at the end. */
@@ -61,25 +61,28 @@ export interface MixRound {
 }
 
 export type MixLoad = {
-  know: (site: Site) => void
-  round: (of: MixOf) => Promise<MixRound>
+  setSite: (site: Site) => void
+  round: (of: MixOptions) => Promise<MixRound>
 }
 
-const browser = { 'accept-encoding': 'gzip, deflate, br, zstd', accept: 'text/html,*/*;q=0.8' }
+const browserHeaders = {
+  'accept-encoding': 'gzip, deflate, br, zstd',
+  accept: 'text/html,*/*;q=0.8',
+}
 const feedReader = { 'accept-encoding': 'gzip', accept: 'application/atom+xml,*/*;q=0.5' }
-const own: NonNullable<Site['other']> = {
+const ringpostNames: NonNullable<Site['other']> = {
   feeds: ['/feed.atom', '/feed.rss', '/feed.json'],
   search: '/search?q=',
   text: 'body',
 }
 
 /** Samples 0-based ranks from a Zipf distribution, the usual model of page popularity. */
-function zipf(count: number, below: Below): () => number {
+function zipf(count: number, randomInt: RandomInt): () => number {
   const sums: number[] = []
   for (let n = 1; n <= count; n++) sums.push((sums.at(-1) ?? 0) + 1 / n)
   const total = sums.at(-1) ?? 0
   return () => {
-    const drawn = (below(2 ** 30) / 2 ** 30) * total
+    const drawn = (randomInt(2 ** 30) / 2 ** 30) * total
     let low = 0
     for (let high = count - 1; low < high;) {
       const middle = (low + high) >> 1
@@ -97,12 +100,12 @@ function at<T>(from: readonly T[], index: number): T {
 }
 
 /** Generates an endless stream of requests. */
-class Visitors {
+class RequestGenerator {
   readonly #url: URL
   readonly #site: Site
-  readonly #names: typeof own
+  readonly #names: typeof ringpostNames
   readonly #headers: Readonly<Record<string, string>>
-  readonly #below: Below
+  readonly #randomInt: RandomInt
   readonly #post: () => number
   readonly #tag: () => number
   readonly #texts: readonly string[]
@@ -113,17 +116,18 @@ class Visitors {
 
   constructor(site: Site, seed: number) {
     this.#site = site
-    this.#names = { ...own, ...site.other }
-    this.#headers = site.cookie === undefined ? browser : { ...browser, cookie: site.cookie }
+    this.#names = { ...ringpostNames, ...site.other }
+    this.#headers =
+      site.cookie === undefined ? browserHeaders : { ...browserHeaders, cookie: site.cookie }
     this.#url = new URL(site.url)
-    this.#below = seeded(seed)
-    this.#post = zipf(site.posts.length, this.#below)
-    this.#tag = zipf(site.tags.length, this.#below)
-    this.#texts = Array.from({ length: 50 }, () => makeText(300, this.#below))
+    this.#randomInt = seeded(seed)
+    this.#post = zipf(site.posts.length, this.#randomInt)
+    this.#tag = zipf(site.tags.length, this.#randomInt)
+    this.#texts = Array.from({ length: 50 }, () => makeText(300, this.#randomInt))
   }
 
-  draw(weights: Weights): Kind {
-    let left = this.#below(10_000) / 100
+  draw(weights: Weights): RequestKind {
+    let left = this.#randomInt(10_000) / 100
     for (const kind of kinds) {
       left -= weights[kind]
       if (left < 0) return kind
@@ -131,7 +135,7 @@ class Visitors {
     return 'home'
   }
 
-  request(kind: Kind): { readonly path: string; readonly bytes: Buffer } {
+  request(kind: RequestKind): { readonly path: string; readonly bytes: Buffer } {
     switch (kind) {
       case 'home':
         return this.#get('/')
@@ -140,7 +144,7 @@ class Visitors {
       case 'tag':
         return this.#get(at(this.#site.tags, this.#tag()))
       case 'feed':
-        return this.#feed(at(this.#names.feeds, this.#below(this.#names.feeds.length)))
+        return this.#feed(at(this.#names.feeds, this.#randomInt(this.#names.feeds.length)))
       case 'search':
         return this.#search()
       case 'comment':
@@ -149,15 +153,15 @@ class Visitors {
   }
 
   /** Stores a feed's ETag, as a feed reader does. */
-  took(path: string, { head }: Answered): void {
+  took(path: string, { head }: TimedResponse): void {
     if (!this.#names.feeds.includes(path)) return
     const etag = /\r\netag: *(\S+)/i.exec(head)?.[1]
     if (etag !== undefined) this.#etags.set(path, etag)
   }
 
   #get(path: string): { readonly path: string; readonly bytes: Buffer } {
-    const known = this.#gets.get(path)
-    if (known !== undefined) return { path, bytes: known }
+    const cached = this.#gets.get(path)
+    if (cached !== undefined) return { path, bytes: cached }
     const bytes = requestBytes(this.#url, 'GET', path, this.#headers)
     this.#gets.set(path, bytes)
     return { path, bytes }
@@ -165,16 +169,16 @@ class Visitors {
 
   /** Half of the feed requests are conditional. */
   #feed(path: string): { readonly path: string; readonly bytes: Buffer } {
-    const etag = this.#below(2) === 0 ? undefined : this.#etags.get(path)
+    const etag = this.#randomInt(2) === 0 ? undefined : this.#etags.get(path)
     const headers = etag === undefined ? feedReader : { ...feedReader, 'if-none-match': etag }
     return { path, bytes: requestBytes(this.#url, 'GET', path, headers) }
   }
 
   #search(): { readonly path: string; readonly bytes: Buffer } {
     const { words } = this.#site
-    const count = 1 + this.#below(2)
-    const asked = Array.from({ length: count }, () => at(words, this.#below(words.length)))
-    const query = encodeURIComponent(asked.join(' ')).replaceAll('%20', '+')
+    const count = 1 + this.#randomInt(2)
+    const terms = Array.from({ length: count }, () => at(words, this.#randomInt(words.length)))
+    const query = encodeURIComponent(terms.join(' ')).replaceAll('%20', '+')
     const path = `${this.#names.search}${query}`
     return { path, bytes: requestBytes(this.#url, 'GET', path, this.#headers) }
   }
@@ -184,19 +188,19 @@ class Visitors {
     const number = this.#comments++
     const fields = {
       ...form.hidden,
-      author: `Reader ${this.#below(100_000)}`,
+      author: `Reader ${this.#randomInt(100_000)}`,
       // WordPress treats all commenters without an email address as one person.
-      email: this.#site.other === undefined ? '' : `r${this.#below(2 ** 30)}@example.org`,
+      email: this.#site.other === undefined ? '' : `r${this.#randomInt(2 ** 30)}@example.org`,
       url: '',
       [this.#names.text]:
-        `${at(this.#texts, this.#below(this.#texts.length))}\n\nNumber ${number}.`,
+        `${at(this.#texts, this.#randomInt(this.#texts.length))}\n\nNumber ${number}.`,
     }
-    const below = this.#below
+    const randomInt = this.#randomInt
     const headers = {
-      ...browser,
+      ...browserHeaders,
       origin: this.#site.url,
       'sec-fetch-site': 'same-origin',
-      'x-forwarded-for': `10.${below(256)}.${below(256)}.${below(256)}`,
+      'x-forwarded-for': `10.${randomInt(256)}.${randomInt(256)}.${randomInt(256)}`,
     }
     const body = new URLSearchParams(fields).toString()
     return { path: form.action, bytes: requestBytes(this.#url, 'POST', form.action, headers, body) }
@@ -205,60 +209,64 @@ class Visitors {
 
 /** Collects the statuses and latencies of one round. */
 class Tally {
-  readonly #latencies = new Map<Kind, number[]>()
+  readonly #latencies = new Map<RequestKind, number[]>()
   readonly #statuses: Record<string, number> = {}
 
-  took(kind: Kind, status: number, ms: number): void {
+  took(kind: RequestKind, status: number, ms: number): void {
     const name = `${kind} ${status}`
     this.#statuses[name] = (this.#statuses[name] ?? 0) + 1
-    const some = this.#latencies.get(kind)
-    if (some === undefined) this.#latencies.set(kind, [ms])
-    else some.push(ms)
+    const latencies = this.#latencies.get(kind)
+    if (latencies === undefined) this.#latencies.set(kind, [ms])
+    else latencies.push(ms)
   }
 
   /** @param left - the waiting times of unserved requests in ms, which count towards the percentiles. */
   round(seconds: number, left: readonly number[]): MixRound {
     const served = [...this.#latencies.values()].flat()
-    const { p50, p99 } = roundOf(Float64Array.from([...served, ...left]), seconds)
+    const { p50, p99 } = summariseRound(Float64Array.from([...served, ...left]), seconds)
     const all = { operations: served.length, seconds, p50, p99 }
-    const each = [...this.#latencies].map(([kind, some]) => {
-      const sorted = Float64Array.from(some).toSorted()
+    const entries = [...this.#latencies].map(([kind, latencies]) => {
+      const sorted = Float64Array.from(latencies).toSorted()
       const p50 = percentile(sorted, 0.5)
       return [kind, { count: sorted.length, p50, p99: percentile(sorted, 0.99) }]
     })
-    const ofKinds = Object.fromEntries(each) as MixRound['kinds']
-    return { all, kinds: ofKinds, statuses: this.#statuses, left: left.length }
+    const byKind = Object.fromEntries(entries) as MixRound['kinds']
+    return { all, kinds: byKind, statuses: this.#statuses, left: left.length }
   }
 }
 
-const lookMs = 1
+const arrivalPollMs = 1
 
 /** Wakes clients as requests arrive. @param endMs - a `performance.now()` time. @returns a function that stops it. */
-function letIn(arrivals: Arrivals, clients: readonly HttpClient[], endMs: number): () => void {
+function dispatchArrivals(
+  arrivals: Arrivals,
+  clients: readonly HttpClient[],
+  endMs: number,
+): () => void {
   let first = 0
-  const look = setInterval(() => {
+  const poller = setInterval(() => {
     const now = performance.now()
     if (now >= endMs) for (const client of clients) client.finish()
-    else if (arrivals.come(now) > 0) {
+    else if (arrivals.enqueueDue(now) > 0) {
       // Rotate the order so that no connection is closed for being idle.
       first = (first + 1) % clients.length
       for (const client of clients.slice(first)) client.wake()
       for (const client of clients.slice(0, first)) client.wake()
     }
-  }, lookMs)
-  return () => clearInterval(look)
+  }, arrivalPollMs)
+  return () => clearInterval(poller)
 }
 
 let site: Site | undefined
 
-answerParent({
-  know(given) {
+exposeToParent({
+  setSite(given) {
     site = given
   },
 
   async round({ weights, connections, seconds, seed, perSecond }) {
     if (site === undefined) throw new Error('setSite() has not been called')
-    const visitors = new Visitors(site, seed)
+    const generator = new RequestGenerator(site, seed)
     const tally = new Tally()
     const url = new URL(site.url)
     const beganMs = performance.now()
@@ -266,7 +274,7 @@ answerParent({
     const arrivals =
       perSecond === undefined ? undefined : new Arrivals(perSecond, seeded(seed + 1), beganMs)
     const clients = Array.from({ length: connections }, () => {
-      let asked: Kind = 'home'
+      let kind: RequestKind = 'home'
       let path = '/'
       let dueMs = 0
       return new HttpClient(url, endMs, {
@@ -274,18 +282,19 @@ answerParent({
           const due = arrivals === undefined ? performance.now() : arrivals.take()
           if (due === undefined) return undefined
           dueMs = due
-          asked = visitors.draw(weights)
-          const request = visitors.request(asked)
+          kind = generator.draw(weights)
+          const request = generator.request(kind)
           path = request.path
           return request.bytes
         },
-        took(answer) {
-          tally.took(asked, answer.status, performance.now() - dueMs)
-          visitors.took(path, answer)
+        onResponse(response) {
+          tally.took(kind, response.status, performance.now() - dueMs)
+          generator.took(path, response)
         },
       })
     })
-    const stop = arrivals === undefined ? () => undefined : letIn(arrivals, clients, endMs)
+    const stop =
+      arrivals === undefined ? () => undefined : dispatchArrivals(arrivals, clients, endMs)
     try {
       await Promise.all(clients.map((client) => client.run()))
     } finally {

@@ -20,7 +20,7 @@ import { openLevelDisk } from '../../src/runtime/level-disk.ts'
 import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 
 const ringSize = 64
-const copies = 3
+const replicas = 3
 const batchEntries = 1_000
 /** Spool files in `riak/` are named after their writer and the first three key bytes (kind and partition). */
 const unsorted = /^unsorted-\w+-(\d+)$/
@@ -30,7 +30,7 @@ function openDisk(dataFolder: string): Promise<Disk> {
 }
 
 /** Allocates one hex actor id per vnode, valid for the first write of any number of keys. */
-export async function takeActors(dataFolder: string): Promise<readonly string[]> {
+export async function allocateActors(dataFolder: string): Promise<readonly string[]> {
   const disk = await openDisk(dataFolder)
   const actors = new VnodeActors(disk, seededRandom(3), 'dev1@127.0.0.1')
   await actors.load(ringSize)
@@ -112,8 +112,8 @@ export class NodeObjects {
     const object = { vclock: [dot], values: [value] }
     const stored = encodeObject(object)
     const terms = indexChanges(undefined, object)
-    for (let copy = 0; copy < copies; copy++) {
-      this.#add(objectChanges((first + copy) % ringSize, at, stored, terms))
+    for (let replica = 0; replica < replicas; replica++) {
+      this.#add(objectChanges((first + replica) % ringSize, at, stored, terms))
     }
   }
 
@@ -128,7 +128,7 @@ export class NodeObjects {
     for (const change of changes) {
       if (change.kind === 'del') throw new Error('unexpected delete for a new object')
       const { key, value } = change
-      const spool = this.#spoolOf(((key[0] ?? 0) << 16) | ((key[1] ?? 0) << 8) | (key[2] ?? 0))
+      const spool = this.#getSpool(((key[0] ?? 0) << 16) | ((key[1] ?? 0) << 8) | (key[2] ?? 0))
       if (spool.end + headBytes + key.length + value.length > spoolBytes) flush(spool)
       let at = spool.buffer.writeUInt32BE(key.length, spool.end)
       at = spool.buffer.writeUInt32BE(value.length, at)
@@ -138,9 +138,9 @@ export class NodeObjects {
     }
   }
 
-  #spoolOf(start: number): Spool {
-    const known = this.#spools.get(start)
-    if (known !== undefined) return known
+  #getSpool(start: number): Spool {
+    const existing = this.#spools.get(start)
+    if (existing !== undefined) return existing
     const file = openSync(join(this.#folder, `unsorted-${this.#writer}-${start}`), 'w')
     const spool = { file, buffer: Buffer.allocUnsafe(spoolBytes), end: 0 }
     this.#spools.set(start, spool)

@@ -45,12 +45,12 @@ export function buildOther(revision: string, tell: (text: string) => void): Fold
 }
 
 function hasSameLibraries(other: string): boolean {
-  const [own, its] = [root, other].map(
+  const [currentLock, otherLock] = [root, other].map(
     (folder) => JSON.parse(readFileSync(join(folder, 'package-lock.json'), 'utf8')) as Lock,
   )
-  return Object.keys(its?.packages['']?.dependencies ?? {}).every((name) => {
+  return Object.keys(otherLock?.packages['']?.dependencies ?? {}).every((name) => {
     const at = `node_modules/${name}`
-    return own?.packages[at]?.version === its?.packages[at]?.version
+    return currentLock?.packages[at]?.version === otherLock?.packages[at]?.version
   })
 }
 

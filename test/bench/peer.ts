@@ -63,12 +63,12 @@ export async function startPeer(
   const url = `http://127.0.0.1:${port}`
   const site = join(folder, 'site')
   cpSync(sources, site, { recursive: true, dereference: true })
-  writeFileSync(join(site, 'wp-config.php'), settingsOf(folder))
+  writeFileSync(join(site, 'wp-config.php'), wordpressConfiguration(folder))
   const running: ChildProcess[] = []
   const start = (command: string, args: readonly string[]): void => {
     const child = spawn(command, args, { stdio: ['ignore', 'ignore', 'inherit'] })
     running.push(child)
-    cleanUp(() => endOf(child))
+    cleanUp(() => stopProcess(child))
   }
   startDatabase(folder, start)
   await until(() => existsSync(join(folder, 'database.sock')))
@@ -85,20 +85,29 @@ export async function startPeer(
     tags: stored.tags,
     cpuMs: () =>
       running
-        .flatMap(({ pid = 0 }) => [pid, ...childrenOf(pid)])
+        .flatMap(({ pid = 0 }) => [pid, ...listChildPids(pid)])
         .reduce((sum, pid) => sum + (cpuMs(pid) ?? 0), 0),
   }
 }
 
 function startDatabase(folder: string, start: (command: string, args: string[]) => void): void {
   const data = join(folder, 'database')
-  const as = ['--no-defaults', `--datadir=${data}`, `--user=${userInfo().username}`]
-  run('mariadb-install-db', [...as, '--auth-root-authentication-method=normal', '--skip-test-db'])
+  const commonArgs = ['--no-defaults', `--datadir=${data}`, `--user=${userInfo().username}`]
+  run('mariadb-install-db', [
+    ...commonArgs,
+    '--auth-root-authentication-method=normal',
+    '--skip-test-db',
+  ])
   const files = [
     `--socket=${join(folder, 'database.sock')}`,
     `--log-error=${join(folder, 'database.log')}`,
   ]
-  start(programs.database, [...as, ...files, '--skip-networking', '--innodb-buffer-pool-size=512M'])
+  start(programs.database, [
+    ...commonArgs,
+    ...files,
+    '--skip-networking',
+    '--innodb-buffer-pool-size=512M',
+  ])
 }
 
 function query(folder: string, sql: string): void {
@@ -130,7 +139,7 @@ function run(command: string, args: readonly string[], input = ''): string {
 }
 
 /** Blocks outgoing requests and disables WP-Cron, which would delay visitors. */
-function settingsOf(folder: string): string {
+function wordpressConfiguration(folder: string): string {
   return `<?php
 define('DB_NAME', 'wordpress');
 define('DB_USER', 'root');
@@ -224,15 +233,15 @@ async function freePort(): Promise<number> {
   return port
 }
 
-async function until(isSo: () => boolean | Promise<boolean>): Promise<void> {
+async function until(condition: () => boolean | Promise<boolean>): Promise<void> {
   const endMs = performance.now() + startMsMax
-  while (!(await isSo())) {
+  while (!(await condition())) {
     if (performance.now() > endMs) throw new Error('WordPress did not start')
     await rest(100)
   }
 }
 
-function childrenOf(pid: number): readonly number[] {
+function listChildPids(pid: number): readonly number[] {
   try {
     const list = readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8')
     return list.split(' ').filter(Boolean).map(Number)
@@ -242,7 +251,7 @@ function childrenOf(pid: number): readonly number[] {
 }
 
 /** Each server stops its own child processes. */
-async function endOf(child: ChildProcess): Promise<void> {
+async function stopProcess(child: ChildProcess): Promise<void> {
   if (child.exitCode !== null || child.signalCode !== null) return
   const ended = once(child, 'exit')
   child.kill('SIGTERM')

@@ -14,22 +14,22 @@ const startMsMax = 30_000
 const stopMsMax = 15_000
 
 /** Rebuilds if any source file is newer than the build. */
-export function buildIfOld(tell: (text: string) => void): void {
+export function buildIfStale(tell: (text: string) => void): void {
   const built = join(root, 'dist/src/main.js')
   const builtAtMs = existsSync(built) ? statSync(built).mtimeMs : 0
-  if (newest(['src', 'buckets', 'mapreduce']) <= builtAtMs) return
+  if (latestModifiedMs(['src', 'buckets', 'mapreduce']) <= builtAtMs) return
   tell('building')
   const build = spawnSync(process.execPath, [join(root, 'build.js')], { stdio: ['ignore', 2, 2] })
   if (build.status !== 0) throw new Error('the build failed: nothing is measured')
 }
 
-function newest(folders: readonly string[]): number {
+function latestModifiedMs(folders: readonly string[]): number {
   const files = folders.flatMap((folder) =>
     readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
       .filter((file) => /\.(?:tsx?|js|erl|css)$/.test(file))
       .map((file) => join(root, folder, file)),
   )
-  return files.reduce((most, file) => Math.max(most, statSync(file).mtimeMs), 0)
+  return files.reduce((latest, file) => Math.max(latest, statSync(file).mtimeMs), 0)
 }
 
 export interface Folder {
@@ -50,7 +50,7 @@ export interface Program {
   /** The combined stdout and stderr so far. */
   readonly output: () => string
   /** Waits for matching output. @throws with the output on a timeout or early exit. */
-  readonly says: (pattern: RegExp, withinMs?: number) => Promise<RegExpExecArray>
+  readonly waitForOutput: (pattern: RegExp, withinMs?: number) => Promise<RegExpExecArray>
   /** Stops the process gracefully and waits for it. Idempotent. */
   readonly stop: () => Promise<void>
   /** Waits for the process to exit. @throws with its output unless the exit code is 0. */
@@ -76,7 +76,7 @@ export function startProgram({ args, env, profileFolder }: StartOptions): Progra
   return {
     pid: child.pid ?? 0,
     output: watched.output,
-    says: watched.says,
+    waitForOutput: watched.says,
     done: async () => {
       const code = await watched.ended
       if (code !== 0) throw watched.failure(`exited with ${code}`)
@@ -84,9 +84,9 @@ export function startProgram({ args, env, profileFolder }: StartOptions): Progra
     stop: async () => {
       if (child.exitCode !== null || child.signalCode !== null) return
       child.kill('SIGTERM')
-      const patience = setTimeout(() => child.kill('SIGKILL'), stopMsMax)
+      const timeout = setTimeout(() => child.kill('SIGKILL'), stopMsMax)
       await watched.ended
-      clearTimeout(patience)
+      clearTimeout(timeout)
     },
   }
 }
@@ -94,13 +94,13 @@ export function startProgram({ args, env, profileFolder }: StartOptions): Progra
 function watch(child: ChildProcess, name: string) {
   let output = ''
   const readers = new Set<() => void>()
-  const inform = (): void => {
+  const notify = (): void => {
     for (const reader of readers) reader()
   }
   for (const stream of [child.stdout, child.stderr]) {
     stream?.setEncoding('utf8').on('data', (text: string) => {
       output += text
-      inform()
+      notify()
     })
   }
   const ended = new Promise<number | string>((resolve) => {
@@ -111,19 +111,19 @@ function watch(child: ChildProcess, name: string) {
   const says = (pattern: RegExp, withinMs = startMsMax): Promise<RegExpExecArray> =>
     new Promise((resolve, reject) => {
       const settle = (end: () => void): void => {
-        readers.delete(look)
-        clearTimeout(patience)
+        readers.delete(checkOutput)
+        clearTimeout(timeout)
         end()
       }
-      const look = (): void => {
+      const checkOutput = (): void => {
         const found = pattern.exec(output)
         if (found) settle(() => resolve(found))
       }
-      const patience = setTimeout(() => {
+      const timeout = setTimeout(() => {
         settle(() => reject(failure(`did not print ${String(pattern)} in time`)))
       }, withinMs)
-      readers.add(look)
-      look()
+      readers.add(checkOutput)
+      checkOutput()
       void ended.then((code) => {
         settle(() => reject(failure(`exited with ${code}`)))
       })
@@ -146,11 +146,11 @@ export async function startNode(
     env: { RINGPOST_DATA: dataFolder, RINGPOST_PB_PORT: '0', RINGPOST_RIAK_HTTP_PORT: '0' },
     ...options,
   })
-  await started.says(/is up/)
+  await started.waitForOutput(/is up/)
   return { ...started, address: nodeAddress(dataFolder) }
 }
 
-export interface Served extends Program {
+export interface RunningServer extends Program {
   readonly url: string
   /** The Protocol Buffers `host:port` of the server's embedded node. */
   readonly address: string
@@ -164,7 +164,7 @@ export async function startServe(
     readonly sync?: boolean
     readonly env?: Readonly<Record<string, string>>
   } = {},
-): Promise<Served> {
+): Promise<RunningServer> {
   const started = startProgram({
     args: ['serve', '--storage-sync', options.sync === true ? 'on' : 'off'],
     env: {
@@ -176,7 +176,7 @@ export async function startServe(
     },
     profileFolder: options.profileFolder,
   })
-  const [, url = ''] = await started.says(/^Pages +(http:\S+)/m)
+  const [, url = ''] = await started.waitForOutput(/^Pages +(http:\S+)/m)
   return { ...started, url, address: nodeAddress(dataFolder) }
 }
 

@@ -9,12 +9,12 @@ const headerBytes = 5
 
 export interface RawClient {
   /** Allows one request at a time. @returns the response's code and total size. */
-  ask(frame: Uint8Array): Promise<{ readonly code: number; readonly bytes: number }>
+  request(frame: Uint8Array): Promise<{ readonly code: number; readonly bytes: number }>
   close(): void
 }
 
-interface Asked {
-  readonly resolve: (answer: { readonly code: number; readonly bytes: number }) => void
+interface PendingRequest {
+  readonly resolve: (response: { readonly code: number; readonly bytes: number }) => void
   readonly reject: (error: Error) => void
 }
 
@@ -30,49 +30,50 @@ export async function connectRaw(address: string): Promise<RawClient> {
 
 class RawConnection implements RawClient {
   readonly #socket: Socket
-  #asked: Asked | undefined
+  #pending: PendingRequest | undefined
   #code = -1
   #bytes = 0
   #arrived = 0
-  #begun: Buffer = Buffer.alloc(0)
+  #partialHeader: Buffer = Buffer.alloc(0)
 
   constructor(socket: Socket) {
     this.#socket = socket
-    socket.on('data', (piece: Buffer) => this.#take(piece))
+    socket.on('data', (chunk: Buffer) => this.#onData(chunk))
     socket.on('error', () => undefined)
     socket.on('close', () => {
-      this.#asked?.reject(new Error('the node closed the connection'))
+      this.#pending?.reject(new Error('the node closed the connection'))
     })
   }
 
-  ask(frame: Uint8Array): Promise<{ readonly code: number; readonly bytes: number }> {
+  request(frame: Uint8Array): Promise<{ readonly code: number; readonly bytes: number }> {
     return new Promise((resolve, reject) => {
-      this.#asked = { resolve, reject }
+      this.#pending = { resolve, reject }
       this.#socket.write(frame)
     })
   }
 
   close(): void {
-    this.#asked = undefined
+    this.#pending = undefined
     this.#socket.destroy()
   }
 
-  #take(piece: Buffer): void {
+  #onData(chunk: Buffer): void {
     if (this.#code < 0) {
-      const head = this.#begun.length === 0 ? piece : Buffer.concat([this.#begun, piece])
+      const head =
+        this.#partialHeader.length === 0 ? chunk : Buffer.concat([this.#partialHeader, chunk])
       if (head.length < headerBytes) {
-        this.#begun = head
+        this.#partialHeader = head
         return
       }
-      this.#arrived = this.#begun.length
-      this.#begun = Buffer.alloc(0)
+      this.#arrived = this.#partialHeader.length
+      this.#partialHeader = Buffer.alloc(0)
       this.#bytes = head.readUInt32BE(0) + 4
       this.#code = head[4] ?? -1
     }
-    this.#arrived += piece.length
+    this.#arrived += chunk.length
     if (this.#arrived < this.#bytes) return
-    const answer = { code: this.#code, bytes: this.#bytes }
+    const response = { code: this.#code, bytes: this.#bytes }
     this.#code = -1
-    this.#asked?.resolve(answer)
+    this.#pending?.resolve(response)
   }
 }

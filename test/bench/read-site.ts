@@ -5,7 +5,7 @@ import type { Site } from './mix-load.ts'
 const postsMax = 1_000
 const wordsMax = 5_000
 
-interface Listed {
+interface ListedPost {
   readonly slug: string
   readonly title: string
   readonly body: string
@@ -17,30 +17,30 @@ export async function readSite(url: string): Promise<Site> {
   const posts: Site['posts'][number][] = []
   for (const { slug } of listed) {
     const path = `/posts/${encodeURIComponent(slug)}`
-    posts.push({ path, form: formOf(await textOf(`${url}${path}`), path) })
+    posts.push({ path, form: parseCommentForm(await fetchText(`${url}${path}`), path) })
   }
-  return { url, posts, tags: await readTags(url), words: wordsOf(listed) }
+  return { url, posts, tags: await readTags(url), words: sampleWords(listed) }
 }
 
 /** Returns distinct words from the posts, both rare and common. */
 export async function readWords(url: string): Promise<readonly string[]> {
-  return wordsOf(await readListing(url))
+  return sampleWords(await readListing(url))
 }
 
-async function textOf(address: string): Promise<string> {
-  const answer = await fetch(address)
-  const text = await answer.text()
-  if (answer.status !== 200) throw new Error(`${address} responded with ${answer.status}: ${text}`)
+async function fetchText(url: string): Promise<string> {
+  const response = await fetch(url)
+  const text = await response.text()
+  if (response.status !== 200) throw new Error(`${url} responded with ${response.status}: ${text}`)
   return text
 }
 
 /** The newest posts, which are also the most read. */
-async function readListing(url: string): Promise<readonly Listed[]> {
-  const all: Listed[] = []
+async function readListing(url: string): Promise<readonly ListedPost[]> {
+  const all: ListedPost[] = []
   let cursor = ''
   do {
-    const page = JSON.parse(await textOf(`${url}/api/posts?limit=100${cursor}`)) as {
-      posts: readonly Listed[]
+    const page = JSON.parse(await fetchText(`${url}/api/posts?limit=100${cursor}`)) as {
+      posts: readonly ListedPost[]
       next: string | null
     }
     all.push(...page.posts)
@@ -50,14 +50,14 @@ async function readListing(url: string): Promise<readonly Listed[]> {
 }
 
 async function readTags(url: string): Promise<readonly string[]> {
-  const { tags } = JSON.parse(await textOf(`${url}/api/tags`)) as {
+  const { tags } = JSON.parse(await fetchText(`${url}/api/tags`)) as {
     tags: readonly { tag: string; count: number }[]
   }
   const popular = tags.toSorted((a, b) => b.count - a.count)
   return popular.map(({ tag }) => `/tags/${encodeURIComponent(tag)}`)
 }
 
-function formOf(page: string, path: string): Site['posts'][number]['form'] {
+function parseCommentForm(page: string, path: string): Site['posts'][number]['form'] {
   const forms = page.match(/<form[^>]*method="post"[^>]*>[\s\S]*?<\/form>/gi) ?? []
   const form = forms.find((each) => each.includes('name="body"'))
   const action = /action="([^"]*)"/.exec(form ?? '')?.[1]
@@ -71,7 +71,7 @@ function formOf(page: string, path: string): Site['posts'][number]['form'] {
 }
 
 /** Samples distinct words from the posts as search terms. */
-function wordsOf(posts: readonly Listed[]): readonly string[] {
+function sampleWords(posts: readonly ListedPost[]): readonly string[] {
   const words = new Set<string>()
   for (const { title, body } of posts) {
     for (const word of `${title} ${body.slice(0, 2_000)}`.match(/\p{L}{4,16}/gu) ?? []) {

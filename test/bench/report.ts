@@ -27,7 +27,7 @@ export interface Result {
 }
 
 /** A result with fields that appear only in the table. */
-export interface Shown extends Result {
+export interface TableResult extends Result {
   /** CPU time per operation, or undefined if the OS does not report it. */
   readonly cpuMicros?: number | undefined
 }
@@ -40,8 +40,8 @@ export interface Failure {
 }
 
 /** The outcome for one build. */
-export interface Measured {
-  readonly results: readonly Shown[]
+export interface BuildResults {
+  readonly results: readonly TableResult[]
   readonly failures: readonly Failure[]
 }
 
@@ -51,7 +51,7 @@ export function ratio(result: Pick<Result, 'value' | 'unit' | 'floor'>): number 
 }
 
 /** Formats with three significant digits, or from 100 as an integer with thousands separators. */
-export function showNumber(value: number): string {
+export function formatNumber(value: number): string {
   if (!Number.isFinite(value)) return '-'
   if (Math.abs(value) >= 100) return Math.round(value).toLocaleString('en')
   return String(Number(value.toPrecision(3)))
@@ -68,21 +68,23 @@ const comparedHeading = ['name', 'this', 'other', 'unit', 'CPU µs', 'other', 's
  * @param other - results in any order. Benchmarks missing from either build are listed with the reason.
  * @returns the report, and whether every benchmark ran in both builds.
  */
-export function showComparison(
-  own: Measured,
-  other: Measured,
+export function formatComparison(
+  own: BuildResults,
+  other: BuildResults,
   revision: string,
 ): { readonly text: string; readonly isWhole: boolean } {
   const pairs = own.results.map(comparable).flatMap((result) => {
     const its = other.results.map(comparable).find(({ name }) => name === result.name)
-    return its === undefined ? [] : [{ own: result, its, ...gainOf(result, its) }]
+    return its === undefined ? [] : [{ own: result, its, ...computeSpeedup(result, its) }]
   })
   const rows = pairs.map(({ own: { name, value, unit, cpuMicros }, its, speed, cpu }) => [
     name,
-    showNumber(value),
-    showNumber(its.value),
+    formatNumber(value),
+    formatNumber(its.value),
     unit,
-    ...[cpuMicros, its.cpuMicros].map((micros) => (micros === undefined ? '' : showNumber(micros))),
+    ...[cpuMicros, its.cpuMicros].map((micros) =>
+      micros === undefined ? '' : formatNumber(micros),
+    ),
     speed.toFixed(2),
     cpu === undefined ? '' : cpu.toFixed(2),
   ])
@@ -96,8 +98,8 @@ export function showComparison(
   const all = new Set([...own.results, ...other.results].map(({ name }) => name))
   const failed = [...own.failures, ...other.failures].flatMap(({ names }) => names)
   const missing = [
-    ...own.failures.map((failure) => showFailure(failure, 'this build')),
-    ...other.failures.map((failure) => showFailure(failure, revision)),
+    ...own.failures.map((failure) => formatFailure(failure, 'this build')),
+    ...other.failures.map((failure) => formatFailure(failure, revision)),
     ...[...all]
       .filter((name) => !failed.includes(name) && !pairs.some((pair) => pair.own.name === name))
       .map((name) => `${name} was measured in only one build.`),
@@ -106,23 +108,26 @@ export function showComparison(
   const nothing = pairs.length === 0 ? 'Nothing was compared.' : undefined
   const verdict =
     isWhole && slower.length === 0 ? `Nothing is slower than at ${revision}.` : nothing
-  const words = [...slower, ...missing, ...(verdict === undefined ? [] : [verdict])]
-  const table = pairs.length === 0 ? [] : [showRows(comparedHeading, rows, new Set([0, 3])), '']
-  return { text: [...table, ...words].join('\n'), isWhole }
+  const notes = [...slower, ...missing, ...(verdict === undefined ? [] : [verdict])]
+  const table = pairs.length === 0 ? [] : [formatRows(comparedHeading, rows, new Set([0, 3])), '']
+  return { text: [...table, ...notes].join('\n'), isWhole }
 }
 
 /** Memory growth can be zero or negative, so compare median memory instead. */
-function comparable(result: Shown): Shown {
+function comparable(result: TableResult): TableResult {
   return result.unit === 'MiB/min' ? { ...result, value: result.p50, unit: 'MiB' } : result
 }
 
-function showFailure({ names, reason }: Failure, build: string): string {
+function formatFailure({ names, reason }: Failure, build: string): string {
   const what = names.length === 0 ? 'Everything' : names.join(', ')
   return `${what}: not measured at ${build}: ${reason}`
 }
 
 /** Computes the speedup in wall-clock time and in CPU time. */
-function gainOf(own: Shown, other: Shown): { speed: number; cpu: number | undefined } {
+function computeSpeedup(
+  own: TableResult,
+  other: TableResult,
+): { speed: number; cpu: number | undefined } {
   const speed = ratio({ ...own, floor: other.value })
   if (own.cpuMicros === undefined || other.cpuMicros === undefined) return { speed, cpu: undefined }
   return { speed, cpu: other.cpuMicros / own.cpuMicros }
@@ -131,23 +136,23 @@ function gainOf(own: Shown, other: Shown): { speed: number; cpu: number | undefi
 const heading = ['name', 'value', 'unit', 'p50 ms', 'p99 ms', 'floor', 'ratio', 'CPU µs']
 
 /** @returns a table with text aligned left and numbers aligned right. */
-export function showTable(results: readonly Shown[]): string {
+export function formatTable(results: readonly TableResult[]): string {
   const rows = results.map((result) => [
     result.name,
-    showNumber(result.value),
+    formatNumber(result.value),
     result.unit,
-    showNumber(result.p50),
-    showNumber(result.p99),
-    showNumber(result.floor),
+    formatNumber(result.p50),
+    formatNumber(result.p99),
+    formatNumber(result.floor),
     // The baseline for memory growth is 0, so it has no ratio.
     result.floor === 0 ? '' : ratio(result).toFixed(2),
-    result.cpuMicros === undefined ? '' : showNumber(result.cpuMicros),
+    result.cpuMicros === undefined ? '' : formatNumber(result.cpuMicros),
   ])
-  return showRows(heading, rows, new Set([0, 2]))
+  return formatRows(heading, rows, new Set([0, 2]))
 }
 
 /** @param texts - the indexes of the left-aligned columns. */
-function showRows(
+function formatRows(
   titles: readonly string[],
   rows: readonly (readonly string[])[],
   texts: ReadonlySet<number>,
@@ -171,7 +176,7 @@ function rounded(value: number): number {
 }
 
 /** Scripts parse this output, so its fields and their order must not change. */
-export function showJson(results: readonly Result[]): string {
+export function formatJson(results: readonly Result[]): string {
   return JSON.stringify({
     results: results.map(({ name, value, unit, p50, p99, floor }) => ({
       name,

@@ -5,6 +5,6 @@ export const valueBytes = 1_024
 /** 33 MB with three replicas: larger than LevelDB's cache but smaller than the OS page cache. */
 export const keyCount = 10_000
 
-export function keyOf(n: number): string {
+export function formatKey(n: number): string {
   return `key-${String(n).padStart(6, '0')}`
 }

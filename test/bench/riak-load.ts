@@ -1,14 +1,14 @@
 /** Worker that reads and writes through the built `connectRiak` facade, which uses the official client. */
 
 import { randomBytes } from 'node:crypto'
-import { keyOf, valueBytes } from './riak-keys.ts'
+import { formatKey, valueBytes } from './riak-keys.ts'
 import { measureLoops } from './loops.ts'
 import type { Round } from './statistics.ts'
 import { connectBuilt } from './connect-built.ts'
-import { answerParent } from './worker.ts'
+import { exposeToParent } from './worker.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
 
-export interface RoundOf {
+export interface RoundOptions {
   readonly kind: 'get' | 'put'
   readonly concurrency: number
   readonly seconds: number
@@ -17,7 +17,7 @@ export interface RoundOf {
 export type RiakLoad = {
   /** Connects and stores every key once. */
   fill: (at: { readonly address: string; readonly keys: number }) => Promise<void>
-  round: (of: RoundOf) => Promise<Round>
+  round: (options: RoundOptions) => Promise<Round>
   close: (none: object) => Promise<void>
 }
 
@@ -29,10 +29,10 @@ let keys = 0
 const at = (n: number): { type: string; bucket: string; key: string } => ({
   type: 'default',
   bucket: 'bench',
-  key: keyOf(n),
+  key: formatKey(n),
 })
 
-function opened(): RiakKv {
+function requireClient(): RiakKv {
   if (riak === undefined) throw new Error('the client is not connected')
   return riak
 }
@@ -41,21 +41,21 @@ function valueAt(n: number): Uint8Array {
   return values[n % values.length] ?? new Uint8Array(valueBytes)
 }
 
-answerParent({
+exposeToParent({
   async fill({ address, keys: count }) {
     riak = await connectBuilt(address)
     keys = count
     let next = 0
     const fillSome = async (): Promise<void> => {
       for (let n = next++; n < keys; n = next++) {
-        await opened().put(at(n), { ...content, value: valueAt(n) })
+        await requireClient().put(at(n), { ...content, value: valueAt(n) })
       }
     }
     await Promise.all(Array.from({ length: 32 }, fillSome))
   },
 
   round({ kind, concurrency, seconds }) {
-    const kv = opened()
+    const kv = requireClient()
     const anyKey = (): number => Math.floor(Math.random() * keys)
     const get = async (): Promise<void> => {
       const found = await kv.get(at(anyKey()))

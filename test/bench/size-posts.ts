@@ -7,13 +7,13 @@
 
 import type { SourceItem, SourcePost } from '../../src/import/source/import-source.ts'
 import { derivedId } from '../../src/kernel/ids.ts'
-import { type Below, seeded } from './blog-data.ts'
+import { type RandomInt, seeded } from './blog-data.ts'
 
 const firstMs = Date.UTC(2004, 0, 1)
 const lastMs = Date.UTC(2024, 0, 1)
 const wordCount = 40_000
 /** The size of the pool from which words are sampled. */
-const drawn = 500_000
+const poolSize = 500_000
 const syllables = 'ba de fi go lu ma ne pi ro su ta ve wi xo ya ze tri sto kla mern'.split(' ')
 const commonTags = 'releases notes security travel recipes'.split(' ')
 
@@ -33,19 +33,19 @@ export function sizeWord(n: number): string {
 
 /** Yields posts, oldest first. */
 export function* sizePosts(count: number): Generator<SourcePost> {
-  const below = seeded(count)
+  const randomInt = seeded(count)
   // The nth word has a frequency proportional to 1/n.
-  const words = Array.from({ length: drawn }, (_, n) => {
-    return sizeWord(Math.floor(wordCount ** (n / drawn)) - 1)
+  const words = Array.from({ length: poolSize }, (_, n) => {
+    return sizeWord(Math.floor(wordCount ** (n / poolSize)) - 1)
   })
-  const text = (length: number): string => sentence(length, words, below)
+  const text = (length: number): string => sentence(length, words, randomInt)
   for (let n = 0; n < count; n++) {
     yield {
       id: sizeId(n),
       origin: sizeSlug(n),
       title: `Entry ${n}: ${text(4)}`,
-      body: `${text(20 + below(30))}\n\n${text(10 + below(30))}`,
-      tags: tagsOf(below),
+      body: `${text(20 + randomInt(30))}\n\n${text(10 + randomInt(30))}`,
+      tags: pickTags(randomInt),
       slug: sizeSlug(n),
       isSlugExplicit: true,
       status: 'published',
@@ -60,7 +60,7 @@ export function* sizePosts(count: number): Generator<SourcePost> {
   }
 }
 
-export function itemOf(post: SourcePost): SourceItem {
+export function toSourceItem(post: SourcePost): SourceItem {
   return {
     post,
     original: { text: post.body, syntax: 'markdown', fields: [] },
@@ -68,19 +68,19 @@ export function itemOf(post: SourcePost): SourceItem {
   }
 }
 
-function tagsOf(below: Below): readonly string[] {
-  const common = commonTags[below(12)]
+function pickTags(randomInt: RandomInt): readonly string[] {
+  const common = commonTags[randomInt(12)]
   return [
-    ...(below(3) === 0 ? [sizeTag] : []),
+    ...(randomInt(3) === 0 ? [sizeTag] : []),
     ...(common === undefined ? [] : [common]),
-    ...(below(4) === 0 ? [`topic-${below(4_000)}`] : []),
+    ...(randomInt(4) === 0 ? [`topic-${randomInt(4_000)}`] : []),
   ]
 }
 
-function sentence(length: number, words: readonly string[], below: Below): string {
+function sentence(length: number, words: readonly string[], randomInt: RandomInt): string {
   let text = ''
   for (let left = length; left > 0; left--) {
-    text += `${words[below(drawn)] ?? ''}${left === 1 ? '.' : ' '}`
+    text += `${words[randomInt(poolSize)] ?? ''}${left === 1 ? '.' : ' '}`
   }
   return text
 }

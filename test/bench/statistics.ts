@@ -41,7 +41,7 @@ export function median(values: readonly number[]): number {
 }
 
 /** @param latencies - at least one latency in ms, in any order. */
-export function roundOf(latencies: Float64Array, seconds: number): Round {
+export function summariseRound(latencies: Float64Array, seconds: number): Round {
   const sorted = latencies.toSorted()
   return {
     operations: sorted.length,

@@ -18,7 +18,7 @@ interface Call {
   readonly args: unknown
 }
 
-type Answer =
+type Reply =
   | { readonly id: number; readonly value: unknown }
   | { readonly id: number; readonly error: string }
 
@@ -44,7 +44,7 @@ export function startWorker<C extends Calls>(file: string): Worker<C> {
   })
   const waiting = new Map<number, { resolve: (value: never) => void; reject: (e: Error) => void }>()
   let next = 0
-  child.on('message', (message: Answer) => {
+  child.on('message', (message: Reply) => {
     const call = waiting.get(message.id)
     waiting.delete(message.id)
     if ('error' in message) call?.reject(new Error(`${file}: ${message.error}`))
@@ -65,29 +65,29 @@ export function startWorker<C extends Calls>(file: string): Worker<C> {
           if (error !== null) reject(error)
         })
       }),
-    end: () => endOf(child),
+    end: () => stopWorker(child),
   }
 }
 
-async function endOf(child: ChildProcess): Promise<void> {
+async function stopWorker(child: ChildProcess): Promise<void> {
   if (child.exitCode !== null || child.signalCode !== null) return
   const ended = once(child, 'exit')
   if (child.connected) child.disconnect()
   // Kill a worker that does not exit after its channel closes.
-  const patience = setTimeout(() => child.kill('SIGKILL'), 5_000)
+  const killTimer = setTimeout(() => child.kill('SIGKILL'), 5_000)
   await ended
-  clearTimeout(patience)
+  clearTimeout(killTimer)
 }
 
 /** Registers the methods that the parent may call. */
-export function answerParent(calls: Calls): void {
+export function exposeToParent(calls: Calls): void {
   process.on('message', (call: Call) => {
-    void answer(calls, call).then((answered) => process.send?.(answered))
+    void handleCall(calls, call).then((reply) => process.send?.(reply))
   })
   process.on('disconnect', () => process.exit(0))
 }
 
-async function answer(calls: Calls, { id, name, args }: Call): Promise<Answer> {
+async function handleCall(calls: Calls, { id, name, args }: Call): Promise<Reply> {
   try {
     const run = calls[name]
     if (run === undefined) throw new Error(`no call named ${name}`)

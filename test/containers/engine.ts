@@ -28,7 +28,7 @@ export interface Engine {
 
 const quiet = { stdio: ['ignore', 'pipe', 'pipe'] as ['ignore', 'pipe', 'pipe'] }
 
-function works(command: string, args: readonly string[]): boolean {
+function commandSucceeds(command: string, args: readonly string[]): boolean {
   try {
     execFileSync(command, args, quiet)
     return true
@@ -59,7 +59,7 @@ function makeRootFileSystem(into: string): void {
 }
 
 /** Tracks the volumes and image to remove after the containers stop. */
-function leftovers(
+function trackResources(
   command: string,
   env: NodeJS.ProcessEnv,
   image: string,
@@ -81,7 +81,8 @@ function leftovers(
 
 /** Why container tests must be skipped, or undefined if they can run. */
 export function whyNoEngine(): string | undefined {
-  if (works('docker', ['info']) || works('podman', ['--version'])) return undefined
+  if (commandSucceeds('docker', ['info']) || commandSucceeds('podman', ['--version']))
+    return undefined
   return 'no container engine: install podman and runc, or start a Docker daemon (.ci/install does)'
 }
 
@@ -98,9 +99,9 @@ export async function startEngine(): Promise<Engine> {
   execFileSync('tar', ['-C', rootFs, '-cf', tar, '.'], quiet)
   rmSync(rootFs, { recursive: true, force: true })
 
-  if (works('docker', ['info'])) {
+  if (commandSucceeds('docker', ['info'])) {
     execFileSync('docker', ['import', tar, image], quiet)
-    const { volume, clean } = leftovers('docker', process.env, image)
+    const { volume, clean } = trackResources('docker', process.env, image)
     return {
       image,
       volume,
@@ -115,7 +116,7 @@ export async function startEngine(): Promise<Engine> {
   const socket = join(work, 'podman.sock')
   const conf = join(work, 'containers.conf')
   // Limits that an engine may set without CAP_SYS_RESOURCE; runc because crun refuses cgroups v1.
-  const runtime = works('runc', ['--version']) ? '[engine]\nruntime = "runc"\n' : ''
+  const runtime = commandSucceeds('runc', ['--version']) ? '[engine]\nruntime = "runc"\n' : ''
   writeFileSync(
     conf,
     `[containers]\ndefault_ulimits = ["nofile=8192:8192", "nproc=4096:4096"]\n${runtime}`,
@@ -128,7 +129,7 @@ export async function startEngine(): Promise<Engine> {
   })
   await until("podman's socket exists", 30_000, () => existsSync(socket))
   process.env['DOCKER_HOST'] = `unix://${socket}`
-  const { volume, clean } = leftovers('podman', env, image)
+  const { volume, clean } = trackResources('podman', env, image)
   return {
     image,
     volume,

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import type { StartedTestContainer } from 'testcontainers'
 import { freshFolder, until } from '../support/program.ts'
 import { type Engine, startEngine, whyNoEngine } from './engine.ts'
-import { forgetSettings, makeBucketTypes, riakImage, startRealRiak } from './real-riak.ts'
+import { removeSettings, createBucketTypes, riakImage, startRealRiak } from './real-riak.ts'
 
 const reason = whyNoEngine()
 if (reason !== undefined) console.log(`container tests skipped: ${reason}`)
@@ -21,7 +21,7 @@ describe.skipIf(reason !== undefined)(`container failover on ${riakName}`, () =>
     await engine.stop()
   })
 
-  const program = ['/usr/bin/node', '/srv/ringpost/bin/ringpost.js']
+  const cli = ['/usr/bin/node', '/srv/ringpost/bin/ringpost.js']
 
   test('serves cached pages and rejects writes with 503 while Riak is down, and loses no acknowledged post', async () => {
     const { GenericContainer, Wait } = await import('testcontainers')
@@ -42,7 +42,7 @@ describe.skipIf(reason !== undefined)(`container failover on ${riakName}`, () =>
       const riak =
         riakImage === undefined
           ? await container
-              .withCommand([...program, 'riak', 'start', '--data', '/data'])
+              .withCommand([...cli, 'riak', 'start', '--data', '/data'])
               .withBindMounts([{ source: volume, target: '/data', mode: 'rw' }])
               .withWaitStrategy(Wait.forLogMessage(/8087/))
               .start()
@@ -52,11 +52,11 @@ describe.skipIf(reason !== undefined)(`container failover on ${riakName}`, () =>
     }
     const riak = await startRiak()
     if (riakImage !== undefined) {
-      const types = await net.exec([...program, 'riak', 'bucket-types'])
-      await makeBucketTypes(riak, types.stdout)
+      const types = await net.exec([...cli, 'riak', 'bucket-types'])
+      await createBucketTypes(riak, types.stdout)
     }
-    const made = await net.exec(
-      [...program, 'token', 'create', '--name', 'test', '--scope', 'write'],
+    const tokenResult = await net.exec(
+      [...cli, 'token', 'create', '--name', 'test', '--scope', 'write'],
       {
         env: {
           RIAK_NODES: '127.0.0.1:8087',
@@ -65,8 +65,8 @@ describe.skipIf(reason !== undefined)(`container failover on ${riakName}`, () =>
         },
       },
     )
-    const token = made.stdout.trimEnd().split('\n').at(-1) ?? ''
-    expect(made.exitCode, made.output).toBe(0)
+    const token = tokenResult.stdout.trimEnd().split('\n').at(-1) ?? ''
+    expect(tokenResult.exitCode, tokenResult.output).toBe(0)
 
     const server = await new GenericContainer(engine.image)
       .withNetworkMode(`container:${net.getId()}`)
@@ -76,7 +76,7 @@ describe.skipIf(reason !== undefined)(`container failover on ${riakName}`, () =>
         SESSION_SECRET: 'thirty-two characters of a secret',
         RINGPOST_DATA: '/tmp/server',
       })
-      .withCommand([...program, 'serve'])
+      .withCommand([...cli, 'serve'])
       .withWaitStrategy(Wait.forLogMessage(/3000/))
       .start()
     started.push(server)
@@ -98,28 +98,28 @@ describe.skipIf(reason !== undefined)(`container failover on ${riakName}`, () =>
     started.splice(started.indexOf(riak), 1)
 
     const home = await until('the home page is served without the store', 30_000, async () => {
-      const answer = await fetch(`${url}/`)
-      return answer.ok && answer
+      const response = await fetch(`${url}/`)
+      return response.ok && response
     })
     expect(await home.text()).toContain('Before the crash')
-    const refused = await until('a write is rejected', 30_000, async () => {
-      const answer = await write('While away')
-      return answer.status === 503 && answer
+    const rejected = await until('a write is rejected', 30_000, async () => {
+      const response = await write('While away')
+      return response.status === 503 && response
     })
-    expect(refused.headers.get('retry-after')).toMatch(/^\d+$/)
+    expect(rejected.headers.get('retry-after')).toMatch(/^\d+$/)
     expect((await fetch(`${url}/healthz`)).status).toBe(200)
     expect((await fetch(`${url}/readyz`)).status).toBe(503)
 
-    const returned = await startRiak()
+    const restarted = await startRiak()
     const after = await until('a write is accepted again', 60_000, async () => {
-      const answer = await write('After the return')
-      return answer.status === 201 && answer
+      const response = await write('After the return')
+      return response.status === 201 && response
     })
     expect(after.status).toBe(201)
     await until('both acknowledged posts are on the home page', 60_000, async () => {
       const page = await (await fetch(`${url}/`)).text()
       return page.includes('Before the crash') && page.includes('After the return')
     })
-    if (riakImage !== undefined) await forgetSettings(returned)
+    if (riakImage !== undefined) await removeSettings(restarted)
   })
 })

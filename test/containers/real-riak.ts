@@ -16,7 +16,7 @@ const scripts = fileURLToPath(new URL('../../cluster', import.meta.url))
  */
 export async function startRealRiak(
   container: GenericContainer,
-  kept: { readonly data: string; readonly settings: string },
+  mounts: { readonly data: string; readonly settings: string },
 ): Promise<StartedTestContainer> {
   const { Wait } = await import('testcontainers')
   return container
@@ -29,8 +29,8 @@ export async function startRealRiak(
       USE_NODETOOL: 'true',
     })
     .withBindMounts([
-      { source: kept.data, target: '/var/lib/riak', mode: 'rw' },
-      { source: kept.settings, target: '/etc/riak', mode: 'rw' },
+      { source: mounts.data, target: '/var/lib/riak', mode: 'rw' },
+      { source: mounts.settings, target: '/etc/riak', mode: 'rw' },
     ])
     .withCopyDirectoriesToContainer([{ source: scripts, target: '/ringpost' }])
     .withWaitStrategy(Wait.forLogMessage('OpenRiak is ready'))
@@ -39,12 +39,12 @@ export async function startRealRiak(
 }
 
 /** The configuration files belong to the container's user, so they must be deleted from inside it. */
-export async function forgetSettings(riak: StartedTestContainer): Promise<void> {
+export async function removeSettings(riak: StartedTestContainer): Promise<void> {
   await riak.exec(['sh', '-c', 'rm -rf /etc/riak/* /etc/riak/.[!.]*'])
 }
 
 /** Creates the bucket types as an operator would. @param types - the output of `ringpost riak bucket-types`. */
-export async function makeBucketTypes(riak: StartedTestContainer, types: string): Promise<void> {
+export async function createBucketTypes(riak: StartedTestContainer, types: string): Promise<void> {
   const { exitCode, output } = await riak.exec(
     ['sh', '-c', 'printf "%s" "$TYPES" | sh /ringpost/bucket-types.sh --apply'],
     { env: { TYPES: types, RIAK_ADMIN: 'riak admin', USE_NODETOOL: 'true' } },

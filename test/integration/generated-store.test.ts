@@ -13,8 +13,8 @@ import { KeyReader } from '../../src/embedded/objects/disk-keys.ts'
 import { importAll } from '../../src/import/run/import-run.ts'
 import { connectRiak } from '../../src/riak/client/connect-riak.ts'
 import { openLevelDisk } from '../../src/runtime/level-disk.ts'
-import { makeStore } from '../bench/made-store.ts'
-import { itemOf, sizePosts } from '../bench/size-posts.ts'
+import { makeStore } from '../bench/generate-store.ts'
+import { toSourceItem, sizePosts } from '../bench/size-posts.ts'
 import { blogOn } from '../support/open-blog.ts'
 
 const count = 1_000
@@ -47,7 +47,7 @@ async function importStore(): Promise<string> {
   const blog = await blogOn(riak, { clock, isAlone: true })
   const noop = (): undefined => undefined
   async function* posts() {
-    for (const post of sizePosts(count)) yield await Promise.resolve(itemOf(post))
+    for (const post of sizePosts(count)) yield await Promise.resolve(toSourceItem(post))
   }
   const report = await importAll(
     { readsIn: 'files', plan: () => Promise.resolve({ total: count, posts }) },

@@ -46,7 +46,7 @@ interface Post {
   readonly tags: readonly string[]
 }
 
-class Stage {
+class BlogFixture {
   readonly site: string
   readonly folder: { readonly path: string; readonly remove: () => void }
   readonly nodes: readonly string[]
@@ -74,7 +74,7 @@ class Stage {
     this.folder.remove()
   }
 
-  ask(server: RunningServer, path: string, init: RequestInit = {}): Promise<Response> {
+  request(server: RunningServer, path: string, init: RequestInit = {}): Promise<Response> {
     const headers = { authorization: `Bearer ${this.#token}`, 'content-type': 'application/json' }
     return fetch(server.url + path, {
       ...init,
@@ -89,14 +89,17 @@ class Stage {
     body: object,
     more = {},
   ): Promise<Response> {
-    return this.ask(server, path, { method, body: JSON.stringify(body), headers: more })
+    return this.request(server, path, { method, body: JSON.stringify(body), headers: more })
   }
 
   async create(server: RunningServer, input: object): Promise<{ post: Post; etag: string }> {
-    const answer = await this.send(server, 'POST', '/api/posts', { status: 'published', ...input })
-    const text = await answer.text()
-    expect(answer.status, text).toBe(201)
-    return { post: JSON.parse(text) as Post, etag: answer.headers.get('etag') ?? '' }
+    const response = await this.send(server, 'POST', '/api/posts', {
+      status: 'published',
+      ...input,
+    })
+    const text = await response.text()
+    expect(response.status, text).toBe(201)
+    return { post: JSON.parse(text) as Post, etag: response.headers.get('etag') ?? '' }
   }
 
   command(...args: readonly string[]): ReturnType<typeof runToEnd> {
@@ -105,50 +108,50 @@ class Stage {
 }
 
 /** Fetches a page anonymously, expects 200 and returns the body. */
-async function page(server: RunningServer, path: string): Promise<string> {
-  const answer = await fetch(server.url + path)
-  expect(answer.status, path).toBe(200)
-  return answer.text()
+async function fetchPage(server: RunningServer, path: string): Promise<string> {
+  const response = await fetch(server.url + path)
+  expect(response.status, path).toBe(200)
+  return response.text()
 }
 
 const lastLine = (text: string): string => text.trimEnd().split('\n').at(-1) ?? ''
 
-export function blogEndToEnd(live: LiveCluster): void {
+export function describeBlog(live: LiveCluster): void {
   describe('blog end to end', () => {
-    let stage: Stage
-    const on = (): Stage => stage
+    let fixture: BlogFixture
+    const getFixture = (): BlogFixture => fixture
     beforeAll(async () => {
-      stage = new Stage(live)
-      await stage.open()
+      fixture = new BlogFixture(live)
+      await fixture.open()
     })
-    afterAll(() => stage.close())
+    afterAll(() => fixture.close())
 
-    importTests(on)
-    readingTests(on)
-    writingTests(on)
+    importTests(getFixture)
+    readingTests(getFixture)
+    writingTests(getFixture)
 
     test('doctor reports no problems while two servers run', async () => {
       // Retry, because a check may time out on a busy cluster.
       await until('doctor finds nothing wrong', 300_000, async () => {
-        const { code, output } = await on().command('doctor')
+        const { code, output } = await getFixture().command('doctor')
         if (code !== 0) throw new Error(output)
         return true
       })
     })
 
-    indexTests(on)
+    indexTests(getFixture)
   })
 }
 
-function importTests(on: () => Stage): void {
+function importTests(getFixture: () => BlogFixture): void {
   test(`imports ${generated} posts while two servers run, and writes nothing on a second import`, async () => {
-    const source = join(on().folder.path, 'posts')
+    const source = join(getFixture().folder.path, 'posts')
     writePosts(source, makePosts(generated))
-    const first = await on().command('import', source)
+    const first = await getFixture().command('import', source)
     expect(lastLine(first.stdout), first.output).toBe(
       `created ${generated}, updated 0, unchanged 0, failed 0`,
     )
-    const second = await on().command('import', source)
+    const second = await getFixture().command('import', source)
     expect(lastLine(second.stdout), second.output).toBe(
       `created 0, updated 0, unchanged ${generated}, failed 0`,
     )
@@ -158,115 +161,137 @@ function importTests(on: () => Stage): void {
     const files = readdirSync(realBlog, { recursive: true, encoding: 'utf8' })
     const count = files.filter((file) => /\.mdx?$/.test(file)).length
     const began = performance.now()
-    const { stdout, output } = await on().command('import', realBlog)
+    const { stdout, output } = await getFixture().command('import', realBlog)
     expect(lastLine(stdout), output).toBe(`created ${count}, updated 0, unchanged 0, failed 0`)
     const perSecond = Math.round((count * 1_000) / (performance.now() - began))
     console.log(`live  imported ${count} posts, ${perSecond} a second`)
   })
 }
 
-function readingTests(on: () => Stage): void {
+function readingTests(getFixture: () => BlogFixture): void {
   test('both servers show imported posts in pages, listings, feeds, the sitemap and the API', async () => {
-    const { one, two } = on()
+    const { one, two } = getFixture()
     for (const server of [one, two]) {
       await until('the server shows the import', eventuallyMs, async () => {
-        return (await page(server, '/')).includes('<article class="entry">')
+        return (await fetchPage(server, '/')).includes('<article class="entry">')
       })
-      expect(await page(server, '/posts/post-0007')).toContain('The post-0007 of this blog')
-      expect(await page(server, '/archive')).toContain('2024')
-      expect(await page(server, '/archive/2024/10')).toContain('/posts/')
-      expect(await page(server, '/tags')).toContain('/tags/riak')
-      expect(await page(server, '/tags/riak')).toContain('/posts/')
+      expect(await fetchPage(server, '/posts/post-0007')).toContain('The post-0007 of this blog')
+      expect(await fetchPage(server, '/archive')).toContain('2024')
+      expect(await fetchPage(server, '/archive/2024/10')).toContain('/posts/')
+      expect(await fetchPage(server, '/tags')).toContain('/tags/riak')
+      expect(await fetchPage(server, '/tags/riak')).toContain('/posts/')
       // Returns 503 for five minutes after a node outage, because a custom page with this slug might exist.
-      const about = await until('/about is there', settledMsMax, () => page(server, '/about'))
+      const about = await until('/about is there', settledMsMax, () => fetchPage(server, '/about'))
       expect(about).toContain('<h1')
       for (const feed of ['/feed.atom', '/feed.rss', '/tags/riak/feed.atom']) {
-        expect(parseXml(await page(server, feed)).children.length, feed).toBeGreaterThan(0)
+        expect(parseXml(await fetchPage(server, feed)).children.length, feed).toBeGreaterThan(0)
       }
       // Returns 503 with Retry-After during the one-time scan of all posts for pages.
       const sitemap = await until('the sitemap is there', 300_000, () =>
-        page(server, '/sitemap.xml'),
+        fetchPage(server, '/sitemap.xml'),
       )
       expect(parseXml(sitemap).children.length).toBeGreaterThan(0)
-      const json = JSON.parse(await page(server, '/feed.json')) as { items: unknown[] }
+      const json = JSON.parse(await fetchPage(server, '/feed.json')) as { items: unknown[] }
       expect(json.items.length).toBeGreaterThan(0)
-      expect(parseXml(await page(server, '/posts/post-0007/comments.atom')).name).toBe('feed')
-      const listed = JSON.parse(await page(server, '/api/tags/riak')) as { posts: unknown[] }
+      expect(parseXml(await fetchPage(server, '/posts/post-0007/comments.atom')).name).toBe('feed')
+      const listed = JSON.parse(await fetchPage(server, '/api/tags/riak')) as { posts: unknown[] }
       expect(listed.posts.length).toBeGreaterThan(0)
       expect((await fetch(`${server.url}/readyz`)).status).toBe(200)
-      expect(await page(server, '/metrics')).toContain('ringpost_')
+      expect(await fetchPage(server, '/metrics')).toContain('ringpost_')
     }
   })
 
   test('returns 404 for missing content in pages and the API', async () => {
-    const { one } = on()
+    const { one } = getFixture()
     await until('missing content returns 404', settledMsMax, async () => {
-      const answers = await Promise.all(
+      const responses = await Promise.all(
         ['/posts/nosuch', '/tags/nosuch', '/api/posts/01ARZ3NDEKTSV4RRFFQ69G5FAV'].map((path) =>
           fetch(one.url + path),
         ),
       )
-      return answers.every(({ status }) => status === 404)
+      return responses.every(({ status }) => status === 404)
     })
   })
 }
 
-function writingTests(on: () => Stage): void {
+function writingTests(getFixture: () => BlogFixture): void {
   test('each server sees the other create, update, replace and delete a post', async () => {
-    const { one, two } = on()
-    const made = await on().create(one, { title: 'Live and well', body: 'First.', tags: ['live'] })
-    const { id } = made.post
+    const { one, two } = getFixture()
+    const created = await getFixture().create(one, {
+      title: 'Live and well',
+      body: 'First.',
+      tags: ['live'],
+    })
+    const { id } = created.post
     const read = async (server: RunningServer): Promise<Post> =>
-      (await (await on().ask(server, `/api/posts/${id}`)).json()) as Post
+      (await (await getFixture().request(server, `/api/posts/${id}`)).json()) as Post
     expect(await read(two)).toMatchObject({ title: 'Live and well', body: 'First.' })
     const path = `/api/posts/${id}`
-    expect((await on().send(two, 'PATCH', path, { body: 'x' })).status).toBe(428)
-    const ifMatch = { 'if-match': made.etag }
-    const changed = await on().send(two, 'PATCH', path, { body: 'Second.' }, ifMatch)
+    expect((await getFixture().send(two, 'PATCH', path, { body: 'x' })).status).toBe(428)
+    const ifMatch = { 'if-match': created.etag }
+    const changed = await getFixture().send(two, 'PATCH', path, { body: 'Second.' }, ifMatch)
     expect(changed.status).toBe(200)
     expect((await read(one)).body).toBe('Second.')
     await until('the tag lists it on the other server', eventuallyMs, async () =>
-      (await page(one, '/tags/live')).includes('Live and well'),
+      (await fetchPage(one, '/tags/live')).includes('Live and well'),
     )
     const etag = { 'if-match': changed.headers.get('etag') ?? '' }
-    const replaced = await on().send(one, 'PUT', path, { title: 'Live', body: 'Third.' }, etag)
+    const replaced = await getFixture().send(
+      one,
+      'PUT',
+      path,
+      { title: 'Live', body: 'Third.' },
+      etag,
+    )
     expect(replaced.status).toBe(200)
     expect(await read(two)).toMatchObject({ title: 'Live', body: 'Third.', tags: [] })
     const any = { 'if-match': '*' }
-    expect((await on().send(two, 'DELETE', path, {}, any)).status).toBe(200)
+    expect((await getFixture().send(two, 'DELETE', path, {}, any)).status).toBe(200)
     await until('both servers return 410', eventuallyMs, async () => {
-      const pages = [one, two].map((server) => fetch(`${server.url}/posts/${made.post.slug}`))
+      const pages = [one, two].map((server) => fetch(`${server.url}/posts/${created.post.slug}`))
       return (await Promise.all(pages)).every(({ status }) => status === 410)
     })
   })
 
   test('creates one post when two servers receive the same Idempotency-Key', async () => {
-    const { one, two } = on()
-    const key = { 'idempotency-key': `once-${on().site}` }
+    const { one, two } = getFixture()
+    const key = { 'idempotency-key': `once-${getFixture().site}` }
     const body = { title: 'Once only', body: 'x', status: 'published' }
-    const answers = await Promise.all(
-      [one, two].map((server) => on().send(server, 'POST', '/api/posts', body, key)),
+    const responses = await Promise.all(
+      [one, two].map((server) => getFixture().send(server, 'POST', '/api/posts', body, key)),
     )
-    const posts = await Promise.all(answers.map(async (each) => (await each.json()) as Post))
-    expect(answers.map(({ status }) => status)).toEqual([201, 201])
+    const posts = await Promise.all(responses.map(async (each) => (await each.json()) as Post))
+    expect(responses.map(({ status }) => status)).toEqual([201, 201])
     expect(posts[0]!.id).toBe(posts[1]!.id)
   })
 
   test('merges concurrent saves made through two servers', async () => {
-    const { one, two } = on()
+    const { one, two } = getFixture()
     const lines = ['one', 'two', 'three', 'four']
     const text = (...of: readonly string[]): string => of.join('\n\n')
-    const made = await on().create(one, { title: 'Shared', body: text(...lines) })
-    const path = `/api/posts/${made.post.id}`
-    const ifMatch = { 'if-match': made.etag }
+    const created = await getFixture().create(one, { title: 'Shared', body: text(...lines) })
+    const path = `/api/posts/${created.post.id}`
+    const ifMatch = { 'if-match': created.etag }
     const saves = await Promise.all([
-      on().send(one, 'PATCH', path, { body: text('one!', 'two', 'three', 'four') }, ifMatch),
-      on().send(two, 'PATCH', path, { body: text('one', 'two', 'three', 'four?') }, ifMatch),
+      getFixture().send(
+        one,
+        'PATCH',
+        path,
+        { body: text('one!', 'two', 'three', 'four') },
+        ifMatch,
+      ),
+      getFixture().send(
+        two,
+        'PATCH',
+        path,
+        { body: text('one', 'two', 'three', 'four?') },
+        ifMatch,
+      ),
     ])
     expect(saves.map(({ status }) => status)).toEqual([200, 200])
     await until('both servers show both edits', eventuallyMs, async () => {
       const read = [one, two].map(
-        async (server) => (await on().ask(server, path)).json() as Promise<Post>,
+        async (server) => (await getFixture().request(server, path)).json() as Promise<Post>,
       )
       const bodies = (await Promise.all(read)).map(({ body }) => body.trim())
       return bodies.every((body) => body === text('one!', 'two', 'three', 'four?'))
@@ -274,10 +299,10 @@ function writingTests(on: () => Stage): void {
   })
 
   test('shows approved comments on the other server and hides pending ones', async () => {
-    const { one, two } = on()
-    const { post } = await on().create(one, { title: 'Talk', body: 'x' })
+    const { one, two } = getFixture()
+    const { post } = await getFixture().create(one, { title: 'Talk', body: 'x' })
     const path = `/api/posts/${post.id}/comments`
-    const added = await on().send(two, 'POST', path, { author: 'Ada', body: 'Well said.' })
+    const added = await getFixture().send(two, 'POST', path, { author: 'Ada', body: 'Well said.' })
     expect(added.status).toBe(201)
     const held = await fetch(one.url + path, {
       method: 'POST',
@@ -286,28 +311,30 @@ function writingTests(on: () => Stage): void {
     })
     expect(held.status).toBe(202)
     await until('the page shows the comment', eventuallyMs, async () =>
-      (await page(one, `/posts/${post.slug}`)).includes('Well said.'),
+      (await fetchPage(one, `/posts/${post.slug}`)).includes('Well said.'),
     )
-    expect(await page(two, `/posts/${post.slug}/comments.atom`)).toContain('Well said.')
-    expect(await page(one, `/posts/${post.slug}`)).not.toContain('Held words.')
+    expect(await fetchPage(two, `/posts/${post.slug}/comments.atom`)).toContain('Well said.')
+    expect(await fetchPage(one, `/posts/${post.slug}`)).not.toContain('Held words.')
     const { id } = (await held.json()) as { id: string }
-    const approved = await on().send(two, 'PATCH', `/api/comments/${id}`, { status: 'approved' })
+    const approved = await getFixture().send(two, 'PATCH', `/api/comments/${id}`, {
+      status: 'approved',
+    })
     expect(approved.status).toBe(200)
     await until('an approved comment is shown', eventuallyMs, async () =>
-      (await page(one, `/posts/${post.slug}`)).includes('Held words.'),
+      (await fetchPage(one, `/posts/${post.slug}`)).includes('Held words.'),
     )
   })
 }
 
-function indexTests(on: () => Stage): void {
+function indexTests(getFixture: () => BlogFixture): void {
   test('index verify reports a corrupt and a deleted listing, and index rebuild repairs them', async () => {
     await until('verify finds no difference before', eventuallyMs, async () => {
-      return (await on().command('index', 'verify')).code === 0
+      return (await getFixture().command('index', 'verify')).code === 0
     })
     // Stop the servers, or their sweepers would repair the damage before verify runs.
-    await Promise.all([on().one.kill('SIGTERM'), on().two.kill('SIGTERM')])
-    const riak = await connectTo(on().nodes)
-    const at = (key: string) => ({ type: 'indexes', bucket: on().site, key })
+    await Promise.all([getFixture().one.kill('SIGTERM'), getFixture().two.kill('SIGTERM')])
+    const riak = await connectTo(getFixture().nodes)
+    const at = (key: string) => ({ type: 'indexes', bucket: getFixture().site, key })
     const all = await riak.get(at('all'))
     const damaged = { value: Buffer.from('{"schema":1,"kind":"dir'), contentType: 'text/plain' }
     await riak.put(at('all'), damaged, { context: all!.context, w: 'all' })
@@ -316,15 +343,15 @@ function indexTests(on: () => Stage): void {
     await riak.stop()
     // After a slow response, the cluster counts as unsettled for five minutes and nothing is reported missing.
     await until('verify names both and exits 1', 400_000, async () => {
-      const { code, output } = await on().command('index', 'verify')
-      const names = ['all', 'tag/riak'].map((key) => `indexes/${on().site}/${key}`)
+      const { code, output } = await getFixture().command('index', 'verify')
+      const names = ['all', 'tag/riak'].map((key) => `indexes/${getFixture().site}/${key}`)
       if (code === 1 && names.every((each) => output.includes(each))) return true
       throw new Error(output)
     })
-    const rebuilt = await on().command('index', 'rebuild')
+    const rebuilt = await getFixture().command('index', 'rebuild')
     expect(rebuilt.code, rebuilt.output).toBe(0)
     await until('verify finds no difference after', eventuallyMs, async () => {
-      return (await on().command('index', 'verify')).code === 0
+      return (await getFixture().command('index', 'verify')).code === 0
     })
   })
 }

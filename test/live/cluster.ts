@@ -3,7 +3,7 @@
 import type { JobLanguage } from '../../mapreduce/job.ts'
 
 /** `true` if supported, otherwise the reason why not. */
-export type Can = true | string
+export type Capability = true | string
 
 export interface LiveCluster {
   /** A display name, e.g. `the Riak nodes a:8087, b:8087`. */
@@ -17,9 +17,9 @@ export interface LiveCluster {
   /** The languages in which index jobs run on every node. */
   readonly languages: readonly JobLanguage[]
   /** Whether tombstones are reaped automatically. */
-  readonly reaping: Can
+  readonly reaping: Capability
   /** Whether the contract suite's MapReduce functions are loaded. */
-  readonly contractJobs: Can
+  readonly contractJobs: Capability
   /**
    * Shell commands that take a node's position in RIAK_NODES as `$1` and its address as `$2`, or the reason there are
    * none.

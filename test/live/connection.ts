@@ -15,12 +15,12 @@ export function connectTo(nodes: readonly string[]): Promise<RiakKv> {
  * Makes writes wait for every replica by default. Index queries, key listings and jobs read one replica, and tests
  * written for a single node run them immediately after writing.
  */
-export function thorough(riak: RiakKv): RiakKv {
+export function defaultToAllReplicas(riak: RiakKv): RiakKv {
   return withWrites(riak, (options) => ({ w: 'all', dw: 'all', ...options }))
 }
 
 /** Also overrides explicit write quorums, such as the store's. */
-export function insistent(riak: RiakKv): RiakKv {
+export function forceAllReplicas(riak: RiakKv): RiakKv {
   return withWrites(riak, (options) => ({ ...options, w: 'all', dw: 'all' }))
 }
 

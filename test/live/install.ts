@@ -8,19 +8,19 @@ import {
 } from '../../src/commands/checks/bucket-types.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
 import { runToEnd } from '../support/program.ts'
-import { commandEnv } from './own-node.ts'
-import { shell } from './power.ts'
+import { commandEnv } from './local-node.ts'
+import { shell } from './node-control.ts'
 
-type Tell = (text: string) => void
+type LogLine = (text: string) => void
 
 /** @throws with the script's output if it fails. */
-export async function installTypes(riakAdmin: string, tell: Tell): Promise<void> {
+export async function installTypes(riakAdmin: string, log: LogLine): Promise<void> {
   const types = await runToEnd(['riak', 'bucket-types'])
-  await script('cluster/bucket-types.sh', riakAdmin, tell, types.stdout)
+  await runScript('cluster/bucket-types.sh', riakAdmin, log, types.stdout)
 }
 
-export async function installModule(riakAdmin: string, tell: Tell): Promise<void> {
-  await script('cluster/install-module.sh', riakAdmin, tell)
+export async function installModule(riakAdmin: string, log: LogLine): Promise<void> {
+  await runScript('cluster/install-module.sh', riakAdmin, log)
 }
 
 /**
@@ -38,17 +38,17 @@ export async function unloadContractJobs(riakAdmin: string): Promise<void> {
   if (code !== 0) throw new Error(`contract-jobs.sh unload exited with ${code}: ${output.trim()}`)
 }
 
-function contractJobs(verb: 'load' | 'unload', riakAdmin: string): ReturnType<typeof shell> {
+function contractJobs(action: 'load' | 'unload', riakAdmin: string): ReturnType<typeof shell> {
   const file = fileURLToPath(new URL('contract-jobs.sh', import.meta.url))
-  return shell(`sh '${file}' ${verb}`, [], { env: { ...commandEnv, RIAK_ADMIN: riakAdmin } })
+  return shell(`sh '${file}' ${action}`, [], { env: { ...commandEnv, RIAK_ADMIN: riakAdmin } })
 }
 
-async function script(path: string, riakAdmin: string, tell: Tell, input = ''): Promise<void> {
+async function runScript(path: string, riakAdmin: string, log: LogLine, input = ''): Promise<void> {
   const file = fileURLToPath(new URL(`../../${path}`, import.meta.url))
-  tell(`${path} (RIAK_ADMIN="${riakAdmin}")`)
+  log(`${path} (RIAK_ADMIN="${riakAdmin}")`)
   const env = { ...commandEnv, RIAK_ADMIN: riakAdmin }
   const { code, output } = await shell(`sh '${file}'`, [], { env, input })
-  for (const line of output.trimEnd().split('\n')) tell(`  ${line}`)
+  for (const line of output.trimEnd().split('\n')) log(`  ${line}`)
   if (code !== 0) throw new Error(`${path} exited with ${code}: ${output.trim()}`)
 }
 
@@ -58,16 +58,16 @@ export async function assertTypes(
   site: string,
   riakAdmin: string | undefined,
 ): Promise<void> {
-  const wrong = (await findBucketTypeFaults(riak, site)).map(sayFault)
-  if (wrong.length === 0) return
-  const how =
+  const problems = (await findBucketTypeFaults(riak, site)).map(describeFault)
+  if (problems.length === 0) return
+  const advice =
     riakAdmin === undefined
       ? `run \`RIAK_ADMIN='riak admin' sh -c '${bucketTypeAdvice}'\` on a node, or set RIAK_ADMIN`
       : 'the script reported success'
-  throw new Error(`the bucket types are misconfigured: ${wrong.join('; ')}: ${how}`)
+  throw new Error(`the bucket types are misconfigured: ${problems.join('; ')}: ${advice}`)
 }
 
-function sayFault(fault: BucketTypeFault): string {
+function describeFault(fault: BucketTypeFault): string {
   if (fault.kind === 'missing') return `${fault.type} does not exist, or is not active`
   const { type, property, shown, wanted } = fault
   return `${type}: ${property} is ${shown}, must be ${String(wanted)}`
@@ -76,13 +76,13 @@ function sayFault(fault: BucketTypeFault): string {
 /** @throws if no language can run the index jobs, which a live run must test. */
 export function assertJobs(
   languages: readonly string[],
-  refusals: readonly string[],
+  errors: readonly string[],
   riakAdmin: string | undefined,
 ): void {
   if (languages.length > 0) return
-  const how =
+  const advice =
     riakAdmin === undefined
       ? "run `RIAK_ADMIN='riak admin' cluster/install-module.sh`, or set RIAK_ADMIN"
       : 'cluster/install-module.sh reported success'
-  throw new Error(`index jobs cannot run in any language (${refusals.join('; ')}): ${how}`)
+  throw new Error(`index jobs cannot run in any language (${errors.join('; ')}): ${advice}`)
 }

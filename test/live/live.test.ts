@@ -11,11 +11,11 @@ import { defineStoreSuite } from '../integration/store-suite.ts'
 import type { ClusterConnections } from '../support/two-servers.ts'
 import { goldenCases, describeGoldenTable, describeAlteredCases } from '../support/golden-rows.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
-import { allGone } from './all-gone.ts'
-import { blogEndToEnd } from './blog.ts'
-import { connectTo, insistent, thorough } from './connection.ts'
-import { moderation } from './moderation.ts'
-import { oneGone } from './node-loss.ts'
+import { describeFullOutage } from './full-outage.ts'
+import { describeBlog } from './blog.ts'
+import { connectTo, forceAllReplicas, defaultToAllReplicas } from './connection.ts'
+import { describeModeration } from './moderation.ts'
+import { describeNodeOutage } from './node-loss.ts'
 
 const live = inject('live')
 const { name, names, nodes } = live
@@ -25,9 +25,9 @@ const connectOne = (node: number) => connectTo([nodes[node % nodes.length]!])
 
 /** Connects to two different nodes. @param wrap - applied to each connection. */
 async function twoConnections(
-  as: (riak: RiakKv) => RiakKv = (riak) => riak,
+  wrap: (riak: RiakKv) => RiakKv = (riak) => riak,
 ): Promise<ClusterConnections> {
-  const [first, second] = (await Promise.all([connectOne(0), connectOne(1)])).map(as)
+  const [first, second] = (await Promise.all([connectOne(0), connectOne(1)])).map(wrap)
   const close = async (): Promise<void> => {
     await Promise.all([first!.stop(), second!.stop()])
   }
@@ -46,14 +46,14 @@ describe(`on ${name}`, () => {
       counters: true,
     },
     open: async () => {
-      const kv = thorough(await connectTo(nodes))
+      const kv = defaultToAllReplicas(await connectTo(nodes))
       return { kv, close: () => kv.stop() }
     },
   })
 
   defineStoreSuite('two connections', () => twoConnections(), `${names}story`)
   // An index query reads one replica per key, so writes must reach all replicas before they are listed.
-  const openIndexed = (): Promise<ClusterConnections> => twoConnections(insistent)
+  const openIndexed = (): Promise<ClusterConnections> => twoConnections(forceAllReplicas)
   defineQueueSuite('two connections', openIndexed, `${names}queue`)
   defineAdministrationSuite('two connections', openIndexed, `${names}moderators`)
 
@@ -70,8 +70,8 @@ describe(`on ${name}`, () => {
     `${names}golden`,
   )
 
-  blogEndToEnd(live)
-  moderation(live)
-  oneGone(live)
-  allGone(live)
+  describeBlog(live)
+  describeModeration(live)
+  describeNodeOutage(live)
+  describeFullOutage(live)
 })

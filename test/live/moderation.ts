@@ -15,21 +15,21 @@ import { until, type RunningServer } from '../support/program.ts'
 import { sentForm } from '../support/sent-form.ts'
 import type { LiveCluster } from './cluster.ts'
 import { ModeratedBlog } from './moderators.ts'
-import { powerOf } from './power.ts'
+import { createNodeControl } from './node-control.ts'
 
 const eventuallyMs = 60_000
-const powerMsMax = 180_000
+const nodeTimeoutMs = 180_000
 /** Long enough for hinted handoff to finish and the store to consider the cluster settled. */
 const settledMsMax = 420_000
 const downMs = 15_000
 const backMs = 10_000
 const pauseMs = 40
-const patienceMs = 20_000
+const retryTimeoutMs = 20_000
 
 const lists = ['pending', 'approved', 'spam'] as const
-const sleep = (ms: number): Promise<void> => new Promise((over) => setTimeout(over, ms))
+const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms))
 
-export function moderation(live: LiveCluster): void {
+export function describeModeration(live: LiveCluster): void {
   describe('moderation end to end', () => {
     let blog: ModeratedBlog
     beforeAll(async () => {
@@ -43,17 +43,17 @@ export function moderation(live: LiveCluster): void {
       expect((await blog.browser.at(two.url).get('/admin')).status).toBe(200)
       const { slug } = await blog.publish(one, 'Talk')
       await commentByForm(blog, one, slug, 'Across the ring.')
-      await inQueue(blog, two, 'Across the ring.')
-      const told = await blog.decidePage(two, one, 'approved')
-      expect(told).toMatchObject({ done: [expect.any(String)], failed: [] })
-      const shows = async (server: RunningServer, words: string): Promise<boolean> =>
-        (await (await fetch(`${server.url}/posts/${slug}`)).text()).includes(words)
+      await waitUntilPending(blog, two, 'Across the ring.')
+      const outcome = await blog.decidePage(two, one, 'approved')
+      expect(outcome).toMatchObject({ done: [expect.any(String)], failed: [] })
+      const shows = async (server: RunningServer, text: string): Promise<boolean> =>
+        (await (await fetch(`${server.url}/posts/${slug}`)).text()).includes(text)
       for (const server of blog.servers) {
         await until('readers see it', eventuallyMs, () => shows(server, 'Across the ring.'))
       }
-      const [id = ''] = 'done' in told ? told.done : []
+      const [id = ''] = 'done' in outcome ? outcome.done : []
       await editByForm(blog, two, `/posts/${slug}/comments/${id}/edit`, 'Another text.')
-      await inQueue(blog, one, 'Another text.')
+      await waitUntilPending(blog, one, 'Another text.')
       await until('readers see neither', eventuallyMs, async () => {
         return !(await shows(one, 'Across the ring.')) && !(await shows(one, 'Another text.'))
       })
@@ -65,13 +65,13 @@ export function moderation(live: LiveCluster): void {
       const before = blog.akismet.callsOf('submit-spam').length
       blog.akismet.behave('fails')
       expect((await blog.comment(one, id, 'cheap watches')).status).toBe(202)
-      await inQueue(blog, one, 'cheap watches')
+      await waitUntilPending(blog, one, 'cheap watches')
       blog.akismet.behave('well')
       const decided = await blog.decidePage(one, two, 'spam')
       expect(decided).toMatchObject({ failed: [], changed: [], gone: [] })
       await until('Akismet receives the report', 120_000, () => {
-        const told = blog.akismet.callsOf('submit-spam').slice(before)
-        return told.some(({ fields }) => fields['comment_content'] === 'cheap watches')
+        const outcome = blog.akismet.callsOf('submit-spam').slice(before)
+        return outcome.some(({ fields }) => fields['comment_content'] === 'cheap watches')
       })
       for (const server of blog.servers) {
         await until('it is counted', eventuallyMs, async () => (await blog.killed(server)) !== 0)
@@ -89,7 +89,7 @@ export function moderation(live: LiveCluster): void {
     })
   })
 
-  lossOfEachNode(live)
+  describeRollingRestart(live)
 }
 
 async function commentByForm(
@@ -122,15 +122,19 @@ async function editByForm(
 }
 
 /** Polls, because an index query reads one replica, which may lag behind the others. */
-async function inQueue(blog: ModeratedBlog, server: RunningServer, words: string): Promise<void> {
-  await until(`${words} is pending`, eventuallyMs, async () => {
+async function waitUntilPending(
+  blog: ModeratedBlog,
+  server: RunningServer,
+  text: string,
+): Promise<void> {
+  await until(`${text} is pending`, eventuallyMs, async () => {
     const waiting = await blog.list(server, 'pending')
-    return !(waiting instanceof Response) && waiting.some(({ body }) => body === words)
+    return !(waiting instanceof Response) && waiting.some(({ body }) => body === text)
   })
 }
 
 /** Generates visitor and moderator traffic and records violated guarantees. */
-class Bustle {
+class ModerationTraffic {
   readonly acknowledged = new Set<string>()
   readonly decided = new Map<string, CommentStatus>()
   readonly broken: string[] = []
@@ -140,8 +144,8 @@ class Bustle {
   readonly #ms = new Map<string, number[]>()
   readonly #work: Promise<void>[] = []
   #phase = ''
-  #isOver = false
-  #sentAgain = 0
+  #isStopped = false
+  #retries = 0
   #failed = 0
 
   constructor(blog: ModeratedBlog, post: { readonly id: string; readonly slug: string }) {
@@ -160,7 +164,7 @@ class Bustle {
   }
 
   async stop(): Promise<void> {
-    this.#isOver = true
+    this.#isStopped = true
     await Promise.all(this.#work)
   }
 
@@ -170,7 +174,7 @@ class Bustle {
       const at = (share: number): number => Math.round(sorted[Math.floor(share * ms.length)] ?? 0)
       return `${what.padEnd(44)} ${ms.length}×  p50 ${at(0.5)} ms, p99 ${at(0.99)} ms, max ${at(1 - 1 / ms.length)} ms`
     })
-    const again = `comments retried after a 503: ${this.#sentAgain}; failed decisions: ${this.#failed}`
+    const again = `comments retried after a 503: ${this.#retries}; failed decisions: ${this.#failed}`
     return [...lines, again]
   }
 
@@ -182,32 +186,34 @@ class Bustle {
     const key = `${this.#phase}: ${what}`
     const began = performance.now()
     const done = await work
-    const taken = this.#ms.get(key) ?? []
-    this.#ms.set(key, [...taken, performance.now() - began])
+    const latencies = this.#ms.get(key) ?? []
+    this.#ms.set(key, [...latencies, performance.now() - began])
     return done
   }
 
-  #break(what: string): void {
+  #recordViolation(what: string): void {
     this.broken.push(`${this.#phase}: ${what}`)
   }
 
   async #comment(): Promise<void> {
-    for (let n = 0; !this.#isOver; n++) {
+    for (let n = 0; !this.#isStopped; n++) {
       const body = `Remark number ${n}.`
       const began = performance.now()
       for (let turn = n; ; turn++) {
         const adding = this.#blog.comment(this.#server(turn), this.#postId, body)
-        const answer = await this.#timed('a comment', adding)
-        if (answer.status === 201 || answer.status === 202) {
-          this.acknowledged.add(((await answer.json()) as { id: string }).id)
+        const response = await this.#timed('a comment', adding)
+        if (response.status === 201 || response.status === 202) {
+          this.acknowledged.add(((await response.json()) as { id: string }).id)
           break
         }
-        const isPatient = answer.status === 503 && performance.now() - began < patienceMs
-        if (!isPatient) {
-          this.#break(`${body} ${answer.status} ${(await answer.text()).slice(0, 200)}`)
+        const shouldRetry = response.status === 503 && performance.now() - began < retryTimeoutMs
+        if (!shouldRetry) {
+          this.#recordViolation(
+            `${body} ${response.status} ${(await response.text()).slice(0, 200)}`,
+          )
           break
         }
-        this.#sentAgain++
+        this.#retries++
         await sleep(100)
       }
       await sleep(pauseMs)
@@ -216,17 +222,24 @@ class Bustle {
 
   /** Every second pass bypasses the cache. */
   async #read(): Promise<void> {
-    const own = `/posts/${this.#slug}`
-    const paths = [own, '/', `${own}/comments.atom`, '/archive', '/search?q=lossy', '/feed.atom']
-    for (let n = 0; !this.#isOver; n++) {
+    const postPath = `/posts/${this.#slug}`
+    const paths = [
+      postPath,
+      '/',
+      `${postPath}/comments.atom`,
+      '/archive',
+      '/search?q=lossy',
+      '/feed.atom',
+    ]
+    for (let n = 0; !this.#isStopped; n++) {
       const path = paths[n % paths.length] ?? '/'
-      const isPastCache = Math.floor(n / paths.length) % 2 === 1
-      const headers = isPastCache ? { cookie: 'ringpost_x=1' } : {}
+      const bypassesCache = Math.floor(n / paths.length) % 2 === 1
+      const headers = bypassesCache ? { cookie: 'ringpost_x=1' } : {}
       const reading = fetch(this.#server(n >> 2).url + path, { headers, redirect: 'manual' })
-      const what = isPastCache ? 'an uncached page' : 'a page'
-      const answer = await this.#timed(what, reading)
-      await answer.arrayBuffer()
-      if (answer.status !== 200) this.#break(`${path}: ${answer.status}`)
+      const what = bypassesCache ? 'an uncached page' : 'a page'
+      const response = await this.#timed(what, reading)
+      await response.arrayBuffer()
+      if (response.status !== 200) this.#recordViolation(`${path}: ${response.status}`)
       await sleep(pauseMs)
     }
   }
@@ -234,12 +247,14 @@ class Bustle {
   /** On a second device, signs in on one server and uses the session on the other. */
   async #signIn(): Promise<void> {
     const device = new FormBrowser(this.#server(0).url)
-    for (let n = 0; !this.#isOver; n++) {
+    for (let n = 0; !this.#isStopped; n++) {
       const signingIn = this.#blog.signIn(this.#server(n), device)
       const signed = await this.#timed('signing in', signingIn)
       const shown = await device.at(this.#server(n + 1).url).get('/admin')
       if (signed.status !== 303 || shown.status !== 200) {
-        this.#break(`signing in: ${signed.status}, then at the other server ${shown.status}`)
+        this.#recordViolation(
+          `signing in: ${signed.status}, then at the other server ${shown.status}`,
+        )
       }
       await sleep(50 * pauseMs)
     }
@@ -247,24 +262,26 @@ class Bustle {
 
   /** Moderates queue pages, varying the server that renders, the server that receives, and the decision. */
   async #decide(): Promise<void> {
-    for (let n = 0; !this.#isOver; n++) {
+    for (let n = 0; !this.#isStopped; n++) {
       const to = n % 3 === 0 ? 'spam' : 'approved'
       const deciding = this.#blog.decidePage(this.#server(n), this.#server(n >> 1), to)
-      const told = await this.#timed('moderating a queue page', deciding)
-      if (told instanceof Response) {
-        this.#break(`a moderator: ${told.status} ${(await told.text()).slice(0, 300)}`)
+      const outcome = await this.#timed('moderating a queue page', deciding)
+      if (outcome instanceof Response) {
+        this.#recordViolation(
+          `a moderator: ${outcome.status} ${(await outcome.text()).slice(0, 300)}`,
+        )
       } else {
-        for (const id of told.done) this.decided.set(id, told.to)
-        this.#failed += told.failed.length
+        for (const id of outcome.done) this.decided.set(id, outcome.to)
+        this.#failed += outcome.failed.length
         // The page just listed this comment, so it must exist.
-        for (const id of told.gone) this.#break(`${id} was reported missing`)
+        for (const id of outcome.gone) this.#recordViolation(`${id} was reported missing`)
       }
       await sleep(20 * pauseMs)
     }
   }
 }
 
-function lossOfEachNode(live: LiveCluster): void {
+function describeRollingRestart(live: LiveCluster): void {
   const isPossible = typeof live.power !== 'string' && live.members.length > 1
   describe.skipIf(!isPossible || live.nodes.length < 2)(
     'moderation during a rolling restart',
@@ -279,54 +296,54 @@ function lossOfEachNode(live: LiveCluster): void {
         await blog.signIn(blog.servers[0])
         // With Akismet failing, every comment is held for moderation.
         blog.akismet.behave('fails')
-        const bustle = new Bustle(blog, await readable(blog))
-        bustle.phase('healthy')
-        bustle.start()
+        const traffic = new ModerationTraffic(blog, await publishAndWait(blog))
+        traffic.phase('healthy')
+        traffic.start()
         await sleep(downMs)
-        await stopInTurn(live, bustle)
-        await bustle.stop()
-        for (const line of bustle.report()) console.log(`live  ${line}`)
-        expect(bustle.broken).toEqual([])
-        expect(bustle.decided.size).toBeGreaterThan(0)
-        await expectWhole(blog, bustle)
-        await expectOneCount(live, bustle)
+        await stopInTurn(live, traffic)
+        await traffic.stop()
+        for (const line of traffic.report()) console.log(`live  ${line}`)
+        expect(traffic.broken).toEqual([])
+        expect(traffic.decided.size).toBeGreaterThan(0)
+        await expectAllListed(blog, traffic)
+        await expectOneCount(live, traffic)
       })
     },
   )
 }
 
 /** Publishes a post and waits until both servers list it and find it in search. */
-async function readable(
+async function publishAndWait(
   blog: ModeratedBlog,
 ): Promise<{ readonly id: string; readonly slug: string }> {
   const post = await blog.publish(blog.servers[0], 'Lossy')
   for (const { url } of blog.servers) {
     for (const path of ['/', '/search?q=lossy', '/feed.atom']) {
       await until(`${url}${path} has it`, eventuallyMs, async () => {
-        const answer = await fetch(url + path)
-        return answer.ok && (await answer.text()).includes(`/posts/${post.slug}`)
+        const response = await fetch(url + path)
+        return response.ok && (await response.text()).includes(`/posts/${post.slug}`)
       })
     }
   }
   return post
 }
 
-async function stopInTurn(live: LiveCluster, bustle: Bustle): Promise<void> {
-  const power = powerOf(live)
+async function stopInTurn(live: LiveCluster, traffic: ModerationTraffic): Promise<void> {
+  const control = createNodeControl(live)
   for (let node = live.nodes.length - 1; node >= 0; node--) {
-    bustle.phase(`node ${node + 1} stops`)
-    await power.stop(node)
-    bustle.phase(`node ${node + 1} is down`)
+    traffic.phase(`node ${node + 1} stops`)
+    await control.stop(node)
+    traffic.phase(`node ${node + 1} is down`)
     await sleep(downMs)
-    bustle.phase(`node ${node + 1} starts`)
-    await power.start(node)
-    await power.isServing(node, powerMsMax)
-    bustle.phase(`node ${node + 1} is back`)
+    traffic.phase(`node ${node + 1} starts`)
+    await control.start(node)
+    await control.isServing(node, nodeTimeoutMs)
+    traffic.phase(`node ${node + 1} is back`)
     await sleep(backMs)
   }
 }
 
-async function expectWhole(blog: ModeratedBlog, bustle: Bustle): Promise<void> {
+async function expectAllListed(blog: ModeratedBlog, traffic: ModerationTraffic): Promise<void> {
   const began = performance.now()
   for (const server of blog.servers) {
     await until('every comment is in its list', settledMsMax, async () => {
@@ -338,8 +355,8 @@ async function expectWhole(blog: ModeratedBlog, bustle: Bustle): Promise<void> {
           at.set(comment.id, [...(at.get(comment.id) ?? []), status])
         }
       }
-      const wrong = [...bustle.acknowledged].flatMap((id) => {
-        const wanted = bustle.decided.get(id)
+      const wrong = [...traffic.acknowledged].flatMap((id) => {
+        const wanted = traffic.decided.get(id)
         const found = at.get(id) ?? []
         const isRight = found.length === 1 && (wanted === undefined || found[0] === wanted)
         return isRight ? [] : [`${id}: ${found.join('+')}, not ${wanted ?? 'in a list'}`]
@@ -349,23 +366,23 @@ async function expectWhole(blog: ModeratedBlog, bustle: Bustle): Promise<void> {
     })
   }
   console.log(
-    `live  ${bustle.acknowledged.size} comments acknowledged, ${bustle.decided.size} decided, ` +
+    `live  ${traffic.acknowledged.size} comments acknowledged, ${traffic.decided.size} decided, ` +
       `in their lists ${Math.round(performance.now() - began)} ms after the end`,
   )
 }
 
 /** The count is approximate in both directions (`spam-counter.ts`), but the same on all nodes. */
-async function expectOneCount(live: LiveCluster, bustle: Bustle): Promise<void> {
-  const spam = [...bustle.decided.values()].filter((status) => status === 'spam').length
+async function expectOneCount(live: LiveCluster, traffic: ModerationTraffic): Promise<void> {
+  const spam = [...traffic.decided.values()].filter((status) => status === 'spam').length
   const at = { type: 'counters', bucket: `${live.names}lossy`, key: 'spam-killed' }
   const counts = await until('all nodes report the same count', settledMsMax, async () => {
-    const said = await Promise.all(
+    const values = await Promise.all(
       live.nodes.map(async (node) => {
         const riak = await connectTo([node])
         return riak.fetchCounter(at).finally(() => riak.stop())
       }),
     )
-    return new Set(said).size === 1 && said
+    return new Set(values).size === 1 && values
   })
   console.log(`live  ${spam} marked as spam, counter is ${String(counts[0])} on every node`)
   expect(counts[0]).toBeGreaterThan(spam * 0.9)

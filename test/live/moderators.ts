@@ -26,7 +26,7 @@ export interface ListedComment {
 }
 
 /** The comment ids in each outcome of a moderation request. */
-export interface Told {
+export interface ModerationOutcome {
   readonly to: CommentStatus
   readonly done: readonly string[]
   readonly changed: readonly string[]
@@ -69,12 +69,12 @@ export class ModeratedBlog {
       // Give each visitor its own IP address. The limit per address is five comments, then one every 20 s.
       TRUST_PROXY: '1',
     }))
-    const [env = {}, envOfTwo = {}] = envs
+    const [env = {}, secondEnv = {}] = envs
     const token = await createToken(env)
     const args = ['author', 'add', 'mo', '--role', 'editor']
     const added = await runToEnd(args, env, { input: `${password}\n` })
     expect(added.code, added.output).toBe(0)
-    return new ModeratedBlog(folder, akismet, [await serve(env), await serve(envOfTwo)], token)
+    return new ModeratedBlog(folder, akismet, [await serve(env), await serve(secondEnv)], token)
   }
 
   async close(): Promise<void> {
@@ -88,7 +88,7 @@ export class ModeratedBlog {
     return browser.at(server.url).post('/admin/login', { name: 'mo', password })
   }
 
-  ask(server: RunningServer, path: string, init: RequestInit = {}): Promise<Response> {
+  request(server: RunningServer, path: string, init: RequestInit = {}): Promise<Response> {
     const headers = { authorization: `Bearer ${this.#token}`, ...jsonType }
     return fetch(server.url + path, {
       ...init,
@@ -101,9 +101,9 @@ export class ModeratedBlog {
     title: string,
   ): Promise<{ readonly id: string; slug: string }> {
     const body = JSON.stringify({ title, body: 'Text.', status: 'published' })
-    const answer = await this.ask(server, '/api/posts', { method: 'POST', body })
-    const text = await answer.text()
-    expect(answer.status, text).toBe(201)
+    const response = await this.request(server, '/api/posts', { method: 'POST', body })
+    const text = await response.text()
+    expect(response.status, text).toBe(201)
     return JSON.parse(text) as { id: string; slug: string }
   }
 
@@ -124,7 +124,7 @@ export class ModeratedBlog {
     sentTo: RunningServer,
     to: CommentStatus,
     from: CommentStatus = 'pending',
-  ): Promise<Told | Response> {
+  ): Promise<ModerationOutcome | Response> {
     const shown = await this.browser.at(shownBy.url).get(`/admin/comments?status=${from}`)
     if (shown.status !== 200) return shown
     const html = await shown.text()
@@ -135,7 +135,7 @@ export class ModeratedBlog {
       : sentForm(html, 'class="queue"', { tick: ['yes'], button: ['all', to] })
     const sent = await this.browser.at(sentTo.url).post('/admin/comments', form)
     if (sent.status !== 303) return sent
-    return toldBy(sent.headers.get('location') ?? '')
+    return parseOutcome(sent.headers.get('location') ?? '')
   }
 
   /** Reads all pages of a list. @returns the failed response if any page fails. */
@@ -146,9 +146,9 @@ export class ModeratedBlog {
     const listed: ListedComment[] = []
     for (let cursor: string | null = ''; cursor !== null;) {
       const more: string = cursor === '' ? '' : `&cursor=${encodeURIComponent(cursor)}`
-      const answer = await this.ask(server, `/api/comments?status=${status}&limit=100${more}`)
-      if (!answer.ok) return answer
-      const page = (await answer.json()) as {
+      const response = await this.request(server, `/api/comments?status=${status}&limit=100${more}`)
+      if (!response.ok) return response
+      const page = (await response.json()) as {
         readonly comments: readonly ListedComment[]
         readonly next: string | null
       }
@@ -172,9 +172,9 @@ function soleButton(html: string, to: CommentStatus): string {
 }
 
 /** Decodes the outcome from the redirect URL. */
-function toldBy(location: string): Told {
+function parseOutcome(location: string): ModerationOutcome {
   const sealed = new URL(location, 'http://blog.example').searchParams.get('done') ?? ''
-  const told = openOutcome(sealed, secret)
-  if (told === undefined) throw new Error(`no outcome in ${location}`)
-  return { ...told, done: told.done.map(({ id }) => id) }
+  const outcome = openOutcome(sealed, secret)
+  if (outcome === undefined) throw new Error(`no outcome in ${location}`)
+  return { ...outcome, done: outcome.done.map(({ id }) => id) }
 }

@@ -8,20 +8,20 @@ import { Traffic, findMissingWrites } from '../support/blog-traffic.ts'
 import { createToken, freshFolder, serve, until, type RunningServer } from '../support/program.ts'
 import { serverEnv } from './blog.ts'
 import type { LiveCluster } from './cluster.ts'
-import { powerOf } from './power.ts'
+import { createNodeControl } from './node-control.ts'
 
 const healthyMs = 15_000
 const downMs = 20_000
 /** A node may stop or start instantly, so each phase lasts long enough for one write. */
 const phaseMsMin = 2_000
-const powerMsMax = 180_000
+const nodeTimeoutMs = 180_000
 /** Long enough for hinted handoff to finish and the store to consider the cluster settled. */
 const settledMsMax = 420_000
 const readers = 8
 
-const sleep = (ms: number): Promise<void> => new Promise((over) => setTimeout(over, ms))
+const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms))
 
-export function oneGone(live: LiveCluster): void {
+export function describeNodeOutage(live: LiveCluster): void {
   const isPossible = typeof live.power !== 'string' && live.members.length > 1
   describe.skipIf(!isPossible || live.nodes.length < 2)('outage of one node', () => {
     const folder = freshFolder('live-loss')
@@ -42,7 +42,7 @@ export function oneGone(live: LiveCluster): void {
     })
 
     test('keeps accepting writes, and never loses or returns 404 for an acknowledged post or comment', async () => {
-      const power = powerOf(live)
+      const control = createNodeControl(live)
       const last = live.nodes.length - 1
       const phases: string[] = []
       const phase = (name: string): void => {
@@ -54,19 +54,20 @@ export function oneGone(live: LiveCluster): void {
       phase('healthy')
       await sleep(healthyMs)
       phase('stopping')
-      await Promise.all([power.stop(last), sleep(phaseMsMin)])
+      await Promise.all([control.stop(last), sleep(phaseMsMin)])
       phase('down')
       await sleep(downMs)
       phase('starting')
-      await Promise.all([power.start(last), sleep(phaseMsMin)])
-      await power.isUp(last, powerMsMax)
+      await Promise.all([control.start(last), sleep(phaseMsMin)])
+      await control.isUp(last, nodeTimeoutMs)
       phase('back')
       await sleep(live.returnSeconds * 1_000)
       await traffic.stop()
 
       for (const line of traffic.report().split('\n')) console.log(`live  ${line}`)
       expect(traffic.broken).toEqual([])
-      for (const each of phases) expect(traffic.writesOf(each).taken, each).toBeGreaterThan(0)
+      for (const phaseName of phases)
+        expect(traffic.writesOf(phaseName).taken, phaseName).toBeGreaterThan(0)
       expect(server.child.exitCode).toBe(null)
 
       const began = performance.now()
@@ -81,11 +82,11 @@ export function oneGone(live: LiveCluster): void {
           `all there ${Math.round(performance.now() - began)} ms after the end`,
       )
       const healthy = traffic.pageP99Ms('healthy')
-      for (const each of ['down', 'back']) {
-        const p99 = traffic.pageP99Ms(each)
+      for (const phaseName of ['down', 'back']) {
+        const p99 = traffic.pageP99Ms(phaseName)
         const ratio = (p99 / healthy).toFixed(2)
-        console.log(`live  p99 of page reads ${each}: ${p99} ms, ${ratio} of healthy`)
-        if (live.isTimed) expect(p99, each).toBeLessThanOrEqual(2 * healthy)
+        console.log(`live  p99 of page reads ${phaseName}: ${p99} ms, ${ratio} of healthy`)
+        if (live.isTimed) expect(p99, phaseName).toBeLessThanOrEqual(2 * healthy)
       }
     })
   })

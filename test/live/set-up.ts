@@ -24,17 +24,17 @@ import {
 import {
   assertIndexes,
   hasContractJobs,
-  languagesOf,
-  lookAtNodes,
-  membersOf,
+  probeJobLanguages,
+  probeNodes,
+  listMembers,
   reapsTombstones,
-  wordsOf,
-} from './look.ts'
-import { freshNames } from './names.ts'
-import { startOwnNode } from './own-node.ts'
-import { removeAll } from './removal.ts'
+  errorMessage,
+} from './probe.ts'
+import { createRunPrefix } from './names.ts'
+import { startLocalNode } from './local-node.ts'
+import { removeAll } from './cleanup.ts'
 
-const tell = (text: string): void => console.log(`live  ${text}`)
+const log = (text: string): void => console.log(`live  ${text}`)
 
 interface Target {
   readonly name: string
@@ -49,14 +49,14 @@ export async function setup(project: TestProject): Promise<() => Promise<void>> 
   let riak: RiakKv | undefined
   let loadedBy: string | undefined
   let isPrepared = false
-  const names = freshNames(Date.now(), () => cryptoRandom().uint32())
+  const names = createRunPrefix(Date.now(), () => cryptoRandom().uint32())
   const reinstall = async (): Promise<void> => {
     // The module should stay installed, but a restarted node may have lost it.
     if (!isPrepared || target.riakAdmin === undefined || typeof target.power === 'string') return
-    await installModule(target.riakAdmin, tell)
+    await installModule(target.riakAdmin, log)
   }
   const tearDown = (): Promise<void> =>
-    allOf([
+    runAll([
       async () => riak && clean(riak, names),
       async () => loadedBy !== undefined && unloadContractJobs(loadedBy),
       reinstall,
@@ -64,24 +64,26 @@ export async function setup(project: TestProject): Promise<() => Promise<void>> 
       () => target.end(),
     ])
   try {
-    tell(`on ${target.name}`)
-    for (const line of await lookAtNodes(target.nodes)) tell(line)
+    log(`on ${target.name}`)
+    for (const line of await probeNodes(target.nodes)) log(line)
     riak = await connectTo(target.nodes)
     const { riakAdmin } = target
     if (riakAdmin !== undefined && (await loadContractJobs(riakAdmin))) loadedBy = riakAdmin
     const live = await prepare(riak, target, names)
     project.provide('live', live)
     isPrepared = true
-    tellPlan(live)
+    logPlan(live)
     return tearDown
   } catch (error) {
-    await tearDown().catch((also: unknown) => tell(`besides: ${wordsOf(also)}`))
+    await tearDown().catch((teardownError: unknown) =>
+      log(`besides: ${errorMessage(teardownError)}`),
+    )
     throw error
   }
 }
 
 /** Runs all steps in order, even after a failure, then throws the first error. */
-async function allOf(steps: readonly (() => Promise<unknown>)[]): Promise<void> {
+async function runAll(steps: readonly (() => Promise<unknown>)[]): Promise<void> {
   const failures: unknown[] = []
   for (const step of steps) {
     try {
@@ -96,13 +98,13 @@ async function allOf(steps: readonly (() => Promise<unknown>)[]): Promise<void> 
 async function chooseTarget(): Promise<Target> {
   const { riakNodes, riakAdmin } = readEnvironment()
   if (riakNodes === undefined) {
-    const own = await startOwnNode()
+    const localNode = await startLocalNode()
     return {
       name: 'a local embedded node (RIAK_NODES is not set)',
-      nodes: [own.address],
-      riakAdmin: own.riakAdmin,
-      power: { stop: own.stop, start: own.start },
-      end: () => own.end(),
+      nodes: [localNode.address],
+      riakAdmin: localNode.riakAdmin,
+      power: { stop: localNode.stop, start: localNode.start },
+      end: () => localNode.end(),
     }
   }
   const stop = process.env['RINGPOST_LIVE_STOP'] ?? ''
@@ -117,17 +119,17 @@ async function chooseTarget(): Promise<Target> {
 
 async function prepare(riak: RiakKv, target: Target, names: string): Promise<LiveCluster> {
   const { nodes, riakAdmin, power, name } = target
-  if (riakAdmin !== undefined) await installTypes(riakAdmin, tell)
+  if (riakAdmin !== undefined) await installTypes(riakAdmin, log)
   const bucket = `${names}probe`
   await assertTypes(riak, bucket, riakAdmin)
-  const members = await membersOf(riak, bucket)
-  tell(`members: ${members.join(', ')}`)
+  const members = await listMembers(riak, bucket)
+  log(`members: ${members.join(', ')}`)
   await assertIndexes(riak, bucket)
-  if (riakAdmin !== undefined) await installModule(riakAdmin, tell)
-  const { languages, refusals } = await languagesOf(riak, bucket)
+  if (riakAdmin !== undefined) await installModule(riakAdmin, log)
+  const { languages, refusals } = await probeJobLanguages(riak, bucket)
   assertJobs(languages, refusals, riakAdmin)
-  tell(`index jobs run in: ${languages.join(', ')}`)
-  for (const why of refusals) tell(`  not in ${why.split('\n', 1)[0] ?? ''}`)
+  log(`index jobs run in: ${languages.join(', ')}`)
+  for (const reason of refusals) log(`  not in ${reason.split('\n', 1)[0] ?? ''}`)
   return {
     name,
     nodes,
@@ -148,21 +150,21 @@ function returnSeconds(text: string): number {
   throw new Error(`RINGPOST_LIVE_RETURN is "${text}": expected a number of seconds`)
 }
 
-function tellPlan({ names, power, members }: LiveCluster): void {
-  tell(`will write to buckets prefixed with ${names} and delete their keys afterwards`)
-  tell('will run: contract, merges, moderation, MapReduce golden table, blog end to end')
+function logPlan({ names, power, members }: LiveCluster): void {
+  log(`will write to buckets prefixed with ${names} and delete their keys afterwards`)
+  log('will run: contract, merges, moderation, MapReduce golden table, blog end to end')
   if (typeof power === 'string') {
-    tell(`will not run: loss of one node, loss of all nodes: ${power}`)
+    log(`will not run: loss of one node, loss of all nodes: ${power}`)
     return
   }
-  tell('will run: loss of all nodes')
-  if (members.length > 1) tell('will run: loss of one node')
-  else tell('will not run: loss of one node: the cluster has one node only')
+  log('will run: loss of all nodes')
+  if (members.length > 1) log('will run: loss of one node')
+  else log('will not run: loss of one node: the cluster has one node only')
 }
 
 async function clean(riak: RiakKv, names: string): Promise<void> {
   const began = performance.now()
   const { objects, buckets, types } = await removeAll(riak, names)
   const seconds = ((performance.now() - began) / 1_000).toFixed(1)
-  tell(`removed ${objects} objects of ${buckets} buckets in ${types} types (${seconds} s)`)
+  log(`removed ${objects} objects of ${buckets} buckets in ${types} types (${seconds} s)`)
 }

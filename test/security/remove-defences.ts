@@ -10,22 +10,22 @@ import { resolve } from 'node:path'
 import { createVitest } from 'vitest/node'
 
 import { defences } from './defences.ts'
-import { markedDefences } from './marks.ts'
-import { takeAway } from './take-away.ts'
+import { findMarkedDefences } from './markers.ts'
+import { removeDefence } from './mutate.ts'
 import { readTouched } from './touched.ts'
 
 /** One runner per core on a two-core machine. */
-const atOnce = 2
+const concurrency = 2
 
-interface Judge {
+interface MutationRunner {
   /** @returns the first test that fails without the defence. */
-  fallen(defence: string): Promise<string | undefined>
+  findFailingTest(defence: string): Promise<string | undefined>
   close(): Promise<void>
 }
 
 /** Removes the defence in a Vite transform, so the files on disk are never modified. */
-async function openJudge(): Promise<Judge> {
-  let gone: { readonly name: string; readonly file: string } | undefined
+async function createRunner(): Promise<MutationRunner> {
+  let removed: { readonly name: string; readonly file: string } | undefined
   const vitest = await createVitest(
     'test',
     {
@@ -44,69 +44,69 @@ async function openJudge(): Promise<Judge> {
           name: 'without a defence',
           enforce: 'pre',
           transform: (code, id) =>
-            gone?.file === id
-              ? takeAway(id, code, gone.name, defences[gone.name]?.without)
+            removed?.file === id
+              ? removeDefence(id, code, removed.name, defences[removed.name]?.without)
               : undefined,
         },
       ],
     },
   )
   return {
-    async fallen(name) {
+    async findFailingTest(name) {
       const file = resolve(files.get(name) ?? '')
-      gone = { name, file }
+      removed = { name, file }
       vitest.invalidateFile(file)
       const tests = await vitest.globTestSpecifications(defences[name]?.test.split(' '))
       await vitest.runTestSpecifications(tests)
-      gone = undefined
+      removed = undefined
       vitest.invalidateFile(file)
       const ran = tests.flatMap(({ testModule }) => testModule ?? [])
-      const [broken] = ran.flatMap((each) => each.errors())
+      const [broken] = ran.flatMap((testModule) => testModule.errors())
       if (broken !== undefined)
         throw new Error(`the tests fail to load without ${name}: ${broken.message}`)
-      const [failed] = ran.flatMap((each) => [...each.children.allTests('failed')])
+      const [failed] = ran.flatMap((testModule) => [...testModule.children.allTests('failed')])
       return failed?.fullName
     },
     close: () => vitest.close(),
   }
 }
 
-const asked = process.argv.slice(2)
-const words = asked.filter((word) => !word.startsWith('--')).map((word) => word.toLowerCase())
-const isTouched = asked.includes('--changed') ? readTouched() : () => true
-const files = markedDefences()
+const args = process.argv.slice(2)
+const filters = args.filter((word) => !word.startsWith('--')).map((word) => word.toLowerCase())
+const isTouched = args.includes('--changed') ? readTouched() : () => true
+const files = findMarkedDefences()
 const all = Object.entries(defences)
-const named = all.filter(([name, { against, by }]) => {
+const matching = all.filter(([name, { against, by }]) => {
   const text = `${name} ${against} ${by}`.toLowerCase()
-  return words.length === 0 || words.some((word) => text.includes(word))
+  return filters.length === 0 || filters.some((word) => text.includes(word))
 })
-if (named.length === 0) throw new Error(`no defence matches "${words.join(' ')}`)
-const wanted = named.filter(([name, defence]) => isTouched(name, defence))
-if (wanted.length < all.length) {
+if (matching.length === 0) throw new Error(`no defence matches "${filters.join(' ')}`)
+const selected = matching.filter(([name, defence]) => isTouched(name, defence))
+if (selected.length < all.length) {
   console.log(
-    `testing ${wanted.length} of ${all.length} defences; to test all, run npm run test:defences`,
+    `testing ${selected.length} of ${all.length} defences; to test all, run npm run test:defences`,
   )
 }
-if (wanted.length === 0) process.exit()
+if (selected.length === 0) process.exit()
 
 const beganMs = performance.now()
 const missed: string[] = []
-const queue = wanted.values()
+const queue = selected.values()
 
 /** Processes defences from the shared queue until it is empty. */
 async function work(): Promise<void> {
-  const judge = await openJudge()
+  const runner = await createRunner()
   for (const [name, { against, by }] of queue) {
-    const fallen = await judge.fallen(name)
-    if (fallen === undefined) missed.push(name)
-    console.log(`| ${name} | ${against} | ${by} | ${fallen ?? '**none**'} |`)
+    const failedTest = await runner.findFailingTest(name)
+    if (failedTest === undefined) missed.push(name)
+    console.log(`| ${name} | ${against} | ${by} | ${failedTest ?? '**none**'} |`)
   }
-  await judge.close()
+  await runner.close()
 }
 
 console.log('| defence | against | by | test that fails without it |\n|---|---|---|---|')
-await Promise.all(Array.from({ length: atOnce }, work))
+await Promise.all(Array.from({ length: concurrency }, work))
 const seconds = Math.round((performance.now() - beganMs) / 1_000)
-console.log(`${wanted.length} removed in ${seconds} s, ${missed.length} missed by their tests`)
+console.log(`${selected.length} removed in ${seconds} s, ${missed.length} missed by their tests`)
 // Override the exit code that Vitest set for the expected test failures.
 process.exitCode = missed.length > 0 ? 1 : 0

@@ -13,10 +13,10 @@ function git(...args: readonly string[]): string | undefined {
  * @returns the merge base with `main`. On `main` itself, where several commits may land together, returns the commit
  *   from an hour earlier.
  */
-function beginning(): string | undefined {
+function findBaseCommit(): string | undefined {
   const head = git('rev-parse', 'HEAD')
-  const left = git('merge-base', 'HEAD', 'origin/main') ?? git('merge-base', 'HEAD', 'main')
-  if (left !== head) return left
+  const mergeBase = git('merge-base', 'HEAD', 'origin/main') ?? git('merge-base', 'HEAD', 'main')
+  if (mergeBase !== head) return mergeBase
   const hourBefore = Number(git('log', '-1', '--format=%ct')) - 60 * 60
   return git('rev-list', '-1', `--before=${hourBefore}`, 'HEAD') || undefined
 }
@@ -26,7 +26,7 @@ function beginning(): string | undefined {
  *   shallow clone.
  */
 export function readTouched(): (name: string, defence: Defence) => boolean {
-  const since = beginning()
+  const since = findBaseCommit()
   if (since === undefined) return () => true
   const diff = (...args: readonly string[]): string => git('diff', '--find-renames', ...args) ?? ''
   // Include the whole function around each change, and ignore changes to markers alone.
@@ -35,5 +35,5 @@ export function readTouched(): (name: string, defence: Defence) => boolean {
   const changed = diff('--diff-filter=AM', '--name-only', since, '--', 'test').split('\n')
   return (name, { test }) =>
     code.includes(`// defence: ${name}\n`) ||
-    test.split(' ').some((each) => changed.some((file) => file.startsWith(each)))
+    test.split(' ').some((testPath) => changed.some((file) => file.startsWith(testPath)))
 }

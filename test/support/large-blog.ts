@@ -5,7 +5,7 @@
  * comments, nested replies and old permalinks.
  */
 
-import { makeText, seeded, type Below } from '../bench/blog-data.ts'
+import { makeText, seeded, type RandomInt } from '../bench/blog-data.ts'
 
 export interface LargeBlog {
   readonly posts: number
@@ -49,7 +49,7 @@ export function* wordpressExport({ posts, comments }: LargeBlog): Generator<stri
   yield '</channel></rss>\n'
 }
 
-function pickTags(n: number, below: Below): readonly string[] {
+function pickTags(n: number, below: RandomInt): readonly string[] {
   const tags = below(3) === 0 ? ['news'] : []
   const common = commonTags[below(12)]
   if (common !== undefined) tags.push(common)
@@ -83,7 +83,7 @@ interface Discussion {
   readonly firstComment: number
   readonly count: number
   readonly dateMs: number
-  readonly below: Below
+  readonly below: RandomInt
 }
 
 const dayMs = 86_400_000

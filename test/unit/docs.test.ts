@@ -10,14 +10,14 @@ import { settingNames } from '../../src/store/blog/settings-text.ts'
 
 const read = (path: string): string => readFileSync(path, 'utf8')
 const pages = ['README.md', ...readdirSync('docs').map((name) => `docs/${name}`)]
-const found = (text: string, pattern: RegExp): readonly string[] =>
+const findAll = (text: string, pattern: RegExp): readonly string[] =>
   [...text.matchAll(pattern)].map((match) => match[1] ?? '')
 
 /** Returns the anchors that GitHub generates for a page's headings. */
-function anchorsOf(path: string): readonly string[] {
+function listAnchors(path: string): readonly string[] {
   const slugger = new GithubSlugger()
   const text = read(path).replaceAll(/^```[^]*?^```$/gm, '')
-  return found(text, /^#+ (.+)$/gm).map((heading) => slugger.slug(heading.replaceAll('`', '')))
+  return findAll(text, /^#+ (.+)$/gm).map((heading) => slugger.slug(heading.replaceAll('`', '')))
 }
 
 describe.each(pages)('%s', (page) => {
@@ -25,20 +25,20 @@ describe.each(pages)('%s', (page) => {
 
   test('links to files and headings that exist', () => {
     // Links inside code spans are only examples.
-    const links = found(text.replaceAll(/`[^`\n]+`/g, ''), /(?:\]\(|src="|srcset=")([^)"\s]+)/g)
+    const links = findAll(text.replaceAll(/`[^`\n]+`/g, ''), /(?:\]\(|src="|srcset=")([^)"\s]+)/g)
     for (const link of links.filter((each) => !/^https?:/.test(each))) {
       const [path = '', anchor] = link.split('#')
       const target = path === '' ? page : join(dirname(page), path)
       expect(existsSync(target), link).toBe(true)
-      if (anchor !== undefined) expect(anchorsOf(target), link).toContain(anchor)
+      if (anchor !== undefined) expect(listAnchors(target), link).toContain(anchor)
     }
   })
 
   test('names files, folders and npm scripts that exist', () => {
-    const paths = found(text, /(?<![\w./-])((?:src|test|buckets|mapreduce|cluster)\/[\w./-]*\w)/g)
+    const paths = findAll(text, /(?<![\w./-])((?:src|test|buckets|mapreduce|cluster)\/[\w./-]*\w)/g)
     for (const path of paths) expect(existsSync(path), path).toBe(true)
     const { scripts } = JSON.parse(read('package.json')) as { readonly scripts: object }
-    for (const name of found(text, /npm run (?:--silent )?([\w:]+)/g)) {
+    for (const name of findAll(text, /npm run (?:--silent )?([\w:]+)/g)) {
       expect(Object.keys(scripts)).toContain(name)
     }
   })
@@ -46,30 +46,30 @@ describe.each(pages)('%s', (page) => {
 
 test('docs/configuration.md lists exactly the supported environment variables', () => {
   const names: string[] = []
-  const asked = new Proxy({}, { get: (_, name) => void names.push(String(name)) })
-  readEnvironment(asked)
-  const rows = found(read('docs/configuration.md'), /^\| `([A-Z][A-Z_]+)` /gm)
+  const recordingEnv = new Proxy({}, { get: (_, name) => void names.push(String(name)) })
+  readEnvironment(recordingEnv)
+  const rows = findAll(read('docs/configuration.md'), /^\| `([A-Z][A-Z_]+)` /gm)
   expect([...rows].sort()).toEqual(names.sort())
 })
 
 test('docs/configuration.md lists exactly the site settings', () => {
   const [, section = ''] = read('docs/configuration.md').split(/^## .*settings$/m)
   const [table = ''] = section.split(/^## /m)
-  expect(found(table, /^\| `(\w+)` /gm)).toEqual(settingNames)
+  expect(findAll(table, /^\| `(\w+)` /gm)).toEqual(settingNames)
 })
 
 test('docs/commands.md lists every command and exactly the supported options', () => {
   const page = read('docs/commands.md')
   const options = new Set<string>()
-  const look = (command: Command, name: string): void => {
-    for (const sub of command.commands) look(sub, `${name} ${sub.name()}`)
+  const visit = (command: Command, name: string): void => {
+    for (const sub of command.commands) visit(sub, `${name} ${sub.name()}`)
     if (command.commands.length === 0) expect(page).toContain(name)
     for (const { long } of command.options) if (long) options.add(long)
   }
   const terminal = { print: () => undefined, tell: () => undefined, bar: () => undefined }
-  look(createProgram(terminal as never, '0'), 'ringpost')
+  visit(createProgram(terminal as never, '0'), 'ringpost')
   options.delete('--version')
-  const named = new Set(found(page, /(--[a-z][a-z-]+)/g))
+  const named = new Set(findAll(page, /(--[a-z][a-z-]+)/g))
   named.delete('--help')
   expect([...named].sort()).toEqual([...options].sort())
 })
@@ -86,6 +86,6 @@ test('the runbook sets USE_NODETOOL before running riak admin cluster plan', () 
 })
 
 test('the first Node.js version in the README is 24 or later', () => {
-  const [first] = found(read('README.md'), /\bNode(?:\.js)? (\d+)/g)
+  const [first] = findAll(read('README.md'), /\bNode(?:\.js)? (\d+)/g)
   expect(Number(first)).toBeGreaterThanOrEqual(24)
 })

@@ -10,7 +10,7 @@ import {
 } from '../../../src/runtime/password-strength.ts'
 import { passwordCharsMax } from '../../../src/store/blog/account-input.ts'
 
-const known = ['sunniva', 'Sunniva Berg', 'kestrel.w@mail.example', 'Harbour Notes']
+const userInputs = ['sunniva', 'Sunniva Berg', 'kestrel.w@mail.example', 'Harbour Notes']
 
 test('renders 300 nested footnotes', () => {
   const source = Array.from({ length: 300 }, (_, n) => `${' '.repeat(4 * n)}[^${n}]: x[^${n + 1}]`)
@@ -69,7 +69,7 @@ test('limits the cost of checking a password of maximum length', async () => {
   const tricks = 'p4$$w0rd@1!|'
   const timed = async (length: number): Promise<number> => {
     const start = process.cpuUsage()
-    await findPasswordWeakness(tricks.repeat(30).slice(0, length), known)
+    await findPasswordWeakness(tricks.repeat(30).slice(0, length), userInputs)
     return process.cpuUsage(start).user / 1_000
   }
   await timed(passwordCharsChecked)

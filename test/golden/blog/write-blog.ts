@@ -67,7 +67,7 @@ try {
   }
   const blog = await open(riak)
   await fill(blog)
-  await saveApart(blog, riak, open)
+  await saveConcurrently(blog, riak, open)
   await blog.stop()
   await riak.stop()
 } finally {
@@ -95,20 +95,20 @@ async function fill(blog: Blog): Promise<void> {
   const by = 'ann'
   await blog.changeSettings(settings, by)
   await blog.media.put({ ...picture, by })
-  for (const each of posts) {
-    const { edits, ...input } = { edits: [], ...each }
+  for (const fixture of posts) {
+    const { edits, ...input } = { edits: [], ...fixture }
     const { post } = await blog.posts.create(input, { by })
     for (const edit of edits) {
       await blog.posts.save(post.id, edit, { ifMatch: '*', mode: 'change', by: 'bob' })
     }
-    if (input.slug === 'kettle') await discuss(blog, post.id)
+    if (input.slug === 'kettle') await addComments(blog, post.id)
   }
   const draft = { fields: unsaved, basedOn: [], replaces: [] }
   await blog.drafts.save(blog.posts.freshId(), 'bob', draft)
   await blog.settle()
 }
 
-async function discuss(blog: Blog, postId: string): Promise<void> {
+async function addComments(blog: Blog, postId: string): Promise<void> {
   let parent: string | null = null
   for (const { status, ...input } of comments) {
     const verdict = status === 'deleted' ? 'approved' : status
@@ -120,7 +120,7 @@ async function discuss(blog: Blog, postId: string): Promise<void> {
 }
 
 /** Saves two concurrent edits of one line and leaves them as unmerged siblings. */
-async function saveApart(
+async function saveConcurrently(
   blog: Blog,
   riak: RiakKv,
   open: (on: RiakKv) => Promise<Blog>,
@@ -131,7 +131,7 @@ async function saveApart(
   )
   await blog.settle()
   const at = { type: 'posts', bucket: 'blog', key: post.id }
-  const late = await cutOff(riak, at)
+  const late = await isolateObject(riak, at)
   const other = await open(late.riak)
   const save = (on: Blog, body: string, by: string) =>
     on.posts.save(post.id, { body }, { ifMatch: [post.revision], mode: 'change', by })
@@ -145,35 +145,35 @@ async function saveApart(
 }
 
 /** Simulates a partition for one object: reads see a snapshot, and writes are buffered until `send`. */
-async function cutOff(
+async function isolateObject(
   riak: RiakKv,
   at: Location,
 ): Promise<{ readonly riak: RiakKv; send(): Promise<void> }> {
-  let now = await riak.get(at)
-  const before = now?.context
-  const isIt = (place: Location): boolean => place.key === at.key && place.type === at.type
-  const own: Pick<RiakKv, 'get' | 'put'> = {
-    get: async (place, options) => (isIt(place) ? now : riak.get(place, options)),
-    put: async (place, content, options) => {
-      if (!isIt(place)) return riak.put(place, content, options)
-      const [sibling] = now?.siblings ?? []
-      now = {
-        context: now!.context,
+  let snapshot = await riak.get(at)
+  const before = snapshot?.context
+  const isTarget = (location: Location): boolean => location.key === at.key && location.type === at.type
+  const overrides: Pick<RiakKv, 'get' | 'put'> = {
+    get: async (location, options) => (isTarget(location) ? snapshot : riak.get(location, options)),
+    put: async (location, content, options) => {
+      if (!isTarget(location)) return riak.put(location, content, options)
+      const [sibling] = snapshot?.siblings ?? []
+      snapshot = {
+        context: snapshot!.context,
         siblings: [{ ...sibling!, ...content, userMeta: {}, indexes: content.indexes ?? [] }],
       }
-      return now
+      return snapshot
     },
   }
   return {
     riak: new Proxy(riak, {
       get: (target, name) => {
-        if (name === 'get' || name === 'put') return own[name]
+        if (name === 'get' || name === 'put') return overrides[name]
         const member: unknown = Reflect.get(target, name)
         return typeof member === 'function' ? (member.bind(target) as unknown) : member
       },
     }),
     send: async () => {
-      await riak.put(at, now!.siblings[0]!, { context: before! })
+      await riak.put(at, snapshot!.siblings[0]!, { context: before! })
     },
   }
 }

@@ -1,8 +1,14 @@
 import { describe, expect, test } from 'vitest'
-import { ratio, showComparison, showJson, showNumber, showTable } from '../../bench/report.ts'
-import type { Shown } from '../../bench/report.ts'
+import {
+  ratio,
+  formatComparison,
+  formatJson,
+  formatNumber,
+  formatTable,
+} from '../../bench/report.ts'
+import type { TableResult } from '../../bench/report.ts'
 
-const gets: Shown = {
+const gets: TableResult = {
   name: 'riak.get.c64',
   value: 12_345.678_9,
   unit: 'ops/s',
@@ -11,7 +17,14 @@ const gets: Shown = {
   floor: 50_000,
   cpuMicros: 80.4,
 }
-const merge: Shown = { name: 'store.merge', value: 0.5, unit: 'ms', p50: 0.5, p99: 1, floor: 0.1 }
+const merge: TableResult = {
+  name: 'store.merge',
+  value: 0.5,
+  unit: 'ms',
+  p50: 0.5,
+  p99: 1,
+  floor: 0.1,
+}
 
 describe('benchmark report', () => {
   test('computes the ratio to the baseline for both rates and durations', () => {
@@ -22,7 +35,7 @@ describe('benchmark report', () => {
   })
 
   test('writes a JSON results array with exactly six fields in order', () => {
-    const parsed = JSON.parse(showJson([gets, merge])) as { results: object[] }
+    const parsed = JSON.parse(formatJson([gets, merge])) as { results: object[] }
     expect(Object.keys(parsed)).toEqual(['results'])
     for (const result of parsed.results) {
       expect(Object.keys(result)).toEqual(['name', 'value', 'unit', 'p50', 'p99', 'floor'])
@@ -38,19 +51,19 @@ describe('benchmark report', () => {
   })
 
   test('writes an empty JSON array when there are no results', () => {
-    expect(showJson([])).toBe('{"results":[]}')
+    expect(formatJson([])).toBe('{"results":[]}')
   })
 
   test('formats numbers with three significant digits and thousands separators', () => {
-    expect(showNumber(12_345.6)).toBe('12,346')
-    expect(showNumber(99.96)).toBe('100')
-    expect(showNumber(1.2345)).toBe('1.23')
-    expect(showNumber(0.000_123_4)).toBe('0.000123')
-    expect(showNumber(Number.NaN)).toBe('-')
+    expect(formatNumber(12_345.6)).toBe('12,346')
+    expect(formatNumber(99.96)).toBe('100')
+    expect(formatNumber(1.2345)).toBe('1.23')
+    expect(formatNumber(0.000_123_4)).toBe('0.000123')
+    expect(formatNumber(Number.NaN)).toBe('-')
   })
 
   test('formats a table with a heading and one aligned row per result', () => {
-    const lines = showTable([gets, merge]).split('\n')
+    const lines = formatTable([gets, merge]).split('\n')
     expect(lines).toEqual([
       'name           value  unit   p50 ms  p99 ms   floor  ratio  CPU µs',
       'riak.get.c64  12,346  ops/s    1.23      20  50,000   0.25    80.4',
@@ -59,11 +72,11 @@ describe('benchmark report', () => {
   })
 })
 
-const compare = (own: readonly Shown[], other: readonly Shown[]) =>
-  showComparison({ results: own, failures: [] }, { results: other, failures: [] }, 'main~1')
+const compare = (current: readonly TableResult[], other: readonly TableResult[]) =>
+  formatComparison({ results: current, failures: [] }, { results: other, failures: [] }, 'main~1')
 
 describe('formatComparison', () => {
-  const slower: Shown = { ...gets, value: 6_172.8, cpuMicros: 160.8 }
+  const slower: TableResult = { ...gets, value: 6_172.8, cpuMicros: 160.8 }
 
   test('shows ratios above 1 when this build is faster, for both rates and durations', () => {
     const { text, isWhole } = compare([gets, merge], [slower, { ...merge, value: 1 }])
@@ -84,10 +97,12 @@ describe('formatComparison', () => {
 
   test('compares memory by size, because growth can be negative', () => {
     const memory = { name: 'load.memory', unit: 'MiB/min', p99: 900, floor: 0 } as const
-    const own = { ...memory, value: 7, p50: 750 }
-    const beside = (p50: number) => compare([own], [{ ...memory, value: -3, p50 }]).text
-    expect(beside(760)).toContain('Nothing is slower')
-    expect(beside(500)).toContain('load.memory takes 1.50 × the memory that it takes at main~1.')
+    const current = { ...memory, value: 7, p50: 750 }
+    const compareWith = (p50: number) => compare([current], [{ ...memory, value: -3, p50 }]).text
+    expect(compareWith(760)).toContain('Nothing is slower')
+    expect(compareWith(500)).toContain(
+      'load.memory takes 1.50 × the memory that it takes at main~1.',
+    )
   })
 
   test('lists benchmarks that ran in only one build', () => {
@@ -99,7 +114,7 @@ describe('formatComparison', () => {
 
   test('reports a failed suite with its build and error instead of claiming success', () => {
     const failures = [{ names: ['page.home.cached', 'page.post.cached'], reason: 'Error: no port' }]
-    const { text, isWhole } = showComparison(
+    const { text, isWhole } = formatComparison(
       { results: [gets], failures: [] },
       { results: [gets], failures },
       'main~1',

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { median, percentile, roundOf, summarise } from '../../bench/statistics.ts'
+import { median, percentile, summariseRound, summarise } from '../../bench/statistics.ts'
 
 describe('benchmark statistics', () => {
   test('percentile returns the nearest-rank sample', () => {
@@ -37,7 +37,12 @@ describe('benchmark statistics', () => {
 
   test('summariseRound counts operations and computes percentiles of unsorted latencies', () => {
     const latencies = Float64Array.from({ length: 200 }, (_, n) => 200 - n)
-    expect(roundOf(latencies, 2)).toEqual({ operations: 200, seconds: 2, p50: 100, p99: 198 })
+    expect(summariseRound(latencies, 2)).toEqual({
+      operations: 200,
+      seconds: 2,
+      p50: 100,
+      p99: 198,
+    })
   })
 
   test('summarise is unaffected by one slow round out of three', () => {

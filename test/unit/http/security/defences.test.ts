@@ -2,10 +2,10 @@ import { existsSync } from 'node:fs'
 import { expect, test } from 'vitest'
 
 import { defences } from '../../../security/defences.ts'
-import { markedDefences } from '../../../security/marks.ts'
+import { findMarkedDefences } from '../../../security/markers.ts'
 
 test('the defence list matches the defence markers in the sources', () => {
-  expect([...markedDefences().keys()].sort()).toEqual(Object.keys(defences).sort())
+  expect([...findMarkedDefences().keys()].sort()).toEqual(Object.keys(defences).sort())
 })
 
 test('every test file in the defence list exists', () => {

@@ -5,10 +5,10 @@ import { existsSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { ringpost, stage, until } from '../support/program.ts'
 
-const asFirst = ['--pid', '--fork', '--kill-child']
+const unshareArgs = ['--pid', '--fork', '--kill-child']
 const mayUnshare = (() => {
   try {
-    execFileSync('unshare', [...asFirst, 'true'], { stdio: 'ignore' })
+    execFileSync('unshare', [...unshareArgs, 'true'], { stdio: 'ignore' })
     return true
   } catch {
     return false
@@ -22,26 +22,26 @@ const { env } = stage('first-process')
 test.skipIf(!mayUnshare)(
   'a server running as PID 1 exits on SIGTERM while it is still loading',
   async () => {
-    const around = spawn('unshare', [...asFirst, process.execPath, ringpost, 'serve'], {
+    const wrapper = spawn('unshare', [...unshareArgs, process.execPath, ringpost, 'serve'], {
       env: { PATH: process.env['PATH'] ?? '', PORT: '0', RINGPOST_PB_PORT: '0', ...env() },
       stdio: ['ignore', 'pipe', 'pipe'],
     })
     let output = ''
-    for (const stream of [around.stdout, around.stderr]) {
+    for (const stream of [wrapper.stdout, wrapper.stderr]) {
       stream.setEncoding('utf8').on('data', (text: string) => (output += text))
     }
-    const closed = once(around, 'close')
-    const first = await until(
+    const closed = once(wrapper, 'close')
+    const serverPid = await until(
       'the server process exists',
       10_000,
       () =>
-        Number(readFileSync(`/proc/${around.pid}/task/${around.pid}/children`, 'utf8')) || false,
+        Number(readFileSync(`/proc/${wrapper.pid}/task/${wrapper.pid}/children`, 'utf8')) || false,
     )
     // Repeat the signal, because Node drops those that arrive before our code runs.
-    const telling = setInterval(() => {
-      if (existsSync(`/proc/${first}`)) process.kill(first, 'SIGTERM')
+    const signalTimer = setInterval(() => {
+      if (existsSync(`/proc/${serverPid}`)) process.kill(serverPid, 'SIGTERM')
     }, 20)
-    around.once('exit', () => clearInterval(telling))
+    wrapper.once('exit', () => clearInterval(signalTimer))
     const [code] = (await closed) as [number | null]
     expect(output).toBe('')
     expect(code).toBe(143)

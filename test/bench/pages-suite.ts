@@ -10,22 +10,25 @@ import { makePosts, makeText, seeded, writePosts } from './blog-data.ts'
 import type { HonoFloor } from './hono-floor.ts'
 import type { HttpLoad } from './http-load.ts'
 import { measureImport } from './import-posts.ts'
-import { measureBeside } from './measure.ts'
-import type { Context, Part } from './part.ts'
-import { type Served, freshFolder, startProgram, startServe } from './program.ts'
-import { askUntilCompressed, settledAnswer } from './settled-answer.ts'
+import { measureWithBaseline } from './measure.ts'
+import type { Context, Suite } from './suite.ts'
+import { type RunningServer, freshFolder, startProgram, startServe } from './program.ts'
+import { warmUpPage, recordWarmResponse } from './warm-response.ts'
 import { startWorker } from './worker.ts'
 
 const postCount = 400
 /** The maximum number of comments per measured post. */
 const commentsMax = 6
 /** Uncached reads cycle through this many posts, so that per-post caches do not dominate. */
-const readInTurn = 100
+const uncachedPostCount = 100
 const connections = 16
 
-const browser = { 'accept-encoding': 'gzip, deflate, br, zstd', accept: 'text/html,*/*;q=0.8' }
+const browserHeaders = {
+  'accept-encoding': 'gzip, deflate, br, zstd',
+  accept: 'text/html,*/*;q=0.8',
+}
 /** A Ringpost cookie makes the request bypass the page cache. */
-const visitor = { ...browser, cookie: 'ringpost_fresh=1' }
+const uncachedHeaders = { ...browserHeaders, cookie: 'ringpost_fresh=1' }
 
 const pageNames = [
   'page.home.cached',
@@ -34,7 +37,7 @@ const pageNames = [
   'page.post.uncached',
 ] as const
 
-export const pagesPart: Part = {
+export const pagesSuite: Suite = {
   names: [...pageNames, 'import.posts'],
 
   async run(context) {
@@ -54,7 +57,7 @@ export const pagesPart: Part = {
     const token = await createToken(data)
     const server = await startServe(data, context)
     cleanUp(server.stop)
-    const newest = posts.slice(-readInTurn).map(({ slug }) => slug)
+    const newest = posts.slice(-uncachedPostCount).map(({ slug }) => slug)
     await addComments(context, server, token, newest)
     await measurePages(
       context,
@@ -67,44 +70,44 @@ export const pagesPart: Part = {
 /** @returns a token with write scope. */
 export async function createToken(data: string): Promise<string> {
   const args = ['token', 'create', '--name', 'bench', '--scope', 'write']
-  const made = startProgram({ args, env: { RINGPOST_DATA: data } })
-  await made.done()
-  return made.output().trimEnd().split('\n').at(-1) ?? ''
+  const command = startProgram({ args, env: { RINGPOST_DATA: data } })
+  await command.done()
+  return command.output().trimEnd().split('\n').at(-1) ?? ''
 }
 
 async function addComments(
   context: Context,
-  { url }: Served,
+  { url }: RunningServer,
   token: string,
   slugs: readonly string[],
 ): Promise<void> {
-  context.tell('pages: adding comments')
-  const below = seeded(8)
+  context.logProgress('pages: adding comments')
+  const randomInt = seeded(8)
   const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' }
   const ids = await idsBySlug(url)
   for (const slug of slugs) {
-    for (let left = below(commentsMax + 1); left > 0; left--) {
-      const answer = await fetch(`${url}/api/posts/${ids.get(slug) ?? ''}/comments`, {
+    for (let left = randomInt(commentsMax + 1); left > 0; left--) {
+      const response = await fetch(`${url}/api/posts/${ids.get(slug) ?? ''}/comments`, {
         method: 'POST',
         headers,
-        body: JSON.stringify({ author: `Reader ${left}`, body: makeText(200, below) }),
+        body: JSON.stringify({ author: `Reader ${left}`, body: makeText(200, randomInt) }),
       })
-      if (answer.status !== 201) throw new Error(`a comment on ${slug}: ${await answer.text()}`)
+      if (response.status !== 201) throw new Error(`a comment on ${slug}: ${await response.text()}`)
     }
   }
 }
 
 async function idsBySlug(url: string): Promise<ReadonlyMap<string, string>> {
   const ids = new Map<string, string>()
-  const answer = await fetch(`${url}/api/posts?limit=${readInTurn}`)
-  const { posts } = (await answer.json()) as { posts: readonly { id: string; slug: string }[] }
+  const response = await fetch(`${url}/api/posts?limit=${uncachedPostCount}`)
+  const { posts } = (await response.json()) as { posts: readonly { id: string; slug: string }[] }
   for (const { id, slug } of posts) ids.set(slug, id)
   return ids
 }
 
 async function measurePages(
   context: Context,
-  server: Served,
+  server: RunningServer,
   paths: readonly string[],
 ): Promise<void> {
   const load = startWorker<HttpLoad>('http-load.ts')
@@ -113,22 +116,25 @@ async function measurePages(
   context.cleanUp(floor.end)
   const floorUrl = await floor.call('start', { headers: {}, body: '' })
   const last = paths.slice(-1)
-  for (const [name, asked, headers] of [
-    ['page.home.cached', ['/'], browser],
-    ['page.post.cached', last, browser],
-    ['page.home.uncached', ['/'], visitor],
-    ['page.post.uncached', paths, visitor],
+  for (const [name, targets, headers] of [
+    ['page.home.cached', ['/'], browserHeaders],
+    ['page.post.cached', last, browserHeaders],
+    ['page.home.uncached', ['/'], uncachedHeaders],
+    ['page.post.uncached', paths, uncachedHeaders],
   ] as const) {
     if (!context.wants(name)) continue
-    for (const path of asked) await askUntilCompressed(`${server.url}${path}`, headers)
-    await floor.call('change', await settledAnswer(`${server.url}${asked.at(-1) ?? '/'}`, headers))
-    const loadOf = { paths: asked, headers, connections }
-    await measureBeside(context, {
+    for (const path of targets) await warmUpPage(`${server.url}${path}`, headers)
+    await floor.call(
+      'change',
+      await recordWarmResponse(`${server.url}${targets.at(-1) ?? '/'}`, headers),
+    )
+    const loadOptions = { paths: targets, headers, connections }
+    await measureWithBaseline(context, {
       name,
       unit: 'requests/s',
       pid: server.pid,
-      program: (seconds) => load.call('round', { ...loadOf, url: server.url, seconds }),
-      floor: (seconds) => load.call('round', { ...loadOf, url: floorUrl, seconds }),
+      program: (seconds) => load.call('round', { ...loadOptions, url: server.url, seconds }),
+      floor: (seconds) => load.call('round', { ...loadOptions, url: floorUrl, seconds }),
     })
   }
 }

@@ -4,7 +4,7 @@ import { jobInputs, jobPhases, type JobLanguage } from '../../mapreduce/job.ts'
 import { StoreError } from '../../src/kernel/errors.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
 import { until } from '../support/program.ts'
-import type { Can } from './cluster.ts'
+import type { Capability } from './cluster.ts'
 import { connectTo } from './connection.ts'
 
 /** Enough keys to cover all 64 partitions. */
@@ -12,28 +12,28 @@ const manyKeys: readonly string[] = Array.from({ length: 400 }, (_, n) => `key-$
 const reapMsMax = 20_000
 
 /** Describes the node at each address. @throws an error that lists the unreachable ones. */
-export async function lookAtNodes(nodes: readonly string[]): Promise<readonly string[]> {
-  const looked = await Promise.all(
+export async function probeNodes(nodes: readonly string[]): Promise<readonly string[]> {
+  const results = await Promise.all(
     nodes.map(async (address) => {
       try {
         const riak = await connectTo([address])
         const { node, version } = await riak.serverInfo().finally(() => riak.stop())
         return { line: `${address} is ${node}, Riak ${version}`, answers: true }
       } catch (error) {
-        return { line: `${address}: ${wordsOf(error)}`, answers: false }
+        return { line: `${address}: ${errorMessage(error)}`, answers: false }
       }
     }),
   )
-  const silent = looked.filter(({ answers }) => !answers)
-  if (silent.length > 0) {
-    const lines = silent.map(({ line }) => line).join('; ')
+  const unreachable = results.filter(({ answers }) => !answers)
+  if (unreachable.length > 0) {
+    const lines = unreachable.map(({ line }) => line).join('; ')
     throw new Error(`all nodes in RIAK_NODES must be reachable: ${lines}`)
   }
-  return looked.map(({ line }) => line)
+  return results.map(({ line }) => line)
 }
 
 /** @throws if a node is down, since a run must start on a healthy cluster. */
-export async function membersOf(riak: RiakKv, bucket: string): Promise<readonly string[]> {
+export async function listMembers(riak: RiakKv, bucket: string): Promise<readonly string[]> {
   const lists = await Promise.all(
     manyKeys.slice(0, 100).map((key) => riak.preflist({ type: 'posts', bucket, key })),
   )
@@ -58,7 +58,7 @@ export async function assertIndexes(riak: RiakKv, bucket: string): Promise<void>
     found = (await riak.queryIndex(query)).entries.map(({ key }) => key)
   } catch (error) {
     throw new Error(
-      `the storage backend has no secondary indexes (${wordsOf(error)}): ` +
+      `the storage backend has no secondary indexes (${errorMessage(error)}): ` +
         'set storage_backend = leveled (or leveldb) in riak.conf; Ringpost does not support bitcask',
       { cause: error },
     )
@@ -67,7 +67,7 @@ export async function assertIndexes(riak: RiakKv, bucket: string): Promise<void>
 }
 
 /** Finds the languages in which index jobs run on every node, using keys that cover all partitions. */
-export async function languagesOf(
+export async function probeJobLanguages(
   riak: RiakKv,
   bucket: string,
 ): Promise<{ readonly languages: readonly JobLanguage[]; readonly refusals: readonly string[] }> {
@@ -82,13 +82,13 @@ export async function languagesOf(
       })
       languages.push(language)
     } catch (error) {
-      refusals.push(`${language}: ${wordsOf(error)}`)
+      refusals.push(`${language}: ${errorMessage(error)}`)
     }
   }
   return { languages, refusals }
 }
 
-export async function reapsTombstones(riak: RiakKv, bucket: string): Promise<Can> {
+export async function reapsTombstones(riak: RiakKv, bucket: string): Promise<Capability> {
   const at = { type: 'posts', bucket, key: 'reaped' }
   await riak.put(at, { value: Buffer.from('probe'), contentType: 'text/plain' }, { dw: 'all' })
   await riak.delete(at, { rw: 'all' })
@@ -101,7 +101,7 @@ export async function reapsTombstones(riak: RiakKv, bucket: string): Promise<Can
 }
 
 /** Whether the contract suite's MapReduce functions are loaded on every node. */
-export async function hasContractJobs(riak: RiakKv, bucket: string): Promise<Can> {
+export async function hasContractJobs(riak: RiakKv, bucket: string): Promise<Capability> {
   const phase = { language: 'erlang', module: 'contract_jobs', function: 'keys' } as const
   const inputs = manyKeys.map((key) => ({ type: 'posts', bucket, key }))
   try {
@@ -113,6 +113,6 @@ export async function hasContractJobs(riak: RiakKv, bucket: string): Promise<Can
   }
 }
 
-export function wordsOf(error: unknown): string {
+export function errorMessage(error: unknown): string {
   return error instanceof Error ? error.message : String(error)
 }

@@ -8,11 +8,11 @@
  */
 
 import { setTimeout as rest } from 'node:timers/promises'
-import { importBlog } from './load-part.ts'
+import { importBlog } from './load-suite.ts'
 import { cpuMs } from './machine.ts'
-import { type Kind, kinds } from './kinds.ts'
+import { type RequestKind, kinds } from './request-kinds.ts'
 import type { MixLoad, Site } from './mix-load.ts'
-import type { Context, Part } from './part.ts'
+import type { Context, Suite } from './suite.ts'
 import { type Peer, type PeerPost, assertInstalled, startPeer } from './peer.ts'
 import { freshFolder, startServe } from './program.ts'
 import { readSite } from './read-site.ts'
@@ -29,38 +29,44 @@ interface Contender {
   readonly name: string
   readonly load: Worker<MixLoad>
   readonly cpuMs: () => number
-  readonly kinds: readonly Kind[]
+  readonly kinds: readonly RequestKind[]
 }
 
-export const peerPart: Part = {
+export const peerSuite: Suite = {
   names: kinds.map((kind) => `peer.${kind}`),
   isExtra: true,
 
   async run(context) {
     assertInstalled()
-    const { cleanUp, tell } = context
+    const { cleanUp, logProgress } = context
     const folder = freshFolder('peer')
     cleanUp(folder.remove)
     const data = await importBlog(context, folder.path)
     const server = await startServe(data, { ...context, sync: true, env: { TRUST_PROXY: '1' } })
     cleanUp(server.stop)
     const site = await readSite(server.url)
-    tell('peer: loading the same posts into WordPress')
-    const peer = await startPeer(folder.path, await postsOf(site), cleanUp)
+    logProgress('peer: loading the same posts into WordPress')
+    const peer = await startPeer(folder.path, await fetchPosts(site), cleanUp)
     const ownCpu = (): number => cpuMs(server.pid) ?? 0
-    const other = siteOf(peer, site)
+    const other = describePeerSite(peer, site)
     const pages = kinds.filter((kind) => kind !== 'comment')
     const contenders = [
-      await contend(context, 'wordpress', other, peer.cpuMs, kinds),
-      await contend(
+      await createContender(context, 'wordpress', other, peer.cpuMs, kinds),
+      await createContender(
         context,
         'wordpress+nginx',
         { ...other, url: peer.cachedUrl },
         peer.cpuMs,
         pages,
       ),
-      await contend(context, 'ringpost', site, ownCpu, kinds),
-      await contend(context, 'uncached', { ...site, cookie: 'ringpost_fresh=1' }, ownCpu, pages),
+      await createContender(context, 'ringpost', site, ownCpu, kinds),
+      await createContender(
+        context,
+        'uncached',
+        { ...site, cookie: 'ringpost_fresh=1' },
+        ownCpu,
+        pages,
+      ),
     ]
     for (const kind of kinds.filter((each) => context.wants(`peer.${each}`))) {
       await measureKind(
@@ -73,19 +79,19 @@ export const peerPart: Part = {
 }
 
 /** Fetches the rendered posts, because WordPress stores HTML. */
-async function postsOf({ url, posts }: Site): Promise<readonly PeerPost[]> {
+async function fetchPosts({ url, posts }: Site): Promise<readonly PeerPost[]> {
   const all: PeerPost[] = []
   let cursor = ''
   do {
-    const answer = await fetch(`${url}/api/posts?limit=100${cursor}`)
-    const page = (await answer.json()) as { posts: readonly PeerPost[]; next: string | null }
+    const response = await fetch(`${url}/api/posts?limit=100${cursor}`)
+    const page = (await response.json()) as { posts: readonly PeerPost[]; next: string | null }
     all.push(...page.posts)
     cursor = page.next === null ? '' : `&cursor=${encodeURIComponent(page.next)}`
   } while (cursor !== '' && all.length < posts.length)
   return all.slice(0, posts.length).toReversed()
 }
 
-function siteOf({ url, posts, tags }: Peer, { words }: Site): Site {
+function describePeerSite({ url, posts, tags }: Peer, { words }: Site): Site {
   return {
     url,
     posts: posts.map(({ path, id }) => ({
@@ -98,29 +104,29 @@ function siteOf({ url, posts, tags }: Peer, { words }: Site): Site {
   }
 }
 
-async function contend(
+async function createContender(
   { cleanUp }: Context,
   name: string,
   site: Site,
   cpu: () => number,
-  answers: readonly Kind[],
+  supportedKinds: readonly RequestKind[],
 ): Promise<Contender> {
   const load = startWorker<MixLoad>('mix-load.ts')
   cleanUp(load.end)
-  await load.call('know', site)
-  return { name, load, cpuMs: cpu, kinds: answers }
+  await load.call('setSite', site)
+  return { name, load, cpuMs: cpu, kinds: supportedKinds }
 }
 
 async function measureKind(
   context: Context,
-  kind: Kind,
+  kind: RequestKind,
   contenders: readonly Contender[],
 ): Promise<void> {
-  const { tell, done, rounds, seconds } = context
-  tell(`peer.${kind}`)
-  const nothing = { home: 0, post: 0, tag: 0, feed: 0, search: 0, comment: 0 }
-  const of = {
-    weights: { ...nothing, [kind]: 100 },
+  const { logProgress, addResult, rounds, seconds } = context
+  logProgress(`peer.${kind}`)
+  const zeroWeights = { home: 0, post: 0, tag: 0, feed: 0, search: 0, comment: 0 }
+  const options = {
+    weights: { ...zeroWeights, [kind]: 100 },
     connections: kind === 'search' ? searchers : connections,
     seconds,
   }
@@ -128,9 +134,9 @@ async function measureKind(
   for (let round = 0; round <= rounds; round++) {
     for (const [at, { name, load, cpuMs: cpu }] of contenders.entries()) {
       const before = cpu()
-      const { all, statuses } = await load.call('round', { ...of, seed: 1 + round })
-      const refused = Object.keys(statuses).filter((each) => !/ (?:200|302|303|304)$/.test(each))
-      if (refused.length > 0) throw new Error(`${name} responded with ${refused.join(', ')}`)
+      const { all, statuses } = await load.call('round', { ...options, seed: 1 + round })
+      const rejected = Object.keys(statuses).filter((each) => !/ (?:200|302|303|304)$/.test(each))
+      if (rejected.length > 0) throw new Error(`${name} responded with ${rejected.join(', ')}`)
       // The first round is a warm-up.
       if (round > 0) {
         measured[at]?.rounds.push(all)
@@ -146,6 +152,6 @@ async function measureKind(
   const floor = results[0]?.perSecond ?? 0
   for (const [at, { perSecond, ...others }] of results.entries()) {
     const name = `peer.${kind}@${contenders[at]?.name ?? ''}`
-    done({ name, value: perSecond, unit: 'requests/s', floor, ...others })
+    addResult({ name, value: perSecond, unit: 'requests/s', floor, ...others })
   }
 }

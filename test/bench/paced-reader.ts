@@ -2,25 +2,25 @@
 
 import { setTimeout as rest } from 'node:timers/promises'
 
-import { answerParent } from './worker.ts'
+import { exposeToParent } from './worker.ts'
 
-export type CalmReader = {
+export type PacedReader = {
   /** @returns the latency of each request in ms. */
   read: (what: { readonly url: string; readonly seconds: number }) => Promise<readonly number[]>
 }
 
-answerParent({
+exposeToParent({
   async read({ url, seconds }) {
     const endMs = performance.now() + seconds * 1_000
-    const waits: number[] = []
+    const latencies: number[] = []
     while (performance.now() < endMs) {
       const beganMs = performance.now()
-      const answer = await fetch(url)
-      await answer.arrayBuffer()
-      if (!answer.ok) throw new Error(`${url} responded with ${answer.status}`)
-      waits.push(performance.now() - beganMs)
+      const response = await fetch(url)
+      await response.arrayBuffer()
+      if (!response.ok) throw new Error(`${url} responded with ${response.status}`)
+      latencies.push(performance.now() - beganMs)
       await rest(50)
     }
-    return waits
+    return latencies
   },
-} satisfies CalmReader)
+} satisfies PacedReader)

@@ -13,15 +13,15 @@ import type { Content, Fetched, PutOptions } from '../../src/riak/riak-kv.ts'
 import { cheapPasswords } from '../../src/simulator/world/cheap-passwords.ts'
 import { MemoryRiakKv } from '../support/memory-riak/memory-riak-kv.ts'
 import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
-import type { FillOf, StoreWriter } from './made-posts.ts'
-import { NodeObjects, storeSorted, takeActors } from './node-objects.ts'
+import type { FillOptions, StoreWriter } from './generate-posts.ts'
+import { NodeObjects, storeSorted, allocateActors } from './node-objects.ts'
 import { startWorker } from './worker.ts'
 
-const writers: readonly FillOf['part'][] = ['listings', 'even', 'odd']
+const writers: readonly FillOptions['part'][] = ['listings', 'even', 'odd']
 
 /** @param dataFolder - an initialised node's folder without posts. */
 export async function makeStore(dataFolder: string, posts: number, clock: Clock): Promise<void> {
-  const actors = await takeActors(dataFolder)
+  const actors = await allocateActors(dataFolder)
   const nowMs = clock.nowMs()
   await markImport(clock, new NodeObjects(dataFolder, 'marks', actors, nowMs))
   await Promise.all(

@@ -1,6 +1,6 @@
 /** `simulator.*`: the cost of a seed on five nodes. The floor is the same seeds without faults. */
 
-import type { Part } from './part.ts'
+import type { Suite } from './suite.ts'
 import { startProgram } from './program.ts'
 
 const names = ['simulator.seeds', 'simulator.memory'] as const
@@ -32,17 +32,17 @@ async function measureSeeds(count: number, ...options: string[]) {
   }
 }
 
-export const simulatorPart: Part = {
+export const simulatorSuite: Suite = {
   names,
 
-  async run({ turn, tell, done, wants, rounds }) {
-    tell('simulator')
+  async run({ turn, logProgress, addResult, wants, rounds }) {
+    logProgress('simulator')
     await turn()
     const { rate, memory, p50, p99 } = await measureSeeds(rounds * seedsPerRound)
     const floor = await measureSeeds(rounds * seedsPerRound, '--faults', 'none')
     if (wants(names[0]))
-      done({ name: names[0], value: rate, unit: 'seeds/min', p50, p99, floor: floor.rate })
+      addResult({ name: names[0], value: rate, unit: 'seeds/min', p50, p99, floor: floor.rate })
     if (wants(names[1]))
-      done({ name: names[1], value: memory, unit: 'MiB', p50, p99, floor: floor.memory })
+      addResult({ name: names[1], value: memory, unit: 'MiB', p50, p99, floor: floor.memory })
   },
 }

@@ -45,7 +45,7 @@ export function shell(
   })
 }
 
-export interface Power {
+export interface NodeControl {
   /** Resolves when the command exits. The node may have stopped earlier. */
   stop(node: number): Promise<void>
   start(node: number): Promise<void>
@@ -58,13 +58,18 @@ export interface Power {
 }
 
 /** The methods number nodes from 0, whereas the shell commands number them from 1. */
-export function powerOf({ nodes, power }: LiveCluster): Power {
+export function createNodeControl({ nodes, power }: LiveCluster): NodeControl {
   if (typeof power === 'string') throw new Error(power)
   const run = async (command: string, node: number): Promise<void> => {
     const { code, output } = await shell(command, [String(node + 1), nodes[node] ?? ''])
     if (code !== 0) throw new Error(`${command} exited with ${code}: ${output}`)
   }
-  const reads = async (node: number, withinMs: number, keys: number, options: GetOptions) => {
+  const waitForReads = async (
+    node: number,
+    withinMs: number,
+    keys: number,
+    options: GetOptions,
+  ) => {
     await until(`${nodes[node] ?? ''} responds`, withinMs, async () => {
       const riak = await connectTo(nodes.slice(node, node + 1))
       try {
@@ -81,7 +86,7 @@ export function powerOf({ nodes, power }: LiveCluster): Power {
   return {
     stop: (node) => run(power.stop, node),
     start: (node) => run(power.start, node),
-    isUp: (node, withinMs) => reads(node, withinMs, 1, {}),
-    isServing: (node, withinMs) => reads(node, withinMs, 12, { pr: 'all' }),
+    isUp: (node, withinMs) => waitForReads(node, withinMs, 1, {}),
+    isServing: (node, withinMs) => waitForReads(node, withinMs, 12, { pr: 'all' }),
   }
 }

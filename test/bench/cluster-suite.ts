@@ -10,7 +10,7 @@ import type { ClusterLoad } from './cluster-load.ts'
 import { type Laboratory, startLaboratory } from './laboratory.ts'
 import { cpuMs } from './machine.ts'
 import { residentMib } from './memory.ts'
-import type { Context, Part } from './part.ts'
+import type { Context, Suite } from './suite.ts'
 import { freshFolder } from './program.ts'
 import { keyCount } from './riak-keys.ts'
 import { type Round, median, summarise } from './statistics.ts'
@@ -18,14 +18,14 @@ import { type Worker, startWorker } from './worker.ts'
 
 const connections = 64
 /** Targets for three nodes on two cores. Real Riak 3.2 reaches 900–1,700 gets/s and 1,000–1,260 puts/s. */
-const lines = { get: 3_000, put: 2_500 } as const
+const targets = { get: 3_000, put: 2_500 } as const
 const startSecondsMax = 10
 const memoryMibMax = 150
 const joinedKeys = 100_000
 /** The fourth node's share of the data, plus ten percentage points. */
 const movedPercentMax = 100 / 4 + 10
 
-export const clusterPart: Part = {
+export const clusterSuite: Suite = {
   names: ['cluster.get', 'cluster.put', 'cluster.memory', 'cluster.start', 'cluster.join'],
 
   async run(context) {
@@ -46,7 +46,7 @@ async function open({ cleanUp, profileFolder }: Context, nodes: number): Promise
 }
 
 async function measureStart(context: Context): Promise<void> {
-  context.tell('cluster.start: five nodes')
+  context.logProgress('cluster.start: five nodes')
   const seconds: number[] = []
   for (let round = 0; round < context.rounds; round++) {
     await context.turn()
@@ -55,7 +55,7 @@ async function measureStart(context: Context): Promise<void> {
     await laboratory.stop()
   }
   const ms = seconds.map((one) => one * 1_000)
-  context.done({
+  context.addResult({
     name: 'cluster.start',
     value: median(seconds),
     unit: 's',
@@ -78,31 +78,31 @@ async function fill(
 }
 
 async function measureLoad(context: Context): Promise<void> {
-  const { wants, tell, done } = context
+  const { wants, logProgress, addResult } = context
   const laboratory = await open(context, 3)
   const pids = (await laboratory.nodes()).map(({ pid }) => pid)
   if (wants('cluster.memory')) {
     const sizes = pids.map((pid) => residentMib(pid) ?? Number.NaN)
-    const most = Math.max(...sizes)
-    done({
+    const largest = Math.max(...sizes)
+    addResult({
       name: 'cluster.memory',
-      value: most,
+      value: largest,
       unit: 'MiB',
       floor: memoryMibMax,
       p50: median(sizes),
-      p99: most,
+      p99: largest,
     })
   }
   const kinds = (['get', 'put'] as const).filter((kind) => wants(`cluster.${kind}`))
   if (kinds.length === 0) return
-  tell(`cluster: storing ${keyCount} objects`)
+  logProgress(`cluster: storing ${keyCount} objects`)
   const load = await fill(context, laboratory, keyCount)
   for (const kind of kinds) {
-    tell(`cluster.${kind}`)
+    logProgress(`cluster.${kind}`)
     const { rounds, cpuMicros } = await measureRounds(context, load, kind, pids)
     const { perSecond, p50, p99 } = summarise(rounds)
-    const value = { value: perSecond, unit: 'ops/s', floor: lines[kind], p50, p99 } as const
-    done({ name: `cluster.${kind}`, ...value, cpuMicros })
+    const value = { value: perSecond, unit: 'ops/s', floor: targets[kind], p50, p99 } as const
+    addResult({ name: `cluster.${kind}`, ...value, cpuMicros })
   }
 }
 
@@ -113,26 +113,26 @@ async function measureRounds(
   kind: 'get' | 'put',
   pids: readonly number[],
 ): Promise<{ readonly rounds: readonly Round[]; readonly cpuMicros: number }> {
-  const spent = (): number => pids.reduce((sum, pid) => sum + (cpuMs(pid) ?? Number.NaN), 0)
+  const totalCpuMs = (): number => pids.reduce((sum, pid) => sum + (cpuMs(pid) ?? Number.NaN), 0)
   await load.call('round', { kind, seconds })
   const rounds: Round[] = []
   let spentMs = 0
   for (let round = 0; round < count; round++) {
     await turn()
-    const before = spent()
+    const before = totalCpuMs()
     rounds.push(await load.call('round', { kind, seconds }))
-    spentMs += spent() - before
+    spentMs += totalCpuMs() - before
   }
   const operations = rounds.reduce((sum, round) => sum + round.operations, 0)
   return { rounds, cpuMicros: (spentMs * 1_000) / operations }
 }
 
 async function measureJoin(context: Context): Promise<void> {
-  const { tell, done } = context
+  const { logProgress, addResult } = context
   const laboratory = await open(context, 3)
-  tell(`cluster.join: storing ${joinedKeys} objects`)
+  logProgress(`cluster.join: storing ${joinedKeys} objects`)
   const load = await fill(context, laboratory, joinedKeys)
-  const before = await storedBy(laboratory)
+  const before = await countVnodePuts(laboratory)
   const watching = load.call('watch', {})
   const beganMs = performance.now()
   await laboratory.join('dev4')
@@ -140,16 +140,18 @@ async function measureJoin(context: Context): Promise<void> {
   await load.call('stop', {})
   const { reads, failed, p50, p99 } = await watching
   if (failed > 0) throw new Error(`${failed} of ${reads} reads failed while a node joined`)
-  const moved = (await storedBy(laboratory)) - before
-  tell(`cluster.join: ${seconds.toFixed(1)} s, ${moved} replicas moved, ${reads} concurrent reads`)
+  const moved = (await countVnodePuts(laboratory)) - before
+  logProgress(
+    `cluster.join: ${seconds.toFixed(1)} s, ${moved} replicas moved, ${reads} concurrent reads`,
+  )
   const value = (moved * 100) / (3 * joinedKeys)
-  done({ name: 'cluster.join', value, unit: '%', floor: movedPercentMax, p50, p99 })
+  addResult({ name: 'cluster.join', value, unit: '%', floor: movedPercentMax, p50, p99 })
 }
 
-async function storedBy(laboratory: Laboratory): Promise<number> {
+async function countVnodePuts(laboratory: Laboratory): Promise<number> {
   const counts = (await laboratory.nodes()).map(async ({ http }) => {
-    const answer = await fetch(`http://${http?.host}:${http?.port}/stats`)
-    const { vnode_puts_total: puts } = (await answer.json()) as { vnode_puts_total: number }
+    const response = await fetch(`http://${http?.host}:${http?.port}/stats`)
+    const { vnode_puts_total: puts } = (await response.json()) as { vnode_puts_total: number }
     return puts
   })
   return (await Promise.all(counts)).reduce((sum, count) => sum + count, 0)

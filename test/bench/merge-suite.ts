@@ -1,19 +1,19 @@
 /** `store.merge`: the read-time cost of merging two concurrent saves. */
 
 import type { MergeWork } from './merge-work.ts'
-import type { Part } from './part.ts'
+import type { Suite } from './suite.ts'
 import { type Round, summarise } from './statistics.ts'
 import { startWorker } from './worker.ts'
 
 const name = 'store.merge'
 
-export const mergePart: Part = {
+export const mergeSuite: Suite = {
   names: [name],
 
-  async run({ cleanUp, turn, tell, done, seconds, rounds }) {
+  async run({ cleanUp, turn, logProgress, addResult, seconds, rounds }) {
     const work = startWorker<MergeWork>('merge-work.ts')
     cleanUp(work.end)
-    tell(name)
+    logProgress(name)
     await work.call('prepare', {})
     await work.call('round', { seconds, isFloor: false })
     await work.call('round', { seconds: seconds / 2, isFloor: true })
@@ -25,6 +25,6 @@ export const mergePart: Part = {
       floors.push(await work.call('round', { seconds: seconds / 2, isFloor: true }))
     }
     const { p50, p99 } = summarise(measured)
-    done({ name, value: p50, unit: 'ms', p50, p99, floor: summarise(floors).p50 })
+    addResult({ name, value: p50, unit: 'ms', p50, p99, floor: summarise(floors).p50 })
   },
 }

@@ -1,6 +1,6 @@
 /** A suite is a group of benchmarks that share setup and cleanup. */
 
-import type { Shown } from './report.ts'
+import type { TableResult } from './report.ts'
 
 export interface Context {
   /** The length of one round. Each result is the median of `rounds` rounds. */
@@ -21,13 +21,13 @@ export interface Context {
   /** The folder for CPU profiles of the measured processes. */
   readonly profileFolder: string | undefined
   /** Prints a progress message. */
-  readonly tell: (text: string) => void
-  readonly done: (result: Shown) => void
+  readonly logProgress: (text: string) => void
+  readonly addResult: (result: TableResult) => void
   /** Registers a cleanup step. Steps run in reverse order, even after a failure. */
   readonly cleanUp: (step: () => Promise<void> | void) => void
 }
 
-export interface Part {
+export interface Suite {
   readonly names: readonly string[]
   /** Runs only when selected with `--only`. */
   readonly isExtra?: true

@@ -7,9 +7,9 @@ import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { freeBasePort, freshFolder, until } from '../support/program.ts'
 import { connectTo } from './connection.ts'
-import { shell } from './power.ts'
+import { shell } from './node-control.ts'
 
-export interface OwnNode {
+export interface LocalNode {
   readonly address: string
   readonly riakAdmin: string
   /** Shell commands. `stop` sends SIGKILL. */
@@ -23,7 +23,7 @@ export const commandEnv: Readonly<Record<string, string>> = {
   PATH: `${dirname(process.execPath)}:${process.env['PATH'] ?? ''}`,
 }
 
-export async function startOwnNode(): Promise<OwnNode> {
+export async function startLocalNode(): Promise<LocalNode> {
   const folder = freshFolder('live')
   const data = join(folder.path, 'data')
   const pidFile = join(folder.path, 'pid')
@@ -46,9 +46,9 @@ export async function startOwnNode(): Promise<OwnNode> {
       return true
     })
   } catch (error) {
-    const said = readFileSync(log, 'utf8')
+    const output = readFileSync(log, 'utf8')
     await end()
-    throw new Error(`the embedded node did not start: ${said}`, { cause: error })
+    throw new Error(`the embedded node did not start: ${output}`, { cause: error })
   }
   const riakAdmin = `env RINGPOST_DATA=${data} node bin/riak-admin.js`
   return { address, riakAdmin, stop, start, end }

@@ -15,12 +15,12 @@ import { makePosts, writePosts } from './blog-data.ts'
 import { cpuMs, stolenMs } from './machine.ts'
 import { memorySlope, watchMemory, type MemorySample } from './memory.ts'
 import type { MixFloor } from './mix-floor.ts'
-import { kinds } from './kinds.ts'
-import type { MixLoad, MixOf, MixRound, Weights } from './mix-load.ts'
-import type { Context, Part } from './part.ts'
-import { type Served, freshFolder, startProgram, startServe } from './program.ts'
+import { kinds } from './request-kinds.ts'
+import type { MixLoad, MixOptions, MixRound, Weights } from './mix-load.ts'
+import type { Context, Suite } from './suite.ts'
+import { type RunningServer, freshFolder, startProgram, startServe } from './program.ts'
 import { readSite } from './read-site.ts'
-import { settledAnswer } from './settled-answer.ts'
+import { recordWarmResponse } from './warm-response.ts'
 import { median, summarise } from './statistics.ts'
 import { type Worker, startWorker } from './worker.ts'
 
@@ -30,7 +30,7 @@ const connections = 64
 const peakPerSecond = 2_500
 /** Without `TEST_CORPUS`, about as many posts are generated. */
 const realPosts = corpusPath('nodejs-blog')
-const madePosts = 1_000
+const generatedPosts = 1_000
 const roundSeconds = 10
 const mixRounds = 3
 /** Long enough to warm up the JIT and request every page. */
@@ -38,17 +38,17 @@ const warmUpSeconds = 10
 const browser = { 'accept-encoding': 'gzip, deflate, br, zstd', accept: 'text/html,*/*;q=0.8' }
 
 /** The blog server and the load generators for it and for the baseline. */
-interface Stage {
-  readonly server: Served
+interface Fixture {
+  readonly server: RunningServer
   readonly load: Worker<MixLoad>
   readonly floor: Worker<MixLoad>
 }
 
-export const loadPart: Part = {
+export const loadSuite: Suite = {
   names: ['load.mix', 'load.peak', 'load.memory'],
 
   async run(context) {
-    const { cleanUp, tell, wants } = context
+    const { cleanUp, logProgress, wants } = context
     const folder = freshFolder('load')
     cleanUp(folder.remove)
     const data = await importBlog(context, folder.path)
@@ -59,11 +59,11 @@ export const loadPart: Part = {
       env: { TRUST_PROXY: '1' },
     })
     cleanUp(server.stop)
-    const stage = await prepare(context, server)
-    tell('load: warming up')
-    assertServed(await stage.load.call('round', { ...roundOf(0), seconds: warmUpSeconds }))
-    if (wants('load.mix')) await measureMix(context, stage)
-    if (wants('load.peak') || wants('load.memory')) await measurePeak(context, stage)
+    const fixture = await prepare(context, server)
+    logProgress('load: warming up')
+    assertServed(await fixture.load.call('round', { ...roundOptions(0), seconds: warmUpSeconds }))
+    if (wants('load.mix')) await measureMix(context, fixture)
+    if (wants('load.peak') || wants('load.memory')) await measurePeak(context, fixture)
   },
 }
 
@@ -71,11 +71,11 @@ export const loadPart: Part = {
  * Imports the real corpus if it is available and `--posts` is not set, otherwise generated posts. @returns the data
  * folder.
  */
-export async function importBlog({ tell, posts }: Context, folder: string): Promise<string> {
+export async function importBlog({ logProgress, posts }: Context, folder: string): Promise<string> {
   const isReal = posts === undefined && realPosts !== undefined
   const blog = isReal ? realPosts : join(folder, 'blog')
-  const count = posts ?? madePosts
-  tell(`${isReal ? "the Node.js project's blog" : `a blog of ${count} posts`} is imported`)
+  const count = posts ?? generatedPosts
+  logProgress(`${isReal ? "the Node.js project's blog" : `a blog of ${count} posts`} is imported`)
   if (!isReal) writePosts(blog, makePosts(count))
   const data = join(folder, 'data')
   const args = ['import', blog, '--storage-sync', 'off']
@@ -84,45 +84,50 @@ export async function importBlog({ tell, posts }: Context, folder: string): Prom
 }
 
 /** The baseline server replays the blog's responses for the home page, newest post and most used tag. */
-async function prepare({ tell, cleanUp }: Context, server: Served): Promise<Stage> {
+async function prepare({ logProgress, cleanUp }: Context, server: RunningServer): Promise<Fixture> {
   const { url } = server
-  tell('load: reading every post once')
+  logProgress('load: reading every post once')
   const site = await readSite(url)
   const load = startWorker<MixLoad>('mix-load.ts')
   cleanUp(load.end)
-  await load.call('know', site)
-  const answerOf = (path = '/') => settledAnswer(`${url}${path}`, browser)
+  await load.call('setSite', site)
+  const record = (path = '/') => recordWarmResponse(`${url}${path}`, browser)
   const floorServer = startWorker<MixFloor>('mix-floor.ts')
   cleanUp(floorServer.end)
   const floorUrl = await floorServer.call('start', {
-    home: await answerOf(),
-    post: await answerOf(site.posts[0]?.path),
-    tag: await answerOf(site.tags[0]),
-    feed: await answerOf('/feed.atom'),
-    search: await answerOf(`/search?q=${encodeURIComponent(site.words[0] ?? 'blog')}`),
+    home: await record(),
+    post: await record(site.posts[0]?.path),
+    tag: await record(site.tags[0]),
+    feed: await record('/feed.atom'),
+    search: await record(`/search?q=${encodeURIComponent(site.words[0] ?? 'blog')}`),
   })
   const floor = startWorker<MixLoad>('mix-load.ts')
   cleanUp(floor.end)
-  await floor.call('know', { ...site, url: floorUrl })
+  await floor.call('setSite', { ...site, url: floorUrl })
   return { server, load, floor }
 }
 
-function roundOf(round: number): MixOf {
+function roundOptions(round: number): MixOptions {
   return { weights, connections, seconds: roundSeconds, seed: 1 + round }
 }
 
-async function measureMix(context: Context, stage: Stage): Promise<void> {
+async function measureMix(context: Context, fixture: Fixture): Promise<void> {
   const measured: MixRound[] = []
   const micros: number[] = []
   for (let round = 1; round <= mixRounds; round++) {
-    const { made, cpuMicros } = await measureRound(context, stage, 'load.mix', roundOf(round))
+    const { result: made, cpuMicros } = await measureRound(
+      context,
+      fixture,
+      'load.mix',
+      roundOptions(round),
+    )
     measured.push(made)
     micros.push(...cpuMicros)
   }
   const { perSecond, p50, p99 } = summarise(measured.map(({ all }) => all))
-  const floor = (await measureFloor(context, stage, 'load.mix', {})).perSecond
+  const floor = (await measureFloor(context, fixture, 'load.mix', {})).perSecond
   const cpuMicros = micros.length === 0 ? undefined : median(micros)
-  context.done({
+  context.addResult({
     name: 'load.mix',
     value: perSecond,
     unit: 'requests/s',
@@ -133,29 +138,29 @@ async function measureMix(context: Context, stage: Stage): Promise<void> {
   })
 }
 
-async function measurePeak(context: Context, stage: Stage): Promise<void> {
-  const { loadSeconds, wants, done } = context
+async function measurePeak(context: Context, fixture: Fixture): Promise<void> {
+  const { loadSeconds, wants, addResult } = context
   const rounds = Math.max(1, Math.round(loadSeconds / roundSeconds))
   const measured: MixRound[] = []
   const micros: number[] = []
-  const memory = watchMemory(stage.server.pid, loadSeconds < 120 ? 1_000 : 5_000)
+  const memory = watchMemory(fixture.server.pid, loadSeconds < 120 ? 1_000 : 5_000)
   for (let round = 1; round <= rounds; round++) {
-    const of = { ...roundOf(mixRounds + round), perSecond: peakPerSecond }
+    const of = { ...roundOptions(mixRounds + round), perSecond: peakPerSecond }
     const last = memory.samples().at(-1)
-    const { made, cpuMicros } = await measureRound(context, stage, 'load.peak', of, last)
+    const { result: made, cpuMicros } = await measureRound(context, fixture, 'load.peak', of, last)
     measured.push(made)
     micros.push(...cpuMicros)
   }
   const samples = memory.stop()
   if (wants('load.peak')) {
     const { p50, p99 } = summarise(measured.map(({ all }) => all))
-    const floor = await measureFloor(context, stage, 'load.peak', { perSecond: peakPerSecond })
+    const floor = await measureFloor(context, fixture, 'load.peak', { perSecond: peakPerSecond })
     const cpuMicros = micros.length === 0 ? undefined : median(micros)
-    done({ name: 'load.peak', value: p99, unit: 'ms', p50, p99, floor: floor.p99, cpuMicros })
+    addResult({ name: 'load.peak', value: p99, unit: 'ms', p50, p99, floor: floor.p99, cpuMicros })
   }
   if (wants('load.memory') && samples.length > 2) {
     const sizes = samples.map(({ mib }) => mib)
-    done({
+    addResult({
       name: 'load.memory',
       value: memorySlope(samples),
       unit: 'MiB/min',
@@ -167,12 +172,12 @@ async function measurePeak(context: Context, stage: Stage): Promise<void> {
 }
 
 async function measureRound(
-  { turn, tell }: Context,
-  { server, load }: Stage,
+  { turn, logProgress }: Context,
+  { server, load }: Fixture,
   name: string,
-  of: MixOf,
+  of: MixOptions,
   memory?: MemorySample,
-): Promise<{ readonly made: MixRound; readonly cpuMicros: readonly number[] }> {
+): Promise<{ readonly result: MixRound; readonly cpuMicros: readonly number[] }> {
   await turn()
   const before = cpuMs(server.pid)
   const loadBefore = cpuMs(load.pid)
@@ -181,19 +186,19 @@ async function measureRound(
   assertServed(made)
   const after = cpuMs(server.pid)
   const loadAfter = cpuMs(load.pid)
-  if (before === undefined || after === undefined) return { made, cpuMicros: [] }
+  if (before === undefined || after === undefined) return { result: made, cpuMicros: [] }
   const coreMs = made.all.seconds * 1_000
   const cores = `cores ${((after - before) / coreMs).toFixed(2)}`
-  const ofLoad = `load generator ${(((loadAfter ?? 0) - (loadBefore ?? 0)) / coreMs).toFixed(2)}`
+  const loadCores = `load generator ${(((loadAfter ?? 0) - (loadBefore ?? 0)) / coreMs).toFixed(2)}`
   const stolen = `steal ${((stolenMs() - stolenBefore) / coreMs).toFixed(2)}`
-  tell(`${name}: ${describeRound(made, memory)}; ${cores}, ${ofLoad}, ${stolen}`)
-  return { made, cpuMicros: [((after - before) * 1_000) / made.all.operations] }
+  logProgress(`${name}: ${describeRound(made, memory)}; ${cores}, ${loadCores}, ${stolen}`)
+  return { result: made, cpuMicros: [((after - before) * 1_000) / made.all.operations] }
 }
 
 function assertServed({ statuses }: MixRound): void {
-  const refused = Object.entries(statuses).filter(([name]) => !/ (?:200|303|304)$/.test(name))
-  if (refused.length > 0) {
-    const list = refused.map(([name, count]) => `${name}: ${count} times`).join(', ')
+  const rejected = Object.entries(statuses).filter(([name]) => !/ (?:200|303|304)$/.test(name))
+  if (rejected.length > 0) {
+    const list = rejected.map(([name, count]) => `${name}: ${count} times`).join(', ')
     throw new Error(`unexpected statuses: ${list}`)
   }
 }
@@ -202,30 +207,30 @@ function describeRound(
   { all, kinds: of, left }: MixRound,
   memory: MemorySample | undefined,
 ): string {
-  const each = kinds.flatMap((kind) => {
-    const some = of[kind]
-    return some === undefined ? [] : [`${kind} ${some.p50.toFixed(1)}/${some.p99.toFixed(1)}`]
+  const byKind = kinds.flatMap((kind) => {
+    const stats = of[kind]
+    return stats === undefined ? [] : [`${kind} ${stats.p50.toFixed(1)}/${stats.p99.toFixed(1)}`]
   })
   const rate = Math.round(all.operations / all.seconds)
   const late = left === 0 ? '' : `, ${left} still queued at the end`
   const resident = memory === undefined ? '' : `, ${Math.round(memory.mib)} MiB`
-  return `${rate}/s, p50/p99 ms ${all.p50.toFixed(1)}/${all.p99.toFixed(1)} (${each.join(', ')})${late}${resident}`
+  return `${rate}/s, p50/p99 ms ${all.p50.toFixed(1)}/${all.p99.toFixed(1)} (${byKind.join(', ')})${late}${resident}`
 }
 
 /** Sends the same requests to a bare Hono app. */
 async function measureFloor(
-  { tell, seconds, rounds }: Context,
-  { floor }: Stage,
+  { logProgress, seconds, rounds }: Context,
+  { floor }: Fixture,
   name: string,
-  pace: Pick<MixOf, 'perSecond'>,
+  pace: Pick<MixOptions, 'perSecond'>,
 ): Promise<{ readonly perSecond: number; readonly p99: number }> {
-  const made: MixRound[] = []
+  const results: MixRound[] = []
   for (let round = 0; round <= rounds; round++) {
-    const one = await floor.call('round', { ...roundOf(round), ...pace, seconds })
+    const result = await floor.call('round', { ...roundOptions(round), ...pace, seconds })
     // The first round is a warm-up.
-    if (round > 0) made.push(one)
+    if (round > 0) results.push(result)
   }
-  const { perSecond, p99 } = summarise(made.map(({ all }) => all))
-  tell(`${name}: baseline ${Math.round(perSecond)}/s, p99 ms ${p99.toFixed(1)}`)
+  const { perSecond, p99 } = summarise(results.map(({ all }) => all))
+  logProgress(`${name}: baseline ${Math.round(perSecond)}/s, p99 ms ${p99.toFixed(1)}`)
   return { perSecond, p99 }
 }

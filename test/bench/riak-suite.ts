@@ -2,8 +2,8 @@
 
 import { join } from 'node:path'
 import type { LevelFloor } from './level-floor.ts'
-import { measureBeside } from './measure.ts'
-import type { Part } from './part.ts'
+import { measureWithBaseline } from './measure.ts'
+import type { Suite } from './suite.ts'
 import { freshFolder, startNode } from './program.ts'
 import { keyCount } from './riak-keys.ts'
 import type { RiakLoad } from './riak-load.ts'
@@ -15,11 +15,11 @@ const cases = kinds.flatMap((kind) =>
   concurrencies.map((concurrency) => ({ name: `riak.${kind}.c${concurrency}`, kind, concurrency })),
 )
 
-export const riakPart: Part = {
+export const riakSuite: Suite = {
   names: cases.map(({ name }) => name),
 
   async run(context) {
-    const { cleanUp, tell } = context
+    const { cleanUp, logProgress } = context
     const folder = freshFolder('riak')
     cleanUp(folder.remove)
     const node = await startNode(join(folder.path, 'data'), context)
@@ -28,12 +28,12 @@ export const riakPart: Part = {
     cleanUp(load.end)
     const floor = startWorker<LevelFloor>('level-floor.ts')
     cleanUp(floor.end)
-    tell(`riak: storing ${keyCount} objects`)
+    logProgress(`riak: storing ${keyCount} objects`)
     await load.call('fill', { address: node.address, keys: keyCount })
     await floor.call('fill', { folder: join(folder.path, 'floor'), keys: keyCount })
     for (const { name, kind, concurrency } of cases) {
       if (!context.wants(name)) continue
-      await measureBeside(context, {
+      await measureWithBaseline(context, {
         name,
         unit: 'ops/s',
         pid: node.pid,

@@ -17,13 +17,13 @@ import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 import { realClock } from '../support/real-clock.ts'
 import { SharedWindow } from '../../src/simulator/clients/shared-window.ts'
 import { makeText, seeded } from './blog-data.ts'
-import type { CalmReader } from './calm-reader.ts'
+import type { PacedReader } from './paced-reader.ts'
 import { connectBuilt } from './connect-built.ts'
 import { cpuMs } from './machine.ts'
 import { residentMib } from './memory.ts'
-import type { Part } from './part.ts'
-import { freshFolder, startProgram, startServe, type Served } from './program.ts'
-import { showNumber } from './report.ts'
+import type { Suite } from './suite.ts'
+import { freshFolder, startProgram, startServe, type RunningServer } from './program.ts'
+import { formatNumber } from './report.ts'
 import { percentile } from './statistics.ts'
 import { startWorker } from './worker.ts'
 
@@ -33,26 +33,26 @@ const earlierKeys = 20_000
 const keyMs = 200
 /** The editor's intervals between sync requests, and between autosaves of a post of this size. */
 const pausesMs = { typing: 60, together: 200, draft: 28_000 }
-const below = seeded(45)
+const randomInt = seeded(45)
 
-export const togetherPart: Part = {
+export const collaborationSuite: Suite = {
   names: ['together.one', 'together.two', 'together.reader'],
   isExtra: true,
 
-  async run({ cleanUp, tell, done, wants, loadSeconds, profileFolder }) {
+  async run({ cleanUp, logProgress, addResult, wants, loadSeconds, profileFolder }) {
     const folder = freshFolder('together')
     cleanUp(folder.remove)
     const env = { SESSION_SECRET: randomBytes(32).toString('hex') }
     const first = await startServe(folder.path, { env, sync: true, profileFolder })
     cleanUp(first.stop)
-    const writers = await sitDown(first)
-    const reader = startWorker<CalmReader>('paced-reader.ts')
+    const writers = await createWriters(first)
+    const reader = startWorker<PacedReader>('paced-reader.ts')
     cleanUp(reader.end)
     const read = (seconds: number) =>
       reader.call('read', { url: `${first.url}/posts/short`, seconds })
     await read(2)
-    const atRest = await read(5)
-    const restMib = residentMib(first.pid) ?? 0
+    const idleReads = await read(5)
+    const idleMib = residentMib(first.pid) ?? 0
     for (const [at, writer] of [...writers, ...writers].entries()) {
       await writer.exchange(first.url)
       if (at < writerCount) writer.typeAllOver(earlierKeys / writerCount)
@@ -62,7 +62,7 @@ export const togetherPart: Part = {
       for (const writer of writers) await writer.exchange(first.url)
       const count = async () => ({
         cpu: cpuMs(first.pid) ?? 0,
-        puts: await putsOf(folder.path),
+        puts: await readPutCount(folder.path),
         bytes: Y.encodeStateAsUpdate(writers[0]?.window.doc ?? new Y.Doc()).length,
       })
       const before = await count()
@@ -71,37 +71,45 @@ export const togetherPart: Part = {
         writeFor(writers, urls, loadSeconds),
       ])
       const after = await count()
-      const each = (what: keyof typeof after, share: number): string =>
-        showNumber((after[what] - before[what]) / share)
-      tell(
-        `${name}: ${keys} keystrokes, ${each('bytes', keys)} bytes each; per second: ${each('puts', loadSeconds)} puts, ` +
-          `${each('cpu', loadSeconds)} ms of CPU; ${showNumber(residentMib(first.pid) ?? 0)} MiB, ${showNumber(restMib)} before`,
+      const deltaPer = (what: keyof typeof after, share: number): string =>
+        formatNumber((after[what] - before[what]) / share)
+      logProgress(
+        `${name}: ${keys} keystrokes, ${deltaPer('bytes', keys)} bytes each; per second: ${deltaPer('puts', loadSeconds)} puts, ` +
+          `${deltaPer('cpu', loadSeconds)} ms of CPU; ${formatNumber(residentMib(first.pid) ?? 0)} MiB, ${formatNumber(idleMib)} before`,
       )
-      if (wants(name)) done({ name, ...figuresOf(delays), floor })
+      if (wants(name)) addResult({ name, ...summariseLatencies(delays), floor })
       return reads
     }
 
     const reads = await measure('together.one', [first.url], 500)
     if (wants('together.reader')) {
-      done({ name: 'together.reader', ...figuresOf(reads), floor: figuresOf(atRest).value })
+      addResult({
+        name: 'together.reader',
+        ...summariseLatencies(reads),
+        floor: summariseLatencies(idleReads).value,
+      })
     }
     if (!wants('together.two')) return
-    const own = { RIAK_NODES: first.address, RINGPOST_DATA: join(folder.path, 'second'), PORT: '0' }
-    const second = startProgram({ args: ['serve'], env: { ...env, ...own } })
+    const secondEnv = {
+      RIAK_NODES: first.address,
+      RINGPOST_DATA: join(folder.path, 'second'),
+      PORT: '0',
+    }
+    const second = startProgram({ args: ['serve'], env: { ...env, ...secondEnv } })
     cleanUp(second.stop)
-    const [, url = ''] = await second.says(/^Pages +(http:\S+)/m)
+    const [, url = ''] = await second.waitForOutput(/^Pages +(http:\S+)/m)
     await writers[0]?.exchange(url)
     await measure('together.two', [first.url, url], 2_000)
   },
 }
 
-function figuresOf(samples: readonly number[]) {
+function summariseLatencies(samples: readonly number[]) {
   const sorted = samples.toSorted((a, b) => a - b)
   const at = (share: number): number => percentile(sorted, share)
   return { value: at(0.95), unit: 'ms', p50: at(0.5), p99: at(0.99) } as const
 }
 
-async function putsOf(dataFolder: string): Promise<number> {
+async function readPutCount(dataFolder: string): Promise<number> {
   const node = readFileSync(join(dataFolder, 'riak/node.json'), 'utf8')
   const { host, port } = (JSON.parse(node) as { http: { host: string; port: number } }).http
   const stats = await (await fetch(`http://${host}:${port}/stats`)).json()
@@ -109,14 +117,17 @@ async function putsOf(dataFolder: string): Promise<number> {
 }
 
 /** Creates the accounts and posts. */
-async function sitDown({ address }: Served): Promise<readonly Writer[]> {
+async function createWriters({ address }: RunningServer): Promise<readonly Writer[]> {
   const riak = await connectBuilt(address)
   const parts = { clock: realClock(), random: seededRandom(45), passwords: cheapPasswords() }
   const blog = await openBlog({ ...parts, riak, site: 'blog', log: { write: () => undefined } })
   const by = 'bench'
-  const short = { title: 'Short', body: makeText(5_000, below), status: 'published' } as const
+  const short = { title: 'Short', body: makeText(5_000, randomInt), status: 'published' } as const
   await blog.posts.create(short, { by })
-  const { post } = await blog.posts.create({ title: 'Long', body: makeText(5e5, below) }, { by })
+  const { post } = await blog.posts.create(
+    { title: 'Long', body: makeText(5e5, randomInt) },
+    { by },
+  )
   const writers: Writer[] = []
   for (let number = 0; number < writerCount; number++) {
     const name = `writer${number}`
@@ -150,7 +161,7 @@ class Writer {
   typeAllOver(keys: number): void {
     const { doc, text } = this.window
     doc.transact(() => {
-      for (let count = 0; count < keys; count++) this.press(below(text.length), count)
+      for (let count = 0; count < keys; count++) this.press(randomInt(text.length), count)
     })
   }
 
@@ -159,16 +170,16 @@ class Writer {
     const { text, has, stamp, basis, typed } = shared
     const caret = randomBytes(12).toString('base64')
     const fields = { window, count, text, has, stamp, basis, caret, named: this.#names, ...typed }
-    const answer = (await this.#send(`${url}/admin/posts/${this.#post.id}/together`, fields)) as {
+    const response = (await this.#send(`${url}/admin/posts/${this.#post.id}/together`, fields)) as {
       readonly shared: WorkingCopyUpdate
       readonly others: readonly { readonly account: string }[]
     }
-    if (answer.shared.isFull) throw new Error('the working copy is full')
-    this.#names = answer.others.map(({ account }) => account).join(' ')
-    this.window.take(answer.shared)
+    if (response.shared.isFull) throw new Error('the working copy is full')
+    this.#names = response.others.map(({ account }) => account).join(' ')
+    this.window.take(response.shared)
   }
 
-  async keepUnsaved(url: string): Promise<void> {
+  async autosave(url: string): Promise<void> {
     const [held, version] = [this.#held, randomBytes(32).toString('hex')]
     this.#held = version
     const form = { title: 'Long', kind: 'post', body: this.window.text.toJSON() }
@@ -190,10 +201,10 @@ class Writer {
       'sec-fetch-site': 'same-origin',
       cookie: `ringpost_session=${this.#token}`,
     }
-    const answer = await fetch(url, { method: 'POST', headers, body })
-    if (!answer.ok)
-      throw new Error(`${url} responded with ${answer.status}: ${await answer.text()}`)
-    return answer.json()
+    const response = await fetch(url, { method: 'POST', headers, body })
+    if (!response.ok)
+      throw new Error(`${url} responded with ${response.status}: ${await response.text()}`)
+    return response.json()
   }
 }
 
@@ -206,7 +217,7 @@ async function writeFor(writers: readonly Writer[], urls: readonly string[], sec
   const write = async (writer: Writer, number: number): Promise<void> => {
     const { doc, text } = writer.window
     const url = urls[number % urls.length] ?? ''
-    const hear = ({ local, beforeState, afterState }: Y.Transaction): void => {
+    const onTransaction = ({ local, beforeState, afterState }: Y.Transaction): void => {
       for (const [client, end] of afterState) {
         for (let clock = beforeState.get(client) ?? 0; clock < end; clock++) {
           const sinceMs = typedAtMs.get(`${client} ${clock}`)
@@ -215,19 +226,19 @@ async function writeFor(writers: readonly Writer[], urls: readonly string[], sec
         }
       }
     }
-    doc.on('afterTransaction', hear)
+    doc.on('afterTransaction', onTransaction)
     let pressed = 0
     let wake = (): void => undefined
     const type = async (): Promise<void> => {
-      await rest(below(keyMs))
+      await rest(randomInt(keyMs))
       for (let count = 0; performance.now() < endMs; count++, keys++) {
-        writer.press(below(text.length), count)
+        writer.press(randomInt(text.length), count)
         pressed++
         wake()
-        await rest(keyMs / 2 + below(keyMs))
+        await rest(keyMs / 2 + randomInt(keyMs))
       }
     }
-    const report = async (): Promise<void> => {
+    const syncLoop = async (): Promise<void> => {
       while (performance.now() < endMs + 2_000) {
         const reported = pressed
         await writer.exchange(url)
@@ -235,15 +246,15 @@ async function writeFor(writers: readonly Writer[], urls: readonly string[], sec
         await Promise.race([woken, rest(pressed > reported ? pausesMs.typing : pausesMs.together)])
       }
     }
-    const keep = async (): Promise<void> => {
+    const autosaveLoop = async (): Promise<void> => {
       let pauseMs = (pausesMs.draft * number) / writerCount
       for (; performance.now() + pauseMs < endMs; pauseMs = pausesMs.draft) {
         await rest(pauseMs)
-        await writer.keepUnsaved(url)
+        await writer.autosave(url)
       }
     }
-    await Promise.all([type(), report(), keep()])
-    doc.off('afterTransaction', hear)
+    await Promise.all([type(), syncLoop(), autosaveLoop()])
+    doc.off('afterTransaction', onTransaction)
   }
   await Promise.all(writers.map(write))
   const texts = new Set(writers.map(({ window }) => window.text.toJSON()))

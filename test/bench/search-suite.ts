@@ -8,21 +8,21 @@
 import { setTimeout as rest } from 'node:timers/promises'
 import type { HonoFloor } from './hono-floor.ts'
 import type { HttpLoad } from './http-load.ts'
-import { importBlog } from './load-part.ts'
-import { measureBeside } from './measure.ts'
-import type { Part } from './part.ts'
+import { importBlog } from './load-suite.ts'
+import { measureWithBaseline } from './measure.ts'
+import type { Suite } from './suite.ts'
 import { freshFolder, startServe } from './program.ts'
 import { readWords } from './read-site.ts'
-import { settledAnswer } from './settled-answer.ts'
+import { recordWarmResponse } from './warm-response.ts'
 import { startWorker } from './worker.ts'
 
 const name = 'search.query'
 /** The index handles one query at a time, so more connections would only measure queueing. */
 const connections = 4
 const headers = { accept: 'application/json' }
-const wholeMsMax = 120_000
+const indexTimeoutMs = 120_000
 
-export const searchPart: Part = {
+export const searchSuite: Suite = {
   names: [name],
 
   async run(context) {
@@ -34,34 +34,34 @@ export const searchPart: Part = {
     const words = await readWords(server.url)
     const paths = words.map((word) => `/api/search?limit=10&q=${encodeURIComponent(word)}`)
     const [first = '/'] = paths
-    await untilWhole(`${server.url}${first}`)
+    await waitForIndex(`${server.url}${first}`)
     const load = startWorker<HttpLoad>('http-load.ts')
     cleanUp(load.end)
     const floor = startWorker<HonoFloor>('hono-floor.ts')
     cleanUp(floor.end)
     const floorUrl = await floor.call(
       'start',
-      await settledAnswer(`${server.url}${first}`, headers),
+      await recordWarmResponse(`${server.url}${first}`, headers),
     )
-    const loadOf = { paths, headers, connections }
-    await measureBeside(context, {
+    const loadOptions = { paths, headers, connections }
+    await measureWithBaseline(context, {
       name,
       unit: 'requests/s',
       pid: server.pid,
-      program: (seconds) => load.call('round', { ...loadOf, url: server.url, seconds }),
-      floor: (seconds) => load.call('round', { ...loadOf, url: floorUrl, seconds }),
+      program: (seconds) => load.call('round', { ...loadOptions, url: server.url, seconds }),
+      floor: (seconds) => load.call('round', { ...loadOptions, url: floorUrl, seconds }),
     })
   },
 }
 
 /** The search index is built in the background after startup. */
-async function untilWhole(address: string): Promise<void> {
-  const endMs = performance.now() + wholeMsMax
+async function waitForIndex(url: string): Promise<void> {
+  const endMs = performance.now() + indexTimeoutMs
   while (performance.now() < endMs) {
-    const answer = await fetch(address)
-    const { isWhole } = (await answer.json()) as { isWhole?: boolean }
+    const response = await fetch(url)
+    const { isWhole } = (await response.json()) as { isWhole?: boolean }
     if (isWhole === true) return
     await rest(200)
   }
-  throw new Error(`the search index was not ready after ${wholeMsMax / 1_000} s`)
+  throw new Error(`the search index was not ready after ${indexTimeoutMs / 1_000} s`)
 }

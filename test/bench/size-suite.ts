@@ -11,12 +11,12 @@ import { join } from 'node:path'
 import { setTimeout as rest } from 'node:timers/promises'
 import { systemClock } from '../../src/runtime/system-clock.ts'
 import type { HttpLoad } from './http-load.ts'
-import { makeStore } from './made-store.ts'
-import { measureBeside } from './measure.ts'
+import { makeStore } from './generate-store.ts'
+import { measureWithBaseline } from './measure.ts'
 import { watchMemory } from './memory.ts'
-import { createToken } from './pages-part.ts'
-import type { Context, Part } from './part.ts'
-import { type Served, freshFolder, startProgram, startServe } from './program.ts'
+import { createToken } from './pages-suite.ts'
+import type { Context, Suite } from './suite.ts'
+import { type RunningServer, freshFolder, startProgram, startServe } from './program.ts'
 import type { Unit } from './report.ts'
 import { sizeId, sizeSlug, sizeTag, sizeWord } from './size-posts.ts'
 import { median, percentile } from './statistics.ts'
@@ -24,52 +24,53 @@ import { type Worker, startWorker } from './worker.ts'
 
 const sizesDefault = [10, 10_000]
 /** The number of posts and search terms sampled from across the blog. */
-const inTurn = 500
+const sampleSize = 500
 const saves = 20
-const wholeMsMax = 3_600_000
+const indexTimeoutMs = 3_600_000
 const html = { accept: 'text/html,*/*;q=0.8', 'accept-encoding': 'gzip, deflate, br, zstd' }
 /** A Ringpost cookie makes the request bypass the page cache. */
-const visitor = { ...html, cookie: 'ringpost_fresh=1' }
+const uncachedHeaders = { ...html, cookie: 'ringpost_fresh=1' }
 
 interface Blog {
   readonly posts: number
   readonly data: string
   /** Reports a result with the smallest blog as its baseline. @param p99 - ms, or MiB for memory. */
-  readonly tell: (name: string, value: number, unit: Unit, p99?: number) => void
+  readonly report: (name: string, value: number, unit: Unit, p99?: number) => void
 }
 
-const ofCommands = ['size.verify', 'size.rebuild']
-const ofServer = [
+const commandBenchmarks = ['size.verify', 'size.rebuild']
+const serverBenchmarks = [
   ...['size.start', 'size.search.ready', 'size.memory', 'size.page.cached'],
   ...['size.home', 'size.post', 'size.tag', 'size.search', 'size.save'],
 ]
 
-export const sizePart: Part = {
-  names: [...ofCommands, ...ofServer],
+export const sizeSuite: Suite = {
+  names: [...commandBenchmarks, ...serverBenchmarks],
   isExtra: true,
 
   async run(context) {
     const load = startWorker<HttpLoad>('http-load.ts')
     context.cleanUp(load.end)
     const floors = new Map<string, number>()
-    let smallest: Served | undefined
+    let smallest: RunningServer | undefined
     for (const posts of context.sizes.length === 0 ? sizesDefault : context.sizes) {
       const blog: Blog = {
         posts,
-        data: await dataOf(context, posts),
-        tell(name, value, unit, p99 = value) {
+        data: await prepareStore(context, posts),
+        report(name, value, unit, p99 = value) {
           // Large blogs are slow, so print each result immediately.
-          context.tell(`  ${name} ${value.toFixed(1)} ${unit}`)
+          context.logProgress(`  ${name} ${value.toFixed(1)} ${unit}`)
           const floor = floors.get(name) ?? value
           floors.set(name, floor)
           const times = unit === 's' ? 1_000 : 1
           const shown = { p50: value * times, p99: p99 * times, floor }
-          if (context.wants(name)) context.done({ name: `${name}@${posts}`, value, unit, ...shown })
+          if (context.wants(name))
+            context.addResult({ name: `${name}@${posts}`, value, unit, ...shown })
         },
       }
-      context.tell(`size: ${posts} posts`)
+      context.logProgress(`size: ${posts} posts`)
       await measureCommands(context, blog)
-      if (!ofServer.some(context.wants)) continue
+      if (!serverBenchmarks.some(context.wants)) continue
       const server = await measureStart(context, blog)
       smallest ??= server
       await measurePages(context, blog, load, [server, smallest])
@@ -80,50 +81,57 @@ export const sizePart: Part = {
 }
 
 /** Reuses or generates a store with the given number of posts. */
-async function dataOf({ keep, cleanUp, tell }: Context, posts: number): Promise<string> {
+async function prepareStore(
+  { keep, cleanUp, logProgress: tell }: Context,
+  posts: number,
+): Promise<string> {
   const folder = keep === undefined ? freshFolder('size') : { path: keep, remove: () => undefined }
   cleanUp(folder.remove)
   const path = join(folder.path, String(posts))
   if (existsSync(path)) return path
   tell(`size: generating a store of ${posts} posts`)
-  const begun = `${path}-begun`
-  rmSync(begun, { recursive: true, force: true })
-  mkdirSync(begun, { recursive: true })
-  await startProgram({ args: ['index', 'verify'], env: { RINGPOST_DATA: begun } }).done()
-  await makeStore(begun, posts, systemClock())
-  renameSync(begun, path)
+  const partialPath = `${path}-begun`
+  rmSync(partialPath, { recursive: true, force: true })
+  mkdirSync(partialPath, { recursive: true })
+  await startProgram({ args: ['index', 'verify'], env: { RINGPOST_DATA: partialPath } }).done()
+  await makeStore(partialPath, posts, systemClock())
+  renameSync(partialPath, path)
   return path
 }
 
-async function measureCommands(context: Context, { data, tell }: Blog): Promise<void> {
-  for (const verb of ['verify', 'rebuild']) {
-    if (!context.wants(`size.${verb}`)) continue
+async function measureCommands(context: Context, { data, report: tell }: Blog): Promise<void> {
+  for (const subcommand of ['verify', 'rebuild']) {
+    if (!context.wants(`size.${subcommand}`)) continue
     const beganMs = performance.now()
     const { profileFolder } = context
     const env = { RINGPOST_DATA: data }
-    const running = startProgram({ args: ['index', verb], env, profileFolder })
+    const running = startProgram({ args: ['index', subcommand], env, profileFolder })
     const memory = watchMemory(running.pid, 200)
     await running.done().finally(memory.stop)
-    const most = Math.max(0, ...memory.samples().map(({ mib }) => mib))
-    context.tell(`  index ${verb}: peak ${Math.round(most)} MiB`)
-    tell(`size.${verb}`, (performance.now() - beganMs) / 1_000, 's')
+    const peak = Math.max(0, ...memory.samples().map(({ mib }) => mib))
+    context.logProgress(`  index ${subcommand}: peak ${Math.round(peak)} MiB`)
+    tell(`size.${subcommand}`, (performance.now() - beganMs) / 1_000, 's')
   }
 }
 
 /** Measures a cold start without a saved search index, until the first page and until the index is complete. */
-async function measureStart(context: Context, { data, tell }: Blog): Promise<Served> {
+async function measureStart(
+  context: Context,
+  { data, report: tell }: Blog,
+): Promise<RunningServer> {
   rmSync(join(data, 'search'), { recursive: true, force: true })
   const beganMs = performance.now()
   const seconds = (): number => (performance.now() - beganMs) / 1_000
   const server = await startServe(data, context)
   context.cleanUp(server.stop)
   const memory = watchMemory(server.pid, 500)
-  await textOf(`${server.url}/`)
+  await fetchText(`${server.url}/`)
   tell('size.start', seconds(), 's')
   // Poll with a rare word, so that the query does not slow down indexing.
-  const asked = `${server.url}/api/search?q=${sizeWord(30_000)}`
-  while (!(await textOf(asked)).includes('"isWhole":true')) {
-    if (seconds() > wholeMsMax / 1_000) throw new Error('timed out waiting for the search index')
+  const searchUrl = `${server.url}/api/search?q=${sizeWord(30_000)}`
+  while (!(await fetchText(searchUrl)).includes('"isWhole":true')) {
+    if (seconds() > indexTimeoutMs / 1_000)
+      throw new Error('timed out waiting for the search index')
     await rest(200)
   }
   tell('size.search.ready', seconds(), 's')
@@ -132,10 +140,10 @@ async function measureStart(context: Context, { data, tell }: Blog): Promise<Ser
   return server
 }
 
-async function textOf(address: string, init?: RequestInit): Promise<string> {
-  const answer = await fetch(address, init)
-  const text = await answer.text()
-  if (!answer.ok) throw new Error(`${address} responded with ${answer.status}: ${text}`)
+async function fetchText(endpoint: string, init?: RequestInit): Promise<string> {
+  const response = await fetch(endpoint, init)
+  const text = await response.text()
+  if (!response.ok) throw new Error(`${endpoint} responded with ${response.status}: ${text}`)
   return text
 }
 
@@ -143,43 +151,46 @@ async function measurePages(
   context: Context,
   { posts }: Blog,
   load: Worker<HttpLoad>,
-  [server, smallest]: readonly [Served, Served],
+  [server, smallest]: readonly [RunningServer, RunningServer],
 ): Promise<void> {
   const spread = (count: number): readonly number[] => {
-    const step = Math.max(1, count / inTurn)
-    return Array.from({ length: Math.min(count, inTurn) }, (_, n) => Math.floor(n * step))
+    const step = Math.max(1, count / sampleSize)
+    return Array.from({ length: Math.min(count, sampleSize) }, (_, n) => Math.floor(n * step))
   }
   const words = spread(2_000).map((n) => `/search?q=${sizeWord(n)}`)
-  for (const [name, pathsOf, headers] of [
+  for (const [name, listPaths, headers] of [
     ['size.page.cached', () => ['/'], html],
-    ['size.home', () => ['/'], visitor],
-    ['size.post', (of: number) => spread(of).map((n) => `/posts/${sizeSlug(n)}`), visitor],
-    ['size.tag', () => [`/tags/${sizeTag}`], visitor],
-    ['size.search', () => words, visitor],
+    ['size.home', () => ['/'], uncachedHeaders],
+    ['size.post', (of: number) => spread(of).map((n) => `/posts/${sizeSlug(n)}`), uncachedHeaders],
+    ['size.tag', () => [`/tags/${sizeTag}`], uncachedHeaders],
+    ['size.search', () => words, uncachedHeaders],
   ] as const) {
     if (!context.wants(name)) continue
-    const round = (of: Served, paths: readonly string[]) => (seconds: number) =>
+    const round = (of: RunningServer, paths: readonly string[]) => (seconds: number) =>
       load.call('round', { url: of.url, paths, headers, connections: 1, seconds })
-    await measureBeside(context, {
+    await measureWithBaseline(context, {
       name: `${name}@${posts}`,
       unit: 'requests/s',
       pid: server.pid,
-      program: round(server, pathsOf(posts)),
-      floor: round(smallest, pathsOf(1)),
+      program: round(server, listPaths(posts)),
+      floor: round(smallest, listPaths(1)),
     })
   }
 }
 
 /** Changes a post's title, which rewrites its entry in every listing. */
-async function measureSaves({ data, posts, tell }: Blog, { url }: Served): Promise<void> {
+async function measureSaves(
+  { data, posts, report: tell }: Blog,
+  { url }: RunningServer,
+): Promise<void> {
   const authorization = `Bearer ${await createToken(data)}`
-  const address = `${url}/api/posts/${sizeId(posts - 1)}`
+  const endpoint = `${url}/api/posts/${sizeId(posts - 1)}`
   const headers = { authorization, 'content-type': 'application/json', 'if-match': '*' }
   const times: number[] = []
   for (let n = 0; n < saves; n++) {
     const body = JSON.stringify({ title: `Saved ${n} times` })
     const beganMs = performance.now()
-    await textOf(address, { method: 'PATCH', headers, body })
+    await fetchText(endpoint, { method: 'PATCH', headers, body })
     times.push(performance.now() - beganMs)
   }
   const sorted = times.toSorted((a, b) => a - b)

@@ -15,8 +15,8 @@ import { mapConcurrent } from '../../src/kernel/async.ts'
 import { openBulkMailer } from '../../src/mail/mailer.ts'
 import { cpuMs } from './machine.ts'
 import { residentMib } from './memory.ts'
-import type { Context, Part } from './part.ts'
-import { freshFolder, startProgram, startServe, type Served } from './program.ts'
+import type { Context, Suite } from './suite.ts'
+import { freshFolder, startProgram, startServe, type RunningServer } from './program.ts'
 
 const name = 'mail.letters'
 const count = 10_000
@@ -26,11 +26,11 @@ const waitMsMax = 900_000
 const from = 'blog@blog.example'
 const body = 'Flour, *water* and salt make a [loaf](/about) that keeps for a week.\n\n'.repeat(70)
 
-export const mailPart: Part = {
+export const mailSuite: Suite = {
   names: [name],
   isExtra: true,
 
-  async run({ cleanUp, tell, done, profileFolder, keep }) {
+  async run({ cleanUp, logProgress: tell, addResult, profileFolder, keep }) {
     const folder = freshFolder('mail')
     cleanUp(folder.remove)
     const data = join(keep ?? folder.path, 'mail')
@@ -42,32 +42,32 @@ export const mailPart: Part = {
     await publish(writer, data)
     await writer.stop()
 
-    const { url, letters } = await startSink(cleanUp)
+    const { url, emails } = await startSink(cleanUp)
     const env = { SMTP_URL: url, MAIL_FROM: from }
     const server = await startServe(data, { env, sync: true, profileFolder })
     cleanUp(server.stop)
     const [beforeMs, beforeMib] = [cpuMs(server.pid) ?? 0, residentMib(server.pid) ?? 0]
-    let mostMib = 0
+    let peakMib = 0
     await until(() => {
-      mostMib = Math.max(mostMib, residentMib(server.pid) ?? 0)
-      return letters.length >= count
+      peakMib = Math.max(peakMib, residentMib(server.pid) ?? 0)
+      return emails.length >= count
     })
-    const seconds = ((letters.at(-1)?.atMs ?? 0) - (letters[0]?.atMs ?? 0)) / 1_000
+    const seconds = ((emails.at(-1)?.atMs ?? 0) - (emails[0]?.atMs ?? 0)) / 1_000
     const cpuMicros = (((cpuMs(server.pid) ?? 0) - beforeMs) * 1_000) / count
-    if (new Set(letters.map(({ to }) => to)).size < count)
+    if (new Set(emails.map(({ to }) => to)).size < count)
       throw new Error('an email was delivered twice')
     tell(
-      `sent in ${seconds.toFixed(0)} s; ${beforeMib.toFixed(0)} MiB before, ${mostMib.toFixed(0)} MiB peak`,
+      `sent in ${seconds.toFixed(0)} s; ${beforeMib.toFixed(0)} MiB before, ${peakMib.toFixed(0)} MiB peak`,
     )
 
     const mailer = openBulkMailer({ url, from })
     cleanUp(() => mailer.close())
-    const half = 'Flour and water.\n'.repeat((letters[0]?.bytes ?? 0) / 2 / 18)
-    const letter = { id: 'floor', blog: 'Blog', subject: 'Bread', text: half, html: half }
+    const half = 'Flour and water.\n'.repeat((emails[0]?.bytes ?? 0) / 2 / 18)
+    const email = { id: 'floor', blog: 'Blog', subject: 'Bread', text: half, html: half }
     const floorMs = performance.now()
-    await mapConcurrent(addresses.slice(0, floorCount), 4, (to) => mailer.send(letter, to))
+    await mapConcurrent(addresses.slice(0, floorCount), 4, (to) => mailer.send(email, to))
     const floor = floorCount / secondsSince(floorMs)
-    done({
+    addResult({
       name,
       value: count / seconds,
       unit: 'ops/s',
@@ -79,7 +79,7 @@ export const mailPart: Part = {
   },
 }
 
-async function subscribeAll(server: Served, tell: Context['tell']): Promise<void> {
+async function subscribeAll(server: RunningServer, tell: Context['logProgress']): Promise<void> {
   const admin = await signIn(server)
   await admin('/subscribers', new URLSearchParams({ do: 'on' }))
   const file = new FormData()
@@ -92,35 +92,35 @@ async function subscribeAll(server: Served, tell: Context['tell']): Promise<void
 
 const secondsSince = (ms: number): number => (performance.now() - ms) / 1_000
 
-async function until(holds: () => Promise<boolean> | boolean, everyMs = 1_000): Promise<void> {
+async function until(condition: () => Promise<boolean> | boolean, everyMs = 1_000): Promise<void> {
   const endMs = performance.now() + waitMsMax
-  while (!(await holds())) {
+  while (!(await condition())) {
     if (performance.now() > endMs) throw new Error(`not done in ${waitMsMax / 1_000} s`)
     await rest(everyMs)
   }
 }
 
 async function startSink(cleanUp: Context['cleanUp']) {
-  const letters: { to: string; bytes: number; atMs: number }[] = []
+  const emails: { to: string; bytes: number; atMs: number }[] = []
   const sink = new SMTPServer({
     disabledCommands: ['STARTTLS', 'AUTH'],
     disableReverseLookup: true,
-    onData(stream, { envelope }, taken) {
-      const letter = { to: envelope.rcptTo[0]?.address ?? '', bytes: 0, atMs: performance.now() }
-      stream.on('data', (chunk: Buffer) => (letter.bytes += chunk.length))
+    onData(stream, { envelope }, accept) {
+      const email = { to: envelope.rcptTo[0]?.address ?? '', bytes: 0, atMs: performance.now() }
+      stream.on('data', (chunk: Buffer) => (email.bytes += chunk.length))
       stream.on('end', () => {
-        letters.push(letter)
-        taken()
+        emails.push(email)
+        accept()
       })
     },
   })
   const listener = sink.listen(0, '127.0.0.1')
   await once(listener, 'listening')
   cleanUp(() => sink.close(() => undefined))
-  return { url: `smtp://127.0.0.1:${(listener.address() as AddressInfo).port}`, letters }
+  return { url: `smtp://127.0.0.1:${(listener.address() as AddressInfo).port}`, emails }
 }
 
-async function publish({ url }: Served, dataFolder: string): Promise<void> {
+async function publish({ url }: RunningServer, dataFolder: string): Promise<void> {
   const args = ['token', 'create', '--name', 'bench', '--scope', 'write']
   const command = startProgram({ args, env: { RINGPOST_DATA: dataFolder } })
   await command.done()
@@ -134,8 +134,8 @@ async function publish({ url }: Served, dataFolder: string): Promise<void> {
 }
 
 /** Creates the first account. @returns a function that fetches an admin page or submits a form to it. */
-async function signIn({ url, says }: Served) {
-  const [link = ''] = await says(/http\S+\/admin\/setup\S+/)
+async function signIn({ url, waitForOutput }: RunningServer) {
+  const [link = ''] = await waitForOutput(/http\S+\/admin\/setup\S+/)
   const password = 'ferns under a quiet granite bridge'
   const headers = { 'sec-fetch-site': 'same-origin', cookie: '' }
   const token = new URL(link).searchParams.get('token') ?? ''
@@ -147,14 +147,19 @@ async function signIn({ url, says }: Served) {
     password,
     again: password,
   })
-  const made = await fetch(link, { method: 'POST', headers, body: form, redirect: 'manual' })
-  headers.cookie = made.headers
+  const setupResponse = await fetch(link, {
+    method: 'POST',
+    headers,
+    body: form,
+    redirect: 'manual',
+  })
+  headers.cookie = setupResponse.headers
     .getSetCookie()
     .map((cookie) => cookie.split(';')[0])
     .join('; ')
-  return async (path: string, sent?: URLSearchParams | FormData): Promise<string> => {
-    const how = sent === undefined ? {} : { method: 'POST', body: sent }
-    const response = await fetch(`${url}/admin${path}`, { headers, ...how })
+  return async (path: string, fields?: URLSearchParams | FormData): Promise<string> => {
+    const init = fields === undefined ? {} : { method: 'POST', body: fields }
+    const response = await fetch(`${url}/admin${path}`, { headers, ...init })
     if (!response.ok) throw new Error(`/admin${path} responded with ${response.status}`)
     return response.text()
   }

@@ -3,4 +3,4 @@
  */
 
 export const kinds = ['home', 'post', 'tag', 'feed', 'search', 'comment'] as const
-export type Kind = (typeof kinds)[number]
+export type RequestKind = (typeof kinds)[number]

@@ -5,7 +5,7 @@ import type { JobFloor } from './job-floor.ts'
 import type { JobLoad } from './job-load.ts'
 import { jobPostCount } from './job-posts.ts'
 import { cpuMs } from './machine.ts'
-import type { Part } from './part.ts'
+import type { Suite } from './suite.ts'
 import { freshFolder, startNode } from './program.ts'
 import { median, percentile } from './statistics.ts'
 import { startWorker } from './worker.ts'
@@ -16,11 +16,11 @@ const cases = [
   { name: 'mapreduce.tags.js', language: 'javascript' },
 ] as const
 
-export const jobsPart: Part = {
+export const mapReduceSuite: Suite = {
   names: cases.map(({ name }) => name),
 
   async run(context) {
-    const { cleanUp, tell, done } = context
+    const { cleanUp, logProgress, addResult } = context
     const folder = freshFolder('jobs')
     cleanUp(folder.remove)
     const node = await startNode(join(folder.path, 'data'), context)
@@ -29,12 +29,12 @@ export const jobsPart: Part = {
     cleanUp(load.end)
     const floor = startWorker<JobFloor>('job-floor.ts')
     cleanUp(floor.end)
-    tell(`mapreduce: storing ${jobPostCount} posts`)
+    logProgress(`mapreduce: storing ${jobPostCount} posts`)
     await load.call('fill', { address: node.address })
     await floor.call('fill', { folder: join(folder.path, 'floor') })
     for (const { name, language } of cases) {
       if (!context.wants(name)) continue
-      tell(name)
+      logProgress(name)
       await load.call('run', { language })
       await floor.call('run', {})
       const runs: number[] = []
@@ -52,7 +52,7 @@ export const jobsPart: Part = {
         floors.push(await floor.call('run', {}))
       }
       const sorted = pages.toSorted((a, b) => a - b)
-      done({
+      addResult({
         name,
         value: median(runs) / 1_000,
         unit: 's',

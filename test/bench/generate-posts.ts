@@ -29,9 +29,9 @@ import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 import { ListingBuilder } from './listing-builder.ts'
 import { NodeObjects } from './node-objects.ts'
 import { sizePosts } from './size-posts.ts'
-import { answerParent } from './worker.ts'
+import { exposeToParent } from './worker.ts'
 
-export interface FillOf {
+export interface FillOptions {
   readonly dataFolder: string
   readonly posts: number
   /** Either the listings of all posts, or the other objects of the even or odd posts. */
@@ -43,19 +43,19 @@ export interface FillOf {
 }
 
 export type StoreWriter = {
-  fill: (of: FillOf) => Promise<void>
+  fill: (of: FillOptions) => Promise<void>
 }
 
-answerParent({
+exposeToParent({
   async fill({ dataFolder, posts, part, actors, nowMs }) {
     const objects = new NodeObjects(dataFolder, part, actors, nowMs)
-    const see = seer(nowMs)
+    const buildPost = createPostBuilder(nowMs)
     const listings = new Listings(objects, nowMs)
     let n = 0
     for (const post of sizePosts(posts)) {
       const isEven = n++ % 2 === 0
-      if (part === 'listings') listings.add(await see(post))
-      else if (isEven === (part === 'even')) putSources(objects, await see(post))
+      if (part === 'listings') listings.add(await buildPost(post))
+      else if (isEven === (part === 'even')) putSources(objects, await buildPost(post))
     }
     if (part === 'listings') listings.end()
     objects.close()
@@ -63,7 +63,7 @@ answerParent({
 } satisfies StoreWriter)
 
 /** @returns a function that builds a post as the store would first save it. */
-function seer(nowMs: number): (post: SourcePost) => Promise<MergedPost> {
+function createPostBuilder(nowMs: number): (post: SourcePost) => Promise<MergedPost> {
   const clock = systemClock()
   const log = { write: (): void => undefined }
   const riak = new MemoryRiakKv({ clock, random: seededRandom(2) })
@@ -89,14 +89,14 @@ function seer(nowMs: number): (post: SourcePost) => Promise<MergedPost> {
 
 const emptyThread = threads.encode(emptyDirectory())
 
-function putSources(objects: NodeObjects, seen: MergedPost): void {
-  const { id } = seen.value
+function putSources(objects: NodeObjects, merged: MergedPost): void {
+  const { id } = merged.value
   const put = <T>(bucket: Bucket<T>, key: string, value: T): void => {
     const at = { type: bucket.type, bucket: 'blog', key }
     objects.put(at, bucket.encode(value), bucket.indexes(value))
   }
-  put(postBucket, id, seen.value)
-  for (const { key, claim } of claimRows(seen)) put(slugs, key, fromClaims([claim]))
+  put(postBucket, id, merged.value)
+  for (const { key, claim } of claimRows(merged)) put(slugs, key, fromClaims([claim]))
   objects.put({ type: threads.type, bucket: 'blog', key: publicThreadName(id) }, emptyThread)
 }
 
@@ -110,11 +110,11 @@ class Listings {
     this.#nowMs = nowMs
   }
 
-  add(seen: MergedPost): void {
-    for (const [name, entry] of postEntries(seen)) {
-      const known = this.#all.get(name)
-      const listing = known ?? { builder: this.#begin(name, postListings), times: [] }
-      if (known === undefined) this.#all.set(name, listing)
+  add(merged: MergedPost): void {
+    for (const [name, entry] of postEntries(merged)) {
+      const existing = this.#all.get(name)
+      const listing = existing ?? { builder: this.#begin(name, postListings), times: [] }
+      if (existing === undefined) this.#all.set(name, listing)
       listing.times.push(sortTime(entry.sort))
       listing.builder.add(entry)
     }
