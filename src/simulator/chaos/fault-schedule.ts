@@ -24,10 +24,14 @@ export function scheduleFaults(
     startMs: from * durationMs,
     endMs: to * durationMs,
   })
+  const numbers = Array.from({ length: nodes }, (_, index) => index + 1)
+  const isolated = choose.one(numbers)
+  // One server uses only the isolated node, so stopping another one tests failover rather than an outage.
+  const stopped = choose.one(numbers.filter((node) => node !== isolated))
   return [
     // The longest fault, so that requests arrive both before and after the cluster has detected it.
-    { kind: 'partition', target: 1 + choose.below(nodes), ...during(0.05, 0.55) },
+    { kind: 'partition', target: isolated, ...during(0.05, 0.55) },
     { kind: 'killServer', target: 1 + choose.below(servers), ...during(0.6, 0.62) },
-    { kind: 'stop', target: 1 + choose.below(nodes), ...during(0.7, 1) },
+    { kind: 'stop', target: stopped, ...during(0.7, 1) },
   ]
 }
