@@ -61,7 +61,7 @@ function createRevalidator(
       const isCurrent = (await blog.changes.poll?.()) === true
       await layoutCache.load()
       if (layoutCache.takeRemoval()) {
-        cache.drop(['settings'], { mayStandIn: true })
+        cache.drop(['settings'], { keepAsFallback: true })
         snapshots?.changed('later')
       }
       return isCurrent && !crossposts.isInUse() && blog.ring.state().lateSinceMs === undefined

@@ -87,9 +87,9 @@ export function createParts(deps: SiteDeps, firstSite: AppParts | undefined): Ap
   const ownRequest = { isUnderway: false }
   const crossposts = openCrossposts(deps)
   // The change feed does not report other servers' writes to a crosspost's original.
-  const hearsOthers = (): boolean =>
+  const isFeedCurrent = (): boolean =>
     changes.isCurrent(!ownRequest.isUnderway) && !crossposts.isInUse()
-  const cache = createPageCache({ ...deps, hearsOthers }, share)
+  const cache = createPageCache({ ...deps, isFeedCurrent }, share)
   const blog = deps.library === undefined ? deps.blog : withCrossposts(deps.blog, crossposts)
   // A check that is currently failing still counts as configured.
   const hasSpamCheck = deps.spam !== undefined && deps.spam.check.state() !== 'unset'
@@ -100,13 +100,13 @@ export function createParts(deps: SiteDeps, firstSite: AppParts | undefined): Ap
     if (change.kind === 'post') {
       layout.drop(change.id)
       related.forget(change.id)
-      cache.drop([`mention:${change.id}`], { mayStandIn: true })
+      cache.drop([`mention:${change.id}`], { keepAsFallback: true })
       cache.outdate()
     } else if (change.kind === 'settings') layout.drop()
     // In an outage, a page without the newest comment is better than none. A stale post, however, could show content
     // that its author has just retracted.
     // defence: posts-taken-back
-    cache.drop(listInvalidatedKeys(change), { mayStandIn: change.kind !== 'post' })
+    cache.drop(listInvalidatedKeys(change), { keepAsFallback: change.kind !== 'post' })
   }
   const { library } = deps
   deps.blog.onChange((change) => {

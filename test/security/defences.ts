@@ -113,7 +113,7 @@ export const defences: Readonly<Record<string, Defence>> = {
   'real-type-of-files': {
     against: 'A script or HTML page uploaded as an image',
     by: 'the file type is detected from the content',
-    without: "const contentType = realTypeOf(bytes) ?? 'text/plain'",
+    without: "const contentType = sniffContentType(bytes) ?? 'text/plain'",
     test: 'test/unit/http/api/media.test.ts',
   },
   'guessed-types': {
@@ -141,7 +141,7 @@ export const defences: Readonly<Record<string, Defence>> = {
   'forwarded-addresses': {
     against: 'Bypassing rate limits with a spoofed IP address',
     by: 'X-Forwarded-For is read TRUST_PROXY hops from the right',
-    without: "return bareAddress(seen[0] ?? '') ?? own",
+    without: "return normaliseIp(forwarded[0] ?? '') ?? peerAddress",
     test: 'test/unit/http/client-address.test.ts test/unit/http/comment-form.test.ts',
   },
   'new-session': {
@@ -292,7 +292,7 @@ export const defences: Readonly<Record<string, Defence>> = {
     against: 'Header injection through URL normalisation',
     by: 'the redirect keeps the request’s percent-encoding',
     without:
-      'if (tidied !== pathname && hasRoute(tidied)) return c.redirect(decodeURIComponent(tidied) + search, 301)',
+      'if (normalised !== pathname && hasRoute(normalised)) return c.redirect(decodeURIComponent(normalised) + search, 301)',
     test: 'test/unit/http/security/requests.test.ts',
   },
   'names-in-headers': {
@@ -334,7 +334,7 @@ export const defences: Readonly<Record<string, Defence>> = {
   'personal-pages': {
     against: 'Cache poisoning through a query string',
     by: 'personalised pages have no cache key',
-    without: 'return everybodysKey(target)',
+    without: 'return publicPageKey(target)',
     test: 'test/unit/http/page-key.test.ts',
   },
   frames: {
@@ -527,7 +527,7 @@ export const defences: Readonly<Record<string, Defence>> = {
   'posts-taken-back': {
     against: 'Serving a cached post that was just unpublished',
     by: 'changed posts are never served stale',
-    without: 'cache.drop(dependenciesOf(change), { mayStandIn: true })',
+    without: 'cache.drop(listInvalidatedKeys(change), { keepAsFallback: true })',
     test: 'test/unit/http/store-outage.test.ts test/unit/http/app.test.ts',
   },
   'pages-by-token': {
@@ -561,7 +561,7 @@ export const defences: Readonly<Record<string, Defence>> = {
   'unknown-addresses': {
     against: 'A flood of unknown URLs that evicts cached pages',
     by: 'not-found pages are cached separately',
-    without: 'const isApart = false',
+    without: 'const isMissing = false',
     test: 'test/unit/http/page-cache.test.ts',
   },
   crawlers: {
@@ -578,7 +578,7 @@ export const defences: Readonly<Record<string, Defence>> = {
   'spelt-addresses': {
     against: 'Filling the cache with percent-encoded variants of one URL',
     by: 'unreserved characters are decoded in the cache key',
-    without: 'return written',
+    without: 'return escaped',
     test: 'test/unit/http/page-key.test.ts',
   },
   'work-at-once': {
@@ -599,7 +599,7 @@ export const defences: Readonly<Record<string, Defence>> = {
   'own-pages-at-once': {
     against: 'Uncached requests slowing down all other visitors',
     by: 'they have a separate queue',
-    without: 'own: (make) => inTurn(make)',
+    without: 'renderPrivate: (renderPage) => enqueueShared(renderPage)',
     test: 'test/unit/http/page-cache.test.ts',
   },
 }

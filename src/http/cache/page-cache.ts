@@ -78,7 +78,7 @@ export interface PageCache {
    * Invalidates the pages with any of these dependencies. @param options.keepAsFallback - they may still be served in
    * an outage.
    */
-  drop(dependencies: readonly string[], options?: { readonly mayStandIn: boolean }): void
+  drop(dependencies: readonly string[], options?: { readonly keepAsFallback: boolean }): void
   /** Schedules a rate-limited re-render of all pages, because the sidebar, menu or related posts may have changed. */
   outdate(): void
   clear(): void
@@ -88,7 +88,7 @@ export interface PageCache {
   /** Whether the page is cached, at any age, or is being rendered. */
   isCachedOrRendering(key: string): boolean
   /** Returns the page's disk snapshot. Undefined if the page is incomplete or sets a cookie. */
-  copyOf(key: string): PageSnapshot | undefined
+  getSnapshot(key: string): PageSnapshot | undefined
   /** The keys of repeatedly requested pages, most recently used first. */
   protectedKeys(): Iterable<string>
   /** Loads a snapshot from an earlier process. It is served only during a store outage. */
@@ -115,12 +115,12 @@ export interface PageCacheDeps {
   readonly clock: Clock
   readonly log: Log
   /** Whether writes on other servers currently invalidate this cache too. */
-  readonly hearsOthers: () => boolean
+  readonly isFeedCurrent: () => boolean
 }
 
 /** @param share - the fraction of the default memory limit to use. */
 export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
-  const { clock, log, hearsOthers } = deps
+  const { clock, log, isFeedCurrent } = deps
   const entries = new PageEntries(share)
   /** Shared and personalised pages have separate queues, so a flood of one kind does not delay the other. */
   const enqueueShared = createRenderQueue(renderConcurrency)
@@ -162,10 +162,10 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
     entries.put(key, entry, isMissing)
   }
 
-  function drop(dependencies: readonly string[], options = { mayStandIn: false }): void {
+  function drop(dependencies: readonly string[], options = { keepAsFallback: false }): void {
     changes.record(dependencies)
     renderings.change(dependencies)
-    for (const dependency of dependencies) entries.supersede(dependency, options.mayStandIn)
+    for (const dependency of dependencies) entries.supersede(dependency, options.keepAsFallback)
   }
 
   const restore: PageCache['restore'] = async ({ key, headers, dependsOn, madeAtMs }, body) => {
@@ -209,10 +209,10 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
         const result = await renderPage()
         const { isMissing = false, isUnbounded = false } = result
         const page = new CachedPage(result, isMissing || isUnbounded)
-        const isKept = result.isKept !== false && !isUnbounded
-        if (isKept) await page.compressed()
+        const isCacheable = result.isCacheable !== false && !isUnbounded
+        if (isCacheable) await page.compressed()
         const isCurrent = isUnchanged(result.dependsOn)
-        if (isCurrent && isKept) store(key, page, result, startEdition)
+        if (isCurrent && isCacheable) store(key, page, result, startEdition)
         else delete entries.peek(key)?.failedAtMs
         return { found: { page, isStale: false }, isCurrent }
       })
@@ -242,7 +242,7 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
   function lookUp(key: string): { readonly found: PageHit; readonly due: Due } | undefined {
     const now = clock.monotonicMs()
     // This call also keeps the change feed polling, so it runs for every lookup.
-    const lifetimes = hearsOthers() ? lifetimesWithFeed : lifetimesWithoutFeed
+    const lifetimes = isFeedCurrent() ? lifetimesWithFeed : lifetimesWithoutFeed
     const entry = entries.get(key, now)
     if (!entry) return undefined
     const { page, failedAtMs, briefMs } = entry
@@ -313,7 +313,7 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
       const entry = entries.peek(key)
       return entry?.page.status === 200 && entry.isSuperseded !== true
     },
-    copyOf(key) {
+    getSnapshot(key) {
       const entry = entries.peek(key)
       const packed = entry?.page.packed()
       if (entry?.isWhole !== true || entry.isSuperseded || packed === undefined) return undefined

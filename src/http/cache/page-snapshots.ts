@@ -51,7 +51,7 @@ const fileSchema = z.object({
 export interface PageSnapshotsOptions {
   readonly cache: Pick<
     PageCache,
-    'copyOf' | 'hasValid' | 'isCachedOrRendering' | 'protectedKeys' | 'restore'
+    'getSnapshot' | 'hasValid' | 'isCachedOrRendering' | 'protectedKeys' | 'restore'
   >
   readonly clock: Clock
   readonly log: Log
@@ -156,7 +156,7 @@ export class PageSnapshots {
       const last = this.#snapshots.get(key)
       const isLastValid =
         last !== undefined && last.madeAtMs >= this.#startedAtMs && cache.hasValid(key)
-      const snapshot = cache.copyOf(key) ?? (isLastValid ? last : undefined)
+      const snapshot = cache.getSnapshot(key) ?? (isLastValid ? last : undefined)
       if (snapshot === undefined || bytes + snapshot.gzip.length > totalBytesMax) continue
       bytes += snapshot.gzip.length
       next.set(key, snapshot)

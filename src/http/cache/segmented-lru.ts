@@ -179,12 +179,12 @@ export class PageEntries {
   }
 
   /** Invalidates the dependent pages. @param keepAsFallback - they may still be served during a store outage. */
-  supersede(dependency: string, mayStandIn: boolean): void {
+  supersede(dependency: string, keepAsFallback: boolean): void {
     for (const key of [...(this.#dependents.get(dependency) ?? [])]) {
       const entry = this.#pages.peek(key)
       this.#missing.delete(key)
       if (!entry) continue
-      if (mayStandIn) entry.isSuperseded = true
+      if (keepAsFallback) entry.isSuperseded = true
       else this.#pages.delete(key)
     }
   }

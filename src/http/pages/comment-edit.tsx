@@ -72,7 +72,7 @@ function page(web: AppContext, title: string, status: number, children: Child): 
       <h1>{title}</h1>
       {children}
     </section>,
-    { status, dependsOn: [], isKept: false },
+    { status, dependsOn: [], isCacheable: false },
   )
 }
 

@@ -73,7 +73,7 @@ export function emailPreferencesPage(web: AppContext, props: EmailPreferencesPro
   const head = { title: layout.locale.messages.mail.title, isUnlisted: true }
   const page = htmlPage(web, layout, head, <EmailPreferences {...props} />, {
     dependsOn: [],
-    isKept: false,
+    isCacheable: false,
   })
   return withHeaders(page, secretUrlHeaders)
 }

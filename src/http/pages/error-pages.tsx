@@ -116,7 +116,7 @@ export function homeOutagePage(web: AppContext, error: unknown): Page {
       <p>{text}</p>
       <p>{meanwhile}</p>
     </>,
-    { status: 503, dependsOn: [], isKept: false },
+    { status: 503, dependsOn: [], isCacheable: false },
   )
   return withHeaders(page, describeError(error).headers)
 }
@@ -144,7 +144,7 @@ export function errorPage(web: AppContext, error: unknown, children: Child = nul
   if (problem.status === 410) return gonePage(web, [], children)
   const { messages, isEnglish } = web.layoutCache.cached().locale
   if (problem.code === 'BLOG_COMMENTS_CLOSED') {
-    const options = { status: problem.status, dependsOn: [], isKept: false }
+    const options = { status: problem.status, dependsOn: [], isCacheable: false }
     return messagePage(web, { title: messages.comments.closed }, children, options)
   }
   const { frontPage, other, ...known } = messages.errors
@@ -164,7 +164,7 @@ export function errorPage(web: AppContext, error: unknown, children: Child = nul
         <p>{fillWith(frontPage, { home: (text) => <a href="/">{text}</a> })}</p>
       )}
     </>,
-    { status: problem.status, dependsOn: [], isKept: false },
+    { status: problem.status, dependsOn: [], isCacheable: false },
   )
   return withHeaders(page, headers)
 }

@@ -266,7 +266,7 @@ export function htmlPage(
     options.isMissing === true || options.isUnbounded === true || freshMs !== undefined
   const headers = {
     'content-type': 'text/html; charset=utf-8',
-    'cache-control': cacheControl(options.isKept !== false, isBrief, staleSeconds),
+    'cache-control': cacheControl(options.isCacheable !== false, isBrief, staleSeconds),
     'content-security-policy': contentSecurityPolicy({
       scripts: jsonLd === undefined ? [] : [contentHash(jsonLd)],
       style: style.hash,

@@ -32,7 +32,7 @@ export async function previewPage(
       </p>
       <PostText post={post} rendered={rendered} kinds={layout.settings.kinds} />
     </>,
-    { dependsOn: [], isKept: false },
+    { dependsOn: [], isCacheable: false },
   )
   const headers = { 'referrer-policy': 'no-referrer', 'x-robots-tag': 'noindex' }
   return withHeaders(page, headers)

@@ -40,7 +40,7 @@ export async function searchPage(
     return renderSearchPage(web, query, <Hints />, {})
   }
   if (isTooLong(words))
-    return renderSearchPage(web, query, <TooLong />, { status: 400, isKept: false })
+    return renderSearchPage(web, query, <TooLong />, { status: 400, isCacheable: false })
   try {
     const offset = (page - 1) * searchPagePosts
     const answer = await requireSearch(web).find(words, { offset, limit: searchPagePosts }, signal)
@@ -100,7 +100,7 @@ async function unavailablePage(
   children: Child,
   error: unknown,
 ): Promise<Page> {
-  const page = await renderSearchPage(web, query, children, { status: 503, isKept: false })
+  const page = await renderSearchPage(web, query, children, { status: 503, isCacheable: false })
   return withHeaders(page, describeError(error).headers)
 }
 

@@ -64,7 +64,7 @@ export function newsletterPage(web: AppContext, children: Child, status = 200): 
       {children}
     </section>
   )
-  const options = { dependsOn: [], isKept: false, status }
+  const options = { dependsOn: [], isCacheable: false, status }
   return withHeaders(
     htmlPage(web, frame, { title, isUnlisted: true }, section, options),
     secretUrlHeaders,

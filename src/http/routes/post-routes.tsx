@@ -142,7 +142,7 @@ async function redirectToComment(
   const own = visitor?.own?.find(({ comment }) => comment.id === id)
   if (own !== undefined && own.comment.status !== 'approved') {
     const held = `${path}?comment=held#comment-notice`
-    return { ...redirectPage(held, []), status: 302, isKept: false }
+    return { ...redirectPage(held, []), status: 302, isCacheable: false }
   }
   const to = (query: string): Page => ({
     ...redirectPage(`${path}${query}#${commentAnchor(id)}`, dependsOn),

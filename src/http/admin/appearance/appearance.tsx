@@ -245,7 +245,7 @@ async function preview(
   const themed = {
     ...web,
     assets,
-    frames: { ...web.layoutCache, load: () => Promise.resolve(frame) },
+    layoutCache: { ...web.layoutCache, load: () => Promise.resolve(frame) },
   }
   const slug = view.has('post') ? frame.newest[0]?.slug : undefined
   const found = slug === undefined ? undefined : await web.blog.posts.bySlug(slug)
@@ -266,7 +266,7 @@ async function preview(
     'content-security-policy': policy,
     'cache-control': 'private, no-store',
   }
-  return web.pages.once(c, { ...page, body, headers, isKept: false })
+  return web.pages.once(c, { ...page, body, headers, isCacheable: false })
 }
 
 /** Previews the home page in a preset, without the blog's custom accent, fonts and CSS. */

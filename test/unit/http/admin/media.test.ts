@@ -70,7 +70,7 @@ describe('the media upload form', () => {
     })
     expect([truncated.status, await truncated.text()]).toEqual([
       400,
-      expect.stringContaining('did not arrive whole'),
+      expect.stringContaining('Incomplete form submission'),
     ])
     const large = await send([['a.png', png]], { 'content-length': String(1e9) })
     expect([large.status, await large.text()]).toEqual([413, expect.stringContaining('64 MB')])
