@@ -46,7 +46,7 @@ describe('ringpost doctor', () => {
     expect(result.code).toBe(1)
     expect(result.stdout).toMatch(new RegExp(`^wrong {2}node ${closed} .*ECONNREFUSED`, 'm'))
     expect(result.stdout).toMatch(
-      new RegExp(`^wrong {2}node ${hung} does not answer: ping timed out`, 'm'),
+      new RegExp(`^wrong {2}node ${hung} is unreachable: ping timed out`, 'm'),
     )
     expect(result.stdout).toMatch(/^wrong {2}node nowhere\.invalid:8087 .*(ENOTFOUND|EAI_AGAIN)/m)
     expect(result.output).toContain('ringpost: 3 findings need attention')
