@@ -48,7 +48,7 @@ describe('accounts', () => {
 
       const lines = [first, server].flatMap((each) => each.output().split('\n'))
       const log = lines.filter((line) => line.startsWith('{')).join('\n')
-      expect(log).toContain('"somebody signed in"')
+      expect(log).toContain('"user signed in"')
       expect(log).toContain('/admin/login')
       expect(cookies.length).toBeGreaterThan(2)
       const secrets = [password, 'mistyped secret', token, older.split('=')[1] ?? '', ...cookies]

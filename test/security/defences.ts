@@ -201,7 +201,7 @@ export const defences: Readonly<Record<string, Defence>> = {
   'invitation-once': {
     against: 'Reusing an invitation, or using it after the account is closed',
     by: 'the link is bound to an account generation that ends when a password is set',
-    without: "const isAlive = account !== undefined && account.role !== 'none'",
+    without: "const isValid = account !== undefined && account.role !== 'none'",
     test: 'test/unit/http/admin/people.test.ts',
   },
   'password-before-an-email': {

@@ -190,7 +190,7 @@ async function save(
       await requireBaseRevisions(web, id, ifMatch)
     throw error
   })
-  const fields = await checked(web, input, mode === 'change' ? id : undefined)
+  const fields = await withValidatedData(web, input, mode === 'change' ? id : undefined)
   const options = { ifMatch, mode, by: caller.name, resolves, ...writeTuning(query) }
   const saved = await web.blog.posts.save(id, fields, options)
   return replySaved(web, requireFound(saved), 200)
@@ -210,7 +210,11 @@ async function requireBaseRevisions(
 }
 
 /** Validates custom fields. @param id - the post being updated, whose content type applies if the input has none. */
-async function checked(web: AppContext, input: PostInput, id?: string): Promise<PostInput> {
+async function withValidatedData(
+  web: AppContext,
+  input: PostInput,
+  id?: string,
+): Promise<PostInput> {
   const { data } = input
   if (data === undefined) return input
   const contentType = input.type ?? (id && (await web.blog.posts.read(id))?.type)
@@ -268,7 +272,7 @@ export const postEndpoints: readonly Endpoint[] = [
     fails: ['BLOG_KEY_REUSED', 'BLOG_TOO_LARGE'],
     async run({ web, c, caller, query, body }) {
       const options = { ...writeTuning(query), ...idempotencyKey(c.req.raw.headers) }
-      const input = await checked(web, await body())
+      const input = await withValidatedData(web, await body())
       const saved = await web.blog.posts.create(
         { ...input, author: caller.name },
         { ...options, by: caller.name },

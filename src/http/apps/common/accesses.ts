@@ -5,7 +5,7 @@ import { ignoreStoreError } from '../../../kernel/errors.ts'
 import type { PostView, TokenHolder } from '../../../store/blog/blog.ts'
 import type { AppContext } from '../../context/app-context.ts'
 
-export interface AppVisit {
+export interface TokenContext {
   readonly web: AppContext
   readonly holder: TokenHolder
 }
@@ -45,7 +45,7 @@ export function listAccesses(
 
 /** Best effort: without a record, the next save is compared with the post's history. */
 export async function recordAccesses(
-  { web, holder }: AppVisit,
+  { web, holder }: TokenContext,
   accesses: readonly Access[],
 ): Promise<void> {
   const latest = new Map(accesses.filter(isEditable).map(({ post, revision }) => [post, revision]))
@@ -57,7 +57,7 @@ export async function recordAccesses(
 }
 
 export function recordServed(
-  context: AppVisit,
+  context: TokenContext,
   posts: readonly PostView[],
   use: 'listed' | 'read' | 'opened',
 ): Promise<void> {

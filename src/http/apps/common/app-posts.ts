@@ -5,7 +5,7 @@ import { postPath } from '../../urls/links.ts'
 import type { AppContext } from '../../context/app-context.ts'
 import { excerpt, plainText } from '../../markdown/html-fragments.ts'
 import { renderPostMarkdown } from '../../markdown/markdown.ts'
-import { recordAccesses, type AppVisit } from './accesses.ts'
+import { recordAccesses, type TokenContext } from './accesses.ts'
 import { AppError } from './app-error.ts'
 import { walkHistory } from './history.ts'
 import { requireGrant, getGrants, mayEditPost } from './permissions.ts'
@@ -34,7 +34,7 @@ export function relativizeMediaUrls({ links }: AppContext, text: string): string
 }
 
 /** @throws AppError if the post does not exist or the token may not edit it. */
-export async function requirePost({ web, holder }: AppVisit, id: string): Promise<PostView> {
+export async function requirePost({ web, holder }: TokenContext, id: string): Promise<PostView> {
   const seen = holder.known.get(id)?.split('.') ?? []
   const post = await web.blog.posts.read(id, { seen })
   if (post === undefined) throw new AppError('invalid_request', 'This blog has no such post.')
@@ -42,13 +42,13 @@ export async function requirePost({ web, holder }: AppVisit, id: string): Promis
   throw new AppError('forbidden', `${holder.name} can edit only their own posts.`)
 }
 
-async function recordSaved(context: AppVisit, { post, own }: SaveResult): Promise<PostView> {
+async function recordSaved(context: TokenContext, { post, own }: SaveResult): Promise<PostView> {
   await recordAccesses(context, [{ post: post.id, revision: own.join('.'), use: 'saved' }])
   return post
 }
 
 /** A token with only the `draft` scope always creates a draft. */
-export async function createPost(context: AppVisit, input: PostInput): Promise<PostView> {
+export async function createPost(context: TokenContext, input: PostInput): Promise<PostView> {
   const { web, holder } = context
   requireGrant(holder, ['create', 'draft'])
   const { title = '', body = '', publishedAt } = input
@@ -68,7 +68,7 @@ export async function createPost(context: AppVisit, input: PostInput): Promise<P
 
 /** @param revision - the base revision. If it is empty, the store reports every difference as a conflict. */
 export async function savePost(
-  { web, holder }: AppVisit,
+  { web, holder }: TokenContext,
   id: string,
   revision: string,
   change: PostInput,
@@ -85,12 +85,12 @@ export async function savePost(
   return saved
 }
 
-export async function deletePost(context: AppVisit, post: PostView): Promise<void> {
+export async function deletePost(context: TokenContext, post: PostView): Promise<void> {
   await savePost(context, post.id, post.revision, { status: 'deleted' })
 }
 
 /** Restores the status from before the deletion, or `draft` if that is unknown. */
-export async function undeletePost(context: AppVisit, post: PostView): Promise<PostView> {
+export async function undeletePost(context: TokenContext, post: PostView): Promise<PostView> {
   if (post.status !== 'deleted') return post
   const history = await walkHistory(context.web.blog.posts, post.id, [post.revision], {
     descends: ({ fields }) => fields.status === 'deleted',

@@ -6,7 +6,7 @@ import { tryParseJson } from '../../../kernel/json.ts'
 import { compareText } from '../../../kernel/text.ts'
 import type { PostView } from '../../../store/blog/blog.ts'
 import { AppError } from './app-error.ts'
-import { recordServed, type AppVisit } from './accesses.ts'
+import { recordServed, type TokenContext } from './accesses.ts'
 import { mayEditPost } from './permissions.ts'
 
 const pagePostsMax = 100
@@ -22,7 +22,7 @@ const hasMore = (position: Position): boolean => statuses.some((shelf) => positi
 
 /** Passes up to `limit` post ids to `consume`, until it returns false. @returns the position after them. */
 async function advance(
-  { web, holder }: AppVisit,
+  { web, holder }: TokenContext,
   from: Position,
   limit: number,
   consume: (id: string) => boolean | Promise<boolean>,
@@ -71,7 +71,7 @@ function parseCursor(cursor: string): Position {
 
 /** Posts that are not deleted, most recently saved first; scheduled ones are in order of their dates. */
 export async function listPosts(
-  context: AppVisit,
+  context: TokenContext,
   page: { readonly limit: number; readonly offset?: number; readonly after?: string },
 ): Promise<{ readonly posts: readonly PostView[]; readonly after?: string }> {
   let position = parseCursor(page.after ?? '')

@@ -9,7 +9,7 @@ import { normaliseText, type PostFields } from '../../../../buckets/post-fields.
 import { accessesPerUseMax } from '../../../../buckets/tokens/accesses.ts'
 import { ignoreStoreError } from '../../../kernel/errors.ts'
 import type { PostInput, PostView, RevisionView } from '../../../store/blog/blog.ts'
-import { isEditable, listAccesses, type Access, type AppVisit } from '../common/accesses.ts'
+import { isEditable, listAccesses, type Access, type TokenContext } from '../common/accesses.ts'
 import { walkHistory } from '../common/history.ts'
 import { derivesFrom, findAddedTokens } from './text-evidence.ts'
 
@@ -53,7 +53,7 @@ function isBetterBase(
 
 /** A view of several heads has no stored text, so each head is a candidate. */
 async function loadCandidates(
-  { web }: AppVisit,
+  { web }: TokenContext,
   post: PostView,
   access: Access,
 ): Promise<readonly Candidate[]> {
@@ -73,7 +73,7 @@ async function loadCandidates(
 
 /** The revision itself and its nearest ancestors. */
 async function loadHistory(
-  { web }: AppVisit,
+  { web }: TokenContext,
   post: PostView,
   { revision }: Candidate,
   limit: number,
@@ -82,7 +82,11 @@ async function loadHistory(
   return Array.from(history, ([id, found]) => ({ revision: id, fields: found?.fields }))
 }
 
-export async function inferBase(context: AppVisit, post: PostView, change: Change): Promise<Base> {
+export async function inferBase(
+  context: TokenContext,
+  post: PostView,
+  change: Change,
+): Promise<Base> {
   const accesses = listAccesses(context.holder, post.id)
   const loaded = await Promise.all(
     accesses.filter(isEditable).map((access) => loadCandidates(context, post, access)),
@@ -121,7 +125,7 @@ export async function inferBase(context: AppVisit, post: PostView, change: Chang
 
 /** Whether the read that the edit began with may be unrecorded, unreachable or evicted. */
 function mayLackBase(
-  { holder }: AppVisit,
+  { holder }: TokenContext,
   accesses: readonly Access[],
   { access }: Candidate,
 ): boolean {
@@ -133,7 +137,7 @@ function mayLackBase(
 
 /** Whether the submitted body lacks any word that one of the last saves before the base has added. */
 async function dropsRecentEdit(
-  { web, holder }: AppVisit,
+  { web, holder }: TokenContext,
   post: PostView,
   { revision, fields }: Candidate,
   change: Change,

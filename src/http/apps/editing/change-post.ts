@@ -17,7 +17,7 @@ import {
   listAccesses,
   recordAccesses,
   type Access,
-  type AppVisit,
+  type TokenContext,
 } from '../common/accesses.ts'
 import { AppError } from '../common/app-error.ts'
 import { savePost } from '../common/app-posts.ts'
@@ -53,7 +53,7 @@ const omit = (input: PostInput, names: readonly string[]): PostInput =>
 const alters = (fields: PostFields, input: PostInput): boolean =>
   !isSameData(normaliseFields(input, fields), normaliseFields({}, fields))
 
-async function planEdit(context: AppVisit, post: PostView, edit: AppEdit): Promise<Plan> {
+async function planEdit(context: TokenContext, post: PostView, edit: AppEdit): Promise<Plan> {
   const nowMs = context.web.clock.nowMs()
   // Validate before comparing texts, and before the first of two saves.
   const onCurrent = checkPostInput(edit.change(post), 'change')
@@ -81,7 +81,7 @@ async function planEdit(context: AppVisit, post: PostView, edit: AppEdit): Promi
 }
 
 /** Whether the app's form certainly shows the restrictions of the base, and not those of a revision with the same text. */
-function isBaseSeen({ web, holder }: AppVisit, { access, fields, equivalents }: Base): boolean {
+function isBaseSeen({ web, holder }: TokenContext, { access, fields, equivalents }: Base): boolean {
   if (
     access === undefined ||
     fields === undefined ||
@@ -97,7 +97,7 @@ function isBaseSeen({ web, holder }: AppVisit, { access, fields, equivalents }: 
 
 /** The fields whose requested value would reverse a retraction that the app's user has not seen. */
 async function findBlocked(
-  context: AppVisit,
+  context: TokenContext,
   post: PostView,
   { base, state, changesText }: Plan,
   isForm: boolean,
@@ -124,7 +124,7 @@ async function findBlocked(
 
 /** @returns the post afterwards, and the accesses to record. */
 async function applyPlan(
-  context: AppVisit,
+  context: TokenContext,
   post: PostView,
   { base, text, state, changesText }: Plan,
   isForm: boolean,
@@ -183,7 +183,7 @@ async function applyPlan(
 
 /** Setting the visibility on an old base can conflict with the current value, which the request has replaced anyway. */
 async function resolveOwnConflicts(
-  context: AppVisit,
+  context: TokenContext,
   before: PostView,
   after: PostView,
   state: PostInput,
@@ -197,7 +197,7 @@ async function resolveOwnConflicts(
 }
 
 export async function changePost(
-  context: AppVisit,
+  context: TokenContext,
   post: PostView,
   edit: AppEdit,
 ): Promise<PostView> {

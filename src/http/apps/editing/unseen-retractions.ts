@@ -5,7 +5,7 @@
 
 import { systemActors } from '../../../kernel/reserved-names.ts'
 import type { PostInput, PostView } from '../../../store/blog/blog.ts'
-import { listAccesses, type AppVisit } from '../common/accesses.ts'
+import { listAccesses, type TokenContext } from '../common/accesses.ts'
 import { walkHistory, type History } from '../common/history.ts'
 
 export const visibilityFields = ['status', 'unlisted', 'commentsClosed', 'publishedAt'] as const
@@ -25,7 +25,7 @@ export function restricts(fields: PostInput, name: VisibilityField, nowMs: numbe
  * @param seen - revisions that the app's user has seen.
  */
 export async function hasUnseenRetraction(
-  { web, holder }: AppVisit,
+  { web, holder }: TokenContext,
   post: PostView,
   name: VisibilityField,
   seen: readonly string[],

@@ -18,7 +18,7 @@ import { escapeHtml } from '../../../kernel/text.ts'
 import type { Env } from '../../request/env.ts'
 import { AppError, validate, toFailure } from '../common/app-error.ts'
 import * as posts from '../common/app-posts.ts'
-import { listAccesses, recordServed, type AppVisit } from '../common/accesses.ts'
+import { listAccesses, recordServed, type TokenContext } from '../common/accesses.ts'
 import { withBody } from '../common/body.ts'
 import { listPosts } from '../common/post-list.ts'
 import { requireGrant, requireToken, readGrants, uploadGrants } from '../common/permissions.ts'
@@ -35,7 +35,7 @@ const unknownMethod = -32_601
 
 /** @param params - the parameters after the credentials. @param id - the blog or post id that precedes them. */
 type MethodHandler = (
-  context: AppVisit,
+  context: TokenContext,
   params: readonly XmlValue[],
   id: string,
 ) => Promise<XmlValue>

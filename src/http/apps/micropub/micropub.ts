@@ -26,7 +26,7 @@ import {
   type Handler,
 } from '../common/app-error.ts'
 import * as posts from '../common/app-posts.ts'
-import { listAccesses, recordServed, type AppVisit } from '../common/accesses.ts'
+import { listAccesses, recordServed, type TokenContext } from '../common/accesses.ts'
 import { withBody } from '../common/body.ts'
 import { listPosts } from '../common/post-list.ts'
 import {
@@ -54,7 +54,7 @@ const pagingSchema = z.object({
 })
 
 /** Finds a post by its current or former public URL, or its editor URL. */
-async function findPostByUrl(context: AppVisit, address: string): Promise<PostView> {
+async function findPostByUrl(context: TokenContext, address: string): Promise<PostView> {
   const { blog, links } = context.web
   const url = parseUrl(address)
   const path = url?.host === new URL(links.origin).host ? url.pathname : ''
@@ -72,7 +72,7 @@ function serializeSource(web: AppContext, post: PostView, wanted: readonly strin
   return { properties: Object.fromEntries(chosen) }
 }
 
-async function source(context: AppVisit, params: URLSearchParams): Promise<object> {
+async function source(context: TokenContext, params: URLSearchParams): Promise<object> {
   requireGrant(context.holder, readGrants)
   const url = params.get('url')
   if (url === null) {
@@ -116,7 +116,7 @@ export const query: Handler = withJsonErrors(async (web, c) => {
 async function receive(
   web: AppContext,
   { req: { raw: request } }: Context<Env>,
-  handle: (context: AppVisit, submission: Submission) => Promise<Response>,
+  handle: (context: TokenContext, submission: Submission) => Promise<Response>,
 ): Promise<Response> {
   const token = bearerToken(request.headers)
   const byHeader = token === undefined ? undefined : await requireToken(web, token)
@@ -134,13 +134,13 @@ async function receive(
 }
 
 /** @returns the file's URL. */
-async function storeFile({ web, holder }: AppVisit, sent: UploadedFile): Promise<string> {
+async function storeFile({ web, holder }: TokenContext, sent: UploadedFile): Promise<string> {
   const { file } = await storeUpload(web.blog.media, sent, holder.name)
   return web.links.absolute(mediaPath(file))
 }
 
 async function create(
-  context: AppVisit,
+  context: TokenContext,
   sent: Properties,
   { files }: Submission,
 ): Promise<PostView> {
@@ -153,7 +153,7 @@ async function create(
 }
 
 async function toEdit(
-  { web, holder }: AppVisit,
+  { web, holder }: TokenContext,
   post: PostView,
   request: MicropubRequest,
 ): Promise<AppEdit> {
@@ -174,7 +174,7 @@ async function toEdit(
   }
 }
 
-async function dispatch(context: AppVisit, submission: Submission): Promise<Response> {
+async function dispatch(context: TokenContext, submission: Submission): Promise<Response> {
   const { web, holder } = context
   const request = submission.request()
   const { action } = request
