@@ -49,8 +49,8 @@ test.skipIf(!hasBrowser)(
         range.getBoundingClientRect().left
       }`)
     expect(await measureLeft('pre', 'a')).toBeLessThan(await measureLeft('pre', 'ت'))
-    // The hint is an English sentence that starts with "N".
-    expect(await measureLeft('#email-hint', 'N')).toBeLessThan(
+    // The hint is an English sentence that starts with "Y".
+    expect(await measureLeft('#email-hint', 'Y')).toBeLessThan(
       await measureLeft('#email-hint', '.'),
     )
     await browser.close()
