@@ -22,7 +22,7 @@ if [ -z "${RIAK_ADMIN:-}" ]; then
 fi
 riak_timeout_s=${RIAK_TIMEOUT_S:-120}
 case $riak_timeout_s in '' | *[!0-9]*)
-  echo "RIAK_TIMEOUT_S is a number of seconds, not '$riak_timeout_s'" >&2
+  echo "RIAK_TIMEOUT_S must be a number of seconds, not '$riak_timeout_s'" >&2
   exit 2
   ;;
 esac
@@ -33,7 +33,7 @@ usage_text() {
   sed -n '2,/^[^#]/s/^# \{0,1\}//p' "$0"
 }
 
-called_wrongly() {
+usage_error() {
   usage_text >&2
   exit 2
 }
@@ -43,13 +43,13 @@ only_help() {
   case ${1:-} in
     '') ;;
     -h | --help) usage_text && exit 0 ;;
-    *) called_wrongly ;;
+    *) usage_error ;;
   esac
 }
 
 # read_arguments COUNT ARGUMENT…: sets $apply to yes if --apply is given, and $name to the positional argument. COUNT
 # is the required number of positional arguments (0 or 1).
-# shellcheck disable=SC2034 # The scripts use them.
+# shellcheck disable=SC2034 # Used by the sourcing scripts.
 read_arguments() {
   apply=no
   name=
@@ -59,11 +59,11 @@ read_arguments() {
     case $argument in
       --apply) apply=yes ;;
       -h | --help) usage_text && exit 0 ;;
-      '' | -*) called_wrongly ;;
+      '' | -*) usage_error ;;
       *) name=$argument && wanted=$((wanted - 1)) ;;
     esac
   done
-  [ "$wanted" -eq 0 ] || called_wrongly
+  [ "$wanted" -eq 0 ] || usage_error
 }
 
 fail() {
@@ -73,7 +73,7 @@ fail() {
 
 # on_early_end COMMAND: runs COMMAND if the script exits before `trap - EXIT`, after an error or a signal.
 on_early_end() {
-  # shellcheck disable=SC2064 # It is known now.
+  # shellcheck disable=SC2064 # Expand now, not when the trap fires.
   trap "$1" EXIT
   trap 'exit 129' HUP
   trap 'exit 130' INT
@@ -93,11 +93,11 @@ quoted() {
 }
 
 # Sets $admin_command, and $riak_command to the matching `riak` command (empty if unknown).
-read_admin_words() {
-  admin_words=$RIAK_ADMIN
-  riak_words=
+parse_admin_command() {
+  admin_command=$RIAK_ADMIN
+  riak_command=
   set -f
-  # shellcheck disable=SC2086 # It is several words.
+  # shellcheck disable=SC2086 # Word splitting is intended.
   set -- $RIAK_ADMIN
   set +f
   [ $# -gt 0 ] || fail 'RIAK_ADMIN is empty'
@@ -120,12 +120,12 @@ read_admin_words() {
     *' USE_NODETOOL='*) ;;
     *) before="${before}env USE_NODETOOL=true " ;;
   esac
-  admin_words=$before$riak$admin
-  riak_words=$before$riak
+  admin_command=$before$riak$admin
+  riak_command=$before$riak
 }
 
 # run_riak COMMAND ARGUMENT…: prints stdout and stderr. Always succeeds and always prints something.
-ask_riak() {
+run_riak() {
   words=$1
   shift
   if [ "$second_shell" = yes ]; then
@@ -135,32 +135,32 @@ ask_riak() {
     done
   fi
   set -f
-  # shellcheck disable=SC2086 # It is several words.
+  # shellcheck disable=SC2086 # Word splitting is intended.
   set -- $words "$@"
   set +f
   # Standard input may be the list of types: riak-admin must not read from it.
   if command -v timeout >/dev/null 2>&1; then
-    answer=$(timeout "$riak_timeout_s" "$@" </dev/null 2>&1) && code=0 || code=$?
+    output=$(timeout "$riak_timeout_s" "$@" </dev/null 2>&1) && code=0 || code=$?
   elif command -v perl >/dev/null 2>&1; then
-    answer=$(perl -e 'alarm shift; exec @ARGV; exit 127' "$riak_timeout_s" "$@" </dev/null 2>&1) &&
+    output=$(perl -e 'alarm shift; exec @ARGV; exit 127' "$riak_timeout_s" "$@" </dev/null 2>&1) &&
       code=0 || code=$?
   else
-    answer=$("$@" </dev/null 2>&1) && code=0 || code=$?
+    output=$("$@" </dev/null 2>&1) && code=0 || code=$?
   fi
   case $code in
     # Exit codes of timeout and SIGALRM. Any output so far is incomplete.
-    124 | 142) printf 'no answer within %s s\n' "$riak_timeout_s" ;;
-    *) if [ -n "$answer" ]; then printf '%s\n' "$answer"; else printf 'no answer, exit code %s\n' "$code"; fi ;;
+    124 | 142) printf 'no response within %s s\n' "$riak_timeout_s" ;;
+    *) if [ -n "$output" ]; then printf '%s\n' "$output"; else printf 'no output, exit code %s\n' "$code"; fi ;;
   esac
 }
 
 admin() {
-  ask_riak "$admin_words" "$@"
+  run_riak "$admin_command" "$@"
 }
 
 # riak_eval EXPRESSION: evaluates an Erlang expression, ending in a dot, on one Riak 3.x node.
 riak_eval() {
-  ask_riak "$riak_words" eval "$1"
+  run_riak "$riak_command" eval "$1"
 }
 
 # Prints a riak-admin command line that can be pasted into a shell.
@@ -175,7 +175,7 @@ command_line() {
 
 # node_value NODE KEY: prints VALUE from the first 'node NODE KEY VALUE' line in $lines.
 # shellcheck disable=SC2154 # The scripts set lines.
-of() {
+node_value() {
   printf '%s\n' "$lines" | sed -n "s/^node $1 $2 //p" | head -n 1
 }
 
@@ -196,31 +196,31 @@ member_rows() {
 # need_text OUTPUT: exits if the node's scripts discarded Riak's output.
 need_text() {
   [ "$1" != ok ] ||
-    fail "riak-admin answers without text: the scripts of this node use erl_call. Set USE_NODETOOL=true for them, as in RIAK_ADMIN='env USE_NODETOOL=true riak admin'"
+    fail "riak-admin returned no output: the scripts of this node use erl_call. Set USE_NODETOOL=true for them, as in RIAK_ADMIN='env USE_NODETOOL=true riak admin'"
 }
 
 # Exits if the command in RIAK_ADMIN is not installed.
 need_command() {
   set -f
-  # shellcheck disable=SC2086 # It is several words.
+  # shellcheck disable=SC2086 # Word splitting is intended.
   set -- $RIAK_ADMIN
   set +f
   command -v "$1" >/dev/null 2>&1 ||
-    fail "there is no command '$1' here: set RIAK_ADMIN to the words that start riak admin on a node of the cluster, such as 'ssh riak1 sudo riak admin'"
+    fail "there is no command '$1' here: set RIAK_ADMIN to the command that runs riak admin on a node of the cluster, such as 'ssh riak1 sudo riak admin'"
 }
 
 # Exits with an explanation if riak-admin does not work.
 check_admin() {
   need_command
-  answer=$(admin bucket-type list)
-  need_text "$answer"
-  case $answer in
+  output=$(admin bucket-type list)
+  need_text "$output"
+  case $output in
     *'default (active)'*) return 0 ;;
     *'not running'* | *'not responding'*)
-      fail "the node that RIAK_ADMIN='$RIAK_ADMIN' asks is not running: start it, or ask another one"
+      fail "the node of RIAK_ADMIN='$RIAK_ADMIN' is not running: start it, or use another node"
       ;;
   esac
-  fail "RIAK_ADMIN='$RIAK_ADMIN' is asked 'bucket-type list' and answers: $answer"
+  fail "RIAK_ADMIN='$RIAK_ADMIN' failed to run 'bucket-type list': $output"
 }
 
 # need_eval CODE: exits with CODE if `riak eval` is unavailable, as on Riak 2.x and embedded nodes.
@@ -228,12 +228,12 @@ need_eval() {
   check_admin
   case $(admin status) in
     *sys_system_version*Ringpost* | *sys_system_version*'Erlang R1'*)
-      echo 'Riak 2.x and the nodes that Ringpost runs itself have no "riak eval": nothing was done.'
+      echo 'Riak 2.x and embedded nodes do not support "riak eval": nothing was done.'
       exit "$1"
       ;;
   esac
-  [ -n "$riak_words" ] ||
-    fail "RIAK_ADMIN='$RIAK_ADMIN' does not end in 'riak admin' or 'riak-admin', so it is not known how to call 'riak eval'"
+  [ -n "$riak_command" ] ||
+    fail "RIAK_ADMIN='$RIAK_ADMIN' does not end in 'riak admin' or 'riak-admin', so the 'riak eval' command cannot be derived from it"
 }
 
-read_admin_words
+parse_admin_command

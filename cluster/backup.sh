@@ -17,10 +17,10 @@ RIAK_TIMEOUT_S=${RIAK_TIMEOUT_S:-3600}
 . "$(dirname "$0")/ask.sh"
 
 read_arguments 1 "$@"
-case $name in .* | *[!A-Za-z0-9._-]*) called_wrongly ;; esac
+case $name in .* | *[!A-Za-z0-9._-]*) usage_error ;; esac
 
 # Riak accepts one backup path for all nodes. If their data directories differ, they must share a relative path.
-look_expression='
+preflight_expression='
 begin
   {ok, Ring} = riak_core_ring_manager:get_my_ring(),
   Members = [N || {N, S} <- riak_core_ring:all_member_status(Ring), S =/= joining],
@@ -30,17 +30,17 @@ begin
   Look = fun(N) ->
     Env = fun(App, Key) -> Call(N, application, get_env, [App, Key]) end,
     case {Env(riak_core, platform_data_dir), Env(riak_kv, storage_backend)} of
-      {{badrpc, _}, _} -> "does not answer: start it";
+      {{badrpc, _}, _} -> "is not responding: start it";
       {{ok, Data}, {ok, riak_kv_leveled_backend}} ->
         IsAsked = riak_core_ring:get_member_meta(Ring, N, participate_in_coverage) =/= false,
         case IsAsked andalso {Call(N, filelib, is_file, [Folder]), Call(N, file, read_link, [filename:join(Folder, "leveled")])} of
-          {_, {ok, _}} -> "was restored from " ++ Name ++ " and reads its data through that folder: take another name";
+          {_, {ok, _}} -> "was restored from " ++ Name ++ " and reads its data through that folder: choose another name";
           {false, _} -> ok;
-          false -> "answers no index queries, so its copies would be missing: cluster/refill-node.sh --apply " ++ atom_to_list(N);
-          _ -> "has " ++ Folder ++ " already: take another name, or delete it"
+          false -> "is excluded from index queries, so its replicas would be missing: cluster/refill-node.sh --apply " ++ atom_to_list(N);
+          _ -> "has " ++ Folder ++ " already: choose another name, or delete it"
         end;
-      {{ok, Data}, _} -> "has another backend than leveled: stop it and copy its data (cluster/README.md)";
-      {{ok, Other}, _} -> "has its data in " ++ Other ++ ", not in " ++ Data ++ " as the node that is asked"
+      {{ok, Data}, _} -> "does not use the leveled backend: stop it and copy its data (cluster/README.md)";
+      {{ok, Other}, _} -> "has its data in " ++ Other ++ ", not in " ++ Data ++ " like the queried node"
     end
   end,
   Moving = riak_core_ring:pending_changes(Ring) =/= [],
@@ -90,35 +90,35 @@ copy_expression='
          [Next(N, M) || M <- Call(N, filelib, wildcard, [Manifests])]
        end || N <- Members],
       io:format("backed up~n");
-    _ -> io:format("wrong hotbackup answers ~0P~n", [Done, 12])
+    _ -> io:format("wrong hotbackup returned ~0P~n", [Done, 12])
   end,'
 
 need_eval 1
-look="$(printf '%s' "$look_expression" | sed "s/^begin\$/begin Name = \"$name\",/")"
+preflight="$(printf '%s' "$preflight_expression" | sed "s/^begin\$/begin Name = \"$name\",/")"
 
-answer=$(riak_eval "$look"'
+output=$(riak_eval "$preflight"'
   [io:format("node ~s ~s~n", [N, Call(N, filename, absname, [Folder])]) || N <- Members, Wrong =:= []],
   done
 end.')
-wrong=$(printf '%s\n' "$answer" | sed -n 's/^wrong //p')
-[ -z "$wrong" ] || fail "nothing was done:
-$wrong"
-nodes=$(printf '%s\n' "$answer" | sed -n 's/^node //p')
-[ -n "$nodes" ] || fail "'$riak_words eval' answers: $answer"
+failures=$(printf '%s\n' "$output" | sed -n 's/^wrong //p')
+[ -z "$failures" ] || fail "nothing was done:
+$failures"
+nodes=$(printf '%s\n' "$output" | sed -n 's/^node //p')
+[ -n "$nodes" ] || fail "'$riak_command eval' returned: $output"
 
 if [ "$apply" = no ]; then
-  echo 'With --apply each node fills a folder of its own, while it runs:'
+  echo 'With --apply, each running node writes its backup to:'
   printf '%s\n' "$nodes"
   exit 0
 fi
-not_whole() {
-  printf '%s: the backup is not whole, delete its folders:\n%s\n' "$script" "$nodes" >&2
+warn_incomplete() {
+  printf '%s: the backup is incomplete, delete its folders:\n%s\n' "$script" "$nodes" >&2
 }
-on_early_end not_whole
-answer=$(riak_eval "$look$copy_expression done end.")
-case $answer in
+on_early_end warn_incomplete
+output=$(riak_eval "$preflight$copy_expression done end.")
+case $output in
   *'backed up'*) trap - EXIT ;;
-  *) fail "$answer" ;;
+  *) fail "$output" ;;
 esac
 printf '%s\n' "$nodes"
 echo 'All nodes are backed up. Copy these folders to another machine, then delete them here.'

@@ -26,7 +26,7 @@ differ=0
 # wanted_props JSON: prints one 'name value' line per property.
 wanted_props() {
   inner=$(printf '%s' "$1" | sed 's/^{"props":{\(.*\)}}$/\1/')
-  case $inner in '' | *[][{}\ ]*) fail "these are not the properties of a type: $1" ;; esac
+  case $inner in '' | *[][{}\ ]*) fail "invalid bucket type properties: $1" ;; esac
   printf '%s\n' "$inner" | tr ',' '\n' | sed 's/^"\([^"]*\)":/\1 /'
 }
 
@@ -34,11 +34,11 @@ wanted_props() {
 wait_active() {
   waited=0
   while :; do
-    answer=$(admin bucket-type activate "$1")
-    if has_line "$answer" "$1 has been activated"; then return 0; fi
-    case $answer in *'cannot be activated yet'*) ;; *) fail "$1 cannot be activated: $answer" ;; esac
+    output=$(admin bucket-type activate "$1")
+    if has_line "$output" "$1 has been activated"; then return 0; fi
+    case $output in *'cannot be activated yet'*) ;; *) fail "$1 cannot be activated: $output" ;; esac
     [ "$waited" -lt "$wait_s" ] ||
-      fail "$1 was created, but after $wait_s s not every member knows of it, and it cannot be activated: is a node down? cluster/health.sh says which; then run this again"
+      fail "$1 was created, but after $wait_s s it has not reached every member and cannot be activated: is a node down? Check with cluster/health.sh, then run this again"
     waited=$((waited + 1))
     sleep 1
   done
@@ -46,19 +46,19 @@ wait_active() {
 
 # change_type create|update TYPE JSON: exits unless Riak reports success. Creating an inactive type again replaces its
 # properties.
-says_done() {
-  answer=$(admin bucket-type "$1" "$2" "$3")
-  case $answer in
+change_type() {
+  output=$(admin bucket-type "$1" "$2" "$3")
+  case $output in
     *"$2 ${1%e}ed"*) ;;
     *'invalid json'* | *'Failed to parse arguments'* | *function_clause*)
-      fail "on the way to Riak the quotes of $3 are lost: set RIAK_ADMIN_SECOND_SHELL=yes (or no) for RIAK_ADMIN='$RIAK_ADMIN'. It answered: $answer"
+      fail "the quotes in $3 did not reach Riak: set RIAK_ADMIN_SECOND_SHELL=yes (or no) for RIAK_ADMIN='$RIAK_ADMIN'. Output: $output"
       ;;
-    *) fail "bucket-type $1 $2: $answer" ;;
+    *) fail "bucket-type $1 $2: $output" ;;
   esac
 }
 
 # diff_props TYPE STATUS JSON: prints 'name actual expected' for each mismatch.
-what_differs() {
+diff_props() {
   wanted_props "$3" | while read -r name must; do
     must=${must#\"}
     must=${must%\"}
@@ -81,26 +81,26 @@ report() {
     echo "$1: $name is $is, must be $must" >&2
     case $name in
       n_val)
-        echo "  not to be changed while the type has data: the copies that are stored would not move. Write the blog to a cluster whose type is right" >&2
+        echo "  must not be changed while the type has data: existing replicas would not move. Migrate the blog to a cluster with the correct type" >&2
         ;;
-      datatype) echo '  fixed by Riak when the type is activated. Take a cluster whose type is right' >&2 ;;
+      datatype) echo '  cannot be changed after activation. Use a cluster with the correct type' >&2 ;;
     esac
   done
 }
 
 # compare TYPE STATUS JSON: reports the mismatches of an active type, and fixes them with --apply.
 compare() {
-  differences=$(what_differs "$1" "$2" "$3")
+  differences=$(diff_props "$1" "$2" "$3")
   if [ -z "$differences" ]; then
-    echo "$1 is active, as it must be"
+    echo "$1 is active and correctly configured"
     return 0
   fi
   report "$1" "$differences"
   props=$(changes "$differences")
   if [ -n "$props" ] && [ "$apply" = yes ]; then
-    says_done update "$1" "$props"
+    change_type update "$1" "$props"
     echo "$1 was changed: $props"
-    differences=$(what_differs "$1" "$(admin bucket-type status "$1")" "$3")
+    differences=$(diff_props "$1" "$(admin bucket-type status "$1")" "$3")
     [ -z "$differences" ] || report "$1" "$differences"
   elif [ -n "$props" ]; then
     { printf '  to change it: ' && command_line bucket-type update "$1" "$props"; } >&2
@@ -135,10 +135,10 @@ while read -r type props; do
       *"$type is not an existing bucket type"* | *"$type has been created "*) ;;
       *) fail "$type: $status" ;;
     esac
-    says_done create "$type" "$props"
+    change_type create "$type" "$props"
     wait_active "$type"
     case $status in
-      *"$type has been created "*) echo "$type was there, and is activated now" ;;
+      *"$type has been created "*) echo "$type already existed and was activated" ;;
       *) echo "$type was created and activated" ;;
     esac
   fi
@@ -147,6 +147,6 @@ done
 
 [ "$seen" -gt 0 ] || fail 'no types on standard input: npx ringpost riak bucket-types | cluster/bucket-types.sh'
 if [ "$knows_sync" = no ]; then
-  echo "This Riak has no sync_on_write (3.0.8 and later): set leveldb.sync_on_write = on in riak.conf of each node, or a power cut of all takes what was acknowledged last"
+  echo "This Riak has no sync_on_write (3.0.8 and later): set leveldb.sync_on_write = on in riak.conf of each node, or a cluster-wide power failure can lose acknowledged writes"
 fi
-[ "$differ" -eq 0 ] || fail "of $seen types $differ differ from what Ringpost needs; --apply changes what may be changed"
+[ "$differ" -eq 0 ] || fail "$differ of $seen bucket types are misconfigured; --apply fixes the properties that can be changed"

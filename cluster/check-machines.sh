@@ -43,19 +43,19 @@ begin
 end.'
 
 few_files='' swapping='' huge_pages='' known_cookie='' any_port=''
-judge() {
-  failed=$(of "$1" failed)
-  [ -z "$failed" ] || { found "$1" "could not be asked: $failed"; return 0; }
-  files=$(of "$1" files)
-  range=$(of "$1" range)
-  echo "$1: $files open files; for clients $(of "$1" clients); for other nodes 4369, $(of "$1" handoff), $range"
+check_machine() {
+  failed=$(node_value "$1" failed)
+  [ -z "$failed" ] || { found "$1" "could not be queried: $failed"; return 0; }
+  files=$(node_value "$1" files)
+  range=$(node_value "$1" range)
+  echo "$1: $files open files; for clients $(node_value "$1" clients); for other nodes 4369, $(node_value "$1" handoff), $range"
   case $files in
     *[!0-9]*) ;;
     *) [ "$files" -ge "$open_files_min" ] || few_files="$few_files $1" ;;
   esac
-  [ "$(of "$1" swap)" = 0 ] || swapping="$swapping $1"
-  [ "$(of "$1" pages)" != always ] || huge_pages="$huge_pages $1"
-  [ "$(of "$1" cookie)" = own ] || known_cookie="$known_cookie $1"
+  [ "$(node_value "$1" swap)" = 0 ] || swapping="$swapping $1"
+  [ "$(node_value "$1" pages)" != always ] || huge_pages="$huge_pages $1"
+  [ "$(node_value "$1" cookie)" = own ] || known_cookie="$known_cookie $1"
   case $range in *none*) any_port="$any_port $1" ;; esac
 }
 
@@ -70,13 +70,13 @@ found() {
 need_eval 0
 lines=$(riak_eval "$machines_expression")
 nodes=$(printf '%s\n' "$lines" | sed -n 's/^node \([^ ]*\) .*/\1/p' | sort -u)
-[ -n "$nodes" ] || fail "'$riak_words eval' answers: $lines"
-for node in $nodes; do judge "$node"; done
-found "$few_files" 'it may open too few files, and stops when it needs more. LimitNOFILE=524288 in [Service] (systemctl edit riak)'
-found "$swapping" 'swap makes a node slow instead of dead. swapoff -a, and take it out of /etc/fstab'
-found "$huge_pages" 'transparent huge pages make a node halt now and then. echo madvise > /sys/kernel/mm/transparent_hugepage/enabled, at each boot'
-found "$known_cookie" 'everybody knows the cookie `riak'"'"', and who has it may run anything there. distributed_cookie in riak.conf, on all nodes the same'
-found "$any_port" 'the other nodes use any port, which no firewall can let through. erlang.distribution.port_range.minimum and maximum in riak.conf'
+[ -n "$nodes" ] || fail "'$riak_command eval' returned: $lines"
+for node in $nodes; do check_machine "$node"; done
+found "$few_files" 'the open file limit is too low, and Riak stops when it is reached. Set LimitNOFILE=524288 in [Service] (systemctl edit riak)'
+found "$swapping" 'swap is enabled, so a node slows down instead of failing. Run swapoff -a and remove swap from /etc/fstab'
+found "$huge_pages" 'transparent huge pages cause intermittent pauses. Run echo madvise > /sys/kernel/mm/transparent_hugepage/enabled, at each boot'
+found "$known_cookie" 'the default cookie "riak" lets anyone run code on the node. Set the same secret distributed_cookie in riak.conf on all nodes'
+found "$any_port" 'Erlang distribution uses arbitrary ports, which prevents firewall rules. Set erlang.distribution.port_range.minimum and maximum in riak.conf'
 
 if [ "$findings" -gt 0 ]; then
   echo "not ready: $findings found"

@@ -26,10 +26,10 @@ grant() {
     command_line security grant "$permissions" on "$@" to "$user"
     return 0
   fi
-  answer=$(admin security grant "$permissions" on "$@" to "$user")
-  case $answer in
+  output=$(admin security grant "$permissions" on "$@" to "$user")
+  case $output in
     *'Successfully granted'*) echo "$user has $permissions on $*" ;;
-    *) fail "$(command_line security grant "$permissions" on "$@" to "$user") answers: $answer" ;;
+    *) fail "$(command_line security grant "$permissions" on "$@" to "$user") returned: $output" ;;
   esac
 }
 

@@ -30,63 +30,63 @@ found() {
   printf '! %s\n' "$1"
 }
 
-# judge_member NODE STATUS AVAILABILITY PENDING
-judge_member() {
+# check_member NODE STATUS AVAILABILITY PENDING
+check_member() {
   case $2 in
     valid | down) ;;
-    joining) found "$1 is to join, but that is not committed: riak admin cluster plan, then commit; or clear, which stops it" ;;
-    *) found "$1 is $2: wait for its end before anything else (cluster/wait-settled.sh)" ;;
+    joining) found "$1 has a staged join that is not committed: riak admin cluster plan, then commit; or clear, which stops it" ;;
+    *) found "$1 is $2: wait for that to finish before other changes (cluster/wait-settled.sh)" ;;
   esac
   # member-status and the ring also report a dead node as "valid". Only this column shows availability.
   case $3 in
     up) ;;
-    'down!') found "$1 does not answer. Start it (riak start); if it is gone for good, replace it (cluster/README.md)" ;;
-    down) found "$1 is marked as down. Start it (riak start), and the mark goes; or replace it (cluster/README.md)" ;;
-    'up!') found "$1 answers though it is marked as down: the mark goes within a minute" ;;
-    *) found "$1 is '$3' to the others" ;;
+    'down!') found "$1 is not responding. Start it (riak start); if it is permanently lost, replace it (cluster/README.md)" ;;
+    down) found "$1 is marked as down. Start it (riak start) to clear the mark, or replace it (cluster/README.md)" ;;
+    'up!') found "$1 is responding but is marked as down: the mark clears within a minute" ;;
+    *) found "$1 has the unexpected availability '$3'" ;;
   esac
-  [ "$4" = -- ] || found "$1 is to own $4 % of the ring: partitions are moving, wait (cluster/wait-settled.sh)"
+  [ "$4" = -- ] || found "$1 will own $4 % of the ring: partitions are moving, wait (cluster/wait-settled.sh)"
 }
 
-look_at_members() {
-  answer=$(admin cluster status)
-  rows=$(member_rows "$answer")
+check_members() {
+  output=$(admin cluster status)
+  rows=$(member_rows "$output")
   if [ -z "$rows" ]; then
-    found "riak-admin cluster status answers: $answer"
+    found "riak-admin cluster status returned: $output"
     return 0
   fi
-  has_line "$answer" 'Ring ready: true' || found 'the members do not agree on the ring yet: wait; if it stays, look at riak admin ring-status'
+  has_line "$output" 'Ring ready: true' || found 'the members do not agree on the ring yet: wait; if this persists, check riak admin ring-status'
   count=0
   while read -r node status available pending; do
     count=$((count + 1))
-    judge_member "$node" "$status" "$available" "$pending"
+    check_member "$node" "$status" "$available" "$pending"
   done <<EOF
 $rows
 EOF
   echo "members: $count"
 }
 
-look_at_ring() {
-  answer=$(admin ringready)
-  case $answer in
+check_ring() {
+  output=$(admin ringready)
+  case $output in
     'TRUE '*) ;;
     # Down nodes were already reported.
     'FALSE '*' down.'*) ;;
-    *) found "riak-admin ringready answers: $answer" ;;
+    *) found "riak-admin ringready returned: $output" ;;
   esac
 }
 
-look_at_transfers() {
-  answer=$(admin transfers)
-  waiting=$(printf '%s\n' "$answer" | grep -e 'waiting to handoff' -e 'primary partitions running' || true)
+check_transfers() {
+  output=$(admin transfers)
+  waiting=$(printf '%s\n' "$output" | grep -e 'waiting to handoff' -e 'primary partitions running' || true)
   if [ -n "$waiting" ]; then
-    found "copies are on their way, reads may miss what is stored until they have arrived; wait (cluster/wait-settled.sh):"
+    found "handoff is pending, and reads may miss data until it completes; wait (cluster/wait-settled.sh):"
     printf '%s\n' "$waiting" | sed 's/^/    /'
   else
-    case $answer in
+    case $output in
       *'No transfers active'*) echo 'transfers: none' ;;
       *'are currently down'*) ;;
-      *) found "riak-admin transfers answers: $answer" ;;
+      *) found "riak-admin transfers returned: $output" ;;
     esac
   fi
 }
@@ -161,16 +161,16 @@ end.'
 
 # Fallback for Riak 2.x and embedded nodes: reports on the queried node only, from `status` and `services`.
 node_lines() {
-  answer=$(admin status)
-  node=$(printf '%s\n' "$answer" | sed -n "s/^nodename : '\{0,1\}\([^']*\)'\{0,1\}$/\1/p")
+  output=$(admin status)
+  node=$(printf '%s\n' "$output" | sed -n "s/^nodename : '\{0,1\}\([^']*\)'\{0,1\}$/\1/p")
   if [ -z "$node" ]; then
-    echo "node ? failed $(printf '%s' "$answer" | head -n 3 | tr '\n' ' ')"
+    echo "node ? failed $(printf '%s' "$output" | head -n 3 | tr '\n' ' ')"
     return 0
   fi
   # {"/data",264212084,26}: mount, KiB, percent. The first entry follows "disk : [".
-  full=$(printf '%s\n' "$answer" | sed -n 's/^disk : \[/ /; s/^ *{"\(\/[^"]*\)",[0-9]*,\([0-9]*\)}.*/\1 \2/p' |
+  full=$(printf '%s\n' "$output" | sed -n 's/^disk : \[/ /; s/^ *{"\(\/[^"]*\)",[0-9]*,\([0-9]*\)}.*/\1 \2/p' |
     awk '$1 !~ /^\/(dev|sys|proc|run|boot|snap)/ && $2 > most { most = $2 } END { print most }')
-  printf '%s\n' "$answer" | sed -n "
+  printf '%s\n' "$output" | sed -n "
     s/^storage_backend : /node $node backend /p
     s/^sys_system_version : <<\"\(.*\)\">>$/node $node version \1/p
     s/^node_get_fsm_siblings_100 : /node $node siblings /p
@@ -185,68 +185,68 @@ reaches() {
   [ "$1" -ge "$2" ]
 }
 
-judge_node() {
+check_node() {
   node=$1
-  failed=$(of "$node" failed)
+  failed=$(node_value "$node" failed)
   if [ -n "$failed" ]; then
-    found "$node could not be asked: $failed"
+    found "$node could not be queried: $failed"
     return 0
   fi
-  backend=$(of "$node" backend)
-  disk=$(of "$node" disk)
-  siblings=$(of "$node" siblings)
-  clock=$(of "$node" clock)
-  aae=$(of "$node" aae)
-  echo "$node: $(of "$node" version), ${backend#riak_kv_}, disk ${disk:-?} % full, siblings at most ${siblings:-?} in a minute${aae:+, anti-entropy $aae}${clock:+, clock $clock ms from the asked node}"
-  case $(of "$node" services) in
+  backend=$(node_value "$node" backend)
+  disk=$(node_value "$node" disk)
+  siblings=$(node_value "$node" siblings)
+  clock=$(node_value "$node" clock)
+  aae=$(node_value "$node" aae)
+  echo "$node: $(node_value "$node" version), ${backend#riak_kv_}, disk ${disk:-?} % full, siblings at most ${siblings:-?} in a minute${aae:+, anti-entropy $aae}${clock:+, clock $clock ms from the queried node}"
+  case $(node_value "$node" services) in
     *riak_kv*) ;;
-    *) found "$node runs no riak_kv: it is starting, or its log says why not (riak admin wait-for-service riak_kv)" ;;
+    *) found "$node is not running riak_kv: wait for it to start, or check its log (riak admin wait-for-service riak_kv)" ;;
   esac
   case $backend in
-    *bitcask*) found "$node stores in bitcask, which has no secondary indexes: storage_backend = leveled (cluster/riak.conf), node by node (README, replace)" ;;
+    *bitcask*) found "$node uses bitcask, which has no secondary indexes: storage_backend = leveled (cluster/riak.conf), node by node (README, replace)" ;;
   esac
-  ! reaches "$disk" "$disk_percent_max" || found "$node: the disk of its data is $disk % full: add a node or a larger disk before it is 90; a full disk stops the node"
-  ! reaches "$siblings" "$siblings_max" || found "$node: an object with $siblings siblings was read: ringpost doctor says which; at 100 Riak refuses writes to it"
-  ! reaches "$(of "$node" object)" "$object_bytes_max" || found "$node: an object of $(of "$node" object) bytes was read; Ringpost writes at most 1 MiB, siblings add up: ringpost doctor"
-  ! reaches "${clock#-}" "$clock_ms_max" || found "$node: its clock is $clock ms off that of the asked node: is NTP running there?"
-  [ "$(of "$node" synced)" != backend ] || found "$node acknowledges posts before its disk has them, and a power cut of all nodes takes them: npx ringpost riak bucket-types | cluster/bucket-types.sh --apply"
-  [ "$(of "$node" queried)" != false ] || found "$node answers no index queries: backups fail, and so do queries when another node is away. It waits to be filled, or that was interrupted: cluster/refill-node.sh --apply $node"
-  [ "$(of "$node" suspended)" != true ] || found "$node compares its copies with nobody, since filling it was interrupted: cluster/refill-node.sh --apply $node, or riak eval 'riak_client:tictacaae_resume_node().' there"
-  [ "$aae" != none ] || found "$node repairs nothing that is not read: tictacaae_active = active (cluster/riak.conf), then restart"
+  ! reaches "$disk" "$disk_percent_max" || found "$node: its data disk is $disk % full: add a node or a larger disk before it is 90; a full disk stops the node"
+  ! reaches "$siblings" "$siblings_max" || found "$node: an object with $siblings siblings was read: ringpost doctor identifies it; at 100 Riak rejects writes to it"
+  ! reaches "$(node_value "$node" object)" "$object_bytes_max" || found "$node: an object of $(node_value "$node" object) bytes was read; Ringpost writes at most 1 MiB, siblings add up: ringpost doctor"
+  ! reaches "${clock#-}" "$clock_ms_max" || found "$node: its clock is $clock ms off that of the queried node: is NTP running there?"
+  [ "$(node_value "$node" synced)" != backend ] || found "$node acknowledges posts before syncing them to disk, and a cluster-wide power failure can lose them: npx ringpost riak bucket-types | cluster/bucket-types.sh --apply"
+  [ "$(node_value "$node" queried)" != false ] || found "$node is excluded from index queries: backups fail, and so do queries when another node is down. Its repair is pending or was interrupted: cluster/refill-node.sh --apply $node"
+  [ "$(node_value "$node" suspended)" != true ] || found "$node has anti-entropy suspended because its repair was interrupted: cluster/refill-node.sh --apply $node, or riak eval 'riak_client:tictacaae_resume_node().' there"
+  [ "$aae" != none ] || found "$node has no anti-entropy, so unread data is never repaired: set tictacaae_active = active (cluster/riak.conf), then restart"
 }
 
 # check_replication NODE: checks replication to another data centre, if configured.
-judge_replication() {
-  queued=$(of "$1" queued)
+check_replication() {
+  queued=$(node_value "$1" queued)
   [ -n "$queued" ] || return 0
-  echo "$1: $queued objects wait for the other data centre"
-  ! reaches "$queued" "$queue_max" || found "$1: what it wrote does not reach the other data centre: is the link cut, or does no node there name this one in replrtq_sinkpeers? Nothing is lost meanwhile"
-  ! reaches "$(of "$1" unfetched)" 1 || found "$1: in the last minute it could not fetch from a node of the other data centre: is the link cut, a node there down, or an address of replrtq_sinkpeers wrong? Its log names it"
-  ! reaches "$(of "$1" dropped)" 1 || found "$1: its queue was full, and $(of "$1" dropped) objects are left to the hourly comparison: cluster/send-all.sh is faster"
-  [ "$(of "$1" compares)" != disabled ] || found "$1 does not compare itself with the other data centre, so what a restart takes from a queue never arrives: ttaaefs_scope = all (cluster/replication.conf)"
-  [ "$(of "$1" deletes)" = keep ] || found "$1: what is deleted here can come back from the other data centre: {delete_mode, keep} for riak_kv in advanced.config (docs/data-centres.md)"
+  echo "$1: $queued objects are queued for the other data centre"
+  ! reaches "$queued" "$queue_max" || found "$1: its writes are not reaching the other data centre: is the link down, or is this node missing from the remote replrtq_sinkpeers? Nothing is lost meanwhile"
+  ! reaches "$(node_value "$1" unfetched)" 1 || found "$1: in the last minute it could not fetch from a node of the other data centre: is the link down, a node there down, or an address of replrtq_sinkpeers wrong? See its log"
+  ! reaches "$(node_value "$1" dropped)" 1 || found "$1: its queue was full, and $(node_value "$1" dropped) objects must wait for the hourly full sync: cluster/send-all.sh is faster"
+  [ "$(node_value "$1" compares)" != disabled ] || found "$1 has full sync disabled, so queue entries lost in a restart are never replicated: set ttaaefs_scope = all (cluster/replication.conf)"
+  [ "$(node_value "$1" deletes)" = keep ] || found "$1: deleted objects can be resurrected by the other data centre: set {delete_mode, keep} for riak_kv in advanced.config (docs/data-centres.md)"
 }
 
-look_at_nodes() {
-  answer=
-  [ -z "$riak_words" ] || answer=$(riak_eval "$nodes_expression")
-  together=$(printf '%s\n' "$answer" | sed -n 's/^together //p')
-  [ "${together:-0}" = 0 ] || echo "copies: $together % of all keys have two of their three copies on one node; with five nodes, none"
-  lines=$(printf '%s\n' "$answer" | grep '^node ' || true)
+check_nodes() {
+  output=
+  [ -z "$riak_command" ] || output=$(riak_eval "$nodes_expression")
+  together=$(printf '%s\n' "$output" | sed -n 's/^together //p')
+  [ "${together:-0}" = 0 ] || echo "replicas: $together % of all keys have two of their three replicas on one node; with five nodes, none"
+  lines=$(printf '%s\n' "$output" | grep '^node ' || true)
   [ -n "$lines" ] || lines=$(node_lines)
   for node in $(printf '%s\n' "$lines" | awk '!seen[$2]++ { print $2 }'); do
-    judge_node "$node"
-    judge_replication "$node"
+    check_node "$node"
+    check_replication "$node"
   done
   versions=$(printf '%s\n' "$lines" | awk '$3 == "version" { $1 = $2 = $3 = ""; print }' | sort -u | wc -l)
   [ "$versions" -le 1 ] || found 'the members run different versions of Riak: finish the upgrade, one node at a time'
 }
 
 check_admin
-look_at_members
-look_at_ring
-look_at_transfers
-look_at_nodes
+check_members
+check_ring
+check_transfers
+check_nodes
 if [ "$findings" -gt 0 ]; then
   echo "not healthy: $findings found"
   exit 1

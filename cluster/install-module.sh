@@ -32,7 +32,7 @@ done
 
 # The path is embedded in an Erlang string, so it must not contain double quotes or backslashes.
 case $folder in
-  *[\"\\]*) fail "RINGPOST_MODULE_DIR='$folder': no quotes, no backslashes" ;;
+  *[\"\\]*) fail "RINGPOST_MODULE_DIR='$folder' must not contain double quotes or backslashes" ;;
   '' | /*) ;;
   *) fail "RINGPOST_MODULE_DIR='$folder' must begin with a slash" ;;
 esac
@@ -177,7 +177,7 @@ value() {
 }
 
 # eval_on_node NODE: runs module_expression for NODE.
-ask_node() {
+eval_on_node() {
   riak_eval "begin Node = '$1', Verb = $verb, Folder = \"$folder\", Source = \"$source\", $module_expression"
 }
 
@@ -185,53 +185,53 @@ ask_node() {
 advise() {
   if [ "$kept" = unknown ]; then
     lost=$((lost + 1))
-    echo "$1: Riak cannot read $config: see to it that add_paths of riak_kv names $dir there" >&2
+    echo "$1: Riak cannot read $config: make sure that add_paths for riak_kv includes $dir" >&2
   fi
   if [ "$kept" = false ]; then
     lost=$((lost + 1))
     cat >&2 <<EOF
-$1: a restart would lose it. In $config, in the list of riak_kv (or as a list of its own):
+$1: a restart would lose the module. In $config, add this entry or merge it into the existing riak_kv list:
   {riak_kv, [{add_paths, ["$dir"]}]}
 EOF
   fi
   if [ "$mode" = embedded ]; then
     lost=$((lost + 1))
     cat >&2 <<EOF
-$1: it was started in embedded mode, as 'riak foreground' and 'riak console' do: Erlang then loads nothing
-  later than at the start, and add_paths alone does not bring the module back after a restart. Put
-  CODE_LOADING_MODE=interactive into the environment it is started in; or run this script after each start.
+$1: it was started in embedded mode, as 'riak foreground' and 'riak console' do: Erlang then loads modules
+  only at boot, so add_paths alone does not restore the module after a restart. Set
+  CODE_LOADING_MODE=interactive in its environment, or run this script after each start.
 EOF
   fi
 }
 
 # install_on NODE: reports the result and counts problems in $failures.
 install_on() {
-  answer=$(ask_node "$1")
-  state=$(value "$answer" "state $1")
-  at=$(value "$answer" at)
+  output=$(eval_on_node "$1")
+  state=$(value "$output" "state $1")
+  at=$(value "$output" at)
   dir=${at#* }
-  kept=$(value "$answer" kept)
+  kept=$(value "$output" kept)
   config=${kept#* }
   kept=${kept%% *}
-  mode=$(value "$answer" mode)
-  told="module ${at%"${at#????????????}"} in $dir, OTP $(value "$answer" erlang)"
+  mode=$(value "$output" mode)
+  details="module ${at%"${at#????????????}"} in $dir, OTP $(value "$output" erlang)"
   case $state in
-    has) echo "$1: has it ($told)" ;;
-    installed) echo "$1: installed ($told)" ;;
-    replaced) echo "$1: another version was replaced ($told)" ;;
-    missing) wrong=$((wrong + 1)) && echo "$1: has no module $module" >&2 && return 0 ;;
-    other) wrong=$((wrong + 1)) && echo "$1: has another version of $module, or in another folder than $dir" >&2 && return 0 ;;
+    has) echo "$1: up to date ($details)" ;;
+    installed) echo "$1: installed ($details)" ;;
+    replaced) echo "$1: another version was replaced ($details)" ;;
+    missing) failures=$((failures + 1)) && echo "$1: has no module $module" >&2 && return 0 ;;
+    other) failures=$((failures + 1)) && echo "$1: has another version of $module, or loads it from outside $dir" >&2 && return 0 ;;
     *eacces*)
-      wrong=$((wrong + 1))
-      echo "$1: Riak may not write to $dir: make it writable by the user that runs Riak, or set RINGPOST_MODULE_DIR" >&2
+      failures=$((failures + 1))
+      echo "$1: Riak cannot write to $dir: make it writable by the user that runs Riak, or set RINGPOST_MODULE_DIR" >&2
       return 0
       ;;
     old_jobs_still_run)
-      wrong=$((wrong + 1))
+      failures=$((failures + 1))
       echo "$1: jobs with an older version have run for 10 s: run this again when they are done" >&2
       return 0
       ;;
-    *) wrong=$((wrong + 1)) && echo "$1: ${state:-$answer}" >&2 && return 0 ;;
+    *) failures=$((failures + 1)) && echo "$1: ${state:-$output}" >&2 && return 0 ;;
   esac
   advise "$1"
 }
@@ -256,20 +256,20 @@ check_version() {
 check_admin
 check_version
 [ -r "$source_file" ] || fail "no module source at $source_file (RINGPOST_MODULE)"
-[ -n "$riak_words" ] ||
-  fail "RIAK_ADMIN='$RIAK_ADMIN' does not end in 'riak admin' or 'riak-admin', so it is not known how to call 'riak eval'"
+[ -n "$riak_command" ] ||
+  fail "RIAK_ADMIN='$RIAK_ADMIN' does not end in 'riak admin' or 'riak-admin', so the 'riak eval' command cannot be derived from it"
 source=$(gzip -9c "$source_file" | in_base64)
 
 members=$(riak_eval "$members_expression")
 nodes=$(printf '%s\n' "$members" | sed -n 's/^member //p')
-[ -n "$nodes" ] || fail "'$riak_words eval' answers: $members"
+[ -n "$nodes" ] || fail "'$riak_command eval' returned: $members"
 
-wrong=0
+failures=0
 lost=0
 while read -r node status reached; do
   if [ "$reached" = down ]; then
-    wrong=$((wrong + 1))
-    echo "$node ($status): does not answer; run this again when it is back, or when it has left" >&2
+    failures=$((failures + 1))
+    echo "$node ($status): is not responding; run this again when it is back, or when it has left" >&2
   else
     install_on "$node"
   fi
@@ -277,8 +277,8 @@ done <<EOF
 $nodes
 EOF
 
-[ "$wrong" -eq 0 ] || fail "$wrong of the members have not this module; jobs fail on them, and Ringpost reads without jobs meanwhile"
+[ "$failures" -eq 0 ] || fail "$failures of the members lack this module; jobs fail on them, and Ringpost reads without MapReduce until it is installed"
 job=$(value "$(riak_eval "$job_expression")" job)
-[ "$job" = '256 rows' ] || fail "a job with the module over 256 keys: ${job:-no answer}"
-echo 'A job with it ran on the whole cluster.'
-if [ "$verb" = check ] && [ "$lost" -gt 0 ]; then fail 'not every node keeps it over a restart'; fi
+[ "$job" = '256 rows' ] || fail "the test job over 256 keys failed: ${job:-no response}"
+echo 'A test job succeeded across the cluster.'
+if [ "$verb" = check ] && [ "$lost" -gt 0 ]; then fail 'some nodes would lose the module on restart'; fi

@@ -22,7 +22,7 @@ types=
 while read -r type _; do
   case $type in
     '') ;;
-    *[!a-z_-]*) fail "no bucket type of the blog is called $type" ;;
+    *[!a-z_-]*) fail "invalid bucket type name: $type" ;;
     *) types="$types${types:+, }<<\"$type\">>" ;;
   esac
 done
@@ -30,7 +30,7 @@ done
 if [ "$apply" = yes ]; then fold='{repl_keys_range, Bucket, all, all, Queue}'; else fold='{object_stats, Bucket, all, all}'; fi
 
 need_eval 1
-answer=$(riak_eval "
+output=$(riak_eval "
   begin
     Send = fun(Queue, Bucket) ->
       _ = Queue,
@@ -51,16 +51,16 @@ answer=$(riak_eval "
     end,
     done
   end.")
-lines=$(printf '%s\n' "$answer" | sed -n 's/^sent //p')
+lines=$(printf '%s\n' "$output" | sed -n 's/^sent //p')
 [ "$lines" != nothing ] ||
-  fail 'this cluster sends nothing: cluster/replication.conf is not in riak.conf of the node that is asked'
+  fail 'replication is not enabled: cluster/replication.conf is not in riak.conf of the queried node'
 failed=$(printf '%s\n' "$lines" | grep -v ' [0-9][0-9]*$') || true
-if [ -n "$failed" ] || ! has_line "$answer" 'done'; then
-  fail "not everything could be looked through: run this again. '$riak_words eval' answers: $answer"
+if [ -n "$failed" ] || ! has_line "$output" 'done'; then
+  fail "the key scan did not complete: run this again. '$riak_command eval' returned: $output"
 fi
 total=$(printf '%s\n' "$lines" | awk '{ sum += $NF } END { print sum + 0 }')
 if [ "$apply" = no ]; then
-  echo "With --apply, $total objects of all sites are sent to the other data centre, which merges them with what it has."
+  echo "With --apply, $total objects of all sites are sent to the other data centre, which merges them with its own data."
 else
-  echo "$total objects are on their way; cluster/health.sh says how many still wait"
+  echo "$total objects were queued; cluster/health.sh shows the queue length"
 fi

@@ -16,26 +16,26 @@ set -eu
 . "$(dirname "$0")/ask.sh"
 
 wait_s=${RIAK_WAIT_S:-3600}
-look_s=${RIAK_LOOK_S:-5}
+poll_s=${RIAK_LOOK_S:-5}
 only_help "$@"
 need_command
 
 # Prints why the cluster has not settled, or nothing if it has.
 unsettled() {
-  answer=$(admin cluster status)
-  need_text "$answer"
-  rows=$(member_rows "$answer")
-  [ -n "$rows" ] || { printf 'cluster status: %s\n' "$answer" | head -n 1; return 0; }
-  not_there=$(printf '%s\n' "$rows" | awk '$2 != "valid" || $3 != "up" { printf "%s is %s, %s; ", $1, $2, $3 }')
-  [ -z "$not_there" ] || { echo "$not_there"; return 0; }
-  moving=$(printf '%s\n' "$rows" | awk '$4 != "--" { printf "%s is to own %s %%; ", $1, $4 }')
+  output=$(admin cluster status)
+  need_text "$output"
+  rows=$(member_rows "$output")
+  [ -n "$rows" ] || { printf 'cluster status: %s\n' "$output" | head -n 1; return 0; }
+  unavailable=$(printf '%s\n' "$rows" | awk '$2 != "valid" || $3 != "up" { printf "%s is %s, %s; ", $1, $2, $3 }')
+  [ -z "$unavailable" ] || { echo "$unavailable"; return 0; }
+  moving=$(printf '%s\n' "$rows" | awk '$4 != "--" { printf "%s will own %s %%; ", $1, $4 }')
   [ -z "$moving" ] || { echo "$moving"; return 0; }
-  answer=$(admin ringready)
-  case $answer in 'TRUE '*) ;; *) printf '%s\n' "$answer" | head -n 1; return 0 ;; esac
-  answer=$(admin transfers)
-  waiting=$(printf '%s\n' "$answer" | grep -e 'waiting to handoff' -e 'primary partitions running' || true)
+  output=$(admin ringready)
+  case $output in 'TRUE '*) ;; *) printf '%s\n' "$output" | head -n 1; return 0 ;; esac
+  output=$(admin transfers)
+  waiting=$(printf '%s\n' "$output" | grep -e 'waiting to handoff' -e 'primary partitions running' || true)
   [ -z "$waiting" ] || { printf '%s\n' "$waiting" | paste -s -d ';' -; return 0; }
-  case $answer in *'No transfers active'*) ;; *) printf 'transfers: %s\n' "$answer" | head -n 1 ;; esac
+  case $output in *'No transfers active'*) ;; *) printf 'transfers: %s\n' "$output" | head -n 1 ;; esac
 }
 
 start=$(date +%s)
@@ -54,6 +54,6 @@ while :; do
     [ "$what" = "$last" ] || echo "waiting: $what"
     last=$what
   fi
-  [ "$(($(date +%s) - start))" -lt "$wait_s" ] || fail "not settled after $wait_s s: ${what:-it is quiet, but not for long enough}"
-  sleep "$look_s"
+  [ "$(($(date +%s) - start))" -lt "$wait_s" ] || fail "not settled after $wait_s s: ${what:-too few consecutive checks have passed}"
+  sleep "$poll_s"
 done

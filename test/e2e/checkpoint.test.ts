@@ -65,7 +65,7 @@ describe('ringpost riak checkpoint', { timeout: 150_000 }, () => {
     const target = join(path(), 'deep/copy')
     const result = await runToEnd(['riak', 'checkpoint', target], env())
     expect(result.code, result.output).toBe(2)
-    expect(result.output).toContain('there is no folder')
+    expect(result.output).toMatch(/the parent folder .* does not exist/)
     mkdirSync(join(path(), 'deep'))
     // Simulate the leftovers of a killed run. No process has this PID.
     mkdirSync(`${target}.partial-4194999`)
@@ -85,7 +85,7 @@ describe('ringpost riak checkpoint', { timeout: 150_000 }, () => {
     expect(readdirSync(target)).toEqual(['x'])
     const unwritable = await runToEnd(['riak', 'checkpoint', '/proc/copy'], env())
     expect(unwritable.code, unwritable.output).toBe(1)
-    expect(unwritable.output).toContain('nothing of it is left')
+    expect(unwritable.output).toContain('the partial copy was removed')
     const noStore = await runToEnd(['riak', 'checkpoint', join(path(), 'copy')], {
       RINGPOST_DATA: join(path(), 'nowhere'),
     })

@@ -72,15 +72,15 @@ describe.skipIf(whyNoErlang !== undefined)('install-module.sh on an Erlang VM', 
     expect(first.stdout).toMatch(
       /^nonode@nohost: installed \(module [0-9a-f]{12} in .*, OTP \d+\)$/m,
     )
-    expect(first.stdout).toContain('A job with it ran on the whole cluster.')
+    expect(first.stdout).toContain('A test job succeeded across the cluster.')
     expect(existsSync(join(data(), 'ringpost/ringpost_mapreduce.beam'))).toBe(true)
-    expect(first.stderr).toContain(`a restart would lose it. In ${config()}`)
+    expect(first.stderr).toContain(`a restart would lose the module. In ${config()}`)
 
     const suggestedConfig = /\{riak_kv, .*\}/.exec(first.stderr)?.[0] ?? ''
     writeFileSync(config(), `[${suggestedConfig}].\n`)
     const checked = install({}, '--check')
     expect(checked.stderr).toBe('')
-    expect(checked.stdout).toContain('nonode@nohost: has it')
+    expect(checked.stdout).toContain('nonode@nohost: up to date')
     expect(checked.code).toBe(0)
   })
 
@@ -126,7 +126,7 @@ describe.skipIf(whyNoErlang !== undefined)('install-module.sh on an Erlang VM', 
     const { code, stdout, stderr } = install({ MEMBERS: 'dev2@127.0.0.1' })
     expect(code).toBe(1)
     expect(stdout).toContain('nonode@nohost: installed')
-    expect(stderr).toContain('dev2@127.0.0.1 (valid): does not answer; run this again')
+    expect(stderr).toContain('dev2@127.0.0.1 (valid): is not responding; run this again')
   })
 })
 
@@ -149,7 +149,7 @@ describe('install-module.sh with scripted node output', () => {
     expect(runWithState('has', persistent)).toEqual({
       code: 0,
       stdout:
-        'n@h: has it (module aaaaaaaaaaaa in /lib/x, OTP 25)\nA job with it ran on the whole cluster.\n',
+        'n@h: up to date (module aaaaaaaaaaaa in /lib/x, OTP 25)\nA test job succeeded across the cluster.\n',
       stderr: '',
     })
   })
@@ -160,7 +160,7 @@ describe('install-module.sh with scripted node output', () => {
   })
 
   test.each([
-    ['{{write,"/lib/x"},{error,eacces}}', 'Riak may not write to /lib/x'],
+    ['{{write,"/lib/x"},{error,eacces}}', 'Riak cannot write to /lib/x'],
     ['old_jobs_still_run', 'run this again when they are done'],
     ['timeout', 'n@h: timeout'],
   ])('explains the state %s and exits with 1', (state, message) => {

@@ -78,7 +78,7 @@ describe('refill-node.sh', () => {
     const overridden = { ...outputs, 'riak_kv_vnode, repair,': repairOutput }
     const { code, stderr, calls } = run('refill-node', overridden, '--apply', node)
     expect([code, stderr]).toEqual([1, expect.stringContaining(message)])
-    expect(stderr).toContain('is not filled, and answers index queries as before')
+    expect(stderr).toContain('is not repaired, and serves index queries as before')
     expect(calls.at(-1)).toBe('reset_node_for_coverage')
   })
 
@@ -90,7 +90,7 @@ describe('refill-node.sh', () => {
       tictacaae_resume_node: 'refill as before',
     }
     const { stderr, calls } = run('refill-node', overridden, '--apply', node)
-    expect(stderr).toContain('is not filled, and answers no index queries, as before')
+    expect(stderr).toContain('is not repaired, and is excluded from index queries, as before')
     expect(calls.at(-1)).toBe('tictacaae_resume_node')
   })
 
@@ -118,7 +118,7 @@ describe('refill-node.sh', () => {
         RIAK_LOOK_S: '0',
       })
       expect(code).toBe({ INT: 130, TERM: 143, HUP: 129, QUIT: 131, PIPE: 141 }[signal])
-      expect(stderr).toContain('answers index queries as before')
+      expect(stderr).toContain('serves index queries as before')
       expect(readFileSync(log, 'utf8')).toBe('back\n')
     },
   )
@@ -126,14 +126,14 @@ describe('refill-node.sh', () => {
   test('fails if an ownership change starts during the repair', () => {
     const overridden = { ...outputs, repair_status: 'refill 0 true 4711 <0.9.0>' }
     const { code, stderr, calls } = run('refill-node', overridden, '--apply', node)
-    expect([code, stderr]).toEqual([1, expect.stringContaining('it is not filled')])
+    expect([code, stderr]).toEqual([1, expect.stringContaining('it is not repaired')])
     expect(calls.at(-1)).toBe('reset_node_for_coverage')
   })
 
   test.each([
-    ['refill invalid 0 true', 'no member of this cluster'],
+    ['refill invalid 0 true', 'not a member of this cluster'],
     ['refill joining 0 true', 'commit the plan'],
-    ['refill valid 13 away', 'does not answer: start it'],
+    ['refill valid 13 away', 'is not responding: start it'],
     ['refill valid 13 false', 'Riak 3.0.13 and later'],
   ])('changes nothing when the precondition check returns "%s', (output, message) => {
     const overridden = { ...outputs, '{repair_node, 0}': output }
@@ -155,7 +155,7 @@ describe('send-all.sh', () => {
     expect(dryRun.stdout).toContain('17 objects of all sites')
     const sent = run('send-all', outputs, '--apply')
     expect([sent.code, sent.calls]).toEqual([0, ['repl_keys_range']])
-    expect(sent.stdout).toContain('18 objects are on their way')
+    expect(sent.stdout).toContain('18 objects were queued')
   })
 
   test.each([
@@ -184,7 +184,7 @@ describe('backup.sh', () => {
   })
 
   test('writes nothing if any node cannot be backed up', () => {
-    const wrong = 'wrong riak2@h has another backend than leveled'
+    const wrong = 'wrong riak2@h does not use the leveled backend'
     const { code, stderr, calls } = run(
       'backup',
       { 'Wrong =:= []': wrong, hotbackup: '' },
@@ -196,9 +196,9 @@ describe('backup.sh', () => {
   })
 
   test('reports a partial backup as a failure', () => {
-    const overridden = { ...outputs, hotbackup: 'wrong hotbackup answers {ok,false}' }
+    const overridden = { ...outputs, hotbackup: 'wrong hotbackup returned {ok,false}' }
     const { code, stderr } = run('backup', overridden, '--apply', 'monday')
-    expect([code, stderr]).toEqual([1, expect.stringContaining('the backup is not whole')])
+    expect([code, stderr]).toEqual([1, expect.stringContaining('the backup is incomplete')])
   })
 
   test.each(['', '../monday', 'a b', '"'])('rejects the folder name "%s', (name) => {
@@ -232,7 +232,7 @@ describe('check-machines.sh', () => {
     [{ pages: 'always' }, 'transparent_hugepage'],
     [{ cookie: 'known' }, 'distributed_cookie'],
     [{ range: 'none-none' }, 'erlang.distribution.port_range.minimum'],
-    [{ failed: 'nodedown' }, 'could not be asked: nodedown'],
+    [{ failed: 'nodedown' }, 'could not be queried: nodedown'],
   ])('reports %j with the node and a fix', (facts, remedy) => {
     const output = `${machine('riak1@h')}\n${machine('riak2@h', facts)}`
     const { code, stdout } = run('check-machines', { '/proc/swaps': output })

@@ -51,20 +51,20 @@ describe('riak-admin invocation', () => {
     (script) => {
       const { code, stderr } = shell.run(script, { ...env, RIAK_ADMIN: 'no-riak admin' })
       expect(code).toBe(1)
-      expect(stderr).toContain("there is no command 'no-riak' here: set RIAK_ADMIN to the words")
+      expect(stderr).toContain("there is no command 'no-riak' here: set RIAK_ADMIN to the command")
     },
   )
 
   test('treats empty output as an error despite exit code 0', () => {
     addFakeAdmin(shell, {})
     const { code, stderr } = shell.run('bucket-types', env, { input: sib })
-    expect([code, stderr]).toEqual([1, expect.stringContaining('no answer, exit code 0')])
+    expect([code, stderr]).toEqual([1, expect.stringContaining('no output, exit code 0')])
   })
 
   test('times out after RIAK_TIMEOUT_S', () => {
     shell.add('riak-admin', 'echo "default (active)"\nexec sleep 60\n')
     const { code, stderr } = shell.run('health', { ...env, RIAK_TIMEOUT_S: '1' })
-    expect([code, stderr]).toEqual([1, expect.stringContaining('no answer within 1 s')])
+    expect([code, stderr]).toEqual([1, expect.stringContaining('no response within 1 s')])
   })
 
   test('suggests USE_NODETOOL when erl_call discards the output', () => {
@@ -116,7 +116,7 @@ describe('bucket-types.sh', () => {
       [create]: single('bt-create-sib-again'),
       'bucket-type activate sib': single('bt-activate-sib'),
     })
-    expect([code, stdout]).toEqual([0, 'sib was there, and is activated now\n'])
+    expect([code, stdout]).toEqual([0, 'sib already existed and was activated\n'])
     expect(asked).toContain(`true ${create}`)
   })
 
@@ -187,7 +187,7 @@ describe('bucket-types.sh', () => {
       input,
     )
     expect([code, stdout]).toEqual([1, ''])
-    expect(stderr).toContain('sib: n_val is 2, must be 3\n  not to be changed')
+    expect(stderr).toContain('sib: n_val is 2, must be 3\n  must not be changed')
     expect(stderr).toContain('sib: dvv_enabled is true, must be false\n')
     expect(stderr).toContain('sib: r is quorum, must be 2\n')
     expect(stderr).toContain(
@@ -260,7 +260,7 @@ describe('health.sh and wait-settled.sh', () => {
       transfers: captured('admin-down/05-transfers'),
     })
     expect(code).toBe(1)
-    expect(stdout).toContain('! dev3@127.0.0.1 does not answer. Start it')
+    expect(stdout).toContain('! dev3@127.0.0.1 is not responding. Start it')
     expect(stdout).toContain("'dev2@127.0.0.1' waiting to handoff 3 partitions")
   })
 
@@ -278,12 +278,12 @@ describe('health.sh and wait-settled.sh', () => {
     [
       'an ownership transfer',
       { 'cluster status': 'admin-cluster/13-cluster-status-during' },
-      'to own 34.4 %',
+      'will own 34.4 %',
     ],
     [
       'a transfer in a cluster with locations',
       { 'cluster status': 'admin-membership/217-cluster-status' },
-      '! dev2@127.0.0.1 is to own 32.8 %',
+      '! dev2@127.0.0.1 will own 32.8 %',
     ],
     [
       'a node with starting vnodes',
@@ -350,22 +350,20 @@ describe('health.sh and wait-settled.sh', () => {
     const { code, stdout } = runHealth({}, 'riak admin', evaluate)
     expect(code).toBe(1)
     const found = stdout.split('\n').filter((line) => line.startsWith('! '))
-    expect(stdout).toContain('copies: 50 % of all keys')
+    expect(stdout).toContain('replicas: 50 % of all keys')
     expect(found).toEqual([
-      expect.stringMatching('dev1@h answers no index queries.*refill-node.sh --apply dev1@h'),
-      expect.stringMatching(
-        'dev1@h compares its copies with nobody.*refill-node.sh --apply dev1@h',
-      ),
-      expect.stringContaining('dev2@h runs no riak_kv'),
+      expect.stringMatching('dev1@h is excluded from index queries.*refill-node.sh --apply dev1@h'),
+      expect.stringMatching('dev1@h has anti-entropy suspended.*refill-node.sh --apply dev1@h'),
+      expect.stringContaining('dev2@h is not running riak_kv'),
       expect.stringContaining('dev2@h: its clock is -600000 ms off'),
-      expect.stringContaining('dev2@h acknowledges posts before its disk has them'),
-      expect.stringContaining('dev2@h repairs nothing'),
-      expect.stringContaining('what it wrote does not reach the other data centre'),
+      expect.stringContaining('dev2@h acknowledges posts before syncing them to disk'),
+      expect.stringContaining('dev2@h has no anti-entropy'),
+      expect.stringContaining('its writes are not reaching the other data centre'),
       expect.stringContaining('could not fetch from a node of the other data centre'),
       expect.stringContaining('its queue was full'),
       expect.stringContaining('ttaaefs_scope = all'),
       expect.stringContaining('{delete_mode, keep}'),
-      expect.stringContaining('dev3@h could not be asked: timeout'),
+      expect.stringContaining('dev3@h could not be queried: timeout'),
       expect.stringContaining('different versions'),
     ])
   })

@@ -58,7 +58,7 @@ test.each(isFullRun ? forms : forms.slice(-3))(
     })
     expect(commands.run('bucket-types', envFor(form), { input })).toEqual({
       code: 0,
-      stdout: `${name} is active, as it must be\n`,
+      stdout: `${name} is active and correctly configured\n`,
       stderr: '',
     })
   },
@@ -71,7 +71,7 @@ test("bucket-types.sh accepts the embedded node's initial bucket types", () => {
   expect(stderr).toBe('')
   expect(code).toBe(0)
   expect(stdout.trim().split('\n')).toEqual(
-    bucketTypes.map(({ type }) => `${type} is active, as it must be`),
+    bucketTypes.map(({ type }) => `${type} is active and correctly configured`),
   )
 })
 

@@ -85,7 +85,7 @@ test("a blog's data folder can become a cluster and return to one node without d
   await createPost(blog.url, await createToken(blog.env), { title: 'Kept' })
   await blog.kill('SIGTERM')
   const named = await runToEnd(['riak', 'start', '--nodes', '3'], { RINGPOST_DATA: data })
-  expect([named.code, named.output]).toEqual([1, expect.stringContaining('a blog has its store')])
+  expect([named.code, named.output]).toEqual([1, expect.stringContaining('which holds a blog')])
 
   const lab = await startLab(workDir, { nodes: 3, args: ['--data', data] })
   await until('the command to revert is printed', 60_000, () =>
@@ -120,7 +120,7 @@ test.runIf(process.platform === 'linux').each(['are spawned', 'start listening',
       if (moment === 'are spawned') return listChildPids(lab).length === 3
       if (moment === 'start listening')
         return (await readNodeFiles(join(workDir, 'lab'))).length > 0
-      return lab.output().includes('join dev1')
+      return /joining .* to dev1/.test(lab.output())
     })
     const nodes = listChildPids(lab)
     await lab.kill('SIGKILL')

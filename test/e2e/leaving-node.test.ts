@@ -67,7 +67,7 @@ test('no write is lost or rejected while a node leaves the cluster', async () =>
   await laboratory.riak('start', '3')
   const status = await until('the node is reported as standalone', 60_000, async () => {
     const { stdout } = await runToEnd(['riak', 'status'], laboratory.env)
-    return stdout.includes('dev3 is alone') && stdout
+    return stdout.includes('dev3 is standalone') && stdout
   })
-  expect(status).not.toMatch(/dev[12] is alone/)
+  expect(status).not.toMatch(/dev[12] is standalone/)
 })

@@ -19,7 +19,7 @@ test('riak start reports a node killed before joining and forms a cluster from t
   await until('the remaining nodes form a cluster', 60_000, () =>
     started.stdout().includes('2 nodes form one cluster'),
   )
-  expect(started.output()).toMatch(/dev2 (has ended|did not start)/)
+  expect(started.output()).toMatch(/dev2 (has exited|did not start)/)
   started.child.kill('SIGINT')
   await started.ended
 })

@@ -41,6 +41,6 @@ case $* in
   unload) expression=$unload_expression ;;
   *) usage_text >&2 && exit 2 ;;
 esac
-[ -n "$riak_words" ] || fail "RIAK_ADMIN='$RIAK_ADMIN' has no 'riak eval' beside it"
-answer=$(riak_eval "begin Nodes = [node() | nodes()], $expression")
-has_line "$answer" 'done true' || fail "$* on every node: $answer"
+[ -n "$riak_command" ] || fail "RIAK_ADMIN='$RIAK_ADMIN' has no 'riak eval' beside it"
+output=$(riak_eval "begin Nodes = [node() | nodes()], $expression")
+has_line "$output" 'done true' || fail "$* on every node: $output"

@@ -59,7 +59,7 @@ export class Laboratory {
       const ended = started.child.exitCode
       if (ended !== null) throw new Error(`ended with ${ended}: ${started.output()}`)
       // This line is printed last, once the Lab page is also available.
-      return started.stdout().includes('To break it and to heal it')
+      return started.stdout().includes('To inject and heal faults')
     })
     return new Laboratory(data, started, basePort)
   }

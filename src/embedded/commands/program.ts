@@ -90,7 +90,7 @@ export function addRiak(program: Command, terminal: Terminal, host: Host): Comma
   riak
     .command('checkpoint')
     .description('take a consistent copy of the data folder, even while a server is running')
-    .argument('<folder>', 'a new or empty folder')
+    .argument('<place>', 'a new or empty folder')
     .addHelpText('after', checkpointHelp)
     .action(async (folder: string) => {
       const { takeCheckpoint } = await import('./checkpoint.ts')
@@ -317,7 +317,7 @@ function addLaboratory(riak: Command, terminal: Terminal, host: Host): void {
     )
 }
 
-const checkpointHelp = `\nA checkpoint is a complete data folder: \`RINGPOST_DATA=FOLDER ringpost serve\` serves the blog
+const checkpointHelp = `\nA checkpoint is a complete data folder: \`RINGPOST_DATA=PLACE ringpost serve\` serves the blog
 as of the checkpoint, including accounts and sessions. To restore it, stop the server, move its
-data folder aside, move FOLDER into its place and restart. Later writes are not included.
+data folder aside, rename PLACE to replace it and restart. Later writes are not included.
 For a backup that can be imported into any store, use \`ringpost export\`.`

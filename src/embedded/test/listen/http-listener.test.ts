@@ -190,7 +190,7 @@ const allowMult = '{"props":{"allow_mult":true}}'
 
 describe('Host and Origin checks', () => {
   test.each([
-    [[['Host', 'evil.example']], 'text/plain', /^Only localhost is answered here/],
+    [[['Host', 'evil.example']], 'text/plain', /^Only localhost is served/],
     [[['Origin', 'https://evil.example']], 'text/html', /<h1>Forbidden<\/h1>/],
     [[['Origin', 'null']], 'text/html', /<h1>Forbidden<\/h1>/],
     [[['Referer', 'http://evil.example/page']], 'text/html', /<h1>Forbidden<\/h1>/],
