@@ -397,7 +397,7 @@ describe('ringpost', () => {
       env: { ...process.env, ...env(), RIAK_ADMIN: `${process.execPath} ${riakAdmin}` },
     })
     expect(created.status, created.stderr).toBe(0)
-    expect(created.stdout.trim().split('\n')).toContain('posts is active, as it must be')
+    expect(created.stdout.trim().split('\n')).toContain('posts is active and correctly configured')
     expect(await node.kill('SIGINT')).toBe(0)
   })
 })

@@ -100,7 +100,7 @@ describe('riak status', () => {
     const three = { members: members.slice(0, 3) }
     const alone = nodeAt(4, { members: members.slice(3, 4), claimant: names[3]! })
     const lines = draw([alone, ...[1, 2, 3].map((id) => nodeAt(id, three))])
-    expect(lines).toContain('dev4  up, non-member               0  8047  8048  4194304')
+    expect(lines).toContain('dev4  up, non-member              0  8047  8048  4194304')
     expect(lines).toContain('3 members, 3 up; all agree on the ring; claimant: dev1')
     expect(lines.at(-1)).toBe(
       '  dev4 is standalone: ringpost riak admin --node dev4 cluster join dev1',
