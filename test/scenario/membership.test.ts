@@ -129,7 +129,7 @@ describe('3: the claimant stops', () => {
     const before = getOwners(1)
     await cluster.stop(0)
     const leave = { op: 'stage', node: d, change: { kind: 'leave' } } as const
-    await expect(getMembership(1).callClaimant(leave)).rejects.toThrow('a@lab does not answer')
+    await expect(getMembership(1).callClaimant(leave)).rejects.toThrow('a@lab is unreachable')
     expect([getOwners(1), getOwners(3)]).toEqual([before, before])
     await vi.waitFor(async () => {
       expect(await getMembership(2).down(a)).toBe('done')
