@@ -1,6 +1,6 @@
 <?php
 /**
- * Sets up an empty WordPress and stores posts in it, by WordPress's own functions.
+ * Sets up an empty WordPress and stores posts in it, using the WordPress API.
  *
  *     php peer-fill.php FOLDER < posts.json > {"posts": [{"path", "id"}], "tags": [path]}
  */

@@ -1,15 +1,15 @@
 #!/bin/sh
-# Loads the functions of the contract's jobs on every node of a Riak 3.x cluster, into memory alone, or
-# takes them away again.
+# Loads the contract suite's MapReduce functions into memory on every node of a Riak 3.x cluster, or
+# unloads them.
 #
 #   RIAK_ADMIN='riak admin' test/live/contract-jobs.sh load|unload
 #
-# Exit code: 0 done, 1 not so, 2 called wrongly.
+# Exit code: 0 success, 1 failure, 2 invalid arguments.
 set -eu
 # shellcheck source=../../cluster/ask.sh
 . "$(dirname "$0")/../../cluster/ask.sh"
 
-# Each node compiles what it loads: releases of Erlang differ.
+# Compile on the cluster, because its Erlang release may differ from the local one.
 load_expression='
   {ok, Tokens, _} = erl_scan:string(binary_to_list(base64:decode(Source))),
   Split = fun(_, [], []) -> [];

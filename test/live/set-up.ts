@@ -76,7 +76,7 @@ export async function setup(project: TestProject): Promise<() => Promise<void>> 
     return tearDown
   } catch (error) {
     await tearDown().catch((teardownError: unknown) =>
-      log(`besides: ${errorMessage(teardownError)}`),
+      log(`teardown also failed: ${errorMessage(teardownError)}`),
     )
     throw error
   }
