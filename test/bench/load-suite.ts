@@ -115,13 +115,13 @@ async function measureMix(context: Context, fixture: Fixture): Promise<void> {
   const measured: MixRound[] = []
   const micros: number[] = []
   for (let round = 1; round <= mixRounds; round++) {
-    const { result: made, cpuMicros } = await measureRound(
+    const { result, cpuMicros } = await measureRound(
       context,
       fixture,
       'load.mix',
       roundOptions(round),
     )
-    measured.push(made)
+    measured.push(result)
     micros.push(...cpuMicros)
   }
   const { perSecond, p50, p99 } = summarise(measured.map(({ all }) => all))
@@ -147,8 +147,8 @@ async function measurePeak(context: Context, fixture: Fixture): Promise<void> {
   for (let round = 1; round <= rounds; round++) {
     const of = { ...roundOptions(mixRounds + round), perSecond: peakPerSecond }
     const last = memory.samples().at(-1)
-    const { result: made, cpuMicros } = await measureRound(context, fixture, 'load.peak', of, last)
-    measured.push(made)
+    const { result, cpuMicros } = await measureRound(context, fixture, 'load.peak', of, last)
+    measured.push(result)
     micros.push(...cpuMicros)
   }
   const samples = memory.stop()
@@ -182,17 +182,17 @@ async function measureRound(
   const before = cpuMs(server.pid)
   const loadBefore = cpuMs(load.pid)
   const stolenBefore = stolenMs()
-  const made = await load.call('round', of)
-  assertServed(made)
+  const result = await load.call('round', of)
+  assertServed(result)
   const after = cpuMs(server.pid)
   const loadAfter = cpuMs(load.pid)
-  if (before === undefined || after === undefined) return { result: made, cpuMicros: [] }
-  const coreMs = made.all.seconds * 1_000
+  if (before === undefined || after === undefined) return { result, cpuMicros: [] }
+  const coreMs = result.all.seconds * 1_000
   const cores = `cores ${((after - before) / coreMs).toFixed(2)}`
   const loadCores = `load generator ${(((loadAfter ?? 0) - (loadBefore ?? 0)) / coreMs).toFixed(2)}`
   const stolen = `steal ${((stolenMs() - stolenBefore) / coreMs).toFixed(2)}`
-  logProgress(`${name}: ${describeRound(made, memory)}; ${cores}, ${loadCores}, ${stolen}`)
-  return { result: made, cpuMicros: [((after - before) * 1_000) / made.all.operations] }
+  logProgress(`${name}: ${describeRound(result, memory)}; ${cores}, ${loadCores}, ${stolen}`)
+  return { result, cpuMicros: [((after - before) * 1_000) / result.all.operations] }
 }
 
 function assertServed({ statuses }: MixRound): void {

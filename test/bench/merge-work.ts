@@ -97,7 +97,7 @@ exposeToParent({
   async prepare() {
     modules = {
       bucket: await importBuilt('buckets/posts/bucket'),
-      revision: await importBuilt('buckets/posts/revision'),
+      revision: await importBuilt('buckets/posts/schema'),
       view: await importBuilt('buckets/posts/view'),
       siblings: await importBuilt('buckets/bucket'),
     }

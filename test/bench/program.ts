@@ -76,7 +76,7 @@ export function startProgram({ args, env, profileFolder }: StartOptions): Progra
   return {
     pid: child.pid ?? 0,
     output: watched.output,
-    waitForOutput: watched.says,
+    waitForOutput: watched.waitForOutput,
     done: async () => {
       const code = await watched.ended
       if (code !== 0) throw watched.failure(`exited with ${code}`)
@@ -108,7 +108,7 @@ function watch(child: ChildProcess, name: string) {
     child.on('close', (code, signal) => resolve(code ?? signal ?? 'unknown'))
   })
   const failure = (what: string): Error => new Error(`${name} ${what}:\n${output}`)
-  const says = (pattern: RegExp, withinMs = startMsMax): Promise<RegExpExecArray> =>
+  const waitForOutput = (pattern: RegExp, withinMs = startMsMax): Promise<RegExpExecArray> =>
     new Promise((resolve, reject) => {
       const settle = (end: () => void): void => {
         readers.delete(checkOutput)
@@ -128,7 +128,7 @@ function watch(child: ChildProcess, name: string) {
         settle(() => reject(failure(`exited with ${code}`)))
       })
     })
-  return { output: () => output, ended, failure, says }
+  return { output: () => output, ended, failure, waitForOutput }
 }
 
 export interface Node extends Program {

@@ -1,5 +1,5 @@
 /**
- * Security mutation tests (`npm run test:defences`). Removes each defence in turn, checks that one of its tests fails,
+ * Security mutation tests (`npm run test:mutation`). Removes each defence in turn, checks that one of its tests fails,
  * and prints a table. Exits with 1 if a removal goes undetected.
  *
  * An argument such as `csrf` filters by name and description. `--changed` selects defences whose function or tests
@@ -84,7 +84,7 @@ if (matching.length === 0) throw new Error(`no defence matches "${filters.join('
 const selected = matching.filter(([name, defence]) => isTouched(name, defence))
 if (selected.length < all.length) {
   console.log(
-    `testing ${selected.length} of ${all.length} defences; to test all, run npm run test:defences`,
+    `testing ${selected.length} of ${all.length} defences; to test all, run npm run test:mutation`,
   )
 }
 if (selected.length === 0) process.exit()

@@ -1,10 +1,10 @@
 /**
- * Writes the blog of this folder with another version of the program: `README.md` says how.
+ * Writes the blog of this folder with another version of Ringpost. See `README.md`.
  *
  *     npx tsx test/golden/blog/write-blog.ts PROGRAM DATA
  *
- * PROGRAM is a built checkout of that version, DATA a new or empty folder. What is written is
- * what `test/surface/stored-blogs.test.ts` looks for.
+ * PROGRAM is a built checkout of that version, DATA a new or empty folder.
+ * `test/surface/stored-blogs.test.ts` checks the result.
  */
 
 import { resolve } from 'node:path'
