@@ -65,6 +65,9 @@ const bundles: Readonly<Record<string, Bundle>> = {
   'admin.css': stylesheet(
     'palette',
     'admin',
+    'controls',
+    'moderation',
+    'post-list',
     'editor',
     'merging',
     'media',

@@ -105,6 +105,9 @@ export async function adminPage(context: AdminContext, page: AdminPage): Promise
   const parentPath = current?.under ?? c.req.path
   const top = (
     <>
+      <details class="menu-toggle">
+        <summary class="button">{admin.appearance.menu}</summary>
+      </details>
       <nav aria-label={messages.menu}>
         <ul>
           {menu
@@ -139,7 +142,9 @@ export async function adminPage(context: AdminContext, page: AdminPage): Promise
         <a href={accountPath} aria-label={fill(messages.account, { name: signedIn.displayName })}>
           {signedIn.displayName}
         </a>
-        <button type="submit">{messages.signOut}</button>
+        <button type="submit" class="compact">
+          {messages.signOut}
+        </button>
       </form>
     </>
   )

@@ -143,7 +143,7 @@ function Filter({ context, view, months }: PostListProps): Child {
         <button type="submit">{messages.show}</button>
       </div>
       <details class="filters" open={hasFilters(view)}>
-        <summary>{messages.filter}</summary>
+        <summary class="button">{messages.filter}</summary>
         <div>
           <Field name="tag" label={messages.tag} value={view.tag ?? ''} list="known-tags" />
           <Field name="author" label={editor.byline} value={view.author ?? ''} />
@@ -240,7 +240,7 @@ function Entry(props: EntryProps): Child {
       </p>
       {post.status === 'deleted' ? null : (
         <a
-          class="see"
+          class="see button compact"
           href={isPublished ? postPath(post) : adminPreviewPath(post.id)}
           aria-label={fill(isPublished ? messages.readPost : messages.previewPost, {
             title: post.title,

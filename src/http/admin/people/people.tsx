@@ -131,7 +131,7 @@ function AccountActions({ account, role }: { account: AuthorView; role: Role }):
   )
   return (
     <details>
-      <summary>
+      <summary class="button compact">
         {messages.change}
         <span class="unseen"> {displayName}</span>
       </summary>
