@@ -5,7 +5,7 @@
 const mayImport = {
   'src/kernel': [],
   'src/bundler': [],
-  'src/browser': ['src/http/locales'],
+  'src/browser': ['src/http/locales', 'src/kernel'],
   'src/runtime': ['src/kernel'],
   'src/wire': ['src/kernel'],
   'src/terminal': ['src/kernel'],

@@ -19,6 +19,7 @@ import {
   weekdayNames,
   zoneAbbreviation,
 } from '../../kernel/time-zone.ts'
+import { createTimestampFormat } from '../../kernel/timestamp.ts'
 import {
   isRightToLeft,
   matchLanguage,
@@ -129,7 +130,14 @@ export async function loadAdminLocale(
   const key = `${language} ${zone}`
   const cached = adminLocales.get(key)
   if (cached !== undefined) return cached
-  const locale = { ...(await loadLocale(language, zone)), language }
+  const base = await loadLocale(language, zone)
+  let timestamps: Intl.DateTimeFormat | undefined
+  const exactDate = (iso: string): string => {
+    const ms = Date.parse(iso)
+    timestamps ??= createTimestampFormat(language, isZone(zone) ? zone : 'UTC')
+    return Number.isNaN(ms) ? iso : timestamps.format(ms)
+  }
+  const locale = { ...base, dates: { ...base.dates, exactDate }, language }
   adminLocales.set(key, locale)
   return locale
 }
@@ -227,7 +235,7 @@ export interface SiteDates {
   shortDateOfYear(iso: string): string
   /** `December 26th, 2017 at 14:05`. */
   commentDate(iso: string): string
-  /** `December 26th, 2017 at 14:05 GMT+9`. */
+  /** `December 26th, 2017 at 14:05 GMT+9`. Admin pages use it for every timestamp, as `Dec 26, 2017, 14:05 GMT+9`. */
   exactDate(iso: string): string
   /** `14:05`. */
   timeOfDay(ms: number): string

@@ -167,7 +167,7 @@ function Records({ records }: { records: readonly ErasureRecord[] }): Child {
         {records.map(({ at, by, kind, counts, isPending }) => (
           <li>
             <strong>{messages.kinds[kind]}</strong>: {formatCounts(counts, locale)}
-            <p class="facts">{fill(messages.by, { time: dates.commentDate(at), name: by })}</p>
+            <p class="facts">{fill(messages.by, { time: dates.exactDate(at), name: by })}</p>
             {isPending === true ? <p class="hint">{messages.pending}</p> : null}
           </li>
         ))}

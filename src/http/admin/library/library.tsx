@@ -144,7 +144,7 @@ function PostList({
             <small>
               {hostOf(site)} ·{' '}
               <time datetime={isoSeconds(post.publishedAt)}>
-                {dates.shortDateOfYear(post.publishedAt)}
+                {dates.exactDate(post.publishedAt)}
               </time>
             </small>
             {post.summary === '' ? null : <small dir="auto">{excerpt(post.summary, 160)}</small>}

@@ -115,7 +115,7 @@ function Session({ session, isOwn }: { session: SessionView; isOwn: boolean }): 
   const messages = useAdminMessages().account
   const dates = useDates()
   const browser = browserName(session.agent, messages)
-  const start = dates.commentDate(session.startedAt)
+  const start = dates.exactDate(session.startedAt)
   return (
     <li>
       <p>
@@ -255,7 +255,7 @@ function PasskeyRow({ id, agent, addedAtMs, usedAtMs }: Passkey): Child {
   const { passkeys: messages, account } = useAdminMessages()
   const dates = useDates()
   const browser = browserName(agent, account)
-  const start = dates.commentDate(new Date(addedAtMs).toISOString())
+  const start = dates.exactDate(new Date(addedAtMs).toISOString())
   const seen = dates.exactDate(new Date(Math.max(addedAtMs, usedAtMs)).toISOString())
   return (
     <li>

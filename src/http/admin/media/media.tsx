@@ -184,7 +184,7 @@ function FileCard({ file, names }: { file: MediaFile; names: DisplayNames }): Ch
   const details = [
     ...(width === undefined ? [] : [`${width} × ${height}`]),
     formatSize(file.byteLength, locale),
-    ...(addedAt === null ? [] : [locale.dates.commentDate(addedAt)]),
+    ...(addedAt === null ? [] : [locale.dates.exactDate(addedAt)]),
     ...(by === '' ? [] : [fill(messages.by, { name: names(by) })]),
   ]
   return (

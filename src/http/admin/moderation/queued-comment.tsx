@@ -70,7 +70,7 @@ export function QueueEntry(props: EntryProps): Child {
               post: <PostLink post={comment.post} />,
               time: (
                 <time datetime={isoSeconds(comment.createdAt)}>
-                  {useDates().commentDate(comment.createdAt)}
+                  {useDates().exactDate(comment.createdAt)}
                 </time>
               ),
             })}

@@ -99,7 +99,7 @@ function Person({ account, isOwn }: { account: AuthorView; isOwn: boolean }): Ch
         {fillWith(messages.facts[state], {
           name: <strong>{name}</strong>,
           role: role === 'none' ? role : roleNames[role],
-          time: useDates().commentDate(createdAt),
+          time: useDates().exactDate(createdAt),
         })}
       </p>
       {setAside.length === 0 ? null : <p class="error">{fill(messages.setAside, { name })}</p>}

@@ -95,7 +95,7 @@ export function TokenList({
             value="end"
             aria-label={fill(messages.revokeWhich, {
               name: token.app ?? token.name,
-              time: dates.commentDate(token.createdAt),
+              time: dates.exactDate(token.createdAt),
             })}
             label={messages.revoke}
           />

@@ -158,7 +158,7 @@ function Row(subscriber: Subscriber): Child {
         <small>
           {admin.subscribers.states[state]}
           {comma}
-          {dates.shortDateOfYear(new Date(createdMs).toISOString())}
+          {dates.exactDate(new Date(createdMs).toISOString())}
         </small>
         <LastFailure {...subscriber} />
       </p>
