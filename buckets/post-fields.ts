@@ -165,14 +165,25 @@ export interface PostFields extends TextFields, Flags {
   readonly feedId?: string
   /** The modification time of an imported post. Removed by the first local edit. */
   readonly revisedAt?: string
+  /** The publisher chose not to email the post. This is a retraction (`posts/retractions.ts`). */
+  readonly webOnly?: boolean
+  /** The draft was submitted for review. */
+  readonly inReview?: boolean
   /** The name of its custom content type, such as `recipe` (`sites/content-types.ts`). */
   readonly type?: string
   /** The values of the content type's custom fields. */
   readonly data?: PostData
 }
 
-/** Fields that are set by the server or by imports, not by authors. */
-const systemFieldNames = ['carries', 'withdrawn', 'feedId', 'revisedAt'] as const
+/** Fields that the server, an import or an action such as publishing sets. They are not in the editor's form. */
+const systemFieldNames = [
+  'carries',
+  'withdrawn',
+  'feedId',
+  'revisedAt',
+  'webOnly',
+  'inReview',
+] as const
 export type SystemFields = Pick<PostFields, (typeof systemFieldNames)[number]>
 
 export type EditableFields = Omit<PostFields, keyof SystemFields>
@@ -253,6 +264,8 @@ const stored = {
   withdrawn: timeTextSchema.exactOptional(),
   feedId: z.string().exactOptional(),
   revisedAt: timeTextSchema.exactOptional(),
+  webOnly: z.boolean().exactOptional(),
+  inReview: z.boolean().exactOptional(),
   type: z.string().exactOptional(),
   data: postDataSchema.exactOptional(),
   ...mapFlags(() => z.boolean().exactOptional()),
@@ -279,6 +292,8 @@ const unreportedFields = [
   'withdrawn',
   'feedId',
   'revisedAt',
+  'webOnly',
+  'inReview',
   'type',
   'data',
 ] as const
@@ -327,6 +342,7 @@ export function normaliseFields(
     relations: relationSet(relations),
     // Restoring a post clears its withdrawal.
     ...(status === 'deleted' ? {} : { withdrawn: '' }),
+    ...(status === 'draft' ? {} : { inReview: false }),
     data: type === '' ? {} : normaliseData(data),
   }
   const empty = allFieldNames.filter(

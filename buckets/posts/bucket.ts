@@ -256,6 +256,7 @@ export const posts: Bucket<PostValue> = {
  *     scheduled/…                       by publication date, earliest first
  *     conflict/…                        while a conflict is open
  *     unlisted/…                        while it is published but unlisted
+ *     review/…                          while it is a draft that awaits review
  *     by/ana/draft/…                    the same terms, per author
  *
  * Each head contributes its own terms, so callers must check every result against the merged post.
@@ -270,6 +271,7 @@ export type PostStatusFilter =
   | 'deleted'
   | 'conflict'
   | 'unlisted'
+  | 'review'
 
 const byStatus = ['draft', 'published', 'deleted'] as const
 
@@ -312,7 +314,7 @@ function headTerms(head: Head, id: string, hasSeveralHeads: boolean): readonly s
   if (isReference(head)) {
     return [...byStatus.map(term), term('conflict'), oldestFirstTerm('scheduled', timeMsMax, id)]
   }
-  const { status, publishedAt, unlisted = false } = head.fields
+  const { status, publishedAt, unlisted = false, inReview = false } = head.fields
   const publishedAtMs = publishedAt === null ? 0 : Date.parse(publishedAt)
   const isScheduled = status === 'published' && publishedAtMs > head.savedAtMs
   return [
@@ -321,6 +323,7 @@ function headTerms(head: Head, id: string, hasSeveralHeads: boolean): readonly s
     ...(hasSeveralHeads && status === 'deleted' ? [term('draft')] : []),
     ...(isScheduled ? [oldestFirstTerm('scheduled', publishedAtMs, id)] : []),
     ...(status === 'published' && unlisted ? [term('unlisted')] : []),
+    ...(status === 'draft' && inReview ? [term('review')] : []),
     ...(hasSeveralHeads || head.conflicts.length > 0 ? [term('conflict')] : []),
   ]
 }

@@ -28,7 +28,7 @@ export function chooseVisibility<Side extends HasFields>(
     const shown = findWithdrawal(base, sides)
     return shown && { value: shown.fields.withdrawn, shown, hidden: undefined }
   }
-  if (name !== 'unlisted' && name !== 'commentsClosed') return undefined
+  if (name !== 'unlisted' && name !== 'commentsClosed' && name !== 'webOnly') return undefined
   const [retracted] = retracting(base, sides, name)
   const shown = retracted ?? (name === 'unlisted' ? publishedAsUnlisted(sides) : undefined)
   return shown && { value: true, shown, hidden: undefined }

@@ -13,7 +13,14 @@ import { sortedUnique } from '../lattice.ts'
 import { textFieldNames, type PostFields } from '../post-fields.ts'
 import type { RevisionFields, Visibility } from './schema.ts'
 
-const retractions = ['unpublished', 'deleted', 'unlisted', 'commentsClosed', 'postponed'] as const
+const retractions = [
+  'unpublished',
+  'deleted',
+  'unlisted',
+  'commentsClosed',
+  'postponed',
+  'webOnly',
+] as const
 export type Retraction = (typeof retractions)[number]
 
 /** More concurrent tags are replaced by one, which counts as a new retraction. */
@@ -129,6 +136,7 @@ export function restrict(shown: RevisionFields, other: Visibility): RevisionFiel
     ...(has('unpublished') && shown.status === 'published' && { status: 'draft' }),
     ...(has('unlisted') && { unlisted: true }),
     ...(has('commentsClosed') && { commentsClosed: true }),
+    ...(has('webOnly') && { webOnly: true }),
     ...(has('postponed') && !isLater(shown, other) && { publishedAt: other.publishedAt }),
   }
   return withTags(restricted, (each) => [...readTags(shown, each), ...readTags(other, each)])

@@ -82,6 +82,7 @@ const visibilityNames = [
   'publishedAt',
   'unlisted',
   'commentsClosed',
+  'webOnly',
   'retractions',
 ] as const
 
@@ -297,6 +298,7 @@ const referenceSchema: z.ZodType<RevisionReference> = z.looseObject({
       publishedAt: timeTextSchema.nullable(),
       unlisted: z.boolean().exactOptional(),
       commentsClosed: z.boolean().exactOptional(),
+      webOnly: z.boolean().exactOptional(),
       retractions: retractionsSchema,
     })
     .exactOptional(),

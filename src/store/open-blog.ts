@@ -47,6 +47,7 @@ import { openSite } from './site/sites.ts'
 import { Slugs } from './posts/slugs.ts'
 import { SpamCounter } from './comments/spam-counter.ts'
 import { openSpamReports } from './comments/spam-reports.ts'
+import { openDeliveryRecords } from './subscribers/delivery-records.ts'
 import { openNewsletter } from './subscribers/newsletter.ts'
 import { openSubscribers } from './subscribers/subscribers.ts'
 import { openTokens } from './accounts/tokens.ts'
@@ -230,9 +231,17 @@ export function assembleBlog(options: BlogOptions): Blog {
     absence,
     emit,
     flushListings,
+    skipAnnouncement: (post) => newsletter.skipAnnouncement(post),
   })
   const pages = openListings({ reader: listings.reader, catalogs: catalogs.reader, clock })
-  const newsletter = openNewsletter({ ...core, listings: pages, source, history, emit })
+  const newsletter = openNewsletter({
+    ...core,
+    listings: pages,
+    source,
+    history,
+    subscribers,
+    emit,
+  })
   const onErased = erasedListeners.add
   const drafts = openDrafts({ ...core, source })
   const together = openCollaboration({
@@ -315,6 +324,7 @@ export function assembleBlog(options: BlogOptions): Blog {
     replyNotifications: answers,
     subscribers,
     newsletter,
+    deliveries: openDeliveryRecords(core, newsletter, subscribers),
     ring,
     mentions: openSentMentions(core),
     otherSites: others,

@@ -19,7 +19,7 @@ import type { OpenConflict, PostFields } from '../../../buckets/posts/schema.ts'
 import type { Relation } from '../../../buckets/relations.ts'
 import { tagDisplayNames, type Tagged } from '../../../buckets/names.ts'
 import { limits } from '../../kernel/limits.ts'
-import type { PostInput, PostView, PostEntry } from '../../store/blog/blog.ts'
+import type { DeliveryRecord, PostInput, PostView, PostEntry } from '../../store/blog/blog.ts'
 import type { AppContext } from '../context/app-context.ts'
 import {
   defineResponse,
@@ -70,6 +70,13 @@ const resolves = z
   .describe('The ids of open conflicts that this save resolves.')
   .exactOptional()
 
+const webOnly = z
+  .boolean()
+  .describe(
+    'If true, the post is not emailed to subscribers. False by default, and unchanged if a save omits it.',
+  )
+  .exactOptional()
+
 /** Fields that a client may send. */
 const writable = {
   title: text(limits.titleCharsMax),
@@ -110,13 +117,14 @@ export const newPostSchema: z.ZodType<PostRequestBody> = defineRequest(
     title,
     ...optional({ body }),
     ...optionalFields,
+    webOnly,
   },
 )
 
 export const fullPostSchema: z.ZodType<SaveRequestBody> = defineRequest(
   'WholePost',
   'A complete post. Omitted fields are reset to their defaults, except `slug`, `publishedAt`, `relations` and boolean flags.',
-  { title, body, ...optionalFields, resolves },
+  { title, body, ...optionalFields, webOnly, resolves },
 )
 
 const changes = { ...optional({ title, body }), ...optionalFields }
@@ -124,7 +132,7 @@ const changes = { ...optional({ title, body }), ...optionalFields }
 export const postChangeSchema: z.ZodType<SaveRequestBody> = defineRequest(
   'PostChange',
   'The fields to update. Omitted fields are unchanged.',
-  { ...changes, resolves },
+  { ...changes, webOnly, resolves },
 )
 
 export const autosaveFields: z.ZodType<PostRequestBody> = z.object(changes)
@@ -136,6 +144,7 @@ export interface PostEntryJson extends Required<Omit<PostEntry, 'carries' | 'pub
 }
 
 export interface PostJson extends PostEntryJson, Omit<Required<EditableFields>, 'aliases'> {
+  readonly webOnly?: boolean
   readonly html: string
   readonly conflicts: readonly OpenConflict[]
 }
@@ -216,6 +225,7 @@ export const postSchema: z.ZodType<PostJson> = defineResponse(
   {
     ...postFields,
     ...entryFields,
+    webOnly,
     body: z.string().describe('Markdown.'),
     html: z.string().describe('The body as sanitised HTML.'),
     conflicts: z.array(conflictSchema).describe('Unresolved conflicts.'),
@@ -226,6 +236,16 @@ export const entrySchema: z.ZodType<PostEntryJson> = defineResponse(
   'PostEntry',
   'A post without its body.',
   entryFields,
+)
+
+export const deliverySchema: z.ZodType<DeliveryRecord> = defineResponse(
+  'Delivery',
+  'The numbers of subscribers, by the state of their email.',
+  {
+    sent: z.int().describe('Accepted by the mail server.'),
+    pending: z.int().describe('Waiting for the first attempt, a retry or the weekly digest.'),
+    failed: z.int().describe('Not accepted, with no retry scheduled.'),
+  },
 )
 
 export interface PostPageJson {
@@ -253,7 +273,13 @@ export const postsSchema: z.ZodType<PostPageJson> = defineResponse('Posts', 'A p
 export async function serializePost(web: AppContext, post: PostView): Promise<PostJson> {
   const { html } = await web.rendered.render(post)
   const { aliases: _aliases, ...fields } = pickEditableFields(post)
-  return { ...fields, ...serializeEntry(post), html, conflicts: post.conflicts }
+  return {
+    ...fields,
+    ...serializeEntry(post),
+    ...(post.webOnly && { webOnly: true }),
+    html,
+    conflicts: post.conflicts,
+  }
 }
 
 /** An entry of a listing. Without a status it is published. */

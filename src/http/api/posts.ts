@@ -24,6 +24,7 @@ import {
 } from './endpoint.ts'
 import type { ApiRequest, Caller, Endpoint, Reply, Paging } from './endpoint.ts'
 import {
+  deliverySchema,
   serializeEntry,
   newPostSchema,
   postChangeSchema,
@@ -299,6 +300,18 @@ export const postEndpoints: readonly Endpoint[] = [
         return new Response(null, { status: 304, headers: { etag, ...cacheHeaders(caller) } })
       }
       return { value: await serializePost(web, post), headers: { etag } }
+    },
+  }),
+  endpoint({
+    id: 'readDelivery',
+    at: 'GET /api/posts/{id}/delivery',
+    summary: 'Get the newsletter delivery record of a post.',
+    scope: 'read',
+    answer: deliverySchema,
+    statuses: { 200: 'The delivery record. All counts are 0 if the post was not emailed.' },
+    async run({ web, caller, id }) {
+      const post = await readVisible(web, id(), caller)
+      return { value: await web.blog.deliveries.read(post.id) }
     },
   }),
   endpoint({

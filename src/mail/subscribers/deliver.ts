@@ -21,7 +21,7 @@ export const failuresInRowMax = 5
 const replyCharsMax = 300
 
 export interface SubscriberMailOptions extends MailWorkerOptions {
-  readonly blog: Pick<Blog, 'subscribers' | 'newsletter' | 'settings'>
+  readonly blog: Pick<Blog, 'subscribers' | 'newsletter' | 'deliveries' | 'settings'>
   readonly letters: SubscriberTemplates
   /** Called for each round that has something to send. */
   readonly openMailer: () => BulkMailer

@@ -3,9 +3,11 @@
 import { isDeepStrictEqual } from 'node:util'
 
 import { retryWhileBusy, sleep } from '../../kernel/async.ts'
+import { ignoreStoreError } from '../../kernel/errors.ts'
 import { PromiseCache } from '../../kernel/promise-cache.ts'
 import { limits } from '../../kernel/limits.ts'
 import type {
+  DeliveryCounts,
   DeliveryProgress,
   MissedPost,
   PostView,
@@ -47,6 +49,8 @@ export class PostRound {
   /** What this round has stored: while nodes are down, a read may not show it. By reader, and by `reader/post`. */
   readonly #watermarks = new Map<string, number>()
   readonly #missed = new Map<string, MissedPost>()
+  /** What has not been added to the delivery records yet, by post. */
+  readonly #counts = new Map<string, DeliveryCounts>()
   #saved: SendingState
   #recent: NonNullable<SendingState['recent']>
   #hasLease = true
@@ -86,6 +90,7 @@ export class PostRound {
       if (!this.#round.isOver()) await this.#breaker.finish()
     } finally {
       await this.#saveState()
+      await this.#saveCounts()
     }
   }
 
@@ -104,12 +109,31 @@ export class PostRound {
     this.#saved = state
   }
 
+  #count(posts: readonly MissedPost[], { isRetry }: EmailPlan, isSent: boolean): void {
+    if (isRetry && !isSent) return
+    for (const { id } of posts) {
+      const { attempted = 0, sent = 0 } = this.#counts.get(id) ?? {}
+      this.#counts.set(id, { attempted: attempted + Number(!isRetry), sent: sent + Number(isSent) })
+    }
+  }
+
+  /** A failed write may have been applied, so it is not repeated, and it must not hold up the emails. */
+  async #saveCounts(): Promise<void> {
+    const { blog } = this.#options
+    const unsaved = [...this.#counts]
+    this.#counts.clear()
+    for (const [id, counts] of unsaved) {
+      await blog.deliveries.add(id, counts).catch(ignoreStoreError)
+    }
+  }
+
   #schedule(): Promise<Schedule> {
     const { newsletter } = this.#options.blog
     return this.#schedules.getOrLoad('', async () => {
       // Two servers that took the lease concurrently find that out here.
       this.#hasLease &&= await newsletter.postWork.acquire()
       await this.#saveState()
+      await this.#saveCounts()
       const { isOn, posts } = await newsletter.read()
       this.#isStopped ||= !isOn
       return readSchedule(this.#options, posts)
@@ -177,6 +201,7 @@ export class PostRound {
         missed: [...plan.skipped, ...withdrawn],
         ...(delivery.againMs !== null && { delivery: { ...delivery, againMs: null } }),
       })
+      this.#count(plan.skipped, plan, false)
       return false
     }
     const version = posts.map(({ id, revision }) => `${id}/${revision}`).join(' ')
@@ -201,6 +226,9 @@ export class PostRound {
       () => deliver(template(reader), email),
       async (failure) => {
         await this.#recordOutcome(reader, plan, failure)
+        const included = plan.posts.filter((_post, at) => found[at] !== undefined)
+        this.#count(included, plan, failure === undefined)
+        this.#count(plan.skipped, plan, false)
         if (failure === undefined) await this.#renew(plan, schedule[state])
       },
     )

@@ -24,7 +24,7 @@ import type { Erasures } from './erasure-operations.ts'
 import type { Media } from './media-operations.ts'
 import type { PostEntry, PostInput, PostView, Relations } from './post-view.ts'
 import type { OtherSites, Views, ChangeFeed, LocalState } from './site-operations.ts'
-import type { Newsletter, Subscribers } from './subscriber-operations.ts'
+import type { DeliveryRecords, Newsletter, Subscribers } from './subscriber-operations.ts'
 import type { Collaboration } from './collaboration-operations.ts'
 import type { AuthorReadTuning, ReadTuning, WriteTuning } from './tuning.ts'
 
@@ -439,6 +439,7 @@ export interface Blog {
   readonly mentions: SentMentions
   readonly subscribers: Subscribers
   readonly newsletter: Newsletter
+  readonly deliveries: DeliveryRecords
   readonly ring: Ring
   readonly otherSites: OtherSites
   siblings(): SiblingState

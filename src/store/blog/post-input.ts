@@ -74,6 +74,8 @@ const systemChecks: Checks<SystemFields> = {
   revisedAt: (issues, value, name) => issues.time(name, value) ?? undefined,
   carries: (_issues, value) => value as SystemFields['carries'],
   withdrawn: (_issues, value) => value as SystemFields['withdrawn'],
+  webOnly: (_issues, value) => value === true,
+  inReview: (_issues, value) => value === true,
 }
 
 const block: Check<string> = (issues, value, name) =>

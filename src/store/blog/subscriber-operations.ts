@@ -1,5 +1,7 @@
 /** `Blog` operations for subscribers and the newsletter. */
 
+import type { PostFields } from '../../../buckets/post-fields.ts'
+import type { DeliveryCounts } from '../../../buckets/subscribers/delivery.ts'
 import type { MissedPost } from '../../../buckets/subscribers/missed-posts.ts'
 import type {
   Announcement,
@@ -19,6 +21,7 @@ import type { PostView } from './post-view.ts'
 
 export type {
   Announcement,
+  DeliveryCounts,
   Frequency,
   EmailTaskPrefix,
   MissedPost,
@@ -115,6 +118,29 @@ export interface NewsletterState {
   readonly nodeWait?: NodeWait
 }
 
+/** Whether publishing a post would email it, unless it is published as web only. */
+export type EmailForecast =
+  | { readonly kind: 'email'; readonly recipients: Readonly<Record<Frequency, number>> }
+  /** `none`: the newsletter is off, the post was published before, or posts of its type are not emailed. */
+  | { readonly kind: 'none' | 'backdated' }
+
+/** Numbers of subscribers. */
+export interface DeliveryRecord {
+  /** The mail server accepted the email. */
+  readonly sent: number
+  /** Waiting for the first attempt, a retry or the weekly digest. */
+  readonly pending: number
+  /** Not accepted, and no retry is scheduled. */
+  readonly failed: number
+}
+
+export interface DeliveryRecords {
+  /** All counts are 0 for a post that was not emailed. @throws OperationError `BLOG_UNSETTLED` */
+  read(postId: string): Promise<DeliveryRecord>
+  /** Not idempotent. The caller holds the lease `Newsletter.postWork`. */
+  add(postId: string, counts: DeliveryCounts): Promise<void>
+}
+
 export interface Newsletter {
   /** The leases for sending posts and confirmation emails. */
   readonly postWork: LeasedJob
@@ -132,7 +158,11 @@ export interface Newsletter {
   hasNews(): Promise<boolean>
   /** Decides, once for each newly published post, whether to email it. */
   announce(): Promise<void>
-  /** @returns undefined if the post was withdrawn. */
+  /** Predicts what `announce` decides if these posts are saved now. @throws OperationError `BLOG_UNSETTLED` */
+  forecast(
+    posts: readonly (PostFields & { readonly id: string })[],
+  ): Promise<readonly EmailForecast[]>
+  /** @returns undefined if the post was withdrawn or is web only. */
   post(id: string): Promise<PostView | undefined>
   /** Whether nodes are down or recovering, so that other servers may not see this server's writes. */
   isUnsettled(): boolean

@@ -113,6 +113,7 @@ async function readEntry(
 
 function matchesFilter(shelf: PostStatusFilter, post: PostView, nowMs: number): boolean {
   if (shelf === 'conflict') return post.conflicts.length > 0
+  if (shelf === 'review') return post.status === 'draft' && post.inReview === true
   if (shelf === 'unlisted') return post.unlisted === true && isPublic(post, nowMs)
   if (post.status !== 'published') return shelf === post.status
   return shelf === (isPublic(post, nowMs) ? 'published' : 'scheduled')

@@ -7,6 +7,7 @@ import { drafts } from '../../../buckets/drafts/bucket.ts'
 import { posts as postBucket } from '../../../buckets/posts/bucket.ts'
 import { revisions, type PostValue } from '../../../buckets/posts/schema.ts'
 import { presence, collaborationPrefix } from '../../../buckets/collaboration/presence.ts'
+import { deliveries, deliveryKey } from '../../../buckets/subscribers/delivery.ts'
 import { mentionsPrefix, sentMentions } from '../../../buckets/webmentions/bucket.ts'
 import { mapConcurrent } from '../../kernel/async.ts'
 import { createLruCache } from '../../kernel/promise-cache.ts'
@@ -62,9 +63,12 @@ export class ErasedPosts {
       await removeObjects(this.#core, type, keys)
     }
     // Webmention records reveal the pages that the post linked to.
-    const mentions = [mentionsPrefix + id]
-    if ((await this.#countStored(sentMentions.type, mentions)) > 0) {
-      await removeObjects(this.#core, sentMentions.type, mentions)
+    const records = [
+      [sentMentions.type, mentionsPrefix + id],
+      [deliveries.type, deliveryKey(id)],
+    ] as const
+    for (const [type, key] of records) {
+      if ((await this.#countStored(type, [key])) > 0) await removeObjects(this.#core, type, [key])
     }
     if (removed > 0 || this.#known.get(id) !== true) this.#notifyErased(id)
     this.#known.set(id, true)

@@ -4,7 +4,7 @@
  */
 
 import { nextClock } from '../../../buckets/lattice.ts'
-import { normaliseFields, type PostFields } from '../../../buckets/post-fields.ts'
+import { isListed, normaliseFields, type PostFields } from '../../../buckets/post-fields.ts'
 import { classifyRevision } from '../../../buckets/posts/bucket.ts'
 import { withPublication } from '../../../buckets/posts/edit.ts'
 import {
@@ -17,7 +17,14 @@ import { waitAtMost } from '../../kernel/async.ts'
 import { InvalidInputError, OperationError, StoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { derivedId, freshId, isHash, isId } from '../../kernel/ids.ts'
-import type { CreateOptions, Posts, SaveOptions, SaveResult, StoreChange } from '../blog/blog.ts'
+import type {
+  CreateOptions,
+  Posts,
+  PostView,
+  SaveOptions,
+  SaveResult,
+  StoreChange,
+} from '../blog/blog.ts'
 import { checkPostInput, type CheckedPost } from '../blog/post-input.ts'
 import { listIncomingSaves } from './conflict-views.ts'
 import { postChange, type PostDeriver } from './deriver.ts'
@@ -34,6 +41,7 @@ export interface PostsOptions extends PostReadsOptions {
   readonly deriver: PostDeriver
   readonly emit: (change: StoreChange) => void
   readonly flushListings: () => Promise<void>
+  readonly skipAnnouncement: (post: PostView) => Promise<void>
 }
 
 export function openPosts(options: PostsOptions): Posts {
@@ -124,7 +132,7 @@ type SaveOutcome = Omit<SaveResult, 'own' | 'cameIn'>
  * @param slugBefore - the slug before this save. If it changed, the response waits for the new claim.
  */
 async function afterWrite(
-  { clock, log, deriver, emit }: PostsOptions,
+  { clock, log, deriver, emit, skipAnnouncement }: PostsOptions,
   written: PostWriteResult,
   slugBefore?: string,
 ): Promise<SaveOutcome> {
@@ -132,6 +140,15 @@ async function afterWrite(
   const saved = { merge, changed }
   if (!changed) return { ...saved, post: merged.forAuthors, isTrailing: false }
   emit(postChange(merged))
+  if (merged.post.webOnly === true && isListed(merged.post, clock.nowMs())) {
+    // Older versions ignore `webOnly`, and would email the post once it is in the listings.
+    await waitAtMost(clock, limits.derivedInlineMsMax, skipAnnouncement(merged.post), (error) => {
+      log.write('warn', 'failed to mark a web-only post for servers of older versions', {
+        id: merged.value.id,
+        error: String(error),
+      })
+    })
+  }
   let onSlugClaimed: (merged: MergedPost) => void = () => undefined
   const slugClaimed = new Promise<MergedPost>((resolve) => {
     onSlugClaimed = resolve

@@ -9,19 +9,22 @@
 import { byClock, nextClock } from '../../../buckets/lattice.ts'
 import { isReaction } from '../../../buckets/response-symbols.ts'
 import { isListed, type PostFields } from '../../../buckets/post-fields.ts'
+import { withPublication } from '../../../buckets/posts/edit.ts'
 import type { PostValue, Revision } from '../../../buckets/posts/schema.ts'
 import { writeRetractable } from '../../../buckets/retractable.ts'
 import { newsletterKey, newsletters } from '../../../buckets/subscribers/newsletter.ts'
 import type { Announcement, NewsletterValue } from '../../../buckets/subscribers/newsletter.ts'
+import { mapConcurrent } from '../../kernel/async.ts'
 import { limits } from '../../kernel/limits.ts'
 import { systemActors } from '../../kernel/reserved-names.ts'
 import { freshId } from '../../kernel/ids.ts'
 import type { Listings, PostView, StoreChange } from '../blog/blog.ts'
-import type { Newsletter } from '../blog/subscriber-operations.ts'
+import type { EmailForecast, Newsletter } from '../blog/subscriber-operations.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { Lease } from '../objects/lease.ts'
 import type { History } from '../posts/history.ts'
 import type { PostSource } from '../posts/post-source.ts'
+import type { StoredSubscribers } from './subscribers.ts'
 
 /** A post backdated by up to this much still counts as new, since authors may set the date and keep writing. */
 const backDatedMs = 3_600_000
@@ -42,11 +45,12 @@ export interface NewsletterOptions extends StoreCore {
   readonly listings: Listings
   readonly source: PostSource
   readonly history: History
+  readonly subscribers: StoredSubscribers
   readonly emit: (change: StoreChange) => void
 }
 
 export interface InternalNewsletter extends Newsletter {
-  /** Call before listing a restored post, because its history does not show that it was imported. */
+  /** Records that a post is not emailed. Call it before listing a restored post, whose history does not show the import. */
   skipAnnouncement(post: PostView): Promise<void>
 }
 
@@ -57,7 +61,7 @@ const isListedPost = (fields: PostFields, atMs: number): boolean =>
   fields.kind === 'post' && isListed(fields, atMs)
 
 export function openNewsletter(options: NewsletterOptions): InternalNewsletter {
-  const { clock, cluster, objects, listings, source, history } = options
+  const { clock, cluster, objects, listings, source, history, subscribers } = options
   const holder = freshId(clock, options.random)
 
   const read = async (): Promise<NewsletterValue> =>
@@ -101,12 +105,16 @@ export function openNewsletter(options: NewsletterOptions): InternalNewsletter {
       .reverse()
   }
 
-  const firstPublic = async (value: PostValue): Promise<Revision | undefined> => {
+  /** @param untilMs - when the heads are replaced. */
+  const firstPublic = async (
+    value: PostValue,
+    untilMs = Infinity,
+  ): Promise<Revision | undefined> => {
     const versions = [...value.ancestors, ...value.heads].sort(byClock)
     for (const { id } of versions) {
       const revision = await history.snapshot(value, id)
       if (revision === undefined) await cluster.assertAbsent(`revision ${id}`)
-      const replacedMs = versions.find(({ parents }) => parents.includes(id))?.clock ?? Infinity
+      const replacedMs = versions.find(({ parents }) => parents.includes(id))?.clock ?? untilMs
       if (revision && isListedPost(revision.fields, replacedMs - 1)) return revision
     }
     return undefined
@@ -125,8 +133,42 @@ export function openNewsletter(options: NewsletterOptions): InternalNewsletter {
     postWork: new Lease({ objects, clock, holder, key: 'mail/posts' }),
     questionWork: new Lease({ objects, clock, holder, key: 'mail/questions' }),
     isUnsettled: () => !cluster.isSettled(),
-    post: async (id) => (await readListed(id))?.post,
     hasNews: async () => (await unannounced(await read())).length > 0,
+
+    async post(id) {
+      const post = (await readListed(id))?.post
+      return post?.webOnly === true ? undefined : post
+    },
+
+    async forecast(posts) {
+      const stored = await read()
+      if (stored === initialState) await cluster.assertAbsent('the newsletter')
+      if (!stored.isOn.value) return posts.map(() => ({ kind: 'none' }))
+      const [each, weekly] = await Promise.all([
+        subscribers.count('each'),
+        subscribers.count('weekly'),
+      ])
+      return mapConcurrent(posts, limits.storeConcurrency, async (post): Promise<EmailForecast> => {
+        const savedAtMs = clock.nowMs()
+        const fields = withPublication({ ...post, webOnly: false }, savedAtMs)
+        if (!isListedPost(fields, Infinity) || isReaction(fields.body)) return { kind: 'none' }
+        const announced = stored.posts.find(({ id }) => id === post.id)
+        if (announced?.isMailed === false) return { kind: 'none' }
+        if (announced !== undefined) {
+          // Publishing again resumes a delivery that a retraction has interrupted.
+          const left = await subscribers.countWaiting(announced)
+          return {
+            kind: 'email',
+            recipients: { each: left.each + left.retrying, weekly: left.weekly },
+          }
+        }
+        const value = (await source.read(post.id, 'edit'))?.merged?.value
+        const first = value && (await firstPublic(value, savedAtMs + 1))
+        return isNew(first ?? { fields, savedAtMs, author: '' }, sinceMs(stored))
+          ? { kind: 'email', recipients: { each, weekly } }
+          : { kind: first === undefined ? 'backdated' : 'none' }
+      })
+    },
 
     async read() {
       const { isOn, posts, sending, nodeWait } = await read()
@@ -175,7 +217,10 @@ export function openNewsletter(options: NewsletterOptions): InternalNewsletter {
         if (merged === undefined) continue
         const first = await firstPublic(merged.value)
         const isMailed =
-          first !== undefined && isNew(first, sinceMs(stored)) && !isReaction(merged.post.body)
+          first !== undefined &&
+          isNew(first, sinceMs(stored)) &&
+          !isReaction(merged.post.body) &&
+          merged.post.webOnly !== true
         announcements.push({
           id,
           isMailed,
@@ -194,7 +239,10 @@ export function openNewsletter(options: NewsletterOptions): InternalNewsletter {
 }
 
 /** @param first - the revision with which the post became public. */
-function isNew({ fields, author, savedAtMs }: Revision, sinceMs: number): boolean {
+function isNew(
+  { fields, author, savedAtMs }: Pick<Revision, 'fields' | 'author' | 'savedAtMs'>,
+  sinceMs: number,
+): boolean {
   const earliestMs = savedAtMs + (author === systemActors.importer ? importedAheadMs : -backDatedMs)
-  return dateMs(fields) >= Math.max(sinceMs, earliestMs)
+  return fields.webOnly !== true && dateMs(fields) >= Math.max(sinceMs, earliestMs)
 }

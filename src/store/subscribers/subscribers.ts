@@ -1,7 +1,7 @@
 /** Stores subscribers and finds those with an email due. Sending and scheduling are in `src/mail/subscribers`. */
 
 import { termRange, timeDigits } from '../../../buckets/bucket.ts'
-import { nextClock, type Register } from '../../../buckets/lattice.ts'
+import { nextClock, timeMsMax, type Register } from '../../../buckets/lattice.ts'
 import { writeRetractable } from '../../../buckets/retractable.ts'
 import { pruneMissedPosts } from '../../../buckets/subscribers/missed-posts.ts'
 import { hashEmail } from '../../../buckets/subscribers/reader.ts'
@@ -31,6 +31,7 @@ import type { RecordImportSteps } from '../blog/backup-operations.ts'
 import type {
   Announcement,
   EmailTaskPrefix,
+  Frequency,
   Subscriber,
   Subscribers,
 } from '../blog/subscriber-operations.ts'
@@ -55,6 +56,8 @@ type Change = (
 export interface StoredSubscribers extends Subscribers {
   /** Rewrites subscribers whose siblings are indexed under different states, which makes lists and counts wrong. */
   reconcile(pace: Pace): Promise<void>
+  /** Counts the subscribers who await the first attempt for a post, by frequency, and those who await a retry. */
+  countWaiting(post: Announcement): Promise<Record<Frequency | 'retrying', number>>
 }
 
 export function openSubscribers(core: StoreCore): StoredSubscribers {
@@ -233,10 +236,18 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
       return (await change(hashEmail(email), 'create', buildDelta, recordSteps)) !== undefined
     },
 
-    async count(state) {
-      const readers = new Set<string>()
-      for await (const reader of readersIn(subscriberField, termRange(state))) readers.add(reader)
-      return readers.size
+    count: async (state) => (await collect(readersIn(subscriberField, termRange(state)))).size,
+
+    async countWaiting({ id, atMs }) {
+      const [each, weekly, retries, missed] = await Promise.all([
+        collect(due('each', atMs - 1)),
+        collect(due('weekly', atMs - 1)),
+        collect(due('retry', timeMsMax)),
+        collect(readersIn(missedField, { from: id, to: id })),
+      ])
+      // The retry index does not name the post, so a retry of another post also counts.
+      const retrying = [...missed].filter((reader) => retries.has(reader)).length
+      return { each: each.size, weekly: weekly.size, retrying }
     },
 
     async *list(state, { skip, limit } = { skip: 0, limit: Infinity }) {
@@ -321,6 +332,12 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
       }
     },
   }
+}
+
+async function collect(readers: AsyncIterable<string>): Promise<ReadonlySet<string>> {
+  const distinct = new Set<string>()
+  for await (const reader of readers) distinct.add(reader)
+  return distinct
 }
 
 /** Somebody who was imported as undeliverable may also have unsubscribed at the previous provider. */

@@ -1,0 +1,48 @@
+/** The delivery record of each post: stored counts of past attempts, combined with the subscribers who are still queued. */
+
+import { deliveries, deliveryKey } from '../../../buckets/subscribers/delivery.ts'
+import { limits } from '../../kernel/limits.ts'
+import type { DeliveryRecords, Newsletter } from '../blog/subscriber-operations.ts'
+import type { StoreCore } from '../objects/core.ts'
+import type { StoredSubscribers } from './subscribers.ts'
+
+export function openDeliveryRecords(
+  { clock, cluster, objects, queue }: StoreCore,
+  newsletter: Newsletter,
+  subscribers: StoredSubscribers,
+): DeliveryRecords {
+  return {
+    add: (id, added) =>
+      queue.run(`${deliveries.type}/${deliveryKey(id)}`, async () => {
+        const before = await objects.read(deliveries, deliveryKey(id), 'edit')
+        const stored = before?.value ?? { schema: 1, attempted: 0, sent: 0 }
+        const sums = {
+          attempted: stored.attempted + added.attempted,
+          sent: stored.sent + added.sent,
+        }
+        await objects.putUnion(deliveries, deliveryKey(id), { ...stored, ...sums }, before)
+      }),
+
+    async read(id) {
+      const [found, { isOn, posts }] = await Promise.all([
+        objects.readSource(deliveries, deliveryKey(id), 'edit'),
+        newsletter.read(),
+      ])
+      if (found === undefined) await cluster.assertAbsent(`the delivery record of post ${id}`)
+      const { attempted = 0, sent = 0 } = found?.value ?? {}
+      const unsent = Math.max(0, attempted - sent)
+      const announced = posts.find((post) => isOn && post.isMailed && post.id === id)
+      if (announced === undefined || (await newsletter.post(id)) === undefined) {
+        return { sent, pending: 0, failed: unsent }
+      }
+      const { each, weekly, retrying } = await subscribers.countWaiting(announced)
+      const idleMs = clock.nowMs() - (announced.renewedMs ?? announced.atMs)
+      const abandoned = idleMs > limits.emailRetryPeriodMs ? each : 0
+      return {
+        sent,
+        pending: each - abandoned + weekly + retrying,
+        failed: Math.max(0, unsent - retrying) + abandoned,
+      }
+    },
+  }
+}
