@@ -11,7 +11,7 @@ import { limits } from '../../src/kernel/limits.ts'
 import { authorType } from '../bucket-types.ts'
 import { jsonCodec, registerSchema, timeMsSchema, type Bucket } from '../bucket.ts'
 import { later, unionBy, withUnknown, type Register } from '../lattice.ts'
-import { mergeRetractable, retractableSchema, type Retractable } from '../retractable.ts'
+import { mergeRetractable, readHeads, retractableSchema, type Retractable } from '../retractable.ts'
 import {
   emailSchema,
   mergeGenerations,
@@ -21,7 +21,12 @@ import {
 } from './credentials.ts'
 import { mergePasskeys, passkeySetSchema } from './passkeys.ts'
 
-export type Role = 'admin' | 'editor' | 'author'
+export type Role = 'admin' | 'editor' | 'author' | 'contributor'
+
+/** A contributor is stored as a closed account with a flag, so that versions without that role grant nothing. */
+interface RoleWrite extends Register<Exclude<Role, 'contributor'> | 'none'> {
+  readonly isContributor?: true
+}
 
 /** An account with the same name that was created later on another server and disabled by the merge. */
 export interface DuplicateAccount {
@@ -35,8 +40,8 @@ export interface AuthorValue extends Credentials {
   /** A ULID. If two accounts have the same name, the one with the smaller id is kept (`mergeAuthors`). */
   readonly id?: string
   readonly createdAtMs: number
-  /** `none`: the account is closed. */
-  readonly role: Retractable<Register<Role | 'none'>>
+  /** Use `readRole` and `encodeRole`. */
+  readonly role: Retractable<RoleWrite>
   readonly displayName: Register<string>
   readonly url: Register<string>
   readonly rivals?: readonly DuplicateAccount[]
@@ -55,7 +60,7 @@ const authorSchema: z.ZodType<AuthorValue> = z.looseObject({
   id: z.exactOptional(z.string()),
   createdAtMs: timeMsSchema,
   role: retractableSchema(
-    registerSchema<Role | 'none'>(z.enum(['admin', 'editor', 'author', 'none'])),
+    registerSchema<RoleWrite['value']>(z.enum(['admin', 'editor', 'author', 'none'])),
   ),
   password: passwordSchema,
   displayName: text,
@@ -80,6 +85,19 @@ export function accountName(input: string): string {
 /** Whether the name is a valid account name. Invalid names need no store lookup. */
 export function isAccountName(name: string): boolean {
   return namePattern.test(name) && name.length <= limits.accountNameCharsMax
+}
+
+export function encodeRole(role: Role | 'none'): Pick<RoleWrite, 'value' | 'isContributor'> {
+  return role === 'contributor' ? { value: 'none', isContributor: true } : { value: role }
+}
+
+/** @returns `none` if the account is closed. Closing wins over a concurrent change to contributor. */
+export function readRole({ role }: AuthorValue): Role | 'none' {
+  if (role.value !== 'none') return role.value
+  const isClosed = readHeads<RoleWrite>(role).some(
+    ({ write }) => write.value === 'none' && write.isContributor !== true,
+  )
+  return isClosed ? 'none' : 'contributor'
 }
 
 const roleStrictness: Readonly<Record<AuthorValue['role']['value'], number>> = {

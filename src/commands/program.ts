@@ -293,8 +293,8 @@ function addAuthor(program: Command, terminal: Terminal): void {
 function roleOption(): Option {
   return new Option(
     '--role <role>',
-    'authors manage their own account, editors also moderate, admins also change settings',
-  ).choices(['admin', 'editor', 'author'])
+    'contributors write drafts, authors also publish, editors also moderate, admins also change settings',
+  ).choices(['admin', 'editor', 'author', 'contributor'])
 }
 
 function addDoctor(program: Command, terminal: Terminal): void {

@@ -37,6 +37,7 @@ export const faults = {
   weakPassword: '{why}',
   passwordsDiffer: 'the passwords do not match',
   role: 'This requires the {needed} role. Your role is {role}.',
+  draftsOnly: 'Contributors cannot publish or change a published post. Ask an editor to do it.',
   othersText: 'This post belongs to {author}. Authors can only edit their own posts.',
   unsignedText: 'This post belongs to someone else. Authors can only edit their own posts.',
   otherWriter: 'You are now signed in as {name}, but you made these changes as {writer}.',

@@ -40,11 +40,12 @@ async function readDashboard(context: AdminContext) {
   const autosaves = blog.drafts.listByAuthor(signedIn.name, { limit: 1 })
   const countComments = async (status: CommentStatus): Promise<BoundedCount | undefined> =>
     mayModerate ? blog.comments.queueCount(status).catch(ignoreStoreError) : undefined
-  const [unsaved, waiting, conflicts, published, scheduled, drafts, comments, spam, site] =
+  const [unsaved, waiting, conflicts, review, published, scheduled, drafts, comments, spam, site] =
     await Promise.all([
       autosaves.catch(ignoreStoreError),
       countPendingComments(context),
       countOpenConflicts(context),
+      mayModerate ? count('review') : undefined,
       count('published'),
       count('scheduled'),
       count('draft'),
@@ -60,6 +61,9 @@ async function readDashboard(context: AdminContext) {
     needs: [
       ...autosaveAlerts,
       ...toAlert(messages.conflicts, conflicts, openConflictsPath),
+      ...(review?.count
+        ? toAlert(messages.review, formatCount(review), `${postsPath}?shelf=review`)
+        : []),
       ...toAlert(messages.waiting, waiting, '/admin/comments'),
       ...site,
     ],
@@ -123,7 +127,12 @@ function Alerts({ needs }: { needs: readonly Alert[] }): Child {
   )
 }
 
-const roleHints = { admin: undefined, editor: 'mayEdit', author: 'mayWrite' } as const
+const roleHints = {
+  admin: undefined,
+  editor: 'mayEdit',
+  author: 'mayWrite',
+  contributor: 'mayDraft',
+} as const
 
 /** Links to the pages that are not in the main menu. */
 function Shortcuts({ locale, menu }: AdminContext): Child {

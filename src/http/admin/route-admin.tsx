@@ -39,6 +39,7 @@ import {
   type GuestContext,
   type AdminFormContext,
 } from './common/admin-page.tsx'
+import { restrictToDrafts } from './common/contributor.ts'
 import { createLoginLimit } from './common/login-limit.ts'
 import { loginPath } from './common/paths.ts'
 import { sessionToken, requireRole, hasRole } from './common/signed-in.ts'
@@ -105,7 +106,9 @@ async function authorize(context: GuestContext, route: AdminRoute): Promise<Admi
       ? [{ path, name, under }]
       : [],
   )
-  return { ...context, signedIn, menu }
+  if (signedIn.role !== 'contributor') return { ...context, signedIn, menu }
+  const blog = { ...web.blog, posts: restrictToDrafts(web.blog.posts) }
+  return { ...context, web: { ...web, blog }, signedIn, menu }
 }
 
 type Handler<RequestContext> = (context: RequestContext) => Promise<Response>

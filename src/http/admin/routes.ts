@@ -79,8 +79,10 @@ export interface AdminRoute {
 
 const admin = { role: 'admin' } as const
 const author = { role: 'author' } as const
+/** Includes contributors, whose saves `common/contributor.ts` restricts to drafts. */
+const anyRole = { role: 'contributor' } as const
 /** Larger body limits, for forms that hold a whole post or all settings. */
-const writer = { ...author, formBytesMax: limits.postFormBytesMax }
+const writer = { ...anyRole, formBytesMax: limits.postFormBytesMax }
 const designer = { ...admin, formBytesMax: limits.settingsFormBytesMax }
 /** A tab of the settings. */
 const tab = (menu: MenuEntry['name']) => ({ ...admin, menu, under: settings.path })
@@ -89,22 +91,22 @@ const previewPage = adminPreviewPath(postIdPattern)
 const crosspostPage = crosspostPath(postIdPattern)
 
 export const adminRoutes: readonly AdminRoute[] = [
-  { path: '/admin', ...author, menu: 'overview', get: showDashboard },
-  { path: postsPath, ...author, menu: 'posts', get: postList.show, post: applyBulkAction },
-  { path: newPostPath, ...author, get: editor.newPost },
+  { path: '/admin', ...anyRole, menu: 'overview', get: showDashboard },
+  { path: postsPath, ...anyRole, menu: 'posts', get: postList.show, post: applyBulkAction },
+  { path: newPostPath, ...anyRole, get: editor.newPost },
   { path: postPage, ...writer, get: editor.show, post: editor.save },
   { path: `${postPage}/typing`, ...writer, post: autosave },
   { path: `${postPage}/together`, ...writer, post: syncEditor },
   { path: '/admin/pasted', ...writer, post: pasted.convert },
-  { path: '/admin/pasted/picture', ...author, post: pasted.copyImage },
-  { path: `${postPage}/others`, ...author, get: others.show },
+  { path: '/admin/pasted/picture', ...anyRole, post: pasted.copyImage },
+  { path: `${postPage}/others`, ...anyRole, get: others.show },
   { path: `${postPage}/menu`, ...writer, ...admin, post: inMenu.change },
   { path: previewPage, ...writer, get: preview.showSaved, post: preview.showForm },
-  { path: `${postPage}/history`, ...author, get: showHistory, post: restoreRevision },
-  { path: `${postPage}/compare`, ...author, get: compare },
-  { path: openConflictsPath, ...author, get: conflicts.listAll },
+  { path: `${postPage}/history`, ...anyRole, get: showHistory, post: restoreRevision },
+  { path: `${postPage}/compare`, ...anyRole, get: compare },
+  { path: openConflictsPath, ...anyRole, get: conflicts.listAll },
   { path: `${postPage}/conflicts`, ...writer, get: conflicts.show, post: conflicts.submit },
-  { path: `${postPage}/around`, ...author, get: showRelatedPosts },
+  { path: `${postPage}/around`, ...anyRole, get: showRelatedPosts },
   {
     path: postLibraryPath,
     ...author,
@@ -114,7 +116,7 @@ export const adminRoutes: readonly AdminRoute[] = [
     post: library.submit,
   },
   { path: crosspostPage, ...author, get: crosspost.show, post: crosspost.save },
-  { path: media.path, ...author, menu: 'media', get: media.show, upload: media.uploadFiles },
+  { path: media.path, ...anyRole, menu: 'media', get: media.show, upload: media.uploadFiles },
   {
     path: queuePath,
     role: 'editor',
@@ -137,7 +139,7 @@ export const adminRoutes: readonly AdminRoute[] = [
     post: appearance.previewForm,
   },
   { path: themePath, ...admin, upload: appearance.importTheme },
-  { path: themeStylePath, ...author, get: appearance.sendStyle },
+  { path: themeStylePath, ...anyRole, get: appearance.sendStyle },
   { path: kinds.path, ...tab('kinds'), get: kinds.show, post: kinds.submit },
   { path: importPath, ...tab('import'), get: importing.show, upload: importing.startImport },
   { path: nextStepPath, ...admin, post: importing.confirmOrUndo },
@@ -159,13 +161,13 @@ export const adminRoutes: readonly AdminRoute[] = [
   { path: erasingPath, ...tab('erasing'), get: erasing.open, post: erasing.submit },
   { path: sites.path, ...tab('sites'), isFirstOnly: true, get: sites.show, post: sites.submit },
   { path: '/admin/cluster', ...tab('cluster'), get: cluster.show },
-  { path: accountPath, ...author, menu: 'account', get: account.show, post: account.saveProfile },
-  { path: account.passwordPath, ...author, post: account.changePassword },
-  { path: account.passkeysPath, ...author, post: account.changePasskeys },
-  { path: account.sessionsPath, ...author, post: account.revokeSessions },
+  { path: accountPath, ...anyRole, menu: 'account', get: account.show, post: account.saveProfile },
+  { path: account.passwordPath, ...anyRole, post: account.changePassword },
+  { path: account.passkeysPath, ...anyRole, post: account.changePasskeys },
+  { path: account.sessionsPath, ...anyRole, post: account.revokeSessions },
   {
     path: appPaths.consent,
-    ...author,
+    ...anyRole,
     menu: 'apps',
     under: accountPath,
     get: apps.get,

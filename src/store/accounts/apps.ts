@@ -6,6 +6,7 @@
  * (`buckets/tokens/bucket.ts`).
  */
 
+import { readRole } from '../../../buckets/authors/bucket.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
 import { accessKey } from '../../../buckets/tokens/accesses.ts'
 import { isLive, mergeTokens, tokens, type TokenValue } from '../../../buckets/tokens/bucket.ts'
@@ -30,7 +31,7 @@ export async function readAppAccount(
   value: Pick<TokenValue, 'name' | 'account' | 'generation'>,
 ): Promise<AuthorView | undefined> {
   const stored = await accounts.read(value.name)
-  if (stored === undefined || stored.role.value === 'none') return undefined
+  if (stored === undefined || readRole(stored) === 'none') return undefined
   const account = toAuthorView(stored)
   const isSame = value.account === account.account && value.generation === account.generation
   return isSame ? account : undefined

@@ -6,7 +6,13 @@
  * `src/runtime/scrypt-passwords.ts` for hashing and `src/http/admin` for authorization.
  */
 
-import { accountId, accountName, type AuthorValue } from '../../../buckets/authors/bucket.ts'
+import {
+  accountId,
+  accountName,
+  encodeRole,
+  readRole,
+  type AuthorValue,
+} from '../../../buckets/authors/bucket.ts'
 import {
   passwordHashes,
   validEmail,
@@ -45,7 +51,7 @@ export interface AuthorsOptions extends StoreCore {
   readonly siteTitle: () => Promise<string>
 }
 
-const roles: readonly Role[] = ['admin', 'editor', 'author']
+const roles: readonly Role[] = ['admin', 'editor', 'author', 'contributor']
 
 export function openAuthors(options: AuthorsOptions): Authors {
   const { source, passwords, clock, random } = options
@@ -60,10 +66,10 @@ export function openAuthors(options: AuthorsOptions): Authors {
   }
   const assignRole = (name: string, value: Role | 'none', by: string, reopen = true) =>
     update(name, (account, writeClock, id) => {
-      if (!reopen && account.role.value === 'none') return account
+      if (!reopen && readRole(account) === 'none') return account
       return {
         ...withGeneration(account, { value: id, clock: writeClock, by }),
-        role: writeRetractable(account.role, { value, clock: writeClock, by }, id),
+        role: writeRetractable(account.role, { ...encodeRole(value), clock: writeClock, by }, id),
       }
     })
 
@@ -92,7 +98,7 @@ export function openAuthors(options: AuthorsOptions): Authors {
           parsedBytes: limits.smallParseCacheBytesMax,
         })
         const account = await new AccountSource({ ...options, site, objects }).read(name)
-        return account === undefined || account.role.value === 'none' ? [] : [site]
+        return account === undefined || readRole(account) === 'none' ? [] : [site]
       })
       return found.flat()
     },
@@ -165,7 +171,7 @@ async function addAccount(
   const hash = password === undefined ? '' : await passwords.hash(normalisePassword(password))
   const id = freshId(clock, random)
   const stored = await source.create(name, (existing, writeClock) => {
-    if (existing !== undefined && existing.role.value !== 'none') return undefined
+    if (existing !== undefined && readRole(existing) !== 'none') return undefined
     const register = <T>(value: T): Register<T> => ({ value, clock: writeClock, by })
     const empty = register('')
     const account: AuthorValue = {
@@ -181,7 +187,7 @@ async function addAccount(
       // The username may now belong to a different person.
       // defence: passkeys-of-a-closed-account
       ...withoutPasskeys(existing?.passkeys),
-      role: writeRetractable(existing?.role, register<Role | 'none'>(role), id),
+      role: writeRetractable(existing?.role, { ...encodeRole(role), clock: writeClock, by }, id),
     }
     const opened = withProfile(account, profile, { clock: writeClock, by }, id)
     return withPassword(withGeneration(opened, register(id)), register(hash), id)
@@ -199,7 +205,7 @@ async function verify(
   password: string,
 ): Promise<AuthorView | undefined> {
   const value = await source.read(name)
-  const isOpen = value !== undefined && value.role.value !== 'none'
+  const isOpen = value !== undefined && readRole(value) !== 'none'
   const [hash = '', ...concurrent] = isOpen ? passwordHashes(value) : []
   // defence: time-of-unknown-names
   const text = normalisePassword(password)
@@ -252,7 +258,7 @@ export function toAuthorView(value: AuthorValue): AuthorView {
   return {
     name: value.name,
     account: accountId(value),
-    role: value.role.value,
+    role: readRole(value),
     hasPassword: value.password.value !== '',
     displayName: value.displayName.value === '' ? value.name : value.displayName.value,
     email: validEmail(value),

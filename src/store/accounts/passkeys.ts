@@ -1,6 +1,6 @@
 /** Adds, lists and removes the passkeys in an account's value (`buckets/authors/passkeys.ts`). */
 
-import type { AuthorValue } from '../../../buckets/authors/bucket.ts'
+import { readRole, type AuthorValue } from '../../../buckets/authors/bucket.ts'
 import { passwordIds, validPasskeys } from '../../../buckets/authors/credentials.ts'
 import {
   mergePasskeys,
@@ -30,7 +30,7 @@ function isFull({ passkeys = noPasskeys }: AuthorValue): boolean {
 }
 
 function livePasskeys(account: AuthorValue | undefined): readonly Passkey[] {
-  return account === undefined || account.role.value === 'none' ? [] : validPasskeys(account)
+  return account === undefined || readRole(account) === 'none' ? [] : validPasskeys(account)
 }
 
 function withPasskeys(account: AuthorValue, change: Partial<PasskeySet>): AuthorValue {

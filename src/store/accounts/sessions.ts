@@ -10,7 +10,7 @@
  * Generations are compared as strings, so clock skew does not matter. Cookies are handled in `src/http/admin`.
  */
 
-import { accountName } from '../../../buckets/authors/bucket.ts'
+import { accountName, readRole } from '../../../buckets/authors/bucket.ts'
 import { withGeneration } from '../../../buckets/authors/credentials.ts'
 import {
   isLive,
@@ -129,7 +129,7 @@ async function identify(options: SessionsOptions, id: string): Promise<Identity 
   const value = (await readCredential(options, 'session', id))?.value
   if (value === undefined || !isActive(value, clock.nowMs())) return undefined
   const stored = await accounts.read(value.name)
-  if (stored === undefined || stored.role.value === 'none') return undefined
+  if (stored === undefined || readRole(stored) === 'none') return undefined
   const account = toAuthorView(stored)
   if (!belongsTo(value, account)) return undefined
   // Reset the idle timeout.

@@ -1,6 +1,6 @@
 /** Prevents an older export from restoring the data of erased people, or a subscription that was cancelled. */
 
-import { authors } from '../../../buckets/authors/bucket.ts'
+import { authors, readRole } from '../../../buckets/authors/bucket.ts'
 import type { CommentValue } from '../../../buckets/comments/schema.ts'
 import { hashEmail } from '../../../buckets/subscribers/reader.ts'
 import {
@@ -20,7 +20,7 @@ async function readErasures({ objects }: StoreCore, identity: string): Promise<r
 export async function isErasedAccount(core: StoreCore, name: string): Promise<boolean> {
   if ((await readErasures(core, name)).length === 0) return false
   const account = (await core.objects.read(authors, name, 'edit'))?.value
-  return account === undefined || account.role.value === 'none'
+  return account === undefined || readRole(account) === 'none'
 }
 
 /** Whether the comment's author was erased after writing it. Imported comments have no `seenErasures`, so the date counts too. */

@@ -44,7 +44,7 @@ export interface Tokens {
   revoke(id: string): Promise<boolean>
 }
 
-export type Role = 'admin' | 'editor' | 'author'
+export type Role = 'admin' | 'editor' | 'author' | 'contributor'
 
 /** An account, without its password. */
 export interface AuthorView {

@@ -20,9 +20,9 @@ export interface SignedIn {
   readonly account: AuthorView
 }
 
-const rank: Readonly<Record<Role, number>> = { author: 1, editor: 2, admin: 3 }
+const rank: Readonly<Record<Role, number>> = { contributor: 0, author: 1, editor: 2, admin: 3 }
 
-/** Roles nest: admin ⊃ editor ⊃ author. */
+/** Roles nest: admin ⊃ editor ⊃ author ⊃ contributor. */
 export function hasRole(role: Role, needed: Role): boolean {
   return rank[role] >= rank[needed]
 }

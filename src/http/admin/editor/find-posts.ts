@@ -115,7 +115,9 @@ function matchesFilter(
     status === 'published' && post.unlisted === true && statusesToQuery(view).includes('unlisted')
   const writers = [post.author.toLowerCase(), post.startedBy]
   return (
-    (statusFilter === 'conflict' || (isQueriedAsUnlisted ? 'unlisted' : status) === statusFilter) &&
+    (statusFilter === 'conflict' ||
+      statusFilter === 'review' ||
+      (isQueriedAsUnlisted ? 'unlisted' : status) === statusFilter) &&
     post.kind === kind &&
     (tag === undefined || post.tags.includes(tag)) &&
     (month === undefined || day.startsWith(month)) &&
@@ -167,7 +169,14 @@ export async function findPosts(context: AdminContext, view: ListView): Promise<
   return { posts: [...posts.values()].sort((a, b) => rank(a) - rank(b)), next, searched, unread }
 }
 
-export const statusFilters = ['draft', 'scheduled', 'published', 'deleted', 'conflict'] as const
+export const statusFilters = [
+  'draft',
+  'review',
+  'scheduled',
+  'published',
+  'deleted',
+  'conflict',
+] as const
 
 export interface ListView {
   /** `all`: drafts, then scheduled posts, then published ones. */

@@ -45,7 +45,7 @@ interface FormState extends FormErrors {
   readonly typed?: AccountNames & { readonly role: string }
 }
 
-const roles: readonly Role[] = ['author', 'editor', 'admin']
+const roles: readonly Role[] = ['contributor', 'author', 'editor', 'admin']
 
 /** The options of the role selector. Must be called during rendering. */
 const roleOptions = (): readonly (readonly [Role, string])[] => {

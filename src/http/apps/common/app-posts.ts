@@ -1,6 +1,8 @@
 /** Reads, creates and deletes posts for an app. Edits are in `../editing`. */
 
-import type { PostInput, PostView, SaveResult } from '../../../store/blog/blog.ts'
+import type { PostInput, Posts, PostView, SaveResult } from '../../../store/blog/blog.ts'
+import { reason } from '../../../kernel/faults.ts'
+import { restrictToDrafts } from '../../admin/common/contributor.ts'
 import { postPath } from '../../urls/links.ts'
 import type { AppContext } from '../../context/app-context.ts'
 import { excerpt, plainText } from '../../markdown/html-fragments.ts'
@@ -47,7 +49,16 @@ async function recordSaved(context: TokenContext, { post, own }: SaveResult): Pr
   return post
 }
 
-/** A token with only the `draft` scope always creates a draft. */
+const isContributor = ({ holder }: TokenContext): boolean =>
+  holder.app?.account.role === 'contributor'
+
+function getWritablePosts(context: TokenContext): Posts {
+  const { posts } = context.web.blog
+  if (!isContributor(context)) return posts
+  return restrictToDrafts(posts, () => new AppError('forbidden', reason('draftsOnly').message))
+}
+
+/** A token with only the `draft` scope always creates a draft. What a contributor publishes is submitted for review. */
 export async function createPost(context: TokenContext, input: PostInput): Promise<PostView> {
   const { web, holder } = context
   requireGrant(holder, ['create', 'draft'])
@@ -63,12 +74,19 @@ export async function createPost(context: TokenContext, input: PostInput): Promi
     title: title.trim() || firstWords(body) || dates.longDate(day),
     status: getGrants(holder).includes('create') ? (input.status ?? 'published') : 'draft',
   }
-  return recordSaved(context, await web.blog.posts.create(fields, { by: holder.name }))
+  const isSubmission = isContributor(context) && fields.status === 'published'
+  const permitted: PostInput = isSubmission
+    ? { ...fields, status: 'draft', inReview: true }
+    : fields
+  return recordSaved(
+    context,
+    await getWritablePosts(context).create(permitted, { by: holder.name }),
+  )
 }
 
 /** @param revision - the base revision. If it is empty, the store reports every difference as a conflict. */
 export async function savePost(
-  { web, holder }: TokenContext,
+  context: TokenContext,
   id: string,
   revision: string,
   change: PostInput,
@@ -77,10 +95,10 @@ export async function savePost(
   const options = {
     ifMatch: revision === '' ? [] : revision.split('.'),
     mode: 'change',
-    by: holder.name,
+    by: context.holder.name,
     resolves,
   } as const
-  const saved = await web.blog.posts.save(id, change, options)
+  const saved = await getWritablePosts(context).save(id, change, options)
   if (saved === undefined) throw new AppError('invalid_request', 'This blog has no such post.')
   return saved
 }

@@ -27,7 +27,8 @@ async function advance(
   limit: number,
   consume: (id: string) => boolean | Promise<boolean>,
 ): Promise<Position> {
-  const by = holder.app?.account.role === 'author' ? holder.name : undefined
+  const role = holder.app?.account.role
+  const by = role === 'author' || role === 'contributor' ? holder.name : undefined
   const read = (shelf: keyof Position, count: number) =>
     web.blog.adminPosts.page({
       shelf,
