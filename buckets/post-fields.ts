@@ -90,6 +90,7 @@ export interface Flags {
   readonly commentsClosed?: boolean
   readonly pinned?: boolean
   readonly unlisted?: boolean
+  readonly math?: boolean
 }
 
 export type FlagName = keyof Flags
@@ -101,6 +102,7 @@ export const flagDescriptions: Readonly<Record<FlagName, string>> = {
   pinned: 'Shows the post first on the home page.',
   unlisted:
     'Excludes the post from listings, feeds, the sitemap, search and email. Its URL still works.',
+  math: 'Renders `$…$`, `\\(…\\)`, `\\[…\\]` and TeX environments as math. `$$…$$` and `math` fences always render.',
 }
 
 export const flagNames: readonly FlagName[] = Object.keys(flagDescriptions) as readonly FlagName[]
@@ -146,6 +148,8 @@ export interface PostFields extends TextFields, Flags {
   readonly slug: string
   readonly status: PostStatus
   readonly kind: PostKind
+  /** A BCP 47 tag. If absent, the post is in the site's language. */
+  readonly language?: string
   /** The byline. */
   readonly author: string
   /** Set at the first publication or by the author; null on a draft that has none. */
@@ -213,6 +217,7 @@ const emptyFields: Required<EditableFields> = {
   ...pickTextFields({}),
   tagNames: [],
   relations: [],
+  language: '',
   type: '',
   data: {},
   ...pickFlags({}),
@@ -266,6 +271,7 @@ const stored = {
   revisedAt: timeTextSchema.exactOptional(),
   webOnly: z.boolean().exactOptional(),
   inReview: z.boolean().exactOptional(),
+  language: z.string().exactOptional(),
   type: z.string().exactOptional(),
   data: postDataSchema.exactOptional(),
   ...mapFlags(() => z.boolean().exactOptional()),
@@ -305,6 +311,28 @@ export const postFieldNames: readonly PostFieldName[] = allFieldNames.filter(
 )
 
 export const postFieldNameSchema: z.ZodType<PostFieldName> = z.enum(postFieldNames)
+
+/**
+ * The values of a stored conflict's `field`. Older servers quarantine a post with any other value, so this list must not
+ * grow. Conflicts in newer fields use `part` (`posts/changed-fields.ts`).
+ */
+export const conflictFieldNames: readonly PostFieldName[] = [
+  'title',
+  'body',
+  'summary',
+  'tags',
+  'slug',
+  'status',
+  'kind',
+  'author',
+  'publishedAt',
+  'aliases',
+  'commentsClosed',
+  'pinned',
+  'unlisted',
+]
+
+export const conflictFieldSchema: z.ZodType<PostFieldName> = z.enum(conflictFieldNames)
 
 /** Picks the post fields from a larger object, such as a loaded or imported post. */
 export function pickPostFields(source: PostFields): PostFields {

@@ -8,7 +8,7 @@
  * the store to read itself. The store also chooses the language, pages through keys and retries.
  */
 
-import { postFieldNames } from '../buckets/post-fields.ts'
+import { conflictFieldNames } from '../buckets/post-fields.ts'
 import type { Location } from '../src/kernel/location.ts'
 import type { CommentRow, PostRow, ClaimRow, UnresolvedRow } from './rows.ts'
 import { ringpostModuleName, type MapName } from './ringpost-mapreduce.ts'
@@ -25,8 +25,8 @@ import { pieces as slugs } from './javascript/slugs.js'
 
 type SourceFragment = (typeof shared)[number] | string
 
-/** Exposes `postFieldNames` to posts.js, so that the list is defined only once. */
-const fieldNamesSource = `function postFieldNames() {\n  return ${JSON.stringify(postFieldNames)}\n}`
+/** Exposes `conflictFieldNames` to posts.js, so that the list is defined only once. */
+const fieldNamesSource = `function conflictFieldNames() {\n  return ${JSON.stringify(conflictFieldNames)}\n}`
 const postFragments: readonly SourceFragment[] = [...shared, fieldNamesSource, ...posts]
 
 const sources: Readonly<Record<MapName, string>> = {

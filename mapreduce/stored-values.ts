@@ -12,7 +12,7 @@
 
 import type { CommentValue } from '../buckets/comments/schema.ts'
 import { timeMsMax } from '../buckets/lattice.ts'
-import { postFieldNames, type PostFields } from '../buckets/post-fields.ts'
+import { conflictFieldNames, type PostFields } from '../buckets/post-fields.ts'
 import type { HeldSlug, ListingMembership } from '../buckets/posts/schema.ts'
 import type { Claim } from '../buckets/slugs/bucket.ts'
 import { isJsonObject } from '../src/kernel/json.ts'
@@ -182,7 +182,7 @@ function isConflict(conflict: unknown): boolean {
   return (
     isHash(conflict['id']) &&
     isText(conflict['field']) &&
-    (postFieldNames as readonly string[]).includes(conflict['field']) &&
+    (conflictFieldNames as readonly string[]).includes(conflict['field']) &&
     (conflict['base'] === null || isHash(conflict['base'])) &&
     isHash(conflict['hidden']) &&
     isHash(conflict['shown']) &&

@@ -2,6 +2,7 @@
 
 import { isSameJson } from '../canonical-json.ts'
 import {
+  conflictFieldNames,
   defaultFields,
   postFieldNames,
   type PostFieldName,
@@ -39,8 +40,8 @@ function isNew(
 }
 
 /**
- * A conflict in `type` or in a custom field such as `data.cookTime` is stored under the field `kind`, which older
- * versions recognise. `part` holds the actual name.
+ * A conflict in `type`, `language` or a custom field such as `data.cookTime` is stored under the field `kind`, which
+ * older versions recognise. `part` holds the actual name.
  */
 
 export interface ConflictField {
@@ -61,7 +62,8 @@ export function customFieldName(part: string | undefined): string | undefined {
 export function toConflictField(name: string): ConflictField | undefined {
   if (name === 'type' || name.startsWith(dataPrefix)) return { field: 'kind', part: name }
   const field = postFieldNames.find((candidate) => candidate === name)
-  return field && { field }
+  if (field === undefined) return undefined
+  return conflictFieldNames.includes(field) ? { field } : { field: 'kind', part: field }
 }
 
 export function getFieldValue(fields: PostFields, name: string): unknown {

@@ -52,6 +52,7 @@ const whenAbsent: Readonly<Record<keyof EditableFields, 'kept' | 'reset'>> = {
   author: 'kept',
   publishedAt: 'kept',
   tagNames: 'kept',
+  language: 'kept',
   // A client that is unaware of a flag must not reopen comments or list an unlisted post.
   ...mapFlags(() => 'kept'),
 }

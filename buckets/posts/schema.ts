@@ -24,7 +24,7 @@ import { revisionType } from '../bucket-types.ts'
 import { hashId } from '../canonical-json.ts'
 import {
   normaliseFields,
-  postFieldNameSchema,
+  conflictFieldSchema,
   partialFieldsSchema,
   postFieldsWith,
   defaultFields,
@@ -142,7 +142,7 @@ const rangeSchema: z.ZodType<readonly [number, number]> = z.tuple([
 
 export const openConflictSchema: z.ZodType<OpenConflict> = z.looseObject({
   id: hashSchema,
-  field: postFieldNameSchema,
+  field: conflictFieldSchema,
   part: z.string().exactOptional(),
   base: hashSchema.nullable(),
   hidden: hashSchema,

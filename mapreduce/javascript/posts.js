@@ -69,7 +69,7 @@ function isConflict(conflict) {
   return (
     isObject(conflict) &&
     isHash(conflict.id) &&
-    isOneOf(conflict.field, postFieldNames()) &&
+    isOneOf(conflict.field, conflictFieldNames()) &&
     (conflict.base === null || isHash(conflict.base)) &&
     isHash(conflict.hidden) &&
     isHash(conflict.shown) &&

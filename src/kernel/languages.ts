@@ -1,5 +1,8 @@
 /** BCP 47 language tags and their display names. */
 
+import { reason } from './faults.ts'
+import type { Issues } from './input-issues.ts'
+
 /** Canonicalises a tag: `pt-br` → `pt-BR`. Returns undefined for an invalid one such as `german`. */
 export function languageTag(input: string): string | undefined {
   try {
@@ -8,6 +11,16 @@ export function languageTag(input: string): string | undefined {
   } catch {
     return undefined
   }
+}
+
+/** @returns the tag in its canonical form, e.g. `en-GB`. */
+export function checkLanguage(issues: Issues, value: unknown): string {
+  const tag = issues.line('language', value, { charsMax: 35, isRequired: true })
+  const known = languageTag(tag)
+  if (known === undefined && tag !== '') {
+    issues.add('language', reason('language'))
+  }
+  return known ?? tag
 }
 
 /** The language's native name: `de` → `Deutsch`. */
@@ -33,4 +46,11 @@ export function commonLanguages(): LanguageList {
     .map((tag) => [tag, languageName(tag)] as const)
     .sort(([, a], [, b]) => a.localeCompare(b, 'en'))
   return cachedLanguages
+}
+
+/** The common languages plus the current one, if any, because the CLI and the API accept any language. */
+export function languageOptions(tag: string): LanguageList {
+  const common = commonLanguages()
+  if (tag === '' || common.some(([each]) => each === tag)) return common
+  return [[tag, languageTag(tag) === undefined ? tag : languageName(tag)], ...common]
 }

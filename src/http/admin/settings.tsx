@@ -5,7 +5,7 @@
  * fields at the same time both keep their change.
  */
 
-import { languageName, languageTag, commonLanguages } from '../../kernel/languages.ts'
+import { languageOptions } from '../../kernel/languages.ts'
 import { listTimeZones } from '../../kernel/time-zone.ts'
 import type { SiteSettings } from '../../store/blog/blog.ts'
 import {
@@ -55,13 +55,6 @@ interface SettingsState {
   readonly hashes: ReadonlyMap<SettingName, string>
   readonly errors?: FieldErrors
   readonly isSaved?: boolean
-}
-
-/** The common languages plus the current one, because the CLI and the API accept any language. */
-function languageOptions(tag: string): readonly (readonly [string, string])[] {
-  const common = commonLanguages()
-  if (common.some(([each]) => each === tag)) return common
-  return [[tag, languageTag(tag) === undefined ? tag : languageName(tag)], ...common]
 }
 
 /** All time zones plus the current one, in its stored spelling. */

@@ -10,7 +10,7 @@ import {
   mapFlags,
   mapTextFields,
   flagDescriptions,
-  postFieldNameSchema,
+  conflictFieldSchema,
   textFields,
   pickEditableFields,
 } from '../../../buckets/post-fields.ts'
@@ -63,6 +63,10 @@ const contentTypeFields = {
   ),
 }
 
+const language = z
+  .string()
+  .describe('A BCP 47 tag such as `de` or `pt-BR`, or empty for the site’s language.')
+
 const flags = mapFlags((name) => z.boolean().describe(flagDescriptions[name]))
 
 const resolves = z
@@ -99,6 +103,7 @@ const writable = {
     .datetime({ offset: true, error: 'must be an ISO 8601 date and time with an offset, or null' })
     .nullable()
     .describe('Accepts any UTC offset. Defaults to the time of first publication.'),
+  language,
   relations,
   ...contentTypeFields,
   ...flags,
@@ -123,7 +128,7 @@ export const newPostSchema: z.ZodType<PostRequestBody> = defineRequest(
 
 export const fullPostSchema: z.ZodType<SaveRequestBody> = defineRequest(
   'WholePost',
-  'A complete post. Omitted fields are reset to their defaults, except `slug`, `publishedAt`, `relations` and boolean flags.',
+  'A complete post. Omitted fields are reset to their defaults, except `slug`, `publishedAt`, `relations`, `language` and boolean flags.',
   { title, body, ...optionalFields, webOnly, resolves },
 )
 
@@ -154,7 +159,7 @@ const lines = z.tuple([z.int().min(0), z.int().min(0)])
 /** Identifies the conflicting part when the field is `kind`. */
 export const conflictPart: z.ZodExactOptional<z.ZodString> = z
   .string()
-  .describe('If `field` is `kind`: either `type` or a custom field, such as `data.cookTime`.')
+  .describe('If `field` is `kind`: `type`, `language` or a custom field, such as `data.cookTime`.')
   .exactOptional()
 
 /** Omits the conflicting texts, which `/api/posts/{id}/conflicts` returns. */
@@ -163,7 +168,7 @@ export const conflictSchema: z.ZodType<OpenConflict> = defineResponse(
   'Two concurrent saves changed the same content. The later one is shown, and both are preserved.',
   {
     id: z.string(),
-    field: postFieldNameSchema,
+    field: conflictFieldSchema,
     part: conflictPart,
     base: z.string().nullable().describe('The common ancestor revision, or null if there is none.'),
     hidden: z.string().describe('The revision whose text is not shown.'),
@@ -195,6 +200,7 @@ export const savedFields: {
   author: z.string(),
   publishedAt: timeSchema.nullable(),
   aliases: z.array(z.string()).describe('Former paths that redirect to the post.'),
+  language,
   relations,
   ...contentTypeFields,
   ...flags,

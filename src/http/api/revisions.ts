@@ -4,6 +4,7 @@ import { z } from 'zod'
 
 import {
   dataValueSchema,
+  conflictFieldSchema,
   postFieldNameSchema,
   pickEditableFields,
 } from '../../../buckets/post-fields.ts'
@@ -73,7 +74,7 @@ const conflictsSchema = defineResponse('Conflicts', 'Open conflicts with their t
   conflicts: z.array(
     z.object({
       id: z.string().describe('The id to pass in `resolves`.'),
-      field: postFieldNameSchema,
+      field: conflictFieldSchema,
       part: conflictPart,
       base: side.nullable(),
       hidden: side,

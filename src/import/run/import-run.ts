@@ -113,6 +113,7 @@ const flagNotes: Readonly<Record<FlagName, Note>> = {
   commentsClosed: { kind: closedPosts, text: 'reopen them under “Comments” in the editor' },
   pinned: { kind: 'sticky or featured posts, now pinned', text: 'it is pinned' },
   unlisted: { kind: 'unlisted posts', text: 'it does not appear in listings or feeds' },
+  math: { kind: 'posts with math enabled', text: 'change this under “Math” in the editor' },
 }
 
 /** Builds a run's report and notifies its listener. */

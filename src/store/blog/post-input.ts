@@ -14,6 +14,7 @@ import {
 import { slugKey } from '../../../buckets/names.ts'
 import { reason } from '../../kernel/faults.ts'
 import { Issues, charCount } from '../../kernel/input-issues.ts'
+import { checkLanguage } from '../../kernel/languages.ts'
 import { limits } from '../../kernel/limits.ts'
 import { isBlank } from '../../kernel/text.ts'
 import type { PostInput } from './blog.ts'
@@ -59,6 +60,7 @@ const editableChecks: Checks<EditableFields> = {
   status: (issues, value, name) => issues.choice(name, value, ['draft', 'published', 'deleted']),
   kind: (issues, value, name) => issues.choice(name, value, ['post', 'page']),
   author: line(limits.authorCharsMax),
+  language: (issues, value) => (value === '' ? '' : checkLanguage(issues, value)),
   publishedAt: (issues, value, name) => issues.time(name, value),
   type: line(limits.tagCharsMax),
   // The content type's schema is applied by callers that know the types (`custom-fields.ts`).
@@ -95,6 +97,7 @@ const autosaveChecks: Checks<EditableFields> = {
   ...mapTextFields(() => block),
   slug: block,
   author: block,
+  language: block,
   tags: blocks(limits.tagsMax),
   tagNames: blocks(limits.tagsMax),
   aliases: blocks(limits.aliasesMax),

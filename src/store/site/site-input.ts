@@ -9,7 +9,7 @@ import {
   type ThemeSettings,
 } from '../../../buckets/sites/theme.ts'
 import { reason } from '../../kernel/faults.ts'
-import { languageTag } from '../../kernel/languages.ts'
+import { checkLanguage } from '../../kernel/languages.ts'
 import { limits } from '../../kernel/limits.ts'
 import { zoneName } from '../../kernel/time-zone.ts'
 import { normaliseLocalPath, normaliseUrlOrPath } from '../../kernel/text.ts'
@@ -161,16 +161,6 @@ function checkLinks(issues: Issues, field: 'stuff' | 'menu', value: unknown): re
     if (url === undefined) issues.add(field, reason('linkAddress', { line: index + 1 }))
     return { name, url: url ?? line }
   })
-}
-
-/** @returns the tag in its canonical form, e.g. `en-GB`. */
-function checkLanguage(issues: Issues, value: unknown): string {
-  const tag = issues.line('language', value, { charsMax: 35, isRequired: true })
-  const known = languageTag(tag)
-  if (known === undefined && tag !== '') {
-    issues.add('language', reason('language'))
-  }
-  return known ?? tag
 }
 
 /** @returns the canonical name, e.g. `Asia/Tokyo`. */

@@ -289,7 +289,8 @@ export function conflictName(
   { differences }: AdminMessages,
 ): string {
   const name = customFieldName(part)
-  if (name === undefined) return lookUpLabel(differences.fields, field)
+  if (name === undefined)
+    return lookUpLabel(differences.fields, postFieldNames.find((each) => each === part) ?? field)
   return fill(differences.field, { name: kind?.schema.properties[name]?.title ?? name })
 }
 

@@ -29,6 +29,7 @@ import {
 import { getPostId } from '../common/post-access.ts'
 import { hasRole } from '../common/signed-in.ts'
 import { textFieldLabels } from '../differences/differences.tsx'
+import { LanguageField, MathField } from './content-fields.tsx'
 import {
   dataName,
   mapCheckboxes,
@@ -263,6 +264,8 @@ export function EditorPage({ context, ...state }: EditorState & { context: Admin
       const { label, hint } = textFieldLabels(name, admin)
       return <TextArea {...fieldProps(name)} label={label} hint={hint} rows={3} />
     }),
+    language: <LanguageField {...form} />,
+    math: <MathField {...form} />,
     kind: <ContentType {...form} />,
     author: (
       <Field {...fieldProps('author')} label={messages.byline} isFixed={!hasRole(role, 'editor')} />

@@ -23,6 +23,7 @@ import {
 import { parseRelation, formatRelation } from '../../../../buckets/relations.ts'
 import { tagDisplayNames } from '../../../../buckets/names.ts'
 import type { ContentType } from '../../../../buckets/sites/content-types.ts'
+import { containsTex } from '../../../kernel/tex.ts'
 import { localTimeToUtc, wallMs, zoneName } from '../../../kernel/time-zone.ts'
 import type { PostInput } from '../../../store/blog/blog.ts'
 import { formatFieldValue, parseFieldValue } from '../../../store/blog/custom-fields.ts'
@@ -41,6 +42,10 @@ const basicNames = [
   'kind',
   'author',
   'aliases',
+  /** A language tag, or empty for the site's language. */
+  'language',
+  /** `yes`, `no`, or empty to enable math if the body contains TeX. */
+  'math',
   /** `closed`, or empty. */
   'comments',
   /** One relation per line (`formatRelation`). */
@@ -53,12 +58,9 @@ const basicNames = [
   'zone',
 ] as const
 
-/**
- * Flags are checkboxes with the value `yes` or empty. Comments are the exception, because site settings also close
- * them.
- */
-export type CheckboxName = Exclude<FlagName, 'commentsClosed'>
-const checkboxNames = flagNames.filter((name) => name !== 'commentsClosed')
+/** Flags are checkboxes with the value `yes` or empty, except for two whose default is not simply "off". */
+export type CheckboxName = Exclude<FlagName, 'commentsClosed' | 'math'>
+const checkboxNames = flagNames.filter((name) => name !== 'commentsClosed' && name !== 'math')
 
 export function mapCheckboxes<T>(make: (name: CheckboxName) => T): Record<CheckboxName, T> {
   return Object.fromEntries(checkboxNames.map((name) => [name, make(name)])) as Record<
@@ -105,6 +107,8 @@ export function toFormValues(post: FormPost, zone: string = 'UTC'): PostFormValu
     slug: post.slug,
     kind: post.type ?? post.kind,
     author: post.author,
+    language: post.language ?? '',
+    math: formatMathSetting(post),
     aliases: post.aliases.map((path) => `/${path}`).join('\n'),
     relations: (post.relations ?? []).map(formatRelation).join('\n'),
     comments: post.commentsClosed === true ? 'closed' : '',
@@ -114,6 +118,12 @@ export function toFormValues(post: FormPost, zone: string = 'UTC'): PostFormValu
     zone,
     ...formatCustomFields(post, zone),
   }
+}
+
+/** A post that was saved with TeX but without math stays that way until an author enables it. */
+function formatMathSetting({ math, body }: FormPost): string {
+  if (math === true) return 'yes'
+  return containsTex(body) ? 'no' : ''
 }
 
 function formatCustomFields(
@@ -227,6 +237,8 @@ export function toPostInput(
     tagNames: tags,
     aliases: trimmedParts(values.aliases, /\n/),
     relations: trimmedParts(values.relations, /\n/).map(parseRelation),
+    language: values.language,
+    math: values.math === '' ? containsTex(body) : values.math !== 'no',
     commentsClosed: values.comments === 'closed',
     ...mapCheckboxes((name) => values[name] !== ''),
   }

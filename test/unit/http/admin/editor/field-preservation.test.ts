@@ -30,6 +30,8 @@ const written: Required<EditableFields> = {
   commentsClosed: true,
   pinned: true,
   unlisted: true,
+  language: 'de-AT',
+  math: true,
 }
 const others: Required<EditableFields> = {
   title: 'Another',
@@ -49,6 +51,8 @@ const others: Required<EditableFields> = {
   commentsClosed: false,
   pinned: false,
   unlisted: false,
+  language: '',
+  math: false,
 }
 /** The remaining fields are not editable; admin actions and imports set them. */
 const names = allFieldNames.filter((name): name is keyof EditableFields => name in written)

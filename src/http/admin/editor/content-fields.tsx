@@ -1,0 +1,43 @@
+/** The post settings that control how its content is rendered. */
+
+import type { Child } from 'hono/jsx'
+
+import { languageOptions } from '../../../kernel/languages.ts'
+import { useAdminMessages } from '../../words/locale.ts'
+import { Select, type FieldErrors } from '../common/field.tsx'
+import type { PostFormValues } from './post-form.ts'
+
+interface Props {
+  readonly typed: PostFormValues
+  readonly errors: FieldErrors
+}
+
+export function LanguageField({ typed, errors }: Props): Child {
+  const { differences, editor } = useAdminMessages()
+  return (
+    <Select
+      name="language"
+      label={differences.titles.language}
+      error={errors.get('language')}
+      of={[['', editor.commentsAsUsual], ...languageOptions(typed.language)]}
+      chosen={typed.language}
+    />
+  )
+}
+
+export function MathField({ typed }: Props): Child {
+  const { differences, math } = useAdminMessages()
+  return (
+    <Select
+      name="math"
+      label={differences.titles.math}
+      hint={math.hint}
+      of={[
+        ['', math.automatic],
+        ['yes', math.on],
+        ['no', math.off],
+      ]}
+      chosen={typed.math}
+    />
+  )
+}

@@ -1,0 +1,157 @@
+/** Finds TeX formulas in Markdown, in linear time. Code, URLs, prices and shell variables are not formulas. */
+
+import { codeRanges, fencedRanges, isInside, type Range } from './markdown-code.ts'
+
+export interface Formula {
+  /** The position in the Markdown, including the delimiters. */
+  readonly start: number
+  readonly end: number
+  readonly tex: string
+  readonly isDisplay: boolean
+}
+
+export const formulaCharsMax = 10_000
+
+const environments =
+  '(?:equation|align|alignat|aligned|eqnarray|gather|gathered|multline|displaymath|split|cases|array|[pbBvV]?matrix|CD)'
+/** Content ends before the next opening delimiter, so that unclosed formulas are scanned only once. */
+const contentWithout = (opening: string): string => `(?:(?!${opening})[^\`]){1,${formulaCharsMax}}?`
+
+/** Backslashes may be doubled; see `unescapeTex`. The last alternatives skip escapes, URLs and HTML attributes. */
+const candidatePattern = [
+  String.raw`(?<!\$)\$\$(?!\$)(?<dollars>${contentWithout('\\$\\$')})\$\$(?!\$)`,
+  '\\$`(?<quoted>[^`\\n]+)`\\$',
+  String.raw`(?<![\w$])\$(?<dollar>(?:[^$\x60\\]|\\[^]){1,1000})\$(?![\d$\{])`,
+  String.raw`(?<p>\\{1,2})\((?<parens>${contentWithout('\\\\\\(')})\k<p>\)`,
+  String.raw`(?<b>\\{1,3})\[(?!\d+\w\w\])(?<brackets>${contentWithout('\\k<b>\\[(?!\\d+\\w\\w\\])')})\k<b>\]`,
+  String.raw`(?<environment>\\{1,2}begin\{(?<name>${environments}(?:\\?\*)?)\}${contentWithout('begin\\{\\k<name>\\}')}\\end\{\k<name>\})`,
+  String.raw`(?<reference>\\{1,2}(?:eq)?ref\{[\w:. -]{1,100}\})`,
+  String.raw`(?<skipped>\\[\\$]|https?://[!-;=?-~]+|\]\([^\s()]*\)|<\w+ +[\w-]+=["'][^<>]*>)`,
+].join('|')
+
+const texSyntax =
+  /\\[a-zA-Z]{2}|\\[{%,]|\^[\w{*\\+-]|_[{\\]|(?<![a-zA-Z]{2})_[a-zA-Z\d](?![a-zA-Z])/
+const hasOperator = /[\w)|'!] ?[=<>+] ?[\w(|-]|\b[a-zA-Z]'?\(\w/
+const hasWords = /(?:^|\s)\p{L}{3,}[\s,.]|\s\p{L}{3,}$|^[\d.,]+ \p{L}{2} /u
+
+/** Whether the content is math even between delimiters that ordinary text uses. */
+const isClearlyMath = (tex: string): boolean =>
+  texSyntax.test(tex) || (hasOperator.test(tex) && !hasWords.test(tex))
+
+/** Pandoc's rule, with exceptions for `$ x^2 $`, `$n$th` and `$HOME/$USER`. @param after - the following text. */
+function isDollarFormula(tex: string, after: string): boolean {
+  if (/^\s/.test(tex) !== /\s$/.test(tex) || /\n\s*(?:[-*+#|]|\d+\.) /.test(tex)) return false
+  if (/^\s/.test(tex)) return texSyntax.test(tex) && !/^\w/.test(after)
+  if (/^(?!(?:th|st|nd|rd|s)\b)\w/.test(after)) return /^\\[a-zA-Z]/.test(tex)
+  return texSyntax.test(tex) || !(hasWords.test(tex) || /.[(/,:"“–—-]$/.test(tex))
+}
+
+/**
+ * Removes the Markdown escapes from formulas that were converted from HTML, or written for a site that rendered math
+ * after Markdown: `\\sum\_{i}` becomes `\sum_{i}`.
+ */
+function unescapeTex(source: string, hasEscapedDelimiters: boolean): string {
+  const tex = source
+    .replace(/<br ?\/?>|&nbsp;/g, ' ')
+    .replaceAll('&lt;', '<')
+    .replaceAll('&gt;', '>')
+    .replaceAll('&amp;', '&')
+  const hasPlainCommand = /\\[a-zA-Z]/.test(tex.replaceAll('\\\\', ''))
+  const hasEscapes =
+    hasEscapedDelimiters || /\\\\[a-zA-Z]{2}|\\\\[{}%,]|\\[_*[<]|^\\[-+=]/m.test(tex)
+  if (hasEscapes && !hasPlainCommand) return tex.replace(/\\([\\*[\]~_<#>+=|:.)\n-])/g, '$1')
+  const repaired = tex.replace(/(?<!\\)\\(\*|_(?=[{\\]|\w\b))/g, '$1')
+  return hasEscapedDelimiters ? repaired.replace(/\\(\\[{},;])|\\\\(\\\\)/g, '$1$2') : repaired
+}
+
+const linePrefix = /(?<=^([ \t>]*)(?:[-*+] +|\d+[.)] +|<(?:p|div)>)?)/my
+const lineEnd = /[.,]?[ \t]*(?:$|\\$|\{#|<\/(?:p|div)>)/my
+
+function matchAt(pattern: RegExp, text: string, at: number): RegExpExecArray | null {
+  pattern.lastIndex = at
+  return pattern.exec(text)
+}
+
+function toFormula(match: RegExpExecArray): Formula | undefined {
+  const { index: start, input: text, groups = {} } = match
+  const { dollars, quoted, dollar, parens, brackets, environment, reference, p, b } = groups
+  const end = start + match[0].length
+  const raw = dollars ?? quoted ?? dollar ?? parens ?? brackets ?? environment ?? reference ?? ''
+  const prefix = matchAt(linePrefix, text, start)?.[1]
+  const isOnOwnLines = prefix !== undefined && matchAt(lineEnd, text, end) !== null
+  const isInQuote = prefix?.includes('>') ?? !/\n(?! *>)/.test(raw)
+  const hasEscapedDelimiters = (p ?? b ?? '').length > 1
+  const tex = unescapeTex(isInQuote ? raw.replace(/\n[ >]*/g, '\n') : raw, hasEscapedDelimiters)
+  const leavesParagraph = /\n[ \t]*\n/.test(tex) && !/^\s*\\/.test(tex)
+  if (tex.trim() === '' || leavesParagraph || /<\/[a-z]|\]\((?:https?:|[/#])/.test(raw))
+    return undefined
+
+  const formula = { start, end, tex: tex.trim(), isDisplay: environment !== undefined }
+  if (dollars !== undefined) {
+    // `$$` is also a price range and the shell's process id.
+    const isProse = hasWords.test(tex) || /^\s*[|,.)]\s|\n|^\W*$|^ \p{L}{2} $/u.test(tex)
+    const isInWord = /\w/.test(text.charAt(start - 1))
+    const isBlock = isOnOwnLines && !/\n[-*+] $/.test(tex)
+    if (!isBlock && !isClearlyMath(tex) && (isProse || isInWord)) return undefined
+    // kramdown uses `$$` for inline math too.
+    return { ...formula, isDisplay: isBlock || /^\s*\n|\\tag|\\begin\{(?:al|eq|ga)/.test(tex) }
+  }
+  if (brackets !== undefined) {
+    // `\[1\]` and `\[sic\]` are escaped brackets.
+    const isMath = hasEscapedDelimiters || isClearlyMath(tex) || (isOnOwnLines && /^\s/.test(tex))
+    return isMath ? { ...formula, isDisplay: true } : undefined
+  }
+  if (dollar === undefined) return formula
+  return !/\n\s*\n/.test(tex) && isDollarFormula(tex, text.slice(end, end + 3))
+    ? formula
+    : undefined
+}
+
+/** Indented lines are code unless they continue a paragraph, list, footnote, definition or HTML element. */
+function indentedCodeRanges(text: string): readonly Range[] {
+  const ranges: Range[] = []
+  let isInContainer = false
+  let isInParagraph = false
+  for (const { 0: line, index } of text.matchAll(/^.*$/gm)) {
+    if (line.trim() === '') isInParagraph = false
+    else if (/^(?: {4}|\t)/.test(line) && !isInContainer && !isInParagraph)
+      ranges.push([index, index + line.length])
+    else {
+      if (/^ *(?:[-*+:]\s|\d+[.)]\s|\[\^|<)/.test(line)) isInContainer = true
+      else if (!isInParagraph && /^\S/.test(line)) isInContainer = false
+      isInParagraph = true
+    }
+  }
+  return ranges
+}
+
+/** @param hasMath - the post's `math` setting. Without it, only `$$…$$` is a formula. */
+export function findFormulas(text: string, hasMath: boolean): readonly Formula[] {
+  if (!(hasMath ? /[$\\]/ : /\$\$/).test(text)) return []
+  // Blank out list and quote markers, so that the fences after them are found.
+  const unnested = text.replace(/^[ \t>]*(?:[-*+] |\d+[.)] )?/gm, ({ length }) =>
+    ' '.repeat(length),
+  )
+  const code = [codeRanges(text, fencedRanges(unnested, 'indented')), indentedCodeRanges(text)]
+  const candidates = new RegExp(candidatePattern, 'g')
+  const formulas: Formula[] = []
+  for (let match = candidates.exec(text); match !== null; match = candidates.exec(text)) {
+    const { index, groups = {} } = match
+    if (groups['skipped'] !== undefined) continue
+    const isEnabled = hasMath || groups['dollars'] !== undefined
+    const isCode = code.some((ranges) => isInside(ranges, index))
+    const formula = isEnabled && !isCode ? toFormula(match) : undefined
+    // The closing delimiter of a rejected candidate may open a formula.
+    if (formula === undefined) candidates.lastIndex = index + 2
+    else formulas.push(formula)
+  }
+  return formulas
+}
+
+/** Whether to enable a post's `math` setting. Ambiguous text such as `$Id$` or `file\(s\)` is not enough. */
+export function containsTex(text: string): boolean {
+  return findFormulas(text, true).some(
+    ({ tex, start }) =>
+      isClearlyMath(tex) || (/^[a-zA-Z]$/.test(tex) && !/\w/.test(text.charAt(start - 1))),
+  )
+}
