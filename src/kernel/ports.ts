@@ -222,10 +222,11 @@ export interface ImageScaler {
   canScale(): Promise<boolean>
   /**
    * @param bytes - a JPEG, PNG, WebP or AVIF.
-   * @returns an auto-oriented WebP without metadata. It is never enlarged.
+   * @param format - defaults to WebP. In a JPEG, transparent areas become white.
+   * @returns an auto-oriented image without metadata. It is never enlarged.
    * @throws Error if the image is corrupt, has too many pixels or takes too long.
    */
-  scale(bytes: Uint8Array, width: number): Promise<Uint8Array>
+  scale(bytes: Uint8Array, width: number, format?: 'jpeg'): Promise<Uint8Array>
 }
 
 /** Why a file was not fetched. */

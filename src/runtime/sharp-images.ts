@@ -44,7 +44,7 @@ export function sharpImageScaler(log: Log, open: () => Promise<Sharp> = load): I
   return {
     canScale: async () => (await loaded()) !== undefined,
 
-    async scale(bytes, width) {
+    async scale(bytes, width, format) {
       const sharp = await loaded()
       if (sharp === undefined) throw new Error('sharp is not loaded')
       const image = sharp(bytes, {
@@ -54,10 +54,17 @@ export function sharpImageScaler(log: Log, open: () => Promise<Sharp> = load): I
       })
       // A PNG is often a screenshot, and text needs sharper colour edges than a photo.
       const isPng = bytes[0] === 0x89
-      return image
+      const resized = image
         .timeout({ seconds: scaleMsMax / 1_000 })
         .autoOrient()
         .resize({ width, withoutEnlargement: true })
+      if (format === 'jpeg') {
+        return resized
+          .flatten({ background: '#ffffff' })
+          .jpeg({ quality: 76, chromaSubsampling: isPng ? '4:4:4' : '4:2:0' })
+          .toBuffer()
+      }
+      return resized
         .webp(isPng ? { quality: 80, smartSubsample: true } : { quality: 72 })
         .toBuffer()
     },

@@ -1,5 +1,5 @@
 /**
- * Serves resized WebP images at `/media/WIDTH/NAME-DIGITS.jpg` and `/media/HASH/WIDTH/NAME`.
+ * Serves resized WebP images at `/media/WIDTH/NAME-DIGITS.jpg` and `/media/HASH/WIDTH/NAME`, or JPEG with `?format=jpeg`.
  *
  * A missing variant is generated from the original and stored. If resizing fails, the request is redirected to the
  * original, so the image is still displayed.
@@ -38,33 +38,40 @@ function createResizer({ blog: { media }, log, pictures }: Deps) {
     scaler: ImageScaler,
     mediaId: string,
     width: number,
+    format: 'jpeg' | undefined,
   ): Promise<Uint8Array | undefined> {
     // Another server may have stored the variant while this job was queued.
-    const stored = await media.readResized(mediaId, width)
+    const stored = await media.readResized(mediaId, width, format)
     if (stored !== undefined) return stored
     const chunks: Uint8Array[] = []
     for await (const chunk of requireFound(await media.open(mediaId)).bytes()) chunks.push(chunk)
-    const resized = await scaler.scale(Buffer.concat(chunks), width).catch((error: unknown) => {
-      log.write('info', 'failed to resize an image; serving the original', {
-        mark: mediaId,
-        error: String(error),
+    const resized = await scaler
+      .scale(Buffer.concat(chunks), width, format)
+      .catch((error: unknown) => {
+        log.write('info', 'failed to resize an image; serving the original', {
+          mark: mediaId,
+          error: String(error),
+        })
       })
-    })
     if (!resized) return undefined
-    await media.storeResized(mediaId, width, resized).catch((error: unknown) => {
+    await media.storeResized(mediaId, width, resized, format).catch((error: unknown) => {
       log.write('debug', 'failed to store a resized image', { mark: mediaId, error: String(error) })
     })
     return resized
   }
 
-  return async (mediaId: string, width: number): Promise<Uint8Array | undefined> => {
+  return async (
+    mediaId: string,
+    width: number,
+    format: 'jpeg' | undefined,
+  ): Promise<Uint8Array | undefined> => {
     if (pictures === undefined || !(await pictures.canScale())) return undefined
-    const key = `${mediaId}/${width}`
+    const key = `${mediaId}/${width}${format ?? ''}`
     const pending = inFlight.get(key)
     if (pending !== undefined) return pending
     // defence: waiting-pictures
     if (inFlight.size >= resizeQueueMax) return undefined
-    const job = enqueue(() => resize(pictures, mediaId, width))
+    const job = enqueue(() => resize(pictures, mediaId, width, format))
     inFlight.set(key, job)
     return job.finally(() => inFlight.delete(key))
   }
@@ -77,13 +84,15 @@ export function routeResizedImages(app: Hono<Env>, web: Deps): void {
   const serve = async (c: Context<Env>, originalPath: string, width: number): Promise<Response> => {
     const mediaId = parseMediaId(originalPath)
     if (mediaId === undefined || !isImageWidth(width)) throw new WebError('BLOG_NOT_FOUND')
-    const tag = `${mediaId}-w${width}`
+    const format = c.req.query('format') === 'jpeg' ? 'jpeg' : undefined
+    const tag = `${mediaId}-w${width}${format ?? ''}`
     const headers = immutableHeaders(tag)
     if (matchesIfNoneMatch(c.req.header('if-none-match'), [tag])) {
       return new Response(null, { status: 304, headers })
     }
     const bytes =
-      (await web.blog.media.readResized(mediaId, width)) ?? (await resize(mediaId, width))
+      (await web.blog.media.readResized(mediaId, width, format)) ??
+      (await resize(mediaId, width, format))
     if (bytes === undefined) {
       return new Response(null, {
         status: 302,
@@ -91,7 +100,11 @@ export function routeResizedImages(app: Hono<Env>, web: Deps): void {
       })
     }
     return new Response(Buffer.from(bytes) as BodyInit, {
-      headers: { ...headers, 'content-type': 'image/webp', 'content-length': String(bytes.length) },
+      headers: {
+        ...headers,
+        'content-type': `image/${format ?? 'webp'}`,
+        'content-length': String(bytes.length),
+      },
     })
   }
 

@@ -20,6 +20,11 @@ export function resizedImagePath(path: string, width: ImageWidth): string {
   return path.replace(/[^/]+$/, (name) => `${width}/${name}`)
 }
 
+/** A 1,200 px JPEG, for clients without WebP, such as Outlook. @param path - the original's path or URL. */
+function portableImagePath(path: string): string {
+  return `${resizedImagePath(path, 1_200)}?format=jpeg`
+}
+
 /** Whether files of this type can be resized. */
 export function isPhoto(contentType: string): boolean {
   return /^image\/(?:jpeg|png|webp|avif)$/.test(contentType)
@@ -64,4 +69,12 @@ export function withSrcset(
   const sizes = `${isWide ? '(min-width: 60em) 1100px, ' : ''}(min-width: 44em) ${Math.min(displayWidth, 672)}px, 92vw`
   const shape = isWide ? ' class="wide"' : height > width ? ' class="tall"' : ''
   return `<picture${shape}><source type="image/webp" srcset="${set.join(', ')}" sizes="${sizes}">${tag}</picture>`
+}
+
+/** Replaces the original in each `<picture>` with a resized JPEG, for clients that ignore `srcset`. */
+export function withPortableImages(html: string): string {
+  return html.replace(
+    /(<source type="image\/webp"[^>]*><img [^>]*?\bsrc=")([^"]+)/g,
+    (_match, before: string, path: string) => before + portableImagePath(path),
+  )
 }

@@ -1,40 +1,36 @@
 /**
- * Converts a post's HTML to email-safe HTML and to plain text.
+ * Converts a post's HTML to email-safe HTML.
  *
- * Outlook renders with Word, which supports neither `max-width` nor `srcset`, and other clients drop stylesheets.
+ *     post HTML ─▶ simplifyForEmail ─▶ inlineStyles
+ *                                   └▶ toEmailText
+ *
+ * Outlook renders with Word, which supports neither `max-width`, `srcset` nor WebP, and other clients drop stylesheets.
  * Styles are therefore inlined, and images get a `width`.
  */
 
-import { Parser } from 'htmlparser2'
+import { DomUtils, parseDocument } from 'htmlparser2'
 import sanitizeHtml from 'sanitize-html'
 
-export const emailWidth = 600
-export const emailFont = 'font-family:Georgia,serif;font-size:17px;line-height:1.5'
+import { escapeHtml } from '../../kernel/text.ts'
+import { withPortableImages } from '../markdown/image-srcset.ts'
+import { emailWidth, type EmailStyles } from './email-styles.ts'
 
-const code = 'font-family:Consolas,Menlo,monospace;font-size:14px'
-const cell = 'padding:4px 8px;border:1px solid #bbbbbb'
-const heading = (px: number): string => `margin:24px 0 8px;font-size:${px}px;line-height:1.25`
-const styles: Readonly<Record<string, string>> = {
-  p: 'margin:0 0 16px',
-  h2: heading(22),
-  h3: heading(19),
-  h4: heading(17),
-  blockquote: 'margin:0 0 16px;padding:0 16px;border-left:3px solid #bbbbbb',
-  pre: `margin:0 0 16px;white-space:pre-wrap;word-wrap:break-word;${code}`,
-  code,
-  table: 'margin:0 0 16px;border-collapse:collapse',
-  th: cell,
-  td: cell,
-  img: 'max-width:100%;height:auto;border:0',
-}
+type Element = ReturnType<typeof DomUtils.getElementsByTagName>[number]
 
 /** Word ignores these HTML5 elements. */
-const blocks = ['figure', 'figcaption', 'section', 'details', 'summary']
+const html5Blocks = new Set(['figure', 'figcaption', 'section', 'details', 'summary'])
+/** On phones, tables with more columns show each row as a list of labelled values. */
+const phoneColumnsMax = 3
+/** A label is repeated in every row, so a table with longer headings scrolls instead. */
+const labelCharsMax = 60
 
 function transformImage({ src = '', alt = '', width }: sanitizeHtml.Attributes): sanitizeHtml.Tag {
   // Few email clients display `data:` images.
   if (src.startsWith('data:')) return { tagName: 'span', attribs: {}, text: alt }
-  const size = width === undefined ? {} : { width: String(Math.min(Number(width), emailWidth)) }
+  const size =
+    width === undefined
+      ? { width: String(emailWidth), class: 'unsized' }
+      : { width: String(Math.min(Number(width), emailWidth)) }
   return { tagName: 'img', attribs: { src, alt, ...size } }
 }
 
@@ -44,81 +40,83 @@ const mediaToLink: sanitizeHtml.Transformer = (_name, { src = '' }) => ({
   text: src,
 })
 
-/** @param html - sanitised, with absolute URLs. */
-export function toEmailHtml(html: string): string {
-  // Highlighting has no colours without the stylesheet, and triples the length.
-  const tags = sanitizeHtml.defaults.allowedTags.filter((name) => name !== 'span')
-  return sanitizeHtml(html, {
-    allowedTags: [...tags, 'img', 'del', 'ins'],
+/** Removes or replaces what email clients cannot display. @param html - sanitised, with absolute URLs. */
+export function simplifyForEmail(html: string): string {
+  return sanitizeHtml(withPortableImages(html), {
+    allowedTags: [...sanitizeHtml.defaults.allowedTags, ...html5Blocks, 'img', 'del', 'ins'],
     allowedAttributes: {
-      '*': ['style', 'lang', 'dir'],
+      '*': ['class', 'lang', 'dir'],
       a: ['href'],
       img: ['src', 'alt', 'width'],
       ol: ['start'],
       td: ['colspan', 'rowspan'],
       th: ['colspan', 'rowspan'],
     },
-    parseStyleAttributes: false,
     transformTags: {
-      ...Object.fromEntries(blocks.map((name) => [name, 'div'])),
       img: (_name, attribs) => transformImage(attribs),
       audio: mediaToLink,
       video: mediaToLink,
-      '*': (tagName, attribs) => {
-        const style = styles[tagName]
-        return { tagName, attribs: style === undefined ? attribs : { ...attribs, style } }
-      },
     },
   })
 }
 
-/** Preserves paragraphs, lists and code. Links are followed by their URL, and images become their alt text. */
-export function toEmailText(html: string): string {
-  const paragraph = /^(?:p|h\d|pre|blockquote|ul|ol|dl|table|div|hr)$/
-  /** A stack of output buffers: the document, and each open blockquote or link. */
-  const buffers = ['']
-  const urls: string[] = []
-  /** The next item number of each open list, or NaN for a bulleted list. */
-  const numbers: number[] = []
-  let isCode = false
-  const write = (text: string): void => void buffers.push((buffers.pop() ?? '') + text)
-  const endLine = (breaks: string): void => {
-    if (buffers.at(-1)?.endsWith('\n\n') === true) return
-    const text = (buffers.pop() ?? '').trimEnd()
-    const isItem = numbers.length > 0 && /(?:^|\n) *(?:-|\d+\.)$/.test(text.slice(-40))
-    buffers.push(text === '' ? '' : text + (isItem ? ' ' : numbers.length > 0 ? '\n' : breaks))
+const childElements = ({ children }: Element): Element[] =>
+  children.filter((node) => 'attribs' in node)
+
+/** Adds the hidden column labels that the phone layout reveals, if the table is wide and has a simple header. */
+function labelCells(table: Element): void {
+  const [header = [], ...rows] = DomUtils.getElementsByTagName('tr', table).map(childElements)
+  const labels = header.map((cell) => DomUtils.textContent(cell))
+  const canStack =
+    labels.length > phoneColumnsMax &&
+    labels.every((label) => label.length <= labelCharsMax) &&
+    childElements(table).some(
+      (child) => child.name === 'thead' && childElements(child).length === 1,
+    ) &&
+    rows.length > 0 &&
+    rows.every((cells) => cells.length === labels.length)
+  if (!canStack) return
+  table.attribs['class'] = 'stacked'
+  for (const [at, cell] of rows.flatMap((cells) => [...cells.entries()])) {
+    const [label] = parseDocument(`<b class="label">${escapeHtml(labels[at] ?? '')}</b>`).children
+    if (label !== undefined) DomUtils.prependChild(cell, label)
   }
-  new Parser({
-    onopentag(name, { href = '', alt = '', start = '1' }) {
-      if (paragraph.test(name)) endLine('\n\n')
-      else if (/^(?:br|li|tr|dt|dd)$/.test(name)) endLine('\n')
-      if (name === 'pre') isCode = true
-      if (name === 'ul' || name === 'ol') numbers.push(name === 'ol' ? Number(start) : Number.NaN)
-      if (name === 'li') {
-        const number = numbers.pop() ?? Number.NaN
-        write(`${'  '.repeat(numbers.length)}${Number.isNaN(number) ? '-' : `${number}.`} `)
-        numbers.push(number + 1)
-      }
-      if (name === 'img' && alt !== '') write(`[${alt}]`)
-      if (name === 'a') urls.push(href)
-      if (name === 'a' || name === 'blockquote') buffers.push('')
-    },
-    ontext(text) {
-      const isLineBegun = !/[\n ]$/.test((buffers.at(-1) ?? '').slice(-1) || '\n')
-      const content = text.replace(/[ \t\n]+/g, ' ')
-      write(isCode ? text : isLineBegun ? content : content.trimStart())
-    },
-    onclosetag(name) {
-      if (name === 'a') {
-        const [content, url] = [buffers.pop() ?? '', urls.pop() ?? '']
-        write(url === '' || content === url ? content : `${content} <${url}>`.trimStart())
-      }
-      if (name === 'blockquote') write((buffers.pop() ?? '').trim().replace(/^/gm, '> '))
-      if (name === 'td' || name === 'th') write('\t')
-      if (name === 'pre') isCode = false
-      if (name === 'ul' || name === 'ol') numbers.pop()
-      if (paragraph.test(name)) endLine('\n\n')
-    },
-  }).end(html)
-  return buffers.join('').trim()
+}
+
+/** The keys of `EmailStyles` that match an element itself: its name, then its classes. */
+const selectorsFor = ({ name, attribs }: Element): string[] => [
+  name,
+  ...(attribs['class']?.split(' ').map((className) => `.${className}`) ?? []),
+]
+
+/** @param html - from `simplifyForEmail`. */
+export function inlineStyles(html: string, styles: EmailStyles): string {
+  const document = parseDocument(html)
+  DomUtils.getElementsByTagName('table', document).forEach(labelCells)
+
+  const render = (nodes: Element['children'], parent: readonly string[]): string =>
+    nodes
+      .map((node) => {
+        if (!('attribs' in node)) return escapeHtml(DomUtils.textContent(node))
+        const own = selectorsFor(node)
+        const nested = parent
+          .map((selector) => `${selector}>${node.name}`)
+          .findLast((key) => key in styles)
+        const style = own
+          .with(0, nested ?? node.name)
+          .flatMap((key) => styles[key] ?? [])
+          .join(';')
+        const content = render(node.children, own)
+        const attributes = Object.entries({ ...node.attribs, ...(style === '' ? {} : { style }) })
+          // Highlighted code has many spans, and the stylesheet needs none of their classes.
+          .filter(([name]) => name !== 'class' || node.name !== 'span')
+          .map(([name, value]) => ` ${name}="${escapeHtml(value)}"`)
+          .join('')
+        if (node.name === 'span' && attributes === '') return content
+        const name = html5Blocks.has(node.name) ? 'div' : node.name
+        const isVoid = /^(?:img|br|hr|wbr|col)$/.test(name)
+        return `<${name}${attributes}>${isVoid ? '' : `${content}</${name}>`}`
+      })
+      .join('')
+  return render(document.children, [])
 }

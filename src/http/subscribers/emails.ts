@@ -2,43 +2,76 @@
 
 import { sha256 } from '../../kernel/ids.ts'
 import type { SubscriberTemplates } from '../../mail/email-message.ts'
-import type { Blog, PostView, SiteSettings } from '../../store/blog/blog.ts'
+import type { Blog, PostView } from '../../store/blog/blog.ts'
 import { subscriptionLink } from '../comments/mail-link.ts'
 import { postPath } from '../urls/links.ts'
-import { localiseDescription } from '../markdown/localize-html.ts'
+import { localiseDescription, localiseHtml } from '../markdown/localize-html.ts'
 import { escapeHtml } from '../../kernel/text.ts'
 import { rebase } from '../markdown/html-fragments.ts'
-import type { RenderedPosts } from '../markdown/rendered-posts.ts'
+import type { RenderedPost, RenderedPosts } from '../markdown/rendered-posts.ts'
 import { withCustomFields } from '../pages/custom-fields.tsx'
-import { formatPlural, loadLocale, type Locale } from '../words/locale.ts'
+import { formatPlural, loadLocale } from '../words/locale.ts'
 import { fill } from '../words/messages.ts'
-import { emailFont, toEmailHtml, toEmailText, emailWidth } from './email-markup.ts'
+import { localiseDefaults } from '../page-data/layout-data.ts'
+import { button, createLayout, link, type EmailContext } from './email-layout.ts'
+import { inlineStyles, simplifyForEmail } from './email-markup.ts'
+import { buildEmailStyles, syntaxStyles } from './email-styles.ts'
+import { toEmailText } from './email-text.ts'
 
 /** Gmail clips emails at about 100 kB, which would hide the unsubscribe link. Longer posts are sent as excerpts. */
 const postBytesMax = 80_000
 
-interface EmailContext {
-  readonly settings: SiteSettings
-  readonly locale: Locale
+interface Article {
+  readonly post: PostView
+  readonly rendered: RenderedPost
 }
 
-const link = (href: string, words: string): string =>
-  `<a href="${escapeHtml(href)}">${escapeHtml(words)}</a>`
+interface Content {
+  readonly html: string
+  readonly text: string
+}
 
-/** Uses tables because Outlook lacks `max-width`. Other clients ignore the conditional comments. */
-function renderDocument({ settings, locale }: EmailContext, subject: string, body: string): string {
-  const dir = locale.isRightToLeft ? 'rtl' : 'ltr'
-  const table = '<table role="presentation" cellpadding="0" cellspacing="0" border="0"'
-  return `<!DOCTYPE html>
-<html lang="${escapeHtml(settings.language)}" dir="${dir}"><head><meta charset="utf-8">
-<meta name="viewport" content="width=device-width, initial-scale=1"><title>${escapeHtml(subject)}</title></head>
-<body style="margin:0;padding:16px">
-<!--[if mso]>${table} align="center" width="${emailWidth}"><tr><td><![endif]-->
-${table} align="center" width="100%" style="max-width:${emailWidth}px;table-layout:fixed"><tr>
-<td dir="${dir}" style="${emailFont};word-wrap:break-word">${body}</td></tr></table>
-<!--[if mso]></td></tr></table><![endif]-->
-</body></html>
-`
+function renderTitle(
+  { url, locale }: EmailContext,
+  post: PostView,
+  tag: 'h1' | 'h2',
+  summary = '',
+): string {
+  const day = locale.dates.longDate(post.publishedAt ?? post.updatedAt)
+  const by = post.author === '' ? [] : [fill(locale.messages.post.by, { author: post.author })]
+  return [
+    `<${tag} class="title">${link(url + postPath(post), post.title || day)}</${tag}>`,
+    summary === '' || summary === post.title ? '' : `<p class="summary">${escapeHtml(summary)}</p>`,
+    `<p class="meta">${escapeHtml([day, ...by].join(locale.comma))}</p>`,
+  ].join('\n')
+}
+
+/** @returns undefined if the post is too long, even without syntax highlighting. */
+function renderFullPost(context: EmailContext, { post, rendered }: Article): Content | undefined {
+  const { url, settings, locale, styles } = context
+  const href = url + postPath(post)
+  const body = withCustomFields(localiseHtml(locale, rendered.html), post, settings, locale)
+  const source =
+    renderTitle(context, post, 'h1', rendered.standfirst) + simplifyForEmail(rebase(body, href))
+  const action = button(href, locale.messages.newsletter.viewOnline)
+  for (const candidate of [{ ...styles, ...syntaxStyles }, styles]) {
+    const html = inlineStyles(source + action, candidate)
+    if (Buffer.byteLength(html) <= postBytesMax) return { html, text: toEmailText(source) }
+  }
+  return undefined
+}
+
+function renderExcerpts(context: EmailContext, articles: readonly Article[]): Content {
+  const { url, locale, styles } = context
+  const source = articles
+    .map(
+      ({ post, rendered }) =>
+        renderTitle(context, post, articles.length === 1 ? 'h1' : 'h2') +
+        `<p>${escapeHtml(localiseDescription(locale, rendered))}</p>` +
+        `<p>${link(url + postPath(post), locale.messages.list.readOn)}</p>`,
+    )
+    .join('\n<hr>')
+  return { html: inlineStyles(source, styles), text: toEmailText(source) }
 }
 
 export function createSubscriberEmails(options: {
@@ -53,28 +86,9 @@ export function createSubscriberEmails(options: {
 
   const loadContext = async (): Promise<EmailContext> => {
     const settings = await blog.settings()
-    return { settings, locale: await loadLocale(settings.language, settings.timeZone) }
-  }
-
-  const renderAll = async (posts: readonly PostView[], context: EmailContext): Promise<string> => {
-    const { settings, locale } = context
-    const parts: string[] = []
-    for (const post of posts) {
-      const href = url + postPath(post)
-      const rendered = await options.rendered.render(post)
-      const fullHtml = rebase(withCustomFields(rendered.html, post, settings, locale), href)
-      const isFullPost =
-        posts.length === 1 && Buffer.byteLength(toEmailHtml(fullHtml)) <= postBytesMax
-      const day = locale.dates.longDate(post.publishedAt ?? post.updatedAt)
-      const by = post.author === '' ? [] : [fill(locale.messages.post.by, { author: post.author })]
-      parts.push(
-        `<h2>${link(href, post.title || day)}</h2>`,
-        `<p><small>${escapeHtml([day, ...by].join(locale.comma))}</small></p>`,
-        isFullPost ? fullHtml : `<p>${escapeHtml(localiseDescription(locale, rendered))}</p>`,
-        isFullPost ? '' : `<p>${link(href, locale.messages.list.readOn)}</p>`,
-      )
-    }
-    return toEmailHtml(parts.join('\n'))
+    const locale = await loadLocale(settings.language, settings.timeZone)
+    const styles = buildEmailStyles(settings.look, locale.isRightToLeft)
+    return { url, settings: localiseDefaults(settings, locale), locale, styles }
   }
 
   return {
@@ -84,13 +98,16 @@ export function createSubscriberEmails(options: {
       const { newsletter: words } = context.locale.messages
       const unsubscribeUrl = url + subscriptionLink(reader, secret)
       const subject = fill(words.question, { site: title })
-      const body = `<p>${escapeHtml(subject)}</p><p><strong>${link(unsubscribeUrl, words.confirm)}</strong></p><p>${escapeHtml(words.notAsked)}</p>`
+      const body = inlineStyles(
+        `<h1>${escapeHtml(subject)}</h1>${button(unsubscribeUrl, words.confirm)}`,
+        context.styles,
+      )
       return {
         id: `subscribe.${sha256(`${unsubscribeUrl} ${askedMs}`).slice(0, 32)}`,
         blog: title,
         subject,
         text: `${subject}\n\n${words.confirm}\n${unsubscribeUrl}\n\n${words.notAsked}\n`,
-        html: renderDocument(context, subject, toEmailHtml(body)),
+        html: createLayout(context, { subject, body })(escapeHtml(words.notAsked)),
         leave: unsubscribeUrl,
       }
     },
@@ -102,18 +119,25 @@ export function createSubscriberEmails(options: {
       const postTitle = posts.length === 1 ? posts[0]?.title : undefined
       const subject =
         postTitle || formatPlural(locale, words.posts, posts.length, { site: settings.title })
-      const content = await renderAll(posts, context)
-      const text = toEmailText(content)
+      const articles: Article[] = []
+      for (const post of posts)
+        articles.push({ post, rendered: await options.rendered.render(post) })
+      const only = articles.length === 1 ? articles[0] : undefined
+      const { html: body, text } =
+        (only && renderFullPost(context, only)) ?? renderExcerpts(context, articles)
+      const preheader = only
+        ? localiseDescription(locale, only.rendered)
+        : locale.list(posts.slice(0, 3).map(({ title }) => title))
+      const withFooter = createLayout(context, { subject, preheader, body })
       const ids = posts.map(({ id }) => id).join(' ')
       return (reader) => {
         const unsubscribeUrl = url + subscriptionLink(reader, secret)
-        const footer = `<hr><p style="font-size:14px">${link(`${url}/`, settings.title)}<br>${link(unsubscribeUrl, words.change)}</p>`
         return {
           id: `posts.${sha256(`${unsubscribeUrl} ${ids}`).slice(0, 32)}`,
           blog: settings.title,
           subject,
           text: `${text}\n\n-- \n${settings.title}\n${words.change}\n${unsubscribeUrl}\n`,
-          html: renderDocument(context, subject, content + footer),
+          html: withFooter(link(unsubscribeUrl, words.change)),
           leave: unsubscribeUrl,
         }
       }

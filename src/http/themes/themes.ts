@@ -160,6 +160,10 @@ function resolveFontPair(theme: ThemeSettings): FontPair | undefined {
   return name === undefined ? undefined : fontPairs[name]
 }
 
+/** Whether the body text has serifs. Email uses the closest system font. */
+export const hasSerifText = (theme: ThemeSettings): boolean =>
+  resolveFontPair(theme)?.fallback.text.endsWith('sans-serif') !== true
+
 const resolvePreset = (theme: ThemeSettings): Preset =>
   presets[knownOrDefault(presetNames, theme.preset)]
 

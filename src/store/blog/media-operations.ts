@@ -55,13 +55,13 @@ export interface Media {
   findByFormerPath(path: string): Promise<MediaFile | undefined>
   /** Reads up to `mediaChunkBytesMax` leading bytes, enough to detect the file type. */
   beginning(fileId: string): Promise<Uint8Array | undefined>
-  /** Reads a resized image stored by `keepSmaller`, if there is one. */
-  readResized(fileId: string, width: number): Promise<Uint8Array | undefined>
+  /** Reads a resized image stored by `storeResized`, if there is one. @param format - defaults to WebP. */
+  readResized(fileId: string, width: number, format?: 'jpeg'): Promise<Uint8Array | undefined>
   /**
    * Caches a resized image, unless it exceeds `mediaChunkBytesMax`. Resized images are not exported, and are erased
    * with the original.
    */
-  storeResized(fileId: string, width: number, bytes: Uint8Array): Promise<void>
+  storeResized(fileId: string, width: number, bytes: Uint8Array, format?: 'jpeg'): Promise<void>
   /**
    * Lists files, newest first.
    *

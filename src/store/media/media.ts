@@ -3,7 +3,7 @@
  *
  *     media/<hash>           manifest: type, names, upload time
  *     media/<hash>/0 … n     chunks
- *     media/<hash>/w480 …    resized images
+ *     media/<hash>/w480 …    resized images (WebP, or JPEG with the suffix `.jpeg`)
  *     media/short/<prefix>   short URL lookup
  *
  * The chunks and short URL are acknowledged before the manifest is written, so any file that is found can be read. See
@@ -223,21 +223,21 @@ export function openMedia(options: StoreCore): StoredMedia {
       }
     },
 
-    async readResized(fileId, width) {
+    async readResized(fileId, width, format) {
       const hash = await findHash(fileId)
       if (hash === undefined) return undefined
       const found = await objects.fetch(
-        objects.at(mediaBucket.type, resizedKey(hash, width)),
+        objects.at(mediaBucket.type, resizedKey(hash, width, format)),
         'page',
       )
       return found?.siblings.find(({ value }) => value.length > 0)?.value
     },
 
-    async storeResized(fileId, width, bytes) {
+    async storeResized(fileId, width, bytes, format) {
       if (bytes.length === 0 || bytes.length > limits.mediaChunkBytesMax) return
       const hash = await findHash(fileId)
       if (hash === undefined) return
-      const key = resizedKey(hash, width)
+      const key = resizedKey(hash, width, format)
       await putBytes(objects, key, bytes)
       // An erasure deletes the manifest and then all keys under it. If the manifest still exists, the erasure will see
       // this key.
@@ -250,7 +250,8 @@ export function openMedia(options: StoreCore): StoredMedia {
 }
 
 /** Stored under the hash like chunks, so that listing skips it and erasure finds it. */
-const resizedKey = (hash: string, width: number): string => `${hash}/w${width}`
+const resizedKey = (hash: string, width: number, format?: 'jpeg'): string =>
+  `${hash}/w${width}${format === undefined ? '' : `.${format}`}`
 
 async function putBytes(objects: Objects, key: string, bytes: Uint8Array): Promise<void> {
   const at = objects.at(mediaBucket.type, key)
