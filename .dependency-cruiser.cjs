@@ -12,7 +12,7 @@ const mayImport = {
   buckets: ['src/kernel'],
   mapreduce: ['src/kernel', 'buckets'],
   'src/riak': ['src/kernel', 'src/wire'],
-  'src/store': ['src/kernel', 'src/riak', 'buckets', 'mapreduce'],
+  'src/store': ['src/kernel', 'src/sync', 'src/riak', 'buckets', 'mapreduce'],
   'src/spam': ['src/kernel', 'src/store', 'buckets'],
   'src/search': ['src/kernel', 'src/store', 'buckets'],
   'src/mail': ['src/kernel', 'src/store'],
@@ -21,6 +21,7 @@ const mayImport = {
   'src/http': [
     'src/bundler',
     'src/browser',
+    'src/sync',
     'src/kernel',
     'src/store',
     'src/spam',
@@ -66,7 +67,7 @@ const mayImport = {
   'src/simulator': [
     ...['src/kernel', 'src/runtime', 'src/riak', 'src/store', 'src/search', 'src/spam'],
     ...['src/mail', 'src/http', 'src/embedded', 'src/bootstrap', 'src/server'],
-    ...['src/commands', 'src/terminal', 'buckets'],
+    ...['src/commands', 'src/terminal', 'src/sync', 'buckets'],
   ],
 }
 /** The folders of `src/http` that pages, feeds and routes build on. */
