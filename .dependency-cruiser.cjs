@@ -130,7 +130,10 @@ const folders = {
     'pages',
     'feeds',
   ],
-  'src/http/admin': ['request', 'words', 'markdown', 'files', ...pageSupport, 'comments', 'pages'],
+  'src/http/admin': [
+    ...['request', 'words', 'markdown', 'files', ...pageSupport, 'comments', 'pages'],
+    'subscribers',
+  ],
   'src/http/subscribers': ['words', 'markdown', ...pageSupport, 'comments', 'pages'],
   'src/http/apps': ['request', 'markdown', 'files', ...pageSupport, 'comments', 'admin'],
   'src/http/api': [
@@ -160,7 +163,8 @@ const folders = {
   'src/http/admin/subscribers': ['common'],
   'src/http/admin/relations': ['common'],
   'src/http/admin/sites': ['common'],
-  'src/http/admin/editor': ['common', 'differences'],
+  'src/http/admin/publishing': ['common'],
+  'src/http/admin/editor': ['common', 'differences', 'publishing'],
   'src/http/admin/library': ['common', 'editor'],
   'src/http/admin/merging': ['common', 'differences', 'editor'],
 

@@ -72,6 +72,7 @@ const bundles: Readonly<Record<string, Bundle>> = {
     'merging',
     'media',
     'people',
+    'publishing',
     'cluster',
     'docs',
     'appearance',

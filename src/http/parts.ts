@@ -19,6 +19,7 @@ import { createUploads } from './files/uploads.ts'
 import { createRenderedPosts } from './markdown/rendered-posts.ts'
 import { renderOutageNotice } from './pages/error-pages.tsx'
 import { defaultSecurityHeaders } from './request/security.ts'
+import { createRateLimit } from './request/sender.ts'
 import { createMetrics, type Metrics } from './routes/metrics.ts'
 import { viewCounter } from './views/count-views.ts'
 
@@ -139,6 +140,12 @@ export function createParts(deps: SiteDeps, firstSite: AppParts | undefined): Ap
     blog,
     crossposts,
     isAdditionalSite: firstSite !== undefined,
+    testEmails: createRateLimit({
+      clock: deps.clock,
+      burst: 5,
+      refillMs: 300_000,
+      addressesMax: 100,
+    }),
     assets: loadAssets(),
     links,
     rendered: createRenderedPosts(deps, share),

@@ -157,6 +157,8 @@ export const limits = {
   mailBackoffMsMax: 3_600_000,
   /** Undelivered email is abandoned after five days, as recommended by RFC 5321 §4.5.4.1. */
   emailRetryPeriodMs: 432_000_000,
+  /** More new posts than this are emailed as one digest. */
+  singleEmailsMax: 3,
 
   // Reply notifications
   /** The minimum interval between confirmation requests to one email address. */

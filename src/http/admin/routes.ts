@@ -26,6 +26,7 @@ import { applyBulkAction } from './editor/bulk-actions.tsx'
 import { autosave } from './editor/autosave.tsx'
 import { syncEditor } from './editor/collaboration.tsx'
 import { showHistory, restoreRevision, compare } from './merging/history.tsx'
+import { showDeliveryRecord } from './publishing/delivery-record.tsx'
 import { showRelatedPosts } from './relations/related-posts.tsx'
 import { queuePath } from './moderation/moderation-form.ts'
 import { appearancePath, themePreviewPath, themePath } from './appearance/appearance-page.tsx'
@@ -107,6 +108,7 @@ export const adminRoutes: readonly AdminRoute[] = [
   { path: openConflictsPath, ...anyRole, get: conflicts.listAll },
   { path: `${postPage}/conflicts`, ...writer, get: conflicts.show, post: conflicts.submit },
   { path: `${postPage}/around`, ...anyRole, get: showRelatedPosts },
+  { path: `${postPage}/delivery`, ...anyRole, get: showDeliveryRecord },
   {
     path: postLibraryPath,
     ...author,

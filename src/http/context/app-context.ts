@@ -11,6 +11,7 @@ import type { Uploads } from '../files/uploads.ts'
 import type { RenderedPosts } from '../markdown/rendered-posts.ts'
 import type { LayoutCache } from '../page-data/layout-data.ts'
 import type { Crossposts, Library } from '../page-data/crossposts.ts'
+import type { RateLimit } from '../request/sender.ts'
 import type { Links } from '../urls/links.ts'
 import type { RenderMemo } from '../cache/render-memo.ts'
 import type { Related } from '../page-data/related-posts.ts'
@@ -68,9 +69,13 @@ export interface AppContext {
   readonly downloads?: Downloads
   /** Sends a transactional email immediately. Absent if email is not configured. */
   readonly sendLetter?: (
-    email: Readonly<Record<'id' | 'blog' | 'subject' | 'text', string>>,
+    email: Readonly<Record<'id' | 'blog' | 'subject' | 'text', string>> & {
+      readonly html?: string
+    },
     to: string,
   ) => Promise<void>
+  /** Limits each account's test emails, because its email address is unverified. */
+  readonly testEmails: RateLimit
   readonly assets: Assets
   readonly links: Links
   readonly rendered: RenderedPosts

@@ -53,6 +53,8 @@ export function contentSecurityPolicy(options: {
   readonly scripts: readonly ContentHash[]
   /** The hash of the inline style element. If absent, same-origin stylesheets are allowed. */
   readonly style?: ContentHash
+  /** Also allows `style` attributes and elements, unless `style` is set. */
+  readonly hasInlineStyles?: boolean
   /** Whether the page loads a same-origin script. */
   readonly hasOwnScript?: boolean
   /** The `frame-src` sources for the page's embeds. */
@@ -67,7 +69,7 @@ export function contentSecurityPolicy(options: {
   return [
     "default-src 'none'",
     `script-src ${scripts}`,
-    `style-src ${options.style ?? "'self'"}`,
+    `style-src ${options.style ?? (options.hasInlineStyles === true ? "'self' 'unsafe-inline'" : "'self'")}`,
     // For our own scripts, and for Lighthouse, which asks for robots.txt from within the page.
     "connect-src 'self'",
     "img-src 'self' http: https: data:",

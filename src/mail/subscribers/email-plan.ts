@@ -8,9 +8,6 @@ import { limits } from '../../kernel/limits.ts'
 import type { MissedPost, Subscriber } from '../../store/blog/blog.ts'
 import type { DuePost } from './schedule.ts'
 
-/** More posts than this are sent as one digest. */
-const singleEmailsMax = 3
-
 export interface EmailPlan {
   /** The posts to send, each as it is recorded if the email fails. May be empty. */
   readonly posts: readonly MissedPost[]
@@ -22,7 +19,7 @@ export interface EmailPlan {
 }
 
 function firstEmail<T>({ state }: Subscriber, posts: readonly T[]): readonly T[] {
-  return state === 'each' && posts.length <= singleEmailsMax ? posts.slice(0, 1) : posts
+  return state === 'each' && posts.length <= limits.singleEmailsMax ? posts.slice(0, 1) : posts
 }
 
 /** @param stalledMs - posts announced until then caused a pause, so newer ones go first. */

@@ -41,6 +41,7 @@ export const openConflictsPath = '/admin/conflicts'
 
 export const historyPath = (postId: string): string => `${editorPath(postId)}/history`
 export const relatedPostsPath = (postId: string): string => `${editorPath(postId)}/around`
+export const deliveryPath = (postId: string): string => `${editorPath(postId)}/delivery`
 export const conflictsPath = (postId: string): string => `${editorPath(postId)}/conflicts`
 
 /** `a` and `b` are the revisions before and after, as ids or `now`. @param view - `two` shows them side by side. */

@@ -6,6 +6,7 @@
 
 import type { Child } from 'hono/jsx'
 
+import { hashId } from '../../../../buckets/canonical-json.ts'
 import { tagDisplayNames, tagKey, tagName } from '../../../../buckets/names.ts'
 import { isPublic } from '../../../../buckets/post-fields.ts'
 import { mapConcurrent } from '../../../kernel/async.ts'
@@ -16,8 +17,9 @@ import type { PostInput, PostView } from '../../../store/blog/blog.ts'
 import { formatPlural, useAdminMessages, useLocale } from '../../words/locale.ts'
 import type { AdminFormContext, AdminContext } from '../common/admin-page.tsx'
 import { Button } from '../common/field.tsx'
-import { requireRole, mayWrite } from '../common/signed-in.ts'
+import { hasRole, requireRole, mayWrite } from '../common/signed-in.ts'
 import { openSealed, seal } from '../common/sealed.ts'
+import { confirmPublication } from '../publishing/confirmation.ts'
 import { findPosts, listPath, readListView, type ListView } from './find-posts.ts'
 import { parseTagList, formatTagList } from './post-form.ts'
 
@@ -29,7 +31,7 @@ const renameMsMax = 20_000
 const revisionsSearched = 5
 
 /** A change of one post. `tag` and `untag` are comma-separated lists, as in the editor; other tags stay as they are. */
-type Change = Pick<PostInput, 'status' | 'publishedAt'> & {
+type Change = Pick<PostInput, 'status' | 'publishedAt' | 'webOnly'> & {
   readonly tag?: string
   readonly untag?: string
 }
@@ -90,16 +92,33 @@ function plan(post: PostView, change: Change): { input: PostInput; back: Change 
   return { input: { tags, tagNames: tags, revisedAt: post.updatedAt }, back }
 }
 
-async function changeEach(context: AdminContext, changes: Outcome['undo']): Promise<Outcome> {
+/** @returns undefined if the post is unavailable, or this user may not change it in bulk. */
+async function readChangeable(
+  { web, signedIn }: AdminContext,
+  id: string,
+): Promise<PostView | undefined> {
+  const post = await web.blog.posts.read(id).catch(ignoreStoreError)
+  // Crossposts are managed on their own page, because deleting one cannot be undone.
+  if (post === undefined || post.carries !== undefined || !mayWrite(signedIn, post))
+    return undefined
+  return post.status !== 'published' || hasRole(signedIn.role, 'author') ? post : undefined
+}
+
+/** @param confirmed - the posts as the user has confirmed them. By default, they are read now. */
+async function changeEach(
+  context: AdminContext,
+  changes: Outcome['undo'],
+  confirmed?: readonly PostView[],
+): Promise<Outcome> {
   const { web, signedIn } = context
   const undo: (readonly [string, Change])[] = []
   let failed = 0
   let scheduled = 0
   await mapConcurrent(changes, limits.storeConcurrency, async ([id, change]) => {
-    const post = await web.blog.posts.read(id).catch(ignoreStoreError)
-    // Crossposts are managed on their own page, because deleting one cannot be undone.
-    if (post === undefined || post.carries !== undefined || !mayWrite(signedIn, post))
-      return failed++
+    const post = confirmed
+      ? confirmed.find((each) => each.id === id)
+      : await readChangeable(context, id)
+    if (post === undefined) return failed++
     if (change.status === 'published' && !isPublic({ ...post, ...change }, web.clock.nowMs()))
       scheduled++
     const planned = plan(post, change)
@@ -116,6 +135,29 @@ async function changeEach(context: AdminContext, changes: Outcome['undo']): Prom
     return saved === undefined ? failed++ : planned && undo.push([id, planned.back])
   })
   return { changed: undo.length, failed, scheduled, undo }
+}
+
+/** @returns the confirmation page, if the user has yet to confirm these versions of the posts. */
+async function publishEach(
+  context: AdminFormContext,
+  ids: readonly string[],
+): Promise<Outcome | Response> {
+  const read = await mapConcurrent(ids, limits.storeConcurrency, (id) =>
+    readChangeable(context, id),
+  )
+  const posts = read.filter((post) => post !== undefined)
+  const input = { status: 'published' } as const
+  const saves = posts
+    .filter(({ status }) => status !== 'published')
+    .map((post) => ({ id: post.id, post, input }))
+  const version = hashId(saves.map((save) => [save.post.revision, save.input]))
+  const decision = saves.length === 0 ? {} : await confirmPublication(context, saves, { version })
+  if (decision instanceof Response) return decision
+  return changeEach(
+    context,
+    ids.map((id) => [id, { ...input, ...decision }]),
+    posts,
+  )
 }
 
 /** Changes the posts with a tag until the time limit. @returns the outcome, and a cursor if posts remain. */
@@ -208,6 +250,7 @@ export async function applyBulkAction(context: AdminFormContext): Promise<Respon
   const { web, c, form } = context
   let view = readListView((name) => c.req.query(name))
   const name = (form.get('rename') ?? '').trim()
+  if (form.get('step') === 'back') return c.redirect(listPath(view), 303)
   let outcome: Outcome
   if (form.has('undo')) {
     const { undo = [], renamed } = verifyOutcome(context, form.get('undo') ?? '') ?? {}
@@ -227,7 +270,11 @@ export async function applyBulkAction(context: AdminFormContext): Promise<Respon
     const change = readChange(form)
     const ids = [...new Set(selected.filter(isId))].slice(0, selectedMax)
     const changes = ids.map((id) => [id, change] as const)
-    outcome = { ...(await changeEach(context, changes)), status: change.status }
+    const result = await (change.status === 'published'
+      ? publishEach(context, ids)
+      : changeEach(context, changes))
+    if (result instanceof Response) return result
+    outcome = { ...result, status: change.status }
   }
   return c.redirect(listPath(view, seal(purpose, outcome, web.config.secret)), 303)
 }
@@ -274,7 +321,12 @@ export function BulkActionNotice({
 }
 
 /** The bulk action buttons. @param props.ids - the ids of all selectable posts on the page. */
-export function BulkActionBar({ view, ids }: { view: ListView; ids: readonly string[] }): Child {
+export function BulkActionBar(props: {
+  view: ListView
+  ids: readonly string[]
+  mayPublish: boolean
+}): Child {
+  const { view, ids, mayPublish } = props
   const locale = useLocale()
   const { posts: messages, bar, moderation } = useAdminMessages()
   const isDeleted = view.shelf === 'deleted'
@@ -298,7 +350,7 @@ export function BulkActionBar({ view, ids }: { view: ListView; ids: readonly str
           <Button name="do" value="untag" label={messages.removeTag} />
         </span>
         <span class="acts">
-          <Button name="do" value="published" label={bar.acts.publish} />
+          {mayPublish ? <Button name="do" value="published" label={bar.acts.publish} /> : null}
           <Button
             name="do"
             value="draft"

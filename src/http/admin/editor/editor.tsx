@@ -42,6 +42,7 @@ import {
 } from '../common/post-access.ts'
 import { requirePostAccess, hasRole } from '../common/signed-in.ts'
 import { crosspostPath, editorPath, importPath, postsPath, conflictsPath } from '../common/paths.ts'
+import { confirmPublication } from '../publishing/confirmation.ts'
 import { readForSave, recordAccess } from './edit-access.ts'
 import { EditorPage, type EditorState } from './editor-page.tsx'
 import {
@@ -201,14 +202,17 @@ async function buildInput(
 }
 
 /** Creates or updates the post. If the first save is submitted twice, the second updates the same post. */
-async function createOrUpdate(context: AdminFormContext): Promise<SaveResult> {
+async function createOrUpdate(context: AdminFormContext): Promise<SaveResult | Response> {
   const { web, form, signedIn } = context
   const id = getPostId(context)
   const by = signedIn.name
   const baseRevisions = readBaseRevisions(form)
   const read = baseRevisions.length === 0 ? undefined : await readForSave(context)
   if (read?.isAbsent === true) throw new WebError('BLOG_GONE', reason('erased'))
-  const input = await buildInput(context, read?.post)
+  const typed = await buildInput(context, read?.post)
+  const decision = await confirmPublication(context, [{ id, post: read?.post, input: typed }])
+  if (decision instanceof Response) return decision
+  const input = { ...typed, ...decision }
   if (read === undefined) {
     try {
       return await web.blog.posts.create({ author: signedIn.displayName, ...input }, { by, id })
@@ -265,7 +269,9 @@ export async function save(context: AdminFormContext): Promise<Response> {
   try {
     requireSameUser(context)
     if (form.has('take') || form.has('drop')) return await switchVersion(context)
+    if (form.get('step') === 'back') return await showSubmittedForm(context)
     const saved = await createOrUpdate(context)
+    if (saved instanceof Response) return saved
     recordSeenRevision(context, saved.post)
     recordAccess(context, saved.post)
     await clearAutosaves(context, id)
@@ -284,7 +290,7 @@ export async function save(context: AdminFormContext): Promise<Response> {
 
 /** Shows the form again with its input and the reason why it was not saved. */
 async function showRejectedForm(context: AdminFormContext, error: unknown): Promise<Response> {
-  const { form, locale } = context
+  const { locale } = context
   const messages = locale.admin.editor
   const isOtherUser = error instanceof WebError && error.code === 'BLOG_OTHER_WRITER'
   const isRejected = error instanceof InvalidInputError && !(error instanceof ErasedPostError)
@@ -292,16 +298,29 @@ async function showRejectedForm(context: AdminFormContext, error: unknown): Prom
   const why = isRejected
     ? messages.refused
     : fill(messages.otherWriter, { why: localiseReason(locale, error) })
+  const errors = isRejected ? toFieldErrors(error, locale) : new Map<string, string>()
+  return showSubmittedForm(
+    context,
+    { errors, notices: <Notice isBad>{why}</Notice> },
+    isRejected ? 422 : 409,
+  )
+}
+
+async function showSubmittedForm(
+  context: AdminFormContext,
+  problems: Pick<EditorState, 'errors' | 'notices'> = {},
+  status = 200,
+): Promise<Response> {
+  const { form } = context
   const state = {
     post: readBaseRevisions(form).length === 0 ? undefined : (await readForSave(context)).post,
     typed: readFormValues(form),
     was: form.get('was') ?? '',
     held: form.get('held') ?? '',
     mark: readSnapshot(form),
-    errors: isRejected ? toFieldErrors(error, locale) : new Map<string, string>(),
-    notices: <Notice isBad>{why}</Notice>,
+    ...problems,
   }
-  return renderEditor(context, state, isRejected ? 422 : 409)
+  return renderEditor(context, state, status)
 }
 
 /** Loads another version into the form, or archives an autosave. The form's current content stays in the history. */

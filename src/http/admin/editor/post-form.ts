@@ -252,7 +252,16 @@ function readChangedDate(values: PostFormValues): Pick<PostInput, 'publishedAt'>
 }
 
 /** The actions of the form's submit buttons. */
-export const saveActions = ['keep', 'publish', 'draft', 'delete', 'withdraw', 'restore'] as const
+export const saveActions = [
+  'keep',
+  'publish',
+  'draft',
+  'delete',
+  'withdraw',
+  'restore',
+  'submit',
+  'cancel-review',
+] as const
 export type SaveAction = (typeof saveActions)[number]
 
 /** @throws WebError BLOG_BAD_PARAMETER */
@@ -264,18 +273,22 @@ export function readSaveAction(form: URLSearchParams): SaveAction {
   return action
 }
 
-const statuses: Readonly<Record<Exclude<SaveAction, 'withdraw'>, Pick<PostInput, 'status'>>> = {
+const statuses: Readonly<
+  Record<Exclude<SaveAction, 'withdraw'>, Pick<PostInput, 'status' | 'inReview'>>
+> = {
   keep: {},
   publish: { status: 'published' },
   draft: { status: 'draft' },
   delete: { status: 'deleted' },
   restore: { status: 'draft' },
+  submit: { inReview: true },
+  'cancel-review': { inReview: false },
 }
 
 export function statusAfter(
   action: SaveAction,
   nowMs: number,
-): Pick<PostInput, 'status' | 'withdrawn'> {
+): Pick<PostInput, 'status' | 'withdrawn' | 'inReview'> {
   if (action !== 'withdraw') return statuses[action]
   return { status: 'deleted', withdrawn: new Date(nowMs).toISOString() }
 }

@@ -213,6 +213,9 @@ function Entry(props: EntryProps): Child {
         {isPublished || status === view.shelf ? null : (
           <span class={`shelf ${status}`}>{bar.shelves[status]}</span>
         )}{' '}
+        {status === 'draft' && post.inReview === true ? (
+          <span class="shelf scheduled">{messages.review}</span>
+        ) : null}{' '}
         {post.kind === 'page' ? <span class="shelf">{messages.page}</span> : null}{' '}
         {Object.values(
           mapCheckboxes((name) =>
@@ -330,7 +333,11 @@ function PostList(props: PostListProps): Child {
       {page.posts.length === 0 && page.next === null ? <Empty view={view} /> : null}
       {first === undefined ? null : (
         <form method="post" action={listPath(view)} class="many">
-          <BulkActionBar view={view} ids={ids} />
+          <BulkActionBar
+            mayPublish={hasRole(context.signedIn.role, 'author')}
+            view={view}
+            ids={ids}
+          />
           <ul class="posts">
             {page.posts.map((post) => (
               <Entry {...props} post={post} />

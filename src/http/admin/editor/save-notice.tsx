@@ -107,6 +107,7 @@ function StatusMessage({ outcome, post, nowMs }: NoticeProps): Child {
     )
   }
   if (status === 'deleted') return <p>{messages.deleted}</p>
+  if (outcome.deed === 'submit') return <p>{messages.submitted}</p>
   return <p>{fill(messages.draft, { time: dates.exactTime(nowMs) })}</p>
 }
 

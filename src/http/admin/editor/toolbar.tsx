@@ -9,6 +9,7 @@ import { postPath } from '../../urls/links.ts'
 import { previewLink, type PreviewLink } from '../../pages/preview-link.ts'
 import { type AdminMessages, fill, fillWith } from '../../words/messages.ts'
 import {
+  deliveryPath,
   relatedPostsPath,
   erasePath,
   historyPath,
@@ -63,6 +64,28 @@ const actionsByStatus: Readonly<
   deleted: { primary: [restore], overflow: [] },
 }
 
+const submit: ToolbarAction = { action: 'submit', name: 'submit', variant: 'strong' }
+const cancelReview: ToolbarAction = { action: 'cancel-review', name: 'cancelReview' }
+
+const isInReview = (post: PostView | undefined): boolean =>
+  post?.status === 'draft' && post.inReview === true
+
+/** Contributors submit instead of publishing. In a published post, they can only edit the working copy. */
+function listActions({ post, nowMs, mayPublish, isShared }: ToolbarProps) {
+  const status = shownStatus(post, nowMs)
+  if (!mayPublish && (status === 'unknown' || post?.status === 'published'))
+    return { primary: [], overflow: [] }
+  const { primary, overflow } = actionsByStatus[status]
+  return {
+    primary: primary.map((action) => (action === publish && !mayPublish ? submit : action)),
+    overflow: [
+      ...(isInReview(post) ? [cancelReview] : []),
+      ...overflow,
+      ...(isShared ? [withdraw] : []),
+    ],
+  }
+}
+
 function ActionButton({ action, name, variant }: ToolbarAction): Child {
   const { acts: names, withdrawHint } = useAdminMessages().bar
   return (
@@ -79,6 +102,8 @@ export interface ToolbarProps {
   /** Preview link for people without an account; undefined where the post is published or deleted. */
   readonly link: PreviewLink | undefined
   readonly mayErase: boolean
+  readonly mayPublish: boolean
+  readonly hasDeliveryRecord: boolean
   /** Other sites may show the post. */
   readonly isShared: boolean
   /** Undefined if the menu switch is not offered. */
@@ -97,17 +122,31 @@ export function toolbarProps(
   const mayErase = hasRole(context.signedIn.role, 'admin')
   const isShared =
     status === 'published' && post?.unlisted !== true && hasOtherSites(context.web.library)
-  return { post, nowMs, link, mayErase, isShared, isInMenu: isInMenu(context, post) }
+  const mayPublish = hasRole(context.signedIn.role, 'author')
+  const hasDeliveryRecord =
+    config.sendsMail === true && post?.kind === 'post' && post.publishedAt !== null
+  return {
+    post,
+    nowMs,
+    link,
+    mayErase,
+    mayPublish,
+    hasDeliveryRecord,
+    isShared,
+    isInMenu: isInMenu(context, post),
+  }
 }
 
 /** The post's status. The script replaces it after a save. */
 function PostStatus({ post, nowMs, isInMenu: isOn }: ToolbarProps): Child {
   const status = shownStatus(post, nowMs)
   const at = post?.publishedAt
-  const messages = useAdminMessages().bar
+  const { bar: messages, posts } = useAdminMessages()
   return (
     <>
-      <strong class={`shelf ${status}`}>{messages.shelves[status]}</strong>
+      <strong class={`shelf ${status}`}>
+        {isInReview(post) ? posts.review : messages.shelves[status]}
+      </strong>
       {status === 'scheduled' && at != null ? (
         <span> {fillWith(messages.from, { time: <SavedAt at={at} /> })}</span>
       ) : null}
@@ -128,9 +167,10 @@ function PostStatus({ post, nowMs, isInMenu: isOn }: ToolbarProps): Child {
 }
 
 /** The buttons. The script replaces them after a save. */
-function Actions({ post, nowMs, link, mayErase, isShared }: ToolbarProps): Child {
-  const { primary, overflow } = actionsByStatus[shownStatus(post, nowMs)]
-  const messages = useAdminMessages().bar
+function Actions(props: ToolbarProps): Child {
+  const { post, link, mayErase, hasDeliveryRecord } = props
+  const { primary, overflow } = listActions(props)
+  const { bar: messages, delivery } = useAdminMessages()
   const dates = useDates()
   return (
     <>
@@ -154,7 +194,8 @@ function Actions({ post, nowMs, link, mayErase, isShared }: ToolbarProps): Child
             )}
             <a href={`${newPostPath}?like=${post.id}`}>{messages.duplicate}</a>
             <a href={relatedPostsPath(post.id)}>{messages.related}</a>
-            {[...overflow, ...(isShared ? [withdraw] : [])].map((action) => (
+            {hasDeliveryRecord ? <a href={deliveryPath(post.id)}>{delivery.title}</a> : null}
+            {overflow.map((action) => (
               <ActionButton {...action} />
             ))}
             {mayErase ? <a href={erasePath('post', post.id)}>{messages.erase}</a> : null}
@@ -166,8 +207,10 @@ function Actions({ post, nowMs, link, mayErase, isShared }: ToolbarProps): Child
 }
 
 /** Repeats the primary button below the last field. The script replaces it after a save. */
-export function BottomAction({ post, nowMs }: ToolbarProps): Child {
-  const { action, name } = actionsByStatus[shownStatus(post, nowMs)].primary.at(-1) ?? publish
+export function BottomAction(props: ToolbarProps): Child {
+  const last = listActions(props).primary.at(-1)
+  if (last === undefined) return null
+  const { action, name } = last
   return <Button name="do" value={action} id="do-last" label={useAdminMessages().bar.acts[name]} />
 }
 

@@ -9,6 +9,7 @@ import { fill } from '../../words/messages.ts'
 import type { AdminFormContext, AdminContext } from '../common/admin-page.tsx'
 import { ButtonForm } from '../common/field.tsx'
 import { formatCount } from '../common/components.tsx'
+import { deliveryPath } from '../common/paths.ts'
 import { awaitOrDetach } from './background.ts'
 
 /** The newest posts are always listed; older ones if somebody has missed them. */
@@ -66,7 +67,9 @@ export function Deliveries({
       {posts.map(({ id, title, isMailed, undelivered }) => (
         <li>
           <p>
-            <bdi id={`post-${id}`}>{title}</bdi>
+            <a href={deliveryPath(id)}>
+              <bdi id={`post-${id}`}>{title}</bdi>
+            </a>
             <small>
               {undelivered.count > 0
                 ? fill(messages.undelivered, { count: formatCount(undelivered) })
