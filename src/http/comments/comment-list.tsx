@@ -36,7 +36,7 @@ interface Placed {
  * Builds the comment tree. Every comment appears exactly once, in the given order, under its parent.
  *
  * @param comments - oldest first. With clock skew, a reply may precede its parent.
- * @param options.isWhole - these are all the post's visible comments. A missing parent then gets a placeholder that
+ * @param options.isComplete - these are all the post's visible comments. A missing parent then gets a placeholder that
  *   keeps its replies together. Otherwise it may be on another page.
  */
 export function arrangeThread(

@@ -23,7 +23,7 @@ export interface ImageDimensions {
 }
 
 export interface ImageSizer {
-  /** Adds the known sizes to sanitised HTML. `isWhole` is false if an image could not be read. */
+  /** Adds the known sizes to sanitised HTML. `isComplete` is false if an image could not be read. */
   put(html: string): Promise<{ readonly html: string; readonly isWhole: boolean }>
 }
 

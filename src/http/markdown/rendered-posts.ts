@@ -36,7 +36,7 @@ export interface RenderedPost extends PostOverview {
   readonly gzipBytes: number
 }
 
-/** `isWhole` is false if an image size could not be read. The result is then not cached. */
+/** `isComplete` is false if an image size could not be read. The result is then not cached. */
 interface Rendering {
   readonly rendered: RenderedPost
   readonly isWhole: boolean

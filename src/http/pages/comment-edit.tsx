@@ -85,7 +85,7 @@ export function editPage(web: AppContext, props: EditProps, status: number = 200
   )
 }
 
-/** Shown if the edit window has closed or the comment is someone else's. @param about.typed - the unsaved text. */
+/** Shown if the edit window has closed or the comment is someone else's. @param about.unsavedText - the unsaved text. */
 export function editClosedPage(
   web: AppContext,
   about: { readonly path: string; readonly id: string; readonly typed: string },
@@ -108,7 +108,7 @@ export function editClosedPage(
   )
 }
 
-/** Shown if the comment has been deleted. @param typed - the unsaved text, displayed for copying. */
+/** Shown if the comment has been deleted. @param unsavedText - the unsaved text, displayed for copying. */
 export function editGonePage(web: AppContext, path: string, typed: string): Page {
   const { gone, goneWhy } = web.layoutCache.cached().locale.messages.edit
   return page(

@@ -20,7 +20,7 @@ export function throwTruncatedBody(): never {
  * Rejects an excessive declared length before reading, and an undeclared one as soon as it passes the limit.
  *
  * @param options.expected - bytes to preallocate, which avoids copying a file as it arrives.
- * @throws WebError BLOG_BODY_TOO_LARGE with the message `options.refusal`, or BLOG_BAD_FORM.
+ * @throws WebError BLOG_BODY_TOO_LARGE with the message `options.tooLargeMessage`, or BLOG_BAD_FORM.
  */
 export async function readBody(
   request: Request,

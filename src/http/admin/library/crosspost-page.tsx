@@ -26,7 +26,7 @@ type CrosspostValues = Readonly<Record<'title' | 'summary' | 'tags', string>>
 
 interface FormState {
   readonly typed?: CrosspostValues
-  /** Revision ids that `typed` is based on. */
+  /** Revision ids that `submitted` is based on. */
   readonly was?: string
   readonly errors?: FieldErrors
 }

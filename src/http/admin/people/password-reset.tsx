@@ -55,7 +55,7 @@ export function createResetHandler(web: AppContext): (context: GuestContext) => 
   }
 }
 
-/** Finds active accounts that have an email address. @param typed - a username or email address. */
+/** Finds active accounts that have an email address. @param identifier - a username or email address. */
 async function findAccounts({ blog }: AppContext, typed: string): Promise<readonly AuthorView[]> {
   const accounts = typed.includes('@')
     ? (await blog.authors.list()).filter(
