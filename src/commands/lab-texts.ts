@@ -104,7 +104,7 @@ export function openLabTexts({ environment, machine }: CommandRuntime): LabTexts
     settle: async (name, conflictId, answer) => {
       const { posts } = await blogAt(name)
       const post = requireText(await posts.read(textId))
-      const choices = new Map([[conflictId, { answer, own: '' }]])
+      const choices = new Map([[conflictId, { resolution: answer, customText: '' }]])
       const { input, resolves } = applyResolutions(post, await readConflicts(posts, post), choices)
       if (resolves.length === 0) return toLabText(posts, post, 'none')
       const ifMatch = post.revision.split('.')

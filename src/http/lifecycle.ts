@@ -14,7 +14,7 @@ type Fetch = Hono<Env>['fetch']
 /** Persists pages across restarts, if a snapshot file is configured. */
 function createSnapshots(
   { copies, blog, clock, log }: SiteDeps,
-  { cache, ownRequest, web: { assets, links, crossposts } }: AppParts,
+  { cache, internalRequest, web: { assets, links, crossposts } }: AppParts,
   sendRequest: (request: Request) => Promise<unknown>,
 ): PageSnapshots | undefined {
   if (copies === undefined) return undefined
@@ -27,13 +27,13 @@ function createSnapshots(
     file: copies.file,
     stamp: [copies.version, blog.site, links.publicUrl, ...files].join(' '),
     requestHomePage: async () => {
-      ownRequest.isUnderway = true
+      internalRequest.isUnderway = true
       try {
         await sendRequest(
           new Request(links.absolute('/'), { headers: { 'accept-encoding': 'gzip' } }),
         )
       } finally {
-        ownRequest.isUnderway = false
+        internalRequest.isUnderway = false
       }
     },
   })

@@ -72,7 +72,7 @@ export interface AppParts {
   readonly cache: PageCache
   readonly metrics: Metrics
   /** Set while the server requests one of its own pages, which must not keep the change feed polling. */
-  readonly ownRequest: { isUnderway: boolean }
+  readonly internalRequest: { isUnderway: boolean }
   /** Disconnects this site from the services that it shares with other sites. */
   readonly detach: () => void
 }
@@ -171,5 +171,5 @@ export function createParts(deps: SiteDeps, firstSite: AppParts | undefined): Ap
         metrics.recordSpamCheck(verdict, tookMs, firstSite !== undefined),
     }),
   }
-  return { web, cache, metrics, ownRequest, detach }
+  return { web, cache, metrics, internalRequest: ownRequest, detach }
 }

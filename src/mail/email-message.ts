@@ -17,14 +17,14 @@ export interface EmailMessage {
 
 export interface ReplyTemplates {
   /** The confirmation email. It omits the comment, because the address may belong to someone else. */
-  question(published: PublishedComment): Promise<EmailMessage>
+  confirmation(published: PublishedComment): Promise<EmailMessage>
   /** The reply notification for the parent comment's author. */
-  answer(published: PublishedComment): Promise<EmailMessage>
+  replyNotification(published: PublishedComment): Promise<EmailMessage>
 }
 
 export interface SubscriberTemplates {
   /** The confirmation email. It contains no user input, because the address may belong to someone else. */
-  question(subscriber: Subscriber): Promise<EmailMessage>
+  confirmation(subscriber: Subscriber): Promise<EmailMessage>
   /** One full post or a digest. @returns a function that personalises the email for a reader. */
   posts(posts: readonly PostView[]): Promise<(reader: string) => EmailMessage>
 }

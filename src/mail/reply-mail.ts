@@ -37,8 +37,8 @@ export const replyEmailsPerHour = 10
 export const replyRateWindowMs = 3_600_000
 
 export interface ReplyMailOptions extends MailWorkerOptions {
-  readonly answers: ReplyNotifications
-  readonly letters: ReplyTemplates
+  readonly notifications: ReplyNotifications
+  readonly templates: ReplyTemplates
   readonly mailer: Mailer
 }
 
@@ -67,7 +67,7 @@ export function shouldNotify(
 }
 
 export function createReplyMail(options: ReplyMailOptions): MailWorker {
-  const { answers, letters, mailer, clock, log } = options
+  const { notifications, templates, mailer, clock, log } = options
   /** Emails per recipient in the last hour. This only prevents floods, so it is not persisted. */
   const recentCounts = createLruCache<{ readonly sinceMs: number; count: number }>(
     trackedRecipientsMax,
@@ -106,12 +106,12 @@ export function createReplyMail(options: ReplyMailOptions): MailWorker {
   ): Promise<boolean> => {
     const { comment } = published
     if (!comment.wantsAnswers) return true
-    if (!needsConfirmation(comment, await answers.choicesOf(comment.reader), clock.nowMs()))
+    if (!needsConfirmation(comment, await notifications.choicesOf(comment.reader), clock.nowMs()))
       return true
-    const message = await letters.question(published)
+    const message = await templates.confirmation(published)
     if (!(await trySend(published, message, comment.email, signal))) return false
     // If the email was rejected, their next comment triggers a new one.
-    await answers.asked(comment.reader)
+    await notifications.asked(comment.reader)
     return true
   }
 
@@ -122,7 +122,7 @@ export function createReplyMail(options: ReplyMailOptions): MailWorker {
   ): Promise<boolean> => {
     const { answered } = published
     if (answered === undefined || !answered.wantsAnswers) return true
-    if (!shouldNotify(published, await answers.choicesOf(answered.reader))) return true
+    if (!shouldNotify(published, await notifications.choicesOf(answered.reader))) return true
     const to = answered.email
     const nowMs = clock.monotonicMs()
     const previous = recentCounts.get(to)
@@ -130,29 +130,30 @@ export function createReplyMail(options: ReplyMailOptions): MailWorker {
     const window = isNewHour ? { sinceMs: nowMs, count: 0 } : previous
     if (window.count >= replyEmailsPerHour) return false
     recentCounts.set(to, { ...window, count: window.count + 1 })
-    return trySend(published, await letters.answer(published), to, signal)
+    return trySend(published, await templates.replyNotification(published), to, signal)
   }
 
   const processComment = async (key: string, signal: AbortSignal): Promise<void> => {
-    const published = await answers.read(key)
+    const published = await notifications.read(key)
     const ageMs = (): number => clock.nowMs() - (published?.publishedMs ?? 0)
-    if (published === undefined || ageMs() > limits.emailRetryPeriodMs) return answers.markSent(key)
+    if (published === undefined || ageMs() > limits.emailRetryPeriodMs)
+      return notifications.markSent(key)
     const { mailed } = published
     const isConfirmationDone =
       mailed === 'question' ||
       (await confirmations.run(published.comment.reader, () => sendConfirmation(published, signal)))
     const isNotificationDone = mailed === 'answer' || (await sendNotification(published, signal))
-    if (isConfirmationDone && isNotificationDone) return answers.markSent(key)
+    if (isConfirmationDone && isNotificationDone) return notifications.markSent(key)
     // Exponential backoff: each delay equals the time elapsed so far, including time spent sending.
     const atMs = clock.nowMs() + Math.max(limits.mailRetryMs, ageMs())
-    await answers.markSent(key, {
+    await notifications.markSent(key, {
       atMs,
       mailed: isConfirmationDone ? 'question' : isNotificationDone ? 'answer' : undefined,
     })
   }
 
   const pass = async ({ isOver, signal }: Round): Promise<void> => {
-    if ((await answers.due()).length === 0) return
+    if ((await notifications.due()).length === 0) return
     const send = async (key: string): Promise<boolean> => {
       await processComment(key, signal).catch((error: unknown) => {
         // A corrupt comment must not block the others.
@@ -163,13 +164,13 @@ export function createReplyMail(options: ReplyMailOptions): MailWorker {
       return false
     }
     // Query again, because another server may have sent them meanwhile.
-    const due = (): Promise<readonly string[]> => answers.due()
-    await withLease(answers.work, clock, () =>
+    const due = (): Promise<readonly string[]> => notifications.due()
+    await withLease(notifications.work, clock, () =>
       sendConcurrently({ clock, concurrency: () => 1, isOver, due, send }),
     )
   }
 
   const failure = 'reply notifications failed and will be retried'
   // Send the confirmation email immediately after a comment.
-  return createMailWorker({ ...options, onDue: (wake) => answers.onDue(wake) }, failure, pass)
+  return createMailWorker({ ...options, onDue: (wake) => notifications.onDue(wake) }, failure, pass)
 }

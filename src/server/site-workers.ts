@@ -80,7 +80,7 @@ function openMail(
   const templates = createSubscriberEmails(site)
   const bulk = {
     blog,
-    letters: templates,
+    templates,
     openMailer: () => openBulkMailer(mail),
     clock,
     random,
@@ -90,8 +90,8 @@ function openMail(
     createCommentMail({ ...shared, blog, url }),
     createReplyMail({
       ...shared,
-      answers: replyNotifications,
-      letters: createReplyEmails(site),
+      notifications: replyNotifications,
+      templates: createReplyEmails(site),
     }),
     createConfirmationMail(bulk),
     createPostMail({ ...bulk, rate: mail.rate }),

@@ -202,7 +202,7 @@ export const defences: Readonly<Record<string, Defence>> = {
     against: 'Reusing an invitation, or using it after the account is closed',
     by: 'the link is bound to an account generation that ends when a password is set',
     without: "const isValid = account !== undefined && account.role !== 'none'",
-    test: 'test/unit/http/admin/people.test.ts',
+    test: 'test/unit/http/admin/users.test.ts',
   },
   'password-before-an-email': {
     against: 'A stolen session redirecting password reset emails',

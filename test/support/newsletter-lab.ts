@@ -50,8 +50,8 @@ export async function openNewsletterLab(
       rate,
       log: recordingLog(),
       random: seededRandom(1),
-      letters: {
-        question: () => Promise.reject(new Error('only posts are sent')),
+      templates: {
+        confirmation: () => Promise.reject(new Error('only posts are sent')),
         posts(posts) {
           const subject = posts.map(({ title }) => title).join('+')
           return Promise.resolve((id) => ({ id, blog: 'Blog', subject, text: 'Text' }))

@@ -4,7 +4,7 @@ import { escapeHtml } from '../../kernel/text.ts'
 import type { PostView } from '../../store/blog/blog.ts'
 import { documentLanguage } from '../pages/layout.tsx'
 import { parseAcceptLanguage } from '../request/headers.ts'
-import { loadAdminLocale } from '../words/locale.ts'
+import { loadAdminLocale } from '../i18n/locale.ts'
 import { editorPath, newPostPath } from './common/paths.ts'
 import { mayWrite, hasRole, type SignedIn } from './common/signed-in.ts'
 

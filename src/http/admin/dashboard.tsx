@@ -5,8 +5,8 @@ import type { Child } from 'hono/jsx'
 import { ignoreStoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { BoundedCount, CommentStatus, PostStatusFilter } from '../../store/blog/blog.ts'
-import { useAdminMessages } from '../words/locale.ts'
-import { fill } from '../words/messages.ts'
+import { useAdminMessages } from '../i18n/locale.ts'
+import { fill } from '../i18n/messages.ts'
 import { editorPath, newPostPath, openConflictsPath, postsPath } from './common/paths.ts'
 import {
   adminPage,
@@ -24,7 +24,7 @@ import { viewsSection } from './views/views.tsx'
 interface Alert {
   /** Shown after the link. */
   readonly detail?: string
-  readonly words: string
+  readonly message: string
   readonly path: string
 }
 
@@ -54,7 +54,7 @@ async function readDashboard(context: AdminContext) {
     ])
   const autosaveAlerts = (unsaved?.drafts ?? []).map(({ postId, versions: [newest] }) => {
     const title = newest === undefined ? '' : draftName(newest.fields, locale.admin)
-    return { words: fill(messages.unsaved, { title }), path: editorPath(postId) }
+    return { message: fill(messages.unsaved, { title }), path: editorPath(postId) }
   })
   return {
     needs: [
@@ -74,7 +74,7 @@ async function readDashboard(context: AdminContext) {
 }
 
 function toAlert(message: string, count: string | undefined, path: string): readonly Alert[] {
-  return count === undefined ? [] : [{ words: fill(message, { count }), path }]
+  return count === undefined ? [] : [{ message: fill(message, { count }), path }]
 }
 
 function toStat(name: string, found: BoundedCount | undefined, path: string): readonly Stat[] {
@@ -98,12 +98,12 @@ async function readSiteAlerts({ web, locale }: AdminContext): Promise<readonly A
   const creationTimes = accounts?.map(({ createdAt }) => Date.parse(createdAt)) ?? []
   const isOld = clock.nowMs() - (backupMs ?? Math.min(...creationTimes)) > limits.exportAgeNoteMs
   return [
-    ...(health.isSettled ? [] : [{ words: messages.storeAway, path }]),
+    ...(health.isSettled ? [] : [{ message: messages.storeAway, path }]),
     ...(pause === undefined
       ? []
-      : [{ words: locale.admin.menu.subscribers.label, detail: pause, path: subscribersPath }]),
+      : [{ message: locale.admin.menu.subscribers.label, detail: pause, path: subscribersPath }]),
     // An empty blog has nothing to lose.
-    ...(isOld && posts?.count !== 0 ? [{ words: messages.noBackup, path }] : []),
+    ...(isOld && posts?.count !== 0 ? [{ message: messages.noBackup, path }] : []),
   ]
 }
 
@@ -112,7 +112,7 @@ function Alerts({ needs }: { needs: readonly Alert[] }): Child {
   return (
     <div class="notice ask">
       <ul>
-        {needs.map(({ words: label, path, detail }) => (
+        {needs.map(({ message: label, path, detail }) => (
           <li>
             <a href={path}>{label}</a>
             {detail === undefined ? null : `: ${detail}`}

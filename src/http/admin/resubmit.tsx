@@ -6,8 +6,8 @@ import { normaliseText } from '../../../buckets/post-fields.ts'
 import { limits } from '../../kernel/limits.ts'
 import { UnsavedText } from '../pages/error-pages.tsx'
 import { WebError } from '../request/problem.ts'
-import { localiseReason, useAdminMessages } from '../words/locale.ts'
-import { fill, fillWith } from '../words/messages.ts'
+import { localiseReason, useAdminMessages } from '../i18n/locale.ts'
+import { fill, fillWith } from '../i18n/messages.ts'
 import { barePage, type GuestContext } from './common/admin-page.tsx'
 import { loginPath, accountPath } from './common/paths.ts'
 import { Submit } from './common/field.tsx'
@@ -136,7 +136,7 @@ export function forbiddenPage(
     children: (
       <>
         <p>{fill(messages.forbiddenWhat, { why: localiseReason(locale, error) })}</p>
-        <UnsavedText typed={typed} />
+        <UnsavedText text={typed} />
         <p>
           <a href="/admin">{messages.overview}</a>
         </p>

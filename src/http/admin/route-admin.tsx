@@ -24,7 +24,7 @@ import {
 } from '../request/problem.ts'
 import { readFields } from '../request/read-body.ts'
 import { checkSameSite } from '../request/security.ts'
-import { localiseReason, type AdminLocale } from '../words/locale.ts'
+import { localiseReason, type AdminLocale } from '../i18n/locale.ts'
 import {
   storeUnavailablePage,
   reselectFilesPage,
@@ -44,10 +44,10 @@ import { loginPath } from './common/paths.ts'
 import { sessionToken, requireRole, hasRole } from './common/signed-in.ts'
 import { showLogin, signIn, signOut, forgottenPath } from './login/login.tsx'
 import { showSetup, submitSetup } from './login/setup.tsx'
-import { forgottenPage, createResetHandler } from './people/password-reset.tsx'
-import { showJoin, join } from './people/join.tsx'
+import { forgottenPage, createResetHandler } from './users/password-reset.tsx'
+import { showJoin, join } from './users/join.tsx'
 import { type AdminRoute, adminRoutes } from './routes.ts'
-import { joinPath, resetPath } from './people/invitation.ts'
+import { joinPath, resetPath } from './users/invitation.ts'
 
 export function routeAdmin(app: Hono<Env>, web: AppContext): void {
   app.use('/admin/*', async (c, next) => {
@@ -115,13 +115,13 @@ type Reply = Response | Promise<Response>
  * Runs a handler and renders its errors as HTML pages.
  *
  * @param fallbacks.signedOut - the response if there is no valid session.
- * @param fallbacks.away - the response if the store is unavailable. Defaults to the error page.
+ * @param fallbacks.unavailable - the response if the store is unavailable. Defaults to the error page.
  * @param form - the submitted form, whose text the error page preserves.
  */
 async function withHtmlErrors(
   context: GuestContext,
   work: () => Promise<Response>,
-  fallbacks: { readonly signedOut: (error: WebError) => Reply; readonly away?: () => Reply },
+  fallbacks: { readonly signedOut: (error: WebError) => Reply; readonly unavailable?: () => Reply },
   form = new URLSearchParams(),
 ): Promise<Response> {
   const { web, c } = context
@@ -134,15 +134,15 @@ async function withHtmlErrors(
     if (error instanceof WebError && error.code === 'BLOG_SIGNED_OUT') {
       return fallbacks.signedOut(error)
     }
-    if (fallbacks.away !== undefined && isStoreOutage(error)) {
+    if (fallbacks.unavailable !== undefined && isStoreOutage(error)) {
       logFailure(web, c, error)
-      return fallbacks.away()
+      return fallbacks.unavailable()
     }
     const isTooLarge = error instanceof WebError && error.code === 'BLOG_BODY_TOO_LARGE'
     const typed = isTooLarge ? '' : extractSubmittedText(form)
     if (typed === '') throw error
     logFailure(web, c, error)
-    return web.pages.once(c, errorPage(web, error, <UnsavedText typed={typed} />))
+    return web.pages.once(c, errorPage(web, error, <UnsavedText text={typed} />))
   }
 }
 
@@ -205,7 +205,7 @@ async function handleForm(
   const form = await read()
   const fallbacks = {
     signedOut: () => signedOutPage(context, form),
-    away: () => storeUnavailablePage(context, form),
+    unavailable: () => storeUnavailablePage(context, form),
   }
   return withHtmlErrors(context, () => submit(form), fallbacks, form)
 }
@@ -224,6 +224,6 @@ function handleUpload(
   if (wantsJson(c)) return withJsonErrors(context, work)
   return withHtmlErrors(context, work, {
     signedOut: () => reselectFilesPage(context, true),
-    away: () => reselectFilesPage(context, false),
+    unavailable: () => reselectFilesPage(context, false),
   })
 }

@@ -16,7 +16,7 @@ import {
 } from '../../store/blog/settings-text.ts'
 import { localiseDefaults } from '../page-data/layout-data.ts'
 import { hashTag } from '../../kernel/ids.ts'
-import { fillWith } from '../words/messages.ts'
+import { fillWith } from '../i18n/messages.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from './common/admin-page.tsx'
 import {
   TextArea,
@@ -85,7 +85,7 @@ function renderSettings(context: AdminContext, state: SettingsState): Promise<Re
 
   return adminPage(context, {
     title: menu.settings.label,
-    script: context.web.assets.pictureScript.path,
+    script: context.web.assets.imageUploadScript.path,
     scriptMessages: ['uploading', 'choosing'],
     status: hasErrors ? 422 : 200,
     children: (

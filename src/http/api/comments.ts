@@ -220,9 +220,9 @@ export const commentEndpoints = (rateLimit: RateLimit): readonly Endpoint[] => [
     details: 'Returns approved comments, or all comments if the request has a token.',
     scope: 'none',
     query: z.object({ ...paging(apiCommentsLimitMax), ...readQuorumParams }),
-    answer: commentsSchema,
+    response: commentsSchema,
     statuses: { 200: 'A page of comments.' },
-    fails: ['BLOG_GONE'],
+    errorCodes: ['BLOG_GONE'],
     async run({ web, caller, query, id }) {
       const { r, ...at } = query
       const { id: postId } = await readVisible(web, id(), caller, readTuning({ r }))
@@ -243,10 +243,10 @@ export const commentEndpoints = (rateLimit: RateLimit): readonly Endpoint[] => [
     headers: ['Idempotency-Key'],
     query: z.object(writeQuorumParams),
     body: newCommentSchema,
-    answer: commentSchema,
+    response: commentSchema,
     statuses: { 201: 'The comment was published.', 202: 'The comment is awaiting moderation.' },
-    tells: ['Location'],
-    fails: ['BLOG_GONE', 'BLOG_COMMENTS_CLOSED', 'BLOG_TOO_MANY_REQUESTS'],
+    responseHeaders: ['Location'],
+    errorCodes: ['BLOG_GONE', 'BLOG_COMMENTS_CLOSED', 'BLOG_TOO_MANY_REQUESTS'],
     run: (request) => addComment(request, rateLimit),
   }),
   endpoint({
@@ -261,7 +261,7 @@ export const commentEndpoints = (rateLimit: RateLimit): readonly Endpoint[] => [
         'Search terms. Each must occur in the author, email, URL, body or post title.',
       ),
     }),
-    answer: queueSchema,
+    response: queueSchema,
     statuses: {
       200: 'A page of comments. A search may return a short page; continue with `next`.',
     },
@@ -280,9 +280,9 @@ export const commentEndpoints = (rateLimit: RateLimit): readonly Endpoint[] => [
     summary: 'Get a comment.',
     scope: 'none',
     query: postIdQuery,
-    answer: commentSchema,
+    response: commentSchema,
     statuses: { 200: 'The comment.' },
-    fails: ['BLOG_GONE'],
+    errorCodes: ['BLOG_GONE'],
     async run({ web, caller, query, id }) {
       const comment = requireFound(await web.blog.comments.read(id(), query.postId))
       if (!caller) {
@@ -301,7 +301,7 @@ export const commentEndpoints = (rateLimit: RateLimit): readonly Endpoint[] => [
     scope: 'write',
     query: postIdQuery,
     body: decisionSchema,
-    answer: commentSchema,
+    response: commentSchema,
     statuses: { 200: 'The updated comment.' },
     async run({ web, caller, query, id, body }) {
       const { status } = await body(limits.formBytesMax)

@@ -142,7 +142,7 @@ function Operation(props: { path: string; method: string; operation: OperationDo
       )}
       {requestBody === undefined ? null : (
         <p>
-          Request body: <Contents of={requestBody.content} />.
+          Request body: <Contents content={requestBody.content} />.
         </p>
       )}
       <Responses operation={operation} />
@@ -158,7 +158,8 @@ function Responses({ operation }: { readonly operation: OperationDocument }): Ch
         .filter(([status]) => Number(status) >= 400 === isError)
         .map(([status, { description, content }]) => (
           <li>
-            <strong>{status}</strong> {isError ? null : [content && <Contents of={content} />, ' ']}
+            <strong>{status}</strong>{' '}
+            {isError ? null : [content && <Contents content={content} />, ' ']}
             <Text>{description}</Text>
           </li>
         ))}
@@ -177,10 +178,10 @@ function Responses({ operation }: { readonly operation: OperationDocument }): Ch
   )
 }
 
-function Contents({ of }: { readonly of: ContentDocument }): Child {
+function Contents({ content }: { readonly content: ContentDocument }): Child {
   return (
     <>
-      {Object.entries(of).map(([type, { schema }], at) => (
+      {Object.entries(content).map(([type, { schema }], at) => (
         <>
           {at === 0 ? '' : ' or '}
           {'$ref' in schema ? <Type schema={schema} /> : <code>{type}</code>}

@@ -103,7 +103,7 @@ export const draftEndpoints: readonly Endpoint[] = [
     details: 'Not to be confused with posts of status `draft`, which are saved.',
     scope: 'write',
     query: z.object({ ...paging(limits.apiLimitMax), ...authorQuery }),
-    answer: draftsSchema,
+    response: draftsSchema,
     statuses: { 200: 'A page of autosaves.' },
     async run({ web, caller, query }) {
       const { author, ...page } = query
@@ -119,7 +119,7 @@ export const draftEndpoints: readonly Endpoint[] = [
     id: 'readDraft',
     at: 'GET /api/posts/{id}/draft',
     summary: 'Get an author’s autosave of a post.',
-    answer: draftSchema,
+    response: draftSchema,
     statuses: { 200: 'The autosave.' },
     async run({ web, caller, query, id }) {
       const found = await web.blog.drafts.read(id(), resolveAuthor(caller, query.author))
@@ -134,9 +134,9 @@ export const draftEndpoints: readonly Endpoint[] = [
     details:
       'Autosaves are never public, and a delayed request never overwrites a newer one. The post need not exist yet: generate a ULID for it.',
     body: autosaveSchema,
-    answer: draftSchema,
+    response: draftSchema,
     statuses: { 200: 'All current autosave versions.' },
-    fails: ['BLOG_TOO_LARGE'],
+    errorCodes: ['BLOG_TOO_LARGE'],
     async run({ web, caller, query, id: getId, body }) {
       const id = getId()
       const author = resolveAuthor(caller, query.author)

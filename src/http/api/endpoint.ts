@@ -39,9 +39,9 @@ interface EndpointMetadata {
   readonly headers?: readonly RequestHeader[]
   /** Descriptions of the statuses below 400. */
   readonly statuses: Readonly<Record<number, string>>
-  readonly tells?: readonly ResponseHeader[]
+  readonly responseHeaders?: readonly ResponseHeader[]
   /** Error codes in addition to the common ones. */
-  readonly fails?: readonly ErrorCode[]
+  readonly errorCodes?: readonly ErrorCode[]
   /** Whether the body is a file, either raw or multipart. */
   readonly takesFile?: true
 }
@@ -49,7 +49,7 @@ interface EndpointMetadata {
 export interface Endpoint extends EndpointMetadata {
   readonly query: z.ZodType
   readonly body: z.ZodType | undefined
-  readonly answer: z.ZodType | undefined
+  readonly response: z.ZodType | undefined
   readonly run: (web: AppContext, c: Context<Env>) => Promise<Response>
 }
 
@@ -80,7 +80,7 @@ interface Definition<Q, B, A, S> extends EndpointMetadata {
   readonly scope: S & (Scope | 'none')
   readonly query?: z.ZodType<Q>
   readonly body?: z.ZodType<B>
-  readonly answer?: z.ZodType<A>
+  readonly response?: z.ZodType<A>
   readonly run: (request: ApiRequest<Q, B, S>) => Promise<Reply<NoInfer<A>> | Response>
 }
 
@@ -89,12 +89,18 @@ const noQuery = z.object({})
 export function endpoint<S extends Scope | 'none', Q = object, B = never, A = never>(
   definition: Definition<Q, B, A, S>,
 ): Endpoint {
-  const { query = noQuery as unknown as z.ZodType<Q>, body, answer, run, ...metadata } = definition
+  const {
+    query = noQuery as unknown as z.ZodType<Q>,
+    body,
+    response,
+    run,
+    ...metadata
+  } = definition
   return {
     ...metadata,
     query,
     body,
-    answer,
+    response,
     async run(web, c) {
       const { scope } = definition
       const authenticated = await authenticate(web.blog, c.req.raw.headers)

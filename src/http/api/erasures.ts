@@ -99,7 +99,7 @@ export const erasureEndpoints: readonly Endpoint[] = [
     at: 'GET /api/erasures',
     scope: 'admin',
     summary: 'List erasure records: time, user, type and counts, but no erased data.',
-    answer: recordsSchema,
+    response: recordsSchema,
     statuses: { 200: 'All erasure records.' },
     run: async ({ web }) => {
       const { erasures } = web.blog
@@ -113,9 +113,9 @@ export const erasureEndpoints: readonly Endpoint[] = [
     scope: 'admin',
     summary: 'Preview an erasure without changing any data.',
     body: targetSchema,
-    answer: previewSchema,
+    response: previewSchema,
     statuses: { 200: 'The counts of affected objects.' },
-    fails: ['BLOG_NOT_FOUND'],
+    errorCodes: ['BLOG_NOT_FOUND'],
     async run({ web, body }) {
       const found = await web.blog.erasures.preview(await body(limits.formBytesMax))
       return { value: requireFound(found, notFoundMessage) }
@@ -129,12 +129,12 @@ export const erasureEndpoints: readonly Endpoint[] = [
     details:
       'There is no confirmation and no undo. Retry after an error, because the erasure may be partial. A person who is already erased returns 404. Backups and exports are not affected.',
     body: targetSchema,
-    answer: recordSchema,
+    response: recordSchema,
     statuses: {
       201: 'The erasure is complete. The body is its record.',
       202: 'It is recorded, but takes more than a few seconds or waits for unreachable nodes. `GET /api/erasures` lists it with `isPending` until it is complete.',
     },
-    fails: ['BLOG_NOT_FOUND'],
+    errorCodes: ['BLOG_NOT_FOUND'],
     async run({ web, caller, body }) {
       const started = await web.blog.erasures.begin(await body(limits.formBytesMax), caller.name)
       const { record, isDone } = requireFound(started, notFoundMessage)
@@ -146,7 +146,7 @@ export const erasureEndpoints: readonly Endpoint[] = [
     at: 'POST /api/erasures/again',
     scope: 'admin',
     summary: 'Reapply all erasures to data restored by a returning node or a backup.',
-    answer: againSchema,
+    response: againSchema,
     statuses: { 200: 'The number of objects erased again.' },
     run: async ({ web }) => ({ value: { written: await web.blog.erasures.reapply() } }),
   }),

@@ -73,9 +73,9 @@ export const graphEndpoints: readonly Endpoint[] = [
         .default(200)
         .describe('The maximum number of nodes.'),
     }),
-    answer: graphSchema,
+    response: graphSchema,
     statuses: { 200: 'Nodes and relations, the nearest first.' },
-    fails: ['BLOG_NOT_FOUND'],
+    errorCodes: ['BLOG_NOT_FOUND'],
     async run({ web, query }) {
       const follow = query.follow.split(',').map(typeKey)
       const graph = await walkGraph(web, { ...query, follow: follow.filter((type) => type !== '') })

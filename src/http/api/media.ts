@@ -37,7 +37,7 @@ export const mediaEndpoints: readonly Endpoint[] = [
       ...paging(limits.apiLimitMax),
       find: searchParam('Search terms to match in the file name.'),
     }),
-    answer: filesSchema,
+    response: filesSchema,
     statuses: { 200: 'A page of files.' },
     async run({ web, query }) {
       const { files, next, unread } = await web.blog.media.page(query)
@@ -56,10 +56,10 @@ export const mediaEndpoints: readonly Endpoint[] = [
       name: z.string().describe('The file name, for a raw upload.').exactOptional(),
     }),
     takesFile: true,
-    answer: fileSchema,
+    response: fileSchema,
     statuses: { 200: 'The file already exists.', 201: 'The file was stored.' },
-    tells: ['Location'],
-    fails: ['BLOG_NOT_MEDIA', 'BLOG_BAD_FORM'],
+    responseHeaders: ['Location'],
+    errorCodes: ['BLOG_NOT_MEDIA', 'BLOG_BAD_FORM'],
     run: ({ web, c, caller }) =>
       web.uploads.receive(c.req.raw, async (files) => {
         const [upload] = files

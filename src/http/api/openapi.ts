@@ -194,16 +194,18 @@ const fileContent: ContentDocument = {
 }
 
 function describeResponses(endpoint: Endpoint): Readonly<Record<string, ResponseDocument>> {
-  const { statuses, tells = [], answer } = endpoint
+  const { statuses, responseHeaders = [], response } = endpoint
   const responses: Record<string, ResponseDocument> = {}
   for (const [status, description] of Object.entries(statuses)) {
     const content = ['204', '304'].includes(status)
       ? undefined
-      : jsonContent(answer, responseSchemas)
-    const headers = Object.fromEntries(tells.map((name) => [name, responseHeaderSchemas[name]]))
+      : jsonContent(response, responseSchemas)
+    const headers = Object.fromEntries(
+      responseHeaders.map((name) => [name, responseHeaderSchemas[name]]),
+    )
     responses[status] = {
       description,
-      ...(tells.length === 0 ? {} : { headers }),
+      ...(responseHeaders.length === 0 ? {} : { headers }),
       ...(content === undefined ? {} : { content }),
     }
   }
@@ -222,14 +224,14 @@ function describeResponses(endpoint: Endpoint): Readonly<Record<string, Response
 
 /** Error codes by status, in ascending order. */
 function groupErrorsByStatus(endpoint: Endpoint): ReadonlyMap<number, readonly ErrorCode[]> {
-  const { at, scope, body, takesFile, fails = [] } = endpoint
+  const { at, scope, body, takesFile, errorCodes = [] } = endpoint
   const codes = new Set([
     ...commonErrors,
     ...(scope === 'none' ? [] : (['BLOG_FORBIDDEN'] as const)),
     ...(at.includes('{id}') ? (['BLOG_NOT_FOUND'] as const) : []),
     ...(body === undefined ? [] : bodyErrors),
     ...(takesFile === true ? (['BLOG_BODY_TOO_LARGE', 'BLOG_INVALID_INPUT'] as const) : []),
-    ...fails,
+    ...errorCodes,
   ])
   return new Map([...groupBy(codes, (code) => problems[code].status)].sort(([a], [b]) => a - b))
 }

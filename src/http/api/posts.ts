@@ -226,10 +226,10 @@ const saveOptions = {
   scope: 'write',
   headers: ['If-Match'],
   query: z.object(writeQuorumParams),
-  answer: postSchema,
+  response: postSchema,
   statuses: { 200: 'The saved post, merged with any concurrent changes.' },
-  tells: ['ETag', 'Ringpost-Merge'],
-  fails: [
+  responseHeaders: ['ETag', 'Ringpost-Merge'],
+  errorCodes: [
     ...(['BLOG_IF_MATCH_REQUIRED', 'BLOG_BAD_IF_MATCH', 'BLOG_NOT_A_REVISION'] as const),
     'BLOG_TOO_LARGE',
   ],
@@ -245,7 +245,7 @@ export const postEndpoints: readonly Endpoint[] = [
     summary: 'List published posts, newest first, or filter by `status`.',
     scope: 'none',
     query: postListQuery,
-    answer: postsSchema,
+    response: postsSchema,
     statuses: { 200: 'A page of posts. It may be shorter than `limit`; continue with `next`.' },
     async run({ web, caller, query }) {
       if (query.status === undefined) {
@@ -264,12 +264,12 @@ export const postEndpoints: readonly Endpoint[] = [
     headers: ['Idempotency-Key'],
     query: z.object(writeQuorumParams),
     body: newPostSchema,
-    answer: postSchema,
+    response: postSchema,
     statuses: {
       201: 'The new post. A retry with the same idempotency key gets the same response.',
     },
-    tells: ['Location', 'ETag', 'Ringpost-Merge'],
-    fails: ['BLOG_KEY_REUSED', 'BLOG_TOO_LARGE'],
+    responseHeaders: ['Location', 'ETag', 'Ringpost-Merge'],
+    errorCodes: ['BLOG_KEY_REUSED', 'BLOG_TOO_LARGE'],
     async run({ web, c, caller, query, body }) {
       const options = { ...writeTuning(query), ...idempotencyKey(c.req.raw.headers) }
       const input = await withValidatedData(web, await body())
@@ -288,10 +288,10 @@ export const postEndpoints: readonly Endpoint[] = [
     scope: 'none',
     headers: ['If-None-Match'],
     query: z.object(readQuorumParams),
-    answer: postSchema,
+    response: postSchema,
     statuses: { 200: 'The post.', 304: 'The post still matches `If-None-Match`.' },
-    tells: ['ETag'],
-    fails: ['BLOG_GONE'],
+    responseHeaders: ['ETag'],
+    errorCodes: ['BLOG_GONE'],
     async run({ web, c, caller, query, id }) {
       const post = await readVisible(web, id(), caller, readTuning(query))
       const etag = `"${post.revision}"`

@@ -93,7 +93,7 @@ export const revisionEndpoints: readonly Endpoint[] = [
     summary: 'List the revisions of a post.',
     scope: 'read',
     query: z.object(paging(limits.apiLimitMax)),
-    answer: revisionsSchema,
+    response: revisionsSchema,
     statuses: { 200: 'A page of revisions.' },
     run: async ({ web, query, id }) => ({
       value: requireFound(await web.blog.posts.revisions(id(), query)),
@@ -104,7 +104,7 @@ export const revisionEndpoints: readonly Endpoint[] = [
     at: 'GET /api/posts/{id}/revisions/{revision}',
     summary: 'Get a revision.',
     scope: 'read',
-    answer: revisionSchema,
+    response: revisionSchema,
     statuses: { 200: 'The post at that revision.' },
     async run({ web, id, param }) {
       const postId = id()
@@ -120,7 +120,7 @@ export const revisionEndpoints: readonly Endpoint[] = [
     details:
       'To resolve a conflict, send the final text to `PATCH /api/posts/{id}` with the conflict’s id in `resolves`. If you send no text, the shown version is kept.',
     scope: 'read',
-    answer: conflictsSchema,
+    response: conflictsSchema,
     statuses: { 200: 'All unresolved conflicts. The list may be empty.' },
     run: async ({ web, id }) => ({
       value: { conflicts: requireFound(await web.blog.posts.conflicts(id())) },

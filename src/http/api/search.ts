@@ -70,7 +70,7 @@ export const searchEndpoints: readonly Endpoint[] = [
         .max(limits.searchQueryCharsMax, { error: queryError })
         .describe('Search terms. Typos are tolerated, and `"quoted phrases"` match exactly.'),
     }),
-    answer: resultsSchema,
+    response: resultsSchema,
     statuses: { 200: 'A page of results.' },
     async run({ web, c, query }) {
       const { q, limit, cursor } = query

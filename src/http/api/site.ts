@@ -62,7 +62,7 @@ export const siteEndpoints: readonly Endpoint[] = [
     at: 'GET /api/settings',
     summary: 'Get the site settings.',
     scope: 'none',
-    answer: settingsSchema,
+    response: settingsSchema,
     statuses: { 200: 'All settings.' },
     run: async ({ web }) => ({ value: await web.blog.settings() }),
   }),
@@ -72,7 +72,7 @@ export const siteEndpoints: readonly Endpoint[] = [
     summary: 'Update the site settings.',
     scope: 'admin',
     body: changeSchema,
-    answer: settingsSchema,
+    response: settingsSchema,
     statuses: { 200: 'All settings, after the update.' },
     async run({ web, caller, body }) {
       const change = await body(limits.settingsFormBytesMax)

@@ -34,7 +34,7 @@ export const tagEndpoints: readonly Endpoint[] = [
     at: 'GET /api/tags',
     summary: 'List the tags of published posts.',
     scope: 'none',
-    answer: tagsSchema,
+    response: tagsSchema,
     statuses: { 200: 'All tags.' },
     run: async ({ web }) => ({ value: { tags: await web.blog.listings.tags() } }),
   }),
@@ -45,7 +45,7 @@ export const tagEndpoints: readonly Endpoint[] = [
     details: 'The tag is normalised, so `Eventual Consistency` matches `eventual-consistency`.',
     scope: 'none',
     query: z.object(listingQuery),
-    answer: tagSchema,
+    response: tagSchema,
     statuses: { 200: 'A page of posts, which is empty for an unknown tag.' },
     async run({ web, query, param }) {
       const tag = parseTagSegment(param('tag'))

@@ -70,7 +70,7 @@ export const tokenEndpoints: readonly Endpoint[] = [
     at: 'GET /api/tokens',
     summary: 'List tokens and when they were last used.',
     scope: 'admin',
-    answer: tokensSchema,
+    response: tokensSchema,
     statuses: { 200: 'All valid tokens.' },
     run: async ({ web }) => ({ value: { tokens: await web.blog.tokens.list() } }),
   }),
@@ -81,10 +81,10 @@ export const tokenEndpoints: readonly Endpoint[] = [
     scope: 'admin',
     headers: ['Idempotency-Key'],
     body: newTokenSchema,
-    answer: createdTokenSchema,
+    response: createdTokenSchema,
     statuses: { 201: 'The new token, including its secret, which is not shown again.' },
-    tells: ['Location'],
-    fails: ['BLOG_KEY_REUSED'],
+    responseHeaders: ['Location'],
+    errorCodes: ['BLOG_KEY_REUSED'],
     async run({ web, c, caller, body }) {
       const secret = deriveSecret(web, caller.name, c.req.raw.headers)
       const created = await web.blog.tokens.create({

@@ -151,7 +151,7 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
       bytes: page.bytesMax + 2 * key.length,
       sinceMs: before?.sinceMs ?? now,
       madeAtMs: clock.nowMs(),
-      isWhole: !isBrief,
+      isComplete: !isBrief,
       cachedAtMs: now,
       edition: startEdition,
       ...(isBrief ? { briefMs: freshMs } : {}),
@@ -178,7 +178,7 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
       sinceMs: clock.monotonicMs(),
       madeAtMs,
       isRestored: true,
-      isWhole: true,
+      isComplete: true,
       cachedAtMs: -Infinity,
       edition,
       expiresAtMs: Infinity,
@@ -316,7 +316,7 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
     getSnapshot(key) {
       const entry = entries.peek(key)
       const packed = entry?.page.packed()
-      if (entry?.isWhole !== true || entry.isSuperseded || packed === undefined) return undefined
+      if (entry?.isComplete !== true || entry.isSuperseded || packed === undefined) return undefined
       if (entry.page.status !== 200 || 'set-cookie' in packed.headers) return undefined
       return { key, ...packed, dependsOn: entry.dependsOn, madeAtMs: entry.madeAtMs }
     },

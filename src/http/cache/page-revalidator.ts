@@ -85,7 +85,7 @@ export class PageRevalidator {
     const verifiedSinceMs = Math.min(this.#feedCompleteSinceMs, startMs - unverifiedMsMax)
     const isDue = (entry: PageCacheEntry): boolean =>
       isInvalid(entry) ||
-      !entry.isWhole ||
+      !entry.isComplete ||
       entry.failedAtMs !== undefined ||
       entry.cachedAtMs < verifiedSinceMs
     const due = cache.entries().filter(([, entry]) => isDue(entry))

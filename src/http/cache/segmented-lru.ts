@@ -104,7 +104,7 @@ export interface PageCacheEntry extends SegmentEntry {
   /** Set if the page was loaded from disk. It is served only during a store outage, with its date. */
   readonly isRestored?: true
   /** False if part of the page could not be read or had just changed. */
-  readonly isWhole: boolean
+  readonly isComplete: boolean
   /** Monotonic ms. */
   readonly cachedAtMs: number
   /** The number of `outdate` calls before the render began. */

@@ -5,8 +5,8 @@ import { oneLine } from '../../kernel/text.ts'
 import type { Clock } from '../../kernel/ports.ts'
 import type { CommentInput, CommentView } from '../../store/blog/blog.ts'
 import { checkCommentInput } from '../../store/blog/comment-input.ts'
-import { formatPlural, type Locale } from '../words/locale.ts'
-import { fill } from '../words/messages.ts'
+import { formatPlural, type Locale } from '../i18n/locale.ts'
+import { fill } from '../i18n/messages.ts'
 import { honeypotName, notifyRepliesField, type CommentDraft } from './comment-form.tsx'
 
 export type Form = ReadonlyMap<string, string>

@@ -5,8 +5,8 @@ import type { Child } from 'hono/jsx'
 import { limits } from '../../kernel/limits.ts'
 import type { CommentView } from '../../store/blog/blog.ts'
 import { commentAnchor } from '../urls/links.ts'
-import { useMessages } from '../words/locale.ts'
-import { fill, fillWith } from '../words/messages.ts'
+import { useMessages } from '../i18n/locale.ts'
+import { fill, fillWith } from '../i18n/messages.ts'
 import { CommentBody } from './comment-list.tsx'
 
 export interface CommentDraft {

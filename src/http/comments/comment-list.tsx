@@ -5,8 +5,8 @@ import { raw } from 'hono/html'
 
 import type { CommentView } from '../../store/blog/blog.ts'
 import { normaliseWebUrl } from '../../kernel/text.ts'
-import { isoSeconds, useDates, useLocale, useMessages } from '../words/locale.ts'
-import { fill, fillWith, type Messages } from '../words/messages.ts'
+import { isoSeconds, useDates, useLocale, useMessages } from '../i18n/locale.ts'
+import { fill, fillWith, type Messages } from '../i18n/messages.ts'
 import { commentAnchor, commentPath, editCommentPath, replyPath } from '../urls/links.ts'
 import { renderCommentMarkdown } from '../markdown/markdown.ts'
 
@@ -41,7 +41,7 @@ interface Placed {
  */
 export function arrangeThread(
   comments: readonly CommentView[],
-  options: { readonly isWhole: boolean },
+  options: { readonly isComplete: boolean },
 ): readonly ThreadNode[] {
   const byId = new Map(comments.map((comment) => [comment.id, comment]))
   /** In a reply cycle, the oldest comment becomes a root. */
@@ -75,7 +75,7 @@ export function arrangeThread(
       put(id, roots, 1, { comment })
       return
     }
-    if (!byId.has(parent) && !options.isWhole) {
+    if (!byId.has(parent) && !options.isComplete) {
       put(id, roots, 1, { comment, elsewhere: parent })
       return
     }
@@ -177,7 +177,7 @@ interface ListProps {
   /** The cursor of this page of comments. Undefined for the first page. */
   readonly after: string | undefined
   /** The visitor's own comments, and until when each may be changed. */
-  readonly own: ReadonlyMap<string, number>
+  readonly editableUntil: ReadonlyMap<string, number>
   readonly isClosed: boolean
 }
 
@@ -213,8 +213,8 @@ function InReplyTo({ node, path }: { node: ThreadNode; path: string }): Child {
 }
 
 function Comment(props: ListProps & { node: ThreadNode; comment: CommentView }): Child {
-  const { node, comment, path, own } = props
-  const untilMs = own.get(comment.id)
+  const { node, comment, path, editableUntil } = props
+  const untilMs = editableUntil.get(comment.id)
   const messages = useMessages()
   const { reply, replyTo } = messages.comments
   const replyLink = props.isClosed ? null : (
@@ -265,10 +265,10 @@ export function CommentList(
   props: ListProps & {
     readonly comments: readonly CommentView[]
     /** Whether the whole thread fits on this page. */
-    readonly isWhole: boolean
+    readonly isComplete: boolean
   },
 ): Child {
-  const { comments, isWhole, ...rest } = props
+  const { comments, isComplete, ...rest } = props
   if (comments.length === 0) return null
-  return <Branch {...rest} nodes={arrangeThread(comments, { isWhole })} />
+  return <Branch {...rest} nodes={arrangeThread(comments, { isComplete })} />
 }

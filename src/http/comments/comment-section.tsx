@@ -9,8 +9,8 @@ import { reuseOrCreateStamp, signPostId } from './admission.ts'
 import { commentAnchor, postPath } from '../urls/links.ts'
 import { isStoreOutage } from '../request/problem.ts'
 import type { AppContext } from '../context/app-context.ts'
-import { formatPlural, useLocale, useMessages } from '../words/locale.ts'
-import { fillWith, type Messages } from '../words/messages.ts'
+import { formatPlural, useLocale, useMessages } from '../i18n/locale.ts'
+import { fillWith, type Messages } from '../i18n/messages.ts'
 import { CommentForm, emptyDraft, type CommentDraft } from './comment-form.tsx'
 import { CommentBody, CommentList, EditLink, commenterName } from './comment-list.tsx'
 
@@ -85,22 +85,22 @@ interface SectionProps {
   readonly thread: Thread | undefined
   /** The path of the post. */
   readonly path: string
-  readonly visit: VisitorState
+  readonly visitor: VisitorState
   readonly isClosed: boolean
 }
 
 /** Shows the status of the visitor's comments, including those not yet in the thread. */
-function SubmissionNotice({ visit, thread, path }: SectionProps): Child {
+function SubmissionNotice({ visitor, thread, path }: SectionProps): Child {
   const listed = new Set(thread?.comments.map(({ id }) => id))
-  const waiting = (visit.own ?? []).filter(({ comment }) => !listed.has(comment.id))
+  const waiting = (visitor.own ?? []).filter(({ comment }) => !listed.has(comment.id))
   const held = waiting.filter(isHeld)
-  const isHeldShown = held.length > 0 || visit.sent === 'held'
+  const isHeldShown = held.length > 0 || visitor.sent === 'held'
   const messages = useMessages().comments
   const thanks = (text: string): Child => <b>{text}</b>
-  if (visit.sent !== 'deleted' && !isHeldShown && waiting.length === 0) return null
+  if (visitor.sent !== 'deleted' && !isHeldShown && waiting.length === 0) return null
   return (
     <div class="notice held" id="comment-notice" role="status">
-      {visit.sent === 'deleted' ? <p>{messages.deleted}</p> : null}
+      {visitor.sent === 'deleted' ? <p>{messages.deleted}</p> : null}
       {isHeldShown ? <p>{fillWith(messages.held, { thanks })}</p> : null}
       <OwnComments own={held} path={path} />
       {waiting.length > held.length ? <p>{fillWith(messages.published, { thanks })}</p> : null}
@@ -112,11 +112,11 @@ function SubmissionNotice({ visit, thread, path }: SectionProps): Child {
 function PaginatedComments({
   thread,
   path,
-  visit,
+  visitor,
   isClosed,
 }: SectionProps & { thread: Thread }): Child {
   const { next, comments } = thread
-  const after = visit.commentsAfter
+  const after = visitor.commentsAfter
   const messages = useMessages().comments
   return (
     <>
@@ -127,11 +127,13 @@ function PaginatedComments({
       )}
       <CommentList
         comments={comments}
-        isWhole={after === undefined && next === null}
+        isComplete={after === undefined && next === null}
         path={path}
         after={after}
         isClosed={isClosed}
-        own={new Map((visit.own ?? []).map(({ comment, untilMs }) => [comment.id, untilMs]))}
+        editableUntil={
+          new Map((visitor.own ?? []).map(({ comment, untilMs }) => [comment.id, untilMs]))
+        }
       />
       {next === null ? null : (
         <p class="more">
@@ -143,8 +145,9 @@ function PaginatedComments({
 }
 
 function Comments(props: SectionProps): Child {
-  const { thread, visit } = props
-  const isEmpty = thread?.total === 0 && (visit.own ?? []).length === 0 && visit.sent === undefined
+  const { thread, visitor } = props
+  const isEmpty =
+    thread?.total === 0 && (visitor.own ?? []).length === 0 && visitor.sent === undefined
   const locale = useLocale()
   const messages = locale.messages.comments
   // Links to the comments lead to the form below.
@@ -170,11 +173,11 @@ function Comments(props: SectionProps): Child {
 
 /** Returns the parent comment's author, if this visitor can see that comment. */
 function findParentAuthor(
-  { thread, visit }: { readonly thread: Thread | undefined; readonly visit: VisitorState },
+  { thread, visitor }: { readonly thread: Thread | undefined; readonly visitor: VisitorState },
   parent: string,
   messages: Messages,
 ): string | undefined {
-  const shown = [...(thread?.comments ?? []), ...(visit.own ?? []).map(({ comment }) => comment)]
+  const shown = [...(thread?.comments ?? []), ...(visitor.own ?? []).map(({ comment }) => comment)]
   const parentComment = shown.find((comment) => comment.id === parent)
   return parentComment === undefined ? undefined : commenterName(parentComment, messages)
 }
@@ -184,15 +187,15 @@ function PersonalisedForm(props: {
   readonly web: AppContext
   readonly post: PostView
   readonly thread: Thread | undefined
-  readonly visit: VisitorState
+  readonly visitor: VisitorState
 }): Child {
-  const { web, post, visit } = props
+  const { web, post, visitor } = props
   const path = postPath(post)
   const messages = useMessages()
-  const replyTo = findParentAuthor(props, visit.replyTo ?? '', messages)
-  const draft = visit.draft ?? {
+  const replyTo = findParentAuthor(props, visitor.replyTo ?? '', messages)
+  const draft = visitor.draft ?? {
     ...emptyDraft,
-    parent: replyTo === undefined ? '' : (visit.replyTo ?? ''),
+    parent: replyTo === undefined ? '' : (visitor.replyTo ?? ''),
   }
   const { secret, sendsMail = false } = web.config
   return (
@@ -203,10 +206,10 @@ function PersonalisedForm(props: {
         ...draft,
         stamp: reuseOrCreateStamp(draft.stamp, post.id, web.clock.nowMs(), secret),
       }}
-      errors={visit.errors}
-      preview={visit.preview}
+      errors={visitor.errors}
+      preview={visitor.preview}
       sendsMail={sendsMail}
-      writer={visit.writer}
+      writer={visitor.writer}
       replyingTo={findParentAuthor(props, draft.parent, messages)}
       cancel={path}
     />
@@ -218,13 +221,13 @@ export function CommentSection(props: {
   readonly web: AppContext
   readonly post: PostView
   readonly thread: Thread | undefined
-  readonly visit: VisitorState | undefined
+  readonly visitor: VisitorState | undefined
   readonly isClosed: boolean
 }): Child {
-  const { web, post, thread, visit, isClosed } = props
+  const { web, post, thread, visitor, isClosed } = props
   const path = postPath(post)
   const form =
-    visit === undefined ? (
+    visitor === undefined ? (
       <CommentForm
         action={`${path}/comments`}
         ticket={signPostId(post.id, web.config.secret)}
@@ -233,13 +236,13 @@ export function CommentSection(props: {
         cancel={path}
       />
     ) : (
-      <PersonalisedForm {...props} visit={visit} />
+      <PersonalisedForm {...props} visitor={visitor} />
     )
   return (
     <>
-      <Comments thread={thread} path={path} visit={visit ?? {}} isClosed={isClosed} />
+      <Comments thread={thread} path={path} visitor={visitor ?? {}} isClosed={isClosed} />
       {/* Keep a submitted draft visible even if comments are closed. Submitting it shows the error. */}
-      {isClosed && visit?.draft === undefined ? null : form}
+      {isClosed && visitor?.draft === undefined ? null : form}
     </>
   )
 }

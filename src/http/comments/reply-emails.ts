@@ -4,8 +4,8 @@ import { quoteForEmail } from '../../kernel/text.ts'
 import type { ReplyTemplates } from '../../mail/email-message.ts'
 import type { Blog, MailedComment } from '../../store/blog/blog.ts'
 import { commentPath } from '../urls/links.ts'
-import { loadLocale } from '../words/locale.ts'
-import { fill, type Messages } from '../words/messages.ts'
+import { loadLocale } from '../i18n/locale.ts'
+import { fill, type Messages } from '../i18n/messages.ts'
 import { commenterName } from './comment-list.tsx'
 import { createMailKey, mailPath } from './mail-link.ts'
 
@@ -21,9 +21,12 @@ export function createReplyEmails(options: {
 }): ReplyTemplates {
   const { blog, url, secret } = options
 
-  const loadMessages = async (): Promise<{ readonly title: string; readonly words: Messages }> => {
+  const loadMessages = async (): Promise<{
+    readonly title: string
+    readonly messages: Messages
+  }> => {
     const { title, language, timeZone } = await blog.settings()
-    return { title, words: (await loadLocale(language, timeZone)).messages }
+    return { title, messages: (await loadLocale(language, timeZone)).messages }
   }
   const commentLink = ({ postId, id }: MailedComment): string =>
     url + commentPath(`/posts/${postId}`, id)
@@ -31,9 +34,9 @@ export function createReplyEmails(options: {
     `${url}${mailPath}?key=${createMailKey({ reader, commentId: id }, secret)}`
 
   return {
-    async question({ comment, postTitle: post }) {
-      const { title, words } = await loadMessages()
-      const { mail } = words
+    async confirmation({ comment, postTitle: post }) {
+      const { title, messages } = await loadMessages()
+      const { mail } = messages
       const unsubscribeUrl = preferencesLink(comment)
       const lines = [
         `${fill(mail.published, { post })}\n${commentLink(comment)}`,
@@ -50,11 +53,11 @@ export function createReplyEmails(options: {
       }
     },
 
-    async answer({ comment, answered = comment, postTitle: post }) {
-      const { title, words } = await loadMessages()
-      const { mail } = words
+    async replyNotification({ comment, answered = comment, postTitle: post }) {
+      const { title, messages } = await loadMessages()
+      const { mail } = messages
       const unsubscribeUrl = preferencesLink(answered)
-      const subject = fill(mail.answered, { name: commenterName(comment, words), post })
+      const subject = fill(mail.answered, { name: commenterName(comment, messages), post })
       const lines = [
         subject,
         quoteForEmail(comment.body, quoteCharsMax),

@@ -3,13 +3,13 @@
 import { limits } from '../../kernel/limits.ts'
 import type { CommentView, PostView } from '../../store/blog/blog.ts'
 import type { Page } from '../cache/cached-page.ts'
-import { isoSeconds } from '../words/locale.ts'
+import { isoSeconds } from '../i18n/locale.ts'
 import { commentAnchor, commentPath, postPath } from '../urls/links.ts'
 import { rebase } from '../markdown/html-fragments.ts'
 import { renderCommentMarkdown } from '../markdown/markdown.ts'
 import type { AppContext } from '../context/app-context.ts'
 import { commenterName } from '../comments/comment-list.tsx'
-import { fill, type Messages } from '../words/messages.ts'
+import { fill, type Messages } from '../i18n/messages.ts'
 import {
   getAtomEntryId,
   latestTimestamp,

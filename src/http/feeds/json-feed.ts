@@ -1,7 +1,7 @@
 /** JSON Feed 1.1. */
 
 import type { Page } from '../cache/cached-page.ts'
-import { isoSeconds } from '../words/locale.ts'
+import { isoSeconds } from '../i18n/locale.ts'
 import type { AppContext } from '../context/app-context.ts'
 import { feedPage } from './atom.ts'
 import type { Feed } from './feed-source.ts'

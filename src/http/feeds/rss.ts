@@ -1,7 +1,7 @@
 /** RSS 2.0 feeds. */
 
 import type { Page } from '../cache/cached-page.ts'
-import { rssDate } from '../words/locale.ts'
+import { rssDate } from '../i18n/locale.ts'
 import { xmlText as x, type Feed, type FeedEntry } from './feed-source.ts'
 import { escapeHtml } from '../../kernel/text.ts'
 import { feedPage } from './atom.ts'

@@ -8,7 +8,7 @@
 import { limits } from '../../kernel/limits.ts'
 import type { PostEntry, PostView } from '../../store/blog/blog.ts'
 import type { Page } from '../cache/cached-page.ts'
-import { isoSeconds } from '../words/locale.ts'
+import { isoSeconds } from '../i18n/locale.ts'
 import { monthPath, pagePath, postPath, tagPath } from '../urls/links.ts'
 import { monthDependencies } from '../pages/archive.tsx'
 import { missingPage } from '../pages/error-pages.tsx'

@@ -47,7 +47,7 @@ export interface Assets {
   /** Progressive enhancement for the setup page. */
   readonly setupScript: Asset
   /** Adds uploading to image URL fields. */
-  readonly pictureScript: Asset
+  readonly imageUploadScript: Asset
   /** For signing in with a passkey, and adding one. */
   readonly passkeyScript: Asset
   readonly icon: Asset
@@ -146,7 +146,7 @@ function readAssets(): Assets {
     setupScript: script('setup'),
     passkeyScript: script('passkey'),
     appearanceScript: script('appearance'),
-    pictureScript: script('picture'),
+    imageUploadScript: script('picture'),
     editorScript: script('editor'),
     listingScript: script('listing'),
     icon: asset('icon', 'svg', 'image/svg+xml', read('icon.svg').trim()),

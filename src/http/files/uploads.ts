@@ -38,7 +38,7 @@ export interface Uploads {
   hold<T>(bytesMax: number, handle: () => Promise<T>): Promise<T>
 }
 
-const refusal = reason('fileSize', {
+const tooLargeMessage = reason('fileSize', {
   size: limits.mediaBytesMax / 1_048_576,
   bytes: limits.mediaBytesMax,
 })
@@ -64,11 +64,11 @@ export function createUploads(): Uploads {
       const bytesMax =
         limits.mediaBytesMax + (boundary === undefined ? 0 : limits.uploadFormBytesMax)
       const length = Number(request.headers.get('content-length') ?? Number.NaN)
-      if (length > bytesMax) throw new WebError('BLOG_BODY_TOO_LARGE', refusal)
+      if (length > bytesMax) throw new WebError('BLOG_BODY_TOO_LARGE', tooLargeMessage)
       const isDeclared = Number.isSafeInteger(length)
       return hold(isDeclared ? length : bytesMax, async () => {
         const expected = isDeclared ? length : 0
-        const body = await readBody(request, bytesMax, { expected, refusal })
+        const body = await readBody(request, bytesMax, { expected, tooLargeMessage })
         return await handle(await extractFiles(request, body, boundary))
       })
     },

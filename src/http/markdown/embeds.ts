@@ -17,7 +17,7 @@ export interface EmbedCard {
   /** Determines the card's icon and the shape of the card and iframe. */
   readonly kind: 'film' | 'sound' | 'map' | 'post' | 'code'
   /** The iframe URL. If undefined, the card links to the provider. */
-  readonly frame: string | undefined
+  readonly iframeUrl: string | undefined
 }
 
 const providers = [
@@ -47,7 +47,7 @@ function youTube({ hostname, pathname, searchParams }: URL): EmbedCard | undefin
   return {
     name: 'Video on YouTube',
     kind: 'film',
-    frame: `https://www.youtube-nocookie.com/embed/${id}?autoplay=1${query}`,
+    iframeUrl: `https://www.youtube-nocookie.com/embed/${id}?autoplay=1${query}`,
   }
 }
 
@@ -61,7 +61,7 @@ function vimeo({ hostname, pathname, searchParams }: URL): EmbedCard | undefined
   return {
     name: 'Video on Vimeo',
     kind: 'film',
-    frame: `https://player.vimeo.com/video/${id}?autoplay=1&dnt=1${query}`,
+    iframeUrl: `https://player.vimeo.com/video/${id}?autoplay=1&dnt=1${query}`,
   }
 }
 
@@ -71,7 +71,7 @@ function spotify({ hostname, pathname }: URL): EmbedCard | undefined {
       pathname,
     ) ?? []
   if (hostname !== 'open.spotify.com' || path === undefined) return undefined
-  return { name: 'Spotify', kind: 'sound', frame: `https://open.spotify.com/embed/${path}` }
+  return { name: 'Spotify', kind: 'sound', iframeUrl: `https://open.spotify.com/embed/${path}` }
 }
 
 /** Profile tabs and SoundCloud's own pages, whose URLs look like track URLs. */
@@ -85,7 +85,7 @@ function soundCloud({ hostname, pathname }: URL): EmbedCard | undefined {
   return {
     name: 'SoundCloud',
     kind: 'sound',
-    frame: `https://w.soundcloud.com/player/?${query.toString()}`,
+    iframeUrl: `https://w.soundcloud.com/player/?${query.toString()}`,
   }
 }
 
@@ -109,7 +109,7 @@ function streetMap({ hostname, pathname, searchParams, hash }: URL): EmbedCard |
   return {
     name: 'Map on OpenStreetMap',
     kind: 'map',
-    frame: `https://www.openstreetmap.org/export/embed.html?${query.toString()}`,
+    iframeUrl: `https://www.openstreetmap.org/export/embed.html?${query.toString()}`,
   }
 }
 
@@ -132,7 +132,7 @@ function googleMap({ hostname, pathname, searchParams }: URL): EmbedCard | undef
   return {
     name: 'Map on Google Maps',
     kind: 'map',
-    frame: `https://www.google.com/maps?${query.toString()}`,
+    iframeUrl: `https://www.google.com/maps?${query.toString()}`,
   }
 }
 
@@ -143,7 +143,7 @@ function mastodon({ hostname, pathname, protocol }: URL): EmbedCard | undefined 
   return {
     name: `Post by @${user}@${hostname}`,
     kind: 'post',
-    frame: `https://${hostname}/@${user}/${id}/embed`,
+    iframeUrl: `https://${hostname}/@${user}/${id}/embed`,
   }
 }
 
@@ -152,9 +152,9 @@ function bluesky({ hostname, pathname }: URL): EmbedCard | undefined {
   if (hostname !== 'bsky.app' || account === undefined || id === undefined) return undefined
   // Embeds require the account's DID, and only Bluesky can resolve a handle to one.
   if (!account.startsWith('did:'))
-    return { name: `Post by @${account}`, kind: 'post', frame: undefined }
-  const frame = `https://embed.bsky.app/embed/${account}/app.bsky.feed.post/${id}`
-  return { name: 'Bluesky', kind: 'post', frame }
+    return { name: `Post by @${account}`, kind: 'post', iframeUrl: undefined }
+  const iframeUrl = `https://embed.bsky.app/embed/${account}/app.bsky.feed.post/${id}`
+  return { name: 'Bluesky', kind: 'post', iframeUrl }
 }
 
 function twitter({ hostname, pathname }: URL): EmbedCard | undefined {
@@ -165,20 +165,20 @@ function twitter({ hostname, pathname }: URL): EmbedCard | undefined {
     // `/i/status/ID` has no username.
     name: user === 'i' ? 'X' : `Post by @${user}`,
     kind: 'post',
-    frame: `https://platform.twitter.com/embed/Tweet.html?id=${id}&dnt=true`,
+    iframeUrl: `https://platform.twitter.com/embed/Tweet.html?id=${id}&dnt=true`,
   }
 }
 
 function instagram({ hostname, pathname }: URL): EmbedCard | undefined {
   const [, path] = /^(?:\/[\w.]+)?\/((?:p|reel)\/[\w-]+)\/?$/.exec(pathname) ?? []
   if (!/^(?:www\.)?instagram\.com$/.test(hostname) || path === undefined) return undefined
-  return { name: 'Instagram', kind: 'post', frame: `https://www.instagram.com/${path}/embed/` }
+  return { name: 'Instagram', kind: 'post', iframeUrl: `https://www.instagram.com/${path}/embed/` }
 }
 
 function gist({ hostname, pathname }: URL): EmbedCard | undefined {
   const [path] = /^(?:\/[\w-]+)?\/(?:\d{4,}|[0-9a-f]{20,32})$/.exec(pathname) ?? []
   if (hostname !== 'gist.github.com' || path === undefined) return undefined
-  return { name: 'GitHub Gist', kind: 'code', frame: `https://gist.github.com${path}.pibb` }
+  return { name: 'GitHub Gist', kind: 'code', iframeUrl: `https://gist.github.com${path}.pibb` }
 }
 
 function codePen({ hostname, pathname }: URL): EmbedCard | undefined {
@@ -187,7 +187,7 @@ function codePen({ hostname, pathname }: URL): EmbedCard | undefined {
   return {
     name: 'CodePen',
     kind: 'code',
-    frame: `https://codepen.io/${user}/embed/${id}?default-tab=result`,
+    iframeUrl: `https://codepen.io/${user}/embed/${id}?default-tab=result`,
   }
 }
 

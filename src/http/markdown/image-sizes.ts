@@ -24,7 +24,7 @@ export interface ImageDimensions {
 
 export interface ImageSizer {
   /** Adds the known sizes to sanitised HTML. `isComplete` is false if an image could not be read. */
-  put(html: string): Promise<{ readonly html: string; readonly isWhole: boolean }>
+  put(html: string): Promise<{ readonly html: string; readonly isComplete: boolean }>
 }
 
 /** Formats that no browser shows. */
@@ -55,7 +55,7 @@ const hasSize = /\s(?:width|height)="/
 const hasSrcset = /\ssrcset="/
 
 interface ImageRef {
-  readonly mark: string
+  readonly hash: string
   /** Whether the URL has no host. */
   readonly isLocal: boolean
 }
@@ -74,7 +74,7 @@ export function createImageSizer(deps: {
   const cache = createLruCache<ImageInfo>(cachedSizesMax)
 
   /** @returns false if the lookup should be retried later. */
-  async function read({ mark, isLocal }: ImageRef): Promise<boolean> {
+  async function read({ hash: mark, isLocal }: ImageRef): Promise<boolean> {
     try {
       const bytes = await deps.media.beginning(mark)
       // A local file may still arrive, for example from an import. A remote one will not.
@@ -93,18 +93,18 @@ export function createImageSizer(deps: {
   return {
     async put(html) {
       const found = [...html.matchAll(imagePattern)].flatMap(([tag, host, path = '']) => {
-        const mark = parseMediaId(path)
-        return mark === undefined ? [] : [{ tag, mark, isLocal: host === undefined }]
+        const hash = parseMediaId(path)
+        return hash === undefined ? [] : [{ tag, hash, isLocal: host === undefined }]
       })
-      if (found.length === 0) return { html, isWhole: true }
+      if (found.length === 0) return { html, isComplete: true }
       const canScale = (await deps.pictures?.canScale()) ?? false
       const unknown = new Map<string, ImageRef>()
       for (const image of found) {
         const needsLookup = !hasSize.test(image.tag) || (canScale && !hasSrcset.test(image.tag))
-        if (needsLookup && !cache.has(image.mark)) unknown.set(image.mark, image)
+        if (needsLookup && !cache.has(image.hash)) unknown.set(image.hash, image)
       }
       const lookups = [...unknown.values()].slice(0, imageLookupsMax)
-      const isWhole = (await Promise.all(lookups.map(read))).every(Boolean)
+      const isComplete = (await Promise.all(lookups.map(read))).every(Boolean)
       const sized = html.replace(imagePattern, (tag: string, _host: string, path: string) => {
         const { size = null, isScalable = false } = cache.get(parseMediaId(path) ?? '') ?? {}
         if (size === null) return tag
@@ -115,7 +115,7 @@ export function createImageSizer(deps: {
         const addsSrcset = canScale && isScalable && !hasSrcset.test(tag)
         return addsSrcset ? withSrcset(sizedTag, path, size) : sizedTag
       })
-      return { html: sized, isWhole }
+      return { html: sized, isComplete }
     },
   }
 }

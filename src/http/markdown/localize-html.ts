@@ -5,8 +5,8 @@
 
 import { escapeHtml } from '../../kernel/text.ts'
 import type { RenderedPost } from './rendered-posts.ts'
-import type { Locale } from '../words/locale.ts'
-import { fill, type Messages } from '../words/messages.ts'
+import type { Locale } from '../i18n/locale.ts'
+import { fill, type Messages } from '../i18n/messages.ts'
 
 /** Captures the preceding markup, the label, and the site or author name of an embed. */
 const labelPattern = new RegExp(

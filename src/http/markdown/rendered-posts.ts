@@ -39,7 +39,7 @@ export interface RenderedPost extends PostOverview {
 /** `isComplete` is false if an image size could not be read. The result is then not cached. */
 interface Rendering {
   readonly rendered: RenderedPost
-  readonly isWhole: boolean
+  readonly isComplete: boolean
   /** Whether the raw source is shown because rendering failed or timed out. */
   readonly isRawSource: boolean
 }
@@ -89,7 +89,7 @@ export function createRenderedPosts(
   async function renderUncached(post: Omit<RenderedInput, 'revision'>): Promise<Rendering> {
     const output = await renderSafely(post)
     const body = output ?? `<pre tabindex="0"><code>${escapeHtml(post.body)}</code></pre>`
-    const { html, isWhole } = await imageSizer.put(
+    const { html, isComplete } = await imageSizer.put(
       post.home ? resolveAgainstOriginal(body, post.home.url) : body,
     )
     const summary = post.summary.trim() !== '' ? post.summary : leadText(html)
@@ -99,7 +99,7 @@ export function createRenderedPosts(
       ...buildOverview(html, post.summary),
       gzipBytes: (await compress(html, { level: 1 })).length,
     }
-    return { rendered, isWhole, isRawSource: output === undefined }
+    return { rendered, isComplete, isRawSource: output === undefined }
   }
 
   /** @returns undefined if rendering fails. */
@@ -127,8 +127,8 @@ export function createRenderedPosts(
       if (cached) return cached
       const pending = inFlight.get(key) ?? renderUncached(post).finally(() => inFlight.delete(key))
       inFlight.set(key, pending)
-      const { rendered, isWhole, isRawSource } = await pending
-      if (isWhole) cache.set(key, rendered, isRawSource ? { ttl: retryDelayMs } : {})
+      const { rendered, isComplete, isRawSource } = await pending
+      if (isComplete) cache.set(key, rendered, isRawSource ? { ttl: retryDelayMs } : {})
       return rendered
     },
     preview: async (text) => (await renderUncached(text)).rendered,

@@ -141,7 +141,7 @@ function transforms(flavour: Flavour): Record<string, string | sanitizeHtml.Tran
   const embedAttributes = (href: string): Attributes => {
     const player = flavour === 'post' ? findEmbedCard(href) : undefined
     if (player === undefined) return {}
-    const { kind, frame } = player
+    const { kind, iframeUrl: frame } = player
     return { 'data-card': kind, ...(frame === undefined ? {} : { 'data-frame': frame }) }
   }
   const embed: sanitizeHtml.Transformer = (tagName, attribs) => {

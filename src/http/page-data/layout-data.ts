@@ -12,7 +12,7 @@ import { tryDecodeUri } from '../../kernel/text.ts'
 import { emptySettings, defaultColophon, defaultTagline } from '../../store/blog/blog.ts'
 import type { Blog, ListingPage, PostEntry, SiteSettings, TagCount } from '../../store/blog/blog.ts'
 import { readImageSize, type ImageDimensions } from '../markdown/image-sizes.ts'
-import { createEnglishLocale, loadLocale, type Locale } from '../words/locale.ts'
+import { createEnglishLocale, loadLocale, type Locale } from '../i18n/locale.ts'
 import { postPath } from '../urls/links.ts'
 
 export interface LayoutData {
@@ -32,7 +32,7 @@ export interface LayoutData {
   readonly spamKilled: number | undefined
   readonly hasSpamCheck: boolean
   /** False until the settings and tags have been read. */
-  readonly isWhole: boolean
+  readonly isComplete: boolean
 }
 
 export interface LayoutCache {
@@ -88,7 +88,7 @@ export function createLayoutCache(deps: {
     nextPublicationMs: undefined,
     spamKilled: undefined,
     hasSpamCheck,
-    isWhole: false,
+    isComplete: false,
   }
   let last = placeholder
   let lastSettings = placeholder.settings
@@ -167,12 +167,12 @@ export function createLayoutCache(deps: {
       nextPublicationMs: listing.nextPublicationMs,
       spamKilled: localSpamCount === undefined ? undefined : localSpamCount + settings.spamBefore,
       hasSpamCheck,
-      isWhole: settings !== placeholder.settings && tags !== placeholder.tags,
+      isComplete: settings !== placeholder.settings && tags !== placeholder.tags,
     }
     hasRemoval ||= hasLostLink(last, read)
     // Keep the object's identity if nothing changed, so that memoised renders stay valid.
     if (!hasSettings() || !isDeepStrictEqual(read, last)) last = read
-    const freshMs = last.isWhole ? limits.pageFreshMs : limits.missingPageFreshMs
+    const freshMs = last.isComplete ? limits.pageFreshMs : limits.missingPageFreshMs
     if (drops === dropsAtStart) freshUntilMs = clock.monotonicMs() + freshMs
     return last
   }
@@ -190,7 +190,7 @@ export function createLayoutCache(deps: {
     load,
     async loadOrThrow() {
       const layout = await load()
-      if (!layout.isWhole) await blog.settings()
+      if (!layout.isComplete) await blog.settings()
       return layout
     },
     async settings() {

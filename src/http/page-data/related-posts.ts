@@ -35,9 +35,9 @@ const cacheSizeMax = 2_000
 
 export interface Related {
   /** Finds related posts, ignoring read errors. @param around - already loaded posts of the same month. */
-  of(
+  find(
     post: PostView,
-    frame: Pick<LayoutData, 'tags' | 'nextPublicationMs'>,
+    layout: Pick<LayoutData, 'tags' | 'nextPublicationMs'>,
     around: readonly PostEntry[],
   ): Promise<readonly PostEntry[]>
   /** Lists the newest posts of a `yyyy-mm` month, with crossposts unresolved. Store errors propagate. */
@@ -149,7 +149,7 @@ export function createRelated(deps: {
   }
 
   return {
-    async of(post, { tags, nextPublicationMs }, around) {
+    async find(post, { tags, nextPublicationMs }, around) {
       if (post.kind === 'page' || post.tags.length === 0) return []
       // The key changes with each scheduled publication, because the new post may be a better match.
       const key = `${post.id}/${post.revision}/${nextPublicationMs ?? ''}`
@@ -257,7 +257,7 @@ export interface Series {
   /** The post that introduces the series, if any. */
   readonly about: PostLink | undefined
   /** The number of this part, if it has one. */
-  readonly place: number | undefined
+  readonly partNumber: number | undefined
   readonly before: PostLink | undefined
   readonly after: PostLink | undefined
 }
@@ -348,7 +348,7 @@ async function loadSeries(deps: Deps, post: PostView, part: Relation): Promise<S
   const { before, after } = await deps.blog.relations.beside(names, { ...post, relations: [part] })
   const title = about?.title ?? titleFromTarget(part.to)
   const place = part.properties?.['place']
-  return { title, about, place: typeof place === 'number' ? place : undefined, before, after }
+  return { title, about, partNumber: typeof place === 'number' ? place : undefined, before, after }
 }
 
 /** `post:riak-from-scratch` → `Riak from scratch`. */

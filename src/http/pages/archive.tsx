@@ -6,8 +6,8 @@ import type { ListingPage } from '../../store/blog/blog.ts'
 import type { Page } from '../cache/cached-page.ts'
 import { monthPath } from '../urls/links.ts'
 import type { AppContext } from '../context/app-context.ts'
-import { formatPlural, useLocale } from '../words/locale.ts'
-import { fill } from '../words/messages.ts'
+import { formatPlural, useLocale } from '../i18n/locale.ts'
+import { fill } from '../i18n/messages.ts'
 import { EntryList } from './entry.tsx'
 import { missingPage } from './error-pages.tsx'
 import { htmlPage } from './layout.tsx'
@@ -71,21 +71,21 @@ export function monthDependencies(month: string, timeZone: string): readonly str
 }
 
 async function readMonths(web: AppContext) {
-  const frame = await web.layoutCache.load()
-  return { frame, months: await web.blog.listings.months(frame.settings.timeZone) }
+  const layout = await web.layoutCache.load()
+  return { layout, months: await web.blog.listings.months(layout.settings.timeZone) }
 }
 
 export async function archivePage(web: AppContext): Promise<Page> {
   const read = await readMonths(web)
-  const { frame, months } = read
+  const { layout, months } = read
   const years = byYear(months)
-  const { locale } = frame
+  const { locale } = layout
   const { messages } = locale
   const [newest] = years
   if (newest !== undefined && years.length === 1) return renderYear(web, newest[0], read)
   return htmlPage(
     web,
-    frame,
+    layout,
     {
       title: messages.frame.archive,
       description: messages.archive.description,
@@ -122,10 +122,10 @@ export async function yearPage(web: AppContext, year: string): Promise<Page> {
 async function renderYear(
   web: AppContext,
   year: string,
-  { frame, months }: Awaited<ReturnType<typeof readMonths>>,
+  { layout, months }: Awaited<ReturnType<typeof readMonths>>,
 ): Promise<Page> {
-  const { timeZone } = frame.settings
-  const { locale } = frame
+  const { timeZone } = layout.settings
+  const { locale } = layout
   const { messages, dates } = locale
   const time = dates.year(year)
   const yearMonths = months.filter(({ month }) => month.startsWith(`${year}-`))
@@ -140,7 +140,7 @@ async function renderYear(
   const [newerYear, olderYear] = neighbours(years, year)
   return htmlPage(
     web,
-    frame,
+    layout,
     {
       title: fill(messages.archive.year, { year: time }),
       description: formatPlural(locale, messages.archive.from, sum(yearMonths), { time }),

@@ -15,8 +15,8 @@ import {
 } from '../comments/comment-form.tsx'
 import { UnsavedText } from './error-pages.tsx'
 import { htmlPage } from './layout.tsx'
-import { useLocale } from '../words/locale.ts'
-import { fill, fillWith } from '../words/messages.ts'
+import { useLocale } from '../i18n/locale.ts'
+import { fill, fillWith } from '../i18n/messages.ts'
 
 export interface EditProps {
   /** Path of the post's page. */
@@ -88,9 +88,9 @@ export function editPage(web: AppContext, props: EditProps, status: number = 200
 /** Shown if the edit window has closed or the comment is someone else's. @param about.unsavedText - the unsaved text. */
 export function editClosedPage(
   web: AppContext,
-  about: { readonly path: string; readonly id: string; readonly typed: string },
+  about: { readonly path: string; readonly id: string; readonly unsavedText: string },
 ): Page {
-  const { path, id, typed } = about
+  const { path, id, unsavedText } = about
   const { closed, closedWhy } = web.layoutCache.cached().locale.messages.edit
   return page(
     web,
@@ -103,13 +103,13 @@ export function editClosedPage(
           form: (text) => <a href={`${path}#respond`}>{text}</a>,
         })}
       </p>
-      <UnsavedText typed={typed} />
+      <UnsavedText text={unsavedText} />
     </>,
   )
 }
 
 /** Shown if the comment has been deleted. @param unsavedText - the unsaved text, displayed for copying. */
-export function editGonePage(web: AppContext, path: string, typed: string): Page {
+export function editGonePage(web: AppContext, path: string, unsavedText: string): Page {
   const { gone, goneWhy } = web.layoutCache.cached().locale.messages.edit
   return page(
     web,
@@ -121,7 +121,7 @@ export function editGonePage(web: AppContext, path: string, typed: string): Page
           comments: (text) => <a href={`${path}#comments`}>{text}</a>,
         })}
       </p>
-      <UnsavedText typed={typed} />
+      <UnsavedText text={unsavedText} />
     </>,
   )
 }

@@ -17,7 +17,7 @@ import type { PostView, SiteSettings } from '../../store/blog/blog.ts'
 import { getInputType } from '../../store/blog/custom-fields.ts'
 import { localiseHtml } from '../markdown/localize-html.ts'
 import { renderPostMarkdown } from '../markdown/markdown.ts'
-import { type Locale, useLocale } from '../words/locale.ts'
+import { type Locale, useLocale } from '../i18n/locale.ts'
 import { Prose } from './entry.tsx'
 import { renderToText } from './layout.tsx'
 
@@ -186,7 +186,7 @@ function formatValues({ field, value }: FieldValue): readonly string[] {
   const inputType = getInputType(field)
   const { messages, dates } = useLocale()
   if (inputType === 'tick') return [messages.post.yes]
-  if (inputType === 'date') return [dates.wholeDay(text)]
+  if (inputType === 'date') return [dates.calendarDate(text)]
   return [inputType === 'time' ? dates.commentDate(text) : text]
 }
 

@@ -8,8 +8,8 @@ import { mailPath } from '../comments/mail-link.ts'
 import { commentPath } from '../urls/links.ts'
 import type { AppContext } from '../context/app-context.ts'
 import { secretUrlHeaders } from '../request/security.ts'
-import { useMessages } from '../words/locale.ts'
-import { fill } from '../words/messages.ts'
+import { useMessages } from '../i18n/locale.ts'
+import { fill } from '../i18n/messages.ts'
 import { htmlPage } from './layout.tsx'
 
 export interface EmailPreferencesProps {

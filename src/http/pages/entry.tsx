@@ -16,8 +16,8 @@ import { postPath, tagPath, authorPath } from '../urls/links.ts'
 import { localiseHtml } from '../markdown/localize-html.ts'
 import type { AppContext } from '../context/app-context.ts'
 import { excerpt } from '../markdown/html-fragments.ts'
-import { isoSeconds, useDates, formatPlural, useLocale } from '../words/locale.ts'
-import { fill } from '../words/messages.ts'
+import { isoSeconds, useDates, formatPlural, useLocale } from '../i18n/locale.ts'
+import { fill } from '../i18n/messages.ts'
 
 /** A date, capitalised for the start of a line. */
 export function DateLine({ at, property }: { at: string; property?: string }): Child {
@@ -45,11 +45,11 @@ export function Prose({ html, property }: { html: string; property?: string }): 
 /**
  * A post's tags. Two are joined by a comma, because a plus would look like a sum. The stored order suits only English.
  */
-export function TagLine({ of }: { of: Tagged }): Child {
+export function TagLine({ post }: { post: Tagged }): Child {
   const { isEnglish, compare } = useLocale()
-  if (of.tags.length === 0) return null
-  const byName = (a: string, b: string): number => compare(tagName(of, a), tagName(of, b))
-  const tags = isEnglish ? of.tags : [...of.tags].sort(byName)
+  if (post.tags.length === 0) return null
+  const byName = (a: string, b: string): number => compare(tagName(post, a), tagName(post, b))
+  const tags = isEnglish ? post.tags : [...post.tags].sort(byName)
   const separator = tags.length > 2 ? ' + ' : ', '
   return (
     <span class="tags">
@@ -57,7 +57,7 @@ export function TagLine({ of }: { of: Tagged }): Child {
         <>
           {index === 0 ? null : separator}
           <a href={tagPath(tag)} rel="tag">
-            {tagName(of, tag)}
+            {tagName(post, tag)}
           </a>
         </>
       ))}
@@ -115,7 +115,7 @@ export function Entry(props: EntryProps): Child {
       ) : null}
       {post.tags.length === 0 && commentCount === 0 ? null : (
         <footer class="meta">
-          <TagLine of={post} />
+          <TagLine post={post} />
           {commentCount === 0 ? null : (
             <a class="count" href={`${path}#comments`}>
               {formatPlural(locale, list.comments, commentCount)}

@@ -6,8 +6,8 @@ import { withHeaders, type Page } from '../cache/cached-page.ts'
 import { escapeHtml } from '../../kernel/text.ts'
 import { describeError } from '../request/problem.ts'
 import type { AppContext } from '../context/app-context.ts'
-import { useMessages, type Locale } from '../words/locale.ts'
-import { fill, fillWith } from '../words/messages.ts'
+import { useMessages, type Locale } from '../i18n/locale.ts'
+import { fill, fillWith } from '../i18n/messages.ts'
 import { EntryList } from './entry.tsx'
 import type { LayoutData } from '../page-data/layout-data.ts'
 import { htmlPage } from './layout.tsx'
@@ -34,7 +34,7 @@ function messagePage(
 }
 
 /** Links to the search, the archive and the newest posts. */
-function Suggestions({ frame }: { frame: LayoutData }): Child {
+function Suggestions({ layout }: { layout: LayoutData }): Child {
   const { missing } = useMessages()
   return (
     <>
@@ -45,10 +45,10 @@ function Suggestions({ frame }: { frame: LayoutData }): Child {
           tags: (text) => <a href="/tags">{text}</a>,
         })}
       </p>
-      {frame.newest.length === 0 ? null : (
+      {layout.newest.length === 0 ? null : (
         <>
           <h2>{missing.newest}</h2>
-          <EntryList entries={frame.newest} show="date" />
+          <EntryList entries={layout.newest} show="date" />
         </>
       )}
     </>
@@ -68,7 +68,7 @@ export function missingPage(
     <>
       <p>{text}</p>
       {children}
-      <Suggestions frame={web.layoutCache.cached()} />
+      <Suggestions layout={web.layoutCache.cached()} />
     </>,
     { status: 404, dependsOn, isMissing: true },
   )
@@ -87,7 +87,7 @@ export function gonePage(
     <>
       <p>{goneText}</p>
       {children}
-      <Suggestions frame={web.layoutCache.cached()} />
+      <Suggestions layout={web.layoutCache.cached()} />
     </>,
     { status: 410, dependsOn, isMissing: true },
   )
@@ -122,8 +122,8 @@ export function homeOutagePage(web: AppContext, error: unknown): Page {
 }
 
 /** Shows unsaved text for copying, after its post or comment has been removed. */
-export function UnsavedText({ typed }: { readonly typed: string }): Child {
-  if (typed === '') return null
+export function UnsavedText({ text }: { readonly text: string }): Child {
+  if (text === '') return null
   return (
     <>
       <p>
@@ -131,7 +131,7 @@ export function UnsavedText({ typed }: { readonly typed: string }): Child {
       </p>
       <textarea id="typed" rows={8} dir="auto" readonly>
         {/* Browsers drop the first line break of a text area. */}
-        {typed.startsWith('\n') ? `\n${typed}` : typed}
+        {text.startsWith('\n') ? `\n${text}` : text}
       </textarea>
     </>
   )

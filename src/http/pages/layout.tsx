@@ -21,8 +21,8 @@ import {
   contentHash,
   contentSecurityPolicy,
 } from '../request/security.ts'
-import { createEnglishLocale, withLocale, useMessages, type Locale } from '../words/locale.ts'
-import { isRightToLeft, english, type Messages } from '../words/messages.ts'
+import { createEnglishLocale, withLocale, useMessages, type Locale } from '../i18n/locale.ts'
+import { isRightToLeft, english, type Messages } from '../i18n/messages.ts'
 import { Sidebar } from './sidebar.tsx'
 
 /** The built-in navigation entries. */
@@ -65,7 +65,7 @@ export function buildNavigation(
 }
 
 interface MastheadProps {
-  readonly frame: LayoutData
+  readonly layout: LayoutData
   readonly navigation: readonly NavigationEntry[]
   /** The path of the page. */
   readonly path: string
@@ -76,16 +76,16 @@ interface MastheadProps {
 /** The number of menu characters, including spacing, that fit on one line on a phone. */
 const menuLineCharsMax = 42
 
-function Masthead({ frame, navigation, path, isFront }: MastheadProps): Child {
-  const { title, tagline, look } = frame.settings
+function Masthead({ layout, navigation, path, isFront }: MastheadProps): Child {
+  const { title, tagline, look } = layout.settings
   const logo = normaliseLocalPath(look.logo ?? '')
-  const logoImage = <img class="logo" src={logo} alt={title} {...frame.logoSize} />
+  const logoImage = <img class="logo" src={logo} alt={title} {...layout.logoSize} />
   const name = <a href="/">{logo === undefined ? title : logoImage}</a>
-  const isInMenu = frame.menu.some(({ url }) => url === path)
+  const isInMenu = layout.menu.some(({ url }) => url === path)
   const section = isInMenu ? path : /^\/[a-z]+/.exec(path)?.[0]
-  const { messages, admin } = frame.locale
+  const { messages, admin } = layout.locale
   // The tags page passes no tags, in order to hide the sidebar's tag cloud.
-  const hasTags = frame.tags.length > 0 || path === '/tags'
+  const hasTags = layout.tags.length > 0 || path === '/tags'
   const entries = navigation.filter(
     ({ url, isHidden }) => !isHidden && (url !== '/tags' || hasTags),
   )
@@ -140,12 +140,12 @@ export function renderToText(node: Child, locale?: Locale | string): string {
   return text.replaceAll('/>', '>')
 }
 
-function Footer({ frame }: { frame: LayoutData }): Child {
+function Footer({ layout }: { layout: LayoutData }): Child {
   const { archive, subscribe } = useMessages().frame
   return (
     <footer class="foot">
       <p>
-        <a href="/">{frame.settings.title}</a> · <a href="/archive">{archive}</a> ·{' '}
+        <a href="/">{layout.settings.title}</a> · <a href="/archive">{archive}</a> ·{' '}
         <a href="/subscribe">{subscribe}</a>
       </p>
     </footer>
@@ -161,13 +161,13 @@ interface RenderedLayout {
 /** Rendered once for all pages: sidebar and stylesheet are most of the HTML around a text. */
 const renderedLayouts = new WeakMap<LayoutData, RenderedLayout>()
 
-function renderLayout(web: AppContext, frame: LayoutData): RenderedLayout {
-  const rendered = renderedLayouts.get(frame) ?? {
-    navigation: buildNavigation({ ...frame.settings, menu: frame.menu }, frame.locale.messages),
-    sidebar: renderToText(<Sidebar frame={frame} />, frame.locale),
-    style: buildThemeStyle(web.assets, frame.settings.look),
+function renderLayout(web: AppContext, layout: LayoutData): RenderedLayout {
+  const rendered = renderedLayouts.get(layout) ?? {
+    navigation: buildNavigation({ ...layout.settings, menu: layout.menu }, layout.locale.messages),
+    sidebar: renderToText(<Sidebar layout={layout} />, layout.locale),
+    style: buildThemeStyle(web.assets, layout.settings.look),
   }
-  renderedLayouts.set(frame, rendered)
+  renderedLayouts.set(layout, rendered)
   return rendered
 }
 
@@ -186,22 +186,22 @@ function serialiseScriptMessages({ isEnglish, messages }: Locale): string | unde
 /** @returns the `<body>` element. */
 function renderBody(
   web: AppContext,
-  frame: LayoutData,
+  layout: LayoutData,
   head: Head,
   children: Child,
   around: { readonly isFront: boolean; readonly aside: Child },
 ): string {
-  const { navigation, sidebar } = renderLayout(web, frame)
+  const { navigation, sidebar } = renderLayout(web, layout)
   const body = (
     <body
-      data-words={head.script === undefined ? undefined : serialiseScriptMessages(frame.locale)}
+      data-words={head.script === undefined ? undefined : serialiseScriptMessages(layout.locale)}
     >
       <a class="skip" href="#main">
-        {frame.locale.messages.frame.skip}
+        {layout.locale.messages.frame.skip}
       </a>
       {raw(adminBarSlot)}
       <Masthead
-        frame={frame}
+        layout={layout}
         navigation={navigation}
         path={head.canonical ?? ''}
         isFront={around.isFront}
@@ -214,10 +214,10 @@ function renderBody(
         {around.aside}
         {raw(sidebar)}
       </div>
-      <Footer frame={frame} />
+      <Footer layout={layout} />
     </body>
   )
-  return withPunctuation(renderToText(body, frame.locale), frame.settings)
+  return withPunctuation(renderToText(body, layout.locale), layout.settings)
 }
 
 /**
@@ -234,7 +234,7 @@ function cacheControl(isShared: boolean, isBrief: boolean, staleSeconds: number)
 /** Renders a page in the site's layout. */
 export function htmlPage(
   web: AppContext,
-  frame: LayoutData,
+  layout: LayoutData,
   head: Head,
   children: Child,
   options: Omit<Partial<Page>, 'body' | 'headers'> & {
@@ -248,18 +248,18 @@ export function htmlPage(
   const nowMs = web.clock.nowMs()
   // Every publication changes the sidebar's tags. A 404 uses cached layout data, whose next publication may be in the
   // past.
-  const isBehind = options.isMissing === true && (frame.nextPublicationMs ?? Infinity) <= nowMs
+  const isBehind = options.isMissing === true && (layout.nextPublicationMs ?? Infinity) <= nowMs
   const expiresAtMs = Math.min(
     options.expiresAtMs ?? Infinity,
-    isBehind ? Infinity : (frame.nextPublicationMs ?? Infinity),
+    isBehind ? Infinity : (layout.nextPublicationMs ?? Infinity),
   )
   const jsonLd = head.jsonLd === undefined ? undefined : scriptJson(head.jsonLd)
-  const freshMs = options.freshMs ?? (frame.isWhole ? undefined : limits.missingPageFreshMs)
-  const { style } = renderLayout(web, frame)
+  const freshMs = options.freshMs ?? (layout.isComplete ? undefined : limits.missingPageFreshMs)
+  const { style } = renderLayout(web, layout)
   // Render the body separately, so that scans for punctuation, iframes and media skip the long inline stylesheet.
-  const bodyHtml = renderBody(web, frame, head, children, { isFront, aside })
-  const html = tag('html', documentLanguage(frame.settings.language))
-  const body = `<!DOCTYPE html>${html}${headTags(web, frame, head, style, jsonLd)}${bodyHtml}</html>`
+  const bodyHtml = renderBody(web, layout, head, children, { isFront, aside })
+  const html = tag('html', documentLanguage(layout.settings.language))
+  const body = `<!DOCTYPE html>${html}${headTags(web, layout, head, style, jsonLd)}${bodyHtml}</html>`
   // Other caches must not show the old page after a scheduled publication.
   const staleSeconds = expiresAtMs - nowMs < 120_000 ? 0 : 30
   const isBrief =
@@ -357,8 +357,8 @@ function colours({ backgrounds }: ThemeStyle): string {
 }
 
 /** Links to the site's icon, or to Ringpost's by default. */
-function iconLink(web: AppContext, frame: LayoutData): string {
-  const customIcon = normaliseLocalPath(frame.settings.look.icon ?? '')
+function iconLink(web: AppContext, layout: LayoutData): string {
+  const customIcon = normaliseLocalPath(layout.settings.look.icon ?? '')
   if (customIcon === undefined) {
     return tag('link', { rel: 'icon', href: web.assets.icon.path, type: 'image/svg+xml' })
   }
@@ -368,11 +368,11 @@ function iconLink(web: AppContext, frame: LayoutData): string {
   )
 }
 
-function links(web: AppContext, frame: LayoutData, head: Head): readonly string[] {
+function links(web: AppContext, layout: LayoutData, head: Head): readonly string[] {
   const { canonical, prev, next } = head
-  const site = frame.settings.title
+  const site = layout.settings.title
   return [
-    iconLink(web, frame),
+    iconLink(web, layout),
     canonical === undefined
       ? ''
       : tag('link', { rel: 'canonical', href: head.home ?? web.links.absolute(canonical) }),
@@ -399,12 +399,12 @@ function links(web: AppContext, frame: LayoutData, head: Head): readonly string[
 /** Open Graph and Twitter cards: how other sites show a link to the page. */
 function socialMetaTags(
   web: AppContext,
-  frame: LayoutData,
+  layout: LayoutData,
   head: Head,
   description: string,
 ): readonly string[] {
   const { article, canonical } = head
-  const { title: site, language, look } = frame.settings
+  const { title: site, language, look } = layout.settings
   const card = normaliseLocalPath(look.card ?? '')
   const image = head.image ?? (card === undefined ? undefined : web.links.absolute(card))
   return [
@@ -426,22 +426,22 @@ function socialMetaTags(
 /** @param jsonLd - already escaped for a script element. */
 function headTags(
   web: AppContext,
-  frame: LayoutData,
+  layout: LayoutData,
   head: Head,
   style: ThemeStyle,
   jsonLd: string | undefined,
 ): string {
-  const site = frame.settings.title
+  const site = layout.settings.title
   const title = head.title === undefined ? site : `${head.title} : ${site}`
-  const description = head.description ?? frame.settings.tagline
+  const description = head.description ?? layout.settings.tagline
   return [
     headStart,
     `<title>${escapeHtml(title)}</title>`,
     description === '' ? '' : named('description', description),
     colours(style),
     head.isUnlisted === true ? named('robots', 'noindex') : '',
-    ...links(web, frame, head),
-    ...socialMetaTags(web, frame, head, description),
+    ...links(web, layout, head),
+    ...socialMetaTags(web, layout, head, description),
     // These are built-in asset paths, so they need no escaping.
     ...style.fonts.map(
       (path) => `<link rel="preload" as="font" type="font/woff2" href="${path}" crossorigin>`,

@@ -4,11 +4,11 @@ import type { Child } from 'hono/jsx'
 
 import { formatRelationType, mentions as plainMention } from '../../../buckets/relations.ts'
 import type { RelatedEntry, PostEntry } from '../../store/blog/blog.ts'
-import { isoSeconds, useDates, formatPlural, useLocale, useMessages } from '../words/locale.ts'
+import { isoSeconds, useDates, formatPlural, useLocale, useMessages } from '../i18n/locale.ts'
 import { languageName } from '../../kernel/languages.ts'
 import { postPath } from '../urls/links.ts'
 import type { PostRelations, Series, Translation } from '../page-data/related-posts.ts'
-import { fill, fillWith, type Messages } from '../words/messages.ts'
+import { fill, fillWith, type Messages } from '../i18n/messages.ts'
 import { localiseDescription } from '../markdown/localize-html.ts'
 import type { AppContext } from '../context/app-context.ts'
 import { unescapeHtml } from '../../kernel/text.ts'
@@ -20,7 +20,7 @@ import { readPost } from './covers.ts'
 /** Shows the post's series and part number above the body. */
 export function SeriesLine({ series }: Pick<PostRelations, 'series'>): Child {
   const { part, partNumber } = useMessages().relations
-  return series.map(({ title, about, place }) => (
+  return series.map(({ title, about, partNumber: place }) => (
     <p class="meta in-series">
       {fillWith(place === undefined ? part : partNumber, {
         place,

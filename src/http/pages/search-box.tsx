@@ -3,7 +3,7 @@
 import type { Child } from 'hono/jsx'
 
 import { limits } from '../../kernel/limits.ts'
-import { useMessages } from '../words/locale.ts'
+import { useMessages } from '../i18n/locale.ts'
 
 /** @param value - the current search terms. @param isFocused - whether to autofocus the input. */
 export function SearchBox(props: { readonly value?: string; readonly isFocused?: boolean }): Child {

@@ -14,12 +14,12 @@ import {
   useLocale,
   useMessages,
   type Locale,
-} from '../words/locale.ts'
+} from '../i18n/locale.ts'
 import { postPath } from '../urls/links.ts'
 import { describeError, isStoreOutage } from '../request/problem.ts'
 import { isTooLong, searchPath } from '../cache/page-key.ts'
 import type { AppContext } from '../context/app-context.ts'
-import { fill, fillWith, type Messages } from '../words/messages.ts'
+import { fill, fillWith, type Messages } from '../i18n/messages.ts'
 import { TagLine, Pager } from './entry.tsx'
 import { htmlPage } from './layout.tsx'
 import { SearchBox } from './search-box.tsx'
@@ -43,11 +43,15 @@ export async function searchPage(
     return renderSearchPage(web, query, <TooLong />, { status: 400, isCacheable: false })
   try {
     const offset = (page - 1) * searchPagePosts
-    const answer = await requireSearch(web).find(words, { offset, limit: searchPagePosts }, signal)
-    const dependsOn = answer.results.map(({ post }) => `post:${post.id}`)
-    const found = <SearchOutcome {...query} answer={answer} />
-    const { isWhole, unread } = answer.state
-    if (answer.total === 0 && !isWhole && unread === 0) {
+    const response = await requireSearch(web).find(
+      words,
+      { offset, limit: searchPagePosts },
+      signal,
+    )
+    const dependsOn = response.results.map(({ post }) => `post:${post.id}`)
+    const found = <SearchOutcome {...query} response={response} />
+    const { isWhole, unread } = response.state
+    if (response.total === 0 && !isWhole && unread === 0) {
       const notReady = new SearchUnavailableError(
         'BLOG_UNAVAILABLE',
         'The search index is still being built.',
@@ -77,9 +81,9 @@ export function requireSearch(web: AppContext): Pick<Search, 'find'> {
     throw new SearchUnavailableError('BLOG_UNAVAILABLE', 'Search is not enabled on this server.')
   return {
     async find(words, at, signal) {
-      const answer = await search.find(words, at, signal)
+      const response = await search.find(words, at, signal)
       const results = await Promise.all(
-        answer.results.map(async (result) => {
+        response.results.map(async (result) => {
           const post = await crossposts.post(result.post)
           const isSame = post.title === result.post.title
           // The index has a crosspost's title from when it was crossposted.
@@ -87,7 +91,7 @@ export function requireSearch(web: AppContext): Pick<Search, 'find'> {
         }),
       )
       // A crosspost's original may have been removed.
-      return { ...answer, results: results.filter(({ post }) => post.status === 'published') }
+      return { ...response, results: results.filter(({ post }) => post.status === 'published') }
     },
   }
 }
@@ -134,10 +138,10 @@ async function renderSearchPage(
 function SearchOutcome(props: {
   readonly words: string
   readonly page: number
-  readonly answer: SearchResponse
+  readonly response: SearchResponse
 }): Child {
-  const { words, page, answer } = props
-  const { results, total, isLoose, meant } = answer
+  const { words, page, response } = props
+  const { results, total, isLoose, meant } = response
   const pages = Math.min(pagesMax, Math.ceil(total / searchPagePosts))
   const locale = useLocale()
   const { search } = locale.messages
@@ -152,7 +156,7 @@ function SearchOutcome(props: {
           <> {fillWith(search.meant, { words: <a href={searchPath(meant, 1)}>{meant}</a> })}</>
         )}
       </p>
-      <IndexingNotice answer={answer} />
+      <IndexingNotice response={response} />
       {total === 0 ? <Hints isAfter /> : null}
       {results.length === 0 ? null : (
         <ol class="entries results">
@@ -179,11 +183,11 @@ function SearchOutcome(props: {
   )
 }
 
-function IndexingNotice({ answer }: { readonly answer: SearchResponse }): Child {
+function IndexingNotice({ response }: { readonly response: SearchResponse }): Child {
   const locale = useLocale()
-  return answer.state.isWhole ? null : (
+  return response.state.isWhole ? null : (
     <p class="notice" role="status">
-      {describeProgress(answer, locale)}
+      {describeProgress(response, locale)}
     </p>
   )
 }
@@ -204,16 +208,16 @@ function Result({ post, title, text }: SearchResult): Child {
       <time datetime={isoSeconds(at)}>{useDates().shortDateOfYear(at)}</time>
       <div dir="auto">
         <a href={postPath(post)}>
-          <HighlightedText of={title} />
+          <HighlightedText pieces={title} />
         </a>
         {text.length === 0 ? null : (
           <p class="found">
-            <HighlightedText of={text} />
+            <HighlightedText pieces={text} />
           </p>
         )}
         {post.tags.length === 0 || post.kind === 'page' ? null : (
           <p class="meta">
-            <TagLine of={post} />
+            <TagLine post={post} />
           </p>
         )}
       </div>
@@ -222,9 +226,9 @@ function Result({ post, title, text }: SearchResult): Child {
 }
 
 /** Plain text, escaped like any other. */
-function HighlightedText({ of }: { readonly of: readonly Piece[] }): Child {
+function HighlightedText({ pieces }: { readonly pieces: readonly Piece[] }): Child {
   // defence: words-found
-  return <>{of.map(({ text, isMatch }) => (isMatch ? <mark>{text}</mark> : text))}</>
+  return <>{pieces.map(({ text, isMatch }) => (isMatch ? <mark>{text}</mark> : text))}</>
 }
 
 function Hints({ isAfter = false }: { readonly isAfter?: boolean }): Child {

@@ -18,8 +18,8 @@ import { localiseHtml } from '../markdown/localize-html.ts'
 import { deepenHeadings, rebase } from '../markdown/html-fragments.ts'
 import { renderPostMarkdown } from '../markdown/markdown.ts'
 import { resizedImagePath } from '../markdown/image-srcset.ts'
-import { formatPlural, useLocale, useMessages, type Locale } from '../words/locale.ts'
-import { fillWith } from '../words/messages.ts'
+import { formatPlural, useLocale, useMessages, type Locale } from '../i18n/locale.ts'
+import { fillWith } from '../i18n/messages.ts'
 
 const tagsShown = 36
 const cloudSteps = 5
@@ -80,11 +80,11 @@ function MarkdownBlock({ text }: { text: string }): Child {
 }
 
 /** Shows the number of comments marked as spam. */
-function SpamReport({ frame, killed }: { frame: LayoutData; killed: number }): Child {
-  const { spamSince } = frame.settings
+function SpamReport({ layout, killed }: { layout: LayoutData; killed: number }): Child {
+  const { spamSince } = layout.settings
   const { messages, pluralForm, number, dates } = useLocale()
   const { killedSinceBy, killedSince, killedBy, killed: plain } = messages.sidebar
-  const [since, ever] = frame.hasSpamCheck ? [killedSinceBy, killedBy] : [killedSince, plain]
+  const [since, ever] = layout.hasSpamCheck ? [killedSinceBy, killedBy] : [killedSince, plain]
   const values = {
     count: number(killed),
     year: spamSince === null ? '' : dates.year(String(spamSince)),
@@ -106,12 +106,12 @@ function Tool({ name, url }: { name: string; url: string }): Child {
 }
 
 /** Renders each block, or null if it is empty. */
-function renderBlocks(frame: LayoutData): Readonly<Record<BlockName, Child>> {
-  const { locale } = frame
-  const { about, colophon, stuff } = frame.settings
+function renderBlocks(layout: LayoutData): Readonly<Record<BlockName, Child>> {
+  const { locale } = layout
+  const { about, colophon, stuff } = layout.settings
   const sorted = [...stuff].sort((a, b) => locale.compare(a.name, b.name))
-  const killed = frame.spamKilled ?? 0
-  const portrait = normaliseUrlOrPath(frame.settings.aboutPicture)
+  const killed = layout.spamKilled ?? 0
+  const portrait = normaliseUrlOrPath(layout.settings.aboutPicture)
   return {
     about:
       about === '' && portrait === undefined ? null : (
@@ -121,13 +121,13 @@ function renderBlocks(frame: LayoutData): Readonly<Record<BlockName, Child>> {
         </>
       ),
     tags:
-      frame.tags.length === 0 ? null : (
+      layout.tags.length === 0 ? null : (
         <>
-          <TagCloud tags={frame.tags} max={tagsShown} />
-          {frame.tags.length > tagsShown ? (
+          <TagCloud tags={layout.tags} max={tagsShown} />
+          {layout.tags.length > tagsShown ? (
             <p>
               <a href="/tags">
-                {formatPlural(locale, locale.messages.sidebar.allTags, frame.tags.length)}
+                {formatPlural(locale, locale.messages.sidebar.allTags, layout.tags.length)}
               </a>
             </p>
           ) : null}
@@ -143,7 +143,7 @@ function renderBlocks(frame: LayoutData): Readonly<Record<BlockName, Child>> {
           ))}
         </ul>
       ),
-    spam: killed === 0 ? null : <SpamReport frame={frame} killed={killed} />,
+    spam: killed === 0 ? null : <SpamReport layout={layout} killed={killed} />,
     colophon: colophon === '' ? null : <MarkdownBlock text={colophon} />,
   }
 }
@@ -163,10 +163,10 @@ export function blocksInOrder(
   }))
 }
 
-export function Sidebar({ frame }: { frame: LayoutData }): Child {
-  const blocks = renderBlocks(frame)
+export function Sidebar({ layout }: { layout: LayoutData }): Child {
+  const blocks = renderBlocks(layout)
   const { sidebar } = useMessages()
-  const shown = blocksInOrder(frame.settings).filter(
+  const shown = blocksInOrder(layout.settings).filter(
     ({ id, isHidden }) => blocks[id] !== null && isHidden !== true,
   )
   if (shown.length === 0) return null

@@ -5,7 +5,7 @@ import type { Child } from 'hono/jsx'
 import type { Page } from '../cache/cached-page.ts'
 import { tagPath } from '../urls/links.ts'
 import type { AppContext } from '../context/app-context.ts'
-import { fill, fillWith } from '../words/messages.ts'
+import { fill, fillWith } from '../i18n/messages.ts'
 import { htmlPage } from './layout.tsx'
 import { SubscribeForm } from './subscription.tsx'
 

@@ -7,8 +7,8 @@ import { withHeaders, type Page } from '../cache/cached-page.ts'
 import { Honeypot } from '../comments/comment-form.tsx'
 import type { AppContext } from '../context/app-context.ts'
 import { secretUrlHeaders } from '../request/security.ts'
-import { useMessages } from '../words/locale.ts'
-import { fill } from '../words/messages.ts'
+import { useMessages } from '../i18n/locale.ts'
+import { fill } from '../i18n/messages.ts'
 import { htmlPage } from './layout.tsx'
 
 const frequencies = ['each', 'weekly'] as const

@@ -25,10 +25,10 @@ export function throwTruncatedBody(): never {
 export async function readBody(
   request: Request,
   bytesMax: number,
-  options: { readonly expected?: number; readonly refusal?: string | Reason } = {},
+  options: { readonly expected?: number; readonly tooLargeMessage?: string | Reason } = {},
 ): Promise<Buffer> {
-  const { expected = 0, refusal = `The body must not exceed ${bytesMax} bytes.` } = options
-  const tooLarge = (): WebError => new WebError('BLOG_BODY_TOO_LARGE', refusal)
+  const { expected = 0, tooLargeMessage = `The body must not exceed ${bytesMax} bytes.` } = options
+  const tooLarge = (): WebError => new WebError('BLOG_BODY_TOO_LARGE', tooLargeMessage)
   const declared = request.headers.get('content-length')
   // defence: declared-length
   if (declared !== null && Number(declared) > bytesMax) throw tooLarge()

@@ -24,7 +24,7 @@ import { classifyStamp, reuseOrCreateStamp, readCommentTarget } from '../comment
 import { redirectToPost, redirectAfterComment, readOwnComments } from '../comments/own-comments.ts'
 import { postPath } from '../urls/links.ts'
 import type { AppContext } from '../context/app-context.ts'
-import { formatPlural } from '../words/locale.ts'
+import { formatPlural } from '../i18n/locale.ts'
 import {
   EditForm,
   editClosedPage,
@@ -57,16 +57,16 @@ function notSaved(
 
 function buildFormProps(
   { web, path, comment, untilMs }: Edit,
-  typed: { readonly body: string; readonly stamp: string },
+  submitted: { readonly body: string; readonly stamp: string },
   rest: Partial<EditProps> = {},
 ): EditProps {
   const stamp = reuseOrCreateStamp(
-    typed.stamp,
+    submitted.stamp,
     comment.postId,
     web.clock.nowMs(),
     web.config.secret,
   )
-  const { body } = typed
+  const { body } = submitted
   const { id } = comment
   return { path, id, untilMs, body, errors: new Map(), preview: undefined, ...rest, stamp }
 }
@@ -74,11 +74,11 @@ function buildFormProps(
 /** Saves the edit. The spam check decides whether it is published or held. */
 async function save(edit: Edit, form: Form, rateLimits: CommentRateLimits): Promise<Response> {
   const { web, c, path, comment } = edit
-  const typed = { body: readCommentBody(form), stamp: form.get('stamp') ?? '' }
+  const submitted = { body: readCommentBody(form), stamp: form.get('stamp') ?? '' }
   const { locale } = web.layoutCache.cached()
-  const changed = { ...comment, body: typed.body }
+  const changed = { ...comment, body: submitted.body }
   const redisplay = (status: number, rest: Partial<EditProps>, headers = {}): Promise<Response> => {
-    const page = editPage(web, buildFormProps(edit, typed, rest), status)
+    const page = editPage(web, buildFormProps(edit, submitted, rest), status)
     return web.pages.privately(c, withHeaders(page, headers))
   }
   const fault = validateComment(changed, locale).get('body')
@@ -95,7 +95,7 @@ async function save(edit: Edit, form: Form, rateLimits: CommentRateLimits): Prom
   try {
     const { postId } = comment
     const writer = await web.writer(c.req.raw.headers)
-    const stamp = classifyStamp(typed.stamp, postId, web.clock.nowMs(), web.config.secret)
+    const stamp = classifyStamp(submitted.stamp, postId, web.clock.nowMs(), web.config.secret)
     const { verdict, ...checkResult } =
       writer === undefined || comment.byAccount !== true
         ? await web.spam.judge(changed, {
@@ -110,16 +110,16 @@ async function save(edit: Edit, form: Form, rateLimits: CommentRateLimits): Prom
       ...checkResult,
       verdict: verdict === 'discard' ? ('spam' as const) : verdict,
     }
-    const edited = await web.blog.comments.edit(comment.id, { body: typed.body }, moderation)
+    const edited = await web.blog.comments.edit(comment.id, { body: submitted.body }, moderation)
     if (edited === undefined) {
-      return await web.pages.privately(c, editGonePage(web, path, typed.body))
+      return await web.pages.privately(c, editGonePage(web, path, submitted.body))
     }
     return redirectToPost(web, path, redirectAfterComment(edited), undefined)
   } catch (error) {
     if (error instanceof InvalidInputError)
       return redisplay(422, { errors: localiseCommentErrors(error, locale) })
     if (describeError(error).problem.status >= 500) rateLimits.comments.refund(sender.addressGroup)
-    return notSaved(web, c, error, buildFormProps(edit, typed))
+    return notSaved(web, c, error, buildFormProps(edit, submitted))
   }
 }
 
@@ -136,9 +136,9 @@ async function openEdit(web: AppContext, c: Context<Env>, form: Form | undefined
   const id = c.req.param('id') ?? ''
   const own = readOwnComments(c.req.header('cookie'), web.clock.nowMs(), web.config.secret)
   const cookieEntry = own.find((each) => each.id === id)
-  const typed = form === undefined ? '' : readCommentBody(form)
+  const submitted = form === undefined ? '' : readCommentBody(form)
   if (cookieEntry === undefined) {
-    return web.pages.privately(c, editClosedPage(web, { path, id, typed }))
+    return web.pages.privately(c, editClosedPage(web, { path, id, unsavedText: submitted }))
   }
   const { untilMs } = cookieEntry
   try {
@@ -147,16 +147,17 @@ async function openEdit(web: AppContext, c: Context<Env>, form: Form | undefined
     const exists = comment !== undefined && comment.status !== 'deleted'
     // Deleting the comment is allowed even if its post is gone.
     const isAllowed =
-      typed === '' || (exists && typeof (await readCommentTarget(web, comment.postId)) !== 'string')
+      submitted === '' ||
+      (exists && typeof (await readCommentTarget(web, comment.postId)) !== 'string')
     if (!exists || !isAllowed) {
-      return await web.pages.privately(c, editGonePage(web, path, typed))
+      return await web.pages.privately(c, editGonePage(web, path, submitted))
     }
     return { web, c, path, own, comment, untilMs }
   } catch (error) {
     if (form === undefined || form.has('delete')) throw error
     const stamp = form.get('stamp') ?? ''
     const rest = { errors: new Map(), preview: undefined }
-    return notSaved(web, c, error, { path, id, untilMs, stamp, body: typed, ...rest })
+    return notSaved(web, c, error, { path, id, untilMs, stamp, body: submitted, ...rest })
   }
 }
 

@@ -30,8 +30,8 @@ import {
 } from '../comments/admission.ts'
 import { postPath } from '../urls/links.ts'
 import type { AppContext, Writer } from '../context/app-context.ts'
-import { formatPlural } from '../words/locale.ts'
-import type { Messages } from '../words/messages.ts'
+import { formatPlural } from '../i18n/locale.ts'
+import type { Messages } from '../i18n/messages.ts'
 import { errorPage, UnsavedText } from '../pages/error-pages.tsx'
 import { postPage } from '../pages/post.tsx'
 import type { Env } from '../request/env.ts'
@@ -104,7 +104,7 @@ async function showFormOnly(
   const { web, c, path, draft, knownId } = submission
   logFailure(web, c, error)
   if (error instanceof WebError && isFinal(error)) {
-    return web.pages.privately(c, errorPage(web, error, <UnsavedText typed={draft.body} />))
+    return web.pages.privately(c, errorPage(web, error, <UnsavedText text={draft.body} />))
   }
   const { secret } = web.config
   const stamp = knownId && reuseOrCreateStamp(draft.stamp, knownId, web.clock.nowMs(), secret)

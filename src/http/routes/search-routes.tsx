@@ -8,7 +8,7 @@ import { missingPage } from '../pages/error-pages.tsx'
 import { pagesMax, searchFailed, searchPage } from '../pages/search.tsx'
 import { pageNumber, searchPath, parseSearchTerms } from '../cache/page-key.ts'
 import type { AppContext } from '../context/app-context.ts'
-import { fill } from '../words/messages.ts'
+import { fill } from '../i18n/messages.ts'
 import type { Env } from '../request/env.ts'
 
 interface Group {

@@ -10,8 +10,8 @@ import { escapeHtml } from '../../kernel/text.ts'
 import { rebase } from '../markdown/html-fragments.ts'
 import type { RenderedPosts } from '../markdown/rendered-posts.ts'
 import { withCustomFields } from '../pages/custom-fields.tsx'
-import { formatPlural, loadLocale, type Locale } from '../words/locale.ts'
-import { fill } from '../words/messages.ts'
+import { formatPlural, loadLocale, type Locale } from '../i18n/locale.ts'
+import { fill } from '../i18n/messages.ts'
 import { emailFont, toEmailHtml, toEmailText, emailWidth } from './email-markup.ts'
 
 /** Gmail clips emails at about 100 kB, which would hide the unsubscribe link. Longer posts are sent as excerpts. */
@@ -78,7 +78,7 @@ export function createSubscriberEmails(options: {
   }
 
   return {
-    async question({ reader, askedMs }) {
+    async confirmation({ reader, askedMs }) {
       const context = await loadContext()
       const { title } = context.settings
       const { newsletter: words } = context.locale.messages

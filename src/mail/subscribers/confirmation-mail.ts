@@ -16,7 +16,7 @@ import {
 const purgeIntervalMs = 3_600_000
 
 export function createConfirmationMail(options: SubscriberMailOptions): MailWorker {
-  const { blog, letters, clock } = options
+  const { blog, templates, clock } = options
   const { subscribers } = blog
   let purgedAtMs = -Infinity
   let failuresInRow = 0
@@ -41,7 +41,9 @@ export function createConfirmationMail(options: SubscriberMailOptions): MailWork
         return false
       }
       const isStale = clock.nowMs() - askedMs > limits.emailRetryPeriodMs
-      const failure = isStale ? undefined : await deliver(await letters.question(subscriber), email)
+      const failure = isStale
+        ? undefined
+        : await deliver(await templates.confirmation(subscriber), email)
       failuresInRow = failure === undefined || failure.isAboutMailbox ? 0 : failuresInRow + 1
       if (failuresInRow > 0) connections = 1
       await subscribers.recordProgress(reader, {

@@ -22,7 +22,7 @@ const replyCharsMax = 300
 
 export interface SubscriberMailOptions extends MailWorkerOptions {
   readonly blog: Pick<Blog, 'subscribers' | 'newsletter' | 'settings'>
-  readonly letters: SubscriberTemplates
+  readonly templates: SubscriberTemplates
   /** Called for each round that has something to send. */
   readonly openMailer: () => BulkMailer
   readonly rate?: MailRate | undefined

@@ -157,7 +157,7 @@ export class PostRound {
 
   /** @returns whether more may be due. */
   async #sendTo(subscriber: Subscriber, deliver: Deliver): Promise<boolean> {
-    const { blog, clock, letters, rate } = this.#options
+    const { blog, clock, templates, rate } = this.#options
     const { reader, email, state, delivery } = subscriber
     const schedule = await this.#schedule()
     if ((state !== 'each' && state !== 'weekly') || (delivery.againMs ?? 0) > clock.nowMs()) {
@@ -180,7 +180,7 @@ export class PostRound {
       return false
     }
     const version = posts.map(({ id, revision }) => `${id}/${revision}`).join(' ')
-    const template = await this.#templates.getOrLoad(version, () => letters.posts(posts))
+    const template = await this.#templates.getOrLoad(version, () => templates.posts(posts))
 
     const waitMs = rateWaitMs(this.#recent, rate, clock.nowMs())
     this.#isStopped ||= waitMs > rateSleepMsMax || this.#mustWait(schedule)

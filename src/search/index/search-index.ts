@@ -11,9 +11,9 @@
  */
 
 import { inTags, inText, inTitle, addPosting, Cursor, type Postings } from './postings.ts'
-import { readableText } from '../words/readable-text.ts'
+import { readableText } from '../text/readable-text.ts'
 import { Vocabulary } from './vocabulary.ts'
-import { listTerms, tokens, type Token } from '../words/tokens.ts'
+import { listTerms, tokens, type Token } from '../text/tokens.ts'
 import { createByteLists, measureByteLists } from './byte-lists.ts'
 
 /** If the index is larger, only titles and tags of further posts are added. */

@@ -9,8 +9,8 @@
 import { limits } from '../../kernel/limits.ts'
 import type { PreparedQuery } from './passages.ts'
 import type { PreparedPassage, PreparedText, HighlightTerms, ReadablePassage } from './passages.ts'
-import { readableText } from '../words/readable-text.ts'
-import { listTerms, tokens, type Token } from '../words/tokens.ts'
+import { readableText } from '../text/readable-text.ts'
+import { listTerms, tokens, type Token } from '../text/tokens.ts'
 
 /** How many candidate passages are compared. */
 const searchPassagesReadMax = 6

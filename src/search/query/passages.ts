@@ -9,8 +9,8 @@
 
 import { limits } from '../../kernel/limits.ts'
 import { fold } from '../../kernel/text.ts'
-import { readableText } from '../words/readable-text.ts'
-import { isDense, tokens, type Token } from '../words/tokens.ts'
+import { readableText } from '../text/readable-text.ts'
+import { isDense, tokens, type Token } from '../text/tokens.ts'
 import { groupBy } from '../../kernel/group-by.ts'
 
 /** The words of a query, to find and mark them in texts. */

@@ -10,7 +10,7 @@
 
 import { fold, compareText } from '../../kernel/text.ts'
 import type { SearchIndex } from '../index/search-index.ts'
-import { tokens, type Token } from '../words/tokens.ts'
+import { tokens, type Token } from '../text/tokens.ts'
 import type { FuzzyMatch } from '../index/vocabulary.ts'
 
 /** Limits on the prefix and fuzzy expansions of one query word. */

@@ -87,7 +87,7 @@ function startWorkers(
   const source = { blog, url: blogUrl, secret: sessionSecret, rendered: app.parts.web.rendered }
   const mailer = services.mailer(clock)
   const shared = { clock, random, log, blog, mailer }
-  const bulk = { ...shared, letters: createSubscriberEmails(source), openMailer: () => mailer }
+  const bulk = { ...shared, templates: createSubscriberEmails(source), openMailer: () => mailer }
   const workers = [
     blog.sweeper,
     blog.indexScheduler,
@@ -95,8 +95,8 @@ function startWorkers(
     createCommentMail({ ...shared, url: blogUrl }),
     createReplyMail({
       ...shared,
-      answers: blog.replyNotifications,
-      letters: createReplyEmails(source),
+      notifications: blog.replyNotifications,
+      templates: createReplyEmails(source),
     }),
     createConfirmationMail(bulk),
     createPostMail(bulk),

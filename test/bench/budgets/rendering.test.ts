@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { cpuMs } from '../../support/cpu-ms.ts'
 import { renderCommentMarkdown, renderPostMarkdown } from '../../../src/http/markdown/markdown.ts'
-import { readableText } from '../../../src/search/words/readable-text.ts'
+import { readableText } from '../../../src/search/text/readable-text.ts'
 import {
   passwordCharsChecked,
   findPasswordWeakness,

@@ -37,7 +37,7 @@ const arranged = (pairs: string, isWhole = true): string =>
   formatThread(
     arrangeThread(
       pairs.split(' ').map((pair) => comment(pair.split('<')[0] ?? '', pair.split('<')[1] ?? null)),
-      { isWhole },
+      { isComplete: isWhole },
     ),
   )
 
@@ -86,7 +86,7 @@ describe('arrangeThread', () => {
             walk(node.replies, depth + 1)
           }
         }
-        walk(arrangeThread(comments, { isWhole }), 1)
+        walk(arrangeThread(comments, { isComplete: isWhole }), 1)
         expect(seen.sort()).toEqual(comments.map((each) => each.id).sort())
       }),
     )
@@ -96,6 +96,6 @@ describe('arrangeThread', () => {
     const chain = Array.from({ length: 500 }, (_each, n) =>
       comment(`${n}`, n === 0 ? null : `${n - 1}`),
     )
-    expect(arrangeThread(chain.reverse(), { isWhole: true })).toHaveLength(1)
+    expect(arrangeThread(chain.reverse(), { isComplete: true })).toHaveLength(1)
   })
 })

@@ -3,8 +3,8 @@
 import { beforeEach, expect, test } from 'vitest'
 
 import type { PostData } from '../../../buckets/post-fields.ts'
-import { buildStarterTypes } from '../../../src/http/admin/kinds/starters.ts'
-import { english } from '../../../src/http/words/messages.ts'
+import { buildStarterTypes } from '../../../src/http/admin/content-types/starters.ts'
+import { english } from '../../../src/http/i18n/messages.ts'
 import { openTestApp, type TestApp } from '../../support/test-app.ts'
 
 let app: TestApp

@@ -42,8 +42,8 @@ let postId: string
 
 const createWorker = (target: Blog): MailWorker =>
   createReplyMail({
-    answers: target.replyNotifications,
-    letters: createReplyEmails({ blog: target, url: 'https://blog.example', secret }),
+    notifications: target.replyNotifications,
+    templates: createReplyEmails({ blog: target, url: 'https://blog.example', secret }),
     mailer: {
       send(message, to, signal) {
         tries += 1

@@ -35,7 +35,7 @@ function optionsFor(target: Blog): SubscriberMailOptions {
   return {
     ...shared,
     random: seededRandom(7),
-    letters: createSubscriberEmails({
+    templates: createSubscriberEmails({
       blog: target,
       rendered: createRenderedPosts(shared),
       url: 'https://blog.example',

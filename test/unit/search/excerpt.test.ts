@@ -5,7 +5,7 @@ import { limits } from '../../../src/kernel/limits.ts'
 import { buildExcerpt as excerptOfText, highlight } from '../../../src/search/query/excerpt.ts'
 import type { Piece } from '../../../src/search/query/excerpt.ts'
 import { PreparedQuery, PreparedText } from '../../../src/search/query/passages.ts'
-import { listTerms, tokens } from '../../../src/search/words/tokens.ts'
+import { listTerms, tokens } from '../../../src/search/text/tokens.ts'
 
 const prepareQuery = (...words: string[]): PreparedQuery =>
   new PreparedQuery({ words: words.map((word, queryWord) => [word, queryWord]), phrases: [] })

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 
-import { readableText } from '../../../src/search/words/readable-text.ts'
+import { readableText } from '../../../src/search/text/readable-text.ts'
 
 describe('readableText', () => {
   test.each([

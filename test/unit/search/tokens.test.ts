@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 
 import { fold } from '../../../src/kernel/text.ts'
-import { listTerms, tokens } from '../../../src/search/words/tokens.ts'
+import { listTerms, tokens } from '../../../src/search/text/tokens.ts'
 
 const terms = (text: string): string[] => [...tokens(text)].flatMap(listTerms)
 

@@ -14,8 +14,8 @@ import type { SiteSettings } from '../../../store/blog/blog.ts'
 import { buildPalette } from '../../themes/themes.ts'
 import { buildNavigation } from '../../pages/layout.tsx'
 import { blocksInOrder } from '../../pages/sidebar.tsx'
-import { useAdminMessages, useMessages } from '../../words/locale.ts'
-import { fill, fillWith } from '../../words/messages.ts'
+import { useAdminMessages, useMessages } from '../../i18n/locale.ts'
+import { fill, fillWith } from '../../i18n/messages.ts'
 import { Button, Field } from '../common/field.tsx'
 import { linkTo } from '../common/components.tsx'
 
@@ -73,16 +73,16 @@ function Themes({ look }: { look: ThemeSettings }): Child {
  */
 function SortableItem(props: {
   readonly id: string
-  readonly place: number
+  readonly position: number
   readonly name: string
   readonly isShown: boolean
   readonly children?: Child
 }): Child {
-  const { id, place, name, isShown, children } = props
+  const { id, position, name, isShown, children } = props
   const messages = useAdminMessages().appearance
   return (
     <li>
-      <input type="hidden" name={`${id}-place`} value={String(place)} />
+      <input type="hidden" name={`${id}-place`} value={String(position)} />
       <span class="arrows">
         <Button name="up" value={id} label="↑" aria-label={fill(messages.up, { name })} />
         <Button name="down" value={id} label="↓" aria-label={fill(messages.down, { name })} />
@@ -126,7 +126,7 @@ function Blocks({ settings }: { settings: SiteSettings }): Child {
         {blocksInOrder(settings).map(({ id, title = '', isHidden }, at) => (
           <SortableItem
             id={`block-${id}`}
-            place={at + 1}
+            position={at + 1}
             name={titles[id]}
             isShown={isHidden !== true}
           >
@@ -152,7 +152,7 @@ function Menu({ settings }: { settings: SiteSettings }): Child {
       <p class="hint">{fillWith(messages.menuHint, { settings: linkTo('/admin/settings') })}</p>
       <ol class="order">
         {buildNavigation(settings, useMessages()).map(({ url, name, isHidden }, at) => (
-          <SortableItem id={`menu-${at}`} place={at + 1} name={name} isShown={!isHidden}>
+          <SortableItem id={`menu-${at}`} position={at + 1} name={name} isShown={!isHidden}>
             <input type="hidden" name={`menu-${at}-url`} value={url} />
           </SortableItem>
         ))}

@@ -105,16 +105,20 @@ function readThemeForm(form: URLSearchParams): ThemeSettings {
 function withChanges(
   current: ThemeSettings,
   shown: ThemeSettings,
-  typed: ThemeSettings,
+  submitted: ThemeSettings,
 ): ThemeSettings {
-  const names = new Set([...Object.keys(shown), ...Object.keys(typed)]) as Set<keyof ThemeSettings>
+  const names = new Set([...Object.keys(shown), ...Object.keys(submitted)]) as Set<
+    keyof ThemeSettings
+  >
   const changed = [...names].filter(
-    (name) => canonicalJson(shown[name] ?? null) !== canonicalJson(typed[name] ?? null),
+    (name) => canonicalJson(shown[name] ?? null) !== canonicalJson(submitted[name] ?? null),
   )
   const unchanged = Object.entries(current).filter(
     ([name]) => !changed.includes(name as keyof ThemeSettings),
   )
-  const updates = changed.flatMap((name) => (name in typed ? [[name, typed[name]] as const] : []))
+  const updates = changed.flatMap((name) =>
+    name in submitted ? [[name, submitted[name]] as const] : [],
+  )
   return Object.fromEntries([...unchanged, ...updates])
 }
 
@@ -151,11 +155,11 @@ interface FormState {
   readonly notice?: string
   readonly isBad?: boolean
   /** The submitted theme, if it was not saved. */
-  readonly typed?: ThemeSettings
+  readonly submitted?: ThemeSettings
   readonly was?: string
 }
 
-async function show(context: AdminContext, { notice, isBad, typed, was }: FormState = {}) {
+async function show(context: AdminContext, { notice, isBad, submitted, was }: FormState = {}) {
   const { web, c, locale } = context
   const { menu, appearance: messages } = locale.admin
   const done: Readonly<Record<string, string>> = {
@@ -163,7 +167,7 @@ async function show(context: AdminContext, { notice, isBad, typed, was }: FormSt
     theme: messages.themeTaken,
   }
   const [settings, { newest }] = await Promise.all([web.blog.settings(), web.layoutCache.load()])
-  const look = typed ?? themeWithDefaults(settings)
+  const look = submitted ?? themeWithDefaults(settings)
   const policy = contentSecurityPolicy({ scripts: [], hasOwnScript: true })
   return adminPage(context, {
     title: menu.appearance.label,
@@ -190,7 +194,7 @@ async function changeTheme(
   context: AdminContext,
   done: 'saved' | 'theme',
   change: (current: ThemeSettings) => ThemeSettings,
-  sent: Pick<FormState, 'typed' | 'was'> = {},
+  sent: Pick<FormState, 'submitted' | 'was'> = {},
 ): Promise<Response> {
   const { web, c, signedIn } = context
   const { look } = await web.blog.settings()
@@ -207,14 +211,14 @@ async function changeTheme(
 }
 
 export function save(context: AdminFormContext): Promise<Response> {
-  const typed = readThemeForm(context.form)
+  const submitted = readThemeForm(context.form)
   const was = context.form.get('was') ?? ''
   if (context.form.has('up') || context.form.has('down')) {
-    return show(context, { notice: context.locale.admin.appearance.moved, typed, was })
+    return show(context, { notice: context.locale.admin.appearance.moved, submitted, was })
   }
   const shown = parseThemeJson(was) ?? {}
-  return changeTheme(context, 'saved', (current) => withChanges(current, shown, typed), {
-    typed,
+  return changeTheme(context, 'saved', (current) => withChanges(current, shown, submitted), {
+    submitted,
     was,
   })
 }
@@ -235,19 +239,19 @@ function forceColorScheme({ element }: ThemeStyle, scheme: string | null): strin
 /** @param view - `post` previews the newest post instead of the home page; `scheme` is light or dark. */
 async function preview(
   { web, c }: AdminContext,
-  typed: ThemeSettings,
+  submitted: ThemeSettings,
   view = new URLSearchParams(),
 ): Promise<Response> {
-  const look = { ...typed, css: `${typed.css ?? ''}${inertCss}` }
+  const look = { ...submitted, css: `${submitted.css ?? ''}${inertCss}` }
   const known = await web.layoutCache.load()
-  const frame = { ...known, settings: { ...known.settings, look } }
+  const layout = { ...known, settings: { ...known.settings, look } }
   const assets = { ...web.assets, fontDisplay: 'block' } as const
   const themed = {
     ...web,
     assets,
-    layoutCache: { ...web.layoutCache, load: () => Promise.resolve(frame) },
+    layoutCache: { ...web.layoutCache, load: () => Promise.resolve(layout) },
   }
-  const slug = view.has('post') ? frame.newest[0]?.slug : undefined
+  const slug = view.has('post') ? layout.newest[0]?.slug : undefined
   const found = slug === undefined ? undefined : await web.blog.posts.bySlug(slug)
   const page = await (found?.kind === 'post'
     ? postPage(themed, found.post, {})

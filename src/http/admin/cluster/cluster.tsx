@@ -6,8 +6,8 @@ import { ignoreStoreError } from '../../../kernel/errors.ts'
 import { formatMs, compareText } from '../../../kernel/text.ts'
 import type { RingState } from '../../../store/blog/blog.ts'
 import type { ResponseTimes, ClusterReport, ReportedNode } from '../../context/app-context.ts'
-import { useAdminMessages, formatPlural, useLocale, type Locale } from '../../words/locale.ts'
-import { type AdminMessages, fill, fillWith } from '../../words/messages.ts'
+import { useAdminMessages, formatPlural, useLocale, type Locale } from '../../i18n/locale.ts'
+import { type AdminMessages, fill, fillWith } from '../../i18n/messages.ts'
 import { adminPage, type AdminContext } from '../common/admin-page.tsx'
 import { Stats, InEnglish, Svg } from '../common/components.tsx'
 import { groupBy } from '../../../kernel/group-by.ts'
@@ -52,7 +52,7 @@ function segmentPath(from: number, to: number): string {
 }
 
 function RingDiagram({ owners, shares }: { owners: Owners; shares: readonly RingShare[] }): Child {
-  const hueOf = new Map(shares.map(({ node, hue }) => [node, hue]))
+  const hueByNode = new Map(shares.map(({ node, hue }) => [node, hue]))
   const segmentSize = 1 / owners.length
   const locale = useLocale()
   const messages = useAdminMessages().cluster
@@ -64,7 +64,7 @@ function RingDiagram({ owners, shares }: { owners: Owners; shares: readonly Ring
       aria-label={formatPlural(locale, messages.ring, owners.length)}
     >
       {owners.map((owner, partition) => {
-        const hue = owner === undefined ? undefined : hueOf.get(owner)
+        const hue = owner === undefined ? undefined : hueByNode.get(owner)
         const d = segmentPath(partition * segmentSize, (partition + 1) * segmentSize)
         return <path fill={hue ?? 'var(--line)'} d={d} />
       })}

@@ -8,7 +8,7 @@ import type { Child } from 'hono/jsx'
 
 import { accountName, isAccountName } from '../../../../buckets/authors/bucket.ts'
 import { isReservedName } from '../../../kernel/reserved-names.ts'
-import { type Locale, useAdminMessages } from '../../words/locale.ts'
+import { type Locale, useAdminMessages } from '../../i18n/locale.ts'
 import { toFieldErrors, Field, createFieldProps, type FieldErrors } from './field.tsx'
 
 export interface AccountNames {
@@ -31,8 +31,8 @@ export function newAccount({ name, account }: AccountNames): {
 }
 
 /** Maps validation errors to the fields in which the user can fix them. @throws any other error. */
-export function toNameErrors(error: unknown, typed: AccountNames, locale: Locale): FieldErrors {
-  const { name, account } = typed
+export function toNameErrors(error: unknown, submitted: AccountNames, locale: Locale): FieldErrors {
+  const { name, account } = submitted
   const errors = [...toFieldErrors(error, locale)].map(([field, messages]): [string, string] => {
     if (field === 'displayName') return ['name', messages]
     if (field !== 'name' || !needsUsername(name)) return [field, messages]
@@ -45,12 +45,12 @@ export function toNameErrors(error: unknown, typed: AccountNames, locale: Locale
  * The username field. @param isAlwaysRendered - render it hidden when it is not needed, so that a script can reveal it.
  */
 export function AccountField(props: {
-  readonly typed: AccountNames
+  readonly submitted: AccountNames
   readonly errors: FieldErrors
   readonly isAlwaysRendered?: boolean
 }): Child {
-  const { typed, errors, isAlwaysRendered = false } = props
-  const isNeeded = needsUsername(typed.name)
+  const { submitted, errors, isAlwaysRendered = false } = props
+  const isNeeded = needsUsername(submitted.name)
   if (!isNeeded && !isAlwaysRendered) return null
   const messages = useAdminMessages().names
   const state: Readonly<Record<string, string>> = isNeeded ? {} : { hidden: 'hidden' }
@@ -58,7 +58,7 @@ export function AccountField(props: {
   return (
     <div id="own-account" {...state}>
       <Field
-        {...createFieldProps({ account: typed.account }, errors)('account')}
+        {...createFieldProps({ account: submitted.account }, errors)('account')}
         label={messages.account}
         hint={messages.accountHint}
         autocomplete="username"

@@ -2,10 +2,10 @@
 
 import type { Child } from 'hono/jsx'
 
-import { isoSeconds, useDates, useLocale, useAdminMessages } from '../../words/locale.ts'
+import { isoSeconds, useDates, useLocale, useAdminMessages } from '../../i18n/locale.ts'
 import type { BoundedCount } from '../../../store/blog/blog.ts'
 import { ignoreStoreError } from '../../../kernel/errors.ts'
-import { type PluralForms, fillWith } from '../../words/messages.ts'
+import { type PluralForms, fillWith } from '../../i18n/messages.ts'
 
 /** A banner above a page or form. It is styled as a success by default. */
 export function Notice(props: {
@@ -203,16 +203,16 @@ export function linkTo(path: string): (text: string) => Child {
  */
 export function UnreadableNotice({
   ids,
-  phrase,
-  gap,
+  message,
+  placeholder,
 }: {
   ids: readonly string[]
-  phrase: PluralForms
-  gap: string
+  message: PluralForms
+  placeholder: string
 }): Child {
   if (ids.length === 0) return null
   const { pluralForm, number } = useLocale()
   const command = <code>ringpost doctor</code>
-  const values = { count: number(ids.length), [gap]: ids.slice(0, 5).join(', '), command }
-  return <Notice isBad>{fillWith(pluralForm(phrase, ids.length), values)}</Notice>
+  const values = { count: number(ids.length), [placeholder]: ids.slice(0, 5).join(', '), command }
+  return <Notice isBad>{fillWith(pluralForm(message, ids.length), values)}</Notice>
 }

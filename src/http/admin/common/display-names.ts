@@ -2,7 +2,7 @@
 
 import { ignoreStoreError } from '../../../kernel/errors.ts'
 import { isReservedName, systemActors } from '../../../kernel/reserved-names.ts'
-import type { AdminMessages } from '../../words/messages.ts'
+import type { AdminMessages } from '../../i18n/messages.ts'
 import type { GuestContext } from './admin-page.tsx'
 
 const systemLabels: Readonly<Record<string, keyof AdminMessages['people']>> = {

@@ -11,8 +11,8 @@ import {
   useAdminMessages,
   useLocale,
   type Locale,
-} from '../../words/locale.ts'
-import { fill } from '../../words/messages.ts'
+} from '../../i18n/locale.ts'
+import { fill } from '../../i18n/messages.ts'
 
 export interface FieldProps {
   readonly name: string
@@ -253,7 +253,7 @@ export type FieldErrors = ReadonlyMap<string, string>
 /** The errors to display for a rejected form. */
 export interface FormErrors {
   /** An error that does not belong to a particular field. */
-  readonly refusal?: string
+  readonly formError?: string
   readonly errors?: FieldErrors
   readonly notice?: string | undefined
   readonly status?: number

@@ -9,8 +9,8 @@ import { limits } from '../../../kernel/limits.ts'
 import type { PostView, SiteSettings, TagCount } from '../../../store/blog/blog.ts'
 import { getInputType } from '../../../store/blog/custom-fields.ts'
 import { documentLanguage } from '../../pages/layout.tsx'
-import { useAdminMessages } from '../../words/locale.ts'
-import { fill, fillWith } from '../../words/messages.ts'
+import { useAdminMessages } from '../../i18n/locale.ts'
+import { fill, fillWith } from '../../i18n/messages.ts'
 import { editorPath, themeStylePath, adminPreviewPath } from '../common/paths.ts'
 import { contentLanguage, type AdminContext } from '../common/admin-page.tsx'
 import {
@@ -28,7 +28,7 @@ import {
 } from '../common/field.tsx'
 import { getPostId } from '../common/post-access.ts'
 import { hasRole } from '../common/signed-in.ts'
-import { textFieldLabels } from '../differences/differences.tsx'
+import { textFieldLabels } from '../diff/diff-view.tsx'
 import {
   dataName,
   mapCheckboxes,

@@ -24,8 +24,8 @@ import { isId } from '../../../kernel/ids.ts'
 import type { DraftVersion, PostInput, PostView, SaveResult } from '../../../store/blog/blog.ts'
 import { validateCustomFields } from '../../content-types/validate-fields.ts'
 import { requireFound, WebError, logFailure } from '../../request/problem.ts'
-import { useAdminMessages, formatPlural, useLocale, localiseReason } from '../../words/locale.ts'
-import { fill, fillWith } from '../../words/messages.ts'
+import { useAdminMessages, formatPlural, useLocale, localiseReason } from '../../i18n/locale.ts'
+import { fill, fillWith } from '../../i18n/messages.ts'
 import {
   adminPage,
   wantsJson,
@@ -53,7 +53,7 @@ import {
   statusAfter,
   toFormValues,
 } from './post-form.ts'
-import { SyncNotice } from '../differences/differences.tsx'
+import { SyncNotice } from '../diff/diff-view.tsx'
 import { PresenceNotice, readOtherEditors } from './presence.tsx'
 import {
   buildSaveResponse,

@@ -13,9 +13,9 @@ import type {
   AdminPostPage,
   DraftView,
 } from '../../../store/blog/blog.ts'
-import { useDates, useAdminMessages, formatPlural, useLocale } from '../../words/locale.ts'
+import { useDates, useAdminMessages, formatPlural, useLocale } from '../../i18n/locale.ts'
 import { postPath } from '../../urls/links.ts'
-import { fill, fillWith } from '../../words/messages.ts'
+import { fill, fillWith } from '../../i18n/messages.ts'
 import { editorPath, newPostPath, adminPreviewPath, postsPath } from '../common/paths.ts'
 import { showActionResult } from '../common/action-result.tsx'
 import { adminPage, contentLanguage, type AdminContext } from '../common/admin-page.tsx'
@@ -261,7 +261,7 @@ function Notes({ page, isSettled }: PostListProps): Child {
   return (
     <>
       {isSettled ? null : <Notice isNeutral>{messages.storeAway}</Notice>}
-      <UnreadableNotice ids={unread} phrase={messages.unread} gap="texts" />
+      <UnreadableNotice ids={unread} message={messages.unread} placeholder="texts" />
       {next !== null && posts.length < limits.adminPagePosts ? (
         <p>
           {formatPlural(locale, messages.searched, searched, {

@@ -6,13 +6,13 @@ import type { Child } from 'hono/jsx'
 
 import { slugify, slugKey } from '../../../../buckets/names.ts'
 import type { IncomingSave, MergeOutcome, PostView, SaveResult } from '../../../store/blog/blog.ts'
-import { useDates, useAdminMessages, formatElementList, useLocale } from '../../words/locale.ts'
+import { useDates, useAdminMessages, formatElementList, useLocale } from '../../i18n/locale.ts'
 import { postPath } from '../../urls/links.ts'
-import { fill, fillWith } from '../../words/messages.ts'
+import { fill, fillWith } from '../../i18n/messages.ts'
 import { conflictsPath } from '../common/paths.ts'
 import { type AdminContext, negotiateLocale } from '../common/admin-page.tsx'
 import { loadDisplayNames } from '../common/display-names.ts'
-import { formatFieldList } from '../differences/differences.tsx'
+import { formatFieldList } from '../diff/diff-view.tsx'
 import { openSealed, seal } from '../common/sealed.ts'
 import {
   type SaveAction,

@@ -3,11 +3,11 @@
 import type { Child } from 'hono/jsx'
 
 import type { PostView } from '../../../store/blog/blog.ts'
-import { useDates, useAdminMessages, type Locale } from '../../words/locale.ts'
+import { useDates, useAdminMessages, type Locale } from '../../i18n/locale.ts'
 import { hasOtherSites } from '../../page-data/crossposts.ts'
 import { postPath } from '../../urls/links.ts'
 import { previewLink, type PreviewLink } from '../../pages/preview-link.ts'
-import { type AdminMessages, fill, fillWith } from '../../words/messages.ts'
+import { type AdminMessages, fill, fillWith } from '../../i18n/messages.ts'
 import {
   relatedPostsPath,
   erasePath,

@@ -25,8 +25,8 @@ import {
   formatPlural,
   type Locale,
   useLocale,
-} from '../../words/locale.ts'
-import { english, fill, fillWith } from '../../words/messages.ts'
+} from '../../i18n/locale.ts'
+import { english, fill, fillWith } from '../../i18n/messages.ts'
 import { erasingPath } from '../common/paths.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import { Button, Field, Submit, Hidden } from '../common/field.tsx'
@@ -39,9 +39,9 @@ const postLink = new RegExp(`(?:^|/posts/|/preview/)${id}(?:$|[/?#])`, 'i')
 /** @param submitted - a URL, id, email address or username. @returns undefined for the URL of an unknown post. */
 async function resolveTarget(
   { posts }: Pick<Blog, 'posts'>,
-  typed: string,
+  submitted: string,
 ): Promise<ErasureTarget | undefined> {
-  const text = typed.trim()
+  const text = submitted.trim()
   const [, comment] = commentLink.exec(text) ?? []
   if (comment !== undefined) return { kind: 'comment', id: comment.toUpperCase() }
   const [, post] = postLink.exec(text) ?? []
@@ -55,18 +55,18 @@ async function resolveTarget(
 
 interface FormState {
   readonly notice?: string
-  readonly refusal?: string
+  readonly formError?: string
   /** The submitted search text. */
-  readonly typed?: string
+  readonly submitted?: string
   readonly found?: ErasurePreview
   /** Whether the confirmation word was missing or wrong. */
   readonly isUnconfirmed?: boolean
 }
 
 /** Accepts the confirmation word in the page's language or in English. */
-function isConfirmed(typed: string, { admin, language }: AdminLocale): boolean {
+function isConfirmed(submitted: string, { admin, language }: AdminLocale): boolean {
   const accepted = [admin.erasing.word, english.admin.erasing.word]
-  return accepted.includes(typed.toLocaleLowerCase(language))
+  return accepted.includes(submitted.toLocaleLowerCase(language))
 }
 
 const names = [
@@ -190,13 +190,13 @@ async function show(context: AdminContext, outcome: FormState = {}): Promise<Res
       : undefined
   const notice = done && fill(messages.done, { what: formatCounts(done.counts, locale) })
   const { found } = outcome
-  const isRejected = outcome.refusal !== undefined || outcome.isUnconfirmed === true
+  const isRejected = outcome.formError !== undefined || outcome.isUnconfirmed === true
   const errorStatus = c.req.method === 'GET' ? 404 : 422
   const running = web.blog.erasures.running()
   const children = (
     <>
       <Notice>{outcome.notice ?? notice}</Notice>
-      <Notice isBad>{outcome.refusal}</Notice>
+      <Notice isBad>{outcome.formError}</Notice>
       {running.map((erasure) => (
         <Running erasure={erasure} />
       ))}
@@ -204,7 +204,13 @@ async function show(context: AdminContext, outcome: FormState = {}): Promise<Res
       {found === undefined ? (
         <form method="post" action={erasingPath} class="narrow">
           <p>{messages.what}</p>
-          <Field name="who" label={messages.who} value={outcome.typed ?? ''} isRequired isFirst />
+          <Field
+            name="who"
+            label={messages.who}
+            value={outcome.submitted ?? ''}
+            isRequired
+            isFirst
+          />
           <Submit label={locale.admin.lists.find} does="find" />
         </form>
       ) : (
@@ -250,29 +256,29 @@ export async function submit(context: AdminFormContext): Promise<Response> {
   if (action === 'find')
     return find(context, await resolveTarget(web.blog, field('who')), field('who'))
   const kind = field('kind')
-  if (!isKind(kind)) return show(context, { refusal: messages.pageChanged })
+  if (!isKind(kind)) return show(context, { formError: messages.pageChanged })
   const withPosts = action === 'with-posts' || field('posts') === 'yes'
   const target = { kind, id: field('id'), withPosts }
   const isSure = isConfirmed(field('sure'), locale)
   if (action !== 'erase' || !isSure) return find(context, target, '', action === 'erase')
   const found = await web.blog.erasures.preview(target)
   if (found?.accounts.includes(signedIn.name) === true)
-    return show(context, { refusal: messages.own })
+    return show(context, { formError: messages.own })
   const started = await web.blog.erasures.begin(target, signedIn.name)
-  if (started === undefined) return show(context, { refusal: messages.isGone })
+  if (started === undefined) return show(context, { formError: messages.isGone })
   return c.redirect(`${erasingPath}?done=${started.record.id}`, 303)
 }
 
 async function find(
   context: AdminContext,
   target: ErasureTarget | undefined,
-  typed: string,
+  submitted: string,
   isUnconfirmed = false,
 ): Promise<Response> {
   const messages = context.locale.admin.erasing
   const found = target && (await context.web.blog.erasures.preview(target))
-  if (found === undefined) return show(context, { refusal: messages.notFound, typed })
+  if (found === undefined) return show(context, { formError: messages.notFound, submitted })
   if (found.accounts.includes(context.signedIn.name))
-    return show(context, { refusal: messages.own })
+    return show(context, { formError: messages.own })
   return show(context, { found, isUnconfirmed })
 }

@@ -9,8 +9,8 @@ import { ignoreStoreError, OperationError } from '../../../kernel/errors.ts'
 import { limits } from '../../../kernel/limits.ts'
 import type { ImportResult, ImportState } from '../../context/app-context.ts'
 import { describeError, WebError } from '../../request/problem.ts'
-import { useAdminMessages, formatPlural, useLocale, localiseReason } from '../../words/locale.ts'
-import { fill, fillWith, type PluralForms } from '../../words/messages.ts'
+import { useAdminMessages, formatPlural, useLocale, localiseReason } from '../../i18n/locale.ts'
+import { fill, fillWith, type PluralForms } from '../../i18n/messages.ts'
 import { exportPath, importPath, postsPath } from '../common/paths.ts'
 import {
   adminPage,

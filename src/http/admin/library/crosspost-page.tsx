@@ -6,8 +6,8 @@ import { tagDisplayNames } from '../../../../buckets/names.ts'
 import type { PostInput, PostView } from '../../../store/blog/blog.ts'
 import { postPath } from '../../urls/links.ts'
 import { requireFound } from '../../request/problem.ts'
-import { useAdminMessages } from '../../words/locale.ts'
-import { fill, fillWith } from '../../words/messages.ts'
+import { useAdminMessages } from '../../i18n/locale.ts'
+import { fill, fillWith } from '../../i18n/messages.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import { crosspostPath, editorPath, postLibraryPath } from '../common/paths.ts'
 import {
@@ -25,7 +25,7 @@ import { readBaseRevisions, parseTagList, formatTagList } from '../editor/post-f
 type CrosspostValues = Readonly<Record<'title' | 'summary' | 'tags', string>>
 
 interface FormState {
-  readonly typed?: CrosspostValues
+  readonly submitted?: CrosspostValues
   /** Revision ids that `submitted` is based on. */
   readonly was?: string
   readonly errors?: FieldErrors
@@ -37,9 +37,9 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
   const post = await requireEditablePost(context)
   if (post.carries === undefined) return c.redirect(editorPath(post.id), 303)
   const seen = await web.crossposts.post(post)
-  const { typed = toCrosspostValues(post), was = post.revision, errors } = outcome
+  const { submitted = toCrosspostValues(post), was = post.revision, errors } = outcome
   const hasOriginal = seen.home !== undefined
-  const fieldProps = createFieldProps(typed, errors)
+  const fieldProps = createFieldProps(submitted, errors)
   return adminPage(context, {
     title: seen.title,
     status: outcome.errors === undefined ? 200 : 422,
@@ -111,11 +111,11 @@ export async function save(context: AdminFormContext): Promise<Response> {
   const { web, c, form, signedIn } = context
   const post = await requireEditablePost(context)
   const field = (name: string): string => form.get(name) ?? ''
-  const typed = { title: field('title'), summary: field('summary'), tags: field('tags') }
-  const tags = parseTagList(typed.tags)
+  const submitted = { title: field('title'), summary: field('summary'), tags: field('tags') }
+  const tags = parseTagList(submitted.tags)
   const input = {
-    title: typed.title.trim() === '' ? (post.carries?.title ?? post.title) : typed.title,
-    summary: typed.summary,
+    title: submitted.title.trim() === '' ? (post.carries?.title ?? post.title) : submitted.title,
+    summary: submitted.summary,
     tags,
     tagNames: tags,
     ...statuses[field('do')],
@@ -125,6 +125,10 @@ export async function save(context: AdminFormContext): Promise<Response> {
     requireFound(await web.blog.posts.save(post.id, input, options))
     return c.redirect(`${crosspostPath(post.id)}?done`, 303)
   } catch (error) {
-    return show(context, { typed, was: field('was'), errors: toFieldErrors(error, context.locale) })
+    return show(context, {
+      submitted,
+      was: field('was'),
+      errors: toFieldErrors(error, context.locale),
+    })
   }
 }

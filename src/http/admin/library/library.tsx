@@ -19,11 +19,11 @@ import {
   useAdminMessages,
   formatPlural,
   useLocale,
-} from '../../words/locale.ts'
+} from '../../i18n/locale.ts'
 import { postPath } from '../../urls/links.ts'
 import { excerpt } from '../../markdown/html-fragments.ts'
 import { WebError } from '../../request/problem.ts'
-import { fill, fillWith } from '../../words/messages.ts'
+import { fill, fillWith } from '../../i18n/messages.ts'
 import { crosspostPath, postLibraryPath, withQuery } from '../common/paths.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import { Options, ButtonForm } from '../common/field.tsx'
@@ -83,10 +83,10 @@ function inputFor(site: string, original: PostView): PostInput {
 
 interface ListedPost extends RemotePost {
   /** The id of the local crosspost, if there is one. */
-  readonly shownAs: string | undefined
+  readonly crosspostId: string | undefined
 }
 
-const hostOf = ({ url }: OtherSite): string => new URL(url).host
+const getHost = ({ url }: OtherSite): string => new URL(url).host
 
 /** @param props.site - the name of the selected site. */
 function SearchForm(props: {
@@ -111,7 +111,7 @@ function SearchForm(props: {
             </label>
             <select id="site" name="site">
               <option value="">{messages.allSites}</option>
-              <Options of={sites.map((each) => [each.name, hostOf(each)])} chosen={site} />
+              <Options of={sites.map((each) => [each.name, getHost(each)])} chosen={site} />
             </select>
           </>
         )}
@@ -135,21 +135,21 @@ function PostList({
   const messages = useAdminMessages().library
   return (
     <ul class="sessions">
-      {offers.map(({ site, post, shownAs }) => (
+      {offers.map(({ site, post, crosspostId }) => (
         <li>
           <p>
             <strong dir="auto">
               <a href={site.url + postPath(post)}>{post.title}</a>
             </strong>{' '}
             <small>
-              {hostOf(site)} ·{' '}
+              {getHost(site)} ·{' '}
               <time datetime={isoSeconds(post.publishedAt)}>
                 {dates.shortDateOfYear(post.publishedAt)}
               </time>
             </small>
             {post.summary === '' ? null : <small dir="auto">{excerpt(post.summary, 160)}</small>}
           </p>
-          {shownAs === undefined ? (
+          {crosspostId === undefined ? (
             <ButtonForm
               action={postLibraryPath}
               fields={{ site: site.name, post: post.id, only: only ?? '' }}
@@ -158,7 +158,7 @@ function PostList({
             />
           ) : (
             <a
-              href={crosspostPath(shownAs)}
+              href={crosspostPath(crosspostId)}
               aria-label={fill(messages.shownHereWhich, { post: post.title })}
             >
               {messages.shownHere}
@@ -240,7 +240,7 @@ function withCrossposts(
     const id = crosspostId(web.blog, { site: offer.site.name, post: offer.post.id })
     // A failed read is harmless, because crossposting is idempotent.
     const crosspost = await web.blog.posts.read(id).catch(() => undefined)
-    return { ...offer, shownAs: crosspost?.status === 'published' ? id : undefined }
+    return { ...offer, crosspostId: crosspost?.status === 'published' ? id : undefined }
   })
 }
 

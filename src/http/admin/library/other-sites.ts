@@ -9,7 +9,7 @@ import { parseHostName } from '../../../kernel/site-names.ts'
 import { decodeUri, parseUrl } from '../../../kernel/text.ts'
 import type { Blog, OtherSite, PostEntry, PostView } from '../../../store/blog/blog.ts'
 import { followSlug } from '../../page-data/related-posts.ts'
-import { fill } from '../../words/messages.ts'
+import { fill } from '../../i18n/messages.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
 
 /** A post on its original site. */

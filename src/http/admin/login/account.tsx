@@ -3,8 +3,8 @@
 import type { Child } from 'hono/jsx'
 
 import type { SessionView, Passkey } from '../../../store/blog/blog.ts'
-import { useDates, useAdminMessages, formatPlural } from '../../words/locale.ts'
-import { fill, fillWith } from '../../words/messages.ts'
+import { useDates, useAdminMessages, formatPlural } from '../../i18n/locale.ts'
+import { fill, fillWith } from '../../i18n/messages.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import { hasRole } from '../common/signed-in.ts'
 import {
@@ -29,7 +29,7 @@ export const passwordPath = '/admin/account/password'
 export const sessionsPath = '/admin/account/sessions'
 
 interface RejectedForm extends FormErrors {
-  readonly typed?: Readonly<Record<'displayName' | 'email' | 'url', string>>
+  readonly submitted?: Readonly<Record<'displayName' | 'email' | 'url', string>>
 }
 
 /** The success message selected by `?done=`. */
@@ -47,7 +47,7 @@ function successMessage({ c, locale }: AdminContext): string | undefined {
 export async function show(context: AdminContext, rejected: RejectedForm = {}): Promise<Response> {
   const { web, signedIn, locale } = context
   const { account } = signedIn
-  const { errors = new Map<string, string>(), typed, status = 200 } = rejected
+  const { errors = new Map<string, string>(), submitted, status = 200 } = rejected
   // The rest of the page is still useful if these reads fail.
   const [sessions, passkeys] = await Promise.all([
     web.blog.sessions.list(account).catch(() => undefined),
@@ -56,7 +56,7 @@ export async function show(context: AdminContext, rejected: RejectedForm = {}): 
   const { account: messages, roles } = locale.admin
   const { displayName, email, url } = account
   const fieldProps = createFieldProps(
-    { displayName, email, url, ...typed, current: '', old: '' },
+    { displayName, email, url, ...submitted, current: '', old: '' },
     errors,
   )
   const getsCommentMail = web.config.sendsMail === true && hasRole(signedIn.role, 'editor')
@@ -105,13 +105,13 @@ export async function show(context: AdminContext, rejected: RejectedForm = {}): 
         {passkeys === undefined ? null : (
           <PasskeyList passkeys={passkeys} isOffered={supportsPasskeys(web)} errors={errors} />
         )}
-        <SessionList sessions={sessions} own={signedIn.sessionId} />
+        <SessionList sessions={sessions} currentId={signedIn.sessionId} />
       </>
     ),
   })
 }
 
-function Session({ session, isOwn }: { session: SessionView; isOwn: boolean }): Child {
+function Session({ session, isCurrent }: { session: SessionView; isCurrent: boolean }): Child {
   const messages = useAdminMessages().account
   const dates = useDates()
   const browser = browserName(session.agent, messages)
@@ -120,10 +120,10 @@ function Session({ session, isOwn }: { session: SessionView; isOwn: boolean }): 
     <li>
       <p>
         {browser}
-        {isOwn ? ` ${messages.thisOne}` : ''}{' '}
+        {isCurrent ? ` ${messages.thisOne}` : ''}{' '}
         <small>{fill(messages.since, { start, seen: dates.exactDate(session.seenAt) })}</small>
       </p>
-      {isOwn ? null : (
+      {isCurrent ? null : (
         <ButtonForm
           action={sessionsPath}
           fields={{ end: session.id }}
@@ -137,10 +137,10 @@ function Session({ session, isOwn }: { session: SessionView; isOwn: boolean }): 
 
 function SessionList({
   sessions,
-  own,
+  currentId,
 }: {
   sessions: readonly SessionView[] | undefined
-  own: string
+  currentId: string
 }): Child {
   const messages = useAdminMessages().account
   return (
@@ -151,7 +151,7 @@ function SessionList({
       ) : (
         <ul class="sessions">
           {sessions.map((session) => (
-            <Session session={session} isOwn={session.id === own} />
+            <Session session={session} isCurrent={session.id === currentId} />
           ))}
         </ul>
       )}
@@ -167,18 +167,18 @@ function SessionList({
 
 export async function saveProfile(context: AdminFormContext): Promise<Response> {
   const { web, c, signedIn, field } = context
-  const typed = { displayName: field('displayName'), email: field('email'), url: field('url') }
-  const { email, ...others } = typed
+  const submitted = { displayName: field('displayName'), email: field('email'), url: field('url') }
+  const { email, ...others } = submitted
   const isNewEmail = email !== signedIn.account.email
   // Changing the email address requires the password, because the address can be used to reset it.
   const failure = isNewEmail ? await checkCurrentPassword(context, 'current') : undefined
   // defence: password-before-an-email
-  if (failure !== undefined) return show(context, { ...failure, typed })
+  if (failure !== undefined) return show(context, { ...failure, submitted })
   try {
-    await web.blog.authors.change(signedIn.name, isNewEmail ? typed : others, signedIn.name)
+    await web.blog.authors.change(signedIn.name, isNewEmail ? submitted : others, signedIn.name)
     return c.redirect(`${accountPath}?done=profile`, 303)
   } catch (error) {
-    return show(context, { errors: toFieldErrors(error, context.locale), typed, status: 422 })
+    return show(context, { errors: toFieldErrors(error, context.locale), submitted, status: 422 })
   }
 }
 

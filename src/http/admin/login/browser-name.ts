@@ -1,6 +1,6 @@
 /** Derives a label for a session or passkey from its user agent. */
 
-import { english, fill, type AdminMessages } from '../../words/messages.ts'
+import { english, fill, type AdminMessages } from '../../i18n/messages.ts'
 
 const browsers: readonly (readonly [RegExp, string])[] = [
   [/\bEdg(?:e|A|iOS)?\//, 'Edge'],

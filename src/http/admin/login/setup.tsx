@@ -29,7 +29,7 @@ import {
   newAccount,
   type AccountNames,
 } from '../common/account-names.tsx'
-import { fillWith } from '../../words/messages.ts'
+import { fillWith } from '../../i18n/messages.ts'
 import { barePage, type GuestContext } from '../common/admin-page.tsx'
 import {
   Field,
@@ -152,7 +152,7 @@ function setupPage(
           capitals="words"
           isRequired
         />
-        <AccountField typed={values} errors={errors} isAlwaysRendered />
+        <AccountField submitted={values} errors={errors} isAlwaysRendered />
         <NewPassword label={messages.password} errors={errors} />
         <Submit label={messages.start} />
       </form>

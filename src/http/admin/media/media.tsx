@@ -15,8 +15,8 @@ import {
   type Locale,
   useLocale,
   localiseReason,
-} from '../../words/locale.ts'
-import { type AdminMessages, fill } from '../../words/messages.ts'
+} from '../../i18n/locale.ts'
+import { type AdminMessages, fill } from '../../i18n/messages.ts'
 import { withQuery } from '../common/paths.ts'
 import { adminPage, type AdminContext, wantsJson } from '../common/admin-page.tsx'
 import { Pagination, Notice } from '../common/components.tsx'
@@ -41,7 +41,7 @@ interface RejectedFile {
 interface FormState {
   /** Hashes of the files that were just uploaded. */
   readonly added?: readonly string[]
-  readonly refused?: readonly RejectedFile[]
+  readonly rejected?: readonly RejectedFile[]
   readonly status?: number
 }
 
@@ -59,7 +59,7 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
   ])
   const added = opened.filter((file) => file !== undefined)
   const names = await loadDisplayNames(context, page.files)
-  const { refused = [] } = outcome
+  const { rejected = [] } = outcome
   const pathAt = (pageCursor: string | undefined): string =>
     withQuery(path, { find: find || undefined, cursor: pageCursor })
   const noFiles = cursor === undefined ? messages.none : lists.noOlder
@@ -74,7 +74,7 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
     children: (
       <>
         {added.length === 0 ? null : <UploadedFiles files={added} />}
-        {refused.length === 0 ? null : <RejectedFiles refused={refused} />}
+        {rejected.length === 0 ? null : <RejectedFiles rejected={rejected} />}
         <UploadForm />
         <SearchForm find={find} />
         <div id="library">
@@ -118,10 +118,10 @@ function UploadedFiles({ files }: { files: readonly MediaFile[] }): Child {
   )
 }
 
-function RejectedFiles({ refused }: { refused: readonly RejectedFile[] }): Child {
+function RejectedFiles({ rejected }: { rejected: readonly RejectedFile[] }): Child {
   return (
     <div class="notice bad" role="alert">
-      {refused.map(({ name, message }) => (
+      {rejected.map(({ name, message }) => (
         <p>
           {name === undefined ? null : <strong>{name}: </strong>}
           {message}
@@ -253,7 +253,7 @@ export async function uploadFiles(context: AdminContext): Promise<Response> {
     if (!(error instanceof WebError)) throw error
     const { problem } = describeError(error)
     return show(context, {
-      refused: [{ message: localiseReason(context.locale, error) }],
+      rejected: [{ message: localiseReason(context.locale, error) }],
       status: problem.status,
     })
   }
@@ -273,10 +273,10 @@ async function uploadOne(
 async function uploadAll(context: AdminContext, files: readonly UploadedFile[]): Promise<Response> {
   const { web, c, signedIn, locale } = context
   if (files.length === 0) {
-    return show(context, { refused: [{ message: locale.admin.media.chooseFirst }], status: 422 })
+    return show(context, { rejected: [{ message: locale.admin.media.chooseFirst }], status: 422 })
   }
   const added: string[] = []
-  const refused: RejectedFile[] = []
+  const rejected: RejectedFile[] = []
   for (const upload of files) {
     try {
       added.push((await storeUpload(web.blog.media, upload, signedIn.name)).file.hash)
@@ -284,13 +284,13 @@ async function uploadAll(context: AdminContext, files: readonly UploadedFile[]):
       const isExpected = error instanceof WebError || error instanceof StoreError
       if (!isExpected || isStoreOutage(error)) throw error
       const isEmpty = error instanceof InvalidInputError
-      refused.push({
+      rejected.push({
         name: upload.name,
         message: isEmpty ? locale.admin.uploading.empty : localiseReason(locale, error),
       })
     }
   }
-  if (refused.length > 0) return show(context, { added, refused, status: 422 })
+  if (rejected.length > 0) return show(context, { added, rejected, status: 422 })
   const shown = added.slice(0, mediaAddedShown).join('.')
   return c.redirect(`${path}?added=${shown}`, 303)
 }

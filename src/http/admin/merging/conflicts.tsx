@@ -12,7 +12,7 @@ import type { Child } from 'hono/jsx'
 
 import type { ConflictView, PostView, ConflictSide } from '../../../store/blog/blog.ts'
 import { requireFound } from '../../request/problem.ts'
-import { fill, fillWith } from '../../words/messages.ts'
+import { fill, fillWith } from '../../i18n/messages.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import { postsPath, conflictsPath, comparePath, editorPath, historyPath } from '../common/paths.ts'
 import { recordSeenRevision, getSeenRevisions, requireEditablePost } from '../common/post-access.ts'
@@ -33,8 +33,8 @@ import { isTextField } from '../../../../buckets/post-fields.ts'
 import type { ContentType } from '../../../../buckets/sites/content-types.ts'
 import { diffTexts } from '../../../../buckets/text/diff.ts'
 import { splitLines } from '../../../../buckets/text/hunks.ts'
-import { useDates, useAdminMessages, formatPlural, useLocale } from '../../words/locale.ts'
-import { Pieces, SyncNotice, conflictName } from '../differences/differences.tsx'
+import { useDates, useAdminMessages, formatPlural, useLocale } from '../../i18n/locale.ts'
+import { Pieces, SyncNotice, conflictName } from '../diff/diff-view.tsx'
 import { SavedAt, linkTo, NoticeLine } from '../common/components.tsx'
 import { Submit } from '../common/field.tsx'
 
@@ -121,7 +121,7 @@ export async function submit(context: AdminFormContext): Promise<Response> {
     if (saved !== undefined) recordSeenRevision(context, saved.post)
   }
   const remaining = new Map([...choices].filter(([id]) => !resolves.includes(id)))
-  const isComplete = [...remaining.values()].every(({ answer }) => answer === 'later')
+  const isComplete = [...remaining.values()].every(({ resolution: answer }) => answer === 'later')
   if (isComplete) return c.redirect(`${conflictsPath(post.id)}?settled=${resolves.length}`, 303)
   return show(context, remaining)
 }
@@ -233,7 +233,7 @@ function listResolutions(
 
 function CustomTextField({ conflict, choice, kind }: ConflictProps): Child {
   const { id, field, shown } = conflict
-  const text = choice?.own ?? shown.text.trim()
+  const text = choice?.customText ?? shown.text.trim()
   const admin = useAdminMessages()
   const label = fill(admin.conflicts.yourVersion, { field: conflictName(conflict, kind, admin) })
   return (
@@ -301,7 +301,7 @@ function Sides({ post, conflict, displayNameOf }: ConflictProps): Child {
 function Conflict(props: ConflictProps): Child {
   const { post, conflict, choice, displayNameOf, kind } = props
   const { id, hidden, shown } = conflict
-  const chosen = choice?.answer ?? 'later'
+  const chosen = choice?.resolution ?? 'later'
   const messages = useAdminMessages().conflicts
   return (
     <article class="conflict">
@@ -349,7 +349,7 @@ function Conflict(props: ConflictProps): Child {
 /** Reports how many conflicts were resolved, and whether any choices could not be applied. */
 function ResolutionNotices({ post, conflicts, settled, choices }: ConflictPageProps): Child {
   const hasUnapplied = conflicts.some(
-    ({ id }) => choices.has(id) && choices.get(id)?.answer !== 'later',
+    ({ id }) => choices.has(id) && choices.get(id)?.resolution !== 'later',
   )
   const locale = useLocale()
   const messages = useAdminMessages().conflicts
@@ -371,15 +371,17 @@ function ResolutionNotices({ post, conflicts, settled, choices }: ConflictPagePr
 function OrphanedTexts({ conflicts, choices, post }: ConflictPageProps): Child {
   const open = new Set(conflicts.filter(isInPlace).map(({ id }) => id))
   const messages = useAdminMessages().conflicts
-  const orphans = [...choices].filter(([id, choice]) => choice.answer === 'own' && !open.has(id))
+  const orphans = [...choices].filter(
+    ([id, choice]) => choice.resolution === 'own' && !open.has(id),
+  )
   return (
     <>
-      {orphans.map(([id, { own }]) => (
+      {orphans.map(([id, { customText }]) => (
         <div class="notice bad" role="alert">
           <p>{fillWith(messages.decided, { text: linkTo(editorPath(post.id)) })}</p>
           <label for={customTextFieldName(id)}>{messages.yourWords}</label>
           <textarea id={customTextFieldName(id)} readonly>
-            {`\n${own}`}
+            {`\n${customText}`}
           </textarea>
         </div>
       ))}

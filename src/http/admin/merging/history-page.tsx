@@ -10,12 +10,12 @@ import {
   formatPlural,
   formatElementList,
   useLocale,
-} from '../../words/locale.ts'
-import { fill, fillWith } from '../../words/messages.ts'
+} from '../../i18n/locale.ts'
+import { fill, fillWith } from '../../i18n/messages.ts'
 import { comparePath, conflictsPath, editorPath, historyPath, withQuery } from '../common/paths.ts'
 import { Pagination, SavedAt, Svg, NoticeLine } from '../common/components.tsx'
 import type { DisplayNames } from '../common/display-names.ts'
-import { SyncNotice, formatFieldList } from '../differences/differences.tsx'
+import { SyncNotice, formatFieldList } from '../diff/diff-view.tsx'
 
 /*
  * Lays out the revision graph: one revision per row, newest first, with an edge down to each parent.
@@ -57,29 +57,29 @@ export function layOutGraph(
 ): Graph {
   /** The open edges, each with its target revision and rail. */
   let lines: readonly { readonly to: string; readonly rail: number }[] = []
-  const railOf = new Map<string, number>()
+  const railByRevision = new Map<string, number>()
   const freeRail = (): number => {
-    const taken = new Set(railOf.values())
+    const taken = new Set(railByRevision.values())
     let rail = 0
     while (taken.has(rail) && rail < railsMax - 1) rail++
     return rail
   }
   let rails = 1
   const rows = revisions.map(({ id, parents }): GraphRow => {
-    const hasChild = railOf.has(id)
-    const rail = railOf.get(id) ?? freeRail()
-    const here = lines.map((line) => ({ ...line, rail: railOf.get(line.to) ?? rail }))
+    const hasChild = railByRevision.has(id)
+    const rail = railByRevision.get(id) ?? freeRail()
+    const here = lines.map((line) => ({ ...line, rail: railByRevision.get(line.to) ?? rail }))
     const above = lines.map((line, at) => [line.rail, here[at]?.rail ?? rail] as const)
-    railOf.delete(id)
+    railByRevision.delete(id)
     for (const parent of parents) {
-      const known = railOf.get(parent)
-      const isFree = ![...railOf.values()].includes(rail)
-      if (known === undefined) railOf.set(parent, isFree ? rail : freeRail())
+      const known = railByRevision.get(parent)
+      const isFree = ![...railByRevision.values()].includes(rail)
+      if (known === undefined) railByRevision.set(parent, isFree ? rail : freeRail())
       // Edges that join use the leftmost free rail.
-      else if (isFree && rail < known) railOf.set(parent, rail)
+      else if (isFree && rail < known) railByRevision.set(parent, rail)
     }
     lines = [...here.filter(({ to }) => to !== id), ...parents.map((to) => ({ to, rail }))]
-    rails = Math.max(rails, rail + 1, ...[...railOf.values()].map((each) => each + 1))
+    rails = Math.max(rails, rail + 1, ...[...railByRevision.values()].map((each) => each + 1))
     return {
       rail,
       above: uniquePairs(hasChild || !isContinued ? above : [...above, [rail, rail]]),

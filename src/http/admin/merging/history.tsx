@@ -18,8 +18,8 @@ import type { PostInput, PostView } from '../../../store/blog/blog.ts'
 import type { RevisionView } from '../../../store/blog/revision-views.ts'
 import type { AppContext } from '../../context/app-context.ts'
 import { requireFound, WebError } from '../../request/problem.ts'
-import { useAdminMessages } from '../../words/locale.ts'
-import { type AdminMessages, fill, fillWith } from '../../words/messages.ts'
+import { useAdminMessages } from '../../i18n/locale.ts'
+import { type AdminMessages, fill, fillWith } from '../../i18n/messages.ts'
 import { comparePath, editorPath, historyPath } from '../common/paths.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import {
@@ -31,7 +31,7 @@ import {
 } from '../common/post-access.ts'
 import { Tabs, SavedAt } from '../common/components.tsx'
 import { loadDisplayNames } from '../common/display-names.ts'
-import { TextDifferences, FieldDifferences } from '../differences/differences.tsx'
+import { TextDifferences, FieldDifferences } from '../diff/diff-view.tsx'
 import { readBaseRevisions } from '../editor/post-form.ts'
 import { readArchivedAutosaves, readAutosaves, AutosaveDiff } from '../editor/autosave-notices.tsx'
 import { HistoryPage } from './history-page.tsx'
@@ -199,7 +199,7 @@ export async function compare(context: AdminContext): Promise<Response> {
     readVersion(context, post, c.req.query('b') ?? 'now'),
   ])
   const view = c.req.query('view') === 'two' ? 'two' : 'one'
-  const pathOf = (layout: 'one' | 'two'): string =>
+  const buildPath = (layout: 'one' | 'two'): string =>
     comparePath(post.id, before.id, after.id, layout === 'two' ? layout : undefined)
   const isTextSame = before.fields.body === after.fields.body
   const isSame = isDeepStrictEqual(before.fields, after.fields)
@@ -230,8 +230,8 @@ export async function compare(context: AdminContext): Promise<Response> {
             <Tabs
               label={messages.how}
               tabs={[
-                { path: pathOf('one'), label: messages.one, isCurrent: view === 'one' },
-                { path: pathOf('two'), label: messages.two, isCurrent: view === 'two' },
+                { path: buildPath('one'), label: messages.one, isCurrent: view === 'one' },
+                { path: buildPath('two'), label: messages.two, isCurrent: view === 'two' },
               ]}
             />
             <TextDifferences

@@ -18,9 +18,9 @@ const resolutions = ['later', 'shown', 'hidden', 'both', 'own'] as const
 export type Resolution = (typeof resolutions)[number]
 
 export interface Choice {
-  readonly answer: Resolution
+  readonly resolution: Resolution
   /** The custom text for the resolution `own`. */
-  readonly own: string
+  readonly customText: string
 }
 
 export const resolutionFieldName = (conflictId: string): string => `answer-${conflictId}`
@@ -49,7 +49,10 @@ export function readChoices(form: URLSearchParams): ReadonlyMap<string, Choice> 
     const id = /^answer-([0-9a-f]{64})$/.exec(name)?.[1]
     if (id === undefined) continue
     const answer = resolutions.find((each) => each === value) ?? 'later'
-    choices.set(id, { answer, own: normaliseText(form.get(customTextFieldName(id)) ?? '') })
+    choices.set(id, {
+      resolution: answer,
+      customText: normaliseText(form.get(customTextFieldName(id)) ?? ''),
+    })
   }
   return choices
 }
@@ -71,8 +74,8 @@ export function applyResolutions(
   const replacements: Replacement[] = []
   for (const conflict of conflicts) {
     const choice = choices.get(conflict.id)
-    if (choice === undefined || choice.answer === 'later') continue
-    if (choice.answer === 'shown') {
+    if (choice === undefined || choice.resolution === 'later') continue
+    if (choice.resolution === 'shown') {
       resolves.push(conflict.id)
       continue
     }
@@ -107,8 +110,11 @@ function matchesBody(body: string, { at, shown }: ConflictView): boolean {
 }
 
 /** @returns undefined if the chosen version is unavailable. */
-function chosenText({ hidden, shown }: ConflictView, { answer, own }: Choice): string | undefined {
-  if (answer === 'own') return withSurroundingWhitespace(own, shown.text)
+function chosenText(
+  { hidden, shown }: ConflictView,
+  { resolution: answer, customText }: Choice,
+): string | undefined {
+  if (answer === 'own') return withSurroundingWhitespace(customText, shown.text)
   if (hidden.isUnreadable) return undefined
   if (answer === 'hidden') return hidden.text
   if (shown.isUnreadable) return undefined

@@ -17,7 +17,7 @@ import type {
 import { WebError } from '../../request/problem.ts'
 import { withQuery } from '../common/paths.ts'
 import { openSealed, seal } from '../common/sealed.ts'
-import type { AdminMessages } from '../../words/messages.ts'
+import type { AdminMessages } from '../../i18n/messages.ts'
 
 /** The maximum number of comments in one bulk action. */
 export const queueSelectionMax = 100
@@ -160,12 +160,12 @@ export interface Action {
   readonly to: CommentStatus
   /** The key of its label in `moderation.actions`. */
   readonly act: keyof AdminMessages['moderation']['actions']
-  readonly look?: 'strong' | 'danger'
+  readonly variant?: 'strong' | 'danger'
 }
 
-const approve: Action = { to: 'approved', act: 'approve', look: 'strong' }
+const approve: Action = { to: 'approved', act: 'approve', variant: 'strong' }
 const spam: Action = { to: 'spam', act: 'spam' }
-const remove: Action = { to: 'deleted', act: 'delete', look: 'danger' }
+const remove: Action = { to: 'deleted', act: 'delete', variant: 'danger' }
 
 /** Buttons by list, the most used first. */
 export const actions: Readonly<Record<CommentStatus, readonly Action[]>> = {

@@ -48,8 +48,8 @@ import {
   UnreadableNotice,
 } from '../common/components.tsx'
 import { Button, Hidden } from '../common/field.tsx'
-import { useAdminMessages, formatPlural, useLocale } from '../../words/locale.ts'
-import { fill, fillWith } from '../../words/messages.ts'
+import { useAdminMessages, formatPlural, useLocale } from '../../i18n/locale.ts'
+import { fill, fillWith } from '../../i18n/messages.ts'
 
 /** The page size. The outcome of a bulk action on a full page must fit into a URL. */
 export const queuePageComments = 50
@@ -162,7 +162,7 @@ interface ModerationPageProps {
 
 function ModerationPage(props: ModerationPageProps): Child {
   const { context, view, page, names, counts, outcome, isSettled } = props
-  const refusal = context.web.spam.refusal()
+  const accountError = context.web.spam.refusal()
   const failed = new Set(outcome?.failed)
   // A single comment needs no checkbox, unless its update failed and should be retried.
   const isAlone = page.comments.length === 1 && failed.size === 0
@@ -176,7 +176,7 @@ function ModerationPage(props: ModerationPageProps): Child {
   return (
     <>
       {isWithin ? null : <Outcome {...props} />}
-      {refusal === undefined ? null : <SpamCheckError why={refusal} />}
+      {accountError === undefined ? null : <SpamCheckError reason={accountError} />}
       {isSettled ? null : <Notice isNeutral>{messages.unsettled}</Notice>}
       <Tabs
         label={messages.lists}
@@ -196,7 +196,7 @@ function ModerationPage(props: ModerationPageProps): Child {
         <form method="post" action={queuePath} class="queue">
           <ViewFields view={view} />
           <input type="hidden" name="shown" value={page.comments.map(encodeSelection).join(' ')} />
-          {isAlone ? null : <BulkActionBar {...props} place="above" />}
+          {isAlone ? null : <BulkActionBar {...props} position="above" />}
           <ol>
             {page.comments.map((comment) => (
               <>
@@ -216,7 +216,7 @@ function ModerationPage(props: ModerationPageProps): Child {
               </>
             ))}
           </ol>
-          {isAlone ? null : <BulkActionBar {...props} place="below" />}
+          {isAlone ? null : <BulkActionBar {...props} position="below" />}
         </form>
       )}
       <Pagination
@@ -322,12 +322,12 @@ function SearchForm({ view }: { view: QueueView }): Child {
   )
 }
 
-function SpamCheckError({ why }: { why: string }): Child {
+function SpamCheckError({ reason }: { reason: string }): Child {
   return (
     <div class="notice bad" role="status">
       <p>
         {fillWith(useAdminMessages().moderation.refused, {
-          why: <InEnglish>{why}</InEnglish>,
+          why: <InEnglish>{reason}</InEnglish>,
           page: <code>akismet.com/account</code>,
           command: <code>ringpost doctor</code>,
         })}
@@ -343,7 +343,7 @@ function QueueNotes({ view, page, isSettled }: ModerationPageProps): Child {
   const { moderation: messages } = useAdminMessages()
   return (
     <>
-      <UnreadableNotice ids={unread} phrase={messages.unread} gap="ids" />
+      <UnreadableNotice ids={unread} message={messages.unread} placeholder="ids" />
       {view.find !== '' && next !== null ? (
         <p>
           {formatPlural(locale, messages.found, searched, { found: locale.number(found.length) })}
@@ -370,9 +370,9 @@ function emptyListMessage({ status, find, cursor }: QueueView, isSettled: boolea
 function BulkActionBar({
   view,
   page,
-  place,
-}: ModerationPageProps & { place: 'above' | 'below' }): Child {
-  const every = `every-${place}`
+  position,
+}: ModerationPageProps & { position: 'above' | 'below' }): Child {
+  const every = `every-${position}`
   const locale = useLocale()
   const messages = useAdminMessages().moderation
   return (

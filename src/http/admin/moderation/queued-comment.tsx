@@ -10,7 +10,7 @@ import {
   formatPlural,
   useLocale,
   useMessages,
-} from '../../words/locale.ts'
+} from '../../i18n/locale.ts'
 import { commentAnchor, commentPath, postPath, replyPath } from '../../urls/links.ts'
 import { escapeHtml } from '../../../kernel/text.ts'
 import { renderCommentMarkdown } from '../../markdown/markdown.ts'
@@ -20,7 +20,7 @@ import type { AdminContext } from '../common/admin-page.tsx'
 import { hasRole } from '../common/signed-in.ts'
 import type { DisplayNames } from '../common/display-names.ts'
 import { encodeSelection, actions } from './moderation-form.ts'
-import { fill, fillWith, type AdminMessages } from '../../words/messages.ts'
+import { fill, fillWith, type AdminMessages } from '../../i18n/messages.ts'
 import { Prose } from '../../pages/entry.tsx'
 import { systemActors } from '../../../kernel/reserved-names.ts'
 import { Button } from '../common/field.tsx'
@@ -80,11 +80,11 @@ export function QueueEntry(props: EntryProps): Child {
         <Sender comment={comment} findPath={findPath} />
         <ModerationNotes {...props} />
         <p class="acts">
-          {actions[status].map(({ to, act, look }) => (
+          {actions[status].map(({ to, act, variant }) => (
             <Button
               name="one"
               value={`${to} ${encodeSelection(comment)}`}
-              class={look}
+              class={variant}
               aria-label={fill(messages.toOne, { action: messages.actions[act], name })}
               label={messages.actions[act]}
             />

@@ -2,7 +2,7 @@
 
 import type { Child } from 'hono/jsx'
 
-import { useAdminMessages } from '../../words/locale.ts'
+import { useAdminMessages } from '../../i18n/locale.ts'
 import { Button } from '../common/field.tsx'
 
 const hidden: Readonly<Record<string, string>> = { hidden: 'hidden' }

@@ -7,8 +7,8 @@ import { formatRelationType } from '../../../../buckets/relations.ts'
 import { type Graph, type GraphNode, parseNodePostId, walkGraph } from '../../queries/graph-walk.ts'
 import { postPath } from '../../urls/links.ts'
 import { requireFound } from '../../request/problem.ts'
-import { useAdminMessages } from '../../words/locale.ts'
-import { fill } from '../../words/messages.ts'
+import { useAdminMessages } from '../../i18n/locale.ts'
+import { fill } from '../../i18n/messages.ts'
 import { relatedPostsPath, editorPath } from '../common/paths.ts'
 import { adminPage, type AdminContext } from '../common/admin-page.tsx'
 import { getPostId } from '../common/post-access.ts'
@@ -27,7 +27,7 @@ const titleCharsMax = 38
 interface Row {
   readonly node: GraphNode
   /** `cites, mentions · not written yet`. */
-  readonly how: string
+  readonly description: string
 }
 
 /** Must be called during rendering. @param end - the end of each relation at which the neighbour is. */
@@ -39,9 +39,14 @@ function buildRows(graph: Graph, centre: string, end: 'from' | 'to'): readonly R
     const types = graph.relations
       .filter((relation) => relation[end] === node.id && relation[other] === centre)
       .map(({ type }) => messages[formatRelationType(type)] ?? formatRelationType(type))
-    const how = types.join(', ')
+    const description = types.join(', ')
     if (types.length === 0) return []
-    return [{ node, how: nodeUrl(node) === undefined ? `${how} · ${notWritten}` : how }]
+    return [
+      {
+        node,
+        description: nodeUrl(node) === undefined ? `${description} · ${notWritten}` : description,
+      },
+    ]
   })
 }
 
@@ -56,7 +61,7 @@ function nodeUrl({ id, path }: GraphNode): string | undefined {
   return postId === undefined ? (path ?? undefined) : relatedPostsPath(postId)
 }
 
-function Neighbour({ node, how, y }: Row & { readonly y: number }): Child {
+function Neighbour({ node, description: how, y }: Row & { readonly y: number }): Child {
   const link = nodeUrl(node)
   const content = (
     <>

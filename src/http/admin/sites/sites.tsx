@@ -4,8 +4,8 @@ import type { Child } from 'hono/jsx'
 
 import type { OtherSite } from '../../../store/blog/blog.ts'
 import { secretUrlHeaders } from '../../request/security.ts'
-import { useAdminMessages } from '../../words/locale.ts'
-import { fill } from '../../words/messages.ts'
+import { useAdminMessages } from '../../i18n/locale.ts'
+import { fill } from '../../i18n/messages.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import {
   toFieldErrors,
@@ -22,7 +22,7 @@ export const path = '/admin/sites'
 interface FormState extends FormErrors {
   /** The site that was just added, with an invitation link if it has no account yet. */
   readonly added?: { readonly site: OtherSite; readonly invitation: string | undefined }
-  readonly typed?: OtherSite
+  readonly submitted?: OtherSite
 }
 
 export async function show(context: AdminContext, outcome: FormState = {}): Promise<Response> {
@@ -30,17 +30,17 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
   const { menu, sites: messages } = locale.admin
   const others = await web.blog.otherSites.list()
   const isDone = c.req.method === 'GET' && c.req.query('done') === 'remove'
-  const fieldProps = createFieldProps(outcome.typed ?? { name: '', url: '' }, outcome.errors)
+  const fieldProps = createFieldProps(outcome.submitted ?? { name: '', url: '' }, outcome.errors)
   const hasSecret = outcome.added?.invitation !== undefined
   return adminPage(context, {
     title: menu.sites.label,
-    status: outcome.errors === undefined && outcome.refusal === undefined ? 200 : 422,
+    status: outcome.errors === undefined && outcome.formError === undefined ? 200 : 422,
     headers: hasSecret ? secretUrlHeaders : undefined,
     script: hasSecret ? web.assets.copyScript.path : undefined,
     children: (
       <>
         {isDone ? <Notice>{messages.removed}</Notice> : null}
-        <Notice isBad>{outcome.refusal}</Notice>
+        <Notice isBad>{outcome.formError}</Notice>
         {outcome.added === undefined ? null : <Added {...outcome.added} />}
         <p>{messages.what}</p>
         {others.length === 0 ? <p class="empty">{messages.none}</p> : <List others={others} />}
@@ -110,23 +110,25 @@ export async function submit(context: AdminFormContext): Promise<Response> {
   const by = signedIn.name
   if (field('do') === 'remove') {
     if (!(await others.remove(field('name'), by))) {
-      return show(context, { refusal: locale.admin.sites.gone })
+      return show(context, { formError: locale.admin.sites.gone })
     }
     await web.sites?.refresh()
     return c.redirect(`${path}?done=remove`, 303)
   }
-  const typed = { name: field('name'), url: withScheme(field('url'), web.links.publicUrl) }
+  const submitted = { name: field('name'), url: withScheme(field('url'), web.links.publicUrl) }
   try {
-    const site = await others.add(typed, by, web.links.publicUrl)
+    const site = await others.add(submitted, by, web.links.publicUrl)
     await web.sites?.refresh()
     const invitation = await web.sites?.invite(site, by, by)
     return await show(context, { added: { site, invitation } })
   } catch (error) {
-    return show(context, { typed, errors: toFieldErrors(error, context.locale) })
+    return show(context, { submitted, errors: toFieldErrors(error, context.locale) })
   }
 }
 
 /** Adds a missing scheme. @param first - the primary site's URL, whose scheme is used. */
-function withScheme(typed: string, first: string): string {
-  return typed === '' || typed.includes('://') ? typed : `${new URL(first).protocol}//${typed}`
+function withScheme(submitted: string, first: string): string {
+  return submitted === '' || submitted.includes('://')
+    ? submitted
+    : `${new URL(first).protocol}//${submitted}`
 }

@@ -3,8 +3,8 @@
 import type { Child } from 'hono/jsx'
 
 import type { SubscriberFile } from '../../../import/csv/subscriber-csv.ts'
-import { formatPlural, useLocale } from '../../words/locale.ts'
-import { fill } from '../../words/messages.ts'
+import { formatPlural, useLocale } from '../../i18n/locale.ts'
+import { fill } from '../../i18n/messages.ts'
 import { InEnglish, Notice } from '../common/components.tsx'
 import type { ProblemRows, SubscriberImport } from './import-subscribers.ts'
 

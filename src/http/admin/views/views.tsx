@@ -8,7 +8,7 @@ import { mapConcurrent, waitAtMost } from '../../../kernel/async.ts'
 import { limits } from '../../../kernel/limits.ts'
 import type { ViewReport } from '../../../store/blog/blog.ts'
 import { postPath } from '../../urls/links.ts'
-import { formatPlural, useAdminMessages, useLocale } from '../../words/locale.ts'
+import { formatPlural, useAdminMessages, useLocale } from '../../i18n/locale.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
 import { Svg, Tabs } from '../common/components.tsx'
 import { mayWrite } from '../common/signed-in.ts'
@@ -91,7 +91,7 @@ function Report({ days, posts, referrers }: Readership): Child {
   const messages = useAdminMessages().views
   const total = days.reduce((sum, { views }) => sum + views, 0)
   if (total === 0) return <p class="hint">{messages.none}</p>
-  const daily = days.map(({ day, views }) => ({ name: locale.dates.wholeDay(day), views }))
+  const daily = days.map(({ day, views }) => ({ name: locale.dates.calendarDate(day), views }))
   return (
     <>
       <p class="total">{formatPlural(locale, messages.count, total)}</p>

@@ -107,12 +107,12 @@ export function applyUpdate(entry: Properties, request: MicropubRequest): Proper
     return Object.fromEntries(next)
   }
   for (const [name, values] of Object.entries(remove)) {
-    const keyOf = (value: unknown): string =>
+    const toKey = (value: unknown): string =>
       name === 'category'
         ? tagKey(readString(value))
         : readString(value, 'url') || readString(value)
-    const removed = new Set(values.map(keyOf))
-    next.set(name, next.get(name)?.filter((value) => !removed.has(keyOf(value))) ?? [])
+    const removed = new Set(values.map(toKey))
+    next.set(name, next.get(name)?.filter((value) => !removed.has(toKey(value))) ?? [])
   }
   return Object.fromEntries(next)
 }

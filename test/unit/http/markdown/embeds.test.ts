@@ -54,7 +54,7 @@ test.each([
   ['https://gist.github.com/ann/123456', 'https://gist.github.com/ann/123456.pibb'],
   ['https://codepen.io/ann/pen/abcDEF', 'https://codepen.io/ann/embed/abcDEF?default-tab=result'],
 ])('%s is embedded as %s', (address, shown) => {
-  expect(findEmbedCard(address)?.frame).toBe(shown)
+  expect(findEmbedCard(address)?.iframeUrl).toBe(shown)
 })
 
 test.each([

@@ -14,7 +14,7 @@ const hash = 'ab'.repeat(32)
 const uploadedImage = `<img src="/media/${hash}/a%20map.png" alt="A map" decoding="async" />`
 
 function sizes(bytes: Uint8Array | Error | undefined): {
-  readonly put: (html: string) => Promise<{ readonly html: string; readonly isWhole: boolean }>
+  readonly put: (html: string) => Promise<{ readonly html: string; readonly isComplete: boolean }>
   readonly reads: () => number
 } {
   let reads = 0
@@ -48,7 +48,7 @@ describe('image dimensions', () => {
     const { put, reads } = sizes(png)
     const html = `<p>${uploadedImage} and ${uploadedImage}</p>`
     const sized = uploadedImage.replace(' alt=', ' width="3" height="2" alt=')
-    expect(await put(html)).toEqual({ html: `<p>${sized} and ${sized}</p>`, isWhole: true })
+    expect(await put(html)).toEqual({ html: `<p>${sized} and ${sized}</p>`, isComplete: true })
     await put(html)
     expect(reads()).toBe(1)
   })
@@ -56,7 +56,7 @@ describe('image dimensions', () => {
   test('are not looked up for remote images or those with an explicit size', async () => {
     const { put, reads } = sizes(png)
     const html = `${uploadedImage.replace(' alt=', ' width="100" alt=')}<img src="https://e.example/x.png" alt="" />`
-    expect(await put(html)).toEqual({ html, isWhole: true })
+    expect(await put(html)).toEqual({ html, isComplete: true })
     expect(reads()).toBe(0)
   })
 

@@ -31,7 +31,7 @@ describe('related posts', () => {
   }
   const relatedTitles = async (title: string): Promise<readonly string[]> => {
     const frame = { tags: await blog.listings.tags(), nextPublicationMs: undefined }
-    const found = await related.of(posts.get(title)!, frame, [])
+    const found = await related.find(posts.get(title)!, frame, [])
     return found.map((entry) => entry.title)
   }
 
@@ -117,8 +117,8 @@ test('a post that another server erased is removed from cached related posts', a
   await eraser.settle()
   const related = createRelated({ blog, clock: createVirtualClock(), log: recordingLog() })
   const frame = { tags: await blog.listings.tags(), nextPublicationMs: undefined }
-  expect(await related.of(first, frame, [])).toHaveLength(1)
+  expect(await related.find(first, frame, [])).toHaveLength(1)
   await eraser.erasures.erase({ kind: 'post', id: second.id }, 'x')
   await blog.changes.caughtUp()
-  expect(await related.of(first, frame, [])).toEqual([])
+  expect(await related.find(first, frame, [])).toEqual([])
 })

@@ -25,7 +25,7 @@ const chosen = (resolutions: Record<string, Resolution | Choice>): ReadonlyMap<s
   new Map(
     Object.entries(resolutions).map(([id, each]) => [
       id,
-      typeof each === 'string' ? { answer: each, own: '' } : each,
+      typeof each === 'string' ? { resolution: each, customText: '' } : each,
     ]),
   )
 
@@ -38,8 +38,8 @@ describe('applyResolutions', () => {
     ['shown', body],
     ['hidden', 'One.\n\nHers.\n\nTwo.'],
     ['both', 'One.\n\nHers.\n\nHis.\n\nTwo.'],
-    [{ answer: 'own', own: 'Ours.' }, 'One.\n\nOurs.\n\nTwo.'],
-    [{ answer: 'own', own: '' }, 'One.\n\n\nTwo.'],
+    [{ resolution: 'own', customText: 'Ours.' }, 'One.\n\nOurs.\n\nTwo.'],
+    [{ resolution: 'own', customText: '' }, 'One.\n\n\nTwo.'],
   ])('changes only the conflicting lines for %o', (resolution, text) => {
     const { input, resolves } = applyResolutions(
       post,
@@ -117,5 +117,5 @@ test('readChoices ignores unrelated fields and treats an unknown resolution as p
     [`own-${id}`]: 'x\r\ny',
     other: '1',
   })
-  expect([...readChoices(form)]).toEqual([[id, { answer: 'later', own: 'x\ny' }]])
+  expect([...readChoices(form)]).toEqual([[id, { resolution: 'later', customText: 'x\ny' }]])
 })

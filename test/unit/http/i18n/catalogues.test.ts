@@ -7,7 +7,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 
-import { translatedLanguages, withFallbacks } from '../../../../src/http/words/messages.ts'
+import { translatedLanguages, withFallbacks } from '../../../../src/http/i18n/messages.ts'
 import { groupBy } from '../../../../src/kernel/group-by.ts'
 
 const folder = new URL('../../../../src/http/locales/', import.meta.url)

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 
-import { invitationMs } from '../../../../src/http/admin/people/invitation.ts'
+import { invitationMs } from '../../../../src/http/admin/users/invitation.ts'
 import { OperationError } from '../../../../src/kernel/errors.ts'
 import { findHtmlErrors } from '../../../support/validate-html.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 
-import { createDateFormatters } from '../../../../src/http/words/locale.ts'
+import { createDateFormatters } from '../../../../src/http/i18n/locale.ts'
 
 const at = '2018-03-26T18:35:00.000Z'
 

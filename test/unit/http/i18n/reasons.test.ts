@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest'
 
-import { loadAdminLocale, localiseReason } from '../../../../src/http/words/locale.ts'
-import { english } from '../../../../src/http/words/messages.ts'
+import { loadAdminLocale, localiseReason } from '../../../../src/http/i18n/locale.ts'
+import { english } from '../../../../src/http/i18n/messages.ts'
 import { faults, reason } from '../../../../src/kernel/faults.ts'
 import { upperFirst } from '../../../../src/kernel/text.ts'
 

@@ -10,8 +10,8 @@ import {
   type ContentTypeSchema,
 } from '../../../../buckets/sites/content-types.ts'
 import { slugify } from '../../../../buckets/names.ts'
-import { useAdminMessages, formatPlural, useLocale } from '../../words/locale.ts'
-import { fill, fillWith, type AdminMessages } from '../../words/messages.ts'
+import { useAdminMessages, formatPlural, useLocale } from '../../i18n/locale.ts'
+import { fill, fillWith, type AdminMessages } from '../../i18n/messages.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import {
   Button,
@@ -38,7 +38,7 @@ const rowsToAdd = 3
 export async function show(
   context: AdminContext,
   errorMessage?: string,
-  typed?: ContentType,
+  edited?: ContentType,
   was?: string,
 ): Promise<Response> {
   const { web, c, locale } = context
@@ -48,7 +48,7 @@ export async function show(
     removed: messages.removed,
   }
   const { kinds } = await web.blog.settings()
-  const kind = typed ?? kinds.find(({ name }) => name === c.req.query('kind'))
+  const kind = edited ?? kinds.find(({ name }) => name === c.req.query('kind'))
   return adminPage(context, {
     title: kind === undefined ? menu.kinds.label : kind.schema.title,
     status: errorMessage === undefined ? 200 : 422,
@@ -60,7 +60,7 @@ export async function show(
         {kind === undefined ? (
           <ContentTypeList kinds={kinds} />
         ) : (
-          <ContentTypeForm kind={kind} was={typed && was} />
+          <ContentTypeForm kind={kind} was={edited && was} />
         )}
       </>
     ),
@@ -253,11 +253,11 @@ export async function submit(context: AdminFormContext): Promise<Response> {
     await web.blog.changeSettings({ kinds: [change] }, signedIn.name)
   } catch (error) {
     const isForm = form.get('do') === 'save' && schema !== null
-    const typed = isForm ? { name, schema } : undefined
+    const edited = isForm ? { name, schema } : undefined
     return show(
       context,
       formatValidationError(error, context.locale),
-      typed,
+      edited,
       form.get('was') ?? undefined,
     )
   }
@@ -306,21 +306,21 @@ function mergeFormChanges(
 ): ContentTypeSchema {
   // `was` holds the schema that the form was rendered from.
   const shown = contentTypeSchema.safeParse(tryParseJson(form.get('was') ?? '')).data ?? now
-  const typed = readSchemaForm(form, shown, messages)
+  const edited = readSchemaForm(form, shown, messages)
   const pick = <T,>(current: T, base: T, submitted: T): T =>
     isDeepStrictEqual(base, submitted) ? current : submitted
-  const names = new Set([...Object.keys(typed.properties), ...Object.keys(now.properties)])
+  const names = new Set([...Object.keys(edited.properties), ...Object.keys(now.properties)])
   const properties = [...names].flatMap((name) => {
-    const [current, base, submitted] = [now, shown, typed].map((each) => each.properties[name])
+    const [current, base, submitted] = [now, shown, edited].map((each) => each.properties[name])
     const field = pick(current, base, submitted)
     return field === undefined ? [] : [[name, field] as const]
   })
   const templateIn = (schema: ContentTypeSchema): string => schema['x-template'] ?? ''
   return {
     ...now,
-    title: pick(now.title, shown.title, typed.title),
+    title: pick(now.title, shown.title, edited.title),
     properties: Object.fromEntries(properties),
-    'x-template': pick(templateIn(now), templateIn(shown), templateIn(typed)),
+    'x-template': pick(templateIn(now), templateIn(shown), templateIn(edited)),
   }
 }
 

@@ -8,9 +8,9 @@ import type { Child } from 'hono/jsx'
 
 import { parseUrl } from '../../../kernel/text.ts'
 import type { AuthorView, Role } from '../../../store/blog/blog.ts'
-import { useDates, useAdminMessages } from '../../words/locale.ts'
+import { useDates, useAdminMessages } from '../../i18n/locale.ts'
 import { secretUrlHeaders } from '../../request/security.ts'
-import { fill, fillWith, type AdminMessages } from '../../words/messages.ts'
+import { fill, fillWith, type AdminMessages } from '../../i18n/messages.ts'
 import {
   AccountField,
   toNameErrors,
@@ -42,7 +42,7 @@ interface FormState extends FormErrors {
     /** The request's origin, if it differs from the link's. */
     readonly here?: string
   }
-  readonly typed?: AccountNames & { readonly role: string }
+  readonly submitted?: AccountNames & { readonly role: string }
 }
 
 const roles: readonly Role[] = ['author', 'editor', 'admin']
@@ -88,7 +88,13 @@ function InvitationLink({ to, address, here }: NonNullable<FormState['link']>): 
   )
 }
 
-function Person({ account, isOwn }: { account: AuthorView; isOwn: boolean }): Child {
+function Person({
+  account,
+  isCurrentUser,
+}: {
+  account: AuthorView
+  isCurrentUser: boolean
+}): Child {
   const { name, displayName, role, createdAt, hasPassword, setAside } = account
   const { accounts: messages, roles: roleNames } = useAdminMessages()
   const state = role === 'none' ? 'closed' : hasPassword ? 'active' : 'invited'
@@ -103,7 +109,7 @@ function Person({ account, isOwn }: { account: AuthorView; isOwn: boolean }): Ch
         })}
       </p>
       {setAside.length === 0 ? null : <p class="error">{fill(messages.setAside, { name })}</p>}
-      {isOwn ? (
+      {isCurrentUser ? (
         <p>{fillWith(messages.isYou, { account: linkTo('/admin/account') })}</p>
       ) : role === 'none' ? (
         <p class="hint">{messages.reopen}</p>
@@ -152,8 +158,8 @@ function AccountActions({ account, role }: { account: AuthorView; role: Role }):
   )
 }
 
-function Invite({ errors = new Map(), typed }: FormState): Child {
-  const fieldProps = createFieldProps({ name: typed?.name ?? '' }, errors)
+function Invite({ errors = new Map(), submitted }: FormState): Child {
+  const fieldProps = createFieldProps({ name: submitted?.name ?? '' }, errors)
   const { invite: messages, role } = useAdminMessages().accounts
   return (
     <form method="post" action={path} class="narrow">
@@ -166,12 +172,12 @@ function Invite({ errors = new Map(), typed }: FormState): Child {
         capitals="words"
         isRequired
       />
-      {typed === undefined ? null : <AccountField typed={typed} errors={errors} />}
+      {submitted === undefined ? null : <AccountField submitted={submitted} errors={errors} />}
       <Select
         name="role"
         label={role}
         of={roleOptions()}
-        chosen={typed?.role ?? 'author'}
+        chosen={submitted?.role ?? 'author'}
         error={errors.get('role')}
       />
       <Submit label={messages.do} does="invite" />
@@ -187,18 +193,18 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
   const changed = accounts.find(({ name }) => name === c.req.query('name'))
   return adminPage(context, {
     title: locale.admin.menu.people.label,
-    status: outcome.errors === undefined && outcome.refusal === undefined ? 200 : 422,
+    status: outcome.errors === undefined && outcome.formError === undefined ? 200 : 422,
     headers: outcome.link && secretUrlHeaders,
     script: outcome.link && web.assets.copyScript.path,
     children: (
       <>
         <Notice>{changed && successMessage(locale.admin, done, changed)}</Notice>
-        <Notice isBad>{outcome.refusal}</Notice>
+        <Notice isBad>{outcome.formError}</Notice>
         {outcome.link === undefined ? null : <InvitationLink {...outcome.link} />}
         {isSettled ? null : <p class="hint">{locale.admin.accounts.unsettled}</p>}
         <ul class="people">
           {accounts.map((account) => (
-            <Person account={account} isOwn={account.name === signedIn.name} />
+            <Person account={account} isCurrentUser={account.name === signedIn.name} />
           ))}
         </ul>
         <Invite {...outcome} />
@@ -225,19 +231,19 @@ export async function submit(context: AdminFormContext): Promise<Response> {
   const role = field('role')
   if (action === 'invite') return invite(context, { name, account: field('account'), role })
   const account = await authors.read(name)
-  if (account === undefined) return show(context, { refusal: fill(messages.noAccount, { name }) })
-  if (account.name === signedIn.name) return show(context, { refusal: messages.ownAccount })
+  if (account === undefined) return show(context, { formError: fill(messages.noAccount, { name }) })
+  if (account.name === signedIn.name) return show(context, { formError: messages.ownAccount })
   const by = signedIn.name
   if (action === 'link') return show(context, { link: linkFor(context, account) })
   if (action === 'role' && isRole(role)) {
     // Closed accounts have no role form, so whoever submits one has not seen the account close.
     const changed = await authors.setRole(account.name, role, by, { reopen: false })
-    if (changed?.role === 'none') return show(context, { refusal: messages.pageChanged })
+    if (changed?.role === 'none') return show(context, { formError: messages.pageChanged })
   } else if (action === 'end') await sessions.revokeAll(account.name, by)
   else if (action === 'close') await authors.close(account.name, by)
   else
     return show(context, {
-      refusal: action === 'role' ? messages.chooseRole : messages.pageChanged,
+      formError: action === 'role' ? messages.chooseRole : messages.pageChanged,
     })
   return context.c.redirect(withQuery(path, { done: action, name: account.name }), 303)
 }
@@ -245,18 +251,21 @@ export async function submit(context: AdminFormContext): Promise<Response> {
 /** Creates or reopens an account, and shows its invitation link. */
 async function invite(
   context: AdminFormContext,
-  typed: AccountNames & { readonly role: string },
+  submitted: AccountNames & { readonly role: string },
 ): Promise<Response> {
   const { web, signedIn, locale } = context
-  const { role } = typed
+  const { role } = submitted
   if (!isRole(role)) {
-    return show(context, { typed, errors: new Map([['role', locale.admin.accounts.chooseRole]]) })
+    return show(context, {
+      submitted,
+      errors: new Map([['role', locale.admin.accounts.chooseRole]]),
+    })
   }
   let account: AuthorView
   try {
-    account = await web.blog.authors.add({ ...newAccount(typed), role }, signedIn.name)
+    account = await web.blog.authors.add({ ...newAccount(submitted), role }, signedIn.name)
   } catch (error) {
-    return show(context, { typed, errors: toNameErrors(error, typed, locale) })
+    return show(context, { submitted, errors: toNameErrors(error, submitted, locale) })
   }
   return show(context, { link: linkFor(context, account) })
 }

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 
-import { loadCatalogue } from '../../../../src/http/words/messages.ts'
+import { loadCatalogue } from '../../../../src/http/i18n/messages.ts'
 import { findLatinText, latinWords } from '../../../support/latin-texts.ts'
 import { renderPublicStates } from '../../../support/reader-states.ts'
 import { openTestApp } from '../../../support/test-app.ts'

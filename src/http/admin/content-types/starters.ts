@@ -4,7 +4,7 @@
  */
 
 import type { ContentType, ContentTypeField } from '../../../../buckets/sites/content-types.ts'
-import type { AdminMessages } from '../../words/messages.ts'
+import type { AdminMessages } from '../../i18n/messages.ts'
 
 const text = (title: string, description?: string): ContentTypeField => ({
   type: 'string',

@@ -10,7 +10,7 @@ import {
   useLocale,
   type AdminLocale,
   useDates,
-} from '../../words/locale.ts'
+} from '../../i18n/locale.ts'
 import type { PostView } from '../../../store/blog/blog.ts'
 import {
   isFlag,
@@ -24,7 +24,7 @@ import { formatRelation } from '../../../../buckets/relations.ts'
 import { tagDisplayNames } from '../../../../buckets/names.ts'
 import { customFieldName, type ConflictField } from '../../../../buckets/posts/changed-fields.ts'
 import type { ContentType } from '../../../../buckets/sites/content-types.ts'
-import { type AdminMessages, fill } from '../../words/messages.ts'
+import { type AdminMessages, fill } from '../../i18n/messages.ts'
 
 /** Lines shown before and after a change. */
 const contextLines = 3

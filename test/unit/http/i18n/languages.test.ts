@@ -3,8 +3,8 @@
 import { describe, expect, test } from 'vitest'
 
 import { loadBundle } from '../../../../src/bundler/load.ts'
-import { formatPlural, loadLocale } from '../../../../src/http/words/locale.ts'
-import { matchLanguage, loadCatalogue, english, fill } from '../../../../src/http/words/messages.ts'
+import { formatPlural, loadLocale } from '../../../../src/http/i18n/locale.ts'
+import { matchLanguage, loadCatalogue, english, fill } from '../../../../src/http/i18n/messages.ts'
 
 describe('the language of a blog', () => {
   const some = ['de', 'nb', 'pt-BR', 'pt-PT', 'sr', 'zh-CN', 'zh-TW']

@@ -13,8 +13,8 @@ import type { AppContext } from '../../context/app-context.ts'
 import { hashTag } from '../../../kernel/ids.ts'
 import { readForm } from '../../request/read-body.ts'
 import { createRateLimit, identifySender, type RateLimit } from '../../request/sender.ts'
-import type { AdminLocale } from '../../words/locale.ts'
-import { fill } from '../../words/messages.ts'
+import type { AdminLocale } from '../../i18n/locale.ts'
+import { fill } from '../../i18n/messages.ts'
 import { barePage, type GuestContext } from '../common/admin-page.tsx'
 import { Field, Submit } from '../common/field.tsx'
 import { Notice } from '../common/components.tsx'
@@ -41,12 +41,12 @@ export function createResetHandler(web: AppContext): (context: GuestContext) => 
   return async (context) => {
     const { c, locale } = context
     const form = await readForm(c, limits.loginFormBytesMax)
-    const typed = (form.get('name') ?? '').trim()
+    const identifier = (form.get('name') ?? '').trim()
     if (web.sendLetter === undefined) return forgottenPage(context)
     const wait = addressLimit.take(identifySender(c, web.config.trustProxy).addressGroup)
     // defence: resets-of-an-address
     if (wait > 0) return forgottenPage(context, wait)
-    enqueue(() => findAccounts(web, typed))
+    enqueue(() => findAccounts(web, identifier))
       .then((accounts) =>
         Promise.all(accounts.map((each) => sendResetLink(web, each, locale, emailLimit))),
       )
@@ -56,12 +56,15 @@ export function createResetHandler(web: AppContext): (context: GuestContext) => 
 }
 
 /** Finds active accounts that have an email address. @param identifier - a username or email address. */
-async function findAccounts({ blog }: AppContext, typed: string): Promise<readonly AuthorView[]> {
-  const accounts = typed.includes('@')
+async function findAccounts(
+  { blog }: AppContext,
+  identifier: string,
+): Promise<readonly AuthorView[]> {
+  const accounts = identifier.includes('@')
     ? (await blog.authors.list()).filter(
-        ({ email }) => normaliseEmail(email) === normaliseEmail(typed),
+        ({ email }) => normaliseEmail(email) === normaliseEmail(identifier),
       )
-    : [await blog.authors.read(typed)].filter((account) => account !== undefined)
+    : [await blog.authors.read(identifier)].filter((account) => account !== undefined)
   return accounts.filter(
     ({ role, hasPassword, email }) => role !== 'none' && hasPassword && email !== '',
   )

@@ -5,8 +5,8 @@ import type { Child } from 'hono/jsx'
 
 import { InvalidInputError, OperationError } from '../../../kernel/errors.ts'
 import type { Scope, TokenView } from '../../../store/blog/blog.ts'
-import { useAdminMessages, useLocale } from '../../words/locale.ts'
-import { fill } from '../../words/messages.ts'
+import { useAdminMessages, useLocale } from '../../i18n/locale.ts'
+import { fill } from '../../i18n/messages.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import {
   toFieldErrors,
@@ -26,8 +26,8 @@ const scopes: readonly Scope[] = ['read', 'write', 'admin']
 const lifetimes = { never: '', month: '30', year: '365' } as const
 
 interface FormState extends FormErrors {
-  readonly made?: TokenView & { readonly token: string }
-  readonly typed?: URLSearchParams
+  readonly created?: TokenView & { readonly token: string }
+  readonly submitted?: URLSearchParams
 }
 
 export async function show(context: AdminContext, outcome: FormState = {}): Promise<Response> {
@@ -35,16 +35,16 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
   const messages = locale.admin.tokens
   const [tokens, { isSettled }] = await Promise.all([web.blog.tokens.list(), web.blog.health()])
   const isRevoked = c.req.method === 'GET' && c.req.query('done') === 'end'
-  const isRejected = outcome.errors !== undefined || outcome.refusal !== undefined
+  const isRejected = outcome.errors !== undefined || outcome.formError !== undefined
   return adminPage(context, {
     title: locale.admin.menu.tokens.label,
     status: isRejected ? 422 : 200,
-    script: outcome.made && web.assets.copyScript.path,
+    script: outcome.created && web.assets.copyScript.path,
     children: (
       <>
         {isRevoked ? <Notice>{messages.revoked}</Notice> : null}
-        <Notice isBad>{outcome.refusal}</Notice>
-        {outcome.made === undefined ? null : <TokenToCopy {...outcome.made} />}
+        <Notice isBad>{outcome.formError}</Notice>
+        {outcome.created === undefined ? null : <TokenToCopy {...outcome.created} />}
         <p>{messages.what}</p>
         {isSettled ? null : <p class="hint">{messages.unsettled}</p>}
         <TokenList tokens={tokens} action={path} />
@@ -105,7 +105,11 @@ export function TokenList({
   )
 }
 
-function NewToken({ errors = new Map(), typed, secret }: FormState & { secret: string }): Child {
+function NewToken({
+  errors = new Map(),
+  submitted,
+  secret,
+}: FormState & { secret: string }): Child {
   const messages = useAdminMessages().tokens
   return (
     <form method="post" action={path} class="narrow">
@@ -114,7 +118,7 @@ function NewToken({ errors = new Map(), typed, secret }: FormState & { secret: s
       <input type="hidden" name="secret" value={secret} />
       <Field
         name="name"
-        value={typed?.get('name') ?? ''}
+        value={submitted?.get('name') ?? ''}
         error={errors.get('name')}
         isFirst={errors.has('name')}
         label={messages.name}
@@ -125,7 +129,7 @@ function NewToken({ errors = new Map(), typed, secret }: FormState & { secret: s
         name="scope"
         label={messages.access}
         of={scopes.map((scope) => [scope, messages.scopes[scope]])}
-        chosen={typed?.get('scope')}
+        chosen={submitted?.get('scope')}
         error={errors.get('scope')}
       />
       <Select
@@ -135,7 +139,7 @@ function NewToken({ errors = new Map(), typed, secret }: FormState & { secret: s
           lifetimes[lifetime],
           messages.lives[lifetime],
         ])}
-        chosen={typed?.get('days')}
+        chosen={submitted?.get('days')}
         error={errors.get('expiresAt')}
       />
       <Submit label={messages.createIt} does="create" />
@@ -158,7 +162,7 @@ export async function submit(context: AdminFormContext): Promise<Response> {
     const isRevoked = await web.blog.tokens.revoke(field('id'))
     return isRevoked
       ? c.redirect(`${path}?done=end`, 303)
-      : show(context, { refusal: messages.isGone })
+      : show(context, { formError: messages.isGone })
   }
   const days = Number(Object.values(lifetimes).find((lifetime) => lifetime === field('days')) ?? '')
   const secret = field('secret')
@@ -170,14 +174,14 @@ export async function submit(context: AdminFormContext): Promise<Response> {
       expiresAt: days === 0 ? null : computeExpiry(web.clock.nowMs(), days),
       ...(/^[\w-]{43}$/.test(secret) ? { secret } : {}),
     })
-    return await show(context, { made })
+    return await show(context, { created: made })
   } catch (error) {
     if (error instanceof InvalidInputError) {
-      return show(context, { errors: toFieldErrors(error, context.locale), typed: form })
+      return show(context, { errors: toFieldErrors(error, context.locale), submitted: form })
     }
     const isReused = error instanceof OperationError && error.code === 'BLOG_KEY_REUSED'
     if (!isReused) throw error
-    return show(context, { refusal: messages.sentBefore, typed: form })
+    return show(context, { formError: messages.sentBefore, submitted: form })
   }
 }
 

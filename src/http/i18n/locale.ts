@@ -220,7 +220,7 @@ export interface SiteDates {
   /** `Tuesday, December 26th, 2017`. */
   longDate(iso: string): string
   /** As `longDate`, for a date without a time zone, such as `2017-12-26`. */
-  wholeDay(date: string): string
+  calendarDate(date: string): string
   /** `Dec 26`. */
   shortDate(iso: string): string
   /** `Dec 26, 2017`. */
@@ -267,7 +267,7 @@ function englishDates(zone: string): SiteDates {
   const monthOfYear = (number: string): string => monthNames[Number(number) - 1] ?? number
   return {
     longDate: (iso) => formatIso(iso, longDay),
-    wholeDay: (date) => formatIso(date, longDay, 'UTC'),
+    calendarDate: (date) => formatIso(date, longDay, 'UTC'),
     shortDate: (iso) => formatIso(iso, shortDay),
     shortDateOfYear: (iso) => formatIso(iso, (at) => `${shortDay(at)}, ${at.getUTCFullYear()}`),
     commentDate,
@@ -335,7 +335,7 @@ export function createDateFormatters(tag: string, zone: string): SiteDates {
   const month = isoFormatter({ ...year, month: 'long' }, 'UTC')
   return {
     longDate: isoFormatter(longDay),
-    wholeDay: isoFormatter(longDay, 'UTC'),
+    calendarDate: isoFormatter(longDay, 'UTC'),
     shortDate: isoFormatter(shortDay),
     shortDateOfYear: isoFormatter({ ...year, ...shortDay, ...calendarOptions }),
     commentDate,
