@@ -60,7 +60,7 @@ export async function runImport(
   const run = { name: basename(resolve(path)), isDryRun }
   if (format === 'json' || (await isRingpostExport(path)))
     return importRingpostExport(request, path, run)
-  const downloads = isDryRun ? 'tell' : request.machine.downloads
+  const downloads = isDryRun ? 'list-only' : request.machine.downloads
   const fetchMedia = flags.fetchMedia === true ? downloads : undefined
   try {
     const opened = await openImport(path, { ...flags, format, fetchMedia })

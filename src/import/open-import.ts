@@ -22,7 +22,7 @@ export interface SourceOptions extends Omit<FormatOptions, 'fetched'> {
   /** Detected from the path if undefined. */
   readonly format: ImportFormat | undefined
   /** Downloads missing media from the old site. `tell` only lists the files. By default neither happens. */
-  readonly fetchMedia?: Downloads | 'tell' | undefined
+  readonly fetchMedia?: Downloads | 'list-only' | undefined
 }
 
 /** An import that is ready to begin. */
@@ -70,7 +70,7 @@ export async function openImport(path: string, options: SourceOptions): Promise<
     }
     const { fetchMedia } = options
     const fetched =
-      fetchMedia === 'tell' ? fetchNothing : fetchMedia && (await openFetchedMedia(fetchMedia))
+      fetchMedia === 'list-only' ? fetchNothing : fetchMedia && (await openFetchedMedia(fetchMedia))
     opened.push(fetched)
     const open = await formats[format]()
     const source = await open(file, {

@@ -168,7 +168,7 @@ const jobErrorRules: readonly {
   },
 ]
 
-/** @returns undefined for errors that other requests have as well: a timeout, overload, missing vnodes. */
+/** @returns undefined for errors that are not specific to MapReduce: a timeout, overload, missing vnodes. */
 function toJobError(text: string, node: string | undefined): StoreError | undefined {
   const known = jobErrorRules.find(({ pattern }) => pattern.test(text))
   if (known !== undefined) {

@@ -14,7 +14,7 @@ export interface SendOptions {
   readonly isUnread: boolean
 }
 
-/** Closes the connection of a client that reads nothing for this long. */
+/** Closes the connection of a client that reads nothing within the stall timeout. */
 function setStallTimeout(outgoing: ServerResponse): void {
   outgoing.socket?.setTimeout(limits.pbStallMsMax)
 }

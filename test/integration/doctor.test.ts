@@ -258,7 +258,7 @@ describe('doctor', () => {
     ])
   })
 
-  test("reports a node's clock skew, or the local clock if all nodes agree", async () => {
+  test("reports a node's clock skew, or local clock skew if all nodes agree", async () => {
     const ahead = await openClusterNode({ name: 'late@10.0.0.3', aheadMs: 600_000 })
     const right = await openClusterNode({ name: 'riak@10.0.0.1' })
     expect(filterByCheck(await runChecks(await open([right, ahead])), 'clocks')).toMatchObject([

@@ -1,5 +1,5 @@
 /**
- * The disk keys of the node's other records: format, identity, ring, vnode states, types, properties. Pure.
+ * The disk keys of the node's metadata records: format, identity, ring, vnode states, types, properties. Pure.
  *
  *     m:node                    format number, node name                        JSON
  *     m:ring                    the ring that this node belongs to              JSON

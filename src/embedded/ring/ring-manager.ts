@@ -314,7 +314,7 @@ export class RingManager {
     this.#timers.set(name, timer)
   }
 
-  /** Links to the members, and to removed ones until they know that they were removed. */
+  /** Connects to all members, including removed ones that have not been notified that they were removed. */
   #syncPeers(): void {
     const { cluster } = this.#options
     if (cluster === undefined) return

@@ -36,7 +36,7 @@ export async function openSite(folder: SiteFolder): Promise<Site | undefined> {
   return site && (hasWikiLinks ? { ...site, hasWikiLinks } : site)
 }
 
-/** The first one that recognises the folder counts. */
+/** The first match wins. */
 const generators: readonly OpenSite[] = [
   ...[openAstro, openEleventy, openZola, openHugo, openPelican, openNikola, openDocusaurus],
   ...[openGrav, openKirby, openLektor, openBludit, openLogseq],
@@ -92,7 +92,7 @@ function subfolder(folder: SiteFolder, start: string): SiteFolder {
   }
 }
 
-/** The content folder of a site alone, recognised by its files: `_index.md`, or `hello.de.md` beside `hello.md`. */
+/** A content folder without the rest of its site, recognised by its files: `_index.md`, or `hello.de.md` beside `hello.md`. */
 function openContentFolder({ files }: SiteFolder): Site | undefined {
   const paths = files.map(({ path }) => path)
   const section = paths.find((path) => /(?:^|\/)_index(?:\.[\w-]+)?\.md$/i.test(path))

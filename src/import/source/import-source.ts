@@ -140,7 +140,7 @@ export interface SourceListener {
   /** Called once for each post that cannot be imported. */
   failed(origin: string, reason: string, more?: EncodingHint): void
   noted(origin: string, note: Note): void
-  /** Progress of the first pass, in the units of `ImportSource.readsIn`. */
+  /** Progress of the first pass, in the units of `ImportSource.progressUnit`. */
   read(done: number, total: number): void
 }
 

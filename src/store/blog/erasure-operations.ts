@@ -93,8 +93,8 @@ export interface Erasures {
    * @returns how many objects had to be written or deleted.
    */
   reapply(): Promise<number>
-  /** Newest first, including pending ones. While secondary index queries fail, the latest 100. */
+  /** Newest first, including pending ones. Returns only the latest 100 if 2i is unavailable. */
   list(): Promise<readonly ErasureRecord[]>
-  /** Subscribes to local and detected remote erasures, which must invalidate all cached pages. */
+  /** Subscribes to erasures made here or detected on other servers, which must invalidate all cached pages. */
   onErased(listener: (postId: string) => void): () => void
 }

@@ -242,7 +242,7 @@ describe('a reply notification', () => {
     expect(await nextMails()).toHaveLength(1)
   })
 
-  test('stops for a post even if the opt-out is stored by a server with a slow clock', async () => {
+  test('respects a per-post opt-out, even one stored by a server with a slow clock', async () => {
     const parent = await addConfirmedComment()
     const { reader } = (await blog.replyNotifications.read(await keyOfLatest()))!.comment
     clock.advance(60_000)

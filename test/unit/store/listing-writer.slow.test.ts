@@ -248,7 +248,7 @@ describe('ListingWriter', () => {
   })
 })
 
-test('a tombstone removes an entry of the same version that an older server listed', async () => {
+test('a tombstone removes a same-version entry written by an older server', async () => {
   const { writer, reader } = openServer(memoryRiak())
   await writer.put('all', buildEntry(1), 'fresh')
   await writer.put('all', buildEntry(1, 1_000, false), 'fresh')

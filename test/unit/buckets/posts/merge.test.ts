@@ -32,7 +32,7 @@ const truncatedPosts = histories().chain((history) =>
   })),
 )
 
-describe('merging posts of one history', () => {
+describe('merging siblings with a shared history', () => {
   // The three values must share a history, so they are generated together.
   const triples = histories().chain(({ moments }) =>
     fc.tuple(...[0, 1, 2].map(() => fc.constantFrom(...moments))),

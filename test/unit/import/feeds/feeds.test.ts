@@ -110,7 +110,7 @@ test('selects images on the old site and its media host for download, but no oth
     'feed.xml': rss(`<item><title>One</title><description>${html}</description></item>`),
   })
   const options = { format: undefined, html: 'markdown', media: undefined } as const
-  const opened = await openImport(join(root, 'feed.xml'), { ...options, fetchMedia: 'tell' })
+  const opened = await openImport(join(root, 'feed.xml'), { ...options, fetchMedia: 'list-only' })
   const fetched: string[] = []
   const listener: ImportListener = {
     ...recordingListener(),

@@ -190,7 +190,7 @@ describe('undoing the restore of a Ringpost export', () => {
     return { older, newer, shared, fresh, state }
   }
 
-  test('reverts everything, and only the newer export reapplies the changes', async () => {
+  test('reverts everything, and the changes return only if the newer export is reimported', async () => {
     const { older, newer, fresh, state } = await createEditedClone()
     const before = await state()
     await runTestRestore(blog, newer)

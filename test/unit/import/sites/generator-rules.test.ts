@@ -81,7 +81,7 @@ describe('Jekyll', () => {
     ])
   })
 
-  test('splits plural tag fields at spaces or commas, but not singular ones', async () => {
+  test('splits `tags` at spaces or commas, but not `tag`', async () => {
     const { posts } = await read({
       '_config.yml': 'title: J\n',
       '_posts/2024-01-01-a.md': text('title: A\ncategories: bread oven\ntags: home garden'),
