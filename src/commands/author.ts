@@ -21,7 +21,7 @@ export async function addAuthor(
     const account = await blog.authors.add({ name, role, ...profile, password }, operator)
     terminal.print(`Added ${account.name} with the role ${account.role}.`)
     if (!isSettled) {
-      terminal.tell(
+      terminal.printStderr(
         'A node is down or recovering. If an account with this name already exists, ' +
           'it takes precedence and this one is ignored. See: ringpost author list',
       )
@@ -33,14 +33,14 @@ export async function listAuthors({ blog, terminal, environment }: BlogCommand):
   const { isSettled } = await blog.health()
   const accounts = await blog.authors.list()
   for (const account of accounts) terminal.print(formatAccount(account))
-  if (!isSettled) terminal.tell('A node is down or recovering: accounts may be missing.')
+  if (!isSettled) terminal.printStderr('A node is down or recovering: accounts may be missing.')
   if (accounts.length === 0) {
     const { site } = environment
-    terminal.tell(`No accounts yet: ringpost author add NAME --role admin --site ${site}`)
+    terminal.printStderr(`No accounts yet: ringpost author add NAME --role admin --site ${site}`)
   }
   for (const { name, setAside } of accounts.filter((account) => account.setAside.length > 0)) {
     const times = setAside.map(({ createdAt }) => createdAt).join(', ')
-    terminal.tell(
+    terminal.printStderr(
       `${name} was added more than once during a network partition. The first account ` +
         `is used, and those created at ${times} are ignored: give these users different names.`,
     )
@@ -57,7 +57,9 @@ export async function setAuthorPassword(request: StoreRequest, name: string): Pr
     const account = requireAccount(name, await blog.authors.setPassword(name, password, operator))
     terminal.print(`Changed the password of ${account.name} and revoked all sessions.`)
     if (account.role === 'none') {
-      terminal.tell('The account is closed. To reopen it: ringpost author add NAME --role ROLE')
+      terminal.printStderr(
+        'The account is closed. To reopen it: ringpost author add NAME --role ROLE',
+      )
     }
   })
 }
@@ -79,7 +81,7 @@ export async function closeAuthor({ blog, terminal }: BlogCommand, name: string)
   terminal.print(`Closed the account ${account.name} and revoked all sessions.`)
   const others = await blog.authors.list()
   if (!others.some(({ role }) => role === 'admin')) {
-    terminal.tell('No administrator is left: ringpost author add NAME --role admin')
+    terminal.printStderr('No administrator is left: ringpost author add NAME --role admin')
   }
 }
 
@@ -93,10 +95,10 @@ export async function authorSessions(
   for (const { startedAt, seenAt, agent } of sessions) {
     terminal.print([startedAt, seenAt, stripControlCharacters(agent)].join('\t'))
   }
-  if (sessions.length === 0) terminal.tell(`${account.name} has no active sessions.`)
+  if (sessions.length === 0) terminal.printStderr(`${account.name} has no active sessions.`)
   if (!end) return
   await blog.sessions.revokeAll(name, operator)
-  terminal.tell(
+  terminal.printStderr(
     `Revoked all sessions of ${account.name}. This takes effect on every server within 5 s.`,
   )
 }

@@ -46,12 +46,12 @@ async function erase(
   const preview = await blog.erasures.preview(target)
   if (preview === undefined) throw new CommandError(formatNotFound(target))
   if (!isConfirmed) {
-    terminal.tell(formatPreview(preview))
-    const typed = await promptLine(
+    terminal.printStderr(formatPreview(preview))
+    const input = await promptLine(
       `Type "${confirmationWord}" to erase this permanently: `,
       terminal,
     )
-    if (typed !== confirmationWord) throw new CommandError('nothing was erased')
+    if (input !== confirmationWord) throw new CommandError('nothing was erased')
   }
   const progress = showProgress(terminal, machine.clock, 'comments')
   progress.begin(preview.counts.comments)
@@ -63,10 +63,10 @@ async function erase(
     `${result.isPending === true ? 'Erasure pending' : 'Erased'}: ${formatErasureCounts(result.counts)}.`,
   )
   if (preview.postsLeft > 0)
-    terminal.tell(`Not erased: ${pluralise(preview.postsLeft, 'post')} by this person.`)
-  terminal.tell('Exports and backups still contain this data: see docs/erasing.md.')
+    terminal.printStderr(`Not erased: ${pluralise(preview.postsLeft, 'post')} by this person.`)
+  terminal.printStderr('Exports and backups still contain this data: see docs/erasing.md.')
   if (result.isPending === true) {
-    terminal.tell(
+    terminal.printStderr(
       'Some nodes are unreachable. A running server completes the erasure when they are back.',
     )
   }
@@ -80,7 +80,7 @@ async function promptLine(question: string, terminal: Terminal): Promise<string>
       2,
     )
   }
-  terminal.ask(question)
+  terminal.prompt(question)
   const lines = createInterface({ input: process.stdin })
   try {
     for await (const line of lines) return line.trim()
@@ -103,7 +103,7 @@ export async function eraseAgain({ blog, terminal }: BlogCommand): Promise<void>
 export async function listErasures({ blog, terminal }: BlogCommand): Promise<void> {
   const erasures = await blog.erasures.list()
   for (const erasure of erasures) terminal.print(formatErasure(erasure))
-  if (erasures.length === 0) terminal.tell('No erasures yet.')
+  if (erasures.length === 0) terminal.printStderr('No erasures yet.')
 }
 
 function formatErasure({ at, by, kind, counts, isPending }: ErasureRecord): string {
@@ -132,7 +132,9 @@ function formatPreview(preview: ErasurePreview): string {
 async function warnIfUnsettled(blog: Blog, terminal: Terminal): Promise<void> {
   const { isSettled } = await blog.health()
   if (isSettled) return
-  terminal.tell('A node is down or recovering: run `ringpost erase again` when all nodes are up.')
+  terminal.printStderr(
+    'A node is down or recovering: run `ringpost erase again` when all nodes are up.',
+  )
 }
 
 const names: Readonly<Record<keyof ErasureCounts, string>> = {

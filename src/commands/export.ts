@@ -45,9 +45,9 @@ async function writeExport(
 ): Promise<Manifest> {
   const progress = showProgress(terminal, machine.clock, 'posts')
   let missingCount = 0
-  const missing = (what: string): void => {
+  const missing = (label: string): void => {
     missingCount += 1
-    if (missingCount <= limits.exportMissingListedMax) progress.say(`missing: ${what}`)
+    if (missingCount <= limits.exportMissingListedMax) progress.printLine(`missing: ${label}`)
   }
   const manifest = await exportTo(destination, {
     layout: format,
@@ -69,7 +69,7 @@ async function writeExport(
   // Recording the export is optional: an export matters most when the store's disk rejects writes.
   await blog.backups.noteExport(Date.parse(manifest.begunAt)).catch((error: unknown) => {
     if (!(error instanceof StoreError)) throw error
-    terminal.tell(
+    terminal.printStderr(
       `the export is complete, but could not be recorded for ringpost doctor: ${error.message}`,
     )
   })

@@ -54,7 +54,7 @@ export async function exportGraph(
         'Run `ringpost doctor`, then export again',
     )
   }
-  if (destination !== undefined) terminal.tell(`Exported the graph to ${destination}.`)
+  if (destination !== undefined) terminal.printStderr(`Exported the graph to ${destination}.`)
 }
 
 /** Fails if the file already exists. */

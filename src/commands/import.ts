@@ -107,21 +107,21 @@ async function importSource(
     await store.close()
   }
   printReport(report, terminal)
-  if (run.isDryRun) terminal.tell('nothing was written: this was a dry run')
-  if (opened.brings === 'comments') terminal.tell('these are comments, not posts:')
+  if (run.isDryRun) terminal.printStderr('nothing was written: this was a dry run')
+  if (opened.itemType === 'comments') terminal.printStderr('these are comments, not posts:')
   // The admin page must not reveal the path of the data folder.
-  if (!run.isDryRun && terminal.send === undefined) terminal.tell(`in ${store.where}:`)
+  if (!run.isDryRun && terminal.send === undefined) terminal.printStderr(`in ${store.where}:`)
   terminal.print(formatImportCounts(report))
   terminal.send?.(toImportUpdate(report, opened, stopped !== undefined))
   if (stopped !== undefined)
-    throw createStoreFailure(stopped, `${opened.brings} left: ${stopped.left}; `)
+    throw createStoreFailure(stopped, `${opened.itemType} left: ${stopped.left}; `)
   // Each failure has already been printed.
   if (report.failed + report.commentsRefused > 0) throw new CommandError('', 1)
 }
 
 function toImportUpdate(
   report: ImportReport,
-  { brings }: OpenedImport,
+  { itemType }: OpenedImport,
   isStopped: boolean,
 ): ImportUpdate {
   const { created, updated, unchanged, failed, noted } = report
@@ -132,39 +132,41 @@ function toImportUpdate(
     incomplete: count([incompletePosts]),
     missingFiles: count(Object.values(missingFiles)),
   }
-  return { results: [{ created, updated, unchanged, failed, ...notes, brings, isStopped }] }
+  return {
+    results: [{ created, updated, unchanged, failed, ...notes, brings: itemType, isStopped }],
+  }
 }
 
 /** Shows two progress bars, one after the other: files read, then posts stored. */
 function showImportProgress(
-  { readsIn, brings }: OpenedImport,
+  { progressUnit, itemType }: OpenedImport,
   terminal: Terminal,
   clock: Clock,
 ): { readonly listener: ImportListener; readonly end: () => void } {
-  const beganMs = clock.monotonicMs()
-  const isBytes = readsIn === 'bytes'
+  const startedMs = clock.monotonicMs()
+  const isBytes = progressUnit === 'bytes'
   const amount = (count: number): number => (isBytes ? Math.ceil(count / 1_048_576) : count)
   let bar: Progress | undefined
-  const begin = (what: string, total: number): Progress => {
+  const begin = (label: string, total: number): Progress => {
     bar?.end()
-    bar = showProgress(terminal, clock, what)
+    bar = showProgress(terminal, clock, label)
     bar.begin(total)
     return bar
   }
   let reading: Progress | undefined
-  let lastProgressMs = beganMs
+  let lastProgressMs = startedMs
   const listener: ImportListener = {
     read: (done, total) => {
-      if (reading === undefined && clock.monotonicMs() - beganMs < shortReadingMs) return
+      if (reading === undefined && clock.monotonicMs() - startedMs < shortReadingMs) return
       reading ??= begin(isBytes ? 'MiB read' : 'files read', amount(total))
       reading.reached(amount(done))
     },
-    found: (count) => begin(brings, count),
+    found: (count) => begin(itemType, count),
     failed: (origin, reason, { encodings } = {}) => {
       if (encodings !== undefined) terminal.send?.({ encodings } satisfies ImportUpdate)
       const line = `failed: ${origin}: ${reason}`
-      if (bar === undefined) terminal.tell(line)
-      else bar.say(line)
+      if (bar === undefined) terminal.printStderr(line)
+      else bar.printLine(line)
     },
     // Notes are summarised at the end, because there may be very many.
     noted: () => undefined,
@@ -176,7 +178,7 @@ function showImportProgress(
       if (clock.monotonicMs() - lastProgressMs < longPostMs) return
       lastProgressMs = clock.monotonicMs()
       const progress = { done: comments, total: 0, what: 'comments' }
-      if (terminal.send === undefined) bar?.say(`${comments} comments`)
+      if (terminal.send === undefined) bar?.printLine(`${comments} comments`)
       else terminal.send({ progress } satisfies ImportUpdate)
     },
   }
@@ -195,18 +197,18 @@ function printReport(report: ImportReport, terminal: Terminal): void {
   )
   for (const { kind, count, examples: all } of noted) {
     const examples = terminal.send === undefined ? all : all.slice(0, adminExamplesMax)
-    terminal.tell(`${kind}: ${count}`)
-    for (const { origin, text } of examples) terminal.tell(`    ${origin}: ${text}`)
-    if (count > examples.length) terminal.tell(`    … and ${count - examples.length} more`)
+    terminal.printStderr(`${kind}: ${count}`)
+    for (const { origin, text } of examples) terminal.printStderr(`    ${origin}: ${text}`)
+    if (count > examples.length) terminal.printStderr(`    … and ${count - examples.length} more`)
   }
   if (datesFromPath + datesFromFile > 0) {
-    terminal.tell(
+    terminal.printStderr(
       `dates guessed: ${datesFromPath} from the path, ${datesFromFile} from the file’s modification time or first commit`,
     )
   }
-  if (files > 0) terminal.tell(`images and other files: ${files}`)
+  if (files > 0) terminal.printStderr(`images and other files: ${files}`)
   if (commentsCreated + commentsUnchanged + commentsRefused > 0) {
-    terminal.tell(
+    terminal.printStderr(
       `comments: created ${commentsCreated}, unchanged ${commentsUnchanged}, failed ${commentsRefused}`,
     )
   }

@@ -20,7 +20,7 @@ const outcomeLabels: Readonly<Record<UndoOutcome, string>> = {
 
 export async function listImports({ blog, terminal }: BlogCommand): Promise<void> {
   const imports = await blog.importLog.list()
-  if (imports.length === 0) terminal.tell('there are no imports to undo')
+  if (imports.length === 0) terminal.printStderr('there are no imports to undo')
   for (const { id, sinceMs, name } of imports) {
     terminal.print([id, new Date(sinceMs).toISOString(), name].join('\t'))
   }
@@ -36,10 +36,10 @@ export async function undo(
   const imports = await blog.importLog.list()
   const logged = imports.find((entry) => id === undefined || entry.id === id.toUpperCase())
   if (logged === undefined) {
-    const what = id === undefined ? 'no import' : `no import ${id}`
-    throw new CommandError(`there is ${what} to undo: see "ringpost imports list`)
+    const subject = id === undefined ? 'no import' : `no import ${id}`
+    throw new CommandError(`there is ${subject} to undo: see "ringpost imports list`)
   }
-  terminal.tell(`the import of ${logged.name} at ${new Date(logged.sinceMs).toISOString()}:`)
+  terminal.printStderr(`the import of ${logged.name} at ${new Date(logged.sinceMs).toISOString()}:`)
   const counts = { deleted: 0, restored: 0, changed: 0, commented: 0 }
   const progress = showProgress(terminal, clock, 'posts')
   const staying: { id: string; title: string }[] = []
@@ -52,7 +52,7 @@ export async function undo(
       const isReverted = outcome === 'deleted' || outcome === 'restored'
       if (!isReverted && staying.length < retainedListedMax) staying.push(post)
       if (++counts[outcome] > examplesMax && isReverted) return
-      progress.say(`${outcomeLabels[outcome]}: "${post.title}" (${post.id})`)
+      progress.printLine(`${outcomeLabels[outcome]}: "${post.title}" (${post.id})`)
     },
     onProgress(done, total) {
       if (!hasStarted) progress.begin(total)
@@ -63,14 +63,16 @@ export async function undo(
   const { deleted, restored, changed, commented } = counts
   const kept = changed + commented
   if (comments.deleted + comments.restored + comments.kept > 0) {
-    terminal.tell(
+    terminal.printStderr(
       `comments: deleted ${comments.deleted}, restored ${comments.restored}, kept ${comments.kept}`,
     )
   }
-  if (settings > 0) terminal.tell(`settings restored: ${settings}`)
-  if (subscribers > 0) terminal.tell(`subscribers removed: ${subscribers}`)
-  terminal.tell('images are not removed; deleted posts keep their comments and can be restored')
-  if (!isConfirmed) terminal.tell('nothing was written: add --yes to undo the import')
+  if (settings > 0) terminal.printStderr(`settings restored: ${settings}`)
+  if (subscribers > 0) terminal.printStderr(`subscribers removed: ${subscribers}`)
+  terminal.printStderr(
+    'images are not removed; deleted posts keep their comments and can be restored',
+  )
+  if (!isConfirmed) terminal.printStderr('nothing was written: add --yes to undo the import')
   terminal.print(`deleted ${deleted}, restored ${restored}, kept ${kept}`)
   terminal.send?.({
     undone: { deleted, restored, kept, staying, comments: comments.deleted, settings, subscribers },

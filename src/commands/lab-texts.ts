@@ -101,10 +101,10 @@ export function openLabTexts({ environment, machine }: CommandRuntime): LabTexts
         requireText(await posts.save(textId, { body }, { ifMatch, mode: 'change', by })),
       )
     },
-    settle: async (name, conflictId, answer) => {
+    settle: async (name, conflictId, resolution) => {
       const { posts } = await blogAt(name)
       const post = requireText(await posts.read(textId))
-      const choices = new Map([[conflictId, { resolution: answer, customText: '' }]])
+      const choices = new Map([[conflictId, { resolution, customText: '' }]])
       const { input, resolves } = applyResolutions(post, await readConflicts(posts, post), choices)
       if (resolves.length === 0) return toLabText(posts, post, 'none')
       const ifMatch = post.revision.split('.')

@@ -24,7 +24,7 @@ export async function open(
   const given = Object.entries(overrides).filter(([, value]) => value !== undefined)
   const environment = readEnvironment({ ...process.env, ...Object.fromEntries(given) })
   for (const [given, suggestion] of findMistypedVariables(process.env)) {
-    systemTerminal().tell(`ringpost: unknown variable ${given}: did you mean ${suggestion}?`)
+    systemTerminal().printStderr(`ringpost: unknown variable ${given}: did you mean ${suggestion}?`)
   }
   const { systemMachine } = await import('../bootstrap/machine.ts')
   const { defaultLogLevel } = await import('../runtime/system-ports.ts')

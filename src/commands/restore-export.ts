@@ -37,19 +37,19 @@ export async function importRingpostExport(
   const archive = await openPath(path)
   try {
     const { manifest } = archive
-    terminal.tell(
+    terminal.printStderr(
       `export of ${manifest.site}, created at ${manifest.begunAt} by ringpost ${manifest.program}`,
     )
     if (!manifest.complete) {
-      terminal.tell('note: the export is incomplete; missing objects:')
-      for (const gap of manifest.gaps) terminal.tell(`note: ${gap}`)
+      terminal.printStderr('note: the export is incomplete; missing objects:')
+      for (const gap of manifest.gaps) terminal.printStderr(`note: ${gap}`)
     }
 
     const { report, stopped, where } = await restoreArchive(archive, request, run)
     printReport(report, terminal)
     const isDamaged = reportDamage(path, report, terminal)
-    if (run.isDryRun) terminal.tell('nothing was written: this was a dry run')
-    else if (terminal.send === undefined) terminal.tell(`in ${where}:`)
+    if (run.isDryRun) terminal.printStderr('nothing was written: this was a dry run')
+    else if (terminal.send === undefined) terminal.printStderr(`in ${where}:`)
     terminal.print(formatImportCounts(report.of.posts))
     terminal.send?.({
       results: [{ ...report.of.posts, brings: 'blog', isStopped: stopped !== undefined }],
@@ -80,11 +80,12 @@ async function restoreArchive(archive: ExportArchive, request: StoreRequest, run
   const { blog, where } = store
   const progress = showProgress(terminal, clock, 'posts')
   let failureCount = 0
-  const failed = (what: string, reason: string): void => {
+  const failed = (label: string, reason: string): void => {
     failureCount += 1
-    if (failureCount <= limits.corruptItemsListedMax) progress.say(`failed: ${what}: ${reason}`)
+    if (failureCount <= limits.corruptItemsListedMax)
+      progress.printLine(`failed: ${label}: ${reason}`)
     if (failureCount === limits.corruptItemsListedMax)
-      progress.say('failed: further failures are counted but not listed')
+      progress.printLine('failed: further failures are counted but not listed')
   }
   const listener = { found: progress.begin, done: progress.reached, failed }
   try {
@@ -102,7 +103,7 @@ function printReport({ of, edited, broken, damage }: RestoreReport, terminal: Te
   const printCounts = (name: string, counts: RestoreCounts): void => {
     const { created, updated, unchanged, failed } = counts
     if (created + updated + unchanged + failed > 0)
-      terminal.tell(`${name}: ${formatImportCounts(counts)}`)
+      terminal.printStderr(`${name}: ${formatImportCounts(counts)}`)
   }
   printCounts('older revisions', of.revisions)
   printCounts('comments', of.comments)
@@ -112,8 +113,8 @@ function printReport({ of, edited, broken, damage }: RestoreReport, terminal: Te
   printCounts('subscribers', of.subscribers)
   printCounts('unreadable objects', of.quarantine)
   printCounts('posts edited in Markdown files', edited)
-  if (broken > 0) terminal.tell(`invalid records: ${broken}`)
-  for (const what of damage) terminal.tell(`damaged: ${what}`)
+  if (broken > 0) terminal.printStderr(`invalid records: ${broken}`)
+  for (const label of damage) terminal.printStderr(`damaged: ${label}`)
 }
 
 /** Prints a summary if the export is damaged. The individual failures have already been printed. */
@@ -122,7 +123,7 @@ function reportDamage(path: string, report: RestoreReport, terminal: Terminal): 
   const counted = [...Object.values(of), edited]
   const failed = counted.reduce((sum, counts) => sum + counts.failed, broken)
   if (failed === 0 && damage.length === 0) return false
-  terminal.tell(
+  terminal.printStderr(
     `${path} is damaged or modified; the readable parts were imported (see above), ` +
       'and an undamaged copy can be imported over it',
   )

@@ -156,15 +156,15 @@ async function startServer(
   blog.sweeper.start()
   blog.indexScheduler.start()
   printAddresses(options, node, url, setup)
-  for (const finding of await findProblems()) terminal.tell(formatFinding(finding))
+  for (const finding of await findProblems()) terminal.printStderr(formatFinding(finding))
   // Checks a cluster in the background; the embedded node needs no check.
-  if (node === undefined) stops.unshift(startChecks(store, log, terminal.tell))
+  if (node === undefined) stops.unshift(startChecks(store, log, terminal.printStderr))
 }
 
 /** Checks the key in the background, so that a wrong one is reported before the first comment. */
-async function warnIfKeyRejected(check: SpamCheck, { tell }: Terminal): Promise<void> {
+async function warnIfKeyRejected(check: SpamCheck, { printStderr }: Terminal): Promise<void> {
   const finding = assessAkismetKey(await check.verifyKey())
-  if (finding.state === 'wrong') tell(formatFinding(finding))
+  if (finding.state === 'wrong') printStderr(formatFinding(finding))
 }
 
 function printAddresses(

@@ -37,7 +37,7 @@ export async function setSetting(
   const text = value === '-' ? await readStandardInput() : value
   await withBlog(request, async (blog, terminal) => {
     await blog.changeSettings(parseSetting(setting, text), request.program)
-    terminal.tell(`${setting} is set. Running servers apply it within seconds.`)
+    terminal.printStderr(`${setting} is set. Running servers apply it within seconds.`)
   })
 }
 

@@ -12,11 +12,11 @@ export async function addSite(
   const { url: firstUrl, site: first } = environment
   const site = await blog.otherSites.add({ name, url: flags.url }, systemActors.operator, firstUrl)
   terminal.print(`${site.name} will be served at ${site.url} within seconds.`)
-  terminal.tell(
+  terminal.printStderr(
     `To create its first account: ringpost author add YOU --role admin --site ${site.name}`,
   )
   if (firstUrl !== undefined) return
-  terminal.tell(
+  terminal.printStderr(
     `A server without RINGPOST_URL now serves "${first}" only on localhost and IP addresses: ` +
       'set RINGPOST_URL to that site’s public URL.',
   )
@@ -36,7 +36,7 @@ export async function removeSite({ blog, terminal }: BlogCommand, name: string):
     const names = listed.map((entry) => entry.name).join(', ') || 'none'
     throw new CommandError(`there is no additional site "${name}"; additional sites: ${names}`)
   }
-  terminal.tell(
+  terminal.printStderr(
     `${url} is no longer served. The data of ${name} is not deleted. To serve it again:\n` +
       `ringpost site add ${name} --url ${url}`,
   )

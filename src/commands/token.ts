@@ -11,7 +11,9 @@ export async function createToken(
   const input = { name: flags.name, scope: flags.scope, expiresAt: flags.expires ?? null }
   const { name, scope, expiresAt, token } = await blog.tokens.create(input)
   const until = expiresAt === null ? '' : ` until ${expiresAt}`
-  terminal.tell(`Created a token for "${name}" with scope ${scope}${until}. It is shown only once:`)
+  terminal.printStderr(
+    `Created a token for "${name}" with scope ${scope}${until}. It is shown only once:`,
+  )
   terminal.print(token)
 }
 
@@ -19,8 +21,8 @@ export async function listTokens({ blog, terminal }: BlogCommand): Promise<void>
   const { isSettled } = await blog.health()
   const tokens = await blog.tokens.list()
   for (const token of tokens) terminal.print(formatToken(token))
-  if (tokens.length === 0) terminal.tell('No tokens: ringpost token create --name NAME')
-  if (!isSettled) terminal.tell('A node is down or recovering: tokens may be missing.')
+  if (tokens.length === 0) terminal.printStderr('No tokens: ringpost token create --name NAME')
+  if (!isSettled) terminal.printStderr('A node is down or recovering: tokens may be missing.')
 }
 
 /** @param prefix - a unique prefix of the token's id. */

@@ -70,7 +70,7 @@ export interface ExportListener {
   /** Called first, with the number of posts in the index. */
   found(posts: number): void
   done(posts: number): void
-  missing(what: string): void
+  missing(description: string): void
 }
 
 type Chunks = Iterable<Uint8Array> | AsyncIterable<Uint8Array>
@@ -226,10 +226,10 @@ class ExportRun {
     }
   }
 
-  #recordMissing(what: string): void {
+  #recordMissing(description: string): void {
     this.#gapCount += 1
-    if (this.#gapCount <= limits.exportMissingListedMax) this.#gaps.push(what)
-    this.#request.listener.missing(what)
+    if (this.#gapCount <= limits.exportMissingListedMax) this.#gaps.push(description)
+    this.#request.listener.missing(description)
   }
 
   /** Pauses if `isPaced` is set, and checks for node outages. */

@@ -28,9 +28,9 @@ export interface SourceOptions extends Omit<FormatOptions, 'fetched'> {
 /** An import that is ready to begin. */
 export interface OpenedImport {
   /** The unit of the first pass's progress. */
-  readonly readsIn: ImportSource['readsIn']
+  readonly progressUnit: ImportSource['progressUnit']
   /** The type of item that is stored and counted. */
-  readonly brings: 'posts' | 'comments'
+  readonly itemType: 'posts' | 'comments'
   /** @throws ImportStoppedError, SourceError */
   run(options: ImportOptions): Promise<ImportReport>
   close(): Promise<void>
@@ -62,8 +62,8 @@ export async function openImport(path: string, options: SourceOptions): Promise<
       const { importDisqus } = await import('./disqus/disqus-run.ts')
       const files = await openXmlFiles(file)
       return {
-        readsIn: 'bytes',
-        brings: 'comments',
+        progressUnit: 'bytes',
+        itemType: 'comments',
         run: (run) => importDisqus(file, files, run),
         close,
       }
@@ -79,7 +79,12 @@ export async function openImport(path: string, options: SourceOptions): Promise<
       oldSite: normalizeSiteUrl(options.oldSite),
     })
     opened.push(source)
-    return { readsIn: source.readsIn, brings: 'posts', run: (run) => importAll(source, run), close }
+    return {
+      progressUnit: source.progressUnit,
+      itemType: 'posts',
+      run: (run) => importAll(source, run),
+      close,
+    }
   } catch (error) {
     await close()
     if (error instanceof SourceError) throw error
@@ -87,9 +92,9 @@ export async function openImport(path: string, options: SourceOptions): Promise<
       throw new SourceError(`cannot import ${path}: ${error.message}`, { cause: error })
     }
     const code = systemCode(error) ?? String(error)
-    const why =
+    const reason =
       code === 'ENOENT' ? 'there is no such file or folder' : `it cannot be read (${code})`
-    throw new SourceError(`cannot import ${path}: ${why}`, { cause: error })
+    throw new SourceError(`cannot import ${path}: ${reason}`, { cause: error })
   }
 }
 
@@ -168,8 +173,8 @@ function requireDump(path: string, hasDump: boolean): 'database' {
   )
 }
 
-/** @param isPart - the bytes are from a zip, or from a folder of XML files. */
-function detectTextFormat(path: string, bytes: Uint8Array, isPart: boolean): ImportFormat {
+/** @param isFromArchive - the bytes are from a zip, or from a folder of XML files. */
+function detectTextFormat(path: string, bytes: Uint8Array, isFromArchive: boolean): ImportFormat {
   const beginning = detectDecoder(bytes).decode(bytes)
   if (/<disqus[\s>]/i.test(beginning)) return 'disqus'
   // Disqus's import format, which contains only comments.
@@ -183,7 +188,8 @@ function detectTextFormat(path: string, bytes: Uint8Array, isPart: boolean): Imp
   if (databaseDump.test(beginning)) return 'database'
   const advice = adviceFor(beginning)
   if (advice !== undefined) throw new SourceError(`${path} cannot be imported: ${advice}`)
-  if (isPart || /xmlns:wp=|<wp:wxr_version>|wordpress\.org\/export\//.test(beginning)) return 'wxr'
+  if (isFromArchive || /xmlns:wp=|<wp:wxr_version>|wordpress\.org\/export\//.test(beginning))
+    return 'wxr'
   if (/^\uFEFF?\s*\{\s*"(?:db|meta|data)"\s*:/.test(beginning)) return 'ghost'
   if (/^\uFEFF?\s*\{\s*"username"\s*:/.test(beginning)) return 'writefreely'
   if (feed.test(beginning)) return 'feed'

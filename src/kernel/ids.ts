@@ -66,6 +66,6 @@ export class Sha256 {
 }
 
 /** A strong ETag value, without the quotes. */
-export function hashTag(data: string | Uint8Array): string {
+export function shortHash(data: string | Uint8Array): string {
   return hash('sha256', data, 'base64url').slice(0, 22)
 }

@@ -75,7 +75,7 @@ export const limits = {
   /** Connections beyond this limit are closed immediately. */
   pbConnectionsMax: 8_192,
   /** A client that stops reading its response for this long is disconnected. */
-  pbStallMsMax: 300_000,
+  socketStallMsMax: 300_000,
   /** When a connection is closed, the client has this long to read the rest. */
   pbLingerMsMax: 10_000,
   /** The delay before rejecting a wrong password, to slow down guessing. */

@@ -16,7 +16,7 @@ export interface SendOptions {
 
 /** Closes the connection of a client that reads nothing within the stall timeout. */
 function setStallTimeout(outgoing: ServerResponse): void {
-  outgoing.socket?.setTimeout(limits.pbStallMsMax)
+  outgoing.socket?.setTimeout(limits.socketStallMsMax)
 }
 
 /** Resolves when the response is flushed or the client disconnects. Never rejects. */
@@ -101,9 +101,13 @@ async function respondAndDrain(
 ): Promise<void> {
   const incoming = outgoing.req
   outgoing.write(body)
-  const isRead = new Promise((resolve) => incoming.once('end', resolve))
+  const requestEnded = new Promise((resolve) => incoming.once('end', resolve))
   incoming.resume()
-  await Promise.race([isRead, setTimeout(limits.pbLingerMsMax, undefined, { ref: false }), closed])
+  await Promise.race([
+    requestEnded,
+    setTimeout(limits.pbLingerMsMax, undefined, { ref: false }),
+    closed,
+  ])
 }
 
 /** Bytes of all bodies that a listener has in memory. */

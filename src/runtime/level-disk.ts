@@ -169,7 +169,7 @@ class LevelDisk implements Disk {
   private disableWrites(error: Error): void {
     const { folder, log } = this.options
     const known = diagnoseWriteFailure(folder, error)
-    const message = known === undefined ? error.message : `${known.what}; ${known.advice}`
+    const message = known === undefined ? error.message : `${known.description}; ${known.advice}`
     if (message === this.writeError?.message) return
     log?.write('error', 'the disk is not writable', { reason: message })
     this.writeError = known === undefined ? error : new DiskRefusalError(message, { cause: error })

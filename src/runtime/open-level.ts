@@ -112,7 +112,7 @@ const writeFailures: readonly (readonly [RegExp, reason: string, advice: string]
 
 /** Why a directory is not writable, and how to fix it. */
 export interface WriteFailure {
-  readonly what: string
+  readonly description: string
   readonly advice: string
 }
 
@@ -122,7 +122,7 @@ export function diagnoseWriteFailure(folder: string, error: unknown): WriteFailu
   if (failure === undefined) return undefined
   const [, reason, advice] = failure
   return {
-    what: `${folder} is not writable: ${reason}`,
+    description: `${folder} is not writable: ${reason}`,
     advice: `${advice}; writes will resume automatically`,
   }
 }

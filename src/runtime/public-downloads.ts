@@ -37,7 +37,7 @@ export interface DownloadOptions extends FetchOptions {
   readonly resolve?: (host: string) => Promise<readonly Address[]>
   readonly isAllowed?: (address: string) => boolean
   /** The inactivity timeout. Defaults to `fetchIdleMs`. */
-  readonly silentMs?: number
+  readonly idleTimeoutMs?: number
 }
 
 /** An error with a user-facing message. */
@@ -169,14 +169,14 @@ function sendRequest(
   signal: AbortSignal,
   options: RequestOptions,
 ): Promise<IncomingMessage> {
-  const { form, silentMs = fetchIdleMs } = options
+  const { form, idleTimeoutMs = fetchIdleMs } = options
   return new Promise((resolve, reject) => {
     const request = (url.protocol === 'https:' ? httpsRequest : httpRequest)(url, {
       method: form === undefined ? 'GET' : 'POST',
       agent: false,
       lookup: createGuardedLookup(options),
       signal,
-      timeout: silentMs,
+      timeout: idleTimeoutMs,
       headers: {
         Accept: options.accept ?? '*/*',
         'Accept-Encoding': 'identity',
@@ -185,7 +185,7 @@ function sendRequest(
       },
     })
     request.on('timeout', () => {
-      request.destroy(new Error(`no data received for ${silentMs / 1_000} s`))
+      request.destroy(new Error(`no data received for ${idleTimeoutMs / 1_000} s`))
     })
     request.on('error', reject)
     request.on('response', resolve)

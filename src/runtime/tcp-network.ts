@@ -44,9 +44,9 @@ function toConnection(socket: Socket): Connection {
     destroy: () => socket.destroy(),
     startTls: async (identity) => {
       socket.removeAllListeners('data')
-      const { commonNameOf, secureSocket } = await import('./tls-server.ts')
+      const { readCommonName, secureSocket } = await import('./tls-server.ts')
       const secured = await secureSocket(socket, identity)
-      return { ...toConnection(secured), commonName: commonNameOf(secured) }
+      return { ...toConnection(secured), commonName: readCommonName(secured) }
     },
   }
 }

@@ -36,6 +36,6 @@ export function secureSocket(socket: Socket, identity: TlsIdentity): Promise<TLS
 }
 
 /** Reads the common name in the client's certificate. */
-export function commonNameOf(socket: TLSSocket): string | undefined {
+export function readCommonName(socket: TLSSocket): string | undefined {
   return /^CN=(.*)$/m.exec(socket.getPeerX509Certificate()?.subject ?? '')?.[1]
 }

@@ -40,7 +40,7 @@ export interface FoundIds {
   /** A corrected query to offer. */
   readonly meant: string | undefined
   /** Words of the query, to highlight them in excerpts. */
-  readonly sought: HighlightTerms
+  readonly highlightTerms: HighlightTerms
 }
 
 export interface Excerpt {
@@ -67,17 +67,17 @@ export interface SearchProtocol {
   /** Loads a snapshot. `unusable` gives the reason if that fails. */
   load: {
     request: { readonly bytes: Uint8Array }
-    answer: {
+    response: {
       readonly facts?: SnapshotMetadata
       readonly unusable?: string
       readonly state: IndexState
     }
   }
-  put: { request: { readonly posts: readonly SearchPost[] }; answer: IndexState }
+  put: { request: { readonly posts: readonly SearchPost[] }; response: IndexState }
   /** @returns ids of posts that the index does not have in this version. */
   unknown: {
     request: { readonly changes: readonly { readonly id: string; readonly changedMs: number }[] }
-    answer: readonly string[]
+    response: readonly string[]
   }
   find: {
     request: {
@@ -86,22 +86,22 @@ export interface SearchProtocol {
       readonly offset: number
       readonly limit: number
     }
-    answer: FoundIds
+    response: FoundIds
   }
   excerpts: {
     request: {
-      readonly sought: HighlightTerms
+      readonly highlightTerms: HighlightTerms
       readonly texts: readonly ExcerptSource[]
     }
-    answer: readonly VersionExcerpt[]
+    response: readonly VersionExcerpt[]
   }
-  save: { request: Omit<SnapshotMetadata, 'site'>; answer: Uint8Array }
+  save: { request: Omit<SnapshotMetadata, 'site'>; response: Uint8Array }
 }
 
 export type EngineRequest = {
   [K in keyof SearchProtocol]: { readonly kind: K } & SearchProtocol[K]['request']
 }[keyof SearchProtocol]
-export type EngineReply = SearchProtocol[keyof SearchProtocol]['answer']
+export type EngineReply = SearchProtocol[keyof SearchProtocol]['response']
 
 export class SearchEngine {
   readonly #site: string
@@ -144,8 +144,11 @@ export class SearchEngine {
     }
   }
 
-  #excerpts({ sought, texts }: SearchProtocol['excerpts']['request']): readonly VersionExcerpt[] {
-    const query = new PreparedQuery(sought)
+  #excerpts({
+    highlightTerms,
+    texts,
+  }: SearchProtocol['excerpts']['request']): readonly VersionExcerpt[] {
+    const query = new PreparedQuery(highlightTerms)
     return texts.map(({ id, version, title, text }) => {
       const cached = { version, title, text: new PreparedText(text) }
       this.#texts.set(id, cached)
@@ -171,7 +174,7 @@ export class SearchEngine {
     return { posts: shown, known, bytes, isFull }
   }
 
-  #load(bytes: Uint8Array): SearchProtocol['load']['answer'] {
+  #load(bytes: Uint8Array): SearchProtocol['load']['response'] {
     const snapshot = decodeSnapshot(bytes, this.#site)
     if (typeof snapshot === 'string') return { unusable: snapshot, state: this.#state() }
     this.#index = new SearchIndex(this.#bytesMax, snapshot)
@@ -200,9 +203,9 @@ export class SearchEngine {
     const index = this.#index
     const plan = planQuery(index, query)
     const { best, total, isLoose } = rank(index, plan, nowMs)
-    const sought = collectHighlightTerms(index, plan)
+    const highlightTerms = collectHighlightTerms(index, plan)
     const ids = best.slice(offset, offset + limit)
-    const prepared = new PreparedQuery(sought)
+    const prepared = new PreparedQuery(highlightTerms)
     return {
       ids,
       excerpts: ids.map((id) => {
@@ -214,7 +217,7 @@ export class SearchEngine {
       meant:
         correctedQuery(query, plan.queryWords) ??
         (total === 0 ? suggestUnquoted(index, query, nowMs) : undefined),
-      sought,
+      highlightTerms,
     }
   }
 }
@@ -277,9 +280,9 @@ export function createSearchHandler(
     })
   }
 
-  return ({ id, asked }) => {
+  return ({ id, request }) => {
     try {
-      engine.handle(asked, (value) => post({ id, value }))
+      engine.handle(request, (value) => post({ id, value }))
     } catch (error) {
       post({ id, error: error instanceof Error ? (error.stack ?? error.message) : String(error) })
     }
@@ -295,7 +298,7 @@ export interface WorkerSettings {
 
 export interface ThreadRequest {
   readonly id: number
-  readonly asked: EngineRequest
+  readonly request: EngineRequest
 }
 
 export type Reply = { readonly id: number } & (

@@ -45,7 +45,7 @@ export interface SearchIndexerDeps {
   /** The worker script. */
   readonly program: URL
   /** Returns the server's request count. Indexing is throttled only while it increases. */
-  readonly asked?: (() => number) | undefined
+  readonly requestCount?: (() => number) | undefined
   /** Largest size of the index; default `searchIndexBytesMax`. */
   readonly bytesMax?: number | undefined
   /** Maximum number of changed posts queued for indexing. Default: `defaultPendingChangesMax`. */
@@ -128,7 +128,7 @@ export class SearchIndexer {
   /** Starts indexing in the background. Idempotent. */
   start(): void {
     if (this.#running !== undefined || this.#isStopping) return
-    this.#pace = proportionalPace(this.#deps.clock, this.#deps.asked)
+    this.#pace = proportionalPace(this.#deps.clock, this.#deps.requestCount)
     const { postScan, changes } = this.#deps.blog
     this.#unsubscribers = [
       postScan.onSeen((changed) => this.#enqueue(changed)),

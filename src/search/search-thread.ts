@@ -53,7 +53,7 @@ export interface SearchThread {
     request: SearchProtocol[K]['request'],
     /** Cancels the request. */
     signal?: AbortSignal,
-  ): Promise<SearchProtocol[K]['answer']>
+  ): Promise<SearchProtocol[K]['response']>
   /** Idempotent. */
   end(): Promise<void>
 }
@@ -167,7 +167,7 @@ export function startSearchThread(
           timer.cancel()
           signal?.removeEventListener('abort', onAbort)
         }
-        const message: ThreadRequest = { id, asked: { kind, ...request } as EngineRequest }
+        const message: ThreadRequest = { id, request: { kind, ...request } as EngineRequest }
         const sinceMs = clock.monotonicMs()
         const entry = { request: message, sinceMs, forget, resolve, reject }
         waiting.set(id, entry)
@@ -200,7 +200,7 @@ function isTooBusy(
 }
 
 function isFind({ request }: PendingRequest): boolean {
-  return request.asked.kind === 'find'
+  return request.request.kind === 'find'
 }
 
 const cancelledError = (): SearchUnavailableError =>

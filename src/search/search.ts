@@ -82,7 +82,7 @@ export function openSearch(options: SearchIndexerDeps): Search {
       if (missing.length > 0) {
         const built = await thread.request(
           'excerpts',
-          { sought: found.sought, texts: missing },
+          { highlightTerms: found.highlightTerms, texts: missing },
           signal,
         )
         for (const [at, { id }] of missing.entries()) excerpts.set(id, built[at])

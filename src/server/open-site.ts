@@ -148,7 +148,7 @@ export function createSiteOpener(
       environment,
       config: { publicUrl: url, trustProxy: environment.trustProxy, secret },
       importFolder: `import-${name}`,
-      search: searches.of(() => startSearch(blog, environment, machine, requestCount)),
+      search: searches.add(() => startSearch(blog, environment, machine, requestCount)),
       more: { firstApp },
     })
     await site.app.start()
@@ -158,7 +158,7 @@ export function createSiteOpener(
   }
   return {
     open,
-    visit: (site, stop) => maintainSite(server, site, stop),
+    maintain: (site, stop) => maintainSite(server, site, stop),
     async invite(site, account, by) {
       const opened = await open(site)
       return inviteFirstAdmin(opened.app, account, by).finally(() => opened.close())

@@ -15,16 +15,16 @@ import { SearchUnavailableError } from '../search/search-thread.ts'
 /** In `dist` it is a JavaScript file, in `src` a TypeScript one. */
 const program = new URL(`./search-worker${extname(import.meta.url)}`, import.meta.url)
 
-/** Loads the index in the background. @param asked - returns the server's request count. */
+/** Loads the index in the background. @param requestCount - returns the server's request count. */
 export function startSearch(
   blog: Blog,
   { site, dataFolder }: Pick<Environment, 'site' | 'dataFolder'>,
   { clock, log, threads }: Pick<Machine, 'clock' | 'log' | 'threads'>,
-  asked: () => number,
+  requestCount: () => number,
 ): Search {
   // The snapshot is rebuilt if missing, so backups can omit it.
   const file = atomicFile(join(dataFolder, 'search', `${site}.index`))
-  const search = openSearch({ blog, clock, log, threads, file, program, asked })
+  const search = openSearch({ blog, clock, log, threads, file, program, requestCount })
   search.start()
   return search
 }
@@ -44,7 +44,7 @@ export class SearchPool {
   }
 
   /** @param begin - starts the site's search service. */
-  of(begin: () => Search): Search {
+  add(begin: () => Search): Search {
     const site = {}
     let isStopped = false
     return {

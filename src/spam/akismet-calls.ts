@@ -47,7 +47,7 @@ export interface AkismetText {
 }
 
 /** `why` is a human-readable reason. */
-export type AkismetResponse = AkismetText | { readonly kind: 'failed'; readonly why: string }
+export type AkismetResponse = AkismetText | { readonly kind: 'failed'; readonly reason: string }
 
 export interface AkismetCalls {
   verifyKey(): Promise<AkismetResponse>
@@ -142,9 +142,9 @@ export function openAkismetCalls({ key, blog, url, clock }: AkismetCallsOptions)
         running.delete(stop)
         settle(result)
       }
-      const failWith = (why: string) => (): void => {
+      const failWith = (reason: string) => (): void => {
         request?.abort()
-        end({ kind: 'failed', why })
+        end({ kind: 'failed', reason })
       }
       const stop = failWith('the server stops')
       const seconds = Math.round(deadlineMs / 1_000)
@@ -168,7 +168,7 @@ export function openAkismetCalls({ key, blog, url, clock }: AkismetCallsOptions)
       const done = (error?: unknown): void => {
         end(
           received === undefined
-            ? { kind: 'failed', why: describeError(error) }
+            ? { kind: 'failed', reason: describeError(error) }
             : parseResponse(received),
         )
       }
@@ -240,7 +240,7 @@ function readText(
 }
 
 function parseResponse({ status, text, headers }: SuperResponse): AkismetResponse {
-  if (status !== 200) return { kind: 'failed', why: `Akismet answered with status ${status}` }
+  if (status !== 200) return { kind: 'failed', reason: `Akismet answered with status ${status}` }
   const alert = headers['x-akismet-alert-code'] ?? ''
   const error = headers['x-akismet-error'] ?? ''
   return {

@@ -21,15 +21,15 @@ export const akismetRefusedMs = 300_000
 type ClassifiedResponse =
   | AkismetText
   /** `failed` means no response, `error` an error header, and `refused` an account problem. */
-  | { readonly kind: 'failed' | 'error' | 'refused'; readonly why: string }
+  | { readonly kind: 'failed' | 'error' | 'refused'; readonly reason: string }
 
 function classifyResponse(response: AkismetResponse): ClassifiedResponse {
   if (response.kind === 'failed') return response
-  const why = findAccountProblem(response)
-  if (why !== undefined) return { kind: 'refused', why }
+  const problem = findAccountProblem(response)
+  if (problem !== undefined) return { kind: 'refused', reason: problem }
   return response.error === ''
     ? response
-    : { kind: 'error', why: `Akismet reports an error (${response.error})` }
+    : { kind: 'error', reason: `Akismet reports an error (${response.error})` }
 }
 
 export function createAkismetCheck(options: {
@@ -42,32 +42,34 @@ export function createAkismetCheck(options: {
   let running = 0
   let alert = ''
   /** Why Akismet rejected the last call, or an empty string. */
-  let refusal = ''
+  let accountProblem = ''
 
-  const onFailure = (why: string): void => {
+  const onFailure = (problem: string): void => {
     if (!breaker.failed(clock.monotonicMs())) return
-    log.write('warn', 'Akismet is unavailable: comments are held until it recovers', { why })
+    log.write('warn', 'Akismet is unavailable: comments are held until it recovers', {
+      why: problem,
+    })
   }
 
-  const onRejection = (why: string): void => {
-    const isFirst = breaker.refused(clock.monotonicMs())
-    if (!isFirst && why === refusal) return
-    refusal = why
-    log.write('error', `${why}: every comment is held until somebody approves it`, {
+  const onRejection = (problem: string): void => {
+    const isFirst = breaker.recordRejection(clock.monotonicMs())
+    if (!isFirst && problem === accountProblem) return
+    accountProblem = problem
+    log.write('error', `${problem}: every comment is held until somebody approves it`, {
       see: 'AKISMET_KEY, akismet.com/account',
     })
   }
 
   const onSuccess = (): void => {
-    refusal = ''
+    accountProblem = ''
     if (breaker.succeeded()) log.write('info', 'Akismet has recovered')
   }
 
   /** Updates the circuit breaker. @param valid - matches the valid responses to this call. */
   const recordHealth = (response: AkismetResponse, valid: RegExp): ClassifiedResponse => {
     const classified = classifyResponse(response)
-    if (classified.kind === 'refused') onRejection(classified.why)
-    else if (classified.kind !== 'answered') onFailure(classified.why)
+    if (classified.kind === 'refused') onRejection(classified.reason)
+    else if (classified.kind !== 'answered') onFailure(classified.reason)
     else if (valid.test(classified.text) || missingField.test(classified.text)) onSuccess()
     else onFailure('its answer makes no sense')
     if (response.kind === 'failed' || response.alert === alert) return classified
@@ -83,10 +85,10 @@ export function createAkismetCheck(options: {
     valid: RegExp,
   ): Promise<ClassifiedResponse> => {
     if (running >= limits.akismetCallsMax)
-      return { kind: 'failed', why: 'too many comments at once' }
+      return { kind: 'failed', reason: 'too many comments at once' }
     const state = breaker.enter(clock.monotonicMs())
-    if (state === 'away') return { kind: 'failed', why: 'Akismet is away' }
-    if (state === 'refused') return { kind: 'refused', why: refusal }
+    if (state === 'away') return { kind: 'failed', reason: 'Akismet is away' }
+    if (state === 'refused') return { kind: 'refused', reason: accountProblem }
     running++
     return recordHealth(await call().finally(() => running--), valid)
   }
@@ -105,11 +107,11 @@ export function createAkismetCheck(options: {
 
     async verifyKey(): Promise<KeyVerification> {
       const response = recordHealth(await calls.verifyKey(), /^valid$/)
-      if (response.kind === 'failed') return { kind: 'unknown', reason: response.why }
+      if (response.kind === 'failed') return { kind: 'unknown', reason: response.reason }
       if (response.kind === 'refused') {
-        return response.why === wrongKey
+        return response.reason === wrongKey
           ? { kind: 'invalid' }
-          : { kind: 'refused', reason: response.why }
+          : { kind: 'refused', reason: response.reason }
       }
       const isValid = response.kind === 'answered' && response.text === 'valid'
       return isValid ? { kind: 'valid' } : { kind: 'unknown', reason: 'its answer makes no sense' }
@@ -117,7 +119,7 @@ export function createAkismetCheck(options: {
 
     state: () => breaker.state(clock.monotonicMs()),
 
-    refusal: () => (refusal === '' ? undefined : refusal),
+    refusal: () => (accountProblem === '' ? undefined : accountProblem),
 
     stop: () => calls.stop(),
   }
@@ -129,7 +131,7 @@ const missingField = /^(?:Missing|Invalid) required field\b/
 /** An error or a recheck request produces `unknown`. */
 function toVerdict(response: ClassifiedResponse): Verdict {
   const unknown = (reason: string): Verdict => ({ kind: 'unknown', reason })
-  if (response.kind !== 'answered') return unknown(response.why)
+  if (response.kind !== 'answered') return unknown(response.reason)
   if (response.text === 'true') return { kind: response.isDiscard ? 'discard' : 'spam' }
   if (response.text === 'false')
     return response.isUnfinished ? unknown('Akismet is not sure yet') : { kind: 'ham' }
@@ -196,29 +198,29 @@ type BreakerState = 'well' | 'away' | 'refused'
 class Breaker {
   #failures = 0
   #blockedUntilMs = 0
-  #isRefused = false
+  #isRejected = false
   #isProbing = false
 
   /** @returns `well` if a call may be made. After the call, `succeeded`, `failed` or `refused` must be called. */
   enter(nowMs: number): BreakerState {
     const state = this.state(nowMs)
     if (state !== 'well') return state
-    if (this.#isProbing) return this.#isRefused ? 'refused' : 'away'
-    this.#isProbing = this.#isRefused || this.#failures >= akismetFailuresMax
+    if (this.#isProbing) return this.#isRejected ? 'refused' : 'away'
+    this.#isProbing = this.#isRejected || this.#failures >= akismetFailuresMax
     return 'well'
   }
 
   state(nowMs: number): BreakerState {
     if (nowMs >= this.#blockedUntilMs) return 'well'
-    return this.#isRefused ? 'refused' : 'away'
+    return this.#isRejected ? 'refused' : 'away'
   }
 
   /** @returns whether this success closed the breaker. */
   succeeded(): boolean {
-    const wasOpen = this.#isRefused || this.#failures >= akismetFailuresMax
+    const wasOpen = this.#isRejected || this.#failures >= akismetFailuresMax
     this.#failures = 0
     this.#blockedUntilMs = 0
-    this.#isRefused = false
+    this.#isRejected = false
     this.#isProbing = false
     return wasOpen
   }
@@ -228,7 +230,7 @@ class Breaker {
     const wasOpen = this.#failures >= akismetFailuresMax
     this.#failures++
     this.#isProbing = false
-    this.#isRefused = false
+    this.#isRejected = false
     const excess = this.#failures - akismetFailuresMax
     if (excess < 0) return false
     const pauseMs = akismetPauseMsMin * 2 ** Math.min(excess, 20)
@@ -237,9 +239,9 @@ class Breaker {
   }
 
   /** @returns whether this is the first rejection in a row. */
-  refused(nowMs: number): boolean {
-    const isFirst = !this.#isRefused
-    this.#isRefused = true
+  recordRejection(nowMs: number): boolean {
+    const isFirst = !this.#isRejected
+    this.#isRejected = true
     this.#isProbing = false
     this.#failures = 0
     this.#blockedUntilMs = nowMs + akismetRefusedMs

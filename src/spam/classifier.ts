@@ -71,9 +71,9 @@ export function createSpamClassifier(options: SpamClassifierOptions): SpamClassi
     if (sender.traps.honeypot) return { kind: 'unknown', reason: 'a hidden field was filled in' }
     const submission = { ...toSubmission(input, sender, clock.nowMs()), language: language?.() }
     if (check.state() === 'unset') return check.check(submission)
-    const beganMs = clock.monotonicMs()
+    const startedMs = clock.monotonicMs()
     const verdict = await check.check(submission)
-    onChecked(verdict.kind, clock.monotonicMs() - beganMs)
+    onChecked(verdict.kind, clock.monotonicMs() - startedMs)
     return verdict
   }
 

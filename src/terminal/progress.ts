@@ -9,7 +9,7 @@ export interface Progress {
   readonly begin: (total: number) => void
   readonly reached: (done: number) => void
   /** Prints a line above the bar. */
-  readonly say: (text: string) => void
+  readonly printLine: (text: string) => void
   readonly end: () => void
 }
 
@@ -24,18 +24,18 @@ export function formatImportCounts(
 /** Time between two lines. */
 const lineIntervalMs = 5_000
 
-/** @param what - the unit, e.g. `posts`. */
-export function showProgress(terminal: Terminal, clock: Clock, what: string): Progress {
+/** @param label - the unit, e.g. `posts`. */
+export function showProgress(terminal: Terminal, clock: Clock, label: string): Progress {
   return terminal.isInteractive
-    ? createBarProgress(terminal, what)
-    : createLineProgress(terminal, clock, what)
+    ? createBarProgress(terminal, label)
+    : createLineProgress(terminal, clock, label)
 }
 
-function createBarProgress(terminal: Terminal, what: string): Progress {
+function createBarProgress(terminal: Terminal, label: string): Progress {
   const bars = new MultiBar(
     {
       stream: process.stderr,
-      format: `{bar} {value}/{total} ${what}  {duration_formatted}`,
+      format: `{bar} {value}/{total} ${label}  {duration_formatted}`,
       hideCursor: true,
       clearOnComplete: true,
       fps: 10,
@@ -49,15 +49,15 @@ function createBarProgress(terminal: Terminal, what: string): Progress {
       single = bars.create(total, 0)
     },
     reached: (done) => single?.update(done),
-    say: (text) => {
-      if (single === undefined) terminal.tell(text)
+    printLine: (text) => {
+      if (single === undefined) terminal.printStderr(text)
       else bars.log(`${text}\n`)
     },
     end: () => bars.stop(),
   }
 }
 
-function createLineProgress(terminal: Terminal, clock: Clock, what: string): Progress {
+function createLineProgress(terminal: Terminal, clock: Clock, label: string): Progress {
   let total = 0
   let done = 0
   let reportedAtMs = 0
@@ -65,8 +65,8 @@ function createLineProgress(terminal: Terminal, clock: Clock, what: string): Pro
   const report = (): void => {
     reportedAtMs = clock.monotonicMs()
     reportedCount = done
-    if (terminal.send !== undefined) terminal.send({ progress: { done, total, what } })
-    else terminal.tell(total > 0 ? `${done} of ${total} ${what}` : `${done} ${what}`)
+    if (terminal.send !== undefined) terminal.send({ progress: { done, total, what: label } })
+    else terminal.printStderr(total > 0 ? `${done} of ${total} ${label}` : `${done} ${label}`)
   }
   return {
     begin: (count) => {
@@ -77,7 +77,7 @@ function createLineProgress(terminal: Terminal, clock: Clock, what: string): Pro
       done = count
       if (clock.monotonicMs() - reportedAtMs >= lineIntervalMs) report()
     },
-    say: (text) => terminal.tell(text),
+    printLine: (text) => terminal.printStderr(text),
     end: () => {
       if (done !== reportedCount) report()
     },

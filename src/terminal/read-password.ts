@@ -18,7 +18,7 @@ const bytesMax = 4_096
  */
 export async function readPassword(
   question: string,
-  terminal: Pick<Terminal, 'ask'>,
+  terminal: Pick<Terminal, 'prompt'>,
   input: PasswordInput = process.stdin,
 ): Promise<string> {
   if (input.isTTY !== true) {
@@ -36,11 +36,11 @@ export async function readPassword(
   }
   input.setRawMode?.(true)
   try {
-    terminal.ask(`${question}: `)
+    terminal.prompt(`${question}: `)
     const password = await line()
-    terminal.ask('\nConfirm password: ')
+    terminal.prompt('\nConfirm password: ')
     const confirmation = await line()
-    terminal.ask('\n')
+    terminal.prompt('\n')
     if (password === '') throw new CommandError('the password is empty', 2)
     if (password !== confirmation) throw new CommandError('the passwords do not match', 2)
     return password

@@ -23,7 +23,9 @@ export async function runProgram(program: Program): Promise<void> {
   process.exitCode = await runCommand(() => program.create(terminal, packageVersion()), print)
   // Report leaked handles and exit instead of hanging.
   setTimeout(() => {
-    terminal.tell(`ringpost: handles left open at exit: ${process.getActiveResourcesInfo().join()}`)
+    terminal.printStderr(
+      `ringpost: handles left open at exit: ${process.getActiveResourcesInfo().join()}`,
+    )
     process.exit()
   }, graceMs).unref()
 }
@@ -64,9 +66,9 @@ function guardProcess(print: (error: unknown) => void): void {
 }
 
 function printError(error: unknown, terminal: Terminal, doctor: string | undefined): void {
-  terminal.tell(formatError(error, doctor))
+  terminal.printStderr(formatError(error, doctor))
   if (process.env['LOG_LEVEL'] === 'debug' && error instanceof Error) {
-    terminal.tell(error.stack ?? '')
+    terminal.printStderr(error.stack ?? '')
   }
 }
 

@@ -29,7 +29,7 @@ export function isLongRunning(): boolean {
 
 /** @param options.canForce - false if the cleanup must finish even after a second signal. */
 export function listenForShutdown(
-  { tell }: Pick<Terminal, 'tell'>,
+  { printStderr }: Pick<Terminal, 'printStderr'>,
   { canForce }: { readonly canForce: boolean } = { canForce: true },
 ): Shutdown {
   let resolveRequested = (): void => undefined
@@ -41,13 +41,13 @@ export function listenForShutdown(
   const onSignal = (signal: NodeJS.Signals): void => {
     if (isRequested) {
       if (!canForce || performance.now() - requestedAtMs < sameSignalMs) return
-      tell('Forced exit.')
+      printStderr('Forced exit.')
       // The shell convention for termination by a signal.
       process.exit(128 + constants.signals[signal])
     }
     isRequested = true
     requestedAtMs = performance.now()
-    tell(`${signal}: stopping.${canForce ? ' Repeat to exit immediately.' : ''}`)
+    printStderr(`${signal}: stopping.${canForce ? ' Repeat to exit immediately.' : ''}`)
     resolveRequested()
   }
   const signals: NodeJS.Signals[] = ['SIGINT', 'SIGTERM', 'SIGHUP']

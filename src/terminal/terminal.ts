@@ -6,9 +6,9 @@ export interface Terminal {
   /** Prints a result on stdout. */
   readonly print: (text: string) => void
   /** Prints a message on stderr. */
-  readonly tell: (text: string) => void
+  readonly printStderr: (text: string) => void
   /** Prints a prompt without a newline. */
-  readonly ask: (text: string) => void
+  readonly prompt: (text: string) => void
   /** Whether stderr is a terminal that can overwrite a line. */
   readonly isInteractive: boolean
   /** Sends an IPC message to the parent server. Absent unless a server started this command. */
@@ -51,8 +51,8 @@ export function systemTerminal(): Terminal {
       // defence: signs-for-a-terminal
       process.stdout.write(`${escapeControls(text)}\n`)
     },
-    tell: (text) => process.stderr.write(`${escapeControls(text)}\n`),
-    ask: (text) => process.stderr.write(escapeControls(text)),
+    printStderr: (text) => process.stderr.write(`${escapeControls(text)}\n`),
+    prompt: (text) => process.stderr.write(escapeControls(text)),
     isInteractive: process.stderr.isTTY,
     // The callback suppresses the error if the server has exited.
     ...(forServerVariable in process.env && {

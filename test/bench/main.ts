@@ -200,9 +200,9 @@ async function compare(revision: string, tell: (text: string) => void): Promise<
     const results = names.flatMap((name) =>
       current.results.filter((result) => result.name === name),
     )
-    const { text, isWhole } = formatComparison({ ...current, results }, reference, revision)
+    const { text, isComplete } = formatComparison({ ...current, results }, reference, revision)
     process.stdout.write(`${describeMachine(root)}\n\n${text}\n`)
-    return isWhole ? 0 : 1
+    return isComplete ? 0 : 1
   } finally {
     other.remove()
   }

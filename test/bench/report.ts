@@ -72,7 +72,7 @@ export function formatComparison(
   own: BuildResults,
   other: BuildResults,
   revision: string,
-): { readonly text: string; readonly isWhole: boolean } {
+): { readonly text: string; readonly isComplete: boolean } {
   const pairs = own.results.map(comparable).flatMap((result) => {
     const its = other.results.map(comparable).find(({ name }) => name === result.name)
     return its === undefined ? [] : [{ own: result, its, ...computeSpeedup(result, its) }]
@@ -104,13 +104,13 @@ export function formatComparison(
       .filter((name) => !failed.includes(name) && !pairs.some((pair) => pair.own.name === name))
       .map((name) => `${name} was measured in only one build.`),
   ]
-  const isWhole = missing.length === 0 && pairs.length > 0
+  const isComplete = missing.length === 0 && pairs.length > 0
   const nothing = pairs.length === 0 ? 'Nothing was compared.' : undefined
   const verdict =
-    isWhole && slower.length === 0 ? `Nothing is slower than at ${revision}.` : nothing
+    isComplete && slower.length === 0 ? `Nothing is slower than at ${revision}.` : nothing
   const notes = [...slower, ...missing, ...(verdict === undefined ? [] : [verdict])]
   const table = pairs.length === 0 ? [] : [formatRows(comparedHeading, rows, new Set([0, 3])), '']
-  return { text: [...table, ...notes].join('\n'), isWhole }
+  return { text: [...table, ...notes].join('\n'), isComplete }
 }
 
 /** Memory growth can be zero or negative, so compare median memory instead. */

@@ -50,7 +50,7 @@ async function importStore(): Promise<string> {
     for (const post of sizePosts(count)) yield await Promise.resolve(toSourceItem(post))
   }
   const report = await importAll(
-    { readsIn: 'files', plan: () => Promise.resolve({ total: count, posts }) },
+    { progressUnit: 'files', plan: () => Promise.resolve({ total: count, posts }) },
     {
       blog,
       clock,

@@ -69,8 +69,8 @@ export async function assertTypes(
 
 function describeFault(fault: BucketTypeFault): string {
   if (fault.kind === 'missing') return `${fault.type} does not exist, or is not active`
-  const { type, property, shown, wanted } = fault
-  return `${type}: ${property} is ${shown}, must be ${String(wanted)}`
+  const { type, property, actual, expected } = fault
+  return `${type}: ${property} is ${actual}, must be ${String(expected)}`
 }
 
 /** @throws if no language can run the index jobs, which a live run must test. */

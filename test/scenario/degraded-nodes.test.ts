@@ -16,7 +16,7 @@ vi.setConfig({ testTimeout: 60_000 })
 let cluster: LabCluster
 let history: LabHistory
 beforeEach(async () => {
-  cluster = await LabCluster.open({ keptBytes: 0 })
+  cluster = await LabCluster.open({ objectCacheBytes: 0 })
   history = new LabHistory(cluster)
 })
 afterEach(() => cluster.close())

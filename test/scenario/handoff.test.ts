@@ -65,7 +65,7 @@ describe('14: corrupt objects on the sending node', () => {
   })
 
   test('ownership handoff completes, and reads repair the corrupt replicas', async () => {
-    cluster = await LabCluster.alone({ nodes: 4, keptBytes: 0 })
+    cluster = await LabCluster.alone({ nodes: 4, objectCacheBytes: 0 })
     await cluster.join(0, 1, 2)
     await cluster.makeType()
     const history = new LabHistory(cluster)

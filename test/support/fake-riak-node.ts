@@ -49,7 +49,7 @@ export function fakeRiakNode(overrides: Partial<RiakNode> = {}): RiakNode {
       return undefined
     },
     mapReduce: {
-      turns: () => {
+      createTimeSlicer: () => {
         throw new RiakError('no jobs here')
       },
       start: () => {

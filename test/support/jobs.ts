@@ -15,7 +15,7 @@ export interface JobInJson {
 }
 
 export async function parseJob(node: RiakNode, job: JobInJson): Promise<Job> {
-  return parseJsonJob(Buffer.from(JSON.stringify(job)), node.mapReduce.turns())
+  return parseJsonJob(Buffer.from(JSON.stringify(job)), node.mapReduce.createTimeSlicer())
 }
 
 export async function startJob(node: RiakNode, job: JobInJson): Promise<JobRun> {

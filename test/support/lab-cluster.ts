@@ -59,7 +59,7 @@ export interface LabOptions {
   readonly timers?: Partial<ClusterTimers>
   readonly deleteMode?: NodeOptions['deleteMode']
   /** The read cache size. With 0, every read reaches the disk and its injected faults. */
-  readonly keptBytes?: number
+  readonly objectCacheBytes?: number
   /** Properties of the bucket type `t`, whose bucket `b` holds all test data. */
   readonly props?: Readonly<Record<string, PropValue>>
 }
@@ -151,14 +151,14 @@ export class LabCluster {
     const directory = async (name: string) => this.members[this.names.indexOf(name)]?.peers.address
     const ring = this.#ring && { ring: this.#ringFor(self) }
     const onRemoved = () => void this.removed.push(self)
-    const { deleteMode, keptBytes } = this.options
+    const { deleteMode, objectCacheBytes } = this.options
     const node = await openRiakNode({
       ...shared,
       name: self,
       disk,
       cluster: { peers, timers, directory, onRemoved, ...ring },
       ...(deleteMode === undefined ? {} : { deleteMode }),
-      ...(keptBytes === undefined ? {} : { keptBytes }),
+      ...(objectCacheBytes === undefined ? {} : { objectCacheBytes }),
     })
     return { node, peers, disk }
   }
@@ -170,7 +170,7 @@ export class LabCluster {
         this.ticks.set(self, (this.ticks.get(self) ?? 0) + 1)
         return this.#pendingTransfers(self)
       },
-      isComing: (partition: number) =>
+      isIncomingPartition: (partition: number) =>
         this.#next?.owners[partition] === self && this.ring().owners[partition] !== self,
       transferred: (partition: number) => this.#transferred(partition),
     }

@@ -27,12 +27,12 @@ export function searchable(id: string, post: Partial<SearchPost> = {}): SearchPo
 
 export interface EngineClient {
   readonly engine: SearchEngine
-  readonly put: (...posts: readonly SearchPost[]) => SearchProtocol['put']['answer']
+  readonly put: (...posts: readonly SearchPost[]) => SearchProtocol['put']['response']
   readonly find: (query: string, nowMs?: number) => FoundIds
   readonly ask: <K extends keyof SearchProtocol>(
     kind: K,
     request: SearchProtocol[K]['request'],
-  ) => SearchProtocol[K]['answer']
+  ) => SearchProtocol[K]['response']
 }
 
 export function createTestEngine(...posts: readonly SearchPost[]): EngineClient {

@@ -103,7 +103,7 @@ export class SmallCluster {
       clock: this.clock,
       log: silentLog,
       deleteMode: this.options.deleteMode ?? 3_000,
-      keptBytes: 0,
+      objectCacheBytes: 0,
       counters: { onGet: () => undefined, onPut: () => undefined },
     })
     this.hosts.set(node, { disk, backend, vnodes })

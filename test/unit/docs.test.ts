@@ -66,7 +66,7 @@ test('docs/commands.md lists every command and exactly the supported options', (
     if (command.commands.length === 0) expect(page).toContain(name)
     for (const { long } of command.options) if (long) options.add(long)
   }
-  const terminal = { print: () => undefined, tell: () => undefined, bar: () => undefined }
+  const terminal = { print: () => undefined, printStderr: () => undefined, bar: () => undefined }
   visit(createProgram(terminal as never, '0'), 'ringpost')
   options.delete('--version')
   const named = new Set(findAll(page, /(--[a-z][a-z-]+)/g))

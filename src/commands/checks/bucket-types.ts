@@ -26,8 +26,8 @@ type PropertyValue = string | number | boolean | undefined
 interface Difference {
   readonly property: keyof BucketTypeProps
   /** The actual value; `not set` if there is none. */
-  readonly shown: string
-  readonly wanted: PropertyValue
+  readonly actual: string
+  readonly expected: PropertyValue
 }
 
 export type BucketTypeFault =
@@ -55,14 +55,14 @@ export async function findBucketTypeFaults(
 
 async function findTypeFaults(
   riak: RiakKv,
-  { type, props: wanted }: BucketType,
+  { type, props: expected }: BucketType,
   bucket: string,
 ): Promise<readonly BucketTypeFault[]> {
   try {
-    const typeDifferences = compareProps(await riak.typeProps(type), wanted)
+    const typeDifferences = compareProps(await riak.typeProps(type), expected)
     if (typeDifferences.length > 0)
       return typeDifferences.map((result) => ({ kind: 'type', type, ...result }))
-    const bucketDifferences = compareProps(await riak.bucketProps({ type, bucket }), wanted)
+    const bucketDifferences = compareProps(await riak.bucketProps({ type, bucket }), expected)
     return bucketDifferences.map((result) => ({ kind: 'bucket', type, bucket, ...result }))
   } catch (error) {
     if (!(error instanceof StoreError) || error.code !== 'BLOG_NO_BUCKET_TYPE') throw error
@@ -70,14 +70,14 @@ async function findTypeFaults(
   }
 }
 
-function compareProps(props: BucketProps, wanted: BucketTypeProps): readonly Difference[] {
+function compareProps(props: BucketProps, expected: BucketTypeProps): readonly Difference[] {
   const actual = new Map(Object.entries(props) as [string, PropertyValue][])
-  const entries = Object.entries(wanted) as [keyof BucketTypeProps, PropertyValue][]
+  const entries = Object.entries(expected) as [keyof BucketTypeProps, PropertyValue][]
   return entries.flatMap(([property, value]) => {
     const isExposed = actual.has(property) || property === 'datatype'
     const found = actual.get(property)
     if (!isExposed || found === value) return []
-    return [{ property, shown: found === undefined ? 'not set' : String(found), wanted: value }]
+    return [{ property, actual: found === undefined ? 'not set' : String(found), expected: value }]
   })
 }
 
@@ -110,8 +110,8 @@ function describeFault(
   fault: Exclude<BucketTypeFault, { kind: 'missing' }>,
   admin: string,
 ): Finding {
-  const { type, property, shown, wanted } = fault
-  const mismatch = `${property} is ${shown}, must be ${String(wanted)}`
+  const { type, property, actual, expected } = fault
+  const mismatch = `${property} is ${actual}, must be ${String(expected)}`
   if (fault.kind === 'bucket') {
     return wrong(
       `bucket ${fault.bucket} of type ${type} overrides a property: ${mismatch}`,
@@ -125,7 +125,7 @@ function describeFault(
       `${property} cannot be changed once there is data: migrate the blog to a cluster that does not have these types yet`,
     )
   }
-  const props = JSON.stringify({ props: { [property]: wanted } })
+  const props = JSON.stringify({ props: { [property]: expected } })
   return wrong(message, `${admin} bucket-type update ${type} '${props}'`)
 }
 

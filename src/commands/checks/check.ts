@@ -40,7 +40,7 @@ export interface CheckContext extends StoreToExamine {
   /** Whether to include steps that are too slow for server startup. */
   readonly isThorough: boolean
   /** Whether to scan every object, with no time limit. */
-  readonly isWhole: boolean
+  readonly isFullScan: boolean
   /** The command for Riak's own tool: `riak admin`, `riak-admin` (2.x), or RIAK_ADMIN. */
   readonly admin: string
 }

@@ -62,7 +62,7 @@ const checkRingKeys = 48
 interface ClusterObservations {
   readonly facts: readonly ClusterFacts[]
   /** Unreachable addresses in RIAK_NODES. */
-  readonly silent: readonly string[]
+  readonly unreachable: readonly string[]
   /** Whether two addresses whose nodes have the same name lead to the same node. */
   readonly isOne: (a: string, b: string) => boolean
   readonly admin: string
@@ -86,7 +86,12 @@ export async function checkCluster({
     if (await isSameStore(a.riak, b.riak, random)) aliases.add(`${a.address} ${b.address}`)
   }
   const silent = nodes.flatMap((node) => (node.kind === 'silent' ? [node.address] : []))
-  return assessCluster({ facts, silent, isOne: (a, b) => aliases.has(`${a} ${b}`), admin })
+  return assessCluster({
+    facts,
+    unreachable: silent,
+    isOne: (a, b) => aliases.has(`${a} ${b}`),
+    admin,
+  })
 }
 
 const probeKeys: readonly string[] = Array.from({ length: checkRingKeys }, (_, at) => `ring-${at}`)
@@ -104,8 +109,8 @@ async function inspectNode(
     return { address, node, probes: looks, lacks, hasData }
   } catch (error) {
     if (!(error instanceof StoreError)) throw error
-    const why = hasNoPreflists(error) ? {} : { failure: toSingleLine(error.message) }
-    return { address, node, probes: undefined, ...why }
+    const failureInfo = hasNoPreflists(error) ? {} : { failure: toSingleLine(error.message) }
+    return { address, node, probes: undefined, ...failureInfo }
   }
 }
 
@@ -164,10 +169,10 @@ function findSuspectNodes(
   const unmet = looks
     .filter(({ isMet }) => !isMet)
     .map(({ owners }) => owners.filter((owner) => !up.has(owner)))
-  const away = new Set(unmet.flat().filter((owner) => !reachable.has(owner)))
-  const unexplained = unmet.filter((owners) => !owners.some((owner) => away.has(owner)))
+  const downOwners = new Set(unmet.flat().filter((owner) => !reachable.has(owner)))
+  const unexplained = unmet.filter((owners) => !owners.some((owner) => downOwners.has(owner)))
   const unseen = new Set(unexplained.flat().filter((owner) => owner !== node))
-  return { away: [...away].sort(), unseen: [...unseen].sort() }
+  return { away: [...downOwners].sort(), unseen: [...unseen].sort() }
 }
 
 /** Stores an object through one address and reads it through the other: in Docker, different nodes may have the same name. */
@@ -189,7 +194,7 @@ function findSameNamePairs<T extends { readonly node: string }>(
 }
 
 export function assessCluster(cluster: ClusterObservations): Findings {
-  const { facts: all, silent, isOne, admin } = cluster
+  const { facts: all, unreachable: silent, isOne, admin } = cluster
   const { strangers, ours: facts } = findForeignNodes(all, admin)
   const findings = [...assessNames(all, isOne), ...strangers, ...assessIdleNodes(facts, admin)]
   const members = [...new Set(facts.flatMap((view) => ownersSeenBy(view) ?? []))]
@@ -267,7 +272,7 @@ function assessIdleNodes(facts: readonly ClusterFacts[], admin: string): Finding
 
 function assessDownNodes(
   facts: readonly ClusterFacts[],
-  { facts: all, silent, admin }: ClusterObservations,
+  { facts: all, unreachable: silent, admin }: ClusterObservations,
 ): Findings {
   const reachable = new Set(all.map(({ node }) => node))
   // A foreign node may share a member's name, and has already been reported.

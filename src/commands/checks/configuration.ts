@@ -39,7 +39,7 @@ export function assessRuntime(version: string): Finding {
 interface DataFolder {
   readonly mode: number
   readonly freeMb: number
-  readonly refusal?: WriteFailure | undefined
+  readonly writeFailure?: WriteFailure | undefined
   /** The file descriptor limit of this process, if known. */
   readonly openFiles?: number | undefined
 }
@@ -48,7 +48,7 @@ interface DataFolder {
 export async function inspectDataFolder(folder: string): Promise<DataFolder | undefined> {
   try {
     const [{ mode }, { bavail, bsize }] = await Promise.all([stat(folder), statfs(folder)])
-    const refusal = await assertWritable(folder).then(
+    const writeFailure = await assertWritable(folder).then(
       () => undefined,
       (error: unknown) => diagnoseWriteFailure(folder, error),
     )
@@ -56,7 +56,7 @@ export async function inspectDataFolder(folder: string): Promise<DataFolder | un
     const openFiles = /^Max open files +(\d+)/m.exec(processLimits)?.[1]
     return {
       mode,
-      refusal,
+      writeFailure,
       freeMb: Math.floor((bavail * bsize) / 1_048_576),
       openFiles: openFiles === undefined ? undefined : Number(openFiles),
     }
@@ -127,8 +127,8 @@ function assessFolder({ dataFolder }: Environment, folder: DataFolder | undefine
     const message = `other users on this machine can access the data folder ${dataFolder}`
     findings.push(wrong(message, `chmod 700 ${dataFolder}`))
   }
-  if (folder.refusal !== undefined) {
-    findings.push(wrong(folder.refusal.what, folder.refusal.advice))
+  if (folder.writeFailure !== undefined) {
+    findings.push(wrong(folder.writeFailure.description, folder.writeFailure.advice))
   } else if (folder.freeMb < freeMbMin) {
     const message = `the disk of the data folder ${dataFolder} has ${folder.freeMb} MB left`
     const advice =

@@ -130,7 +130,7 @@ export async function examineStore(
       nodes,
       reachable,
       isThorough: depth !== 'quick',
-      isWhole: depth === 'whole',
+      isFullScan: depth === 'whole',
       admin: chooseAdminCommand(store.riakAdmin, nodes),
     }
     const isSelected = (check: Check): boolean => check.isQuick || context.isThorough
@@ -183,7 +183,7 @@ async function runWithTimeout(check: Check, context: CheckContext): Promise<Find
   const work = Promise.resolve(check.run(context)).catch((error: unknown) =>
     reportFailure(check, error),
   )
-  if (context.isWhole) return work
+  if (context.isFullScan) return work
   // Unexpected errors are rethrown, even after the timeout.
   const waited = await waitAtMost(context.clock, checkTimeoutMs, work, throwLater)
   return waited.kind === 'done' ? waited.value : [reportTimeout(check)]

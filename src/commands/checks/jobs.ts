@@ -221,9 +221,9 @@ function assessMissingModule(
   const names = formatNames(lacking.map(({ node }) => node))
   if (erlang.length > 0) {
     const failed = lacking.find((member) => isRejected(member.erlang, 'failed'))
-    const why = failed === undefined ? '' : ` (${toSingleLine(getErrorMessage(failed.erlang))})`
+    const detail = failed === undefined ? '' : ` (${toSingleLine(getErrorMessage(failed.erlang))})`
     return wrong(
-      `${ringpostModuleName} runs on ${formatNames(erlang)}, but not on ${names}${why}: jobs on keys stored there fail, and the objects are read one by one`,
+      `${ringpostModuleName} runs on ${formatNames(erlang)}, but not on ${names}${detail}: jobs on keys stored there fail, and the objects are read one by one`,
       installAdvice,
     )
   }

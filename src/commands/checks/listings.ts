@@ -67,9 +67,9 @@ async function matchesPost(blog: Blog, entry: PostEntry): Promise<boolean> {
 
 /** @returns undefined on timeout. */
 async function verify(context: CheckContext): Promise<readonly IndexDifference[] | undefined> {
-  const { blog, clock, isWhole } = context
+  const { blog, clock, isFullScan } = context
   const work = blog.jobs.verify()
-  if (isWhole) return work
+  if (isFullScan) return work
   let failure: unknown
   const waited = await waitAtMost(clock, limits.checkScanMs, work, (error) => {
     failure = error

@@ -3,7 +3,7 @@
  *
  *     $bucket, pages of keys ──▶ get (head): siblings ──some of them──▶ get: values, parsed
  *
- * The scan has count and time limits unless `isWhole` is set. Mutable types come first. Immutable types are sampled:
+ * The scan has count and time limits unless `isFullScan` is set. Mutable types come first. Immutable types are sampled:
  * half the newest objects (ids sort by time), half random ones. Values are read last.
  */
 
@@ -52,9 +52,9 @@ export const checkObjectsMax = 500
 /** The result for one bucket type. */
 export interface TypeFacts {
   readonly type: string
-  /** Number of keys that were listed; there are more unless `isWhole`. */
+  /** Number of keys that were listed; there are more unless `isComplete`. */
   readonly keys: number
-  readonly isWhole: boolean
+  readonly isComplete: boolean
   /** Number of objects that were read. */
   checked: number
   /** Objects with siblings, those with the most first. */
@@ -101,14 +101,14 @@ function isListing(key: string): boolean {
 }
 
 export async function scanStore(
-  context: Pick<CheckContext, 'riak' | 'site' | 'clock' | 'random' | 'isWhole'>,
+  context: Pick<CheckContext, 'riak' | 'site' | 'clock' | 'random' | 'isFullScan'>,
 ): Promise<readonly TypeFacts[]> {
-  const { riak, site, clock, random, isWhole } = context
-  const beganMs = clock.monotonicMs()
-  const isAfter = (ms: number): boolean => !isWhole && clock.monotonicMs() - beganMs >= ms
+  const { riak, site, clock, random, isFullScan } = context
+  const startedMs = clock.monotonicMs()
+  const isAfter = (ms: number): boolean => !isFullScan && clock.monotonicMs() - startedMs >= ms
   // Listing all keys of a large blog would take all the time.
   const hasEnoughKeys = (count: number): boolean =>
-    (!isWhole && count >= checkKeysMax) || isAfter(limits.checkScanMs / 2)
+    (!isFullScan && count >= checkKeysMax) || isAfter(limits.checkScanMs / 2)
   const lists = await mapConcurrent(scannedTypes, typeConcurrency, async (type) => {
     const { keys, ...end } = await listKeys(riak, { type, bucket: site }, hasEnoughKeys)
     const facts: TypeFacts = {
@@ -120,7 +120,7 @@ export async function scanStore(
       tombstones: [],
       unreadable: [],
     }
-    const chosen = isWhole || !immutableTypes.has(type) ? keys : sample(keys, random)
+    const chosen = isFullScan || !immutableTypes.has(type) ? keys : sample(keys, random)
     return { facts, candidates: chosen.map((key): Candidate => [key, facts]) }
   })
 
@@ -161,7 +161,9 @@ export async function scanStore(
     )
   }
   const byType = [...groupBy(readable, ([, facts]) => facts).values()]
-  const values = interleave(isWhole ? byType : byType.map((item) => item.slice(0, checkValuesMax)))
+  const values = interleave(
+    isFullScan ? byType : byType.map((item) => item.slice(0, checkValuesMax)),
+  )
   await readAll(values, false, ([key, facts], siblings) => {
     const reason = unreadableReason(facts.type, key, siblings)
     if (reason !== undefined) facts.unreadable.push({ key, reason })
@@ -178,15 +180,15 @@ async function listKeys(
   const keys: string[] = []
   try {
     for await (const page of pageKeys(riak, bucket)) {
-      if (isEnough(keys.push(...page))) return { keys, isWhole: false }
+      if (isEnough(keys.push(...page))) return { keys, isComplete: false }
     }
-    return { keys, isWhole: true }
+    return { keys, isComplete: true }
   } catch (error) {
     // `runChecks` reports a backend without indexes.
     if (!(error instanceof StoreError) || error.code === 'BLOG_NO_INDEXES') throw error
     // `checkBucketTypes` reports this.
-    if (error.code === 'BLOG_NO_BUCKET_TYPE') return { keys, isWhole: true }
-    return { keys, isWhole: false, failure: error.message }
+    if (error.code === 'BLOG_NO_BUCKET_TYPE') return { keys, isComplete: true }
+    return { keys, isComplete: false, failure: error.message }
   }
 }
 
@@ -323,7 +325,7 @@ function assessTombstones(facts: readonly TypeFacts[], site: string): Findings {
 function assessQuarantine(facts: readonly TypeFacts[]): Findings {
   const quarantined = facts.find(({ type }) => type === 'quarantine')
   if (quarantined === undefined || quarantined.keys === 0) return []
-  const more = quarantined.isWhole ? '' : 'more than '
+  const more = quarantined.isComplete ? '' : 'more than '
   return [
     note(
       `quarantine holds ${more}${pluralise(quarantined.keys, 'value')} that could not be read`,
@@ -342,9 +344,9 @@ function assessFailures(facts: readonly TypeFacts[]): Findings {
 
 function formatKeyCount(facts: readonly TypeFacts[]): string {
   const keys = facts.reduce((sum, item) => sum + item.keys, 0)
-  return facts.every(({ isWhole }) => isWhole) ? `${keys}` : `more than ${keys}`
+  return facts.every(({ isComplete }) => isComplete) ? `${keys}` : `more than ${keys}`
 }
 
 function isFullScan(facts: readonly TypeFacts[]): boolean {
-  return facts.every(({ isWhole, checked: looked, keys }) => isWhole && looked >= keys)
+  return facts.every(({ isComplete, checked: looked, keys }) => isComplete && looked >= keys)
 }

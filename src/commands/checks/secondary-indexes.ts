@@ -18,9 +18,9 @@ import {
 import { formatNames, ok, wrong, type Findings } from './finding.ts'
 
 export interface IndexFacts {
-  readonly asked: number
+  readonly queriedCount: number
   /** Types whose buckets cannot be queried. */
-  readonly refused: readonly string[]
+  readonly failedTypes: readonly string[]
   /** The riak.conf setting to add if queries are disabled. */
   readonly setting?: string | undefined
   /** Whether a query found a new entry; undefined if that was not tried. */
@@ -52,13 +52,18 @@ export async function checkIndexes({
   )
   const disabled = results.find((result) => typeof result === 'object')
   if (disabled !== undefined) {
-    return assessIndexes({ asked: results.length, refused: [], isFound: undefined, ...disabled })
+    return assessIndexes({
+      queriedCount: results.length,
+      failedTypes: [],
+      isFound: undefined,
+      ...disabled,
+    })
   }
-  const refused = queriedTypes.filter((_, at) => results[at] === 'refused')
-  const mayPut = refused.length === 0 && results[0] === 'answered'
+  const failedTypes = queriedTypes.filter((_, at) => results[at] === 'refused')
+  const mayPut = failedTypes.length === 0 && results[0] === 'answered'
   return assessIndexes({
-    asked: results.filter((result) => result !== 'no type').length,
-    refused,
+    queriedCount: results.filter((result) => result !== 'no type').length,
+    failedTypes,
     isFound: mayPut && isThorough ? await isEntryFound(riak, random) : undefined,
     unqueried: mayPut ? await findUnqueried(riak, random) : undefined,
   })
@@ -103,8 +108,8 @@ function isEntryFound(riak: RiakKv, random: Random): Promise<boolean> {
 }
 
 export function assessIndexes(facts: IndexFacts): Findings {
-  const { asked, refused, isFound, setting, unqueried = [] } = facts
-  if (asked === 0) return []
+  const { queriedCount, failedTypes, isFound, setting, unqueried = [] } = facts
+  if (queriedCount === 0) return []
   if (setting !== undefined) {
     return [
       wrong(
@@ -113,12 +118,12 @@ export function assessIndexes(facts: IndexFacts): Findings {
       ),
     ]
   }
-  if (refused.length > 0) {
+  if (failedTypes.length > 0) {
     return [
       wrong(
-        refused.length === asked
+        failedTypes.length === queriedCount
           ? 'the storage backend has no secondary indexes (bitcask or memory?): listings cannot be verified, rebuilt or swept'
-          : `the storage backend of ${formatNames(refused)} has no secondary indexes: multi_backend?`,
+          : `the storage backend of ${formatNames(failedTypes)} has no secondary indexes: multi_backend?`,
         'set storage_backend = leveled (3.x) or leveldb in riak.conf on every node. Existing data is not converted:\n' +
           'on an empty cluster, stop, reconfigure and start each node; otherwise replace the nodes one at a time\n' +
           '(cluster/README.md, replacing a node)',

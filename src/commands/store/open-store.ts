@@ -94,7 +94,7 @@ async function warnIfSiteUnlisted(request: StoreRequest, riak: RiakKv, blog: Blo
   try {
     const names = (await first.otherSites.list()).map(({ name }) => name)
     if (names.includes(site)) return
-    terminal.tell(
+    terminal.printStderr(
       `The site "${site}" is not served yet (ringpost site add ${site} --url URL); ` +
         `available sites: ${[firstSite, ...names].join(', ')}`,
     )
@@ -182,7 +182,7 @@ async function openFolder(request: StoreRequest): Promise<OpenRiak> {
     lifetime: 'command',
     program,
   })
-  if (node.isNew) terminal.tell(formatNewBlogNotice(dataFolder))
+  if (node.isNew) terminal.printStderr(formatNewBlogNotice(dataFolder))
   const addresses = [formatNodeAddress(node)]
   const riak = await connect(machine, addresses, { isInProcess: true }).catch(
     async (error: unknown) => {

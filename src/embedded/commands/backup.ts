@@ -54,11 +54,11 @@ export function parseBackupCommand(
   [verb, node = '', , file, scope = 'all', ...more]: readonly string[],
   absolute: (path: string) => string,
   id: string,
-): { readonly node: string; readonly question: readonly string[] } | undefined {
+): { readonly node: string; readonly request: readonly string[] } | undefined {
   if (verb !== 'backup' && verb !== 'restore') return undefined
   const isKnown = scope === 'all' || (scope === 'node' && verb === 'backup')
   if (file === undefined || !isKnown || more.length > 0) throw new CommandError(usages[verb])
-  return { node, question: [verb, absolute(file), scope, id] }
+  return { node, request: [verb, absolute(file), scope, id] }
 }
 
 async function backUp(

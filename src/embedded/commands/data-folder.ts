@@ -28,7 +28,7 @@ export async function whenFolderIsFree<T>(
   }: {
     readonly environment: Pick<HostRuntime['environment'], 'dataFolder'>
     readonly machine: Pick<HostRuntime['machine'], 'clock'>
-    readonly terminal: Pick<Terminal, 'tell'>
+    readonly terminal: Pick<Terminal, 'printStderr'>
     readonly node?: string
   },
   attempt: () => Promise<T>,
@@ -60,7 +60,7 @@ export async function whenFolderIsFree<T>(
     if (nowMs - awaited.sinceMs >= timeoutMs) throw folderInUseError(environment, holder, lockError)
     if (!hasNotified && holder?.lifetime === 'command') {
       const holderName = `${holder.program} (process ${holder.pid})`
-      terminal.tell(`Waiting for ${holderName}, which is using the data folder.`)
+      terminal.printStderr(`Waiting for ${holderName}, which is using the data folder.`)
       hasNotified = true
     }
     await setTimeout(retryIntervalMs)

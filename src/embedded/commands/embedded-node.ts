@@ -114,7 +114,7 @@ export async function startEmbeddedNode(options: EmbeddedNodeOptions): Promise<R
     if (peers !== undefined) closers.unshift(() => peers.close())
     const node = await openRiakNode({
       // A CLI command rarely reads an object twice, so disable the cache.
-      ...(options.lifetime === 'command' ? { keptBytes: 0 } : {}),
+      ...(options.lifetime === 'command' ? { objectCacheBytes: 0 } : {}),
       name,
       disk,
       clock,
@@ -155,7 +155,7 @@ export async function startEmbeddedNode(options: EmbeddedNodeOptions): Promise<R
       clock,
       log,
       secret,
-      own: customCommands,
+      extraCommands: customCommands,
     })
     closers.push(() => control.close())
     const endpoint = {

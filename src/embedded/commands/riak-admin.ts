@@ -80,7 +80,7 @@ async function dispatchCommand(
 ): Promise<ConsoleResult | undefined> {
   const backup = parseBackupCommand(argv, resolve, randomBytes(12).toString('hex'))
   if (backup !== undefined) {
-    return sendNodeCommand(dataFolder, backup.question, print, parseNodeName(backup.node))
+    return sendNodeCommand(dataFolder, backup.request, print, parseNodeName(backup.node))
   }
   const [flag, flagValue, ...args] = argv
   if (flag === '--ready-file' && flagValue !== undefined) {

@@ -75,7 +75,7 @@ export async function runTestRiak(options: TestRiakOptions): Promise<void> {
     clock,
     log,
     secret,
-    own: customCommands,
+    extraCommands: customCommands,
   })
   try {
     const { host, nodes } = riak
@@ -96,7 +96,7 @@ export async function runTestRiak(options: TestRiakOptions): Promise<void> {
     }
     if (node.security.isEnabled) terminal.print(`Users sign in over TLS: trust ${ca}`)
     else if (!isLoopback(host)) {
-      terminal.tell(
+      terminal.printStderr(
         `Warning: no password is set. Anyone who can reach ${host} can read and change all data.`,
       )
     }

@@ -26,7 +26,7 @@ export interface CliqueOptions {
   /** `--all`: every member. */
   readonly isAll: boolean
   /** The positional arguments. */
-  readonly words: readonly string[]
+  readonly positionals: readonly string[]
 }
 
 /** Parses `--format=csv`, `--node=N`, `--node N`, `-n N`, `--all` and `-a` in any position. */
@@ -49,7 +49,7 @@ export function readOptions(args: readonly string[]): CliqueOptions {
     format: format === 'csv' || format === 'json' ? format : 'human',
     node: options.get('--node'),
     isAll,
-    words,
+    positionals: words,
   }
 }
 

@@ -94,9 +94,9 @@ export async function down(
 
 export async function location(
   membership: Membership,
-  { words, node = membership.self }: CliqueOptions,
+  { positionals, node = membership.self }: CliqueOptions,
 ): Promise<ConsoleResult> {
-  const [place] = words
+  const [place] = positionals
   if (place === undefined) return invalid(...helpTexts.location)
   if (getMemberStatus(membership.state(), node) === 'invalid') return invalid('Invalid node name')
   return stage(membership, node, { kind: 'set-location', place })
@@ -265,8 +265,8 @@ function printTransition({ before, after }: Transition): string[] {
   ]
 }
 
-function warning(applies: boolean, what: string): readonly string[] {
-  return applies ? [`WARNING: Not all replicas will be on distinct ${what}`, ''] : []
+function warning(applies: boolean, description: string): readonly string[] {
+  return applies ? [`WARNING: Not all replicas will be on distinct ${description}`, ''] : []
 }
 
 /** Whether any three partitions in a row have fewer than three owners. */

@@ -33,7 +33,7 @@ export interface ControlListenerOptions {
   /** At least 128 random bits; the caller stores it where only the owner can read it. */
   readonly secret: string
   /** Additional commands, keyed by name. */
-  readonly own?: ReadonlyMap<string, ControlCommand>
+  readonly extraCommands?: ReadonlyMap<string, ControlCommand>
 }
 
 const lineEnd = 0x0a
@@ -102,7 +102,7 @@ async function handleRequest(
   }
   try {
     const { argv } = request
-    const customCommand = options.own?.get(argv[0] ?? '')
+    const customCommand = options.extraCommands?.get(argv[0] ?? '')
     return JSON.stringify(
       await (customCommand === undefined ? runConsole(options.node, argv) : customCommand(argv)),
     )

@@ -31,7 +31,7 @@ export async function handoff(
   self: string,
   options: CliqueOptions,
 ): Promise<ConsoleResult> {
-  const [subcommand = '', direction = '', ...more] = options.words
+  const [subcommand = '', direction = '', ...more] = options.positionals
   const { node, isAll } = options
   if (node !== undefined && isAll) return invalid("Can't specify both --all and --node flags")
   if (node !== undefined && !ringMembers(ring).includes(node)) return invalid('Invalid node name')

@@ -159,8 +159,8 @@ export function partitionCount(ring: RingState, { node, format }: CliqueOptions)
 }
 
 /** `id=3` or `index=6850…`. */
-export function partition(ring: RingState, { words, format }: CliqueOptions): ConsoleResult {
-  const [arg] = words
+export function partition(ring: RingState, { positionals, format }: CliqueOptions): ConsoleResult {
+  const [arg] = positionals
   if (arg === undefined) return ok(...helpTexts.partition)
   const [, name, value = ''] = /^(id|index)=(.*)$/.exec(arg) ?? []
   if (name === undefined) return invalid(`Invalid argument: ${arg}`)

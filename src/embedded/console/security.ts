@@ -239,7 +239,7 @@ function printRoles(
     .toSorted((a, b) => compareText(a.name, b.name))
     .map(({ name, password, options }) => [
       name,
-      wrapNames(admin.groupsOf(`${kind}/${name}`).toSorted(), 20),
+      wrapNames(admin.listGroups(`${kind}/${name}`).toSorted(), 20),
       ...(isUser ? [password?.hash ?? ''] : []),
       printOptions(options),
     ])
@@ -278,7 +278,7 @@ const grantColumns: readonly Column[] = [
 
 /** Prints three tables: inherited, direct and cumulative grants. */
 function printGrants(admin: SecurityAdmin, role: string): readonly string[] {
-  const grants = effectiveGrants(role, admin.state.grants, (each) => admin.groupsOf(each))
+  const grants = effectiveGrants(role, admin.state.grants, (each) => admin.listGroups(each))
   const grantCells = ({ on, permissions }: Grant): readonly string[] => [
     on?.type ?? '*',
     on?.bucket ?? '*',

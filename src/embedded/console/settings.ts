@@ -38,7 +38,7 @@ export async function configuration(
   self: string,
   options: CliqueOptions & NodeInfo,
 ): Promise<ConsoleResult> {
-  const { words, node = self, isAll, format } = options
+  const { positionals: words, node = self, isAll, format } = options
   if (words.length === 0)
     return usage(`Usage: riak-admin ${subcommand} <variable>${example[subcommand]}`)
   if (!ringMembers(ring).includes(node)) return invalid('Invalid node name')

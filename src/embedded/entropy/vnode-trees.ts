@@ -70,8 +70,8 @@ export class PartitionTrees {
     const found = this.#locate(at)
     if (found === undefined) return
     const tree = getOrCreateTree(built.trees, found.id)
-    if (before !== undefined) toggle(tree, found.place, before.vclock)
-    if (after !== undefined) toggle(tree, found.place, after.vclock)
+    if (before !== undefined) toggle(tree, found.location, before.vclock)
+    if (after !== undefined) toggle(tree, found.location, after.vclock)
   }
 
   /** Builds a partition's trees from the disk and replaces the old ones. */
@@ -82,7 +82,7 @@ export class PartitionTrees {
     for await (const { at, object } of this.#objects(partition)) {
       const found = this.#locate(at)
       if (found !== undefined)
-        toggle(getOrCreateTree(built.trees, found.id), found.place, object.vclock)
+        toggle(getOrCreateTree(built.trees, found.id), found.location, object.vclock)
       if (!shouldContinue()) return
     }
     built.builtMs = clock.nowMs()
@@ -101,8 +101,8 @@ export class PartitionTrees {
     const entries: TreeEntry[] = []
     for await (const { at, object } of this.#objects(partition)) {
       const found = this.#locate(at)
-      if (found === undefined || found.id !== id || !segments.has(found.place.segment)) continue
-      entries.push({ at, hash: hashClock(found.place.seed, object.vclock) })
+      if (found === undefined || found.id !== id || !segments.has(found.location.segment)) continue
+      entries.push({ at, hash: hashClock(found.location.seed, object.vclock) })
     }
     return entries
   }
@@ -122,13 +122,13 @@ export class PartitionTrees {
     this.#byPartition.set(partition, { trees: new Map(loaded), builtMs })
   }
 
-  #locate(at: Bkey): { readonly id: string; readonly place: TreeLocation } | undefined {
+  #locate(at: Bkey): { readonly id: string; readonly location: TreeLocation } | undefined {
     const { buckets, ringSize } = this.#options
     const settings = buckets.settings(at)
     if (settings === undefined) return undefined
     const hash = hashKey(at, at.key, settings.keyFun)
     const id = `${firstPrimary(hash, ringSize)}/${settings.nVal}`
-    return { id, place: locateInTree(hash) }
+    return { id, location: locateInTree(hash) }
   }
 
   async *#objects(partition: number): AsyncGenerator<{ at: Bkey; object: RiakObject }> {

@@ -27,7 +27,10 @@ import {
 import type { RingManager } from '../ring/ring-manager.ts'
 
 /** The part of the ring that the manager uses. */
-export type HandoffRing = Pick<RingManager, 'ring' | 'transfers' | 'isComing' | 'transferred'>
+export type HandoffRing = Pick<
+  RingManager,
+  'ring' | 'transfers' | 'isIncomingPartition' | 'transferred'
+>
 
 export interface HandoffManagerOptions extends Omit<SenderDeps, 'shouldContinue'> {
   readonly ring: HandoffRing
@@ -117,7 +120,7 @@ export class HandoffManager {
 
   #isFallback(partition: number): boolean {
     const { self, ring } = this.#options
-    return ring.ring().owners[partition] !== self && !ring.isComing(partition)
+    return ring.ring().owners[partition] !== self && !ring.isIncomingPartition(partition)
   }
 
   #scheduleTick(): void {

@@ -58,7 +58,7 @@ export type JavascriptResult =
 export interface JavascriptCall {
   /** One JSON argument list per invocation: `[value, keyData, arg]` or `[values, arg]`. */
   readonly argumentLists: readonly string[]
-  readonly what: JavascriptFunction
+  readonly fn: JavascriptFunction
   /**
    * Identifies the job. Calls with the same job and function may share globals, as in Riak, which makes small calls
    * several times cheaper. If absent, every call is isolated.
@@ -93,7 +93,7 @@ export const phaseFile = 'phase'
 
 export interface LogLine {
   readonly file: string
-  readonly words: string
+  readonly message: string
 }
 
 export interface SandboxOutput {
@@ -121,7 +121,7 @@ export function parseSandboxOutput(lines: string, source: string): SandboxOutput
       results.push(parseError(splitFields(line), source))
     } else if (line.startsWith('S')) {
       const [file = '', words = ''] = splitFields(line)
-      logged.push({ file, words })
+      logged.push({ file, message: words })
     }
   }
   return { results, logged }

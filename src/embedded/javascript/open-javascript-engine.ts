@@ -197,9 +197,9 @@ class ThreadPool implements JavascriptEngine {
     slot.task = task
     slot.stopped = undefined
     this.#busy.push(slot)
-    const { what, argumentLists, job } = task.call
+    const { fn, argumentLists, job } = task.call
     slot.job = job
-    const call = { what, argumentLists, job: this.#jobName(job) }
+    const call = { fn, argumentLists, job: this.#jobName(job) }
     const result = await slot.thread.run(call, () => {
       const quick = clock.after(quickMs, () => {
         task.isSlow = true
@@ -257,7 +257,7 @@ function finish(task: Task, results: readonly JavascriptResult[]): void {
 
 /** The results so far, and the error that ended them. */
 function parseThreadResult(
-  { what, argumentLists }: JavascriptCall,
+  { fn, argumentLists }: JavascriptCall,
   result: ThreadResult,
   stopped: WorkerSlot['stopped'],
 ): SandboxOutput {
@@ -266,7 +266,7 @@ function parseThreadResult(
     return { results: [error], logged: [] }
   }
   const { lines, end, reason } = result.output
-  const output = parseSandboxOutput(lines, what.kind === 'source' ? what.source : '')
+  const output = parseSandboxOutput(lines, fn.kind === 'source' ? fn.source : '')
   const isComplete =
     output.results.length === argumentLists.length || output.results.at(-1)?.kind === 'error'
   if (end === 'done' && isComplete) return output

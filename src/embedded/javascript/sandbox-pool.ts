@@ -38,7 +38,7 @@ const cachedSandboxesMax = 2
 const javascriptStackBytesMax = 262_144
 
 export interface SandboxCall {
-  readonly what: JavascriptFunction
+  readonly fn: JavascriptFunction
   /** As in `JavascriptCall`. */
   readonly argumentLists: readonly string[]
   /** The name of the call's job, unique in this thread. */
@@ -62,7 +62,7 @@ export interface SandboxPool {
 
 interface CachedSandbox {
   readonly job: string
-  readonly what: JavascriptFunction
+  readonly fn: JavascriptFunction
   readonly sandbox: Sandbox
 }
 
@@ -71,14 +71,14 @@ export async function openSandboxPool(): Promise<SandboxPool> {
   /** Least recently used first. */
   let cache: readonly CachedSandbox[] = []
 
-  function takeSandbox({ job, what }: SandboxCall): Sandbox {
-    const found = cache.find((entry) => entry.job === job && isDeepStrictEqual(entry.what, what))
+  function takeSandbox({ job, fn }: SandboxCall): Sandbox {
+    const found = cache.find((entry) => entry.job === job && isDeepStrictEqual(entry.fn, fn))
     cache = cache.filter((entry) => entry !== found)
-    return found?.sandbox ?? openSandbox(loaded.quickjs, what)
+    return found?.sandbox ?? openSandbox(loaded.quickjs, fn)
   }
 
-  function cacheSandbox(job: string, what: JavascriptFunction, sandbox: Sandbox): void {
-    cache = [...cache, { job, what, sandbox }]
+  function cacheSandbox(job: string, fn: JavascriptFunction, sandbox: Sandbox): void {
+    cache = [...cache, { job, fn, sandbox }]
     for (const entry of cache.slice(0, -cachedSandboxesMax)) entry.sandbox.close()
     cache = cache.slice(-cachedSandboxesMax)
   }
@@ -92,7 +92,7 @@ export async function openSandboxPool(): Promise<SandboxPool> {
           call.argumentLists,
           () => (interrupt.stop ||= isStopped()),
         )
-        if (succeeded && call.job !== undefined) cacheSandbox(call.job, call.what, sandbox)
+        if (succeeded && call.job !== undefined) cacheSandbox(call.job, call.fn, sandbox)
         else sandbox.close()
         const end = interrupt.stop ? 'stopped' : reason === '' ? 'done' : 'broken'
         return {
@@ -185,7 +185,7 @@ interface Sandbox {
   close(): void
 }
 
-function openSandbox(quickjs: QuickJSWASMModule, what: JavascriptFunction): Sandbox {
+function openSandbox(quickjs: QuickJSWASMModule, fn: JavascriptFunction): Sandbox {
   const runtime = quickjs.newRuntime()
   runtime.setMemoryLimit(javascriptHeapBytesMax)
   runtime.setMaxStackSize(javascriptStackBytesMax)
@@ -218,7 +218,7 @@ function openSandbox(quickjs: QuickJSWASMModule, what: JavascriptFunction): Sand
 
   function start(local: Scope, argumentLists: readonly string[]): Omit<RunResult, 'lines'> {
     if (!f) {
-      const compiled = compile(context, what)
+      const compiled = compile(context, fn)
       if (compiled.error) {
         if (isStopped()) return toRunStatus(context, local, compiled)
         const reported = invoke(context, local, prelude, 'fail', local.manage(compiled.error))
@@ -234,12 +234,12 @@ function openSandbox(quickjs: QuickJSWASMModule, what: JavascriptFunction): Sand
 type CallResult = ReturnType<QuickJSContext['callFunction']>
 
 /** For a built-in the result is its name, which the prelude looks up. */
-function compile(context: QuickJSContext, what: JavascriptFunction): CallResult {
-  if (what.kind === 'name') {
-    return context.evalCode(JSON.stringify(what.name), phaseFile, { type: 'global' })
+function compile(context: QuickJSContext, fn: JavascriptFunction): CallResult {
+  if (fn.kind === 'name') {
+    return context.evalCode(JSON.stringify(fn.name), phaseFile, { type: 'global' })
   }
   // The parentheses make an anonymous function parse as an expression.
-  return context.evalCode(`(${what.source}\n)`, phaseFile, { type: 'global' })
+  return context.evalCode(`(${fn.source}\n)`, phaseFile, { type: 'global' })
 }
 
 function installBuiltins(context: QuickJSContext, prelude: QuickJSHandle): void {

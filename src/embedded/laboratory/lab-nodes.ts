@@ -75,7 +75,7 @@ async function runOperation(
   const record = (text: string): void => {
     messages.push(text)
   }
-  const terminal = { print: record, tell: record, ask: record, isInteractive: false }
+  const terminal = { print: record, printStderr: record, prompt: record, isInteractive: false }
   const context = { ...lab, terminal }
   try {
     if (operation === 'heal') await healNodes(context)

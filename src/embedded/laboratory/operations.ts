@@ -250,7 +250,7 @@ async function sendLabCommand(
 export async function attachTo(lab: NodeCommandContext, text: string): Promise<void> {
   const { name } = await requireRunningNode(lab, text)
   const isInteractive = process.stdin.isTTY
-  if (isInteractive) lab.terminal.tell(`riak-admin on ${name}; press Ctrl-D to exit`)
+  if (isInteractive) lab.terminal.printStderr(`riak-admin on ${name}; press Ctrl-D to exit`)
   const lines = createInterface({
     input: process.stdin,
     output: process.stderr,

@@ -63,7 +63,7 @@ export async function startNodes(options: StartNodesOptions): Promise<void> {
     await writeSettings(dataFolder, settings)
     // Create the cookie first, because every node reads it at startup.
     await clusterCookie(dataFolder, settings.cookieFile, options.machine.random)
-    terminal.tell(`starting ${pluralise(names.length, 'node')}`)
+    terminal.printStderr(`starting ${pluralise(names.length, 'node')}`)
     const children = await startAll({ ...options, settings }, names)
     watchExits(children, options, shutdown)
     await removeSurplusNodes({ ...options, settings }, children, shutdown)
@@ -100,7 +100,7 @@ async function openLabPage(
     return { close: () => page.close().finally(() => texts.close()) }
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error)
-    terminal.tell(`The Lab page is unavailable: ${reason}`)
+    terminal.printStderr(`The Lab page is unavailable: ${reason}`)
     return texts
   }
 }
@@ -122,7 +122,7 @@ async function startAll(
   if (failed.length === names.length) throw failed[0]?.why
   for (const { name, why } of failed) {
     children.delete(name)
-    terminal.tell(why instanceof Error ? why.message : `${shortName(name)} did not start`)
+    terminal.printStderr(why instanceof Error ? why.message : `${shortName(name)} did not start`)
   }
   return children
 }
@@ -151,7 +151,7 @@ async function removeSurplusNodes(
       'a node failed to start and cannot hand off its data, so no nodes were removed',
     )
   }
-  options.terminal.tell(`handing off data and removing ${surplus.map(shortName).join(', ')}`)
+  options.terminal.printStderr(`handing off data and removing ${surplus.map(shortName).join(', ')}`)
   for (const name of surplus) {
     const result = await sendNodeCommand(dataFolder, ['cluster', 'leave', name], undefined, first)
     if (result?.exitCode !== 0)
@@ -179,9 +179,9 @@ async function formCluster(
     throw commandFailure(`${shortName(name)} cannot join`, result?.stdout)
   }
   if (missing.length > 0) {
-    terminal.tell(`joining ${missing.map(shortName).join(', ')} to ${shortName(first)}`)
+    terminal.printStderr(`joining ${missing.map(shortName).join(', ')} to ${shortName(first)}`)
     await commitPlan(dataFolder, children, shutdown)
-    terminal.tell('rebalancing partitions')
+    terminal.printStderr('rebalancing partitions')
   }
   while (!shutdown.isRequested() && !(await isSettled(dataFolder, alive(), children.size))) {
     await setTimeout(pollMs)
@@ -290,14 +290,14 @@ async function printRevertInstructions({
   const { dataFolder } = environment
   if (settings.nodes > 1) {
     const revertCommand = nodeCommand(dataFolder, 'start --nodes 1')
-    terminal.tell(
+    terminal.printStderr(
       `The blog in ${dataFolder} is now stored on a cluster, so \`npm start\` cannot open it.`,
     )
-    terminal.tell(`To return to one node, stop this command and run ${revertCommand}`)
+    terminal.printStderr(`To return to one node, stop this command and run ${revertCommand}`)
     return
   }
   await removeSettings(dataFolder)
-  terminal.tell(
+  terminal.printStderr(
     `The blog in ${dataFolder} is on one node. Stop this command and start the server as usual.`,
   )
 }
@@ -319,7 +319,7 @@ function watchExits(
       const hasLeft =
         child.exitCode === 0 && report?.members.every((member) => member.name !== name) === true
       const exitReason = child.signalCode ?? `code ${child.exitCode ?? 0}`
-      terminal.tell(
+      terminal.printStderr(
         hasLeft
           ? `${short} has left the cluster: ${restartCommand} starts it as a standalone node`
           : `${short} has exited (${exitReason}): ${restartCommand} starts it again`,

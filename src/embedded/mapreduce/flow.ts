@@ -44,7 +44,7 @@ export interface JobDeps {
 /** Shared by the phases of one job. */
 export interface JobContext {
   readonly deps: JobDeps
-  readonly turns: TimeSlicer
+  readonly timeSlicer: TimeSlicer
   readonly memory: MemoryBudget
   /** Milliseconds until the job's timeout. */
   remainingMs(): number

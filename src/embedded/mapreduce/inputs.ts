@@ -50,9 +50,9 @@ async function* streamKeys(
 ): RowStream {
   requireType(context, bucket)
   if (bucket.isVoid === true) return
-  const { deps, turns } = context
+  const { deps, timeSlicer } = context
   for await (const keys of deps.listKeys(bucket, { timeoutMs: context.remainingMs() })) {
-    if (turns.isExpired()) await turns.next()
+    if (timeSlicer.isExpired()) await timeSlicer.next()
     const matching = accepts === undefined ? keys : keys.filter(accepts)
     if (matching.length === 0) continue
     yield { kind: 'terms', list: matching.map((key) => inputTerm(bucket, key)) }
@@ -105,7 +105,7 @@ async function* indexedKeys(
   const { of, field, from, to, isRange } = inputs
   requireType(context, of)
   if (of.isVoid === true) return
-  const { deps, turns } = context
+  const { deps, timeSlicer } = context
   const results = deps.index({
     of,
     field,
@@ -114,7 +114,7 @@ async function* indexedKeys(
     timeoutMs: context.remainingMs(),
   })
   for await (const batch of results) {
-    if (turns.isExpired()) await turns.next()
+    if (timeSlicer.isExpired()) await timeSlicer.next()
     yield { kind: 'terms', list: batch.map(({ key }) => inputTerm(of, key)) }
   }
 }

@@ -33,7 +33,7 @@ export async function loadJavascript(
   code: JavascriptCode,
   failed: (reason: Term) => Error,
 ): Promise<JavascriptFunction> {
-  if (code.kind === 'inline') return code.what
+  if (code.kind === 'inline') return code.fn
   const bkey = tuple(bucketTerm(code.at), code.at.key)
   const target = { at: code.at, bkey, keyData: undefinedTerm }
   const [found] = await readObjects(context.deps, [target])
@@ -46,14 +46,14 @@ export async function loadJavascript(
 
 export async function callJavascript(
   context: JobContext,
-  what: JavascriptFunction,
+  fn: JavascriptFunction,
   argumentLists: readonly string[],
 ): Promise<readonly JavascriptResult[]> {
   const { javascript } = context.deps
   if (javascript === undefined) return []
   // Slightly longer than the job's time, so that the job's own timeout is reported and not the call's.
   const timeoutMs = Math.max(0, context.remainingMs()) + mapReduceJavascriptGraceMs
-  return javascript.call({ argumentLists, what, job: context, timeoutMs })
+  return javascript.call({ argumentLists, fn, job: context, timeoutMs })
 }
 
 /** Riak's form of a JavaScript error: the fields of the engine's report, or an atom. */

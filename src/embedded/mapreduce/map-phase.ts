@@ -88,7 +88,7 @@ async function* targetBatches(
       const batch = targets.slice(at, at + readBatch.count)
       at += batch.length
       yield batch
-      if (context.turns.isExpired()) await context.turns.next()
+      if (context.timeSlicer.isExpired()) await context.timeSlicer.next()
     }
   }
 }
@@ -111,14 +111,14 @@ function throwInvalidTarget(map: MapPhase, input: Term): never {
 type Reads = AsyncIterable<readonly MapArgument[]>
 
 async function* nativeRows(context: JobContext, map: MapPhase, reads: Reads): RowStream {
-  const { turns } = context
+  const { timeSlicer } = context
   const { call, arg } = map.phase
   for await (const inputs of reads) {
-    await turns.next()
+    await timeSlicer.next()
     const terms: Term[] = []
     const values: JsonValue[] = []
     for (const input of inputs) {
-      if (turns.isExpired()) await turns.next()
+      if (timeSlicer.isExpired()) await timeSlicer.next()
       if (call.kind === 'registered') {
         const results = callChecked(map, input, () => callRegistered(call.call, input, arg))
         if (map.feedsMap) requireKeys(map, input, results.map(jsonToTerm))
@@ -204,11 +204,11 @@ async function* javascriptRows(
     return { inputs: batch.inputs, lists: await callBatch(context, map, fn, batch) }
   })
   for await (const { inputs, lists } of called) {
-    await context.turns.next()
+    await context.timeSlicer.next()
     const texts: string[] = []
     for (const [at, list] of lists.entries()) {
-      if (context.turns.isExpired()) await context.turns.next()
-      const rows = await splitJsonArray(list, context.turns)
+      if (context.timeSlicer.isExpired()) await context.timeSlicer.next()
+      const rows = await splitJsonArray(list, context.timeSlicer)
       const input = inputs[at]
       if (map.feedsMap && input !== undefined) {
         requireKeys(map, input, asTerms({ kind: 'texts', list: rows }))
@@ -226,12 +226,12 @@ async function* callBatches(
 ): AsyncGenerator<CallBatch> {
   const arg = writeJson(map.phase.arg)
   for await (const read of reads) {
-    await context.turns.next()
+    await context.timeSlicer.next()
     let inputs: MapArgument[] = []
     let argumentLists: string[] = []
     let chars = 0
     for (const input of read) {
-      if (context.turns.isExpired()) await context.turns.next()
+      if (context.timeSlicer.isExpired()) await context.timeSlicer.next()
       const list = `[${valueText(map, input)},${writeJson(input.target.keyData)},${arg}]`
       inputs.push(input)
       argumentLists.push(list)

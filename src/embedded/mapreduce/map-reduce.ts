@@ -40,7 +40,7 @@ export interface JobStats {
 
 export interface MapReduce {
   /** Returns a time slicer for parsing a job before it starts. */
-  turns(): TimeSlicer
+  createTimeSlicer(): TimeSlicer
   /** @throws JobFailedError `refused`, `overload`; ErlangError */
   start(job: Job): JobRun
   /** Aborts all jobs. */
@@ -69,7 +69,7 @@ export function createMapReduce(deps: JobDeps, clock: Clock, stats: JobStats): M
     }
   }
   return {
-    turns: () => new TimeSlicer(shared.queue),
+    createTimeSlicer: () => new TimeSlicer(shared.queue),
     start: (job) => {
       const run = new JobRun(shared, job, admit(job), (ended) => {
         if (running.delete(ended)) stats.active.pipeline--
@@ -96,7 +96,7 @@ interface PendingResults {
 /** A running job. The caller must consume all its results or abort it. */
 export class JobRun {
   /** Lets the caller serialise large results within the job's time slices. */
-  readonly turns: TimeSlicer
+  readonly timeSlicer: TimeSlicer
   readonly memory: MemoryBudget
   /** The number of phases with `keep`. */
   readonly keeps: number
@@ -120,15 +120,21 @@ export class JobRun {
     calls: readonly PhaseCall[],
     onEnd: (run: JobRun) => void,
   ) {
-    this.turns = new TimeSlicer(queue)
+    this.timeSlicer = new TimeSlicer(queue)
     this.memory = new MemoryBudget(total)
     this.keeps = calls.filter(({ isKept }) => isKept).length
     this.hasPhases = calls.length > 0
     this.#onEnd = onEnd
     const endsAtMs = clock.monotonicMs() + job.timeoutMs
-    const { turns, memory } = this
+    const { timeSlicer, memory } = this
     const remainingMs = (): number => Math.max(1, Math.ceil(endsAtMs - clock.monotonicMs()))
-    this.#context = { deps, turns, memory, remainingMs, keep: (results) => this.#keep(results) }
+    this.#context = {
+      deps,
+      timeSlicer,
+      memory,
+      remainingMs,
+      keep: (results) => this.#keep(results),
+    }
     this.#flow = buildPipeline(this.#context, job, calls)
     this.#timer = clock.after(job.timeoutMs, () => {
       this.#finish(new JobFailedError({ kind: 'timeout' }))

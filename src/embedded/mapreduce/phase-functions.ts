@@ -24,7 +24,7 @@ import { getMember, getOption, structMembers } from './proplists.ts'
 
 /** JavaScript code: in the job itself, or in an object that is read when the phase begins. */
 export type JavascriptCode =
-  | { readonly kind: 'inline'; readonly what: JavascriptFunction }
+  | { readonly kind: 'inline'; readonly fn: JavascriptFunction }
   | { readonly kind: 'stored'; readonly at: InputKey }
 
 type Call<BuiltIn, Registered> =
@@ -161,10 +161,10 @@ function javascriptCode(
     term instanceof Uint8Array ? utf8(term) : undefined
   if (spec.kind === 'jsfun') {
     const name = text(spec.name)
-    return name === undefined ? undefined : { kind: 'inline', what: { kind: 'name', name } }
+    return name === undefined ? undefined : { kind: 'inline', fn: { kind: 'name', name } }
   }
   const source = text(spec.of)
-  if (source !== undefined) return { kind: 'inline', what: { kind: 'source', source } }
+  if (source !== undefined) return { kind: 'inline', fn: { kind: 'source', source } }
   const [bucket, key] = tupleElements(spec.of)
   const bucketName = isList(bucket) ? { tuple: bucket } : bucket
   const found = parseBucketTerm(bucketName)

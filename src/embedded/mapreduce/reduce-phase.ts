@@ -105,7 +105,7 @@ function createReducer(context: JobContext, phaseIndex: number, { call, arg }: R
         fromRows: asTerms,
         toRows: (list) => ({ kind: 'terms', list }),
         call: (list, last) =>
-          call.call(list, context.turns).catch((error: unknown) => {
+          call.call(list, context.timeSlicer).catch((error: unknown) => {
             throw toJobError(phaseIndex, error, last)
           }),
       })
@@ -137,7 +137,7 @@ function createReducer(context: JobContext, phaseIndex: number, { call, arg }: R
             reduceExited(phaseIndex, reason),
           )
           const [result] = await callJavascript(context, fn, [`[[${list.join(',')}],${argText}]`])
-          if (result?.kind === 'list') return splitJsonArray(result.json, context.turns)
+          if (result?.kind === 'list') return splitJsonArray(result.json, context.timeSlicer)
           throw reduceExited(phaseIndex, result === undefined ? atom('no_vms') : errorTerm(result))
         },
       })
@@ -169,7 +169,7 @@ class BatchReducer<T> {
   }
 
   async add(rows: Rows): Promise<void> {
-    const { turns, memory } = this.#context
+    const { timeSlicer, memory } = this.#context
     const { batchSize, fromRows } = this.#options
     const bytes = estimateRowBytes(rows)
     memory.reserve(bytes)
@@ -177,7 +177,7 @@ class BatchReducer<T> {
     for (const row of fromRows(rows)) {
       this.#waiting.push(row)
       if (this.#waiting.length < batchSize) continue
-      if (turns.isExpired()) await turns.next()
+      if (timeSlicer.isExpired()) await timeSlicer.next()
       await this.#reduce(row)
     }
   }
@@ -186,7 +186,7 @@ class BatchReducer<T> {
   async end(): Promise<Rows> {
     const isNeeded = this.#waiting.length > 0 || !this.#hasRun
     if (isNeeded) {
-      if (this.#context.turns.isExpired()) await this.#context.turns.next()
+      if (this.#context.timeSlicer.isExpired()) await this.#context.timeSlicer.next()
       await this.#reduce(undefined)
     }
     this.#context.memory.release(this.#reservedBytes)

@@ -10,7 +10,7 @@ import { EntropyManager, type EntropyReport } from '../entropy/entropy-manager.t
 import { HandoffManager, type HandoffReport } from '../handoff/handoff-manager.ts'
 import { receiveHandoffs } from '../handoff/handoff.ts'
 import { findMissing, NodeRepair } from './node-repair.ts'
-import type { OpenedOptions } from './node-options.ts'
+import type { ResolvedNodeOptions } from './node-options.ts'
 import type { BucketId } from '../objects/requests.ts'
 import type { QueryDeps } from '../query/coverage.ts'
 import type { Buckets } from '../ring/buckets.ts'
@@ -58,14 +58,14 @@ const standaloneSettings: HandoffSettings = { limit: 2, outbound: true, inbound:
 export class NodeHealing {
   readonly #self: string
   readonly #deps: HealingDeps
-  readonly #clock: OpenedOptions['clock']
-  readonly #cluster: OpenedOptions['cluster']
+  readonly #clock: ResolvedNodeOptions['clock']
+  readonly #cluster: ResolvedNodeOptions['cluster']
   readonly #handoffs: HandoffManager | undefined
   readonly #entropy: EntropyManager | undefined
   readonly #nodeRepair: NodeRepair | undefined
   #isInboundOn = true
 
-  constructor({ cluster, name: self, clock, log, disk }: OpenedOptions, deps: HealingDeps) {
+  constructor({ cluster, name: self, clock, log, disk }: ResolvedNodeOptions, deps: HealingDeps) {
     this.#self = self
     this.#deps = deps
     this.#clock = clock

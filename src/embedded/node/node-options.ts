@@ -28,7 +28,7 @@ export interface NodeOptions {
   /** Maximum concurrent requests; further ones fail with `overload`. Default 50,000, like Riak's `fsm_limit`. */
   readonly fsmLimit?: number
   /** Size of the object cache; 0 disables it. Default `objectCacheBytesDefault`. */
-  readonly keptBytes?: number
+  readonly objectCacheBytes?: number
   /** MapReduce modules available in addition to the built-in one. */
   readonly modules?: RegisteredModules
   /** Runs JavaScript phases, which are disabled if it is absent. The node does not close it. */
@@ -54,6 +54,6 @@ export interface NodeCluster {
 }
 
 /** Node options with the ring resolved. */
-export interface OpenedOptions extends Omit<NodeOptions, 'cluster'> {
+export interface ResolvedNodeOptions extends Omit<NodeOptions, 'cluster'> {
   readonly cluster: (NodeCluster & { readonly ring: HandoffRing }) | undefined
 }

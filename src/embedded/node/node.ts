@@ -21,7 +21,7 @@ import { createMapReduce, type MapReduce } from '../mapreduce/map-reduce.ts'
 import { createPatternCompiler } from '../mapreduce/key-filters.ts'
 import { ClusterVnodes } from '../vnode/cluster-vnodes.ts'
 import { NodeHealing, repairingRead } from './node-healing.ts'
-import { riakVersion, type NodeOptions, type OpenedOptions } from './node-options.ts'
+import { riakVersion, type NodeOptions, type ResolvedNodeOptions } from './node-options.ts'
 import {
   withStreamTimeout,
   listBuckets,
@@ -109,7 +109,7 @@ export class EmbeddedRiakNode {
   readonly security: Security
   /** The ring and the members of the cluster. */
   readonly membership: RingManager
-  private readonly options: OpenedOptions
+  private readonly options: ResolvedNodeOptions
   readonly buckets: Buckets
   private readonly cluster: Cluster
   private readonly vnodes: LocalVnodes
@@ -124,7 +124,7 @@ export class EmbeddedRiakNode {
   private stopping: Promise<void> | undefined
   private onIdle: () => void = () => undefined
 
-  constructor(options: OpenedOptions, membership: RingManager, actors: VnodeActors) {
+  constructor(options: ResolvedNodeOptions, membership: RingManager, actors: VnodeActors) {
     const { name, disk, clock, log } = options
     const ring = membership.ring()
     const buckets = new Buckets(membership.metadata, () => membership.state().claimant)
@@ -156,7 +156,7 @@ export class EmbeddedRiakNode {
       clock,
       log,
       deleteMode: options.deleteMode ?? deleteModeDefault,
-      keptBytes: options.keptBytes ?? objectCacheBytesDefault,
+      objectCacheBytes: options.objectCacheBytes ?? objectCacheBytesDefault,
       counters: {
         onGet: () => stats.add('vnode_gets'),
         onPut: (postings) => {

@@ -352,7 +352,7 @@ export class Peers implements LinkOwner {
     }
   }
 
-  onClosed(link: PeerLink, why: string | undefined): void {
+  onClosed(link: PeerLink, reason: string | undefined): void {
     this.#open.delete(link)
     this.#expecting.get(link)?.(undefined)
     this.#expecting.delete(link)
@@ -361,8 +361,8 @@ export class Peers implements LinkOwner {
         this.#takePendingCall(id)?.reject(new PeerError(pending.node, 'nodedown'))
     }
     const { node } = link
-    if (why !== undefined) {
-      this.#options.log.write('warn', 'peer link closed', { node, why })
+    if (reason !== undefined) {
+      this.#options.log.write('warn', 'peer link closed', { node, why: reason })
     }
     if (node === undefined) return
     const remaining = (this.#linked.get(node) ?? []).filter((other) => other !== link)

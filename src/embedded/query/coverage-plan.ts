@@ -12,13 +12,13 @@
 import type { IsUp, VnodeRef } from '../ring/preflist.ts'
 import type { Ring } from '../ring/ring.ts'
 
-export interface CoveredVnode {
+export interface CoveringVnode {
   readonly vnode: VnodeRef
   /** The keys with these first primaries are read from this vnode. */
   readonly firsts: ReadonlySet<number>
 }
 
-export type CoveragePlan = readonly CoveredVnode[] | undefined
+export type CoveragePlan = readonly CoveringVnode[] | undefined
 
 /** Caches plans by N and the set of live nodes, since computing one takes as long as a query. */
 const planCache = new WeakMap<Ring, Map<string, CoveragePlan>>()
@@ -38,7 +38,7 @@ export function planCoverage(ring: Ring, n: number, isUp: IsUp): CoveragePlan {
 
 function makePlan(ring: Ring, n: number, isUp: IsUp): CoveragePlan {
   const missing = new Set(Array.from({ length: ring.size }, (_, id) => id))
-  const plan: CoveredVnode[] = []
+  const plan: CoveringVnode[] = []
   // A client may set `n_val` far above the number of partitions.
   const reach = Math.min(n, ring.size)
   const newlyCovered = (partition: number): number[] =>

@@ -17,7 +17,7 @@ import { noSuchType } from '../ring/buckets.ts'
 import { RiakError, type BucketId, type ListOptions } from '../objects/requests.ts'
 import type { Cluster } from '../quorum/request.ts'
 import type { VnodeFolds } from '../vnode/vnode-transport.ts'
-import { planCoverage, type CoveredVnode } from './coverage-plan.ts'
+import { planCoverage, type CoveringVnode } from './coverage-plan.ts'
 
 export interface QueryDeps {
   readonly cluster: Cluster
@@ -94,7 +94,7 @@ export function settingsFor(deps: QueryDeps, of: BucketId): BucketSettings {
 }
 
 /** @throws RiakError if the available nodes do not cover every partition. */
-export function coverageFor(deps: QueryDeps, n: number): readonly CoveredVnode[] {
+export function coverageFor(deps: QueryDeps, n: number): readonly CoveringVnode[] {
   const { ring, isUp } = deps.cluster
   const { isCovering = isUp } = deps
   const plan = planCoverage(ring, n, isCovering)
@@ -107,7 +107,7 @@ export function isCovered(
   deps: QueryDeps,
   of: BucketId,
   settings: BucketSettings,
-  covered: CoveredVnode,
+  covered: CoveringVnode,
 ): (key: Uint8Array) => boolean {
   const { size } = deps.cluster.ring
   return (key) => covered.firsts.has(firstPrimary(hashKey(of, key, settings.keyFun), size))

@@ -39,7 +39,7 @@ import {
   type QueryDeps,
   inBatches,
 } from './coverage.ts'
-import type { CoveredVnode } from './coverage-plan.ts'
+import type { CoveringVnode } from './coverage-plan.ts'
 import { InvalidQueryError, termFilter, type TermFilter } from './term-filter.ts'
 
 /** An invalid continuation, which Riak reports as an internal error. */
@@ -143,7 +143,7 @@ async function* matches(
   deps: QueryDeps,
   query: NodeIndexQuery,
   plan: Plan,
-  covered: CoveredVnode,
+  covered: CoveringVnode,
   deadline: Deadline,
 ): AsyncGenerator<FoldedTerm> {
   const { folds } = deps

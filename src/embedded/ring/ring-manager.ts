@@ -172,7 +172,7 @@ export class RingManager {
   }
 
   /** Whether this node will own a partition that it does not own yet. */
-  isComing(partition: number): boolean {
+  isIncomingPartition(partition: number): boolean {
     return this.#local.transfers.some(
       (transfer) => transfer.partition === partition && transfer.to === this.self,
     )

@@ -46,7 +46,7 @@ export interface RingAccess {
 }
 
 const done: ClaimantResponse = { kind: 'done' }
-const refused = (reason: ClaimantError): ClaimantResponse => ({ kind: 'refused', reason })
+const reject = (reason: ClaimantError): ClaimantResponse => ({ kind: 'refused', reason })
 
 export class StagedChanges {
   readonly #access: RingAccess
@@ -80,13 +80,13 @@ export class StagedChanges {
   #stage(node: string, change: StagedChange): ClaimantResponse {
     const ring = this.#access.ring()
     const reason = validateStagedChange(ring, this.#staged, node, change)
-    if (reason !== undefined) return refused(reason)
+    if (reason !== undefined) return reject(reason)
     this.#staged = pruneStaged(ring, new Map([...this.#staged, [node, change]]))
     return done
   }
 
   async #plan(): Promise<ClaimantResponse> {
-    if (!(await this.#access.converged())) return refused('not-ready')
+    if (!(await this.#access.converged())) return reject('not-ready')
     const ring = this.#access.ring()
     const plan = makePlan(ring, this.#staged)
     if (plan.changes.length > 0) this.#planned = commitStaged(ring, this.#staged)
@@ -95,8 +95,8 @@ export class StagedChanges {
 
   async #commit(): Promise<ClaimantResponse> {
     const planned = this.#planned
-    if (planned === undefined) return refused('nothing-planned')
-    if (!(await this.#access.converged())) return refused('not-ready')
+    if (planned === undefined) return reject('nothing-planned')
+    if (!(await this.#access.converged())) return reject('not-ready')
     const { self } = this.#access
     const outcome = { isSame: false }
     await this.#access.change((ring) => {
@@ -104,7 +104,7 @@ export class StagedChanges {
       outcome.isSame = ring.claimant === self && isSamePlan(planned, next)
       return outcome.isSame ? recordRingChange(next, self) : ring
     })
-    if (!outcome.isSame) return refused('plan-changed')
+    if (!outcome.isSame) return reject('plan-changed')
     this.reset()
     return done
   }

@@ -62,8 +62,8 @@ export class SecurityAdmin {
     return this.#security.state
   }
 
-  groupsOf(role: string): readonly string[] {
-    return this.#security.groupsOf(role)
+  listGroups(role: string): readonly string[] {
+    return this.#security.listGroups(role)
   }
 
   async enable(isEnabled: boolean): Promise<SecurityErrors> {

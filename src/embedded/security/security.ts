@@ -89,7 +89,9 @@ export class Security {
 
   /** @throws RiakError if the user lacks a permission. */
   authorise(user: string, ...needed: readonly Permission[]): void {
-    const grants = effectiveGrants(`user/${user}`, this.state.grants, (role) => this.groupsOf(role))
+    const grants = effectiveGrants(`user/${user}`, this.state.grants, (role) =>
+      this.listGroups(role),
+    )
     const missing = needed.find((permission) => !isGranted(permission, grants))
     if (missing === undefined) return
     const text = Buffer.from(permissionDeniedMessage(user, missing)).toString('latin1')
@@ -97,7 +99,7 @@ export class Security {
   }
 
   /** @param role - `user/ann` or `group/writers`. */
-  groupsOf(role: string): readonly string[] {
+  listGroups(role: string): readonly string[] {
     const { users, groups } = this.state
     const [kind, name = ''] = role.split('/', 2)
     const record = (kind === 'user' ? users : groups).get(name)

@@ -106,7 +106,7 @@ describe('requests across the nodes of a cluster', () => {
     const map = { language: 'erlang', module: 'riak_kv_mapreduce', function: 'map_object_value' }
     const { mapReduce } = cluster.at(0).node
     const body = Buffer.from(JSON.stringify({ inputs, query: [{ map }] }))
-    const run = mapReduce.start(await parseJsonJob(body, mapReduce.turns()))
+    const run = mapReduce.start(await parseJsonJob(body, mapReduce.createTimeSlicer()))
     await expect(run.next()).rejects.toMatchObject({
       failure: { kind: 'inputs', reason: tuple(atom('error'), [atom('preflist_exhausted')]) },
     })

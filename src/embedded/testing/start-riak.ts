@@ -208,7 +208,7 @@ function createEnvironment(
       return identity
     },
     // Skip the brute-force delay so that tests of wrong passwords are fast.
-    refusalMs: timers === 'riak' ? limits.riakAuthFailureDelayMs : 0,
+    authFailureDelayMs: timers === 'riak' ? limits.riakAuthFailureDelayMs : 0,
     timers: timers === 'riak' ? riakTimers : quickTimers,
     cookie: (options.nodes ?? 1) > 1 ? random.bytes(24) : undefined,
     settings: {

@@ -48,7 +48,7 @@ export interface TestNodeDeps {
   readonly settings: { readonly ringSize?: number; readonly javascript?: JavascriptEngine }
   readonly tls: () => Promise<TlsIdentity>
   /** The delay before responding to a wrong password. */
-  readonly refusalMs: number
+  readonly authFailureDelayMs: number
   readonly openDisk: (name: string) => Promise<Disk>
   /** Resolves when all running nodes are connected. */
   readonly whenLinked: () => Promise<void>
@@ -144,11 +144,11 @@ export class InProcessNode implements TestNode {
   }
 
   async #listen(): Promise<void> {
-    const { clock, random, log, httpNetwork, host, refusalMs } = this.#deps
+    const { clock, random, log, httpNetwork, host, authFailureDelayMs } = this.#deps
     const node = this.nodeProxy()
     const common = { node, clock, random, log, host }
     const network = this.#trackConnections(this.#deps.network)
-    const pb = await startPbListener({ ...common, network, refusalMs, port: this.pbPort })
+    const pb = await startPbListener({ ...common, network, authFailureDelayMs, port: this.pbPort })
     const http = await startHttpListener({
       ...common,
       network: httpNetwork,

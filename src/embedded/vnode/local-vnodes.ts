@@ -53,7 +53,7 @@ export interface LocalVnodesOptions {
   readonly clock: Clock
   readonly log: Log
   readonly deleteMode: 'keep' | 'immediate' | number
-  readonly keptBytes: number
+  readonly objectCacheBytes: number
   readonly counters: VnodeCounters
 }
 
@@ -109,7 +109,7 @@ export class LocalVnodes implements VnodeTransport {
 
   constructor(options: LocalVnodesOptions) {
     this.options = options
-    this.cache = new ReplicaCache(options.keptBytes)
+    this.cache = new ReplicaCache(options.objectCacheBytes)
   }
 
   /** `onChanged` runs after each change is on disk and before it is acknowledged. */

@@ -19,10 +19,10 @@ const secretField = /^(?:password|token|old|again|current|confirm|credential)$/
 
 /** Extracts the prose from a form. Values without a space are assumed to be ids or options. */
 export function extractSubmittedText(form: URLSearchParams): string {
-  const typed = [...form].filter(
+  const submitted = [...form].filter(
     ([name, value]) => !secretField.test(name) && /\S\s+\S/.test(value),
   )
-  return typed.map(([, value]) => normaliseText(value).trim()).join('\n\n')
+  return submitted.map(([, value]) => normaliseText(value).trim()).join('\n\n')
 }
 
 function ResubmitForm({ path, form }: { path: string; form: URLSearchParams }): Child {
@@ -122,11 +122,11 @@ export function reselectFilesPage(context: GuestContext, isSignedOut: boolean): 
   })
 }
 
-/** 403: the user's role is too low. @param typed - the submitted text, shown so that it can be copied. */
+/** 403: the user's role is too low. @param submitted - the submitted text, shown so that it can be copied. */
 export function forbiddenPage(
   context: GuestContext,
   error: WebError,
-  typed: string,
+  submitted: string,
 ): Promise<Response> {
   const { locale } = context
   const messages = locale.admin.again
@@ -136,7 +136,7 @@ export function forbiddenPage(
     children: (
       <>
         <p>{fill(messages.forbiddenWhat, { why: localiseReason(locale, error) })}</p>
-        <UnsavedText text={typed} />
+        <UnsavedText text={submitted} />
         <p>
           <a href="/admin">{messages.overview}</a>
         </p>

@@ -139,10 +139,10 @@ async function withHtmlErrors(
       return fallbacks.unavailable()
     }
     const isTooLarge = error instanceof WebError && error.code === 'BLOG_BODY_TOO_LARGE'
-    const typed = isTooLarge ? '' : extractSubmittedText(form)
-    if (typed === '') throw error
+    const submittedText = isTooLarge ? '' : extractSubmittedText(form)
+    if (submittedText === '') throw error
     logFailure(web, c, error)
-    return web.pages.once(c, errorPage(web, error, <UnsavedText text={typed} />))
+    return web.pages.once(c, errorPage(web, error, <UnsavedText text={submittedText} />))
   }
 }
 

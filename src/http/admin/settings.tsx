@@ -15,7 +15,7 @@ import {
   type SettingName as AnyName,
 } from '../../store/blog/settings-text.ts'
 import { localiseDefaults } from '../page-data/layout-data.ts'
-import { hashTag } from '../../kernel/ids.ts'
+import { shortHash } from '../../kernel/ids.ts'
 import { fillWith } from '../i18n/messages.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from './common/admin-page.tsx'
 import {
@@ -46,7 +46,7 @@ const rows: Readonly<Partial<Record<SettingName, number>>> = {
 
 /** Hash of a field's text. Browsers send CR LF at line ends. */
 function hashField(text: string): string {
-  return hashTag(text.replace(/\r\n?/g, '\n')).slice(0, 16)
+  return shortHash(text.replace(/\r\n?/g, '\n')).slice(0, 16)
 }
 
 interface SettingsState {

@@ -14,7 +14,7 @@ import type { Context } from 'hono'
 import { generateCookie } from 'hono/cookie'
 
 import type { CommentVisitor } from '../../../buckets/comments/schema.ts'
-import { hashTag } from '../../kernel/ids.ts'
+import { shortHash } from '../../kernel/ids.ts'
 import { createLruCache } from '../../kernel/promise-cache.ts'
 import type { CommentView } from '../../store/blog/blog.ts'
 import { commentAnchor } from '../urls/links.ts'
@@ -108,9 +108,9 @@ export function createSenders(): Senders {
   const commentHash = (
     postId: string,
     { author, body }: { author: string; body: string },
-  ): string => hashTag(JSON.stringify([postId, author, body]))
+  ): string => shortHash(JSON.stringify([postId, author, body]))
   const senderHash = ({ address, userAgent, email }: Sender): string =>
-    hashTag(JSON.stringify([address, userAgent, email]))
+    shortHash(JSON.stringify([address, userAgent, email]))
   return {
     note(postId, content, sender) {
       const key = commentHash(postId, content)

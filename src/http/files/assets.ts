@@ -12,7 +12,7 @@ import { brotliCompressSync, gzipSync } from 'node:zlib'
 import { presetNames, type PresetName } from '../../../buckets/sites/theme.ts'
 import { loadBundle } from '../../bundler/load.ts'
 import { assert } from '../../kernel/errors.ts'
-import { hashTag } from '../../kernel/ids.ts'
+import { shortHash } from '../../kernel/ids.ts'
 import { contentHash, type ContentHash } from '../request/security.ts'
 
 export interface Asset {
@@ -70,7 +70,7 @@ function asset(
   let gzip: Buffer | undefined
   let br: Buffer | undefined
   return {
-    path: `/assets/${name}.${hashTag(bytes).slice(0, 12)}.${extension}`,
+    path: `/assets/${name}.${shortHash(bytes).slice(0, 12)}.${extension}`,
     contentType,
     bytes,
     // Compressed lazily to speed up startup.

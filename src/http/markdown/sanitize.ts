@@ -78,15 +78,15 @@ function createOutline(): (level: number) => number {
   }
 }
 
-function createIds(): (wanted: string) => string {
+function createIds(): (preferred: string) => string {
   const taken = new Set<string>()
   /** The last number tried: thousands of equal headings must not be counted from 1 each time. */
   const lastSuffixes = new Map<string, number>()
-  return (wanted) => {
-    let n = lastSuffixes.get(wanted) ?? 0
-    let id = wanted
-    while (taken.has(id) || pageIds.test(id)) id = `${wanted}-${++n}`
-    lastSuffixes.set(wanted, n)
+  return (preferred) => {
+    let n = lastSuffixes.get(preferred) ?? 0
+    let id = preferred
+    while (taken.has(id) || pageIds.test(id)) id = `${preferred}-${++n}`
+    lastSuffixes.set(preferred, n)
     taken.add(id)
     return id
   }
@@ -141,8 +141,8 @@ function transforms(flavour: Flavour): Record<string, string | sanitizeHtml.Tran
   const embedAttributes = (href: string): Attributes => {
     const player = flavour === 'post' ? findEmbedCard(href) : undefined
     if (player === undefined) return {}
-    const { kind, iframeUrl: frame } = player
-    return { 'data-card': kind, ...(frame === undefined ? {} : { 'data-frame': frame }) }
+    const { kind, iframeUrl } = player
+    return { 'data-card': kind, ...(iframeUrl === undefined ? {} : { 'data-frame': iframeUrl }) }
   }
   const embed: sanitizeHtml.Transformer = (tagName, attribs) => {
     const href = attribs['src'] ?? attribs['data'] ?? ''

@@ -106,7 +106,7 @@ function Mentions({ mentions, mentionsTotal }: PostRelations): Child {
       <h2 id="mentions-title">{messages.mentionedIn}</h2>
       <ol class="entries">
         {mentions.map((entry) => {
-          const how = describeRelation(entry, messages)
+          const description = describeRelation(entry, messages)
           return (
             <li>
               <time datetime={isoSeconds(entry.publishedAt)}>
@@ -114,7 +114,7 @@ function Mentions({ mentions, mentionsTotal }: PostRelations): Child {
               </time>
               <div dir="auto">
                 <a href={postPath(entry)}>{entry.title}</a>
-                {how === '' ? null : <span class="hint"> {how}</span>}
+                {description === '' ? null : <span class="hint"> {description}</span>}
               </div>
             </li>
           )

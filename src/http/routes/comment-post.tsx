@@ -88,8 +88,13 @@ async function redisplayForm(
   try {
     const post = await requirePublicPost(submission)
     const visitorState = await readVisitorState(web, c, post.id)
-    const visit = { ...visitorState, ...rest, preview: buildPreview(submission, formState), draft }
-    const page = await postPage(web, post, visit)
+    const visitor = {
+      ...visitorState,
+      ...rest,
+      preview: buildPreview(submission, formState),
+      draft,
+    }
+    const page = await postPage(web, post, visitor)
     return await web.pages.privately(c, withHeaders(page, headers))
   } catch (error) {
     return showFormOnly(submission, formState, error)

@@ -12,8 +12,8 @@ export interface Metrics {
   /** @param seconds - the time from the start of the request to the response headers. */
   observe(kind: string, method: string, status: number, seconds: number): void
   recordReadiness(isReachable: boolean): void
-  /** Records a spam check. @param said - the verdict. @param isOther - whether an additional site requested it. */
-  recordSpamCheck(said: string, tookMs: number, isOther?: boolean): void
+  /** Records a spam check. @param verdict - the verdict. @param isOther - whether an additional site requested it. */
+  recordSpamCheck(verdict: string, tookMs: number, isOther?: boolean): void
   /** Includes an additional site's cache counts. @returns a function to call when that site closes. */
   addCacheCounts(counts: () => CacheCounts): () => void
   show(): Promise<string>
@@ -89,8 +89,8 @@ export function createMetrics(
     recordReadiness(isReachable) {
       if (!isReachable) failedChecks.inc()
     },
-    recordSpamCheck(said, tookMs, isOther = false) {
-      spamChecks.inc({ site: isOther ? otherSites : blog.site, said })
+    recordSpamCheck(verdict, tookMs, isOther = false) {
+      spamChecks.inc({ site: isOther ? otherSites : blog.site, said: verdict })
       spamSeconds.observe(tookMs / 1_000)
     },
     addCacheCounts(counts) {

@@ -21,7 +21,7 @@ export interface TableRow {
 interface Insertion {
   readonly table: string
   readonly columns: readonly string[]
-  readonly wanted: ReadonlySet<string> | undefined
+  readonly selectedColumns: ReadonlySet<string> | undefined
 }
 
 /** A parsed value and its end offset. */
@@ -40,7 +40,7 @@ const columnLine =
   /^\s*(?:[`"]([^`"]+)[`"]|(?!(?:PRIMARY|UNIQUE|KEY|INDEX|FULLTEXT|SPATIAL|FOREIGN|CONSTRAINT|CHECK)\b)(\w+))\s+\w/gim
 
 export class SqlRowParser {
-  readonly #wanted: (table: string) => ReadonlySet<string> | undefined
+  readonly #selectColumns: (table: string) => ReadonlySet<string> | undefined
   readonly #columns: Map<string, readonly string[]>
   #text = ''
   #retryLength = 0
@@ -56,7 +56,7 @@ export class SqlRowParser {
     wanted: (table: string) => ReadonlySet<string> | undefined,
     columns: Map<string, readonly string[]>,
   ) {
-    this.#wanted = wanted
+    this.#selectColumns = wanted
     this.#columns = columns
   }
 
@@ -109,7 +109,11 @@ export class SqlRowParser {
       const columns =
         names?.split(',').map((name) => name.replace(/[`"\s]/g, '')) ?? this.#columns.get(table)
       this.hasUnnamedColumns ||= columns === undefined
-      this.#currentInsert = { table, columns: columns ?? [], wanted: this.#wanted(table) }
+      this.#currentInsert = {
+        table,
+        columns: columns ?? [],
+        selectedColumns: this.#selectColumns(table),
+      }
       return at + head.length
     }
     const end = endOfStatement(this.#text, at)
@@ -124,7 +128,10 @@ export class SqlRowParser {
   }
 
   /** Parses the next tuple. `value` is undefined at the end of the statement. */
-  #parseRow({ columns, wanted }: Insertion, from: number): Parsed<SqlRow | undefined> | undefined {
+  #parseRow(
+    { columns, selectedColumns: wanted }: Insertion,
+    from: number,
+  ): Parsed<SqlRow | undefined> | undefined {
     const at = this.#text[from] === ',' ? skipPattern(ignorable, this.#text, from + 1) : from
     const char = this.#text[at]
     if (char === undefined) return undefined

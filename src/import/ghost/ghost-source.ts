@@ -46,7 +46,7 @@ type PlannedPost = GhostPost & Pick<SourcePost, 'id' | 'slug' | 'aliases'>
 export async function openGhost(path: string, options: FormatOptions): Promise<ImportSource> {
   const files = await openGhostFiles(path, options.media)
   return {
-    readsIn: 'files',
+    progressUnit: 'files',
     isFetching: options.fetched !== undefined,
     close: () => files.close(),
     plan: async (listener, { importedSlug }) => {
@@ -95,7 +95,7 @@ async function planPosts(
     let id = derivedId('import', 'ghost', sourceKey)
     if (ids.has(id)) id = derivedId('import', 'ghost', sourceKey, String(number))
     ids.add(id)
-    const wanted =
+    const preferredSlug =
       slugFromImportedName(asString(fields['slug'])) ||
       (await slugFromTitle(asString(fields['title']), id, importedSlug)) ||
       id.toLowerCase()
@@ -107,7 +107,7 @@ async function planPosts(
     planned.push({
       ...post,
       id,
-      slug: claimSlug(wanted),
+      slug: claimSlug(preferredSlug),
       aliases: aliases.sort().slice(0, limits.aliasesMax),
     })
   }
@@ -357,7 +357,7 @@ function resolveStatus(
 ): 'draft' | 'published' {
   const status = asString(fields['status']) || 'published'
   const visibility = asString(fields['visibility']) || 'public'
-  const toDraft = (what: string): 'draft' => noteDraft(what, notes)
+  const toDraft = (description: string): 'draft' => noteDraft(description, notes)
   if (status === 'draft') return 'draft'
   if (status === 'scheduled') return toDraft('scheduled posts (their date is kept)')
   if (status === 'sent') return toDraft('email-only posts')

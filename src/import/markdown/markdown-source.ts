@@ -69,7 +69,7 @@ export function markdownSource(
   cachedCharsMax: number = defaultCachedCharsMax,
 ): ImportSource {
   return {
-    readsIn: 'files',
+    progressUnit: 'files',
     folder: files.root,
     close: async () => files.close?.(),
     plan: async (listener, { nowMs, timeZone, importedSlug }) => {

@@ -393,8 +393,8 @@ function toCodeBlock(open: Tag, text: string, close: Tag): string {
   return `${caption === '' ? '' : `${caption}\n\n`}${codeBlock(code, language)}`
 }
 
-function noteOnce({ name }: Tag, kind: string, what: string, notes: Note[]): void {
+function noteOnce({ name }: Tag, kind: string, description: string, notes: Note[]): void {
   if (/^(?:\/|end)/.test(name)) return
-  const text = `${name.slice(0, 60)} is not supported${what}`
+  const text = `${name.slice(0, 60)} is not supported${description}`
   if (!notes.some((note) => note.text === text)) notes.push({ kind, text })
 }

@@ -52,7 +52,7 @@ export async function openOldBlog(
   const bundled = options.media === undefined ? bundledUploads : undefined
   const uploads = bundled ?? (await openUploads(path, options.media))
   return {
-    readsIn: 'bytes',
+    progressUnit: 'bytes',
     isFetching: options.fetched !== undefined,
     close: async () => bundledUploads?.close?.(),
     plan: async (listener, blog) => {

@@ -104,9 +104,9 @@ export class PostPlan {
         )
       : derived.id
     this.#ids.add(id)
-    const wanted =
+    const preferredSlug =
       explicitSlug(post) || (await slugFromTitle(htmlToLine(post.title), id, importedSlug))
-    const slug = this.#claimSlug(wanted || id.toLowerCase())
+    const slug = this.#claimSlug(preferredSlug || id.toLowerCase())
     if (id !== derived.id || slug !== derived.slug) this.renamed.set(position, { id, slug })
     const path = postPath(post.type === 'page' ? 'page' : 'post', slug)
     for (const alias of listAliases(post)) {

@@ -150,7 +150,7 @@ const draftReasons: Readonly<Partial<Record<OldStatus, string>>> = {
 
 function resolveStatus(post: OldPost, notes: Note[]): 'draft' | 'published' {
   const { status = 'published' } = post
-  const toDraft = (what: string): 'draft' => noteDraft(what, notes)
+  const toDraft = (description: string): 'draft' => noteDraft(description, notes)
   if (post.hasPassword === true) return toDraft('password-protected posts')
   if (status === 'published') {
     return post.isForMembers === true || hasMembersOnlySection(post.text)

@@ -53,7 +53,7 @@ export interface RestoreReport {
 export interface RestoreListener {
   found(posts: number): void
   done(posts: number): void
-  failed(what: string, reason: string): void
+  failed(description: string, reason: string): void
 }
 
 /** The run stopped early because the store kept failing after retries. */
@@ -159,7 +159,7 @@ class RestoreRun {
     } catch (error) {
       if (!(error instanceof ArchiveError)) throw error
       // Reported already if its checksum was wrong. The lines before the damage have been imported.
-      if (!this.#damage.some((what) => what.startsWith(`${name}:`))) {
+      if (!this.#damage.some((description) => description.startsWith(`${name}:`))) {
         this.#damage.push(`${name}: ${error.message}`)
       }
     }
@@ -236,11 +236,11 @@ class RestoreRun {
   }
 
   /** An error that is not specific to this record stops the run. */
-  #fail(what: string, error: unknown, counts: { failed: number }): void {
+  #fail(description: string, error: unknown, counts: { failed: number }): void {
     if (error instanceof ArchiveError || isItemError(error)) {
       counts.failed += 1
       const issues = error instanceof InvalidInputError ? error.issues : [error]
-      this.#listener.failed(what, issues.map(({ message }) => message).join('; '))
+      this.#listener.failed(description, issues.map(({ message }) => message).join('; '))
     } else this.#stoppedBy ??= error instanceof Error ? error : new Error(String(error))
   }
 

@@ -176,11 +176,11 @@ export async function readConfig(
       invalidLine === undefined ? '' : `; some lines are not valid YAML (${invalidLine})`
     return { path, table: read.metadata, problem }
   }
-  const why = read.kind === 'prose' ? 'it contains no key-value pairs' : read.reason
+  const reason = read.kind === 'prose' ? 'it contains no key-value pairs' : read.reason
   return {
     path,
     table: new Map(),
-    problem: `; the configuration is unreadable and was ignored (${why})`,
+    problem: `; the configuration is unreadable and was ignored (${reason})`,
   }
 }
 

@@ -156,17 +156,17 @@ export async function readExportText(path: string): Promise<string> {
     .replace(/^\uFEFF/, '')
 }
 
-/** @param what - names the format in the error. @throws SourceError if the file is too large to load. */
-export async function readExportBytes(path: string, what: string): Promise<Uint8Array> {
-  assertSize(path, (await stat(path)).size, what)
+/** @param description - names the format in the error. @throws SourceError if the file is too large to load. */
+export async function readExportBytes(path: string, description: string): Promise<Uint8Array> {
+  assertSize(path, (await stat(path)).size, description)
   return readFile(path)
 }
 
-/** @param what - names the format in the error. @throws SourceError if the size exceeds the limit. */
-export function assertSize(path: string, bytes: number, what: string): void {
+/** @param description - names the format in the error. @throws SourceError if the size exceeds the limit. */
+export function assertSize(path: string, bytes: number, description: string): void {
   if (bytes <= limits.jsonExportBytesMax) return
   const mib = Math.ceil(bytes / 1_048_576)
   throw new SourceError(
-    `${path} is ${mib} MiB, but ${what} is loaded into memory and is limited to ${limits.jsonExportBytesMax / 1_048_576} MiB`,
+    `${path} is ${mib} MiB, but ${description} is loaded into memory and is limited to ${limits.jsonExportBytesMax / 1_048_576} MiB`,
   )
 }

@@ -171,7 +171,7 @@ export interface ImportSource {
   /** Whether files may be downloaded. If so, the run passes the stored body to `resolveFiles`. */
   readonly isFetching?: boolean
   /** Unit of the first pass's progress. */
-  readonly readsIn: 'files' | 'bytes'
+  readonly progressUnit: 'files' | 'bytes'
   /** The first pass: reads the source and reports what cannot be imported. @throws SourceError if it is unreadable. */
   plan(listener: SourceListener, blog: TargetBlog): Promise<ImportPlan>
   /** Closes open files. */

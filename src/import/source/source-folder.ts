@@ -248,8 +248,8 @@ async function findInside(root: string, path: string): Promise<FoundFile | undef
   if (found === undefined) return undefined
   const { target, byteLength } = found
   const name = basename(path)
-  const changed = (why: string, cause?: unknown): SourceError =>
-    new SourceError(`${name} ${why}: run the import again`, { cause })
+  const changed = (reason: string, cause?: unknown): SourceError =>
+    new SourceError(`${name} ${reason}: run the import again`, { cause })
   const throwUnreadable = (error: unknown): never => {
     throw changed(`cannot be read (${systemReason(error)})`, error)
   }

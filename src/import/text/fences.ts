@@ -71,12 +71,12 @@ export function fencedRanges(
   where: 'plain' | 'indented' = 'plain',
 ): readonly Range[] {
   const ranges: Range[] = []
-  let open: { readonly mark: string; readonly start: number } | undefined
+  let open: { readonly delimiter: string; readonly start: number } | undefined
   for (const line of text.matchAll(where === 'plain' ? plainFence : indentedFence)) {
     const [fullMatch, mark = '', info = ''] = line
     if (open === undefined) {
-      open = { mark, start: line.index }
-    } else if (mark.startsWith(open.mark) && info.trim() === '') {
+      open = { delimiter: mark, start: line.index }
+    } else if (mark.startsWith(open.delimiter) && info.trim() === '') {
       ranges.push([open.start, line.index + fullMatch.length])
       open = undefined
     }

@@ -34,18 +34,18 @@ export async function slugFromTitle(
  *
  * @returns a function whose `mark`, such as a language, is tried before a number: `a-de`.
  */
-export function uniqueSlugs(): (wanted: string, mark?: string) => string {
+export function uniqueSlugs(): (preferred: string, mark?: string) => string {
   const taken = new Set<string>()
   const lastSuffix = new Map<string, number>()
   return (name, mark) => {
-    const wanted = mark !== undefined && taken.has(name) ? withSuffix(name, `-${mark}`) : name
-    let slug = wanted
-    let n = lastSuffix.get(wanted) ?? 1
+    const preferred = mark !== undefined && taken.has(name) ? withSuffix(name, `-${mark}`) : name
+    let slug = preferred
+    let n = lastSuffix.get(preferred) ?? 1
     while (taken.has(slug)) {
       n += 1
-      slug = withSuffix(wanted, `-${n}`)
+      slug = withSuffix(preferred, `-${n}`)
     }
-    lastSuffix.set(wanted, n)
+    lastSuffix.set(preferred, n)
     taken.add(slug)
     return slug
   }

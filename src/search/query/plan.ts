@@ -44,7 +44,7 @@ export type Phrase = readonly {
 export interface QueryWord {
   readonly alternatives: readonly Alternative[]
   /** A correction, if no post has the word. */
-  readonly meant: string | undefined
+  readonly correction: string | undefined
   /** Position in the query. */
   readonly at: number
   readonly end: number
@@ -99,7 +99,7 @@ export function withoutQuotes(query: string): string | undefined {
 function planWord(index: SearchIndex, token: Token, isExact: boolean): QueryWord {
   const { at, end, parts, joined, signed } = token
   const alternatives: Alternative[] = []
-  let meant: string | undefined
+  let correction: string | undefined
   const add = (words: readonly string[], allowFuzzy: boolean): void => {
     const all = words.map((word) => {
       const weights = expandWord(index, word, isExact, token.isDense)
@@ -107,7 +107,7 @@ function planWord(index: SearchIndex, token: Token, isExact: boolean): QueryWord
         [...weights.keys()].reduce((sum, term) => sum + index.count(term), 0) <= rareMax
       const near =
         allowFuzzy && isRare && !isExact && !token.isDense ? findCorrections(index, word) : []
-      if (words.length === 1) meant = weights.size === 0 ? near[0]?.word : undefined
+      if (words.length === 1) correction = weights.size === 0 ? near[0]?.word : undefined
       for (const { term, distance } of near) {
         weights.set(term, Math.max(typoWeights[distance] ?? 0, weights.get(term) ?? 0))
       }
@@ -119,12 +119,12 @@ function planWord(index: SearchIndex, token: Token, isExact: boolean): QueryWord
     const exact = index.vocabulary.find(signed)
     if (exact !== undefined) alternatives.push([[{ term: exact, weight: 1 }]])
     // C++ is not C; but $PATH is also PATH.
-    if ((parts[0]?.length ?? 0) < 3) return { alternatives, meant, at, end }
+    if ((parts[0]?.length ?? 0) < 3) return { alternatives, correction, at, end }
   }
   if (joined !== undefined) add([joined], false)
   // `20` does not match a search for `20.11.1`.
   if (joined?.includes('.') !== true) add(parts, true)
-  return { alternatives, meant, at, end }
+  return { alternatives, correction, at, end }
 }
 
 /** The word itself, its singular, and the most frequent words that begin with it. @returns their weights, by term. */
@@ -176,9 +176,9 @@ export function correctedQuery(
 ): string | undefined {
   let corrected = ''
   let from = 0
-  for (const { at, end, meant } of queryWords) {
-    if (meant === undefined || meant === fold(query.slice(at, end))) continue
-    corrected += query.slice(from, at) + meant
+  for (const { at, end, correction } of queryWords) {
+    if (correction === undefined || correction === fold(query.slice(at, end))) continue
+    corrected += query.slice(from, at) + correction
     from = end
   }
   return from === 0 ? undefined : corrected + query.slice(from)

@@ -14,7 +14,7 @@ const siteRoundFirstMs = 60_000
 
 export interface SiteMaintenanceOptions {
   /** @param stop - aborted when the server stops. */
-  readonly visit: (site: OtherSite, stop: AbortSignal) => Promise<void>
+  readonly maintain: (site: OtherSite, stop: AbortSignal) => Promise<void>
   readonly clock: Clock
   readonly log: Log
 }
@@ -56,11 +56,11 @@ export class SiteMaintenanceScheduler {
   }
 
   async #maintainAll(sites: readonly OtherSite[]): Promise<void> {
-    const { visit, log } = this.#options
+    const { maintain, log } = this.#options
     for (const site of sites) {
       if (this.#stopping.signal.aborted) return
       this.#last = site.name
-      await visit(site, this.#stopping.signal).catch((error: unknown) => {
+      await maintain(site, this.#stopping.signal).catch((error: unknown) => {
         const event = 'maintenance of an inactive site failed and will be retried in the next round'
         logStoreError(log, 'warn', event, error, { site: site.name })
       })

@@ -31,7 +31,7 @@ export const sitesPollMs = 5_000
 export interface SiteOpener {
   readonly open: (site: OtherSite) => Promise<OpenSite>
   /** Runs maintenance on an inactive site. */
-  readonly visit: SiteMaintenanceOptions['visit']
+  readonly maintain: SiteMaintenanceOptions['maintain']
 }
 
 export interface SitesOptions extends SiteOpener {

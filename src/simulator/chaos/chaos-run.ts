@@ -72,7 +72,7 @@ export class ChaosRun {
     for (const server of this.#system.servers) await this.#track(() => server.start())
     await this.#scenario.setUp(Object.entries({ ...chaosWorkloads, maintenance }))
     await Promise.all([this.#scenario.perform(plan.steps), this.#injectFaults()])
-    terminal.tell(`Checking the result, for up to ${convergenceMsMax / 60_000} minutes`)
+    terminal.printStderr(`Checking the result, for up to ${convergenceMsMax / 60_000} minutes`)
     await this.#scenario.recoverAndCheck({ checkpointsMs })
   }
 
@@ -86,11 +86,11 @@ export class ChaosRun {
       await scheduler.sleep(startMs + fault.startMs - scheduler.nowMs)
       timeline.setFaults([description], scheduler.nowMs)
       await this.#track(() => this.#system.inject(fault))
-      terminal.tell(`${description.host} is ${description.detail}`)
+      terminal.printStderr(`${description.host} is ${description.detail}`)
       await scheduler.sleep(startMs + fault.endMs - scheduler.nowMs)
       await this.#track(() => this.#system.recover())
       timeline.setFaults([], scheduler.nowMs)
-      terminal.tell(`${description.host} is back`)
+      terminal.printStderr(`${description.host} is back`)
     }
   }
 

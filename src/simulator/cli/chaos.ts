@@ -98,13 +98,15 @@ function confirmCommands(
   faults: readonly ScheduledFault[],
   { seed }: Plan,
   flags: ChaosFlags,
-  { tell }: Terminal,
+  { printStderr }: Terminal,
 ): void {
-  tell('These commands will run:')
+  printStderr('These commands will run:')
   for (const { kind, target, startMs, endMs } of faults) {
     if (kind === 'killServer') continue
-    tell(`${formatSeconds(startMs).padStart(9)}  ${expandCommand(flags, kind, target)}`)
-    tell(`${formatSeconds(endMs).padStart(9)}  ${expandCommand(flags, remedies[kind], target)}`)
+    printStderr(`${formatSeconds(startMs).padStart(9)}  ${expandCommand(flags, kind, target)}`)
+    printStderr(
+      `${formatSeconds(endMs).padStart(9)}  ${expandCommand(flags, remedies[kind], target)}`,
+    )
   }
   if (flags.yes !== true)
     throw new CommandError(
@@ -155,8 +157,8 @@ export async function runChaos(terminal: Terminal, flags: ChaosFlags): Promise<v
 
   const site = `chaos-${randomBytes(6).toString('hex')}`
   const description = `${formatTopology(plan)}. Site ${site} on ${externalNodes?.join(', ') ?? 'a temporary embedded cluster'}.`
-  terminal.tell(`seed ${plan.seed}: ${description}`)
-  const trace = flags.trace === true ? terminal.tell : () => undefined
+  terminal.printStderr(`seed ${plan.seed}: ${description}`)
+  const trace = flags.trace === true ? terminal.printStderr : () => undefined
   const outcome = await supervise(terminal, durationMs + overheadMsMax, async (folder, signal) => {
     const cluster: Cluster = externalNodes
       ? useExternalCluster(externalNodes, flags)

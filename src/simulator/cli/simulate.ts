@@ -76,7 +76,7 @@ async function runAll(
       const rank = hasFailed(finished) ? index : runs.length + index
       if (rank < (featured?.rank ?? Infinity)) featured = { ...finished, rank }
       summaries[index] = toJson(finished)
-      if (hasFailed(finished)) progress?.say(`${run.name} failed`)
+      if (hasFailed(finished)) progress?.printLine(`${run.name} failed`)
       progress?.reached(++done)
     }
   }
@@ -155,7 +155,7 @@ export async function runSimulate(terminal: Terminal, flags: SimulateFlags): Pro
     const ok = !hasFailed(featured)
     let shrunk: Finished = featured
     if (!ok && flags.shrinkRuns > 0 && flags.steps === undefined) {
-      terminal.tell(`Shrinking ${featured.name} (--shrink-runs 0 skips this)`)
+      terminal.printStderr(`Shrinking ${featured.name} (--shrink-runs 0 skips this)`)
       shrunk = await shrinkFailure(featured, workers[0], flags.shrinkRuns)
       print(
         `\n${featured.name} shrunk from ${featured.plan.steps.length} to ${pluralise(shrunk.plan.steps.length, 'step')}:`,

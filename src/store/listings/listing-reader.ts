@@ -34,7 +34,7 @@ import type { Objects } from '../objects/read-merge-write.ts'
 
 export interface ListingHealth {
   /** False if the directory or a segment is missing or corrupt. */
-  readonly isWhole: boolean
+  readonly isIntact: boolean
   /** The entry ids of each directory or segment that has siblings. The next write resolves them. */
   readonly split: readonly (readonly string[])[]
   /** First sort keys of the objects with a wrong count or with misplaced entries. Their next write repairs them. */
@@ -42,7 +42,7 @@ export interface ListingHealth {
 }
 
 interface Health {
-  isWhole: boolean
+  isIntact: boolean
   readonly split: (readonly string[])[]
 }
 
@@ -139,10 +139,10 @@ export class ListingReader<D> {
       return segment.entries.map(withoutData)
     })
     const readable = read.filter((entries) => entries !== undefined)
-    const isWhole = health.isWhole && readable.length === read.length
+    const isIntact = health.isIntact && readable.length === read.length
     return {
       ...health,
-      isWhole,
+      isIntact,
       inconsistent,
       entries: [directory.entries.map(withoutData), ...readable].flat(),
     }
@@ -176,13 +176,13 @@ function withoutData({ id, sort, clock, version, present }: Entry<unknown>): Ent
 }
 
 function newHealth(): Health {
-  return { isWhole: true, split: [] }
+  return { isIntact: true, split: [] }
 }
 
 function recordHealth(health: Health, found: MergedObject<Listing<unknown>>): void {
   const isDamaged = found.unreadable.length > 0 || found.tombstones > 0
   const ids = (found.value?.entries ?? []).map(({ id }) => id)
-  if (isDamaged || (!found.isUniform && ids.length === 0)) health.isWhole = false
+  if (isDamaged || (!found.isUniform && ids.length === 0)) health.isIntact = false
   else if (!found.isUniform) health.split.push(ids)
 }
 

@@ -215,7 +215,7 @@ export class ListingWriter<D> {
       const batch = this.#pending.get(name)
       if (batch === undefined) return
       this.#pending.delete(name)
-      const beganMs = this.#clock.monotonicMs()
+      const startedMs = this.#clock.monotonicMs()
       try {
         const { directory, isWritten } = await this.#flushAll(name, batch)
         // This updates another listing: the next write of this one need not wait for it.
@@ -229,7 +229,7 @@ export class ListingWriter<D> {
         })
         batch.reject(error)
       }
-      pauseMs = pauseAfter(this.#clock.monotonicMs() - beganMs)
+      pauseMs = pauseAfter(this.#clock.monotonicMs() - startedMs)
     }
   }
 

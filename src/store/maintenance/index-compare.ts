@@ -53,13 +53,13 @@ async function inspectListing(
 ): Promise<ListingInspection> {
   const type = at.kind === 'listings' ? postListings.type : threadBucket.type
   const object = formatLocation({ type, bucket: options.site, key: at.name })
-  const wanted = expected[at.kind].get(at.name) ?? new Map<string, ExpectedEntry>()
+  const expectedEntries = expected[at.kind].get(at.name) ?? new Map<string, ExpectedEntry>()
   const isUnresolved = (id: string): boolean => expected.unresolved.has(id)
   const damaged = {
     ...at,
     count: 0,
     extras: new Set<string>(),
-    isWhole: false,
+    isIntact: false,
     split: [],
     inconsistent: [],
   }
@@ -67,12 +67,14 @@ async function inspectListing(
     const { entries, ...health } = await options[at.kind].reader.inspect(at.name, 'edit')
     const stored = newestByKey(entries)
     const visible = new Set(latestLiveEntries(entries).map(({ id }) => id))
-    const differences = [...compareListing(object, wanted, { stored, visible }, isUnresolved)]
+    const differences = [
+      ...compareListing(object, expectedEntries, { stored, visible }, isUnresolved),
+    ]
     if (health.inconsistent.length > 0) {
       const detail = 'a segment has a wrong count or misplaced entries'
       differences.push({ kind: 'stale', object, id: '', detail })
     }
-    const extras = findOrphans(stored, wanted, isUnresolved)
+    const extras = findOrphans(stored, expectedEntries, isUnresolved)
     return { ...at, ...health, differences, extras, count: visible.size }
   } catch (error) {
     if (!(error instanceof StoreError)) throw error
@@ -83,12 +85,12 @@ async function inspectListing(
 
 function findOrphans(
   stored: ReadonlyMap<string, Entry<unknown>>,
-  wanted: ReadonlyMap<string, unknown>,
+  expectedEntries: ReadonlyMap<string, unknown>,
   isUnresolved: (id: string) => boolean,
 ): ReadonlySet<string> {
   const extras = new Set<string>()
   for (const [key, { id, present }] of stored) {
-    if (present && !wanted.has(key) && !isUnresolved(id)) extras.add(key)
+    if (present && !expectedEntries.has(key) && !isUnresolved(id)) extras.add(key)
   }
   return extras
 }
@@ -194,11 +196,11 @@ function compareListing(
   isUnresolved: (id: string) => boolean,
 ): readonly IndexDifference[] {
   const differences: IndexDifference[] = []
-  for (const [key, wanted] of expected) {
+  for (const [key, expectedEntries] of expected) {
     const entry = stored.get(key)
-    const { id } = wanted
+    const { id } = expectedEntries
     if (entry?.present !== true) {
-      if (wanted.present) {
+      if (expectedEntries.present) {
         differences.push({
           kind: 'missing',
           object,
@@ -206,7 +208,7 @@ function compareListing(
           detail: 'the source should be listed here',
         })
       }
-    } else if (!wanted.present) {
+    } else if (!expectedEntries.present) {
       differences.push({
         kind: 'extra',
         object,
@@ -214,8 +216,8 @@ function compareListing(
         detail: 'the source should not be listed here',
       })
       // A later clock with the same version still matches (see `overtake`).
-    } else if (entry.version !== wanted.version || entry.clock < wanted.clock) {
-      const detail = `stored version ${entry.version}, source version ${wanted.version}`
+    } else if (entry.version !== expectedEntries.version || entry.clock < expectedEntries.clock) {
+      const detail = `stored version ${entry.version}, source version ${expectedEntries.version}`
       differences.push({ kind: 'stale', object, id, detail })
     } else if (!visible.has(id)) {
       differences.push({ kind: 'missing', object, id, detail: 'a tombstone hides it from readers' })
@@ -234,13 +236,14 @@ function compareClaims(
   stored: readonly Claim[],
 ): readonly IndexDifference[] {
   const byPost = new Map(stored.map((claim) => [claim.postId, claim]))
-  return expected.flatMap((wanted): readonly IndexDifference[] => {
-    const claim = byPost.get(wanted.postId)
-    const id = wanted.postId
+  return expected.flatMap((expectedEntries): readonly IndexDifference[] => {
+    const claim = byPost.get(expectedEntries.postId)
+    const id = expectedEntries.postId
     if (claim === undefined) {
       return [{ kind: 'missing', object, id, detail: 'the post claims this slug' }]
     }
-    const isSame = claim.sinceMs === wanted.sinceMs && claim.untilMs === wanted.untilMs
+    const isSame =
+      claim.sinceMs === expectedEntries.sinceMs && claim.untilMs === expectedEntries.untilMs
     if (isSame) return []
     return [
       { kind: 'stale', object, id, detail: 'the times of the slug claim differ from the post' },
@@ -257,11 +260,13 @@ function compareCatalog(
 ): readonly IndexDifference[] {
   const byId = new Map(stored.map((entry) => [entry.id, entry.data?.count ?? 0]))
   return [...new Set(ids)].flatMap((id): readonly IndexDifference[] => {
-    const wanted = counts.get(id) ?? 0
+    const expectedEntries = counts.get(id) ?? 0
     const count = byId.get(id) ?? 0
-    if (wanted === count) return []
-    const kind = count === 0 ? 'missing' : wanted === 0 ? 'extra' : 'stale'
-    return [{ kind, object, id, detail: `stored count ${count}, the listing holds ${wanted}` }]
+    if (expectedEntries === count) return []
+    const kind = count === 0 ? 'missing' : expectedEntries === 0 ? 'extra' : 'stale'
+    return [
+      { kind, object, id, detail: `stored count ${count}, the listing holds ${expectedEntries}` },
+    ]
   })
 }
 

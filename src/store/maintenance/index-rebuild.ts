@@ -83,13 +83,13 @@ function findSuspectSources(
 ): { readonly posts: ReadonlySet<string>; readonly comments: ReadonlySet<string> } {
   const posts = new Set<string>()
   const comments = new Set<string>()
-  for (const { kind, name, differences, isWhole, split } of inspections) {
-    const wanted = expected[kind].get(name)
-    const known = new Set([...(wanted?.values() ?? [])].map(({ id }) => id))
+  for (const { kind, name, differences, isIntact, split } of inspections) {
+    const expectedEntries = expected[kind].get(name)
+    const known = new Set([...(expectedEntries?.values() ?? [])].map(({ id }) => id))
     // Writing one entry of an object with siblings is enough to merge them.
     const representatives = split.map((ids) => ids.find((id) => known.has(id)))
     const differing = [...differences.map(({ id }) => id), ...representatives]
-    for (const id of isWhole ? differing : known) {
+    for (const id of isIntact ? differing : known) {
       if (id === undefined || !known.has(id)) continue
       if (kind === 'listings') posts.add(id)
       else comments.add(`${postOfKey(name)}/${id}`)
@@ -213,7 +213,7 @@ async function recount(
   const known = new Map(inspections.map(({ name, count }) => [name, count]))
   // These were counted before the repair, so their counts may have changed.
   const suspects = inspections.filter(
-    ({ isWhole, differences }) => !isWhole || differences.length > 0,
+    ({ isIntact, differences }) => !isIntact || differences.length > 0,
   )
   const miscounted = await findMiscounted(options, known)
   let written = 0

@@ -74,7 +74,7 @@ export function openMaintenance(options: MaintenanceOptions): Maintenance {
     ...options,
     rederiver,
     jobs,
-    mark: new Watermark(objects, centres.localKey('sweep/mark')),
+    watermark: new Watermark(objects, centres.localKey('sweep/mark')),
     lateSinceMs: () => centres.lateSinceMs(),
   })
   const holder = freshId(clock, random)

@@ -49,7 +49,7 @@ export interface SweeperOptions extends BackfillOptions {
   readonly counts: CatalogCounts
   readonly jobs: IndexJobs
   /** Everything that changed before this stored time has been derived. */
-  readonly mark: Watermark
+  readonly watermark: Watermark
   /** What another data centre wrote since then may still arrive, epoch ms. */
   readonly lateSinceMs: () => number | undefined
 }
@@ -70,7 +70,7 @@ interface SweepRun {
 const sources: readonly SourceType[] = ['posts', 'comments']
 
 export function openSweeper(options: SweeperOptions): Sweeper {
-  const { clock, random, log, objects, cluster, lost, jobs, mark, lateSinceMs } = options
+  const { clock, random, log, objects, cluster, lost, jobs, watermark: mark, lateSinceMs } = options
   const fullyDerived = new Watermark(objects, fullyDerivedKey)
   let watermarkMs: number | undefined
   /** Read once: it can only change while no server runs. */

@@ -186,8 +186,8 @@ export function openMedia(options: StoreCore): StoredMedia {
       const stored = await store(bytes, value, async (hash) => {
         const { shortName, names } = value
         if (shortName === undefined) return undefined
-        const taken = await claimShortName(options, { hash, name: names[0] ?? '' })
-        return taken && shortName
+        const claimedName = await claimShortName(options, { hash, name: names[0] ?? '' })
+        return claimedName && shortName
       })
       await addRedirects(value.hash, value.formerly ?? [])
       return stored

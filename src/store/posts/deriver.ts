@@ -223,7 +223,7 @@ export class PostDeriver {
   }
 
   async #claim(start: MergedPost, isBlind: boolean, isSave: boolean): Promise<DeriveResult> {
-    const wanted = start.view.fields.slug
+    const requestedSlug = start.view.fields.slug
     let merged = start
     let isWritten = false
     for (let retries = 0; ; retries++) {
@@ -236,8 +236,8 @@ export class PostDeriver {
       if (!claimed.isLost || retries > slugRetriesMax) return { merged, isWritten }
       const slug =
         retries === slugRetriesMax
-          ? uniqueSlug(wanted, merged.value.id)
-          : await this.#slugs.numbered(wanted, merged.value.id)
+          ? uniqueSlug(requestedSlug, merged.value.id)
+          : await this.#slugs.numbered(requestedSlug, merged.value.id)
       const written = await this.#changeSlug(merged, slug)
       if (written === undefined || written.merged.view.isPending) return { merged, isWritten }
       merged = written.merged

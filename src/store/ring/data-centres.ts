@@ -26,7 +26,7 @@ export const decommissionedAfterMs = 2_592_000_000
 
 export interface DataCentresOptions {
   /** This data centre's name (RINGPOST_CENTRE), if configured. */
-  readonly own: string | undefined
+  readonly localName: string | undefined
   readonly clock: Clock
   readonly log: Log
   /** Heartbeat times by data centre name. */
@@ -52,7 +52,7 @@ export class DataCentres {
   }
 
   get own(): string | undefined {
-    return this.#options.own
+    return this.#options.localName
   }
 
   /** Namespaces a key by data centre, because local state is replicated too. */
@@ -92,30 +92,30 @@ export class DataCentres {
 
   /** Reads and writes heartbeats, at most once a minute. @throws StoreError */
   async exchange(): Promise<void> {
-    const { own, clock, marks } = this.#options
+    const { localName, clock, marks } = this.#options
     if (clock.monotonicMs() - this.#readMs < heartbeatIntervalMs) return
     this.#readMs = clock.monotonicMs()
     const read = await marks.read()
     for (const [name, markMs] of read) this.#recordHeartbeat(name, markMs)
-    if (own === undefined) return
+    if (localName === undefined) return
     const now = clock.monotonicMs()
-    const heartbeat = this.#heartbeats.get(own)
+    const heartbeat = this.#heartbeats.get(localName)
     // Another server in this data centre may have written the heartbeat.
     if (heartbeat !== undefined && now - heartbeat.movedMs < heartbeatIntervalMs) return
     const markMs = Math.max(clock.nowMs(), (heartbeat?.markMs ?? 0) + 1)
-    await marks.raise(new Map([[own, markMs]]))
-    this.#heartbeats.set(own, { markMs, movedMs: now, isSilent: false })
+    await marks.raise(new Map([[localName, markMs]]))
+    this.#heartbeats.set(localName, { markMs, movedMs: now, isSilent: false })
   }
 
   #recordHeartbeat(name: string, markMs: number): void {
-    const { own, clock, log } = this.#options
+    const { localName, clock, log } = this.#options
     const now = clock.monotonicMs()
     const before = this.#heartbeats.get(name)
     const firstAgeMs = Math.max(0, clock.nowMs() - markMs)
     if (before === undefined && firstAgeMs >= decommissionedAfterMs) return
     const hasMoved = before !== undefined && markMs > before.markMs
     const movedMs = hasMoved ? now : (before?.movedMs ?? now - firstAgeMs)
-    const isSilent = name !== own && now - movedMs >= heartbeatTimeoutMs
+    const isSilent = name !== localName && now - movedMs >= heartbeatTimeoutMs
     const silence =
       hasMoved && before.isSilent ? { sinceMs: before.markMs, endedMs: now } : before?.silence
     this.#heartbeats.set(name, { markMs, movedMs, isSilent, ...(silence && { silence }) })

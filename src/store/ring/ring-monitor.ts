@@ -32,7 +32,7 @@ export const ringFirstWaitMs = 1_500
 
 export interface RingMonitorOptions extends Omit<StoreCore, 'objects' | 'queue'> {
   /** When any server last saw a node down. */
-  readonly mark: Watermark
+  readonly watermark: Watermark
   readonly disks: DiskCanaries
   readonly centres: DataCentres
 }
@@ -253,7 +253,7 @@ interface KeyProbe {
 
 const gossipIntervalMs = 60_000
 
-type FailureGossipOptions = Pick<StoreCore, 'clock' | 'cluster'> & { readonly mark: Watermark }
+type FailureGossipOptions = Pick<StoreCore, 'clock' | 'cluster'> & { readonly watermark: Watermark }
 
 class FailureGossip {
   readonly #options: FailureGossipOptions
@@ -279,7 +279,7 @@ class FailureGossip {
     const now = this.#options.clock.monotonicMs()
     const sinceMs = now - this.#readMs
     if (sinceMs < gossipIntervalMs) return
-    const markMs = await this.#options.mark.read()
+    const markMs = await this.#options.watermark.read()
     this.#readMs = now
     const isFirst = this.#knownMs === undefined
     const hasMoved = markMs > (this.#knownMs ?? 0)
@@ -301,7 +301,7 @@ class FailureGossip {
     // A failed write counts too, so a degraded store gets at most one attempt a minute.
     this.#writtenMs = now
     const markMs = this.#options.clock.nowMs() - Math.round(age)
-    await this.#options.mark.raise(markMs)
+    await this.#options.watermark.raise(markMs)
     this.#publishedMs = atMs
     this.#knownMs = Math.max(this.#knownMs ?? 0, markMs)
   }
@@ -323,7 +323,7 @@ export function openRing(
   const { centre, isSingleNode } = options
   const centres = new DataCentres({
     ...core,
-    own: centre,
+    localName: centre,
     marks: new Watermarks(objects, 'ring/centres'),
   })
   const disks = new DiskCanaries({
@@ -335,7 +335,7 @@ export function openRing(
     ? unwatchedRing(cluster)
     : new RingMonitor({
         ...core,
-        mark: new Watermark(objects, centres.localKey('ring/trouble')),
+        watermark: new Watermark(objects, centres.localKey('ring/trouble')),
         disks,
         centres,
       })

@@ -62,7 +62,7 @@ export class RingView {
       return
     }
     this.#missing.delete(key)
-    for (const node of this.#ownersOf(key)) this.#present.add(node)
+    for (const node of this.#findOwners(key)) this.#present.add(node)
   }
 
   /** The owners of all partitions in order; undefined for those that are not known yet. */
@@ -81,7 +81,7 @@ export class RingView {
    * nodes, as in a three-node cluster where each holds every key.
    */
   suspects(): readonly string[] {
-    const owners = [...this.#missing.keys()].flatMap((key) => this.#ownersOf(key))
+    const owners = [...this.#missing.keys()].flatMap((key) => this.#findOwners(key))
     const suspects = [...new Set(owners)].filter((node) => !this.#present.has(node)).sort()
     return suspects.length < this.nodes().length ? suspects : []
   }
@@ -103,11 +103,11 @@ export class RingView {
     const keys = rotated([...this.#partitionsByKey.keys()], round)
     const cover = new Set(this.#missing.keys())
     const uncovered = new Set(this.nodes())
-    for (const key of cover) for (const owner of this.#ownersOf(key)) uncovered.delete(owner)
+    for (const key of cover) for (const owner of this.#findOwners(key)) uncovered.delete(owner)
     while (uncovered.size > 0) {
       let best: { readonly key: string; readonly met: readonly string[] } | undefined
       for (const key of keys) {
-        const met = this.#ownersOf(key).filter((owner) => uncovered.has(owner))
+        const met = this.#findOwners(key).filter((owner) => uncovered.has(owner))
         if (met.length > (best?.met.length ?? 0)) best = { key, met }
       }
       if (best === undefined) break
@@ -118,7 +118,7 @@ export class RingView {
     return cover.size <= max ? [...cover] : rotated([...cover], round * max).slice(0, max)
   }
 
-  #ownersOf(key: string): readonly string[] {
+  #findOwners(key: string): readonly string[] {
     const partitions = this.#partitionsByKey.get(key) ?? []
     const owners = partitions.flatMap((partition) => this.#owners.get(partition) ?? [])
     return [...new Set(owners)]

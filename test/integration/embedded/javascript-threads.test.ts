@@ -43,7 +43,7 @@ function open(options: EngineOptions = {}): void {
 }
 
 const run = (source: string, timeoutMs = 60_000): Promise<readonly JavascriptResult[]> =>
-  engine.call({ what: { kind: 'source', source }, argumentLists: ['[1]'], timeoutMs })
+  engine.call({ fn: { kind: 'source', source }, argumentLists: ['[1]'], timeoutMs })
 
 const one = 'function (a) { return [a] }'
 const list = [{ kind: 'list', json: '[1]' }]

@@ -34,7 +34,7 @@ beforeEach(async () => {
   const clock = systemClock()
   const { node } = embedded
   const own = createBackupCommands(node, new LongRunningCommands())
-  control = await startControlListener({ node, network, clock, log, secret, own })
+  control = await startControlListener({ node, network, clock, log, secret, extraCommands: own })
   await writeNodeFile(folder.path, {
     pid: process.pid,
     name: 'dev1@127.0.0.1',

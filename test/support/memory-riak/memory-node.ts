@@ -96,7 +96,14 @@ class DirectConnection extends EventEmitter implements Connection {
       ...{ onClose: ignore, onDrain: ignore, pause: ignore, resume: ignore },
       ...{ end: disconnect, destroy: disconnect },
     }
-    new PbConnection(socket, { node, clock, log, refusalMs: 0, onHeld: ignore, onClosed: ignore })
+    new PbConnection(socket, {
+      node,
+      clock,
+      log,
+      authFailureDelayMs: 0,
+      onHeld: ignore,
+      onClosed: ignore,
+    })
   }
 
   connect(): void {

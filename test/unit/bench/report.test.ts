@@ -79,8 +79,8 @@ describe('formatComparison', () => {
   const slower: TableResult = { ...gets, value: 6_172.8, cpuMicros: 160.8 }
 
   test('shows ratios above 1 when this build is faster, for both rates and durations', () => {
-    const { text, isWhole } = compare([gets, merge], [slower, { ...merge, value: 1 }])
-    expect(isWhole).toBe(true)
+    const { text, isComplete } = compare([gets, merge], [slower, { ...merge, value: 1 }])
+    expect(isComplete).toBe(true)
     expect(text.split('\n').slice(0, 3)).toEqual([
       'name            this  other  unit   CPU µs  other  speed ×  CPU ×',
       'riak.get.c64  12,346  6,173  ops/s    80.4    161     2.00   2.00',
@@ -106,15 +106,15 @@ describe('formatComparison', () => {
   })
 
   test('lists benchmarks that ran in only one build', () => {
-    const { text, isWhole } = compare([gets, merge], [gets])
+    const { text, isComplete } = compare([gets, merge], [gets])
     expect(text).toContain('store.merge was measured in only one build.')
     expect(text).not.toContain('Nothing is slower')
-    expect(isWhole).toBe(false)
+    expect(isComplete).toBe(false)
   })
 
   test('reports a failed suite with its build and error instead of claiming success', () => {
     const failures = [{ names: ['page.home.cached', 'page.post.cached'], reason: 'Error: no port' }]
-    const { text, isWhole } = formatComparison(
+    const { text, isComplete } = formatComparison(
       { results: [gets], failures: [] },
       { results: [gets], failures },
       'main~1',
@@ -123,10 +123,10 @@ describe('formatComparison', () => {
       'page.home.cached, page.post.cached: not measured at main~1: Error: no port',
     )
     expect(text).not.toContain('Nothing is slower')
-    expect(isWhole).toBe(false)
+    expect(isComplete).toBe(false)
   })
 
   test('prints a message without a table when there are no results', () => {
-    expect(compare([], [])).toEqual({ text: 'Nothing was compared.', isWhole: false })
+    expect(compare([], [])).toEqual({ text: 'Nothing was compared.', isComplete: false })
   })
 })

@@ -35,14 +35,14 @@ describe('findBucketTypeFaults', () => {
       'blog',
     )
     expect(faults).toEqual([
-      { kind: 'type', type: 'posts', property: 'allow_mult', shown: 'false', wanted: true },
+      { kind: 'type', type: 'posts', property: 'allow_mult', actual: 'false', expected: true },
       { kind: 'missing', type: 'slugs' },
       {
         kind: 'type',
         type: 'counters',
         property: 'datatype',
-        shown: 'not set',
-        wanted: 'counter',
+        actual: 'not set',
+        expected: 'counter',
       },
     ])
   })
@@ -56,7 +56,14 @@ describe('findBucketTypeFaults', () => {
       'blog',
     )
     expect(faults).toEqual([
-      { kind: 'bucket', type: 'posts', bucket: 'blog', property: 'n_val', shown: '1', wanted: 3 },
+      {
+        kind: 'bucket',
+        type: 'posts',
+        bucket: 'blog',
+        property: 'n_val',
+        actual: '1',
+        expected: 3,
+      },
     ])
   })
 

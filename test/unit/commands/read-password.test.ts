@@ -24,7 +24,7 @@ async function read(pieces: readonly string[], isTTY: boolean): Promise<Read> {
       }
     },
   }
-  const terminal = { ask: (text: string) => void (shown += text) }
+  const terminal = { prompt: (text: string) => void (shown += text) }
   try {
     const password = await readPassword('Password for ana', terminal, input)
     return { password, refusal: undefined, shown, modes }

@@ -3,7 +3,7 @@ import { listenForShutdown } from '../../../src/terminal/shutdown.ts'
 
 /** Synchronous, so that no other code sees the spies. @returns the exit code, or undefined for a graceful shutdown. */
 function exitAfterSignals(atMs: readonly number[]): unknown {
-  const shutdown = listenForShutdown({ tell: () => undefined })
+  const shutdown = listenForShutdown({ printStderr: () => undefined })
   const receive = process.listeners('SIGINT').at(-1)
   const now = vi.spyOn(performance, 'now')
   const exit = vi.spyOn(process, 'exit').mockReturnValue(undefined as never)

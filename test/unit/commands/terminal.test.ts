@@ -30,8 +30,8 @@ test.each(attacks)('terminal output escapes control characters: %s', (_, input) 
   const terminal = systemTerminal()
   const [out, error] = [captureOutput(process.stdout), captureOutput(process.stderr)]
   terminal.print(input)
-  terminal.tell(input)
-  terminal.ask(input)
+  terminal.printStderr(input)
+  terminal.prompt(input)
   const lines = out.text + error.text
   expect(lines).not.toMatch(/[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u2028-\u202e]/)
   expect(lines).toMatch(/\\u\{[0-9a-f]+\}/)

@@ -33,11 +33,11 @@ function formatThread(nodes: readonly ThreadNode[]): string {
     .join(' ')
 }
 
-const arranged = (pairs: string, isWhole = true): string =>
+const arranged = (pairs: string, isComplete = true): string =>
   formatThread(
     arrangeThread(
       pairs.split(' ').map((pair) => comment(pair.split('<')[0] ?? '', pair.split('<')[1] ?? null)),
-      { isComplete: isWhole },
+      { isComplete },
     ),
   )
 
@@ -77,7 +77,7 @@ describe('arrangeThread', () => {
       { selector: (each) => each.id },
     )
     fc.assert(
-      fc.property(list, fc.boolean(), (comments, isWhole) => {
+      fc.property(list, fc.boolean(), (comments, isComplete) => {
         const seen: string[] = []
         const walk = (nodes: readonly ThreadNode[], depth: number): void => {
           if (nodes.length > 0) expect(depth).toBeLessThanOrEqual(commentDepthMax)
@@ -86,7 +86,7 @@ describe('arrangeThread', () => {
             walk(node.replies, depth + 1)
           }
         }
-        walk(arrangeThread(comments, { isComplete: isWhole }), 1)
+        walk(arrangeThread(comments, { isComplete }), 1)
         expect(seen.sort()).toEqual(comments.map((each) => each.id).sort())
       }),
     )

@@ -11,7 +11,7 @@ emptyForEach((_root, created) => {
 })
 
 const siteIn = (timeZone: string | undefined): ImportSource => ({
-  readsIn: 'files',
+  progressUnit: 'files',
   plan: async () => ({
     total: 0,
     ...(timeZone === undefined ? {} : { timeZone }),

@@ -169,9 +169,9 @@ describe('publicDownloads', () => {
 
   test('fails on timeouts, truncated or corrupt bodies and redirect loops', async () => {
     const silent = await startServer(() => undefined)
-    expect(await get(`http://a.example:${silent.port}/`, { ...allowsAll, silentMs: 50 })).toContain(
-      'no data received',
-    )
+    expect(
+      await get(`http://a.example:${silent.port}/`, { ...allowsAll, idleTimeoutMs: 50 }),
+    ).toContain('no data received')
     const drip = await startServer((_request, response) => {
       const dripping = setInterval(() => response.write('x'), 10)
       response.on('close', () => clearInterval(dripping))

@@ -256,10 +256,10 @@ describe('the search index', () => {
 
 test('the search engine caches a post’s text for excerpts until the post changes', () => {
   const { find, ask, put } = createTestEngine(searchable('pond', { version: 1, text: 'An otter' }))
-  const { sought, excerpts } = find('otter')
+  const { highlightTerms, excerpts } = find('otter')
   expect(excerpts).toEqual([undefined])
   const texts = [{ id: 'pond', version: 1, title: 'pond', text: 'An otter' }]
-  expect(ask('excerpts', { sought, texts })).toEqual(find('otter').excerpts)
+  expect(ask('excerpts', { highlightTerms, texts })).toEqual(find('otter').excerpts)
   put(searchable('pond', { version: 2, text: 'A young otter' }))
   expect(find('otter').excerpts).toEqual([undefined])
 })

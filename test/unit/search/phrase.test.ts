@@ -152,9 +152,9 @@ describe('phrase search', () => {
     const { find, ask } = createTestEngine(...posts)
     const far = 'One event here. '.repeat(60)
     const text = `${far}\n\nA loop, and an event.\n\n${far}\n\nHere is the *event* loop, and a loop.`
-    const { sought } = find('"event loop" server')
+    const { highlightTerms } = find('"event loop" server')
     const [excerpt] = ask('excerpts', {
-      sought,
+      highlightTerms,
       texts: [{ id: 'p', version: 1, title: 'Event loop, loop', text }],
     })
     expect(render(excerpt?.title ?? [])).toBe('[Event] [loop], loop')
@@ -168,9 +168,9 @@ describe('phrase search', () => {
   ])('highlights a compound name in full: %s', (query, marked) => {
     const text = 'Of Node.js streams in Node.js'
     const { find, ask } = createTestEngine(searchable('p', { text: `${text}, nodejs streams` }))
-    const { sought } = find(query)
+    const { highlightTerms } = find(query)
     const [excerpt] = ask('excerpts', {
-      sought,
+      highlightTerms,
       texts: [{ id: 'p', version: 1, title: text, text }],
     })
     expect(render(excerpt?.title ?? [])).toBe(marked)
@@ -180,9 +180,9 @@ describe('phrase search', () => {
   test('produces a single highlight in scripts without spaces', () => {
     const text = `${'索引 '.repeat(400)}\n\n全文搜索引擎`
     const { find, ask } = createTestEngine(searchable('p', { text }))
-    const { sought } = find('"搜索引擎"')
+    const { highlightTerms } = find('"搜索引擎"')
     const [excerpt] = ask('excerpts', {
-      sought,
+      highlightTerms,
       texts: [{ id: 'p', version: 1, title: 'x', text }],
     })
     expect(render(excerpt?.text ?? [])).toMatch(/全文\[搜索引擎\]$/)

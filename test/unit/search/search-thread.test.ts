@@ -96,7 +96,7 @@ describe('the search thread client', () => {
     const { thread, fake, ask } = setUp()
     const all = Array.from({ length: searchInFlightMax + 1 }, ask)
     const nothing = { words: [], phrases: [] }
-    const excerpts = thread.request('excerpts', { sought: nothing, texts: [] })
+    const excerpts = thread.request('excerpts', { highlightTerms: nothing, texts: [] })
     fake.emit({ id: 1, value: 'one' })
     expect(sentIds(fake)).toEqual([...initialIds, searchInFlightMax + 2])
     fake.break('the end')

@@ -33,8 +33,8 @@ function openWorld(aheadMs = 0) {
   const northClock: FakeClock = { ...clock, nowMs: () => clock.nowMs() + aheadMs }
   const [northStore, southStore] = [heartbeatStore(), heartbeatStore()]
   const log = recordingLog()
-  const north = new DataCentres({ own: 'north', clock: northClock, log, marks: northStore })
-  const south = new DataCentres({ own: 'south', clock, log, marks: southStore })
+  const north = new DataCentres({ localName: 'north', clock: northClock, log, marks: northStore })
+  const south = new DataCentres({ localName: 'south', clock, log, marks: southStore })
   const world = {
     clock,
     south,
@@ -86,7 +86,7 @@ test('a process without a data centre name reports a stalled data centre and ign
   const marks = heartbeatStore()
   const now = clock.nowMs()
   marks.stored.set('north', now - hourMs).set('old', now - decommissionedAfterMs)
-  const south = new DataCentres({ own: undefined, clock, log: recordingLog(), marks })
+  const south = new DataCentres({ localName: undefined, clock, log: recordingLog(), marks })
   // This works even before the first poll.
   expect(await south.isReplicated()).toBe(true)
   await south.exchange()

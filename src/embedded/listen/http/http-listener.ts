@@ -67,13 +67,13 @@ function createHttpHandler(
   const { node, clock, random, log, host } = options
   const context = { node, random, stats: statsJson(node, clock) }
   const respond = async (request: ParsedRequest): Promise<HttpResponse> => {
-    const refusal = checkRequestOrigin(request, host)
-    if (refusal !== undefined) {
+    const rejection = checkRequestOrigin(request, host)
+    if (rejection !== undefined) {
       log.write('warn', 'rejected a possible cross-site HTTP request', {
         remote: request.raw.remote,
-        refusal,
+        refusal: rejection,
       })
-      return rejectionResponse(refusal)
+      return rejectionResponse(rejection)
     }
     const { segments } = request.target
     const isJob = segments.length === 1 && segments[0] === 'mapred'
@@ -102,8 +102,8 @@ function createHttpHandler(
   }
 }
 
-function rejectionResponse(refusal: RejectionReason): HttpResponse {
-  if (refusal === 'foreign-page') return statusPage(403)
+function rejectionResponse(rejection: RejectionReason): HttpResponse {
+  if (rejection === 'foreign-page') return statusPage(403)
   const reply = new Reply()
   reply.appendText('Only localhost is served: the Host header names another host.\n')
   return reply.finish(403)

@@ -85,7 +85,7 @@ async function runJob(
     client.isGone = true
     client.run?.abort()
   })
-  const turns = node.mapReduce.turns()
+  const turns = node.mapReduce.createTimeSlicer()
   await turns.next()
   // An invalid body is reported before the content type is checked.
   const job = await parseJsonJob(request.body, turns)
@@ -226,7 +226,7 @@ async function* encodeList(
   for (const rows of batches) {
     for (const chunk of writer.elements(rows)) {
       text += chunk
-      if (run.turns.isExpired()) await run.turns.next()
+      if (run.timeSlicer.isExpired()) await run.timeSlicer.next()
       if (text.length < chunkBytes) continue
       yield toBytes(text)
       text = ''

@@ -37,7 +37,7 @@ export interface ConnectionOwner {
   readonly clock: Clock
   readonly log: Log
   /** The delay before responding to a wrong password. */
-  readonly refusalMs: number
+  readonly authFailureDelayMs: number
   /** `heldBytes` has changed by this much. */
   onHeld(deltaBytes: number): void
   onClosed(connection: PbConnection): void
@@ -99,15 +99,15 @@ export class PbConnection {
   }
 
   #createAuthenticator(security: Security): PbAuthenticator {
-    const { clock, refusalMs } = this.#owner
+    const { clock, authFailureDelayMs } = this.#owner
     const { remote } = this.#socket
     return new PbAuthenticator({
       security,
       clock,
-      refusalMs,
+      authFailureDelayMs,
       address: remote.slice(0, remote.lastIndexOf(':')),
       prepareTls: () => this.#prepareTls(),
-      refuse: (text) => this.refuse(text),
+      reject: (text) => this.reject(text),
     })
   }
 
@@ -139,7 +139,7 @@ export class PbConnection {
   }
 
   /** Sends the reason, then closes. */
-  refuse(text: string): void {
+  reject(text: string): void {
     this.#sendError(toBytes(text))
     this.#end()
   }
@@ -153,7 +153,7 @@ export class PbConnection {
     // Input is still read and discarded, to detect when the client closes.
     if (this.#ignoresInput || this.#isEnding) return
     if (this.#stream !== undefined) {
-      this.refuse('Cannot send another request while one is in progress')
+      this.reject('Cannot send another request while one is in progress')
       return
     }
     this.#decoder.push(chunk)
@@ -303,7 +303,7 @@ export class PbConnection {
     this.#batchBytes = 0
     if (this.#socket.write(bytes)) return
     this.#isFull = true
-    this.#startCloseTimer(limits.pbStallMsMax)
+    this.#startCloseTimer(limits.socketStallMsMax)
   }
 
   #onDrain(): void {

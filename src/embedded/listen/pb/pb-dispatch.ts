@@ -96,13 +96,13 @@ export interface AuthContext {
   readonly security: Security
   readonly clock: Clock
   /** The delay before responding to a wrong password. */
-  readonly refusalMs: number
+  readonly authFailureDelayMs: number
   /** The client's address, without the port. */
   readonly address: string
   /** Pauses reading. @returns a function that starts TLS and resolves to the client certificate's common name. */
   prepareTls(): Promise<() => Promise<string | undefined>>
   /** Sends the reason, then closes. */
-  refuse(text: string): void
+  reject(text: string): void
 }
 
 const attemptsMax = 3
@@ -139,7 +139,7 @@ export class PbAuthenticator {
   }
 
   async #signIn(session: Session, body: Uint8Array): Promise<Buffer> {
-    const { security, clock, refusalMs, address } = this.#context
+    const { security, clock, authFailureDelayMs, address } = this.#context
     const { user = noBytes, password = noBytes } = decodeRequest('RpbAuthReq', body)
     const name = utf8(user)
     const credentials = { user: name, password, address, commonName: this.#commonName }
@@ -148,11 +148,11 @@ export class PbAuthenticator {
       session.demand = (...permissions) => security.authorise(name, ...permissions)
       return encodeFrame('RpbAuthResp', {})
     }
-    await sleep(clock, refusalMs)
+    await sleep(clock, authFailureDelayMs)
     this.#failedAttempts++
     const message = 'Authentication failed'
     if (this.#failedAttempts < attemptsMax) throw new RiakError(message)
-    this.#context.refuse(message)
+    this.#context.reject(message)
     return Buffer.alloc(0)
   }
 }

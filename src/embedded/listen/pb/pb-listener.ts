@@ -25,7 +25,7 @@ export interface PbListenerOptions {
   /** Use 0 for any free port. */
   readonly port: number
   /** The delay before responding to a wrong password. Defaults to 5 s, as in Riak. */
-  readonly refusalMs?: number
+  readonly authFailureDelayMs?: number
 }
 
 export interface PbListener extends Listening {
@@ -49,7 +49,7 @@ export async function startPbListener(options: PbListenerOptions): Promise<PbLis
       )
       if (largest.unfinishedBytes === 0) return
       options.log.write('warn', 'closed a connection: request buffer limit exceeded', { heldBytes })
-      largest.refuse('overload')
+      largest.reject('overload')
     }
   }
 
@@ -57,7 +57,7 @@ export async function startPbListener(options: PbListenerOptions): Promise<PbLis
     node: options.node,
     clock: options.clock,
     log: options.log,
-    refusalMs: options.refusalMs ?? limits.riakAuthFailureDelayMs,
+    authFailureDelayMs: options.authFailureDelayMs ?? limits.riakAuthFailureDelayMs,
     onHeld: (deltaBytes: number): void => {
       heldBytes += deltaBytes
       if (heldBytes > pbHeldBytesMax) shedLoad()

@@ -40,7 +40,7 @@ export const mapReduce: Handler = ({ node, demand }, body) => {
   const frames = async function* (): AsyncGenerator<Buffer, void> {
     try {
       const format = parseFormat(type)
-      const turns = node.mapReduce.turns()
+      const turns = node.mapReduce.createTimeSlicer()
       await turns.next()
       const parsed = format === 'json' ? await parseJsonJob(request, turns) : parseTermJob(request)
       if (job.isGone) return
@@ -104,7 +104,7 @@ async function* jsonMessages(
   for (const row of rows.list) {
     for (const piece of writer.elements({ kind: rows.kind, list: [row] } as Rows)) {
       text += piece
-      if (run.turns.isExpired()) await run.turns.next()
+      if (run.timeSlicer.isExpired()) await run.timeSlicer.next()
     }
     if (text.length >= messageBytes) yield message()
   }
@@ -117,7 +117,7 @@ async function* termMessages(
 ): AsyncGenerator<Buffer, void> {
   const terms = asTerms(rows)
   for (let at = 0; at < terms.length; at += termsPerMessage) {
-    if (run.turns.isExpired()) await run.turns.next()
+    if (run.timeSlicer.isExpired()) await run.timeSlicer.next()
     const response = encodeTerm(terms.slice(at, at + termsPerMessage))
     yield encodeFrame('RpbMapRedResp', { phase, response })
   }

@@ -77,7 +77,7 @@ test('a node waits for its own storage lock even if another node runs in the dat
   const deps = {
     environment,
     machine: { clock: systemClock() },
-    terminal: { tell: () => undefined },
+    terminal: { printStderr: () => undefined },
   }
   let attempts = 0
   const open = async (): Promise<string> => {
@@ -105,7 +105,7 @@ test('the lock timeout restarts when another process takes the lock', async () =
   const deps = {
     environment: { dataFolder },
     machine: { clock: { ...systemClock(), monotonicMs: () => nowMs } },
-    terminal: { tell: () => undefined },
+    terminal: { printStderr: () => undefined },
   }
   /** Every attempt takes five seconds. From the fifth on, the folder is held by a process without a node file. */
   const freeAt = (freeMs: number) => async (): Promise<string> => {

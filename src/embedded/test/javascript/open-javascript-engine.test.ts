@@ -44,7 +44,7 @@ function createFixture(workers = 2): Fixture {
       const submitted: Submitted = { results: undefined }
       const what = { kind: 'source' as const, source }
       const call = {
-        what,
+        fn: what,
         argumentLists: ['[1]'],
         timeoutMs,
         ...(job === undefined ? {} : { job }),
@@ -63,7 +63,7 @@ const stopped = { lines: '', end: 'stopped', reason: 'interrupted', isReusable: 
 
 /** Returns the source of the last call sent to the thread. */
 function lastSource(thread: FakeThread | undefined): string | undefined {
-  const what = (thread?.posted.at(-1) as SandboxCall | undefined)?.what
+  const what = (thread?.posted.at(-1) as SandboxCall | undefined)?.fn
   return what?.kind === 'source' ? what.source : undefined
 }
 

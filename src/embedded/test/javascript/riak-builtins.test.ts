@@ -11,7 +11,7 @@ beforeAll(async () => {
 /** Returns the built-in's result, or its error message. */
 function call(name: string, ...args: readonly unknown[]): unknown {
   const { lines } = sandbox.run(
-    { what: { kind: 'name', name }, argumentLists: [JSON.stringify(args)] },
+    { fn: { kind: 'name', name }, argumentLists: [JSON.stringify(args)] },
     () => false,
   )
   const [result] = parseSandboxOutput(lines, '').results
@@ -125,7 +125,7 @@ describe('built-in reduce functions', () => {
 
 describe('built-ins inside other functions', () => {
   const run = (source: string): unknown => {
-    const call = { what: { kind: 'source' as const, source }, argumentLists: ['[null]'] }
+    const call = { fn: { kind: 'source' as const, source }, argumentLists: ['[null]'] }
     const [result] = parseSandboxOutput(sandbox.run(call, () => false).lines, source).results
     return result?.kind === 'list' ? (JSON.parse(result.json) as unknown) : result?.message
   }

@@ -20,7 +20,7 @@ function run(
   { pollsMax = 2_000, job }: { readonly pollsMax?: number; readonly job?: string | undefined } = {},
 ): RunOutput {
   let polls = 0
-  const call = { what: { kind: 'source' as const, source }, argumentLists: lists, job }
+  const call = { fn: { kind: 'source' as const, source }, argumentLists: lists, job }
   const result = shared.run(call, () => ++polls > pollsMax)
   return { ...result, ...parseSandboxOutput(result.lines, source) }
 }
@@ -256,7 +256,7 @@ describe('the sandbox enforces memory and stack limits', () => {
   test('an engine whose memory has grown is marked as not reusable', async () => {
     const grown = await openSandboxPool()
     const call = (source: string): SandboxResult =>
-      grown.run({ what: { kind: 'source', source }, argumentLists: ['[1]'] }, () => false)
+      grown.run({ fn: { kind: 'source', source }, argumentLists: ['[1]'] }, () => false)
     expect(call('function () { return [1] }').isReusable).toBe(true)
     expect(call('function () { return [new Array(1e7).fill(1).length] }').isReusable).toBe(false)
   })
@@ -343,8 +343,8 @@ describe('ejsLog', () => {
     ])
     expect(results).toEqual([list(true), list(true)])
     expect(logged).toEqual([
-      { file: '/tmp/x.log', words: 'got 1' },
-      { file: '/tmp/x.log', words: 'got 2' },
+      { file: '/tmp/x.log', message: 'got 1' },
+      { file: '/tmp/x.log', message: 'got 2' },
     ])
   })
 
@@ -363,6 +363,6 @@ describe('ejsLog', () => {
     }`
     const { logged } = run(source)
     expect(logged.length).toBe(javascriptLogLinesMax)
-    expect(logged[0]?.words.length).toBe(javascriptLogCharsMax)
+    expect(logged[0]?.message.length).toBe(javascriptLogCharsMax)
   })
 })

@@ -391,7 +391,7 @@ describe('a JavaScript phase', () => {
     await node.put(bucketId('default', 'code'), bytes('f'), { value: bytes('function(v){}') }, {})
     const stored = { language: 'javascript', bucket: 'code', key: 'f' }
     await runJob(node, { inputs: [['num', '1']], query: [{ map: stored }] })
-    expect(engine.calls[0]!.what).toEqual({ kind: 'source', source: 'function(v){}' })
+    expect(engine.calls[0]!.fn).toEqual({ kind: 'source', source: 'function(v){}' })
     const job = { inputs: [['num', '1']], query: [{ map: { ...stored, key: 'gone' } }] }
     expect(await runFailingJob(node, job)).toMatchObject({ kind: 'phase' })
   })

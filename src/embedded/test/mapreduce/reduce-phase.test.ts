@@ -20,7 +20,7 @@ function makeContext(): JobContext {
   const clock = fakeClock()
   return {
     deps: {} as JobContext['deps'],
-    turns: new TimeSlicer(new TurnQueue(clock)),
+    timeSlicer: new TimeSlicer(new TurnQueue(clock)),
     memory: new MemoryBudget({ bytes: 0 }),
     remainingMs: () => 1_000,
     keep: () => Promise.resolve(),

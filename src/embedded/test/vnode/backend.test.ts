@@ -41,7 +41,7 @@ async function vnodesOn(disk: Disk) {
     clock: fakeClock(),
     log,
     deleteMode: 'keep',
-    keptBytes: 0,
+    objectCacheBytes: 0,
     counters: { onGet: () => undefined, onPut: () => undefined },
   })
 }

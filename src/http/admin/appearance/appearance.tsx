@@ -74,11 +74,11 @@ const textField = <K extends string>(name: K, text: string | null): Partial<Reco
 
 /** The theme as the form displays it, with defaults filled in. */
 function themeWithDefaults(settings: SiteSettings): ThemeSettings {
-  const { look } = settings
+  const { look: theme } = settings
   return {
-    ...look,
-    preset: knownOrDefault(presetNames, look.preset),
-    home: knownOrDefault(homeNames, look.home),
+    ...theme,
+    preset: knownOrDefault(presetNames, theme.preset),
+    home: knownOrDefault(homeNames, theme.home),
     blocks: blocksInOrder(settings),
     menu: buildNavigation(settings).map(({ url, isHidden }) => ({
       url,
@@ -122,8 +122,8 @@ function withChanges(
   return Object.fromEntries([...unchanged, ...updates])
 }
 
-function themeFile(look: ThemeSettings): string {
-  const shared = Object.entries(look).filter(([name]) => !siteFields.some((own) => own === name))
+function themeFile(theme: ThemeSettings): string {
+  const shared = Object.entries(theme).filter(([name]) => !siteFields.some((own) => own === name))
   return `${JSON.stringify({ ringpost: 'theme', ...Object.fromEntries(shared) }, null, 2)}\n`
 }
 
@@ -167,7 +167,7 @@ async function show(context: AdminContext, { notice, isBad, submitted, was }: Fo
     theme: messages.themeTaken,
   }
   const [settings, { newest }] = await Promise.all([web.blog.settings(), web.layoutCache.load()])
-  const look = submitted ?? themeWithDefaults(settings)
+  const theme = submitted ?? themeWithDefaults(settings)
   const policy = contentSecurityPolicy({ scripts: [], hasOwnScript: true })
   return adminPage(context, {
     title: menu.appearance.label,
@@ -180,8 +180,8 @@ async function show(context: AdminContext, { notice, isBad, submitted, was }: Fo
       <>
         <Notice isBad={isBad === true}>{notice ?? done[c.req.query('done') ?? '']}</Notice>
         <AppearanceForm
-          settings={{ ...settings, look }}
-          was={was ?? JSON.stringify(look)}
+          settings={{ ...settings, look: theme }}
+          was={was ?? JSON.stringify(theme)}
           hasPost={newest.length > 0}
         />
       </>
@@ -197,9 +197,9 @@ async function changeTheme(
   sent: Pick<FormState, 'submitted' | 'was'> = {},
 ): Promise<Response> {
   const { web, c, signedIn } = context
-  const { look } = await web.blog.settings()
+  const { look: theme } = await web.blog.settings()
   try {
-    await web.blog.changeSettings({ look: change(look) }, signedIn.name)
+    await web.blog.changeSettings({ look: change(theme) }, signedIn.name)
     return c.redirect(`${appearancePath}?done=${done}`, 303)
   } catch (error) {
     return show(context, {
@@ -242,9 +242,9 @@ async function preview(
   submitted: ThemeSettings,
   view = new URLSearchParams(),
 ): Promise<Response> {
-  const look = { ...submitted, css: `${submitted.css ?? ''}${inertCss}` }
+  const theme = { ...submitted, css: `${submitted.css ?? ''}${inertCss}` }
   const known = await web.layoutCache.load()
-  const layout = { ...known, settings: { ...known.settings, look } }
+  const layout = { ...known, settings: { ...known.settings, look: theme } }
   const assets = { ...web.assets, fontDisplay: 'block' } as const
   const themed = {
     ...web,
@@ -256,7 +256,7 @@ async function preview(
   const page = await (found?.kind === 'post'
     ? postPage(themed, found.post, {})
     : homePage(themed, 1))
-  const style = buildThemeStyle(assets, look)
+  const style = buildThemeStyle(assets, theme)
   const rules = forceColorScheme(style, view.get('scheme'))
   const body = (typeof page.body === 'string' ? page.body : await page.body.text()).replace(
     style.element,
@@ -279,10 +279,10 @@ export async function previewPreset(context: AdminContext): Promise<Response> {
     accent: _accent,
     fonts: _fonts,
     css: _css,
-    ...look
+    ...theme
   } = (await context.web.layoutCache.load()).settings.look
   return preview(context, {
-    ...look,
+    ...theme,
     preset: knownOrDefault(presetNames, context.c.req.query('preset')),
   })
 }
@@ -297,8 +297,8 @@ export async function sendStyle({ web }: AdminContext): Promise<Response> {
 }
 
 async function exportTheme({ web }: AdminContext): Promise<Response> {
-  const { look } = await web.blog.settings()
-  return new Response(themeFile(look), {
+  const { look: theme } = await web.blog.settings()
+  return new Response(themeFile(theme), {
     headers: {
       'content-type': 'application/json; charset=utf-8',
       'content-disposition': 'attachment; filename="theme.json"',

@@ -39,7 +39,7 @@ import {
 } from './other-sites.ts'
 
 /** The maximum number of sites whose posts are listed when no site is selected. */
-const librarySites = 50
+const listedSitesMax = 50
 
 /** Derived from the original post, so that both sides of a partition create the same crosspost. */
 function crosspostId(here: Pick<Blog, 'site'>, original: Pick<Crosspost, 'site' | 'post'>): string {
@@ -117,16 +117,16 @@ function SearchForm(props: {
         )}
         <button type="submit">{messages.show}</button>
       </form>
-      {site !== undefined || find !== undefined || sites.length <= librarySites ? null : (
-        <p class="hint">{formatPlural(locale, messages.firstSites, librarySites)}</p>
+      {site !== undefined || find !== undefined || sites.length <= listedSitesMax ? null : (
+        <p class="hint">{formatPlural(locale, messages.firstSites, listedSitesMax)}</p>
       )}
     </>
   )
 }
 
 function PostList({
-  offers,
-  only,
+  offers: candidates,
+  only: siteFilter,
 }: {
   offers: readonly ListedPost[]
   only: string | undefined
@@ -135,7 +135,7 @@ function PostList({
   const messages = useAdminMessages().library
   return (
     <ul class="sessions">
-      {offers.map(({ site, post, crosspostId }) => (
+      {candidates.map(({ site, post, crosspostId }) => (
         <li>
           <p>
             <strong dir="auto">
@@ -152,7 +152,7 @@ function PostList({
           {crosspostId === undefined ? (
             <ButtonForm
               action={postLibraryPath}
-              fields={{ site: site.name, post: post.id, only: only ?? '' }}
+              fields={{ site: site.name, post: post.id, only: siteFilter ?? '' }}
               aria-label={fill(messages.showHereWhich, { post: post.title })}
               label={messages.showHere}
             />
@@ -184,18 +184,18 @@ async function search(
 export async function show(context: AdminContext): Promise<Response> {
   const { c, locale } = context
   const param = (name: string): string | undefined => c.req.query(name)?.trim() || undefined
-  const only = param('site')
+  const siteFilter = param('site')
   const before = param('before')
   const find = param('find') ?? param('address')
   const allowed = await allowedSites(context)
-  const sites = allowed.filter(({ name }) => only === undefined || name === only)
+  const sites = allowed.filter(({ name }) => siteFilter === undefined || name === siteFilter)
   const found = await (find === undefined
-    ? listNewestPosts(context, sites.slice(0, librarySites), before)
+    ? listNewestPosts(context, sites.slice(0, listedSitesMax), before)
     : search(context, sites, find))
-  const offers = typeof found === 'string' ? [] : found
-  const isMore = find === undefined && offers.length === limits.libraryPosts
-  const older = isMore ? offers.at(-1)?.post.publishedAt : undefined
-  const taken = param('taken')
+  const candidates = typeof found === 'string' ? [] : found
+  const isMore = find === undefined && candidates.length === limits.libraryPosts
+  const older = isMore ? candidates.at(-1)?.post.publishedAt : undefined
+  const createdId = param('taken')
   const messages = locale.admin.library
   const noSites =
     otherSites(context).length === 0
@@ -206,22 +206,27 @@ export async function show(context: AdminContext): Promise<Response> {
     status: typeof found === 'string' ? 404 : 200,
     children: (
       <>
-        <Notice>{taken && fillWith(messages.taken, { edit: linkTo(crosspostPath(taken)) })}</Notice>
+        <Notice>
+          {createdId && fillWith(messages.taken, { edit: linkTo(crosspostPath(createdId)) })}
+        </Notice>
         <Notice isBad>{typeof found === 'string' ? found : undefined}</Notice>
         {allowed.length === 0 ? (
           <p class="empty">{noSites}</p>
         ) : (
           <>
             <p>{messages.what}</p>
-            <SearchForm sites={allowed} site={only} find={find} />
-            {offers.length === 0 ? (
+            <SearchForm sites={allowed} site={siteFilter} find={find} />
+            {candidates.length === 0 ? (
               <p class="empty">{messages.none}</p>
             ) : (
-              <PostList offers={await withCrossposts(context, offers)} only={only} />
+              <PostList offers={await withCrossposts(context, candidates)} only={siteFilter} />
             )}
             <Pagination
               next={
-                older && [withQuery(postLibraryPath, { site: only, before: older }), messages.older]
+                older && [
+                  withQuery(postLibraryPath, { site: siteFilter, before: older }),
+                  messages.older,
+                ]
               }
             />
           </>
@@ -234,18 +239,21 @@ export async function show(context: AdminContext): Promise<Response> {
 /** Adds the id of the existing crosspost to each result. */
 function withCrossposts(
   { web }: AdminContext,
-  offers: readonly RemotePost[],
+  candidates: readonly RemotePost[],
 ): Promise<readonly ListedPost[]> {
-  return mapConcurrent(offers, limits.storeConcurrency, async (offer) => {
-    const id = crosspostId(web.blog, { site: offer.site.name, post: offer.post.id })
+  return mapConcurrent(candidates, limits.storeConcurrency, async (candidate) => {
+    const id = crosspostId(web.blog, { site: candidate.site.name, post: candidate.post.id })
     // A failed read is harmless, because crossposting is idempotent.
     const crosspost = await web.blog.posts.read(id).catch(() => undefined)
-    return { ...offer, crosspostId: crosspost?.status === 'published' ? id : undefined }
+    return { ...candidate, crosspostId: crosspost?.status === 'published' ? id : undefined }
   })
 }
 
 export async function submit(context: AdminFormContext): Promise<Response> {
   const { c, field } = context
-  const taken = await createCrosspost(context, { site: field('site'), post: field('post') })
-  return c.redirect(withQuery(postLibraryPath, { site: field('only') || undefined, taken }), 303)
+  const createdId = await createCrosspost(context, { site: field('site'), post: field('post') })
+  return c.redirect(
+    withQuery(postLibraryPath, { site: field('only') || undefined, taken: createdId }),
+    303,
+  )
 }

@@ -84,8 +84,8 @@ export async function searchSites(
     )
     found.push(
       read.flatMap((post) => {
-        const isOffered = post?.kind === 'post' && post.carries === undefined
-        return isOffered && isListed(post, clock.nowMs()) ? [toRemotePost(site, post)] : []
+        const canCrosspost = post?.kind === 'post' && post.carries === undefined
+        return canCrosspost && isListed(post, clock.nowMs()) ? [toRemotePost(site, post)] : []
       }),
     )
   }

@@ -13,7 +13,7 @@ import type { AuthorView } from '../../../store/blog/blog.ts'
 import type { AppContext } from '../../context/app-context.ts'
 import { cookieOptions, readCookie } from '../../request/cookies.ts'
 import type { Env } from '../../request/env.ts'
-import { hashTag } from '../../../kernel/ids.ts'
+import { shortHash } from '../../../kernel/ids.ts'
 import { isStoreOutage, logFailure } from '../../request/problem.ts'
 import { readForm } from '../../request/read-body.ts'
 import { verifySignature, createSignature } from '../../request/security.ts'
@@ -278,7 +278,7 @@ export async function startSession(
   web.log.write('info', 'user signed in', { name: account.name })
   // defence: new-session
   setSessionCookie(c, token, web.links.isHttps)
-  rememberDevice(context, account.name, to.device ?? hashTag(`device ${token}`))
+  rememberDevice(context, account.name, to.device ?? shortHash(`device ${token}`))
   return c.redirect(to.next, 303)
 }
 

@@ -121,7 +121,7 @@ export async function submit(context: AdminFormContext): Promise<Response> {
     if (saved !== undefined) recordSeenRevision(context, saved.post)
   }
   const remaining = new Map([...choices].filter(([id]) => !resolves.includes(id)))
-  const isComplete = [...remaining.values()].every(({ resolution: answer }) => answer === 'later')
+  const isComplete = [...remaining.values()].every(({ resolution }) => resolution === 'later')
   if (isComplete) return c.redirect(`${conflictsPath(post.id)}?settled=${resolves.length}`, 303)
   return show(context, remaining)
 }
@@ -322,16 +322,16 @@ function Conflict(props: ConflictProps): Child {
       )}
       <fieldset class="answers">
         <legend>{messages.which}</legend>
-        {listResolutions(conflict, displayNameOf).map(([answer, label]) => (
+        {listResolutions(conflict, displayNameOf).map(([resolution, label]) => (
           <p>
             <input
               type="radio"
-              id={`answer-${answer}-${id}`}
+              id={`answer-${resolution}-${id}`}
               name={resolutionFieldName(id)}
-              value={answer}
-              checked={answer === chosen}
+              value={resolution}
+              checked={resolution === chosen}
             />
-            <label for={`answer-${answer}-${id}`}>{label}</label>
+            <label for={`answer-${resolution}-${id}`}>{label}</label>
           </p>
         ))}
         {allowsCustomText(conflict) && isInPlace(conflict) ? <CustomTextField {...props} /> : null}

@@ -48,9 +48,9 @@ export function readChoices(form: URLSearchParams): ReadonlyMap<string, Choice> 
   for (const [name, value] of form) {
     const id = /^answer-([0-9a-f]{64})$/.exec(name)?.[1]
     if (id === undefined) continue
-    const answer = resolutions.find((each) => each === value) ?? 'later'
+    const resolution = resolutions.find((each) => each === value) ?? 'later'
     choices.set(id, {
-      resolution: answer,
+      resolution,
       customText: normaliseText(form.get(customTextFieldName(id)) ?? ''),
     })
   }
@@ -112,11 +112,11 @@ function matchesBody(body: string, { at, shown }: ConflictView): boolean {
 /** @returns undefined if the chosen version is unavailable. */
 function chosenText(
   { hidden, shown }: ConflictView,
-  { resolution: answer, customText }: Choice,
+  { resolution, customText }: Choice,
 ): string | undefined {
-  if (answer === 'own') return withSurroundingWhitespace(customText, shown.text)
+  if (resolution === 'own') return withSurroundingWhitespace(customText, shown.text)
   if (hidden.isUnreadable) return undefined
-  if (answer === 'hidden') return hidden.text
+  if (resolution === 'hidden') return hidden.text
   if (shown.isUnreadable) return undefined
   return withSurroundingWhitespace(`${hidden.text.trim()}\n\n${shown.text.trim()}`, shown.text)
 }

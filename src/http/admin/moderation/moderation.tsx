@@ -170,12 +170,12 @@ function ModerationPage(props: ModerationPageProps): Child {
   const isShort = isComplete && page.comments.length <= shortListMax
   // Show the outcome above the next comment, so that the moderator keeps their position.
   const next = context.c.req.query('next')
-  const isWithin = page.comments.some(({ id }) => id === next)
+  const isInline = page.comments.some(({ id }) => id === next)
   const { moderation: messages, lists } = useAdminMessages()
   const findPath = (find: string): string => viewPath({ ...view, find, cursor: undefined })
   return (
     <>
-      {isWithin ? null : <Outcome {...props} />}
+      {isInline ? null : <Outcome {...props} />}
       {accountError === undefined ? null : <SpamCheckError reason={accountError} />}
       {isSettled ? null : <Notice isNeutral>{messages.unsettled}</Notice>}
       <Tabs
@@ -256,7 +256,7 @@ function Outcome(
     readonly isWithin?: boolean
   },
 ): Child {
-  const { context, view, outcome, reply, isWithin = false } = props
+  const { context, view, outcome, reply, isWithin: isInline = false } = props
   const sealed = context.c.req.query('done')
   const messages = useAdminMessages().moderation
   if (outcome === undefined) {
@@ -270,8 +270,8 @@ function Outcome(
   const buttons = (
     <>
       <Button
-        name={isWithin ? 'undo' : undefined}
-        value={isWithin ? sealed : undefined}
+        name={isInline ? 'undo' : undefined}
+        value={isInline ? sealed : undefined}
         label={messages.undo}
       />
       {reply === undefined ? null : <a href={reply}>{messages.reply}</a>}
@@ -288,7 +288,7 @@ function Outcome(
       {describeOutcome(outcome).map((sentence) => (
         <p>{sentence}</p>
       ))}
-      {outcome.isUndo || outcome.done.length === 0 ? null : isWithin ? (
+      {outcome.isUndo || outcome.done.length === 0 ? null : isInline ? (
         <p class="acts">{buttons}</p>
       ) : (
         <form method="post" action={queuePath} class="acts">

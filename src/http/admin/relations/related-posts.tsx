@@ -61,7 +61,7 @@ function nodeUrl({ id, path }: GraphNode): string | undefined {
   return postId === undefined ? (path ?? undefined) : relatedPostsPath(postId)
 }
 
-function Neighbour({ node, description: how, y }: Row & { readonly y: number }): Child {
+function Neighbour({ node, description, y }: Row & { readonly y: number }): Child {
   const link = nodeUrl(node)
   const content = (
     <>
@@ -71,7 +71,7 @@ function Neighbour({ node, description: how, y }: Row & { readonly y: number }):
         {truncateTitle(node.title)}
       </text>
       <text x={spinePx + 34} y={y + 18} class="how">
-        {how}
+        {description}
       </text>
     </>
   )

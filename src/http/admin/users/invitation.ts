@@ -9,7 +9,7 @@
 
 import type { AuthorView } from '../../../store/blog/blog.ts'
 import type { AppContext } from '../../context/app-context.ts'
-import { hashTag } from '../../../kernel/ids.ts'
+import { shortHash } from '../../../kernel/ids.ts'
 import { openSealed, seal } from '../common/sealed.ts'
 
 /** The lifetime of an invitation. */
@@ -46,7 +46,7 @@ export function createInvitationUrl(web: AppContext, { name, generation }: Autho
 
 export function createResetUrl(web: AppContext, { name, generation, email }: AuthorView): string {
   const untilMs = web.clock.nowMs() + resetMs
-  return linkTo(web, resetPath, { name, generation, untilMs, mailedTo: hashTag(email) })
+  return linkTo(web, resetPath, { name, generation, untilMs, mailedTo: shortHash(email) })
 }
 
 /** @returns the link's account, or `dead` if the link is used, expired or invalidated. @throws StoreError */
@@ -60,7 +60,7 @@ export async function verifyInvitation(
   const account = await web.blog.authors.read(invitation.name)
   const { mailedTo } = invitation
   // defence: links-to-a-former-address
-  if (mailedTo !== undefined && mailedTo !== hashTag(account?.email ?? '')) return 'dead'
+  if (mailedTo !== undefined && mailedTo !== shortHash(account?.email ?? '')) return 'dead'
   // defence: invitation-once
   const isValid = account?.generation === invitation.generation && account.role !== 'none'
   return isValid ? account : 'dead'

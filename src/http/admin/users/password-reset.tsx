@@ -10,7 +10,7 @@ import { limits } from '../../../kernel/limits.ts'
 import { normaliseEmail } from '../../../kernel/text.ts'
 import type { AuthorView } from '../../../store/blog/blog.ts'
 import type { AppContext } from '../../context/app-context.ts'
-import { hashTag } from '../../../kernel/ids.ts'
+import { shortHash } from '../../../kernel/ids.ts'
 import { readForm } from '../../request/read-body.ts'
 import { createRateLimit, identifySender, type RateLimit } from '../../request/sender.ts'
 import type { AdminLocale } from '../../i18n/locale.ts'
@@ -83,7 +83,7 @@ async function sendResetLink(
   const link = createResetUrl(web, account)
   const text = `${fill(messages.letter, { name: account.name })}\n\n${link}\n\n${messages.notAsked}\n`
   const email = {
-    id: `password.${hashTag(link)}`,
+    id: `password.${shortHash(link)}`,
     blog,
     subject: `${messages.title}: ${blog}`,
     text,

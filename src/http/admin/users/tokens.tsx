@@ -167,14 +167,14 @@ export async function submit(context: AdminFormContext): Promise<Response> {
   const days = Number(Object.values(lifetimes).find((lifetime) => lifetime === field('days')) ?? '')
   const secret = field('secret')
   try {
-    const made = await web.blog.tokens.create({
+    const created = await web.blog.tokens.create({
       name: field('name'),
       // The store validates the scope.
       scope: field('scope') as Scope,
       expiresAt: days === 0 ? null : computeExpiry(web.clock.nowMs(), days),
       ...(/^[\w-]{43}$/.test(secret) ? { secret } : {}),
     })
-    return await show(context, { created: made })
+    return await show(context, { created })
   } catch (error) {
     if (error instanceof InvalidInputError) {
       return show(context, { errors: toFieldErrors(error, context.locale), submitted: form })

@@ -84,11 +84,11 @@ const seenBy = (node: string, ...probes: KeyProbe[]): ClusterFacts => ({
 })
 const cluster = (
   facts: readonly ClusterFacts[],
-  more: { silent?: readonly string[]; isOne?: boolean } = {},
+  more: { unreachable?: readonly string[]; isOne?: boolean } = {},
 ) =>
   assessCluster({
     facts,
-    silent: more.silent ?? [],
+    unreachable: more.unreachable ?? [],
     isOne: () => more.isOne ?? false,
     admin: 'riak admin',
   })
@@ -114,7 +114,7 @@ describe('assessCluster', () => {
 
   test('distinguishes a listed node that is down from an unlisted member', () => {
     const facts = [seenBy('a', degradedKey('a', 'b', 'c'), healthyKey('a', 'd', 'e'))]
-    const findings = cluster(facts, { silent: ['b:8087', 'c:8087'] })
+    const findings = cluster(facts, { unreachable: ['b:8087', 'c:8087'] })
     expect(findings.map(({ what }) => what)).toEqual([
       'RIAK_NODES names 3 of the 5 members of the cluster',
       'b and c are down; fallback nodes accept writes and hand them off later',
@@ -137,7 +137,7 @@ describe('assessCluster', () => {
 
   test('blames the unreachable node when every pr=all read fails', () => {
     const facts = ['a', 'b'].map((node) => seenBy(node, degradedKey('a', 'b', 'c')))
-    const findings = cluster(facts, { silent: ['c:8087'] })
+    const findings = cluster(facts, { unreachable: ['c:8087'] })
     expect(findings).toMatchObject([
       { state: 'note', what: 'c is down; fallback nodes accept writes and hand them off later' },
     ])

@@ -28,11 +28,17 @@ async function seedStore(count: number, type = 'posts'): Promise<MemoryRiakKv> {
 
 async function scanType(
   riak: RiakKv,
-  isWhole = false,
+  isFullScan = false,
   clock = createVirtualClock(),
   bucketType = 'posts',
 ): Promise<TypeFacts | undefined> {
-  const facts = await scanStore({ riak, site: 'blog', clock, random: seededRandom(3), isWhole })
+  const facts = await scanStore({
+    riak,
+    site: 'blog',
+    clock,
+    random: seededRandom(3),
+    isFullScan,
+  })
   return facts.find(({ type }) => type === bucketType)
 }
 
@@ -42,7 +48,7 @@ describe('scanStore', () => {
     const crowded = { type: 'posts', bucket: 'blog', key: formatKey(300) }
     for (let more = 1; more < 50; more++) await riak.put(crowded, content)
     const result = await scanType(riak)
-    expect(result).toMatchObject({ keys: 900, checked: 900, isWhole: true })
+    expect(result).toMatchObject({ keys: 900, checked: 900, isComplete: true })
     expect(result?.siblings).toEqual([{ key: formatKey(300), count: 50 }])
   })
 
@@ -52,7 +58,7 @@ describe('scanStore', () => {
     await riak.put({ type: 'posts', bucket: 'blog', key: 'a post' }, content)
     const large = interceptRiak(riak, { beforeGet: ({ key }) => void read.push(key) })
     const result = await scanType(large, false, createVirtualClock(), 'revisions')
-    expect(result).toMatchObject({ keys: 900, checked: checkObjectsMax, isWhole: true })
+    expect(result).toMatchObject({ keys: 900, checked: checkObjectsMax, isComplete: true })
     const newest = Array.from({ length: checkObjectsMax / 2 }, (_, at) => formatKey(899 - at))
     expect(read).toEqual(expect.arrayContaining(newest))
     expect(read[0]).toBe('a post')
@@ -70,7 +76,7 @@ describe('scanStore', () => {
       site: 'blog',
       clock,
       random: seededRandom(3),
-      isWhole: true,
+      isFullScan: true,
     })
     expect(
       facts.flatMap(({ type, unreadable }) => unreadable.map((each) => ({ type, ...each }))),
@@ -126,7 +132,7 @@ describe('scanStore', () => {
       },
     })
     const result = await scanType(slow, false, clock)
-    expect(result?.isWhole).toBe(false)
+    expect(result?.isComplete).toBe(false)
     expect(result?.checked).toBeGreaterThan(0)
   })
 

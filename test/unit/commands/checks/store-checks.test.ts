@@ -43,15 +43,15 @@ describe('doctor bucket type checks', () => {
   test('suggest an update command for a wrong property unless it is immutable', () => {
     const [changeable, fixed, ofBucket] = assessBucketTypes(
       [
-        { kind: 'type', type: 'posts', property: 'allow_mult', shown: 'false', wanted: true },
-        { kind: 'type', type: 'posts', property: 'n_val', shown: '2', wanted: 3 },
+        { kind: 'type', type: 'posts', property: 'allow_mult', actual: 'false', expected: true },
+        { kind: 'type', type: 'posts', property: 'n_val', actual: '2', expected: 3 },
         {
           kind: 'bucket',
           type: 'posts',
           bucket: 'blog',
           property: 'last_write_wins',
-          shown: 'true',
-          wanted: false,
+          actual: 'true',
+          expected: false,
         },
       ],
       admin,
@@ -132,27 +132,31 @@ describe('doctor reserved name check', () => {
 describe('assessIndexes', () => {
   test('reports a backend without indexes for all or some bucket types', () => {
     const all = ['posts', 'comments']
-    expect(assessIndexes({ asked: 2, refused: all, isFound: undefined })[0]).toMatchObject({
+    expect(
+      assessIndexes({ queriedCount: 2, failedTypes: all, isFound: undefined })[0],
+    ).toMatchObject({
       state: 'wrong',
       what: expect.stringContaining('bitcask') as string,
       advice: expect.stringContaining('storage_backend = leveled') as string,
     })
     expect(
-      assessIndexes({ asked: 5, refused: ['threads'], isFound: undefined })[0]?.what,
+      assessIndexes({ queriedCount: 5, failedTypes: ['threads'], isFound: undefined })[0]?.what,
     ).toContain('backend of threads')
-    expect(assessIndexes({ asked: 0, refused: [], isFound: undefined })).toEqual([])
+    expect(assessIndexes({ queriedCount: 0, failedTypes: [], isFound: undefined })).toEqual([])
   })
 
   test('fails when a query misses a newly written entry', () => {
-    expect(assessIndexes({ asked: 5, refused: [], isFound: true })).toMatchObject([{ state: 'ok' }])
-    expect(assessIndexes({ asked: 5, refused: [], isFound: false })).toMatchObject([
+    expect(assessIndexes({ queriedCount: 5, failedTypes: [], isFound: true })).toMatchObject([
+      { state: 'ok' },
+    ])
+    expect(assessIndexes({ queriedCount: 5, failedTypes: [], isFound: false })).toMatchObject([
       { state: 'wrong' },
     ])
   })
 
   test('suggests refilling a member that serves no queries', () => {
     const unqueried = ['riak2@h']
-    const [finding] = assessIndexes({ asked: 5, refused: [], isFound: true, unqueried })
+    const [finding] = assessIndexes({ queriedCount: 5, failedTypes: [], isFound: true, unqueried })
     expect(finding).toMatchObject({
       state: 'wrong',
       what: expect.stringContaining('riak2@h serves no'),
@@ -162,7 +166,12 @@ describe('assessIndexes', () => {
 
   test('reports disabled queries with the riak.conf setting', () => {
     const setting = enablingSetting("Operation '{riak_kv,secondary_index}' is not enabled")
-    const [finding] = assessIndexes({ asked: 7, refused: [], isFound: undefined, setting })
+    const [finding] = assessIndexes({
+      queriedCount: 7,
+      failedTypes: [],
+      isFound: undefined,
+      setting,
+    })
     expect(finding).toMatchObject({ state: 'wrong', what: expect.stringContaining('are disabled') })
     expect(finding?.advice).toContain('cluster.job.riak_kv.secondary_index = enabled')
   })
@@ -227,7 +236,7 @@ describe('assessJobs', () => {
 const typeFacts = (overrides: Partial<TypeFacts>): TypeFacts => ({
   type: 'posts',
   keys: 10,
-  isWhole: true,
+  isComplete: true,
   checked: 10,
   siblings: [],
   tombstones: [],
@@ -240,7 +249,7 @@ describe('assessStored', () => {
 
   test('accepts a few siblings and reports how many objects were checked', () => {
     const [finding] = assess(
-      typeFacts({ siblings: [{ key: 'k', count: 3 }], checked: 7, isWhole: false }),
+      typeFacts({ siblings: [{ key: 'k', count: 3 }], checked: 7, isComplete: false }),
     )
     expect(finding).toEqual({
       state: 'ok',
@@ -249,7 +258,7 @@ describe('assessStored', () => {
   })
 
   test('does not mistake a timed-out scan for an empty store', () => {
-    const [unseen] = assess(typeFacts({ checked: 0, isWhole: false }))
+    const [unseen] = assess(typeFacts({ checked: 0, isComplete: false }))
     expect(unseen).toMatchObject({ state: 'note' })
     expect(unseen?.what).toContain('0 objects of more than 10 checked')
     const [empty] = assess(typeFacts({ keys: 0, checked: 0 }))

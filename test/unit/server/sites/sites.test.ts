@@ -43,7 +43,7 @@ function setUp() {
         isBusy: () => false,
         close: async () => undefined,
       }),
-      visit: async ({ name }) => {
+      maintain: async ({ name }) => {
         visits.push(name)
       },
     })
