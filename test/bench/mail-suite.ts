@@ -30,7 +30,7 @@ export const mailSuite: Suite = {
   names: [name],
   isExtra: true,
 
-  async run({ cleanUp, logProgress: tell, addResult, profileFolder, keep }) {
+  async run({ cleanUp, logProgress, addResult, profileFolder, keep }) {
     const folder = freshFolder('mail')
     cleanUp(folder.remove)
     const data = join(keep ?? folder.path, 'mail')
@@ -38,7 +38,7 @@ export const mailSuite: Suite = {
     // This server sends no email. The next one finds the new post shortly after it starts.
     const writer = await startServe(data)
     cleanUp(writer.stop)
-    if (!isFilled) await subscribeAll(writer, tell)
+    if (!isFilled) await subscribeAll(writer, logProgress)
     await publish(writer, data)
     await writer.stop()
 
@@ -56,7 +56,7 @@ export const mailSuite: Suite = {
     const cpuMicros = (((cpuMs(server.pid) ?? 0) - beforeMs) * 1_000) / count
     if (new Set(emails.map(({ to }) => to)).size < count)
       throw new Error('an email was delivered twice')
-    tell(
+    logProgress(
       `sent in ${seconds.toFixed(0)} s; ${beforeMib.toFixed(0)} MiB before, ${peakMib.toFixed(0)} MiB peak`,
     )
 
@@ -79,7 +79,10 @@ export const mailSuite: Suite = {
   },
 }
 
-async function subscribeAll(server: RunningServer, tell: Context['logProgress']): Promise<void> {
+async function subscribeAll(
+  server: RunningServer,
+  logProgress: Context['logProgress'],
+): Promise<void> {
   const admin = await signIn(server)
   await admin('/subscribers', new URLSearchParams({ do: 'on' }))
   const file = new FormData()
@@ -87,7 +90,7 @@ async function subscribeAll(server: RunningServer, tell: Context['logProgress'])
   const beganMs = performance.now()
   await admin('/subscribers/csv', file)
   await until(async () => (await admin('/subscribers')).includes(count.toLocaleString('en')), 5_000)
-  tell(`${count} subscribers imported in ${secondsSince(beganMs).toFixed(0)} s`)
+  logProgress(`${count} subscribers imported in ${secondsSince(beganMs).toFixed(0)} s`)
 }
 
 const secondsSince = (ms: number): number => (performance.now() - ms) / 1_000

@@ -144,19 +144,19 @@ async function runSuite(
 }
 
 async function main(): Promise<number> {
-  const tell = (text: string): void => {
+  const logProgress = (text: string): void => {
     process.stderr.write(`${text}\n`)
   }
   let settings: Settings
   try {
     settings = readArguments(process.argv.slice(2))
   } catch (error) {
-    tell(error instanceof Error ? error.message : String(error))
+    logProgress(error instanceof Error ? error.message : String(error))
     return 2
   }
   const { isJson, only, profileFolder, against } = settings
-  buildIfStale(tell)
-  if (against !== undefined) return compare(against, tell)
+  buildIfStale(logProgress)
+  if (against !== undefined) return compare(against, logProgress)
   if (profileFolder !== undefined) mkdirSync(profileFolder, { recursive: true })
   const results: TableResult[] = []
   const wants = (name: string): boolean =>
@@ -174,7 +174,7 @@ async function main(): Promise<number> {
     const failure = await runSuite(suite, {
       ...settings,
       wants,
-      logProgress: tell,
+      logProgress,
       addResult: done,
     })
     if (failure !== undefined) failures.push(failure)
@@ -191,8 +191,8 @@ async function main(): Promise<number> {
 }
 
 /** Compares this build with another revision in alternating rounds. */
-async function compare(revision: string, tell: (text: string) => void): Promise<number> {
-  const other = buildOther(revision, tell)
+async function compare(revision: string, logProgress: (text: string) => void): Promise<number> {
+  const other = buildOther(revision, logProgress)
   try {
     const args = withoutOption(process.argv.slice(2), '--against')
     const [current, reference] = await measureInTurn(args, [root, other.path])

@@ -15,7 +15,7 @@ interface Lock {
  * @param revision - a git revision, or the folder of a built checkout.
  * @throws if the revision does not exist or fails to build.
  */
-export function buildOther(revision: string, tell: (text: string) => void): Folder {
+export function buildOther(revision: string, logProgress: (text: string) => void): Folder {
   if (existsSync(join(revision, 'bin/ringpost.js'))) {
     return { path: resolve(revision), remove: () => undefined }
   }
@@ -26,7 +26,7 @@ export function buildOther(revision: string, tell: (text: string) => void): Fold
   if (found.status !== 0) throw new Error(`--against ${revision}: unknown git revision`)
   const folder = freshFolder('against')
   try {
-    tell(`building ${revision}`)
+    logProgress(`building ${revision}`)
     const files = execFileSync('git', ['archive', found.stdout.trim()], {
       cwd: root,
       maxBuffer: 2 ** 30,

@@ -14,11 +14,11 @@ const startMsMax = 30_000
 const stopMsMax = 15_000
 
 /** Rebuilds if any source file is newer than the build. */
-export function buildIfStale(tell: (text: string) => void): void {
+export function buildIfStale(logProgress: (text: string) => void): void {
   const built = join(root, 'dist/src/main.js')
   const builtAtMs = existsSync(built) ? statSync(built).mtimeMs : 0
   if (latestModifiedMs(['src', 'buckets', 'mapreduce']) <= builtAtMs) return
-  tell('building')
+  logProgress('building')
   const build = spawnSync(process.execPath, [join(root, 'build.js')], { stdio: ['ignore', 2, 2] })
   if (build.status !== 0) throw new Error('the build failed: nothing is measured')
 }

@@ -82,14 +82,14 @@ export const sizeSuite: Suite = {
 
 /** Reuses or generates a store with the given number of posts. */
 async function prepareStore(
-  { keep, cleanUp, logProgress: tell }: Context,
+  { keep, cleanUp, logProgress }: Context,
   posts: number,
 ): Promise<string> {
   const folder = keep === undefined ? freshFolder('size') : { path: keep, remove: () => undefined }
   cleanUp(folder.remove)
   const path = join(folder.path, String(posts))
   if (existsSync(path)) return path
-  tell(`size: generating a store of ${posts} posts`)
+  logProgress(`size: generating a store of ${posts} posts`)
   const partialPath = `${path}-begun`
   rmSync(partialPath, { recursive: true, force: true })
   mkdirSync(partialPath, { recursive: true })
@@ -99,7 +99,7 @@ async function prepareStore(
   return path
 }
 
-async function measureCommands(context: Context, { data, report: tell }: Blog): Promise<void> {
+async function measureCommands(context: Context, { data, report }: Blog): Promise<void> {
   for (const subcommand of ['verify', 'rebuild']) {
     if (!context.wants(`size.${subcommand}`)) continue
     const beganMs = performance.now()
@@ -110,15 +110,12 @@ async function measureCommands(context: Context, { data, report: tell }: Blog): 
     await running.done().finally(memory.stop)
     const peak = Math.max(0, ...memory.samples().map(({ mib }) => mib))
     context.logProgress(`  index ${subcommand}: peak ${Math.round(peak)} MiB`)
-    tell(`size.${subcommand}`, (performance.now() - beganMs) / 1_000, 's')
+    report(`size.${subcommand}`, (performance.now() - beganMs) / 1_000, 's')
   }
 }
 
 /** Measures a cold start without a saved search index, until the first page and until the index is complete. */
-async function measureStart(
-  context: Context,
-  { data, report: tell }: Blog,
-): Promise<RunningServer> {
+async function measureStart(context: Context, { data, report }: Blog): Promise<RunningServer> {
   rmSync(join(data, 'search'), { recursive: true, force: true })
   const beganMs = performance.now()
   const seconds = (): number => (performance.now() - beganMs) / 1_000
@@ -126,7 +123,7 @@ async function measureStart(
   context.cleanUp(server.stop)
   const memory = watchMemory(server.pid, 500)
   await fetchText(`${server.url}/`)
-  tell('size.start', seconds(), 's')
+  report('size.start', seconds(), 's')
   // Poll with a rare word, so that the query does not slow down indexing.
   const searchUrl = `${server.url}/api/search?q=${sizeWord(30_000)}`
   while (!(await fetchText(searchUrl)).includes('"isWhole":true')) {
@@ -134,9 +131,9 @@ async function measureStart(
       throw new Error('timed out waiting for the search index')
     await rest(200)
   }
-  tell('size.search.ready', seconds(), 's')
+  report('size.search.ready', seconds(), 's')
   const sizes = memory.stop().map(({ mib }) => mib)
-  tell('size.memory', sizes.at(-1) ?? 0, 'MiB', Math.max(...sizes))
+  report('size.memory', sizes.at(-1) ?? 0, 'MiB', Math.max(...sizes))
   return server
 }
 
@@ -179,10 +176,7 @@ async function measurePages(
 }
 
 /** Changes a post's title, which rewrites its entry in every listing. */
-async function measureSaves(
-  { data, posts, report: tell }: Blog,
-  { url }: RunningServer,
-): Promise<void> {
+async function measureSaves({ data, posts, report }: Blog, { url }: RunningServer): Promise<void> {
   const authorization = `Bearer ${await createToken(data)}`
   const endpoint = `${url}/api/posts/${sizeId(posts - 1)}`
   const headers = { authorization, 'content-type': 'application/json', 'if-match': '*' }
@@ -194,5 +188,5 @@ async function measureSaves(
     times.push(performance.now() - beganMs)
   }
   const sorted = times.toSorted((a, b) => a - b)
-  tell('size.save', median(times), 'ms', percentile(sorted, 0.99))
+  report('size.save', median(times), 'ms', percentile(sorted, 0.99))
 }

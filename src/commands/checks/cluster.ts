@@ -194,7 +194,7 @@ function findSameNamePairs<T extends { readonly node: string }>(
 }
 
 export function assessCluster(cluster: ClusterObservations): Findings {
-  const { facts: all, unreachable: silent, isOne, admin } = cluster
+  const { facts: all, unreachable, isOne, admin } = cluster
   const { strangers, ours: facts } = findForeignNodes(all, admin)
   const findings = [...assessNames(all, isOne), ...strangers, ...assessIdleNodes(facts, admin)]
   const members = [...new Set(facts.flatMap((view) => ownersSeenBy(view) ?? []))]
@@ -202,11 +202,11 @@ export function assessCluster(cluster: ClusterObservations): Findings {
   const reachable = new Set(all.map(({ node }) => node))
   const unnamed = members.filter((member) => !reachable.has(member))
   // Each unreachable address accounts for one of these members, but we cannot tell which.
-  const missing = unnamed.length - silent.length
+  const missing = unnamed.length - unreachable.length
   if (missing > 0 && findings.length === 0) {
     findings.push(
       note(
-        silent.length === 0
+        unreachable.length === 0
           ? `the cluster has members that RIAK_NODES does not name: ${formatNames(unnamed)}`
           : `RIAK_NODES names ${members.length - missing} of the ${members.length} members of the cluster`,
         'add them to RIAK_NODES: only the listed nodes receive requests and are available for failover',
@@ -214,7 +214,7 @@ export function assessCluster(cluster: ClusterObservations): Findings {
     )
   }
   findings.push(...assessDownNodes(facts, cluster))
-  if (silent.length === 0 && members.length < membersMin && findings.length === 0) {
+  if (unreachable.length === 0 && members.length < membersMin && findings.length === 0) {
     findings.push(
       note(
         `${members.length === 1 ? 'one node has' : 'two nodes have'} all three replicas of everything: losing one machine loses several replicas`,
@@ -272,7 +272,7 @@ function assessIdleNodes(facts: readonly ClusterFacts[], admin: string): Finding
 
 function assessDownNodes(
   facts: readonly ClusterFacts[],
-  { facts: all, unreachable: silent, admin }: ClusterObservations,
+  { facts: all, unreachable, admin }: ClusterObservations,
 ): Findings {
   const reachable = new Set(all.map(({ node }) => node))
   // A foreign node may share a member's name, and has already been reported.
@@ -297,7 +297,7 @@ function assessDownNodes(
   const until =
     '"not found" is not reliable until five minutes after recovery: pages return 503 instead of 404'
   findings.push(
-    silent.length > 0
+    unreachable.length > 0
       ? note(`${subject} down; fallback nodes accept writes and hand them off later`, until)
       : wrong(
           `${subject} down, although every address in RIAK_NODES responds; fallback nodes are in use`,

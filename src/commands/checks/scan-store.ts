@@ -348,5 +348,5 @@ function formatKeyCount(facts: readonly TypeFacts[]): string {
 }
 
 function isFullScan(facts: readonly TypeFacts[]): boolean {
-  return facts.every(({ isComplete, checked: looked, keys }) => isComplete && looked >= keys)
+  return facts.every(({ isComplete, checked, keys }) => isComplete && checked >= keys)
 }

@@ -38,18 +38,18 @@ export async function configuration(
   self: string,
   options: CliqueOptions & NodeInfo,
 ): Promise<ConsoleResult> {
-  const { positionals: words, node = self, isAll, format } = options
-  if (words.length === 0)
+  const { positionals, node = self, isAll, format } = options
+  if (positionals.length === 0)
     return usage(`Usage: riak-admin ${subcommand} <variable>${example[subcommand]}`)
   if (!ringMembers(ring).includes(node)) return invalid('Invalid node name')
-  const keys = words.map((arg) => arg.replace(/=.*$/s, ''))
+  const keys = positionals.map((arg) => arg.replace(/=.*$/s, ''))
   const unknown = keys.filter((key) => !(key in descriptions))
   if (unknown.length > 0) return invalid(`Invalid config keys: ${unknown.join(' ')} `)
   if (subcommand === 'describe') {
     const texts = keys.map((key) => ({ text: `${key}:\n  ${descriptions[key] ?? ''}\n` }))
     return printReport(texts, format)
   }
-  if (subcommand === 'set') return set(admin, words, isAll ? undefined : node, options)
+  if (subcommand === 'set') return set(admin, positionals, isAll ? undefined : node, options)
   const settings = await admin.handoffSettings({}, isAll ? undefined : node)
   const rows = [...settings].flatMap(([name, current]): Row[] => {
     if (current === undefined) return []

@@ -36,7 +36,10 @@ export interface MapArgument {
 export type BuiltInMap = (input: MapArgument, arg: Term) => Term
 
 /** @throws ErlangError */
-export type BuiltInReduce = (list: readonly Term[], turns: TimeSlicer) => Promise<readonly Term[]>
+export type BuiltInReduce = (
+  list: readonly Term[],
+  timeSlicer: TimeSlicer,
+) => Promise<readonly Term[]>
 
 const notFound = tuple(atom('error'), atom('notfound'))
 
@@ -92,33 +95,33 @@ function add(a: Term, b: Term): Term | undefined {
 
 /** Creates a reduce function that transforms each element and drops undefined results. */
 function mapping(change: (term: Term) => Term | undefined): BuiltInReduce {
-  return async (list, turns) => {
+  return async (list, timeSlicer) => {
     const changed: (Term | undefined)[] = []
-    await turns.each(list, (term) => changed.push(change(term)))
+    await timeSlicer.each(list, (term) => changed.push(change(term)))
     return changed.filter((term) => term !== undefined)
   }
 }
 
-const reduceSum: BuiltInReduce = async (list, turns) => {
+const reduceSum: BuiltInReduce = async (list, timeSlicer) => {
   let sum: Term = 0
-  await turns.each(list, (term) => {
+  await timeSlicer.each(list, (term) => {
     if (isDatum(term)) sum = add(term, sum) ?? throwBadarith()
   })
   return [sum]
 }
 
-const reduceCountInputs: BuiltInReduce = async (list, turns) => {
+const reduceCountInputs: BuiltInReduce = async (list, timeSlicer) => {
   let count: Term = 0
-  await turns.each(list, (term) => {
+  await timeSlicer.each(list, (term) => {
     // Riak treats an integer as the count from an earlier call, so integer inputs are miscounted here too.
     count = add(isInteger(term) ? term : 1, count) ?? count
   })
   return [count]
 }
 
-const reduceSetUnion: BuiltInReduce = async (list, turns) => {
+const reduceSetUnion: BuiltInReduce = async (list, timeSlicer) => {
   const set = new Map<string, Term>()
-  await turns.each(list, (term) => {
+  await timeSlicer.each(list, (term) => {
     const id = termId(term)
     if (!set.has(id)) set.set(id, term)
   })
@@ -133,9 +136,9 @@ function bucketAndKey(term: Term): Term {
   return keyed.length === 0 ? pair : keyed
 }
 
-const reducePlistSum: BuiltInReduce = async (list, turns) => {
+const reducePlistSum: BuiltInReduce = async (list, timeSlicer) => {
   const sums = new Map<string, { readonly key: Term; value: Term }>()
-  await turns.each(isTuple(list[0]) ? list : flatten(list), (term) => {
+  await timeSlicer.each(isTuple(list[0]) ? list : flatten(list), (term) => {
     const [key, value] = pairElements(term)
     if (key === undefined || value === undefined) throw new ErlangError(atom('function_clause'))
     const id = termId(key)
@@ -165,12 +168,12 @@ function toInteger(term: Term): Term {
 }
 
 /** A merge sort that yields to the event loop. */
-const reduceSort: BuiltInReduce = async (list, turns) => {
+const reduceSort: BuiltInReduce = async (list, timeSlicer) => {
   if (list.length <= stepsPerClockCheck) return list.toSorted(compareTerms)
   const half = Math.floor(list.length / 2)
-  const a = await reduceSort(list.slice(0, half), turns)
-  if (turns.isExpired()) await turns.next()
-  const b = await reduceSort(list.slice(half), turns)
+  const a = await reduceSort(list.slice(0, half), timeSlicer)
+  if (timeSlicer.isExpired()) await timeSlicer.next()
+  const b = await reduceSort(list.slice(half), timeSlicer)
   const merged: Term[] = []
   let indexA = 0
   let indexB = 0
@@ -178,7 +181,7 @@ const reduceSort: BuiltInReduce = async (list, turns) => {
     const [left, right] = [a[indexA], b[indexB]]
     const isLeft = right === undefined || (left !== undefined && compareTerms(left, right) <= 0)
     merged.push((isLeft ? a[indexA++] : b[indexB++]) ?? [])
-    if (merged.length % stepsPerClockCheck === 0 && turns.isExpired()) await turns.next()
+    if (merged.length % stepsPerClockCheck === 0 && timeSlicer.isExpired()) await timeSlicer.next()
   }
   return merged
 }
@@ -186,7 +189,7 @@ const reduceSort: BuiltInReduce = async (list, turns) => {
 export const builtInReduces: ReadonlyMap<string, BuiltInReduce> = new Map<string, BuiltInReduce>([
   [
     'reduce_identity',
-    async (list, turns) => (await mapping(bucketAndKey)(list, turns)).toReversed(),
+    async (list, timeSlicer) => (await mapping(bucketAndKey)(list, timeSlicer)).toReversed(),
   ],
   ['reduce_set_union', reduceSetUnion],
   ['reduce_sum', reduceSum],

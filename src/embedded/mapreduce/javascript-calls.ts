@@ -80,7 +80,10 @@ export function errorTerm(error: JavascriptError): Term {
 
 const charsPerClockCheck = 65_536
 
-export async function splitJsonArray(list: string, turns: TimeSlicer): Promise<readonly string[]> {
+export async function splitJsonArray(
+  list: string,
+  timeSlicer: TimeSlicer,
+): Promise<readonly string[]> {
   const end = list.lastIndexOf(']')
   const elements: string[] = []
   let from = list.indexOf('[') + 1
@@ -97,7 +100,7 @@ export async function splitJsonArray(list: string, turns: TimeSlicer): Promise<r
     }
     if (at < nextCheck) continue
     nextCheck = at + charsPerClockCheck
-    if (turns.isExpired()) await turns.next()
+    if (timeSlicer.isExpired()) await timeSlicer.next()
   }
   const last = list.slice(from, end)
   if (last.trim() !== '') elements.push(last)

@@ -45,9 +45,9 @@ const mapReduceTimeoutMsDefault = 60_000
 const mapReduceJobBytesMax = 16_777_216
 
 /** @throws JobFailedError, ErlangError */
-export async function parseJsonJob(bytes: Uint8Array, turns: TimeSlicer): Promise<Job> {
+export async function parseJsonJob(bytes: Uint8Array, timeSlicer: TimeSlicer): Promise<Job> {
   if (bytes.length > mapReduceJobBytesMax) throw new JobFailedError({ kind: 'too-large' })
-  const props = structMembers(await parseBody(bytes, turns))
+  const props = structMembers(await parseBody(bytes, timeSlicer))
   if (props === undefined) throw new JobFailedError({ kind: 'not-json' })
   const timeoutMs = parseJobTimeout(getMember(props, 'timeout'))
   const inputs = getMember(props, 'inputs')
@@ -55,24 +55,24 @@ export async function parseJsonJob(bytes: Uint8Array, turns: TimeSlicer): Promis
   if (inputs === undefined || query === undefined) {
     throw new JobFailedError({ kind: 'missing-field' })
   }
-  const checked = await checkInputs(inputs, turns)
+  const checked = await checkInputs(inputs, timeSlicer)
   return { inputs: checked, phases: parseQuery(query), timeoutMs }
 }
 
-async function parseBody(bytes: Uint8Array, turns: TimeSlicer): Promise<Term> {
-  const parsed = await turns.run(readJson(bytes))
+async function parseBody(bytes: Uint8Array, timeSlicer: TimeSlicer): Promise<Term> {
+  const parsed = await timeSlicer.run(readJson(bytes))
   if (parsed.kind === 'term') return parsed.term
   if (parsed.kind === 'invalid') throw new JobFailedError({ ...parsed, kind: 'invalid-json' })
   throw new JobFailedError({ kind: parsed.kind === 'bad-utf8' ? 'not-json' : 'too-large' })
 }
 
-async function checkInputs(inputs: Term, turns: TimeSlicer): Promise<JobInputs> {
+async function checkInputs(inputs: Term, timeSlicer: TimeSlicer): Promise<JobInputs> {
   const other = otherInputs(inputs)
   if (other !== undefined) return other
   const entries = isList(inputs) ? inputs : []
   if (entries.length === 0) throw invalidJob('inputs', chars('No inputs were given.\n'))
   const list: Term[] = []
-  await turns.each(entries, (input) => list.push(keyInput(input)))
+  await timeSlicer.each(entries, (input) => list.push(keyInput(input)))
   return { kind: 'keys', list }
 }
 

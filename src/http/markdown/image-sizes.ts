@@ -74,16 +74,16 @@ export function createImageSizer(deps: {
   const cache = createLruCache<ImageInfo>(cachedSizesMax)
 
   /** @returns false if the lookup should be retried later. */
-  async function read({ hash: mark, isLocal }: ImageRef): Promise<boolean> {
+  async function read({ hash, isLocal }: ImageRef): Promise<boolean> {
     try {
-      const bytes = await deps.media.beginning(mark)
+      const bytes = await deps.media.beginning(hash)
       // A local file may still arrive, for example from an import. A remote one will not.
       if (bytes === undefined) return !isLocal
-      cache.set(mark, { size: readImageSize(bytes) ?? null, isScalable: isScalable(bytes) })
+      cache.set(hash, { size: readImageSize(bytes) ?? null, isScalable: isScalable(bytes) })
       return true
     } catch (error) {
       deps.log.write('debug', 'failed to read an image size', {
-        mark,
+        mark: hash,
         error: String(error),
       })
       return false

@@ -78,11 +78,11 @@ export function SubscriptionChoices(props: {
   readonly action: string
 }): Child {
   const { subscriber, site, action } = props
-  const { newsletter: words, frame } = useMessages()
+  const { newsletter, frame } = useMessages()
   if (subscriber === undefined) {
     return (
       <>
-        <p role="status">{words.gets.none}</p>
+        <p role="status">{newsletter.gets.none}</p>
         <p>
           <a href="/subscribe">{frame.subscribe}</a>
         </p>
@@ -93,19 +93,19 @@ export function SubscriptionChoices(props: {
   const currentFrequency = frequencies.find((option) => option === state)
   const buttons =
     state === 'unconfirmed'
-      ? [[question?.frequency ?? 'each', words.confirm]]
+      ? [[question?.frequency ?? 'each', newsletter.confirm]]
       : [
-          ...(currentFrequency === undefined ? [] : [['left', words.leave]]),
+          ...(currentFrequency === undefined ? [] : [['left', newsletter.leave]]),
           ...frequencies
             .filter((option) => option !== currentFrequency)
-            .map((option) => [option, words[option]]),
+            .map((option) => [option, newsletter[option]]),
         ]
   return (
     <>
       <p role="status">
         {state === 'unconfirmed'
-          ? fill(words.question, { site })
-          : words.gets[currentFrequency ?? 'none']}
+          ? fill(newsletter.question, { site })
+          : newsletter.gets[currentFrequency ?? 'none']}
       </p>
       <p>
         <bdi>{email}</bdi>

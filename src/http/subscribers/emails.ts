@@ -81,15 +81,15 @@ export function createSubscriberEmails(options: {
     async confirmation({ reader, askedMs }) {
       const context = await loadContext()
       const { title } = context.settings
-      const { newsletter: words } = context.locale.messages
+      const { newsletter } = context.locale.messages
       const unsubscribeUrl = url + subscriptionLink(reader, secret)
-      const subject = fill(words.question, { site: title })
-      const body = `<p>${escapeHtml(subject)}</p><p><strong>${link(unsubscribeUrl, words.confirm)}</strong></p><p>${escapeHtml(words.notAsked)}</p>`
+      const subject = fill(newsletter.question, { site: title })
+      const body = `<p>${escapeHtml(subject)}</p><p><strong>${link(unsubscribeUrl, newsletter.confirm)}</strong></p><p>${escapeHtml(newsletter.notAsked)}</p>`
       return {
         id: `subscribe.${sha256(`${unsubscribeUrl} ${askedMs}`).slice(0, 32)}`,
         blog: title,
         subject,
-        text: `${subject}\n\n${words.confirm}\n${unsubscribeUrl}\n\n${words.notAsked}\n`,
+        text: `${subject}\n\n${newsletter.confirm}\n${unsubscribeUrl}\n\n${newsletter.notAsked}\n`,
         html: renderDocument(context, subject, toEmailHtml(body)),
         leave: unsubscribeUrl,
       }
@@ -98,21 +98,21 @@ export function createSubscriberEmails(options: {
     async posts(posts) {
       const context = await loadContext()
       const { settings, locale } = context
-      const { newsletter: words } = locale.messages
+      const { newsletter } = locale.messages
       const postTitle = posts.length === 1 ? posts[0]?.title : undefined
       const subject =
-        postTitle || formatPlural(locale, words.posts, posts.length, { site: settings.title })
+        postTitle || formatPlural(locale, newsletter.posts, posts.length, { site: settings.title })
       const content = await renderAll(posts, context)
       const text = toEmailText(content)
       const ids = posts.map(({ id }) => id).join(' ')
       return (reader) => {
         const unsubscribeUrl = url + subscriptionLink(reader, secret)
-        const footer = `<hr><p style="font-size:14px">${link(`${url}/`, settings.title)}<br>${link(unsubscribeUrl, words.change)}</p>`
+        const footer = `<hr><p style="font-size:14px">${link(`${url}/`, settings.title)}<br>${link(unsubscribeUrl, newsletter.change)}</p>`
         return {
           id: `posts.${sha256(`${unsubscribeUrl} ${ids}`).slice(0, 32)}`,
           blog: settings.title,
           subject,
-          text: `${text}\n\n-- \n${settings.title}\n${words.change}\n${unsubscribeUrl}\n`,
+          text: `${text}\n\n-- \n${settings.title}\n${newsletter.change}\n${unsubscribeUrl}\n`,
           html: renderDocument(context, subject, content + footer),
           leave: unsubscribeUrl,
         }

@@ -49,14 +49,14 @@ export class SqlRowParser {
   hasUnnamedColumns = false
 
   /**
-   * @param wanted - returns the columns to read from a table, or undefined to skip its values.
+   * @param selectedColumns - returns the columns to read from a table, or undefined to skip its values.
    * @param columns - the column names of tables created in earlier files. This file's tables are added to it.
    */
   constructor(
-    wanted: (table: string) => ReadonlySet<string> | undefined,
+    selectedColumns: (table: string) => ReadonlySet<string> | undefined,
     columns: Map<string, readonly string[]>,
   ) {
-    this.#selectColumns = wanted
+    this.#selectColumns = selectedColumns
     this.#columns = columns
   }
 
@@ -129,7 +129,7 @@ export class SqlRowParser {
 
   /** Parses the next tuple. `value` is undefined at the end of the statement. */
   #parseRow(
-    { columns, selectedColumns: wanted }: Insertion,
+    { columns, selectedColumns }: Insertion,
     from: number,
   ): Parsed<SqlRow | undefined> | undefined {
     const at = this.#text[from] === ',' ? skipPattern(ignorable, this.#text, from + 1) : from
@@ -143,7 +143,7 @@ export class SqlRowParser {
     let position = at
     for (let column = 0; ; column += 1) {
       const name = columns[column] ?? ''
-      const isWanted = wanted?.has(name) === true
+      const isWanted = selectedColumns?.has(name) === true
       const found = parseValue(this.#text, position + 1, isWanted)
       if (found === undefined) return undefined
       if (isWanted && found.value !== undefined) row.set(name, found.value)

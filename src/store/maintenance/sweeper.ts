@@ -70,7 +70,7 @@ interface SweepRun {
 const sources: readonly SourceType[] = ['posts', 'comments']
 
 export function openSweeper(options: SweeperOptions): Sweeper {
-  const { clock, random, log, objects, cluster, lost, jobs, watermark: mark, lateSinceMs } = options
+  const { clock, random, log, objects, cluster, lost, jobs, watermark, lateSinceMs } = options
   const fullyDerived = new Watermark(objects, fullyDerivedKey)
   let watermarkMs: number | undefined
   /** Read once: it can only change while no server runs. */
@@ -95,7 +95,7 @@ export function openSweeper(options: SweeperOptions): Sweeper {
       await backfillIndexes(options, run, background.pace)
       isIndexed = !isStopping
     }
-    watermarkMs ??= sanitiseWatermark(await mark.read(), startMs)
+    watermarkMs ??= sanitiseWatermark(await watermark.read(), startMs)
     fullyDerivedMs ??= sanitiseWatermark(await fullyDerived.read(), startMs)
     const isDeep = clock.monotonicMs() >= deepAtMs
     const windowMs = isDeep ? deepSweepWindowMs : sweepWindowMs
@@ -111,7 +111,7 @@ export function openSweeper(options: SweeperOptions): Sweeper {
     }
     const reachedMs = Math.min(swept.newestMs, startMs)
     if (swept.failed === 0 && cluster.isSettled() && reachedMs > watermarkMs) {
-      await mark.raise(reachedMs)
+      await watermark.raise(reachedMs)
       watermarkMs = reachedMs
     }
     const damaged = lost.flatMap((listings) => [...listings])

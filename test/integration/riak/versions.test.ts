@@ -211,12 +211,12 @@ describe('partial failures', () => {
       const { blog } = await openBlog(kv)
       node.addPersona(failingAfterWrite(error, 1))
       const written = { title: 'Once', body: 'Text', status: 'published' } as const
-      const { post: made } = await blog.posts.create(written, { by: 'ann' })
+      const { post } = await blog.posts.create(written, { by: 'ann' })
       await blog.settle()
-      expect(made.conflicts).toEqual([])
-      expect((await blog.posts.read(made.id))?.body).toBe('Text')
+      expect(post.conflicts).toEqual([])
+      expect((await blog.posts.read(post.id))?.body).toBe('Text')
       const { entries } = await blog.listings.page({ kind: 'all' }, { limit: 10 })
-      expect(entries.map(({ id }) => id)).toEqual([made.id])
+      expect(entries.map(({ id }) => id)).toEqual([post.id])
       await blog.stop()
     },
   )

@@ -104,14 +104,14 @@ export async function runStep(world: World, step: Step): Promise<World> {
     const first = world.responses[step.step]!.write!
     return finish(await send(first), [first], first)
   }
-  const { post: shown, seen } =
+  const { post, seen } =
     step.base === '*'
       ? { post: await read(), seen: withSeen(own.writes) }
       : world.responses[step.base]!
   const word = `w${number}`
-  const input = actions[step.action].input(shown ?? initial, word)
-  const ifMatch = step.base === '*' || shown === undefined ? '*' : shown.revision.split('.')
-  const write: Write = { word, action: step.action, input, ifMatch, shown, seen }
+  const input = actions[step.action].input(post ?? initial, word)
+  const ifMatch = step.base === '*' || post === undefined ? '*' : post.revision.split('.')
+  const write: Write = { word, action: step.action, input, ifMatch, shown: post, seen }
   return finish(await send(write), [write], write)
 }
 

@@ -24,8 +24,8 @@ const comment = (id: string, parent: string | null): CommentView => ({
 /** Formats a thread as `a(b c) ?x(d)`, with replies in parentheses and `?` for a hidden parent. */
 function formatThread(nodes: readonly ThreadNode[]): string {
   return nodes
-    .map(({ id, comment: shown, replies, inReplyTo, elsewhere }) => {
-      const name = `${shown === undefined ? '?' : ''}${id}`
+    .map(({ id, comment, replies, inReplyTo, elsewhere }) => {
+      const name = `${comment === undefined ? '?' : ''}${id}`
       const to =
         inReplyTo ?? (elsewhere === undefined ? undefined : { id: `elsewhere ${elsewhere}` })
       return `${name}${to === undefined ? '' : `→${to.id}`}${replies.length === 0 ? '' : `(${formatThread(replies)})`}`
