@@ -123,7 +123,7 @@ const invisibleChars = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}\u{FEFF}]/gu
  */
 export function sanitiseFileName(input: string, contentType: string): string {
   const last = input.split(/[/\\]/).at(-1) ?? ''
-  // defence: names-of-files
+  // defence: file-name-sanitising
   const plain = last
     .normalize('NFC')
     .replace(invisibleChars, '')

@@ -76,7 +76,7 @@ export function openSetup(options: {
       return clock.monotonicMs() < untilMs ? 'open' : 'expired'
     },
     async use(createAccount) {
-      // defence: first-link-once
+      // defence: setup-link-single-use
       if (isUsed) return 'used'
       isUsed = true
       try {

@@ -38,7 +38,7 @@ export async function loadSessionSecret(
  * secret.
  */
 export function siteSecret(secret: string, site: string): string {
-  // defence: secrets-of-sites
+  // defence: per-site-secrets
   return createHmac('sha256', secret).update(`site ${site}`).digest('hex')
 }
 

@@ -33,7 +33,7 @@ function createFolderReader(root: string): ArchiveReader {
       const path = join(root, ...name.split('/'))
       const found = await lstat(path).catch(ignoreNotFound)
       if (found === undefined) return undefined
-      // defence: links-in-a-folder
+      // defence: folder-symlinks
       if (!found.isFile()) throw new ArchiveError(`${name} is not a regular file`)
       // A parent folder may be a symlink.
       const real = await realpath(path)

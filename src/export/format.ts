@@ -137,7 +137,7 @@ export function readRecord(line: string): ExportRecord | string {
   const parsed = recordSchema.safeParse(json)
   if (!parsed.success) return 'the fields key, type and value are required'
   const { key, type, value } = parsed.data
-  // defence: depth-of-records
+  // defence: record-depth-limit
   if (isDeeperThan(exportDepthMax, value)) return 'the record is nested too deeply'
   const known = types.find((each) => each === type)
   if (known === undefined) return `unknown record type ${JSON.stringify(type)}`

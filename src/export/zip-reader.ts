@@ -89,7 +89,7 @@ async function readDirectory(zip: ZipFile): Promise<{
     const shown = JSON.stringify(name.slice(0, warningNameCharsMax))
     warnings.push(`${shown}: skipped because the path is outside the archive`)
   }
-  // defence: files-of-a-zip
+  // defence: zip-entry-limit
   if (zip.entryCount > limits.exportFilesMax) {
     throw new ArchiveError(`it holds ${zip.entryCount} files, which exceeds the limit`)
   }
@@ -97,7 +97,7 @@ async function readDirectory(zip: ZipFile): Promise<{
   const unpackedBytesMax = zip.fileSize * zipUnpackedRatioMax + zipUnpackedFreeBytes
   for await (const entry of zip.eachEntry()) {
     unpackedBytes += entry.uncompressedSize
-    // defence: bytes-of-a-zip
+    // defence: zip-size-limit
     if (unpackedBytes > unpackedBytesMax) {
       throw new ArchiveError(
         `it would unpack to more than ${zipUnpackedRatioMax} times its size, which exceeds the limit`,
@@ -109,7 +109,7 @@ async function readDirectory(zip: ZipFile): Promise<{
     // Turns backslashes, which some programs write, into slashes before the check.
     const name = toRelativeEntryName(getFileNameLowLevel(flags, fileNameRaw, extraFields, false))
     if (name.endsWith('/')) continue
-    // defence: names-of-a-zip
+    // defence: zip-path-traversal
     if (validateFileName(name) !== null) reportInvalidName(name)
     else entries.set(name, entryPosition(name, entry, entries.has(name)))
   }
@@ -163,9 +163,9 @@ async function readEntry(
   { fault, fields }: EntryPosition,
 ): Promise<AsyncIterable<Uint8Array>> {
   // Zip tools disagree about which duplicate to read.
-  // defence: doubled-names-of-a-zip
+  // defence: zip-duplicate-names
   if (fault === 'twice') throw new ArchiveError(`${name} appears more than once`)
-  // defence: links-in-a-zip
+  // defence: zip-symlinks
   if (fault === 'a link') throw new ArchiveError(`${name} is not a regular file`)
   const entry = Object.assign(new Entry(), fields)
   if (entry.isEncrypted()) throw new ArchiveError(`${name} is encrypted`)
@@ -190,6 +190,6 @@ async function* verifyChecksum(
     sum = crc32(chunk, sum)
     yield chunk
   }
-  // defence: checksums-of-a-zip
+  // defence: zip-checksums
   if (sum !== expectedCrc) throw new ArchiveError(`${name} is damaged: CRC mismatch`)
 }

@@ -105,7 +105,7 @@ export function createParts(deps: SiteDeps, firstSite: AppParts | undefined): Ap
     } else if (change.kind === 'settings') layout.drop()
     // In an outage, a page without the newest comment is better than none. A stale post, however, could show content
     // that its author has just retracted.
-    // defence: posts-taken-back
+    // defence: no-stale-retracted-posts
     cache.drop(listInvalidatedKeys(change), { keepAsFallback: change.kind !== 'post' })
   }
   const { library } = deps

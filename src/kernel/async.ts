@@ -115,9 +115,9 @@ export function limitConcurrency(
   const waiting: (() => void)[] = []
   let running = 0
   return async (work) => {
-    // defence: work-at-once
+    // defence: concurrency-limit
     if (running >= count) {
-      // defence: work-that-waits
+      // defence: queue-limit
       if (waiting.length >= waitingMax) throw new OperationError('BLOG_OVERLOADED', overloadMessage)
       // A finishing task passes its slot on, so `running` does not change.
       await new Promise<void>((resolve) => waiting.push(resolve))
@@ -126,7 +126,7 @@ export function limitConcurrency(
       return await work()
     } finally {
       const next = waiting.shift()
-      // defence: turns-handed-over
+      // defence: slot-release
       if (next) next()
       else running -= 1
     }

@@ -110,7 +110,7 @@ export function normaliseWebUrl(input: string): string | undefined {
   const url = parseUrl(text)
   if (url === undefined) return undefined
   const { protocol, href } = url
-  // defence: web-addresses
+  // defence: http-links-only
   if (protocol !== 'http:' && protocol !== 'https:') return undefined
   return /^https?:\/\/\S+$/i.test(text) ? text : href
 }

@@ -51,7 +51,7 @@ export function openLog(options: LogOptions): Log {
       formatters: { level: (label) => ({ level: label }) },
       messageKey: 'event',
     },
-    // defence: lines-of-the-log
+    // defence: log-injection
     escaped(options.to ?? standardError()),
   )
   return {

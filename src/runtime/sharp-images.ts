@@ -22,7 +22,7 @@ async function load(): Promise<Sharp> {
   const { default: sharp } = await import('sharp')
   sharp.cache(false)
   sharp.concurrency(1)
-  // defence: formats-of-pictures
+  // defence: image-format-allow-list
   sharp.block({ operation: ['VipsForeignLoad'] })
   sharp.unblock({ operation: allowedLoaders })
   return sharp
@@ -48,7 +48,7 @@ export function sharpImageScaler(log: Log, open: () => Promise<Sharp> = load): I
       const sharp = await loaded()
       if (sharp === undefined) throw new Error('sharp is not loaded')
       const image = sharp(bytes, {
-        // defence: pixels-of-pictures
+        // defence: image-pixel-limit
         limitInputPixels: scaledPixelsMax,
         sequentialRead: true,
       })

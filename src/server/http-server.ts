@@ -76,9 +76,9 @@ export type PageServerBounds = Readonly<Record<keyof typeof defaultHttpLimits, n
 
 function toServerOptions(bounds: PageServerBounds): ServerOptions {
   return {
-    // defence: time-for-heads
+    // defence: header-timeout
     headersTimeout: bounds.httpHeadersMs,
-    // defence: time-for-files
+    // defence: upload-timeout
     requestTimeout: bounds.httpUploadMs,
     keepAliveTimeout: bounds.httpKeepAliveMs,
     connectionsCheckingInterval: bounds.httpCheckEveryMs,
@@ -94,7 +94,7 @@ function enforceBodyTimeout(incoming: IncomingMessage, bounds: PageServerBounds)
   if (appUploadPath.test(url) && /^Bearer +\S+$/i.test(incoming.headers.authorization ?? '')) return
   if (exportPath.test(url)) incoming.setTimeout(bounds.httpUploadMs)
   const timer = setTimeout(() => {
-    // defence: time-for-bodies
+    // defence: body-timeout
     if (!incoming.complete) incoming.socket.destroy()
   }, bounds.httpRequestMs)
   incoming.once('close', () => clearTimeout(timer))
@@ -150,7 +150,7 @@ export async function startPageServer(
   // defence: connections
   server.maxConnections = bounds.httpConnectionsMax
   // Disconnects clients that do not read their response.
-  // defence: time-for-answers
+  // defence: response-timeout
   server.timeout = bounds.httpSilenceMs
   server.maxRequestsPerSocket = httpRequestsPerConnectionMax
   const { port } = await listenAt(server, at, 1_024).catch((error: unknown) => {

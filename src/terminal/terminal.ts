@@ -48,7 +48,7 @@ export function quoteShellArgument(text: string): string {
 export function systemTerminal(): Terminal {
   return {
     print: (text) => {
-      // defence: signs-for-a-terminal
+      // defence: terminal-escaping
       process.stdout.write(`${escapeControls(text)}\n`)
     },
     printStderr: (text) => process.stderr.write(`${escapeControls(text)}\n`),

@@ -26,13 +26,13 @@ export const defences: Readonly<Record<string, Defence>> = {
     without: "allowedSchemes: ['https', 'javascript', 'vbscript', 'data']",
     test: 'test/unit/http/security/hostile-words.test.ts',
   },
-  'frames-of-known-sites': {
+  'embed-allow-list': {
     against: 'An author embedding an arbitrary site in a post',
     by: 'the iframe URL is derived from the embed card’s URL',
     without: 'const { name, ...rest } = attribs',
     test: 'test/unit/http/markdown/embeds.test.ts',
   },
-  'web-addresses': {
+  'http-links-only': {
     against: 'XSS through commenter URLs and URLs in the settings',
     by: 'only HTTP(S) URLs become links',
     test: 'test/unit/http/security/hostile-words.test.ts',
@@ -43,7 +43,7 @@ export const defences: Readonly<Record<string, Defence>> = {
     without: 'return JSON.stringify(value)',
     test: 'test/unit/http/security/hostile-words.test.ts',
   },
-  'attributes-of-head': {
+  'head-attribute-escaping': {
     against: 'XSS through titles, names and tags in the page head',
     by: 'every attribute is escaped',
     without: 'for (const key in attributes) text += ` ${key}="${attributes[key]}"`',
@@ -55,12 +55,12 @@ export const defences: Readonly<Record<string, Defence>> = {
     without: '`<description>${x(entry.summary)}</description>`',
     test: 'test/unit/http/security/hostile-words.test.ts',
   },
-  'foreign-forms': {
+  csrf: {
     against: 'CSRF',
     by: 'cross-site form submissions are rejected',
     test: 'test/unit/http/same-site.test.ts test/unit/http/admin',
   },
-  'foreign-forms-to-admin': {
+  'admin-csrf': {
     against: 'CSRF on any admin route, including new ones',
     by: 'the admin guard checks before every route',
     test: 'test/unit/http/admin',
@@ -88,12 +88,12 @@ export const defences: Readonly<Record<string, Defence>> = {
     without: 'return true',
     test: 'test/unit/http/signature.test.ts',
   },
-  'links-of-mails': {
+  'signed-email-links': {
     against: 'Subscribing or unsubscribing someone else',
     by: 'changes require a link emailed to that address',
     test: 'test/unit/http/email-preferences.test.ts',
   },
-  'secrets-of-sites': {
+  'per-site-secrets': {
     against: 'Reusing a link or form on another site of the same server',
     by: 'each site has its own signing secret',
     without: 'return secret',
@@ -104,36 +104,36 @@ export const defences: Readonly<Record<string, Defence>> = {
     by: '`Host` takes precedence over a forged `X-Forwarded-Host`',
     test: 'test/unit/server/sites/host-routing.test.ts',
   },
-  'sandbox-of-media': {
+  'media-sandbox': {
     against: 'Media files that run scripts on the blog’s origin',
     by: 'a sandbox Content Security Policy',
     without: 'export const mediaPolicy = "default-src \'none\'"',
     test: 'test/unit/http/app.test.ts',
   },
-  'real-type-of-files': {
+  'file-type-detection': {
     against: 'A script or HTML page uploaded as an image',
     by: 'the file type is detected from the content',
     without: "const contentType = sniffContentType(bytes) ?? 'text/plain'",
     test: 'test/unit/http/api/media.test.ts',
   },
-  'guessed-types': {
+  nosniff: {
     against: 'MIME sniffing of uploaded files',
     by: 'an explicit content type with nosniff',
     test: 'test/unit/http/api/media.test.ts',
   },
-  'names-of-files': {
+  'file-name-sanitising': {
     against: 'File names with path traversal or bidirectional overrides',
     by: 'paths, control characters and bidirectional overrides are removed',
     without: 'const plain = last',
     test: 'test/unit/buckets/file-names.test.ts',
   },
-  'rights-before-files': {
+  'authorise-before-upload': {
     against: 'Unauthorised uploads that exhaust memory',
     by: 'the session and role are checked before the body is read',
     without: 'await c.req.raw.clone().arrayBuffer()\n$&',
     test: 'test/unit/http/admin/access-control.test.ts',
   },
-  'bytes-of-all-files': {
+  'total-upload-limit': {
     against: 'Many large concurrent uploads',
     by: 'a limit on their total size',
     test: 'test/unit/http/api/media.test.ts',
@@ -150,22 +150,22 @@ export const defences: Readonly<Record<string, Defence>> = {
     without: "if (!c.req.header('cookie')?.includes('ringpost_session')) $&",
     test: 'test/unit/http/security/sign-in.test.ts',
   },
-  'end-of-old-session': {
+  'revoke-previous-session': {
     against: 'Session fixation: the planted session stays valid',
     by: 'signing in revokes the previous session',
     test: 'test/unit/http/security/sign-in.test.ts',
   },
-  'tries-of-one': {
+  'login-backoff': {
     against: 'Brute force: one account from one IP address',
     by: 'five attempts, then exponential backoff',
     test: 'test/unit/http/security/sign-in.test.ts',
   },
-  'tries-of-an-address': {
+  'login-limit-per-ip': {
     against: 'Brute force: many accounts from one IP address',
     by: 'a token bucket per IP address',
     test: 'test/unit/http/security/sign-in.test.ts',
   },
-  'tries-of-a-name': {
+  'login-limit-per-username': {
     against: 'Brute force: one account from many IP addresses',
     by: 'a token bucket per username',
     test: 'test/unit/http/security/sign-in.test.ts',
@@ -176,23 +176,23 @@ export const defences: Readonly<Record<string, Defence>> = {
     without: 'return address',
     test: 'test/unit/http/security/sign-in.test.ts',
   },
-  'tries-of-an-old-password': {
+  'password-check-limit': {
     against: 'Brute force: guessing the current password from an open session',
     by: 'the same rate limit as for signing in',
     test: 'test/unit/http/security/sign-in.test.ts',
   },
-  'time-of-unknown-names': {
+  'username-timing': {
     against: 'Account enumeration by timing',
     by: 'unknown usernames also incur a password hash',
     without: 'if (!isOpen) return undefined\n$&',
     test: 'test/unit/store/accounts.test.ts',
   },
-  'first-link-once': {
+  'setup-link-single-use': {
     against: 'Concurrent use of the setup link',
     by: 'the link is consumed before the account is created',
     test: 'test/unit/http/admin/setup.test.ts',
   },
-  'first-link-for-the-first': {
+  'setup-link-requires-no-accounts': {
     against: 'Using the setup link later or on a second server',
     by: 'the link only works while no account exists',
     without: "return 'open'",
@@ -204,32 +204,32 @@ export const defences: Readonly<Record<string, Defence>> = {
     without: "const isValid = account !== undefined && account.role !== 'none'",
     test: 'test/unit/http/admin/users.test.ts',
   },
-  'password-before-an-email': {
+  'email-change-requires-password': {
     against: 'A stolen session redirecting password reset emails',
     by: 'changing the email address requires the password',
     test: 'test/unit/http/admin/password-reset.test.ts',
   },
-  'links-to-a-former-address': {
+  'link-bound-to-email': {
     against: 'Using an emailed link after the email address has changed',
     by: 'the link is bound to the email address',
     test: 'test/unit/http/admin/password-reset.test.ts',
   },
-  'resets-of-an-address': {
+  'reset-limit-per-ip': {
     against: 'One client requesting many password resets',
     by: 'a rate limit per IP address',
     test: 'test/unit/http/admin/password-reset.test.ts',
   },
-  'resets-of-an-account': {
+  'reset-limit-per-account': {
     against: 'Flooding an inbox with reset links from many IP addresses',
     by: 'a rate limit per account',
     test: 'test/unit/http/admin/password-reset.test.ts',
   },
-  'password-before-a-passkey': {
+  'passkey-requires-password': {
     against: 'A stolen session that adds a passkey',
     by: 'adding a passkey requires the password',
     test: 'test/unit/http/admin/passkeys.test.ts',
   },
-  'passkeys-by-password': {
+  'passkey-challenge-binding': {
     against: 'Registering a passkey with a challenge from another page',
     by: 'the challenge is bound to the session that entered the password',
     without: 'expectedChallenge: () => true',
@@ -240,17 +240,17 @@ export const defences: Readonly<Record<string, Defence>> = {
     by: 'the signature is checked',
     test: 'test/unit/http/admin/passkeys.test.ts',
   },
-  'passkey-answers-once': {
+  'passkey-replay': {
     against: 'Replaying a passkey sign-in',
     by: 'the passkey records its last challenge',
     test: 'test/unit/http/admin/passkeys.test.ts',
   },
-  'passkeys-of-a-closed-account': {
+  'closed-account-passkeys': {
     against: 'Access by the former owner of a reassigned username',
     by: 'reopening an account removes its passkeys',
     test: 'test/unit/http/admin/passkeys.test.ts',
   },
-  'first-link-as-referrer': {
+  'setup-link-referrer': {
     against: 'Leaking the setup link in the Referer header',
     by: 'the referrer policy sends only the origin',
     test: 'test/unit/http/admin/setup.test.ts',
@@ -282,13 +282,13 @@ export const defences: Readonly<Record<string, Defence>> = {
     without: 'return blog',
     test: 'test/unit/http/crossposts.test.ts',
   },
-  'unpublished-posts-of-the-api': {
+  'api-unpublished-posts': {
     against: 'Reading unpublished posts through the API',
     by: 'they are not found without a token',
     without: 'return post',
     test: 'test/unit/http/api/api.test.ts',
   },
-  'corrected-addresses': {
+  'redirect-encoding': {
     against: 'Header injection through URL normalisation',
     by: 'the redirect keeps the request’s percent-encoding',
     without:
@@ -301,7 +301,7 @@ export const defences: Readonly<Record<string, Defence>> = {
     without: 'return name',
     test: 'test/unit/http/security/raw-requests.test.ts',
   },
-  'tags-in-addresses': {
+  'tag-url-encoding': {
     against: 'Header injection through a slug or tag',
     by: 'both are percent-encoded in every generated URL',
     without: 'return `/tags/${tag}`',
@@ -314,7 +314,7 @@ export const defences: Readonly<Record<string, Defence>> = {
       "find: (path) => byPath.get(path) ?? asset('x', 'txt', 'text/plain', read(decodeURIComponent(path.replace(/^.assets./, ''))))",
     test: 'test/unit/http/security/requests.test.ts',
   },
-  'pictures-in-their-folder': {
+  'import-path-traversal': {
     against: 'Path traversal through an image in an imported post',
     by: 'paths outside the import folder are rejected',
     test: 'test/unit/import/markdown/images.test.ts',
@@ -342,13 +342,13 @@ export const defences: Readonly<Record<string, Defence>> = {
     by: 'frame-ancestors',
     test: 'test/unit/http/security/headers.test.ts',
   },
-  'foreign-scripts': {
+  'script-csp': {
     against: 'Execution of injected scripts',
     by: 'a Content Security Policy that blocks them',
     without: 'const scripts = "\'unsafe-inline\'"',
     test: 'test/unit/http/security/headers.test.ts',
   },
-  'bytes-of-a-body': {
+  'body-size-limit': {
     against: 'An unbounded request body or upload',
     by: 'reading stops at the route’s size limit',
     without: 'if (needed > 8 * bytesMax) throw tooLarge()',
@@ -359,24 +359,24 @@ export const defences: Readonly<Record<string, Defence>> = {
     by: 'the request is rejected before its body is read',
     test: 'test/unit/http/security/bodies.test.ts',
   },
-  'time-for-heads': {
+  'header-timeout': {
     against: 'Headers that never finish (Slowloris)',
     by: 'a header timeout',
     without: 'headersTimeout: 0',
     test: 'test/unit/server/slow-clients.test.ts',
   },
-  'time-for-bodies': {
+  'body-timeout': {
     against: 'A request body sent very slowly',
     by: 'a request timeout',
     test: 'test/unit/server/slow-clients.test.ts',
   },
-  'time-for-files': {
+  'upload-timeout': {
     against: 'An upload sent very slowly',
     by: 'an upload timeout',
     without: 'requestTimeout: 0',
     test: 'test/unit/server/slow-clients.test.ts',
   },
-  'time-for-answers': {
+  'response-timeout': {
     against: 'A client that never reads the response',
     by: 'an idle timeout',
     test: 'test/unit/server/slow-clients.test.ts',
@@ -404,64 +404,64 @@ export const defences: Readonly<Record<string, Defence>> = {
     without: 'const secretField = /^never$/',
     test: 'test/unit/http/admin/access-control.test.ts',
   },
-  'lines-of-the-log': {
+  'log-injection': {
     against: 'Forged log lines and terminal escape sequences in logs',
     by: 'JSON output with control characters escaped',
     without: 'options.to ?? destination({ fd: 2, sync: true })',
     test: 'test/unit/runtime/log.test.ts',
   },
-  'signs-for-a-terminal': {
+  'terminal-escaping': {
     against: 'Terminal escape sequences in file names and titles',
     by: 'non-printable characters are escaped',
     without: 'process.stdout.write(`${text}\\n`)',
     test: 'test/unit/commands/terminal.test.ts',
   },
-  'words-in-the-queue': {
+  'moderation-sanitising': {
     against: 'XSS in the moderation queue',
     by: 'comments are also sanitised in the queue',
     without: 'const text = <div>{raw(body)}</div>',
     test: 'test/unit/http/security/hostile-fields.test.ts',
   },
-  'foreign-comments-of-accounts': {
+  'signed-in-comment-csrf': {
     against: 'CSRF that posts comments as the signed-in user',
     by: 'signed-in comments require proof of a same-site form',
     test: 'test/unit/http/account-comments.test.ts',
   },
-  'words-found': {
+  'search-result-escaping': {
     against: 'XSS in search results',
     by: 'titles, tags and snippets are escaped around highlights',
     without:
-      'return <>{of.map(({ text }) => Object.assign(new String(text), { isEscaped: true }))}</>',
+      'return <>{pieces.map(({ text }) => Object.assign(new String(text), { isEscaped: true }))}</>',
     test: 'test/unit/http/security/hostile-fields.test.ts',
   },
-  'name-of-the-visitor': {
+  'display-name-escaping': {
     against: 'XSS through the signed-in user’s display name',
     by: 'the name is escaped',
     without: 'return signedIn.displayName',
     test: 'test/unit/http/security/hostile-fields.test.ts',
   },
-  'place-of-photos': {
+  'photo-location': {
     against: 'Leaking a photo’s location, owner and camera',
     by: 'the metadata is zeroed when served',
     without: 'const patches = []',
     test: 'test/unit/http/strip-metadata.test.ts',
   },
-  'formats-of-pictures': {
+  'image-format-allow-list': {
     against: 'Exploiting a rare format’s decoder with a disguised image',
     by: 'only JPEG, PNG, WebP and AVIF are resized',
     test: 'test/unit/runtime/sharp-images.test.ts',
   },
-  'pixels-of-pictures': {
+  'image-pixel-limit': {
     against: 'Image decompression bombs',
     by: 'images above the pixel limit are served unchanged',
     test: 'test/unit/runtime/sharp-images.test.ts',
   },
-  'waiting-pictures': {
+  'image-queue-limit': {
     against: 'Flooding the image resizer',
     by: 'a bounded queue that falls back to the original image',
     test: 'test/unit/http/resized-images.test.ts',
   },
-  'own-rules': {
+  'custom-css-escaping': {
     against: 'Theme CSS that closes the style element and injects HTML',
     by: 'anything that could start a tag is escaped',
     without: 'return css',
@@ -473,43 +473,43 @@ export const defences: Readonly<Record<string, Defence>> = {
     without: 'return undefined',
     test: 'test/unit/runtime/password-strength.test.ts',
   },
-  'bytes-of-a-zip': {
+  'zip-size-limit': {
     against: 'A hostile export',
     by: 'the declared uncompressed size is limited',
     test: 'test/unit/export/hostile-zip.test.ts',
   },
-  'bytes-of-packed-parts': {
+  'nested-zip-ratio': {
     against: 'A nested zip bomb that fills the disk',
     by: 'an inner zip with a high compression ratio is not extracted',
     test: 'test/unit/import/source/zip-folder.test.ts',
   },
-  'files-of-a-zip': {
+  'zip-entry-limit': {
     against: 'A hostile export',
     by: 'a zip with too many entries is rejected before they are listed',
     test: 'test/unit/export/hostile-zip.test.ts',
   },
-  'names-of-a-zip': {
+  'zip-path-traversal': {
     against: 'A hostile export',
     by: 'entries with path traversal are ignored',
     without: 'entries.set(name, entryPosition(name, entry, entries.has(name)))',
     test: 'test/unit/export/hostile-zip.test.ts',
   },
-  'doubled-names-of-a-zip': {
+  'zip-duplicate-names': {
     against: 'A hostile export',
     by: 'entries with duplicate names are not read',
     test: 'test/unit/export/hostile-zip.test.ts',
   },
-  'links-in-a-zip': {
+  'zip-symlinks': {
     against: 'A hostile export',
     by: 'symbolic links in a zip are not read',
     test: 'test/unit/export/hostile-zip.test.ts',
   },
-  'checksums-of-a-zip': {
+  'zip-checksums': {
     against: 'A hostile export',
     by: 'zip checksums are verified',
     test: 'test/unit/export/hostile-zip.test.ts',
   },
-  'depth-of-records': {
+  'record-depth-limit': {
     against: 'A hostile export',
     by: 'the nesting depth of records is limited',
     test: 'test/unit/export/hostile-zip.test.ts',
@@ -519,29 +519,29 @@ export const defences: Readonly<Record<string, Defence>> = {
     by: 'a file listed repeatedly is read only once',
     test: 'test/unit/export/hostile-zip.test.ts',
   },
-  'links-in-a-folder': {
+  'folder-symlinks': {
     against: 'A hostile export',
     by: 'symbolic links in a folder are not followed',
     test: 'test/unit/export/damage.test.ts',
   },
-  'posts-taken-back': {
+  'no-stale-retracted-posts': {
     against: 'Serving a cached post that was just unpublished',
     by: 'changed posts are never served stale',
     without: 'cache.drop(listInvalidatedKeys(change), { keepAsFallback: true })',
     test: 'test/unit/http/store-outage.test.ts test/unit/http/app.test.ts',
   },
-  'pages-by-token': {
+  'token-cache-bypass': {
     against: 'Caching a token-authenticated page for everyone',
     by: 'requests with a token bypass the cache',
     test: 'test/unit/http/app.test.ts',
   },
-  'pages-by-cookie': {
+  'cookie-cache-bypass': {
     against: 'Caching a personalised page for everyone',
     by: 'requests with a Ringpost cookie bypass the cache',
     without: 'return false',
     test: 'test/unit/http/admin/login.test.ts test/unit/http/app.test.ts',
   },
-  'own-pages-in-proxies': {
+  'private-page-no-store': {
     against: 'A proxy caching a personalised page',
     by: 'private, no-store',
     without: 'return page',
@@ -552,13 +552,13 @@ export const defences: Readonly<Record<string, Defence>> = {
     by: 'the admin guard sets private, no-store',
     test: 'test/unit/http/admin/access-control.test.ts',
   },
-  'bytes-of-pages': {
+  'cache-size-limit': {
     against: 'Unbounded cache growth from many URLs',
     by: 'each page counts towards the cache’s byte limit',
     without: 'bytes: 1',
     test: 'test/unit/http/page-cache.test.ts',
   },
-  'unknown-addresses': {
+  'not-found-cache': {
     against: 'A flood of unknown URLs that evicts cached pages',
     by: 'not-found pages are cached separately',
     without: 'const isMissing = false',
@@ -569,34 +569,34 @@ export const defences: Readonly<Record<string, Defence>> = {
     by: 'pages requested again later move to a protected LRU segment',
     test: 'test/unit/http/segmented-lru.test.ts test/unit/http/page-cache.test.ts',
   },
-  'endless-addresses': {
+  'cache-key-parameters': {
     against: 'Filling the cache with query string variants of one page',
     by: 'irrelevant parameters are excluded from the cache key',
     without: 'if (end === -1 || !listingPath.test(path)) return target',
     test: 'test/unit/http/page-key.test.ts',
   },
-  'spelt-addresses': {
+  'cache-key-decoding': {
     against: 'Filling the cache with percent-encoded variants of one URL',
     by: 'unreserved characters are decoded in the cache key',
     without: 'return escaped',
     test: 'test/unit/http/page-key.test.ts',
   },
-  'work-at-once': {
+  'concurrency-limit': {
     against: 'Overload from concurrent page renders or password checks',
     by: 'a concurrency limit',
     test: 'test/unit/kernel/limit-concurrency.test.ts test/unit/http/page-cache.test.ts',
   },
-  'work-that-waits': {
+  'queue-limit': {
     against: 'An unbounded request queue',
     by: 'requests over the limit are rejected immediately',
     test: 'test/unit/kernel/limit-concurrency.test.ts',
   },
-  'turns-handed-over': {
+  'slot-release': {
     against: 'Concurrency slots leaked by failed tasks',
     by: 'a task always releases its slot',
     test: 'test/unit/kernel/limit-concurrency.test.ts',
   },
-  'own-pages-at-once': {
+  'private-page-queue': {
     against: 'Uncached requests slowing down all other visitors',
     by: 'they have a separate queue',
     without: 'renderPrivate: (renderPage) => enqueueShared(renderPage)',

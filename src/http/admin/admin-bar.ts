@@ -36,7 +36,7 @@ export async function createAdminBar(
   return ({ post }) => {
     const edit =
       post !== undefined && mayWrite(signedIn, post) ? link(editorPath(post.id), messages.edit) : ''
-    // defence: name-of-the-visitor
+    // defence: display-name-escaping
     return (
       `<div class="visitor"${language}><nav aria-label="${escapeHtml(messages.label)}">` +
       `${edit}${link(newPostPath, messages.newPost)}${moderate}` +

@@ -54,7 +54,7 @@ export function routeAdmin(app: Hono<Env>, web: AppContext): void {
     const { headers } = c.req.raw
     if (c.req.method !== 'GET' && c.req.method !== 'HEAD') {
       const withRights = sessionToken(headers) !== undefined
-      // defence: foreign-forms-to-admin
+      // defence: admin-csrf
       checkSameSite(headers, web.links.origin, { withRights })
     }
     await web.layoutCache.load()
@@ -218,7 +218,7 @@ function handleUpload(
 ): Promise<Response> {
   const { c } = context
   const work = async (): Promise<Response> => {
-    // defence: rights-before-files
+    // defence: authorise-before-upload
     return upload(await authorize(context, route))
   }
   if (wantsJson(c)) return withJsonErrors(context, work)

@@ -51,7 +51,7 @@ export async function readVisible(
   )
   // Authenticated clients get the stored fields, so that they can write them back.
   const post = caller ? stored : await web.crossposts.post(stored)
-  // defence: unpublished-posts-of-the-api
+  // defence: api-unpublished-posts
   if (caller || isPublic(post, web.clock.nowMs())) return post
   throw new WebError(post.status === 'deleted' ? 'BLOG_GONE' : 'BLOG_NOT_FOUND')
 }

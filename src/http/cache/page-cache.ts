@@ -147,7 +147,7 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
     const entry: PageCacheEntry = {
       page,
       dependsOn: result.dependsOn,
-      // defence: bytes-of-pages
+      // defence: cache-size-limit
       bytes: page.bytesMax + 2 * key.length,
       sinceMs: before?.sinceMs ?? now,
       madeAtMs: clock.nowMs(),
@@ -157,7 +157,7 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
       ...(isBrief ? { briefMs: freshMs } : {}),
       expiresAtMs: result.expiresAtMs ?? Infinity,
     }
-    // defence: unknown-addresses
+    // defence: not-found-cache
     const isMissing = result.isMissing === true
     entries.put(key, entry, isMissing)
   }
@@ -275,7 +275,7 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
       return canServe ? countHit(lookup.found) : undefined
     },
     getFallback,
-    // defence: own-pages-at-once
+    // defence: private-page-queue
     renderPrivate: (renderPage) => enqueuePrivate(renderPage),
     async get(key, renderPage) {
       const lookup = lookUp(key)

@@ -51,7 +51,7 @@ export function publicPageKey(target: string): string {
     return searchPath(parseSearchTerms(getQuery(target)), getPageParameter(target) ?? '1')
   const old = parseLegacyIdQuery(target)
   if (old !== undefined) return `/${old}`
-  // defence: endless-addresses
+  // defence: cache-key-parameters
   if (end === -1 || !listingPath.test(path)) return path
   const page = getPageParameter(target)
   return page === undefined || page === '1' ? path : `${path}?page=${page}`
@@ -93,7 +93,7 @@ export function getPageParameter(target: string): string | undefined {
 function normalisePath(path: string): string {
   return path.replace(/%([0-9A-Fa-f]{2})/g, (escaped, hex: string) => {
     const character = String.fromCharCode(parseInt(hex, 16))
-    // defence: spelt-addresses
+    // defence: cache-key-decoding
     return /[A-Za-z0-9_~-]/.test(character) ? character : escaped.toUpperCase()
   })
 }

@@ -69,7 +69,7 @@ function decrypt(key: string, secret: string): string | undefined {
   const cipher = createDecipheriv(algorithm, cipherKey(secret), bytes.subarray(0, ivBytes))
   cipher.setAuthTag(bytes.subarray(ivBytes, ciphertextOffset))
   const plaintext = cipher.update(bytes.subarray(ciphertextOffset)).toString()
-  // defence: links-of-mails
+  // defence: signed-email-links
   if (!isAuthentic(cipher)) return undefined
   return plaintext
 }

@@ -100,7 +100,7 @@ export function routeMedia(
     const { start, end } = range.kind === 'part' ? range : { start: 0, end: byteLength }
     const isInline = inlineTypes.test(file.contentType)
     const disposition = isInline ? 'inline' : 'attachment'
-    // defence: place-of-photos
+    // defence: photo-location
     const patches = isHead ? [] : await metadataScanner.findPatches(file)
     const stripped = {
       bytes: (from: number, to: number) => applyPatches(file.bytes(from, to), from, patches),

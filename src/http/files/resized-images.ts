@@ -62,7 +62,7 @@ function createResizer({ blog: { media }, log, pictures }: Deps) {
     const key = `${mediaId}/${width}`
     const pending = inFlight.get(key)
     if (pending !== undefined) return pending
-    // defence: waiting-pictures
+    // defence: image-queue-limit
     if (inFlight.size >= resizeQueueMax) return undefined
     const job = enqueue(() => resize(pictures, mediaId, width))
     inFlight.set(key, job)

@@ -46,7 +46,7 @@ const tooLargeMessage = reason('fileSize', {
 export function createUploads(): Uploads {
   let reservedBytes = 0
   const hold = async <T>(bytesMax: number, handle: () => Promise<T>): Promise<T> => {
-    // defence: bytes-of-all-files
+    // defence: total-upload-limit
     if (reservedBytes + bytesMax > uploadsHeldBytesMax) {
       throw new OperationError('BLOG_OVERLOADED', reason('filesComing'))
     }
@@ -103,7 +103,7 @@ export async function storeUpload(
   by: string,
 ): Promise<{ readonly file: MediaFile; readonly isNew: boolean }> {
   if (bytes.length === 0) throw new InvalidInputError([{ field: 'file', ...reason('fileEmpty') }])
-  // defence: real-type-of-files
+  // defence: file-type-detection
   const contentType = sniffContentType(bytes)
   if (contentType === undefined) {
     throw new WebError('BLOG_NOT_MEDIA', reason(isHeic(bytes) ? 'heic' : 'notMediaKind'))

@@ -169,7 +169,7 @@ function transforms(flavour: Flavour): Record<string, string | sanitizeHtml.Tran
         : { tagName, attribs },
     img: (tagName, attribs) => ({ tagName, attribs: imageAttributes(attribs, images++ === 0) }),
     a: (tagName, attribs) => {
-      // defence: frames-of-known-sites
+      // defence: embed-allow-list
       const { name, 'data-frame': _, 'data-card': _kind, ...rest } = attribs
       const anchored = name !== undefined && rest['id'] === undefined ? { ...rest, id: name } : rest
       const rel = flavour === 'comment' ? { rel: 'nofollow ugc noopener' } : {}

@@ -331,7 +331,7 @@ function escapeInScript(character: string): string {
 /** A start tag. */
 function tag(name: 'html' | 'meta' | 'link', attributes: Readonly<Record<string, string>>): string {
   let text = `<${name}`
-  // defence: attributes-of-head
+  // defence: head-attribute-escaping
   for (const key in attributes) text += ` ${key}="${escapeHtml(attributes[key] ?? '')}"`
   return `${text}>`
 }

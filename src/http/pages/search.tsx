@@ -227,7 +227,7 @@ function Result({ post, title, text }: SearchResult): Child {
 
 /** Plain text, escaped like any other. */
 function HighlightedText({ pieces }: { readonly pieces: readonly Piece[] }): Child {
-  // defence: words-found
+  // defence: search-result-escaping
   return <>{pieces.map(({ text, isMatch }) => (isMatch ? <mark>{text}</mark> : text))}</>
 }
 

@@ -37,7 +37,7 @@ export async function readBody(
   if (request.body === null) return buffer.subarray(0, 0)
   for await (const value of readChunks(request.body)) {
     const needed = length + value.byteLength
-    // defence: bytes-of-a-body
+    // defence: body-size-limit
     if (needed > bytesMax) throw tooLarge()
     if (needed > buffer.length) {
       const larger = Buffer.allocUnsafeSlow(Math.min(bytesMax, Math.max(needed, 2 * buffer.length)))

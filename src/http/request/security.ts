@@ -18,7 +18,7 @@ export function contentHash(text: string): ContentHash {
 }
 
 const commonHeaders: Readonly<Record<string, string>> = {
-  // defence: guessed-types
+  // defence: nosniff
   'x-content-type-options': 'nosniff',
   'referrer-policy': 'strict-origin-when-cross-origin',
   'cross-origin-opener-policy': 'same-origin',
@@ -33,7 +33,7 @@ const commonHeaders: Readonly<Record<string, string>> = {
  * send no other evidence of their source.
  */
 export const secretUrlHeaders: Readonly<Record<string, string>> = {
-  // defence: first-link-as-referrer
+  // defence: setup-link-referrer
   'referrer-policy': 'strict-origin',
 }
 
@@ -62,7 +62,7 @@ export function contentSecurityPolicy(options: {
 }): string {
   const own = options.hasOwnScript === true ? ["'self'"] : []
   const sources = [...own, ...options.scripts]
-  // defence: foreign-scripts
+  // defence: script-csp
   const scripts = sources.length > 0 ? sources.join(' ') : "'none'"
   return [
     "default-src 'none'",
@@ -98,7 +98,7 @@ export function collectFrameSources(html: string): readonly string[] {
 }
 
 /** For uploaded files: no script runs, not even in SVG or HTML. */
-// defence: sandbox-of-media
+// defence: media-sandbox
 export const mediaPolicy = "default-src 'none'; style-src 'unsafe-inline'; img-src data:; sandbox"
 
 /**
@@ -132,7 +132,7 @@ export function checkSameSite(
   if (!withRights && origin === publicOrigin) return
   if (site === null && isSameHost(origin ?? headers.get('referer'), headers, publicOrigin)) return
   const explanation = explainRejection(site === null ? origin : null, publicOrigin)
-  // defence: foreign-forms
+  // defence: csrf
   throw new WebError('BLOG_CROSS_SITE', explanation)
 }
 

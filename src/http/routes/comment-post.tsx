@@ -220,7 +220,7 @@ export async function receiveComment(
   const { headers: requestHeaders } = c.req.raw
   checkSameSite(requestHeaders, web.links.origin)
   const writer = await web.writer(requestHeaders)
-  // defence: foreign-comments-of-accounts
+  // defence: signed-in-comment-csrf
   checkSameSite(requestHeaders, web.links.origin, { withRights: writer !== undefined })
   const submission = await readSubmission(web, c, writer)
   const { locale } = web.layoutCache.cached()

@@ -46,7 +46,7 @@ export async function serveUnknown(
   // Not decoded: a decoded path may hold characters that are not allowed in a header.
   const { pathname, search } = new URL(c.req.url)
   const normalised = normalisePath(pathname)
-  // defence: corrected-addresses
+  // defence: redirect-encoding
   if (normalised !== pathname && hasRoute(normalised)) return c.redirect(normalised + search, 301)
   if (isLegacyQuery(pathname + search)) {
     const isFront = pathname === '/index.php'

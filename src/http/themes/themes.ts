@@ -201,7 +201,7 @@ function colourRules(theme: ThemeSettings): string {
 
 /** Escapes CSS so that it cannot close its style element or imitate a placeholder (`cache/cached-page.ts`). */
 function escapeInlineCss(css: string): string {
-  // defence: own-rules
+  // defence: custom-css-escaping
   return css.replace(/<(?=[/!?a-z])/gi, '\\3c ').replaceAll('/>', '/ >')
 }
 

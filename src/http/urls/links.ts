@@ -29,7 +29,7 @@ export function postPath(post: { readonly slug: string; readonly kind: 'post' | 
 }
 
 export function tagPath(tag: string): string {
-  // defence: tags-in-addresses
+  // defence: tag-url-encoding
   return `/tags/${encodeURIComponent(tag)}`
 }
 

@@ -122,7 +122,7 @@ export function resolveInFolder(path: string, target: string): string | undefine
   const parts = decoded.startsWith('/') ? [] : path.split('/').slice(0, -1)
   for (const part of decoded.split('/')) {
     if (part === '' || part === '.') continue
-    // defence: pictures-in-their-folder
+    // defence: import-path-traversal
     if (part === '..' && parts.length === 0) return undefined
     if (part === '..') parts.pop()
     else parts.push(part)

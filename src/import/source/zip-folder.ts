@@ -162,7 +162,7 @@ async function openNestedZips(path: string): Promise<ZipReader> {
   }
   try {
     for (const { name, byteLength, packedBytes } of parts) {
-      // defence: bytes-of-packed-parts
+      // defence: nested-zip-ratio
       if (byteLength > packedBytes * packedRatioMax)
         throw new ArchiveError(`${name} is not a valid zip`)
       const extractedPath = await unpack(zip, name, join(folder, `${opened.length}.zip`))

@@ -179,7 +179,7 @@ async function addAccount(
       password: { ...empty, clock: 0 },
       ...existing,
       // The username may now belong to a different person.
-      // defence: passkeys-of-a-closed-account
+      // defence: closed-account-passkeys
       ...withoutPasskeys(existing?.passkeys),
       role: writeRetractable(existing?.role, register<Role | 'none'>(role), id),
     }
@@ -201,7 +201,7 @@ async function verify(
   const value = await source.read(name)
   const isOpen = value !== undefined && value.role.value !== 'none'
   const [hash = '', ...concurrent] = isOpen ? passwordHashes(value) : []
-  // defence: time-of-unknown-names
+  // defence: username-timing
   const text = normalisePassword(password)
   const { isRight, isDated } = await passwords.verify(text, hash)
   if (!isOpen || !isRight) return undefined

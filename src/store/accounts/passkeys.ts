@@ -68,7 +68,7 @@ export function openPasskeys(accounts: AccountSource, clock: Clock): Passkeys {
         const passkey = livePasskeys(account).find(({ id }) => id === use.id)
         if (passkey === undefined) return account
         const isAhead = passkey.usedAtMs > clock.nowMs() + clockSkewMsMax
-        // defence: passkey-answers-once
+        // defence: passkey-replay
         if (use.usedAtMs <= passkey.usedAtMs && !isAhead) return account
         used.push({ ...passkey, ...use })
         return withPasskeys(account, { live: used })

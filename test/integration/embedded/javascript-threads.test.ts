@@ -149,7 +149,7 @@ describe('the server process', () => {
       const log = { write: () => undefined }
       const engine = openJavascriptEngine({ clock: systemClock(), log, threads: workerThreads() })
       const call = (source) =>
-        engine.call({ what: { kind: 'source', source }, argumentLists: ['[1]'], timeoutMs: 60_000 })
+        engine.call({ fn: { kind: 'source', source }, argumentLists: ['[1]'], timeoutMs: 60_000 })
       console.log(JSON.stringify(await call('function (a) { return [a] }')))
       void call('function () { while (1); }')
       clearInterval(alive)`,

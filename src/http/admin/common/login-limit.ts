@@ -79,14 +79,14 @@ export function createLoginLimit({ clock }: { readonly clock: Clock }): LoginLim
     take(attempt) {
       const key = failureKey(attempt)
       const wait = waitMs(key)
-      // defence: tries-of-one
+      // defence: login-backoff
       if (wait > 0) return Math.max(1, Math.ceil(wait / 1_000))
       if (attempt.device === undefined) {
         const addressWait = addresses.take(attempt.addressGroup)
-        // defence: tries-of-an-address
+        // defence: login-limit-per-ip
         if (addressWait > 0) return addressWait
         const nameWait = names.take(attempt.name)
-        // defence: tries-of-a-name
+        // defence: login-limit-per-username
         if (nameWait > 0) {
           addresses.refund(attempt.addressGroup)
           return nameWait

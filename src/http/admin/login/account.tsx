@@ -172,7 +172,7 @@ export async function saveProfile(context: AdminFormContext): Promise<Response> 
   const isNewEmail = email !== signedIn.account.email
   // Changing the email address requires the password, because the address can be used to reset it.
   const failure = isNewEmail ? await checkCurrentPassword(context, 'current') : undefined
-  // defence: password-before-an-email
+  // defence: email-change-requires-password
   if (failure !== undefined) return show(context, { ...failure, submitted })
   try {
     await web.blog.authors.change(signedIn.name, isNewEmail ? submitted : others, signedIn.name)
@@ -295,7 +295,7 @@ export async function changePasskeys(context: AdminFormContext): Promise<Respons
     return show(context, fieldError('confirm', messages.refused))
   }
   const failure = await checkCurrentPassword(context, 'confirm')
-  // defence: password-before-a-passkey
+  // defence: passkey-requires-password
   if (failure !== undefined) return show(context, failure)
   const options = creationOptions(web, signedIn, await passkeys.list(signedIn.name))
   return adminPage(context, {
@@ -325,7 +325,7 @@ async function checkCurrentPassword(
   // Rate-limited like the login page, because someone else may be using this computer.
   const attempt = { addressGroup: '', name: signedIn.name, device: `session ${signedIn.sessionId}` }
   const wait = logins.take(attempt)
-  // defence: tries-of-an-old-password
+  // defence: password-check-limit
   if (wait > 0) return fieldError(field, formatPlural(locale, messages.wait, wait), 429)
   const verified = await web.blog.authors.verify(signedIn.name, form.get(field) ?? '')
   if (verified === undefined) return fieldError(field, messages.notYours)

@@ -269,7 +269,7 @@ export async function startSession(
   const agent = c.req.header('user-agent') ?? ''
   const before = await readSession(web, c.req.raw.headers).catch(() => undefined)
   const { token } = await web.blog.sessions.start(account, { agent })
-  // defence: end-of-old-session
+  // defence: revoke-previous-session
   if (before !== undefined) {
     await web.blog.sessions.revoke(before.name, before.sessionId).catch((error: unknown) => {
       web.log.write('warn', 'failed to revoke the replaced session', { error: String(error) })

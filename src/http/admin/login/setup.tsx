@@ -66,7 +66,7 @@ async function getLinkState(web: AppContext, token: string): Promise<Closed | 'o
   if (setup === undefined) return 'none'
   const state = setup.stateOf(token)
   if (state !== 'open') return state
-  // defence: first-link-for-the-first
+  // defence: setup-link-requires-no-accounts
   return (await web.blog.authors.list()).length > 0 ? 'used' : 'open'
 }
 

@@ -151,7 +151,7 @@ function CommentBody({ comment }: { comment: QueuedComment }): Child {
   const messages = useAdminMessages().moderation
   const isLong = body.length > queueTextChars || body.split('\n').length > queueTextLines
   const html = renderCommentMarkdown(body)
-  // defence: words-in-the-queue
+  // defence: moderation-sanitising
   const text = <Prose html={html} />
   const isPlain = html.trim() === `<p>${escapeHtml(body.trim())}</p>`
   return (

@@ -138,7 +138,7 @@ export async function verifyCreation(
     if (hasCertificates) return undefined
     const { registrationInfo } = await verifyRegistrationResponse({
       ...expectations(web, credential),
-      // defence: passkeys-by-password
+      // defence: passkey-challenge-binding
       expectedChallenge: (challenge) =>
         challengeTime(web, registrationPurpose(signedIn), challenge) !== undefined,
       supportedAlgorithmIDs: algorithms,

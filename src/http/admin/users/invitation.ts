@@ -59,7 +59,7 @@ export async function verifyInvitation(
   if (invitation === undefined || web.clock.nowMs() > invitation.untilMs) return 'dead'
   const account = await web.blog.authors.read(invitation.name)
   const { mailedTo } = invitation
-  // defence: links-to-a-former-address
+  // defence: link-bound-to-email
   if (mailedTo !== undefined && mailedTo !== shortHash(account?.email ?? '')) return 'dead'
   // defence: invitation-once
   const isValid = account?.generation === invitation.generation && account.role !== 'none'

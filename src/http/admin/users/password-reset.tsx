@@ -44,7 +44,7 @@ export function createResetHandler(web: AppContext): (context: GuestContext) => 
     const identifier = (form.get('name') ?? '').trim()
     if (web.sendLetter === undefined) return forgottenPage(context)
     const wait = addressLimit.take(identifySender(c, web.config.trustProxy).addressGroup)
-    // defence: resets-of-an-address
+    // defence: reset-limit-per-ip
     if (wait > 0) return forgottenPage(context, wait)
     enqueue(() => findAccounts(web, identifier))
       .then((accounts) =>
@@ -76,7 +76,7 @@ async function sendResetLink(
   locale: AdminLocale,
   emailLimit: RateLimit,
 ): Promise<void> {
-  // defence: resets-of-an-account
+  // defence: reset-limit-per-account
   if (emailLimit.take(account.name) > 0) return
   const messages = locale.admin.forgotten
   const blog = web.layoutCache.cached().settings.title
