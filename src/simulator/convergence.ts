@@ -33,7 +33,8 @@ export interface Convergence {
 
 type Check = ((observer: Observer) => unknown) | undefined
 
-async function observe(
+/** Runs each check through every server. */
+export async function observe(
   servers: readonly Server[],
   checks: readonly Check[],
   isSettled: boolean,

@@ -54,6 +54,24 @@ async function checkIndexes(observer: Observer, token: HeaderMap): Promise<void>
   }
 }
 
+export async function checkHomePage(observer: Observer): Promise<void> {
+  const page = (await observer.find('/'))?.text ?? ''
+  observer.requireSameEverywhere('page', '/', page.replace(/<[^>]*>/g, ''))
+}
+
+export async function verifyIndexes(observer: Observer): Promise<void> {
+  const differences = await observer.store(({ jobs }) => jobs.verify())
+  const found = differences.map(
+    ({ kind, object, id, detail }) => `${kind} ${object} ${id} ${detail}`,
+  )
+  observer.report.require(
+    found.length === 0,
+    'convergence',
+    'index verify finds nothing',
+    found.join('; '),
+  )
+}
+
 export const maintenance: Workload = defineWorkload(weights, async ({ client, token }) => {
   // Without any tag there is no tag catalog, and `verify` cannot finish until the cluster is settled.
   await createPost(client, token, 'tagged', { tags, publishedAt: '2020-01-01T00:00:00Z' })
@@ -84,19 +102,8 @@ export const maintenance: Workload = defineWorkload(weights, async ({ client, to
     },
     async check(observer) {
       await checkIndexes(observer, token)
-      const page = (await observer.find('/'))?.text ?? ''
-      observer.requireSameEverywhere('page', '/', page.replace(/<[^>]*>/g, ''))
-      if (observer.server !== client.server) return
-      const differences = await observer.store(({ jobs }) => jobs.verify())
-      const found = differences.map(
-        ({ kind, object, id, detail }) => `${kind} ${object} ${id} ${detail}`,
-      )
-      observer.report.require(
-        found.length === 0,
-        'convergence',
-        'index verify finds nothing',
-        found.join('; '),
-      )
+      await checkHomePage(observer)
+      if (observer.server === client.server) await verifyIndexes(observer)
     },
   }
 })

@@ -11,9 +11,11 @@ import type { Server } from '../world/system.ts'
 import type { CausalClock } from '../world/causality.ts'
 
 type FieldAspect = 'post is public' | 'post is listed' | 'post accepts comments'
-type Aspect = FieldAspect | 'post exists'
+export type Aspect = FieldAspect | 'post exists'
 
-const aspects: readonly (readonly [FieldAspect, (post: PostFields) => boolean])[] = [
+export type Visibility = Pick<PostFields, 'status' | 'unlisted' | 'commentsClosed'>
+
+export const aspects: readonly (readonly [FieldAspect, (post: Visibility) => boolean])[] = [
   ['post is public', ({ status }) => status === 'published'],
   ['post is listed', ({ unlisted }) => !unlisted],
   ['post accepts comments', ({ commentsClosed }) => !commentsClosed],

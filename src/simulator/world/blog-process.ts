@@ -1,6 +1,5 @@
 /** Assembles a blog server from the production modules, as `ringpost serve` does, on simulated ports. */
 
-import './synchronous-zlib.ts'
 // The server imports these lazily. Loading a module is real I/O, so it has to happen before the run.
 import '../../http/apps/micropub/micropub.ts'
 import '../../mail/mentions/send-webmention.ts'
@@ -43,6 +42,8 @@ export interface BlogPorts extends Pick<Process, 'clock' | 'random' | 'log'> {
   readonly quorums: Quorums | undefined
   readonly services: ExternalServices
   readonly file: (name: string) => AtomicFile
+  /** Called before anything uses the store. */
+  readonly onOpen: (blog: Blog) => void
 }
 
 export async function startBlogProcess(ports: BlogPorts): Promise<BlogProcess> {
@@ -57,6 +58,7 @@ export async function startBlogProcess(ports: BlogPorts): Promise<BlogProcess> {
   })
   if (ports.quorums !== undefined) forceQuorums(riak, ports.quorums)
   const blog = await openBlog({ ...machine, riak, site, url: blogUrl, passwords: cheapPasswords() })
+  ports.onOpen(blog)
   await blog.ring.start()
   const search = openSearch({
     ...machine,

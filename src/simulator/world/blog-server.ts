@@ -1,5 +1,6 @@
 /** A blog server on a simulated host, across crashes and restarts. */
 
+import { assert } from '../../kernel/errors.ts'
 import type { Blog } from '../../store/blog/blog.ts'
 import { startBlogProcess, type BlogPorts, type BlogProcess } from './blog-process.ts'
 import type { CausalClock, RequestId } from './causality.ts'
@@ -12,6 +13,7 @@ export interface ServerOptions extends Pick<BlogPorts, 'nodes' | 'services' | 'q
   readonly index: number
   readonly host: Host
   readonly network: Network
+  readonly onOpen: (blog: Blog, server: BlogServer) => void
 }
 
 export class BlogServer implements Server {
@@ -38,6 +40,17 @@ export class BlogServer implements Server {
     this.host.causalClock = clock
   }
 
+  /** The store of the latest process, which may have crashed. */
+  get blog(): Blog {
+    assert(this.#current !== undefined, 'the server has started')
+    return this.#current.blog
+  }
+
+  /** False while the server is down or still starting. */
+  get isReady(): boolean {
+    return this.#current?.owner.isRunning() === true
+  }
+
   /** Does nothing if the server is running. */
   async start(): Promise<void> {
     if (this.host.isRunning) return
@@ -48,6 +61,7 @@ export class BlogServer implements Server {
       ...owner,
       network: this.#options.network.attach(owner),
       file: (name) => mountFile(this.#files, name, owner),
+      onOpen: (blog) => this.#options.onOpen(blog, this),
     })
     this.#current = { ...started, owner }
   }
@@ -60,18 +74,18 @@ export class BlogServer implements Server {
   }
 
   fetch(path: string, init: RequestInit): Promise<readonly [Response, string]> {
-    return this.#run(async ({ app }) => {
+    return this.run(async ({ app }) => {
       const response = await app.fetch(new Request(blogUrl + path, init))
       return [response, await response.text()]
     })
   }
 
   store<T>(work: (blog: Blog) => Promise<T>): Promise<T> {
-    return this.#run(({ blog }) => work(blog))
+    return this.run(({ blog }) => work(blog))
   }
 
   /** Runs `work` in the server's process. @throws ServerDown */
-  #run<T>(work: (process: BlogProcess) => Promise<T>): Promise<T> {
+  run<T>(work: (process: BlogProcess) => Promise<T>): Promise<T> {
     const current = this.#current
     return new Promise((resolve, reject) => {
       const fail = (): void => reject(new ServerDown(`${this.host.name} is down`))

@@ -32,6 +32,8 @@ export class Host {
   readonly #options: HostOptions
   readonly #seeds: Random
   #process: Process | undefined
+  /** The tasks that wait for `resume`. Undefined unless the process is paused. */
+  #deferred: (() => void)[] | undefined
 
   constructor(options: HostOptions) {
     this.name = options.name
@@ -44,13 +46,26 @@ export class Host {
     return this.#process !== undefined
   }
 
+  get isPaused(): boolean {
+    return this.#deferred !== undefined
+  }
+
   spawn(): Process {
     const { scheduler, log } = this.#options
     const isRunning = (): boolean => this.#process === spawned
-    const after: Clock['after'] = (ms, task) =>
-      scheduler.after(ms, () => {
-        if (isRunning()) task()
-      })
+    const after: Clock['after'] = (ms, task) => {
+      let isCancelled = false
+      const fire = (): void => {
+        if (isRunning() && !isCancelled) task()
+      }
+      const timer = scheduler.after(ms, () => this.dispatch(fire))
+      return {
+        cancel() {
+          isCancelled = true
+          timer.cancel()
+        },
+      }
+    }
     const spawned: Process = {
       host: this,
       clock: {
@@ -68,7 +83,25 @@ export class Host {
     return spawned
   }
 
+  /** Runs the task now, or when a paused process resumes. */
+  dispatch(task: () => void): void {
+    if (this.#deferred === undefined) task()
+    else this.#deferred.push(task)
+  }
+
+  /** Like SIGSTOP: connections stay open, but timers and incoming data wait. */
+  pause(): void {
+    this.#deferred ??= []
+  }
+
+  resume(): void {
+    const tasks = this.#deferred ?? []
+    this.#deferred = undefined
+    for (const task of tasks) this.#process?.clock.afterTurn(task)
+  }
+
   crash(): void {
+    this.#deferred = undefined
     const listeners = this.#process?.onCrash ?? []
     this.#process = undefined
     for (const listener of listeners) listener()

@@ -84,7 +84,7 @@ export class Network {
         const remote = new Socket(listener.owner, this.#route(host, name))
         local.peer = remote
         remote.peer = local
-        listener.accept(remote)
+        listener.owner.host.dispatch(() => listener.accept(remote))
         return local
       },
     }

@@ -36,9 +36,15 @@ export class Scheduler {
     const result = this.sleep(0).then(scenario)
     const finish = (): void => void (state.isFinished = true)
     result.then(finish, finish)
+    await this.advance(runMsMax, () => state.isFinished)
+    if (!state.isFinished) throw new Error('the simulation is stuck after two virtual hours')
+    return result
+  }
+
+  /** Advances time by `ms`, or until `isDone`. Calls must not overlap. */
+  async advance(ms: number, isDone: () => boolean): Promise<void> {
     await drainMicrotasks()
-    for (; !state.isFinished; this.nowMs++) {
-      if (this.nowMs > runMsMax) throw new Error('the simulation is stuck after two virtual hours')
+    for (const endMs = this.nowMs + ms; this.nowMs < endMs && !isDone(); this.nowMs++) {
       const tasks = this.#due.get(this.nowMs)
       if (tasks === undefined) continue
       for (const task of tasks) {
@@ -47,6 +53,5 @@ export class Scheduler {
       }
       this.#due.delete(this.nowMs)
     }
-    return result
   }
 }

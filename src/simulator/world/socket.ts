@@ -87,7 +87,7 @@ export class Socket implements Connection {
       else if (this.#route.admit(bytes)) {
         host.causalClock = mergeClocks(host.causalClock, causalClock)
         peer.#incoming.push(bytes)
-        peer.#read()
+        host.dispatch(() => peer.#read())
       } else peer.destroy()
     }
   }

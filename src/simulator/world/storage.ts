@@ -51,7 +51,7 @@ export function mountFile(
 }
 
 /** @returns the replicas on these disks, by bucket type, bucket and key. */
-async function readReplicas(disks: readonly Disk[]): Promise<Map<string, RiakObject[]>> {
+export async function readReplicas(disks: readonly Disk[]): Promise<Map<string, RiakObject[]>> {
   const replicas = new Map<string, RiakObject[]>()
   for (const disk of disks) {
     for await (const [key, bytes] of disk.scan(rangeUnder(Buffer.from('o')))) {

@@ -5,7 +5,7 @@
  */
 
 import type { Log, Random } from '../../kernel/ports.ts'
-import { BlogServer } from './blog-server.ts'
+import { BlogServer, type ServerOptions } from './blog-server.ts'
 import { ExternalServices } from './external-services.ts'
 import { Host } from './host.ts'
 import { Network } from './network.ts'
@@ -54,7 +54,8 @@ export class World extends System<BlogServer> {
     return [...this.cluster.members, ...this.servers].map(({ host }) => host)
   }
 
-  async start(): Promise<void> {
+  /** @param onOpen - receives each server's store, again after every restart. */
+  async start(onOpen: ServerOptions['onOpen'] = () => undefined): Promise<void> {
     const { network, services, cluster } = this
     await cluster.form(this.#topology.nodes)
     const nodes = cluster.members.map(({ host }) => host.name)
@@ -66,6 +67,7 @@ export class World extends System<BlogServer> {
         network,
         nodes,
         services,
+        onOpen,
         quorums: this.#topology.quorums,
       })
       this.servers.push(server)
