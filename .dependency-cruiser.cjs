@@ -62,12 +62,14 @@ const mayImport = {
     'mapreduce',
     'src/simulator/cli',
   ],
-  // The simulator assembles servers and nodes with its own port implementations. Only `simulate` and `chaos` load it.
+  // The simulator assembles servers and nodes with its own port implementations. Only `simulate`, `chaos` and `ringpost/testing` load it.
   'src/simulator': [
     ...['src/kernel', 'src/runtime', 'src/riak', 'src/store', 'src/search', 'src/spam'],
     ...['src/mail', 'src/http', 'src/embedded', 'src/bootstrap', 'src/server'],
     ...['src/commands', 'src/terminal', 'buckets'],
   ],
+  // `ringpost/testing`. No other layer imports it.
+  'src/testing': ['src/kernel', 'src/store', 'src/embedded', 'src/simulator', 'buckets'],
 }
 /** The folders of `src/http` that pages, feeds and routes build on. */
 const pageSupport = ['urls', 'themes', 'content-types', 'page-data', 'context', 'queries']
@@ -258,7 +260,7 @@ const entryPoints = {
 /** The only layer that may import each package. */
 const packageOwners = {
   hono: '^src/(http|server|simulator/report)/',
-  '@hono/node-server': '^src/server/',
+  '@hono/node-server': '^src/(server|testing)/',
   'basho-riak-client': '^src/riak/',
   protobufjs: '^src/wire/',
   'classic-level': '^src/runtime/',
@@ -299,7 +301,7 @@ const folderRules = Object.entries(folders).map(([folder, allowed]) => {
 const entryPointRules = Object.entries(entryPoints).map(([layer, open]) => ({
   name: `${layer} is imported only through its entry points`,
   severity: 'error',
-  from: { path: '^(src|buckets|mapreduce)/', pathNot: `^(${layer}|src/simulator)/` },
+  from: { path: '^(src|buckets|mapreduce)/', pathNot: `^(${layer}|src/simulator|src/testing)/` },
   to: { path: `^${layer}/`, pathNot: `^${layer}/(${open.join('|')})` },
 }))
 const packageRules = Object.entries(packageOwners).map(([name, owner]) => ({
