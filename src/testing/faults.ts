@@ -1,0 +1,131 @@
+/** Validates and applies the faults of a `TestCluster`. */
+
+import { wipeDisk } from '../embedded/node/wipe-disk.ts'
+import type { Host } from '../simulator/world/host.ts'
+import type { World } from '../simulator/world/world.ts'
+import type { TimeDriver } from './time-driver.ts'
+import type { HostRef, TestCluster } from './types.ts'
+
+type Faults = Pick<
+  TestCluster,
+  | 'partition'
+  | 'partitionOneWay'
+  | 'heal'
+  | 'kill'
+  | 'restart'
+  | 'pause'
+  | 'resume'
+  | 'wipe'
+  | 'skewClock'
+>
+
+export function createFaults(world: World, time: TimeDriver): Faults {
+  const { network, cluster, hosts } = world
+  const allNames = hosts.map(({ name }) => name)
+
+  function findHost(ref: HostRef | undefined): Host {
+    const name = typeof ref === 'object' ? ref.name : ref
+    const host = hosts.find((each) => each.name === name)
+    if (host !== undefined) return host
+    throw new RangeError(`unknown host "${String(name)}": the cluster has ${allNames.join(', ')}`)
+  }
+
+  function findRunningHost(ref: HostRef): Host {
+    const host = findHost(ref)
+    if (!host.isRunning) throw new Error(`${host.name} is down: call restart() first`)
+    return host
+  }
+
+  function parseGroups(groups: readonly (readonly HostRef[])[]): string[][] {
+    if (groups.length === 0 || !groups.every((group) => Array.isArray(group) && group.length > 0)) {
+      throw new TypeError(
+        "each side of a partition must be a non-empty array, such as ['s0', 'n0']",
+      )
+    }
+    const sides = groups.map((group) => group.map((ref) => findHost(ref).name))
+    const repeated = sides.flat().find((name, index, all) => all.indexOf(name) !== index)
+    if (repeated !== undefined) throw new RangeError(`the partition lists ${repeated} twice`)
+    return sides
+  }
+
+  async function start(host: Host): Promise<void> {
+    const node = cluster.members.find((each) => each.host === host)
+    await (node ? cluster.start(node) : world.servers.find((each) => each.host === host)?.start())
+  }
+
+  /** Applies a change synchronously, then waits until the cluster has detected it. */
+  const fault =
+    <Args extends readonly unknown[]>(apply: (...args: Args) => unknown) =>
+    async (...args: Args): Promise<void> => {
+      await time.call(
+        () => 'the restart',
+        () => Promise.resolve(apply(...args)),
+      )
+      world.noteDisruption()
+      await time.sleep(world.failureDetectionMs)
+    }
+
+  return {
+    partition: fault((...groups) => {
+      const sides = parseGroups(groups)
+      if (sides.length === 1) {
+        const rest = allNames.filter((name) => !sides.flat().includes(name))
+        if (rest.length === 0)
+          throw new RangeError('the partition leaves no host on the other side')
+        sides.push(rest)
+      }
+      for (const [index, side] of sides.entries())
+        network.partition(side, sides.slice(index + 1).flat())
+    }),
+    partitionOneWay: fault((from, to) => {
+      const [sources = [], targets = []] = parseGroups([from, to])
+      network.block(sources, targets)
+    }),
+    heal: fault(() => {
+      network.heal()
+    }),
+    kill: fault((ref) => {
+      findRunningHost(ref).crash()
+    }),
+    restart: fault((ref) => {
+      const host = findHost(ref)
+      host.crash()
+      return start(host)
+    }),
+    pause: fault((ref) => {
+      findRunningHost(ref).pause()
+    }),
+    resume: fault((ref) => {
+      const host = findRunningHost(ref)
+      if (!host.isPaused) throw new Error(`${host.name} is not paused`)
+      host.resume()
+    }),
+    wipe: fault(async (name) => {
+      const host = findHost(name)
+      const node = cluster.members.find((each) => each.host === host)
+      if (node === undefined)
+        throw new RangeError(`${host.name} is a server: only nodes can be wiped`)
+      const wasRunning = host.isRunning
+      host.crash()
+      await wipeDisk(node.disk)
+      if (wasRunning) await start(host)
+    }),
+    skewClock(ref, ms) {
+      time.assertRunning()
+      if (!Number.isSafeInteger(ms)) throw new RangeError(`the skew must be an integer, not ${ms}`)
+      findHost(ref).skewMs = ms
+    },
+  }
+}
+
+/** Describes what keeps the cluster from settling, and the call that ends it. */
+export function describeFaults({ hosts, network }: World): readonly string[] {
+  const isPartitioned = hosts.some((one) =>
+    hosts.some((other) => !network.isConnected(one.name, other.name)),
+  )
+  return [
+    ...(isPartitioned ? ['the network is partitioned (call heal)'] : []),
+    ...hosts.filter((host) => !host.isRunning).map(({ name }) => `${name} is down (call restart)`),
+    ...hosts.filter((host) => host.isPaused).map(({ name }) => `${name} is paused (call resume)`),
+  ]
+}

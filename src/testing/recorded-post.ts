@@ -1,0 +1,151 @@
+/**
+ * The writes to one post, and what follows for its final state. The simulator's `PostModel` relies on marker words and
+ * known bases; this model accepts whatever a test writes.
+ */
+
+import type { Observer } from '../simulator/clients/observer.ts'
+import { History, type Write } from '../simulator/model/history.ts'
+import { aspects, type Aspect, type Visibility } from '../simulator/workloads/post-model.ts'
+import { mergeClocks, type CausalClock } from '../simulator/world/causality.ts'
+import type { Blog, PostInput, SaveOptions, SaveResult } from '../store/blog/blog.ts'
+
+const visible: Visibility = { status: 'published', unlisted: false, commentsClosed: false }
+const hidden: Visibility = { status: 'draft', unlisted: true, commentsClosed: true }
+
+function listAspects(post: PostInput, defaults: Visibility, holding: boolean): Aspect[] {
+  const fields = {
+    status: post.status ?? defaults.status,
+    unlisted: post.unlisted ?? defaults.unlisted,
+    commentsClosed: post.commentsClosed ?? defaults.commentsClosed,
+  }
+  return aspects.filter(([, holds]) => holds(fields) === holding).map(([aspect]) => aspect)
+}
+
+function countWords(text: string): ReadonlyMap<string, number> {
+  const counts = new Map<string, number>()
+  for (const [word] of text.normalize().matchAll(/[\p{L}\p{N}]+/gu))
+    counts.set(word, (counts.get(word) ?? 0) + 1)
+  return counts
+}
+
+export class RecordedPost {
+  readonly name: string
+  readonly history: History<Aspect> = new History()
+  readonly #id: string
+  /** By base and content: the product cannot tell two identical saves from a retry. */
+  readonly #saves = new Map<string, Write<Aspect>>()
+  readonly #bodies: { readonly write: Write; readonly words: ReadonlyMap<string, number> }[] = []
+  /** The acknowledged revisions. */
+  readonly #revisions = new Map<string, { readonly write: Write; readonly post: PostInput }>()
+
+  constructor(id: string) {
+    this.#id = id
+    this.name = `post ${id}`
+  }
+
+  addCreation(label: string, { post }: SaveResult): Write {
+    this.#allowRetractions(label, listAspects(post, visible, false))
+    const write = this.history.add(label)
+    this.#bodies.push({ write, words: countWords(post.body) })
+    return write
+  }
+
+  /** @param everything - covers all requests so far, any of which an unknown base may include. */
+  addSave(label: string, input: PostInput, options: SaveOptions, everything: CausalClock): Write {
+    const { ifMatch, mode, isForm = false, resolves = [] } = options
+    const key = JSON.stringify([ifMatch, mode, input, resolves])
+    const retried = ifMatch === '*' ? undefined : this.#saves.get(key)
+    if (retried !== undefined) return retried
+
+    const isPut = mode === 'replace'
+    const bases = ifMatch === '*' ? [] : ifMatch.map((id) => this.#revisions.get(id))
+    const clock = bases.map((base) => base?.write.serverClock ?? everything).reduce(mergeClocks, [])
+    const holdsInBase = (aspect: Aspect): boolean =>
+      bases.length > 0 &&
+      bases.every((base) => listAspects(base?.post ?? {}, hidden, true).includes(aspect))
+    this.#allowRetractions(label, listAspects(input, isPut ? hidden : visible, false))
+    const write = this.history.add(label, {
+      ...(ifMatch !== '*' && { base: this.history.withBases(clock) }),
+      // A PUT or a form states every field, so only a changed value is certainly a retraction.
+      retracts: listAspects(input, visible, false).filter(
+        (aspect) => !(isPut || isForm) || holdsInBase(aspect),
+      ),
+      restores: listAspects(input, isPut ? visible : hidden, true),
+    })
+    this.#saves.set(key, write)
+    if (input.body !== undefined || isPut || resolves.length > 0) {
+      this.#bodies.push({ write, words: countWords(input.body ?? '') })
+    }
+    return write
+  }
+
+  acknowledge(write: Write, { own, post, changed }: SaveResult): void {
+    write.serverClock = this.history.withBases(write.serverClock)
+    if (!changed) return
+    write.isAcknowledged = true
+    for (const id of own) this.#revisions.set(id, { write, post })
+  }
+
+  async check(observer: Observer): Promise<void> {
+    const { report } = observer
+    const post = await observer.store(({ posts }) => posts.read(this.#id))
+    if (post !== undefined || this.#revisions.size > 0)
+      report.requireAspect(this, 'post exists', post !== undefined)
+    observer.requireSameEverywhere('post', this.name, JSON.stringify(post ?? null))
+    if (post === undefined || this.#revisions.size === 0) return
+    const holding = listAspects(post, visible, true)
+    for (const [aspect] of aspects) report.requireAspect(this, aspect, holding.includes(aspect))
+
+    const stored = await observer.store((blog) => this.#readRevisionIds(blog))
+    for (const [id, { write }] of this.#revisions) {
+      const rule = "an acknowledged save is in the post's history"
+      report.require(stored.has(id), 'durability', rule, `${write.label} to ${this.name}`)
+    }
+    const conflicts = (await observer.store(({ posts }) => posts.conflicts(this.#id))) ?? []
+    this.#checkText(
+      observer,
+      [post.body, ...conflicts.map((conflict) => conflict.hidden.text)].join('\n'),
+    )
+    const page = (await observer.find(`/posts/${post.slug}`))?.text ?? ''
+    observer.requireSameEverywhere('page', this.name, page.replace(/<[^>]*>/g, ''))
+  }
+
+  /** A saved word must remain, unless a save that can have seen it has fewer occurrences of it. */
+  #checkText({ report }: Observer, text: string): void {
+    const present = countWords(text)
+    const mayBeRemoved = (word: string): boolean =>
+      this.#bodies.some((earlier) =>
+        this.#bodies.some(
+          ({ write, words }) =>
+            (words.get(word) ?? 0) < (earlier.words.get(word) ?? 0) &&
+            write.mayHaveSeen(earlier.write),
+        ),
+      )
+    for (const { write, words } of this.#bodies.filter((body) => body.write.isAcknowledged)) {
+      const lost = [...words.keys()].filter((word) => !present.has(word) && !mayBeRemoved(word))
+      const detail = `"${lost.join(' ')}" from ${write.label} to ${this.name}`
+      report.require(
+        lost.length === 0,
+        'durability',
+        'saved text is in the post or a conflict',
+        detail,
+      )
+    }
+  }
+
+  /** An unacknowledged write excuses a retraction without requiring it. */
+  #allowRetractions(label: string, retracts: readonly Aspect[]): void {
+    this.history.add(label, { retracts })
+  }
+
+  async #readRevisionIds({ posts }: Blog): Promise<ReadonlySet<string>> {
+    const ids = new Set<string>()
+    let cursor: string | undefined
+    do {
+      const page = await posts.revisions(this.#id, { limit: 100, cursor })
+      for (const { id } of page?.revisions ?? []) ids.add(id)
+      cursor = page?.next ?? undefined
+    } while (cursor !== undefined)
+    return ids
+  }
+}

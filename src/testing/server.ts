@@ -1,0 +1,91 @@
+/** What a test sees of a blog server. */
+
+import { administrator } from '../simulator/workloads/workload.ts'
+import type { BlogServer } from '../simulator/world/blog-server.ts'
+import { blogUrl } from '../simulator/world/system.ts'
+import type { PostView } from '../store/blog/blog.ts'
+import { createBlogProxy } from './blog-proxy.ts'
+import { listenOnLoopback, type HttpListener } from './http-listener.ts'
+import type { TimeDriver } from './time-driver.ts'
+import type { TestServer } from './types.ts'
+
+export function assertPostId(id: unknown): void {
+  if (typeof id !== 'string') throw new TypeError('expected the id of a post, such as post.id')
+}
+
+export async function exposeServer(
+  server: BlogServer,
+  time: TimeDriver,
+  token: string,
+): Promise<readonly [TestServer, HttpListener]> {
+  const { name, host } = server
+  const blog = createBlogProxy(server, time)
+  const listener = await listenOnLoopback(fetch)
+
+  async function fetch(path: string, init?: RequestInit): Promise<Response> {
+    if (typeof path !== 'string' || !path.startsWith('/')) {
+      throw new TypeError(`fetch() takes a path such as "/api/posts", not "${path}"`)
+    }
+    const request = new Request(blogUrl + path, init)
+    const describe = () => `${request.method} ${path} on ${name}${host.isPaused ? ' (paused)' : ''}`
+    return time.call(describe, () =>
+      server.run(({ app }) =>
+        abortable(init?.signal, async () => {
+          await new Promise<void>((resolve) => host.dispatch(resolve))
+          return bufferResponse(await app.fetch(request), listener.url)
+        }),
+      ),
+    )
+  }
+
+  function requirePost(id: string, post: PostView | undefined): PostView {
+    if (post === undefined) throw new Error(`${name} finds no post with the id ${id}`)
+    return post
+  }
+
+  const testServer: TestServer = {
+    name,
+    url: listener.url,
+    token,
+    blog,
+    fetch,
+    async createPost(fields) {
+      return (await blog.posts.create({ status: 'published', ...fields }, { by: administrator }))
+        .post
+    },
+    async editPost({ id, revision }, change) {
+      if (typeof revision !== 'string') {
+        throw new TypeError('editPost() takes a post with its id and revision')
+      }
+      const options = { by: administrator, ifMatch: revision.split('.'), mode: 'change' } as const
+      return requirePost(id, (await blog.posts.save(id, change, options))?.post)
+    },
+    async readPost(id) {
+      assertPostId(id)
+      return requirePost(id, await blog.posts.read(id, { seen: [] }))
+    },
+  }
+  return [testServer, listener]
+}
+
+function abortable<T>(signal: RequestInit['signal'], work: () => Promise<T>): Promise<T> {
+  return new Promise((resolve, reject) => {
+    signal?.throwIfAborted()
+    const abort = (): void => reject(signal?.reason as Error)
+    signal?.addEventListener('abort', abort)
+    work()
+      .finally(() => signal?.removeEventListener('abort', abort))
+      .then(resolve, reject)
+  })
+}
+
+/** Reads the body while time still advances, and points redirects and links at the loopback listener. */
+async function bufferResponse(response: Response, url: string): Promise<Response> {
+  const headers = new Headers(response.headers)
+  for (const name of ['location', 'link']) {
+    const value = headers.get(name)
+    if (value !== null) headers.set(name, value.replaceAll(blogUrl, url))
+  }
+  const body = response.body === null ? null : await response.arrayBuffer()
+  return new Response(body, { status: response.status, headers })
+}

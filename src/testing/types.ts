@@ -1,0 +1,119 @@
+/** The public types of `ringpost/testing`. They must not depend on `@types` packages. */
+
+import type { Blog, PostInput, PostView } from '../store/blog/blog.ts'
+
+export interface ClusterOptions<Servers extends number = number> {
+  /** Riak nodes, named `n0`, `n1` and so on. From 1 to 32; default 3. */
+  readonly nodes?: number
+  /** Blog servers, named `s0`, `s1` and so on. Each connects to every node. From 1 to 8; default 2. */
+  readonly servers?: Servers
+  /** Seeds ids and network latency. Default 1. */
+  readonly seed?: number
+  /** Sets `allow_mult=false`, so that Riak discards all but one of several concurrent writes. */
+  readonly lastWriteWins?: boolean
+  /** Receives the log lines of all nodes and servers. */
+  readonly log?: (line: LogLine) => void
+}
+
+export interface LogLine {
+  readonly host: string
+  readonly level: string
+  readonly event: string
+  readonly fields: Readonly<Record<string, unknown>>
+}
+
+/** A blog server. All of its members remain valid after a restart. */
+export interface TestServer {
+  readonly name: string
+  /** A real HTTP listener on 127.0.0.1. It resets connections while the server is down. */
+  readonly url: string
+  /** An API token with the scope `admin`, valid on every server. */
+  readonly token: string
+  /** The server's store. Calls are rejected while the server is down or paused. */
+  readonly blog: Blog
+  /** Sends a request without a socket. It adds no token and follows no redirects. */
+  fetch(path: string, init?: RequestInit): Promise<Response>
+  /** The post is published unless `fields` sets another status. */
+  createPost(fields: PostInput): Promise<PostView>
+  /** Saves a change that is based on the revision of `base`. */
+  editPost(base: Pick<PostView, 'id' | 'revision'>, change: PostInput): Promise<PostView>
+  /** @throws Error if the post does not exist. */
+  readPost(id: string): Promise<PostView>
+}
+
+/** A server, or the name of a node or server. */
+export type HostRef = string | TestServer
+
+export interface PostReplica {
+  readonly node: string
+  readonly partition: number
+  /** False for a fallback, which holds the replica until it can hand it off. */
+  readonly isPrimary: boolean
+  /** `stale`: another replica is newer. `diverged`: another is concurrent. `siblings`: up to date, with several values. */
+  readonly state: 'current' | 'stale' | 'diverged' | 'siblings'
+  /** The vector clock. A position stands for the same vnode in all replicas of one result. */
+  readonly clock: readonly number[]
+  /** Riak's concurrent values. Each holds a set of head revisions. */
+  readonly siblings: readonly { readonly heads: readonly PostHead[] }[]
+}
+
+export interface PostHead {
+  readonly revision: string
+  /** Undefined if the revision is so large that the post stores only a reference to it. */
+  readonly fields: Pick<PostView, 'title' | 'body' | 'status'> | undefined
+}
+
+type ServerList<Count extends number, List extends TestServer[] = []> = number extends Count
+  ? readonly TestServer[]
+  : List['length'] extends Count | 8
+    ? Readonly<List>
+    : ServerList<Count, [...List, TestServer]>
+
+/**
+ * A fault takes effect immediately. Its promise resolves 15 virtual seconds later, when the cluster has detected it.
+ * Send requests before awaiting it to test that interval.
+ */
+export interface TestCluster<Servers extends number = number> {
+  readonly nodes: readonly string[]
+  readonly servers: ServerList<Servers>
+  /**
+   * Blocks traffic between the groups, in addition to earlier partitions. Hosts in no group still reach everybody. A
+   * single group is separated from all other hosts.
+   */
+  partition(...groups: readonly (readonly HostRef[])[]): Promise<void>
+  /** Blocks traffic in one direction. */
+  partitionOneWay(from: readonly HostRef[], to: readonly HostRef[]): Promise<void>
+  /** Ends all partitions. Killed and paused hosts stay as they are. */
+  heal(): Promise<void>
+  /** Crashes a process. Its disk survives. */
+  kill(host: HostRef): Promise<void>
+  /** Starts a killed process. A running one is killed first. */
+  restart(host: HostRef): Promise<void>
+  /** Like SIGSTOP: connections stay open, but the process does not respond. */
+  pause(host: HostRef): Promise<void>
+  resume(host: HostRef): Promise<void>
+  /** Deletes a node's objects, even if they have no other replica. A running node is restarted. */
+  wipe(node: string): Promise<void>
+  /** Sets how far a host's wall clock is ahead, or behind if negative. */
+  skewClock(host: HostRef, ms: number): void
+  /** Advances virtual time. */
+  advance(ms: number): Promise<void>
+  /** Advances virtual time until the condition holds. @param timeoutMs - virtual; default 8 minutes. */
+  waitFor(condition: () => boolean | Promise<boolean>, timeoutMs?: number): Promise<void>
+  /**
+   * Waits until handoff has finished, all replicas agree, and every server trusts "not found" again.
+   *
+   * @throws Error if a fault is still active.
+   */
+  settle(): Promise<void>
+  /** Reads a post from the disks of all nodes, including those that are down. It triggers no read repair. */
+  replicas(postId: string): Promise<readonly PostReplica[]>
+  /**
+   * Settles, then checks durability, retractions and convergence for the posts and comments that were written.
+   *
+   * @throws InvariantError
+   */
+  assertInvariants(): Promise<void>
+  /** Closes the listeners and rejects pending calls. Idempotent. */
+  stop(): Promise<void>
+}
