@@ -3,6 +3,7 @@
 import { expect } from 'vitest'
 
 import { terminateNode, findNode } from '../../src/embedded/laboratory/node-process.ts'
+import { waitUntilSettled } from '../../src/embedded/laboratory/settling.ts'
 import { sendNodeCommand } from '../../src/embedded/commands/riak-admin.ts'
 import {
   fetchNodeReplicas,
@@ -136,16 +137,7 @@ export class Laboratory {
 
   /** Waits until all nodes are up, with no pending transfers or hints. */
   async settled(): Promise<void> {
-    await until('handoff has finished', 120_000, async () => {
-      const files = await readNodeFiles(this.#data)
-      const reports = await Promise.all(files.map((_, n) => this.report(n + 1)))
-      return reports.every(
-        (report) =>
-          report?.isReady === true &&
-          report.hints + report.transfers + report.active.length === 0 &&
-          report.members.every(({ isUp, status }) => isUp && status === 'valid'),
-      )
-    })
+    await waitUntilSettled(this.#data, 120)
   }
 
   /** Reads all replicas of an object directly from the vnodes. */

@@ -237,10 +237,13 @@ function addLaboratory(riak: Command, terminal: Terminal, host: Host): void {
   riak
     .command('status')
     .description('show node states, ring ownership, handoffs and network partitions')
-    .action(async () => {
+    .option('--json', 'print JSON for scripts')
+    .action(async ({ json }: { readonly json?: true }) => {
       const { environment } = await openNodes(host)
-      const { showNodes } = await import('../laboratory/status.ts')
-      await showNodes(environment.dataFolder, terminal)
+      const show = json
+        ? (await import('../laboratory/settling.ts')).showNodesAsJson
+        : (await import('../laboratory/status.ts')).showNodes
+      await show(environment.dataFolder, terminal)
     })
   const onNodes =
     <Args extends readonly unknown[]>(
@@ -306,7 +309,23 @@ function addLaboratory(riak: Command, terminal: Terminal, host: Host): void {
   riak
     .command('heal')
     .description('remove all network partitions and added latency')
-    .action(onNodes((operations, lab) => operations.healNodes(lab)))
+    .addOption(
+      new Option(
+        '--wait [seconds]',
+        'wait at most this long until all nodes are connected and handoff has finished',
+      )
+        .preset('300')
+        .argParser(integerInRange(1, 3_600)),
+    )
+    .action(
+      onNodes(async (operations, lab, { wait }: { readonly wait?: number }) => {
+        await operations.healNodes(lab)
+        if (wait === undefined) return
+        const { waitUntilSettled } = await import('../laboratory/settling.ts')
+        await waitUntilSettled(lab.environment.dataFolder, wait)
+        terminal.print('the cluster has settled')
+      }),
+    )
   riak
     .command('lag')
     .description("add latency to a node's incoming and outgoing messages")

@@ -332,7 +332,9 @@ export class EmbeddedRiakNode {
     const owned = ownership(ring).map(([node, count]) => tuple(atom(node), count))
     return {
       ...this.statistics.report(),
-      connected_nodes: ring.members.filter((member) => member !== this.name),
+      connected_nodes: ring.members.filter(
+        (member) => member !== this.name && this.options.cluster?.peers.isUp(member),
+      ),
       nodename: this.name,
       riak_kv_vnodes_running: ring.owners.filter((owner) => owner === this.name).length,
       ring_creation_size: ring.size,

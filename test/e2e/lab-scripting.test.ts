@@ -1,0 +1,62 @@
+/** What shell scripts use to observe a cluster: `riak status --json`, `riak heal --wait` and `/stats`. */
+
+import { expect, onTestFinished, test } from 'vitest'
+import { Laboratory } from '../support/laboratory.ts'
+import { runToEnd, serve, stage } from '../support/program.ts'
+
+interface Status {
+  readonly nodes: readonly { readonly http: string }[]
+}
+
+const sandbox = stage('lab-scripting')
+const dev2 = 'dev2@127.0.0.1'
+
+test('status and connected_nodes show a partition, and heal --wait returns after handoff', async () => {
+  const lab = await Laboratory.start(sandbox.path(), sandbox.remember, { nodes: 2 })
+  onTestFinished(() => lab.killAll())
+  const status = async () => JSON.parse(await lab.riak('status', '--json')) as Status
+  await lab.riak('partition', '1')
+  const partitioned = await status()
+  expect(partitioned).toMatchObject({
+    settled: false,
+    waitingFor: ['dev1 cannot reach dev2', 'dev2 cannot reach dev1'],
+    nodes: [
+      { state: 'up', connectedNodes: [], partitionedFrom: [dev2], partitions: 32 },
+      { name: dev2 },
+    ],
+  })
+  expect(JSON.stringify(partitioned)).not.toContain('secret')
+  const url = `http://${partitioned.nodes[0]!.http}`
+  const stats = async (): Promise<unknown> => (await fetch(`${url}/stats`)).json()
+  expect(await stats()).toMatchObject({ connected_nodes: [] })
+  await fetch(`${url}/buckets/b/keys/k`, { method: 'PUT', body: 'written in a partition' })
+  const arePrimaries = async () =>
+    (await lab.replicas('default', 'b', 'k')).map(({ isPrimary }) => isPrimary)
+  await expect.poll(arePrimaries).toContain(false)
+
+  expect(await lab.riak('heal', '--wait')).toContain('the cluster has settled')
+  expect(await arePrimaries()).toEqual([true, true, true])
+  expect(await stats()).toMatchObject({ connected_nodes: [dev2] })
+  expect(await status()).toMatchObject({
+    settled: true,
+    nodes: [{ connectedNodes: [dev2] }, { hints: 0 }],
+  })
+
+  await lab.kill(2)
+  expect(await runToEnd(['riak', 'heal', '--wait', '1'], lab.env)).toMatchObject({
+    code: 1,
+    output: expect.stringContaining('not settled after 1 s: dev1 cannot reach dev2; dev2 is down'),
+  })
+  expect((await runToEnd(['riak', 'heal', '--wait', 'soon'], lab.env)).code).toBe(2)
+})
+
+test('status --json fails without a node, and shows the node inside a blog server', async () => {
+  const env = { RINGPOST_DATA: sandbox.path() }
+  const status = () => runToEnd(['riak', 'status', '--json'], env)
+  expect((await status()).code).toBe(1)
+  sandbox.remember(await serve(env))
+  expect(JSON.parse((await status()).output)).toMatchObject({
+    settled: true,
+    nodes: [{ state: 'up' }],
+  })
+})
