@@ -1,7 +1,8 @@
-/** An in-process network that delivers data reliably and in order. */
+/** The simulator's sockets on the real event loop, without latency or faults. */
 
 import { OperationError } from '../../src/kernel/errors.ts'
 import type { Connection, PeerNetwork } from '../../src/kernel/ports.ts'
+import { Socket, type Route, type SocketOwner } from '../../src/simulator/world/socket.ts'
 
 export function memoryNetwork(): PeerNetwork {
   const listeners = new Map<number, (connection: Connection) => void>()
@@ -27,81 +28,14 @@ export function memoryNetwork(): PeerNetwork {
 }
 
 function pipe(): readonly [Connection, Connection] {
-  const client = new MemoryConnection()
-  const server = new MemoryConnection()
-  client.other = server
-  server.other = client
+  const route: Route = { transmit: (deliver) => void setImmediate(deliver), admit: () => true }
+  const owner: SocketOwner = {
+    host: { causalClock: [], dispatch: (task) => task() },
+    clock: { afterTurn: (task) => task() },
+    onCrash: new Set(),
+  }
+  const [client, server] = [new Socket(owner, route), new Socket(owner, route)]
+  client.peer = server
+  server.peer = client
   return [client, server]
-}
-
-class MemoryConnection implements Connection {
-  readonly remote = 'memory'
-  other: MemoryConnection | undefined
-  #receive: ((chunk: Uint8Array) => void) | undefined
-  #closed: (() => void) | undefined
-  #unread: Uint8Array[] = []
-  #isClosed = false
-  #isPaused = false
-
-  onData(receive: (chunk: Uint8Array) => void): void {
-    this.#receive = receive
-    this.#deliver()
-  }
-
-  onClose(closed: () => void): void {
-    this.#closed = closed
-    if (this.#isClosed) closed()
-  }
-
-  write(bytes: Uint8Array): boolean {
-    const { other } = this
-    const copy = Buffer.from(bytes)
-    setImmediate(() => {
-      other?.take(copy)
-    })
-    return true
-  }
-
-  onDrain(): void {}
-
-  pause(): void {
-    this.#isPaused = true
-  }
-
-  resume(): void {
-    this.#isPaused = false
-    this.#deliver()
-  }
-
-  end(): void {
-    setImmediate(() => this.destroy())
-  }
-
-  destroy(): void {
-    const { other } = this
-    this.close()
-    setImmediate(() => {
-      other?.close()
-    })
-  }
-
-  take(bytes: Uint8Array): void {
-    if (this.#isClosed) return
-    this.#unread.push(bytes)
-    this.#deliver()
-  }
-
-  close(): void {
-    if (this.#isClosed) return
-    this.#isClosed = true
-    this.#closed?.()
-  }
-
-  #deliver(): void {
-    while (!this.#isPaused && this.#receive !== undefined) {
-      const chunk = this.#unread.shift()
-      if (chunk === undefined) return
-      this.#receive(chunk)
-    }
-  }
 }

@@ -1,8 +1,8 @@
 /** One end of a simulated TCP connection: ordered, and stalled rather than closed by a partition. */
 
-import type { Connection } from '../../kernel/ports.ts'
+import type { Clock, Connection } from '../../kernel/ports.ts'
 import { mergeClocks, type CausalClock } from './causality.ts'
-import type { Process } from './host.ts'
+import type { Host, Process } from './host.ts'
 
 /** One direction of the path between two hosts. */
 export interface Route {
@@ -10,6 +10,11 @@ export interface Route {
   transmit(deliver: () => void): void
   /** Records a message. @returns false if it is lost, which resets the connection. */
   admit(bytes: Uint8Array): boolean
+}
+
+export interface SocketOwner extends Pick<Process, 'onCrash'> {
+  readonly host: Pick<Host, 'causalClock' | 'dispatch'>
+  readonly clock: Pick<Clock, 'afterTurn'>
 }
 
 interface Segment {
@@ -21,7 +26,7 @@ interface Segment {
 export class Socket implements Connection {
   readonly remote = 'simulated'
   peer: Socket = this
-  readonly #owner: Process
+  readonly #owner: SocketOwner
   readonly #route: Route
   readonly #outgoing: Segment[] = []
   readonly #incoming: Uint8Array[] = []
@@ -30,7 +35,7 @@ export class Socket implements Connection {
   #isClosed = false
   #isPaused = false
 
-  constructor(owner: Process, route: Route) {
+  constructor(owner: SocketOwner, route: Route) {
     this.#owner = owner
     this.#route = route
     owner.onCrash.add(() => this.destroy())
@@ -101,7 +106,8 @@ export class Socket implements Connection {
   }
 
   #close(): void {
-    if (!this.#isClosed) this.#owner.clock.after(0, () => this.#onClose?.())
+    if (this.#isClosed) return
     this.#isClosed = true
+    this.#owner.clock.afterTurn(() => this.#onClose?.())
   }
 }
