@@ -78,7 +78,9 @@ const errorRules: readonly ErrorRule[] = [
     pattern:
       /^no_type$|^(?:Invalid|Unknown) bucket type|^No bucket-type named|no bucket type|\{error,no_type\}/,
     code: 'BLOG_NO_BUCKET_TYPE',
-    description: 'the bucket type does not exist or is not active',
+    description:
+      'the bucket type does not exist or is not active (create the types that `ringpost riak bucket-types` ' +
+      'lists; in a test, pass bucketTypes from ringpost/testing to startRiak)',
   },
   {
     pattern: /^\{(?:n|r|pr|w|dw|pw|rw|node_confirms)_val_violation,/,

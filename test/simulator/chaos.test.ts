@@ -3,7 +3,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, onTestFinished, test } from 'vitest'
 
-import { bucketTypes } from '../../buckets/bucket-types.ts'
+import { bucketTypes } from '../../src/testing/bucket-types.ts'
 import { startRiak } from '../../src/embedded/testing/index.ts'
 import { createTemporaryFolder, ringpost } from './cli.ts'
 
@@ -11,7 +11,7 @@ async function prepareCluster() {
   const riak = await startRiak({
     nodes: 2,
     ringSize: 8,
-    bucketTypes: Object.fromEntries(bucketTypes.map(({ type, props }) => [type, { ...props }])),
+    bucketTypes,
   })
   onTestFinished(() => riak.stop())
   const log = `${createTemporaryFolder()}/log`

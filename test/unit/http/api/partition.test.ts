@@ -2,7 +2,7 @@
 
 import { expect, onTestFinished, test } from 'vitest'
 
-import { bucketTypes } from '../../../../buckets/bucket-types.ts'
+import { bucketTypes } from '../../../../src/testing/bucket-types.ts'
 import { startRiak } from '../../../../src/embedded/testing/index.ts'
 import { blogOn } from '../../../support/open-blog.ts'
 import { until, type CreatedPost } from '../../../support/program.ts'
@@ -42,7 +42,7 @@ test('merges edits from both sides of a partition after it heals', async () => {
   const riak = await startRiak({
     nodes: 3,
     ringSize: 8,
-    bucketTypes: Object.fromEntries(bucketTypes.map(({ type, props }) => [type, { ...props }])),
+    bucketTypes,
   })
   onTestFinished(() => riak.stop())
   const minority = await startServer(riak.nodes[0]!.pbPort)
