@@ -27,6 +27,13 @@ export function memoryNetwork(): PeerNetwork {
   }
 }
 
+/** Delivers what was written before `destroy`, as the kernel does on loopback. */
+class LoopbackSocket extends Socket {
+  override destroy(): void {
+    this.end()
+  }
+}
+
 function pipe(): readonly [Connection, Connection] {
   const route: Route = { transmit: (deliver) => void setImmediate(deliver), admit: () => true }
   const owner: SocketOwner = {
@@ -34,7 +41,7 @@ function pipe(): readonly [Connection, Connection] {
     clock: { afterTurn: (task) => task() },
     onCrash: new Set(),
   }
-  const [client, server] = [new Socket(owner, route), new Socket(owner, route)]
+  const [client, server] = [new LoopbackSocket(owner, route), new LoopbackSocket(owner, route)]
   client.peer = server
   server.peer = client
   return [client, server]
