@@ -42,7 +42,7 @@ function isPlain(value: unknown): value is JsonObject {
   return isJsonObject(value) && Object.getPrototypeOf(value) === Object.prototype
 }
 
-export function jsonBytes(value: unknown): Buffer {
+export function jsonBytes(value: unknown): Uint8Array {
   return Buffer.from(JSON.stringify(value))
 }
 
