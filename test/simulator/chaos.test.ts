@@ -63,7 +63,7 @@ describe('ringpost chaos', () => {
     ])
     expect(readFileSync(log, 'utf8')).toMatch(/^partition (\d)\nheal \1\n$/)
     const sites = new Set<string>()
-    for (const { type } of bucketTypes) {
+    for (const type of Object.keys(bucketTypes)) {
       const response = await fetch(
         `http://${riak.host}:${riak.httpPort}/types/${type}/buckets?buckets=true`,
       )
