@@ -144,7 +144,7 @@ export function validPasskeys(account: Credentials): readonly Passkey[] {
   )
 }
 
-/** The latest valid address, else the one at the time of the password change; empty if concurrent changes disagree. */
+/** The latest valid address, or otherwise the one at the time of the password change; empty if concurrent changes disagree. */
 export function validEmail(account: Credentials): string {
   const previous = { value: account.password.seen?.email ?? '', passwordIds: [] }
   const candidates = [previous, ...readHeads<EmailWrite>(account.email).map(({ write }) => write)]

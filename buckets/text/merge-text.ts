@@ -85,7 +85,7 @@ interface ThreeTexts {
   readonly later: readonly string[]
 }
 
-/** The earlier side's tokens where only that one changed them, else the later side's. */
+/** Uses the later side's tokens, except where only the earlier side changed them. */
 function regionText(region: Region, texts: ThreeTexts): string {
   return region.kind === 'earlier'
     ? texts.earlier.slice(...region.earlier).join('')

@@ -21,7 +21,7 @@ import { extractSingleFile, isZipName, openFolder } from './source/zip-folder.ts
 export interface SourceOptions extends Omit<FormatOptions, 'fetched'> {
   /** Detected from the path if undefined. */
   readonly format: ImportFormat | undefined
-  /** Downloads missing media from the old site. `tell` only lists the files. By default neither happens. */
+  /** Downloads missing media from the old site. `list-only` only lists the files. By default neither happens. */
   readonly fetchMedia?: Downloads | 'list-only' | undefined
 }
 

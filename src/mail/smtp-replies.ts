@@ -1,6 +1,6 @@
 /**
  * What an SMTP reply proves about the recipient. Providers also use 550 and "mailbox unavailable" to throttle a sender,
- * so only an enhanced status code (RFC 3463, RFC 7505) or an unambiguous reply counts.
+ * so only an enhanced status code (RFC 3463, RFC 7505) or an unambiguous reply is trusted.
  */
 
 const enhancedCode = (reply: string): string =>

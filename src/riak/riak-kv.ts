@@ -216,7 +216,7 @@ export interface RiakKv {
   ping(options?: CallOptions): Promise<void>
   serverInfo(options?: CallOptions): Promise<{ readonly node: string; readonly version: string }>
   get(at: Location, options?: GetOptions): Promise<Fetched | undefined>
-  /** @returns what is stored now if `returnBody`, else `undefined`. */
+  /** @returns the stored object if `returnBody` is set, otherwise `undefined`. */
   put(at: Location, content: Content, options?: PutOptions): Promise<Fetched | undefined>
   delete(at: Location, options?: DeleteOptions): Promise<void>
   /** All keys, those of tombstones included. Only for tests and small buckets: Riak reads every key of the type. */

@@ -46,7 +46,7 @@ export interface AkismetText {
   readonly isUnfinished: boolean
 }
 
-/** `why` is a human-readable reason. */
+/** `reason` is human-readable. */
 export type AkismetResponse = AkismetText | { readonly kind: 'failed'; readonly reason: string }
 
 export interface AkismetCalls {

@@ -66,7 +66,7 @@ describe('25 verify_delete_onreplace, deletewithfailure (delete mode keep, N=3)'
   })
 })
 
-describe('57 reap against a slow node', () => {
+describe('57 tombstone reaping with a slow node', () => {
   const downtimes = [1_000, 2_000, 5_000, 60_000, 3_600_000]
 
   /** Whether a deleted key is resurrected by a fallback that was down during the delete. */

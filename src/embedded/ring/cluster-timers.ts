@@ -1,7 +1,7 @@
 /**
- * All intervals and timeouts of a cluster: Riak's own, and shorter ones for a laboratory.
+ * All intervals and timeouts of a cluster: Riak's own, and shorter ones for a local test cluster.
  *
- * All in ms, except counts. A laboratory does in seconds what a real cluster takes minutes for, in the
+ * All in ms, except counts. A test cluster does in seconds what a real cluster takes minutes for, in the
  * same order; nothing else differs.
  *
  * Source: basho/riak_core priv/riak_core.schema, src/riak_core_claimant.erl,

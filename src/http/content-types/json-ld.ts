@@ -112,7 +112,7 @@ function propertyValue(
         ? value.map((text) => ({ '@type': 'HowToStep', text }))
         : value
     case 'validThrough':
-      // The whole day counts.
+      // Include the whole day.
       return field.format === 'date' ? `${String(value)}T23:59:59` : value
   }
   if (durations.has(name)) return typeof value === 'number' ? `PT${value}M` : value

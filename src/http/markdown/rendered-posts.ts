@@ -30,7 +30,7 @@ const compress = promisify(gzip)
 export interface RenderedPost extends PostOverview {
   /** Sanitised HTML, with headings from h2. */
   readonly html: string
-  /** The author's summary, else the first words. One line of plain text. */
+  /** The author's summary, or the first words if there is none. One line of plain text. */
   readonly description: string
   /** Bytes of the HTML, compressed. */
   readonly gzipBytes: number

@@ -33,7 +33,7 @@ const redirects: ReadonlyMap<string, string> = new Map(
   Object.entries(legacyPathsByTarget).flatMap(([path, names]) => names.map((name) => [name, path])),
 )
 
-/** WordPress nests categories: the last one counts. Blogger has `search/label`, Tumblr `tagged`, Pelican `.html`. */
+/** WordPress nests categories: the last one is used. Blogger has `search/label`, Tumblr `tagged`, Pelican `.html`. */
 const tagPattern =
   /^(?:blog\/)?(?:tags?|category|categories|topics?|labels?|search\/label|tagged)\/(?:[^/]+\/)*?([^/]+?)(?:\.html)?(\/(?:feed(?:\/(?:rss2?|atom))?|rss|index\.xml|feed\.xml|atom\.xml|rss\.xml))?$/
 /** Tag feeds of Blogger and Pelican. */

@@ -65,7 +65,7 @@ export class RenderedPost {
     this.#oldHosts = oldHosts
   }
 
-  /** @returns the line if it is short or mostly missing, else its missing part; empty if nothing is missing. */
+  /** @returns the line if it is short or mostly missing, otherwise its missing part; empty if nothing is missing. */
   missingText(line: string): string {
     if (this.#advance(lettersOnly(line))) return ''
     const known = (this.#wordsAndPairs ??= indexWords(this.#fullText()))

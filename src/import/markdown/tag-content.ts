@@ -100,7 +100,7 @@ function fileTarget(name: string, path: string | undefined): string | undefined 
 /** Parameters whose image only stands in for the tag's real content. */
 const previewName = /poster|preview|thumb|placeholder|icon|^link$|^href$|^alt$|^title$|^caption$/
 
-/** The images among a tag's arguments: the one under a conventional name, else all of them. */
+/** Returns the image argument that has a conventional name, or all image arguments if there is none. */
 function convertImageArguments(named: ReadonlyMap<string, string>): string | undefined {
   const images = [...named].filter(
     ([name, value]) => isImagePath(value.replace(/[?#].*/s, '')) && !previewName.test(name),

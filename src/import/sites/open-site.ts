@@ -31,7 +31,7 @@ export async function openSite(folder: SiteFolder): Promise<Site | undefined> {
     (await openCustomSite(folder)) ??
     (await openPartOfVault(folder)) ??
     (await openMetadataTable(folder))
-  // Every generator has a wiki link plugin with such a name.
+  // The names of all generators' wiki link plugins match this pattern.
   const hasWikiLinks = /wiki-?link/i.test((await folder.readData('package.json')) ?? '')
   return site && (hasWikiLinks ? { ...site, hasWikiLinks } : site)
 }

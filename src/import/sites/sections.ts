@@ -116,7 +116,7 @@ export function sectionSite(files: readonly SourceFile[], options: SectionOption
   return { detection: options.detection, zone: options.zone, author: options.author, classify }
 }
 
-/** The innermost of nested roots counts. */
+/** If roots are nested, the innermost one is used. */
 function locateInRoots(
   path: string,
   { roots, languages }: SectionOptions,

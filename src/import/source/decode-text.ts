@@ -123,7 +123,7 @@ function shareOfFrequent(bytes: Uint8Array, codePage: string): number {
   return letters.filter((letter) => frequent.has(letter)).length / letters.length
 }
 
-/** The decoder for an XML or JSON export: by the byte order mark, else by the XML declaration; UTF-8 where there is neither. */
+/** Chooses an XML or JSON export's decoder from the byte order mark, then the XML declaration. Defaults to UTF-8. */
 export function detectDecoder(beginning: Uint8Array): TextDecoder {
   // UTF-16 is identified by its byte order mark or zero bytes, regardless of the XML declaration.
   const [first = 0, second = 0] = beginning

@@ -60,7 +60,7 @@ function decodeDataUri(uri: string): ImportedFile | undefined {
   return { hash: sha256(bytes), name, contentType, bytes: () => Promise.resolve(bytes) }
 }
 
-/* Finds uploaded files of the old site: in a copy beside the export, else by download. */
+/* Looks for the old site's uploads next to the export, and downloads those that are missing. */
 
 export interface FormatOptions {
   readonly html: 'keep' | 'markdown'
@@ -126,7 +126,7 @@ export function createUploadFinder(
  *     <img src="data:image/png;base64,iVBOR…">  ──▶  <img src="data:,held0x6000000">  +  the URI
  *
  * V8 aborts regular expressions that repeat over some millions of characters ("Maximum call stack size exceeded"). So
- * no text longer than `importTextCharsMax`, which no post may exceed either, is converted.
+ * text over the post size limit (`importTextCharsMax`) is not converted.
  */
 
 /** Shorter URIs stay in the text. */

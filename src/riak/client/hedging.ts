@@ -120,7 +120,7 @@ export class HedgingPolicy {
   }
 }
 
-/** The median node's latency percentile, in ms. With two nodes, the faster one counts. */
+/** The median node's latency percentile, in ms. With two nodes, the faster one is used. */
 function computeThreshold(latencies: readonly LatencyHistogram[]): number {
   const known = latencies
     .map((latency) => latency.quantile(riakLatePercent / 100))

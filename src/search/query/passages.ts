@@ -71,7 +71,7 @@ export class PreparedPassage {
   }
 }
 
-/** Splits a text into passages, between paragraphs if possible, else between lines or words. */
+/** Splits a text into passages, between paragraphs if possible, otherwise between lines or words. */
 function* passages(text: string): Generator<Passage> {
   const chars = limits.searchPassageChars
   let from = 0

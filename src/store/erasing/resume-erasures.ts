@@ -138,7 +138,7 @@ async function removeErasedAccounts(
   return names.length + (await eraseTokens(options, ({ account = '' }) => ids.has(account)))
 }
 
-/** @param records - newest first; the latest erasure of a file counts. */
+/** @param records - newest first; the latest erasure of a file takes precedence. */
 function removeErasedFiles(
   options: EraserOptions,
   records: readonly ErasureValue[],

@@ -4,7 +4,7 @@
  *     GET   the comments of one status, newest first, with search and pagination
  *     POST  applies a decision ─303─▶ the same view, with the outcome and an Undo button
  *
- * Invariant: a decision states the content and status that the page showed. If either has changed, the comment is
+ * Invariant: each request includes the displayed content version and status. If either has changed, the comment is
  * skipped and the page reports it. Everything works without JavaScript.
  */
 
