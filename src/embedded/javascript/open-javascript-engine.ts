@@ -225,7 +225,10 @@ class ThreadPool implements JavascriptEngine {
     }
     const output = parseThreadResult(task.call, result, stopped)
     for (const line of output.logged)
-      this.#deps.log.write('info', 'log message from a JavaScript phase', { ...line })
+      this.#deps.log.write('info', 'log message from a JavaScript phase', {
+        file: line.file,
+        words: line.message,
+      })
     if (result.kind === 'lost' && !this.#isClosed) {
       this.#deps.log.write('warn', 'JavaScript worker terminated', { reason: result.reason })
     }
