@@ -419,7 +419,7 @@ export const defences: Readonly<Record<string, Defence>> = {
   'moderation-sanitising': {
     against: 'XSS in the moderation queue',
     by: 'comments are also sanitised in the queue',
-    without: 'const text = <div>{raw(body)}</div>',
+    without: 'const text = <div dangerouslySetInnerHTML={{ __html: body }} />',
     test: 'test/unit/http/security/hostile-fields.test.ts',
   },
   'signed-in-comment-csrf': {
