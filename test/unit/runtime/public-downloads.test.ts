@@ -124,11 +124,13 @@ describe('publicDownloads', () => {
   test('rejects a host if any of its addresses is private', async () => {
     const resolve = () =>
       Promise.resolve([
-        { address: '93.184.216.34', family: 4 },
-        { address: '10.0.0.1', family: 4 },
+        { address: '127.0.0.1', family: 4 },
+        { address: '127.0.0.2', family: 4 },
       ])
-    expect(await get('http://both.example/', { resolve })).toBe(
-      'not: 10.0.0.1 is not a public IP address',
+    const { port } = await startServer((_request, response) => response.end('reached'))
+    const isAllowed = (address: string) => address === '127.0.0.1'
+    expect(await get(`http://both.example:${port}/`, { resolve, isAllowed })).toBe(
+      'not: 127.0.0.2 is not a public IP address',
     )
   })
 
