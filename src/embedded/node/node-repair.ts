@@ -151,7 +151,12 @@ export class NodeRepair {
     if (this.#isStopped) return
     this.#isRunning = false
     this.#needsRepair = false
-    await disk.write([{ kind: 'del', key: metaKeys.missingCopies() }], { sync: true })
+    // If the marker stays, the next start merely repeats the repair.
+    await disk
+      .write([{ kind: 'del', key: metaKeys.missingCopies() }], { sync: true })
+      .catch((error: unknown) =>
+        log.write('warn', 'the repair marker could not be removed', { error }),
+      )
     this.#announceCoverage()
     log.write('info', 'node repair completed; rejoining coverage queries')
   }
