@@ -11,7 +11,7 @@ import type { WorkerResult } from '../worker.ts'
 export class WorkerProcess {
   readonly #child = fork(new URL(`../worker${extname(import.meta.url)}`, import.meta.url), {
     // A run allocates mostly short-lived objects, and leaves its whole world as garbage.
-    execArgv: [...process.execArgv, '--max-semi-space-size=32', '--heap-growing-percent=50'],
+    execArgv: [...process.execArgv, '--max-semi-space-size=64', '--heap-growing-percent=100'],
     serialization: 'advanced',
     stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
   })
