@@ -63,12 +63,14 @@ const mayImport = {
     'mapreduce',
     'src/simulator/cli',
   ],
-  // The simulator assembles servers and nodes with its own port implementations. Only `simulate` and `chaos` load it.
+  // The simulator assembles servers and nodes with its own port implementations. Only `simulate`, `chaos` and `ringpost/testing` load it.
   'src/simulator': [
     ...['src/kernel', 'src/runtime', 'src/riak', 'src/store', 'src/search', 'src/spam'],
     ...['src/mail', 'src/http', 'src/embedded', 'src/bootstrap', 'src/server'],
     ...['src/commands', 'src/terminal', 'src/sync', 'buckets'],
   ],
+  // `ringpost/testing`. No other layer imports it.
+  'src/testing': ['src/kernel', 'src/store', 'src/embedded', 'src/simulator', 'buckets'],
 }
 /** The folders of `src/http` that pages, feeds and routes build on. */
 const pageSupport = ['urls', 'themes', 'content-types', 'page-data', 'context', 'queries']
@@ -99,30 +101,30 @@ const folders = {
     'backups',
   ],
 
-  'src/search/words': [],
-  'src/search/index': ['words'],
-  'src/search/query': ['words', 'index'],
+  'src/search/text': [],
+  'src/search/index': ['text'],
+  'src/search/query': ['text', 'index'],
 
   'src/http/request': [],
   'src/http/locales': [],
-  'src/http/words': ['locales'],
+  'src/http/i18n': ['locales'],
   'src/http/metadata': [],
-  'src/http/markdown': ['request', 'words', 'metadata'],
+  'src/http/markdown': ['request', 'i18n', 'metadata'],
   'src/http/cache': ['request'],
   'src/http/files': ['request', 'metadata', 'markdown'],
   'src/http/urls': [],
   'src/http/themes': ['files', 'request'],
   'src/http/content-types': [],
-  'src/http/page-data': ['markdown', 'urls', 'words'],
+  'src/http/page-data': ['markdown', 'urls', 'i18n'],
   'src/http/context': ['cache', 'files', 'markdown', 'page-data', 'urls'],
   'src/http/queries': ['context', 'page-data', 'urls'],
   'src/http/views': ['cache', ...pageSupport],
-  'src/http/comments': ['request', 'words', 'markdown', ...pageSupport],
-  'src/http/pages': ['request', 'words', 'markdown', 'cache', ...pageSupport, 'comments'],
-  'src/http/feeds': ['words', 'markdown', 'cache', ...pageSupport, 'comments', 'pages'],
+  'src/http/comments': ['request', 'i18n', 'markdown', ...pageSupport],
+  'src/http/pages': ['request', 'i18n', 'markdown', 'cache', ...pageSupport, 'comments'],
+  'src/http/feeds': ['i18n', 'markdown', 'cache', ...pageSupport, 'comments', 'pages'],
   'src/http/routes': [
     'request',
-    'words',
+    'i18n',
     'cache',
     'files',
     ...pageSupport,
@@ -131,10 +133,10 @@ const folders = {
     'feeds',
   ],
   'src/http/admin': [
-    ...['request', 'words', 'markdown', 'files', ...pageSupport, 'comments', 'pages'],
+    ...['request', 'i18n', 'markdown', 'files', ...pageSupport, 'comments', 'pages'],
     'subscribers',
   ],
-  'src/http/subscribers': ['words', 'markdown', ...pageSupport, 'comments', 'pages'],
+  'src/http/subscribers': ['i18n', 'markdown', ...pageSupport, 'comments', 'pages'],
   'src/http/apps': ['request', 'markdown', 'files', ...pageSupport, 'comments', 'admin'],
   'src/http/api': [
     ...['request', 'markdown', 'cache', 'files', ...pageSupport, 'comments', 'pages', 'admin'],
@@ -147,26 +149,26 @@ const folders = {
   'src/http/apps/micropub': ['common', 'editing'],
 
   'src/http/admin/common': [],
-  'src/http/admin/differences': [],
+  'src/http/admin/diff': [],
   'src/http/admin/appearance': ['common'],
   'src/http/admin/cluster': ['common'],
   'src/http/admin/erasing': ['common'],
   'src/http/admin/importing': ['common'],
-  'src/http/admin/kinds': ['common'],
+  'src/http/admin/content-types': ['common'],
   'src/http/admin/media': ['common'],
   'src/http/admin/moderation': ['common'],
   'src/http/admin/views': ['common'],
   'src/http/admin/passkeys': ['common'],
   'src/http/admin/login': ['common', 'passkeys'],
-  'src/http/admin/people': ['common', 'login'],
-  'src/http/admin/apps': ['common', 'people'],
+  'src/http/admin/users': ['common', 'login'],
+  'src/http/admin/apps': ['common', 'users'],
   'src/http/admin/subscribers': ['common'],
   'src/http/admin/relations': ['common'],
   'src/http/admin/sites': ['common'],
   'src/http/admin/publishing': ['common'],
-  'src/http/admin/editor': ['common', 'differences', 'publishing'],
+  'src/http/admin/editor': ['common', 'diff', 'publishing'],
   'src/http/admin/library': ['common', 'editor'],
-  'src/http/admin/merging': ['common', 'differences', 'editor'],
+  'src/http/admin/merging': ['common', 'diff', 'editor'],
 
   'src/embedded/terms': [],
   'src/embedded/javascript': [],
@@ -263,7 +265,7 @@ const entryPoints = {
 /** The only layer that may import each package. */
 const packageOwners = {
   hono: '^src/(http|server|simulator/report)/',
-  '@hono/node-server': '^src/server/',
+  '@hono/node-server': '^src/(server|testing)/',
   'basho-riak-client': '^src/riak/',
   protobufjs: '^src/wire/',
   'classic-level': '^src/runtime/',
@@ -304,7 +306,7 @@ const folderRules = Object.entries(folders).map(([folder, allowed]) => {
 const entryPointRules = Object.entries(entryPoints).map(([layer, open]) => ({
   name: `${layer} is imported only through its entry points`,
   severity: 'error',
-  from: { path: '^(src|buckets|mapreduce)/', pathNot: `^(${layer}|src/simulator)/` },
+  from: { path: '^(src|buckets|mapreduce)/', pathNot: `^(${layer}|src/simulator|src/testing)/` },
   to: { path: `^${layer}/`, pathNot: `^${layer}/(${open.join('|')})` },
 }))
 const packageRules = Object.entries(packageOwners).map(([name, owner]) => ({

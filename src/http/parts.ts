@@ -73,7 +73,7 @@ export interface AppParts {
   readonly cache: PageCache
   readonly metrics: Metrics
   /** Set while the server requests one of its own pages, which must not keep the change feed polling. */
-  readonly ownRequest: { isUnderway: boolean }
+  readonly internalRequest: { isUnderway: boolean }
   /** Disconnects this site from the services that it shares with other sites. */
   readonly detach: () => void
 }
@@ -106,7 +106,7 @@ export function createParts(deps: SiteDeps, firstSite: AppParts | undefined): Ap
     } else if (change.kind === 'settings') layout.drop()
     // In an outage, a page without the newest comment is better than none. A stale post, however, could show content
     // that its author has just retracted.
-    // defence: posts-taken-back
+    // defence: no-stale-retracted-posts
     cache.drop(listInvalidatedKeys(change), { keepAsFallback: change.kind !== 'post' })
   }
   const { library } = deps
@@ -178,5 +178,5 @@ export function createParts(deps: SiteDeps, firstSite: AppParts | undefined): Ap
         metrics.recordSpamCheck(verdict, tookMs, firstSite !== undefined),
     }),
   }
-  return { web, cache, metrics, ownRequest, detach }
+  return { web, cache, metrics, internalRequest: ownRequest, detach }
 }

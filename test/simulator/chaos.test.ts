@@ -3,7 +3,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, onTestFinished, test } from 'vitest'
 
-import { bucketTypes } from '../../buckets/bucket-types.ts'
+import { bucketTypes } from '../../src/testing/bucket-types.ts'
 import { startRiak } from '../../src/embedded/testing/index.ts'
 import { createTemporaryFolder, ringpost } from './cli.ts'
 
@@ -11,7 +11,7 @@ async function prepareCluster() {
   const riak = await startRiak({
     nodes: 2,
     ringSize: 8,
-    bucketTypes: Object.fromEntries(bucketTypes.map(({ type, props }) => [type, { ...props }])),
+    bucketTypes,
   })
   onTestFinished(() => riak.stop())
   const log = `${createTemporaryFolder()}/log`
@@ -63,7 +63,7 @@ describe('ringpost chaos', () => {
     ])
     expect(readFileSync(log, 'utf8')).toMatch(/^partition (\d)\nheal \1\n$/)
     const sites = new Set<string>()
-    for (const { type } of bucketTypes) {
+    for (const type of Object.keys(bucketTypes)) {
       const response = await fetch(
         `http://${riak.host}:${riak.httpPort}/types/${type}/buckets?buckets=true`,
       )

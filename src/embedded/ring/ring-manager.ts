@@ -172,7 +172,7 @@ export class RingManager {
   }
 
   /** Whether this node will own a partition that it does not own yet. */
-  isComing(partition: number): boolean {
+  isIncomingPartition(partition: number): boolean {
     return this.#local.transfers.some(
       (transfer) => transfer.partition === partition && transfer.to === this.self,
     )
@@ -314,7 +314,7 @@ export class RingManager {
     this.#timers.set(name, timer)
   }
 
-  /** Links to the members, and to removed ones until they know that they were removed. */
+  /** Connects to all members, including removed ones that have not been notified that they were removed. */
   #syncPeers(): void {
     const { cluster } = this.#options
     if (cluster === undefined) return

@@ -4,7 +4,7 @@ import { escapeHtml } from '../../kernel/text.ts'
 import type { PostView } from '../../store/blog/blog.ts'
 import { documentLanguage } from '../pages/layout.tsx'
 import { parseAcceptLanguage } from '../request/headers.ts'
-import { loadAdminLocale } from '../words/locale.ts'
+import { loadAdminLocale } from '../i18n/locale.ts'
 import { editorPath, newPostPath } from './common/paths.ts'
 import { mayWrite, hasRole, type SignedIn } from './common/signed-in.ts'
 
@@ -36,7 +36,7 @@ export async function createAdminBar(
   return ({ post }) => {
     const edit =
       post !== undefined && mayWrite(signedIn, post) ? link(editorPath(post.id), messages.edit) : ''
-    // defence: name-of-the-visitor
+    // defence: display-name-escaping
     return (
       `<div class="visitor"${language}><nav aria-label="${escapeHtml(messages.label)}">` +
       `${edit}${link(newPostPath, messages.newPost)}${moderate}` +

@@ -15,8 +15,8 @@ import {
   type SettingName as AnyName,
 } from '../../store/blog/settings-text.ts'
 import { localiseDefaults } from '../page-data/layout-data.ts'
-import { hashTag } from '../../kernel/ids.ts'
-import { fillWith } from '../words/messages.ts'
+import { shortHash } from '../../kernel/ids.ts'
+import { fillWith } from '../i18n/messages.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from './common/admin-page.tsx'
 import {
   TextArea,
@@ -46,7 +46,7 @@ const rows: Readonly<Partial<Record<SettingName, number>>> = {
 
 /** Hash of a field's text. Browsers send CR LF at line ends. */
 function hashField(text: string): string {
-  return hashTag(text.replace(/\r\n?/g, '\n')).slice(0, 16)
+  return shortHash(text.replace(/\r\n?/g, '\n')).slice(0, 16)
 }
 
 interface SettingsState {
@@ -78,7 +78,7 @@ function renderSettings(context: AdminContext, state: SettingsState): Promise<Re
 
   return adminPage(context, {
     title: menu.settings.label,
-    script: context.web.assets.pictureScript.path,
+    script: context.web.assets.imageUploadScript.path,
     scriptMessages: ['uploading', 'choosing'],
     status: hasErrors ? 422 : 200,
     children: (

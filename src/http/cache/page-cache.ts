@@ -147,17 +147,17 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
     const entry: PageCacheEntry = {
       page,
       dependsOn: result.dependsOn,
-      // defence: bytes-of-pages
+      // defence: cache-size-limit
       bytes: page.bytesMax + 2 * key.length,
       sinceMs: before?.sinceMs ?? now,
       madeAtMs: clock.nowMs(),
-      isWhole: !isBrief,
+      isComplete: !isBrief,
       cachedAtMs: now,
       edition: startEdition,
       ...(isBrief ? { briefMs: freshMs } : {}),
       expiresAtMs: result.expiresAtMs ?? Infinity,
     }
-    // defence: unknown-addresses
+    // defence: not-found-cache
     const isMissing = result.isMissing === true
     entries.put(key, entry, isMissing)
   }
@@ -178,7 +178,7 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
       sinceMs: clock.monotonicMs(),
       madeAtMs,
       isRestored: true,
-      isWhole: true,
+      isComplete: true,
       cachedAtMs: -Infinity,
       edition,
       expiresAtMs: Infinity,
@@ -275,7 +275,7 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
       return canServe ? countHit(lookup.found) : undefined
     },
     getFallback,
-    // defence: own-pages-at-once
+    // defence: private-page-queue
     renderPrivate: (renderPage) => enqueuePrivate(renderPage),
     async get(key, renderPage) {
       const lookup = lookUp(key)
@@ -316,7 +316,7 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
     getSnapshot(key) {
       const entry = entries.peek(key)
       const packed = entry?.page.packed()
-      if (entry?.isWhole !== true || entry.isSuperseded || packed === undefined) return undefined
+      if (entry?.isComplete !== true || entry.isSuperseded || packed === undefined) return undefined
       if (entry.page.status !== 200 || 'set-cookie' in packed.headers) return undefined
       return { key, ...packed, dependsOn: entry.dependsOn, madeAtMs: entry.madeAtMs }
     },

@@ -69,7 +69,7 @@ function createResizer({ blog: { media }, log, pictures }: Deps) {
     const key = `${mediaId}/${width}${format ?? ''}`
     const pending = inFlight.get(key)
     if (pending !== undefined) return pending
-    // defence: waiting-pictures
+    // defence: image-queue-limit
     if (inFlight.size >= resizeQueueMax) return undefined
     const job = enqueue(() => resize(pictures, mediaId, width, format))
     inFlight.set(key, job)

@@ -38,7 +38,7 @@ export interface Uploads {
   hold<T>(bytesMax: number, handle: () => Promise<T>): Promise<T>
 }
 
-const refusal = reason('fileSize', {
+const tooLargeMessage = reason('fileSize', {
   size: limits.mediaBytesMax / 1_048_576,
   bytes: limits.mediaBytesMax,
 })
@@ -46,7 +46,7 @@ const refusal = reason('fileSize', {
 export function createUploads(): Uploads {
   let reservedBytes = 0
   const hold = async <T>(bytesMax: number, handle: () => Promise<T>): Promise<T> => {
-    // defence: bytes-of-all-files
+    // defence: total-upload-limit
     if (reservedBytes + bytesMax > uploadsHeldBytesMax) {
       throw new OperationError('BLOG_OVERLOADED', reason('filesComing'))
     }
@@ -64,11 +64,11 @@ export function createUploads(): Uploads {
       const bytesMax =
         limits.mediaBytesMax + (boundary === undefined ? 0 : limits.uploadFormBytesMax)
       const length = Number(request.headers.get('content-length') ?? Number.NaN)
-      if (length > bytesMax) throw new WebError('BLOG_BODY_TOO_LARGE', refusal)
+      if (length > bytesMax) throw new WebError('BLOG_BODY_TOO_LARGE', tooLargeMessage)
       const isDeclared = Number.isSafeInteger(length)
       return hold(isDeclared ? length : bytesMax, async () => {
         const expected = isDeclared ? length : 0
-        const body = await readBody(request, bytesMax, { expected, refusal })
+        const body = await readBody(request, bytesMax, { expected, tooLargeMessage })
         return await handle(await extractFiles(request, body, boundary))
       })
     },
@@ -103,7 +103,7 @@ export async function storeUpload(
   by: string,
 ): Promise<{ readonly file: MediaFile; readonly isNew: boolean }> {
   if (bytes.length === 0) throw new InvalidInputError([{ field: 'file', ...reason('fileEmpty') }])
-  // defence: real-type-of-files
+  // defence: file-type-detection
   const contentType = sniffContentType(bytes)
   if (contentType === undefined) {
     throw new WebError('BLOG_NOT_MEDIA', reason(isHeic(bytes) ? 'heic' : 'notMediaKind'))

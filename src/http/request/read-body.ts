@@ -20,15 +20,15 @@ export function throwTruncatedBody(): never {
  * Rejects an excessive declared length before reading, and an undeclared one as soon as it passes the limit.
  *
  * @param options.expected - bytes to preallocate, which avoids copying a file as it arrives.
- * @throws WebError BLOG_BODY_TOO_LARGE with the message `options.refusal`, or BLOG_BAD_FORM.
+ * @throws WebError BLOG_BODY_TOO_LARGE with the message `options.tooLargeMessage`, or BLOG_BAD_FORM.
  */
 export async function readBody(
   request: Request,
   bytesMax: number,
-  options: { readonly expected?: number; readonly refusal?: string | Reason } = {},
+  options: { readonly expected?: number; readonly tooLargeMessage?: string | Reason } = {},
 ): Promise<Buffer> {
-  const { expected = 0, refusal = `The body must not exceed ${bytesMax} bytes.` } = options
-  const tooLarge = (): WebError => new WebError('BLOG_BODY_TOO_LARGE', refusal)
+  const { expected = 0, tooLargeMessage = `The body must not exceed ${bytesMax} bytes.` } = options
+  const tooLarge = (): WebError => new WebError('BLOG_BODY_TOO_LARGE', tooLargeMessage)
   const declared = request.headers.get('content-length')
   // defence: declared-length
   if (declared !== null && Number(declared) > bytesMax) throw tooLarge()
@@ -37,7 +37,7 @@ export async function readBody(
   if (request.body === null) return buffer.subarray(0, 0)
   for await (const value of readChunks(request.body)) {
     const needed = length + value.byteLength
-    // defence: bytes-of-a-body
+    // defence: body-size-limit
     if (needed > bytesMax) throw tooLarge()
     if (needed > buffer.length) {
       const larger = Buffer.allocUnsafeSlow(Math.min(bytesMax, Math.max(needed, 2 * buffer.length)))

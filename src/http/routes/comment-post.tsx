@@ -30,8 +30,8 @@ import {
 } from '../comments/admission.ts'
 import { postPath } from '../urls/links.ts'
 import type { AppContext, Writer } from '../context/app-context.ts'
-import { formatPlural } from '../words/locale.ts'
-import type { Messages } from '../words/messages.ts'
+import { formatPlural } from '../i18n/locale.ts'
+import type { Messages } from '../i18n/messages.ts'
 import { errorPage, UnsavedText } from '../pages/error-pages.tsx'
 import { postPage } from '../pages/post.tsx'
 import type { Env } from '../request/env.ts'
@@ -88,8 +88,13 @@ async function redisplayForm(
   try {
     const post = await requirePublicPost(submission)
     const visitorState = await readVisitorState(web, c, post.id)
-    const visit = { ...visitorState, ...rest, preview: buildPreview(submission, formState), draft }
-    const page = await postPage(web, post, visit)
+    const visitor = {
+      ...visitorState,
+      ...rest,
+      preview: buildPreview(submission, formState),
+      draft,
+    }
+    const page = await postPage(web, post, visitor)
     return await web.pages.privately(c, withHeaders(page, headers))
   } catch (error) {
     return showFormOnly(submission, formState, error)
@@ -104,7 +109,7 @@ async function showFormOnly(
   const { web, c, path, draft, knownId } = submission
   logFailure(web, c, error)
   if (error instanceof WebError && isFinal(error)) {
-    return web.pages.privately(c, errorPage(web, error, <UnsavedText typed={draft.body} />))
+    return web.pages.privately(c, errorPage(web, error, <UnsavedText text={draft.body} />))
   }
   const { secret } = web.config
   const stamp = knownId && reuseOrCreateStamp(draft.stamp, knownId, web.clock.nowMs(), secret)
@@ -215,7 +220,7 @@ export async function receiveComment(
   const { headers: requestHeaders } = c.req.raw
   checkSameSite(requestHeaders, web.links.origin)
   const writer = await web.writer(requestHeaders)
-  // defence: foreign-comments-of-accounts
+  // defence: signed-in-comment-csrf
   checkSameSite(requestHeaders, web.links.origin, { withRights: writer !== undefined })
   const submission = await readSubmission(web, c, writer)
   const { locale } = web.layoutCache.cached()

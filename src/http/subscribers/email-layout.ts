@@ -2,7 +2,7 @@
 
 import { escapeHtml } from '../../kernel/text.ts'
 import type { SiteSettings } from '../../store/blog/blog.ts'
-import type { Locale } from '../words/locale.ts'
+import type { Locale } from '../i18n/locale.ts'
 import { inlineStyles } from './email-markup.ts'
 import { buildEmailStylesheets, emailWidth, type EmailStyles } from './email-styles.ts'
 

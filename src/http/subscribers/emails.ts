@@ -10,8 +10,8 @@ import { escapeHtml } from '../../kernel/text.ts'
 import { rebase } from '../markdown/html-fragments.ts'
 import type { RenderedPost, RenderedPosts } from '../markdown/rendered-posts.ts'
 import { withCustomFields } from '../pages/custom-fields.tsx'
-import { formatPlural, loadLocale } from '../words/locale.ts'
-import { fill } from '../words/messages.ts'
+import { formatPlural, loadLocale } from '../i18n/locale.ts'
+import { fill } from '../i18n/messages.ts'
 import { localiseDefaults } from '../page-data/layout-data.ts'
 import { button, createLayout, link, type EmailContext } from './email-layout.ts'
 import { inlineStyles, simplifyForEmail } from './email-markup.ts'
@@ -92,22 +92,22 @@ export function createSubscriberEmails(options: {
   }
 
   return {
-    async question({ reader, askedMs }) {
+    async confirmation({ reader, askedMs }) {
       const context = await loadContext()
       const { title } = context.settings
-      const { newsletter: words } = context.locale.messages
+      const { newsletter } = context.locale.messages
       const unsubscribeUrl = url + subscriptionLink(reader, secret)
-      const subject = fill(words.question, { site: title })
+      const subject = fill(newsletter.question, { site: title })
       const body = inlineStyles(
-        `<h1>${escapeHtml(subject)}</h1>${button(unsubscribeUrl, words.confirm)}`,
+        `<h1>${escapeHtml(subject)}</h1>${button(unsubscribeUrl, newsletter.confirm)}`,
         context.styles,
       )
       return {
         id: `subscribe.${sha256(`${unsubscribeUrl} ${askedMs}`).slice(0, 32)}`,
         blog: title,
         subject,
-        text: `${subject}\n\n${words.confirm}\n${unsubscribeUrl}\n\n${words.notAsked}\n`,
-        html: createLayout(context, { subject, body })(escapeHtml(words.notAsked)),
+        text: `${subject}\n\n${newsletter.confirm}\n${unsubscribeUrl}\n\n${newsletter.notAsked}\n`,
+        html: createLayout(context, { subject, body })(escapeHtml(newsletter.notAsked)),
         leave: unsubscribeUrl,
       }
     },
@@ -115,10 +115,10 @@ export function createSubscriberEmails(options: {
     async posts(posts) {
       const context = await loadContext()
       const { settings, locale } = context
-      const { newsletter: words } = locale.messages
+      const { newsletter } = locale.messages
       const postTitle = posts.length === 1 ? posts[0]?.title : undefined
       const subject =
-        postTitle || formatPlural(locale, words.posts, posts.length, { site: settings.title })
+        postTitle || formatPlural(locale, newsletter.posts, posts.length, { site: settings.title })
       const articles: Article[] = []
       for (const post of posts)
         articles.push({ post, rendered: await options.rendered.render(post) })
@@ -136,8 +136,8 @@ export function createSubscriberEmails(options: {
           id: `posts.${sha256(`${unsubscribeUrl} ${ids}`).slice(0, 32)}`,
           blog: settings.title,
           subject,
-          text: `${text}\n\n-- \n${settings.title}\n${words.change}\n${unsubscribeUrl}\n`,
-          html: withFooter(link(unsubscribeUrl, words.change)),
+          text: `${text}\n\n-- \n${settings.title}\n${newsletter.change}\n${unsubscribeUrl}\n`,
+          html: withFooter(link(unsubscribeUrl, newsletter.change)),
           leave: unsubscribeUrl,
         }
       }

@@ -21,7 +21,7 @@ export interface TableRow {
 interface Insertion {
   readonly table: string
   readonly columns: readonly string[]
-  readonly wanted: ReadonlySet<string> | undefined
+  readonly selectedColumns: ReadonlySet<string> | undefined
 }
 
 /** A parsed value and its end offset. */
@@ -40,7 +40,7 @@ const columnLine =
   /^\s*(?:[`"]([^`"]+)[`"]|(?!(?:PRIMARY|UNIQUE|KEY|INDEX|FULLTEXT|SPATIAL|FOREIGN|CONSTRAINT|CHECK)\b)(\w+))\s+\w/gim
 
 export class SqlRowParser {
-  readonly #wanted: (table: string) => ReadonlySet<string> | undefined
+  readonly #selectColumns: (table: string) => ReadonlySet<string> | undefined
   readonly #columns: Map<string, readonly string[]>
   #text = ''
   #retryLength = 0
@@ -49,14 +49,14 @@ export class SqlRowParser {
   hasUnnamedColumns = false
 
   /**
-   * @param wanted - returns the columns to read from a table, or undefined to skip its values.
+   * @param selectedColumns - returns the columns to read from a table, or undefined to skip its values.
    * @param columns - the column names of tables created in earlier files. This file's tables are added to it.
    */
   constructor(
-    wanted: (table: string) => ReadonlySet<string> | undefined,
+    selectedColumns: (table: string) => ReadonlySet<string> | undefined,
     columns: Map<string, readonly string[]>,
   ) {
-    this.#wanted = wanted
+    this.#selectColumns = selectedColumns
     this.#columns = columns
   }
 
@@ -109,7 +109,11 @@ export class SqlRowParser {
       const columns =
         names?.split(',').map((name) => name.replace(/[`"\s]/g, '')) ?? this.#columns.get(table)
       this.hasUnnamedColumns ||= columns === undefined
-      this.#currentInsert = { table, columns: columns ?? [], wanted: this.#wanted(table) }
+      this.#currentInsert = {
+        table,
+        columns: columns ?? [],
+        selectedColumns: this.#selectColumns(table),
+      }
       return at + head.length
     }
     const end = endOfStatement(this.#text, at)
@@ -124,7 +128,10 @@ export class SqlRowParser {
   }
 
   /** Parses the next tuple. `value` is undefined at the end of the statement. */
-  #parseRow({ columns, wanted }: Insertion, from: number): Parsed<SqlRow | undefined> | undefined {
+  #parseRow(
+    { columns, selectedColumns }: Insertion,
+    from: number,
+  ): Parsed<SqlRow | undefined> | undefined {
     const at = this.#text[from] === ',' ? skipPattern(ignorable, this.#text, from + 1) : from
     const char = this.#text[at]
     if (char === undefined) return undefined
@@ -136,7 +143,7 @@ export class SqlRowParser {
     let position = at
     for (let column = 0; ; column += 1) {
       const name = columns[column] ?? ''
-      const isWanted = wanted?.has(name) === true
+      const isWanted = selectedColumns?.has(name) === true
       const found = parseValue(this.#text, position + 1, isWanted)
       if (found === undefined) return undefined
       if (isWanted && found.value !== undefined) row.set(name, found.value)

@@ -123,7 +123,7 @@ function shareOfFrequent(bytes: Uint8Array, codePage: string): number {
   return letters.filter((letter) => frequent.has(letter)).length / letters.length
 }
 
-/** The decoder for an XML or JSON export: by the byte order mark, else by the XML declaration; UTF-8 where there is neither. */
+/** Chooses an XML or JSON export's decoder from the byte order mark, then the XML declaration. Defaults to UTF-8. */
 export function detectDecoder(beginning: Uint8Array): TextDecoder {
   // UTF-16 is identified by its byte order mark or zero bytes, regardless of the XML declaration.
   const [first = 0, second = 0] = beginning
@@ -156,17 +156,17 @@ export async function readExportText(path: string): Promise<string> {
     .replace(/^\uFEFF/, '')
 }
 
-/** @param what - names the format in the error. @throws SourceError if the file is too large to load. */
-export async function readExportBytes(path: string, what: string): Promise<Uint8Array> {
-  assertSize(path, (await stat(path)).size, what)
+/** @param description - names the format in the error. @throws SourceError if the file is too large to load. */
+export async function readExportBytes(path: string, description: string): Promise<Uint8Array> {
+  assertSize(path, (await stat(path)).size, description)
   return readFile(path)
 }
 
-/** @param what - names the format in the error. @throws SourceError if the size exceeds the limit. */
-export function assertSize(path: string, bytes: number, what: string): void {
+/** @param description - names the format in the error. @throws SourceError if the size exceeds the limit. */
+export function assertSize(path: string, bytes: number, description: string): void {
   if (bytes <= limits.jsonExportBytesMax) return
   const mib = Math.ceil(bytes / 1_048_576)
   throw new SourceError(
-    `${path} is ${mib} MiB, but ${what} is loaded into memory and is limited to ${limits.jsonExportBytesMax / 1_048_576} MiB`,
+    `${path} is ${mib} MiB, but ${description} is loaded into memory and is limited to ${limits.jsonExportBytesMax / 1_048_576} MiB`,
   )
 }

@@ -140,7 +140,7 @@ export interface SourceListener {
   /** Called once for each post that cannot be imported. */
   failed(origin: string, reason: string, more?: EncodingHint): void
   noted(origin: string, note: Note): void
-  /** Progress of the first pass, in the units of `ImportSource.readsIn`. */
+  /** Progress of the first pass, in the units of `ImportSource.progressUnit`. */
   read(done: number, total: number): void
 }
 
@@ -171,7 +171,7 @@ export interface ImportSource {
   /** Whether files may be downloaded. If so, the run passes the stored body to `resolveFiles`. */
   readonly isFetching?: boolean
   /** Unit of the first pass's progress. */
-  readonly readsIn: 'files' | 'bytes'
+  readonly progressUnit: 'files' | 'bytes'
   /** The first pass: reads the source and reports what cannot be imported. @throws SourceError if it is unreadable. */
   plan(listener: SourceListener, blog: TargetBlog): Promise<ImportPlan>
   /** Closes open files. */

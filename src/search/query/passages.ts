@@ -9,8 +9,8 @@
 
 import { limits } from '../../kernel/limits.ts'
 import { fold } from '../../kernel/text.ts'
-import { readableText } from '../words/readable-text.ts'
-import { isDense, tokens, type Token } from '../words/tokens.ts'
+import { readableText } from '../text/readable-text.ts'
+import { isDense, tokens, type Token } from '../text/tokens.ts'
 import { groupBy } from '../../kernel/group-by.ts'
 
 /** The words of a query, to find and mark them in texts. */
@@ -71,7 +71,7 @@ export class PreparedPassage {
   }
 }
 
-/** Splits a text into passages, between paragraphs if possible, else between lines or words. */
+/** Splits a text into passages, between paragraphs if possible, otherwise between lines or words. */
 function* passages(text: string): Generator<Passage> {
   const chars = limits.searchPassageChars
   let from = 0

@@ -1,6 +1,5 @@
 /** Assembles a blog server from the production modules, as `ringpost serve` does, on simulated ports. */
 
-import './synchronous-zlib.ts'
 // The server imports these lazily. Loading a module is real I/O, so it has to happen before the run.
 import '../../http/apps/micropub/micropub.ts'
 import '../../mail/mentions/send-webmention.ts'
@@ -43,6 +42,8 @@ export interface BlogPorts extends Pick<Process, 'clock' | 'random' | 'log'> {
   readonly quorums: Quorums | undefined
   readonly services: ExternalServices
   readonly file: (name: string) => AtomicFile
+  /** Called before anything uses the store. */
+  readonly onOpen: (blog: Blog) => void
 }
 
 export async function startBlogProcess(ports: BlogPorts): Promise<BlogProcess> {
@@ -57,6 +58,7 @@ export async function startBlogProcess(ports: BlogPorts): Promise<BlogProcess> {
   })
   if (ports.quorums !== undefined) forceQuorums(riak, ports.quorums)
   const blog = await openBlog({ ...machine, riak, site, url: blogUrl, passwords: cheapPasswords() })
+  ports.onOpen(blog)
   await blog.ring.start()
   const search = openSearch({
     ...machine,
@@ -87,7 +89,7 @@ function startWorkers(
   const source = { blog, url: blogUrl, secret: sessionSecret, rendered: app.parts.web.rendered }
   const mailer = services.mailer(clock)
   const shared = { clock, random, log, blog, mailer }
-  const bulk = { ...shared, letters: createSubscriberEmails(source), openMailer: () => mailer }
+  const bulk = { ...shared, templates: createSubscriberEmails(source), openMailer: () => mailer }
   const workers = [
     blog.sweeper,
     blog.indexScheduler,
@@ -95,8 +97,8 @@ function startWorkers(
     createCommentMail({ ...shared, url: blogUrl }),
     createReplyMail({
       ...shared,
-      answers: blog.replyNotifications,
-      letters: createReplyEmails(source),
+      notifications: blog.replyNotifications,
+      templates: createReplyEmails(source),
     }),
     createConfirmationMail(bulk),
     createPostMail(bulk),

@@ -24,8 +24,8 @@ const comment = (id: string, parent: string | null): CommentView => ({
 /** Formats a thread as `a(b c) ?x(d)`, with replies in parentheses and `?` for a hidden parent. */
 function formatThread(nodes: readonly ThreadNode[]): string {
   return nodes
-    .map(({ id, comment: shown, replies, inReplyTo, elsewhere }) => {
-      const name = `${shown === undefined ? '?' : ''}${id}`
+    .map(({ id, comment, replies, inReplyTo, elsewhere }) => {
+      const name = `${comment === undefined ? '?' : ''}${id}`
       const to =
         inReplyTo ?? (elsewhere === undefined ? undefined : { id: `elsewhere ${elsewhere}` })
       return `${name}${to === undefined ? '' : `→${to.id}`}${replies.length === 0 ? '' : `(${formatThread(replies)})`}`
@@ -33,11 +33,11 @@ function formatThread(nodes: readonly ThreadNode[]): string {
     .join(' ')
 }
 
-const arranged = (pairs: string, isWhole = true): string =>
+const arranged = (pairs: string, isComplete = true): string =>
   formatThread(
     arrangeThread(
       pairs.split(' ').map((pair) => comment(pair.split('<')[0] ?? '', pair.split('<')[1] ?? null)),
-      { isWhole },
+      { isComplete },
     ),
   )
 
@@ -77,7 +77,7 @@ describe('arrangeThread', () => {
       { selector: (each) => each.id },
     )
     fc.assert(
-      fc.property(list, fc.boolean(), (comments, isWhole) => {
+      fc.property(list, fc.boolean(), (comments, isComplete) => {
         const seen: string[] = []
         const walk = (nodes: readonly ThreadNode[], depth: number): void => {
           if (nodes.length > 0) expect(depth).toBeLessThanOrEqual(commentDepthMax)
@@ -86,7 +86,7 @@ describe('arrangeThread', () => {
             walk(node.replies, depth + 1)
           }
         }
-        walk(arrangeThread(comments, { isWhole }), 1)
+        walk(arrangeThread(comments, { isComplete }), 1)
         expect(seen.sort()).toEqual(comments.map((each) => each.id).sort())
       }),
     )
@@ -96,6 +96,6 @@ describe('arrangeThread', () => {
     const chain = Array.from({ length: 500 }, (_each, n) =>
       comment(`${n}`, n === 0 ? null : `${n - 1}`),
     )
-    expect(arrangeThread(chain.reverse(), { isWhole: true })).toHaveLength(1)
+    expect(arrangeThread(chain.reverse(), { isComplete: true })).toHaveLength(1)
   })
 })

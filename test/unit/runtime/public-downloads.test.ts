@@ -124,11 +124,13 @@ describe('publicDownloads', () => {
   test('rejects a host if any of its addresses is private', async () => {
     const resolve = () =>
       Promise.resolve([
-        { address: '93.184.216.34', family: 4 },
-        { address: '10.0.0.1', family: 4 },
+        { address: '127.0.0.1', family: 4 },
+        { address: '127.0.0.2', family: 4 },
       ])
-    expect(await get('http://both.example/', { resolve })).toBe(
-      'not: 10.0.0.1 is not a public IP address',
+    const { port } = await startServer((_request, response) => response.end('reached'))
+    const isAllowed = (address: string) => address === '127.0.0.1'
+    expect(await get(`http://both.example:${port}/`, { resolve, isAllowed })).toBe(
+      'not: 127.0.0.2 is not a public IP address',
     )
   })
 
@@ -169,9 +171,9 @@ describe('publicDownloads', () => {
 
   test('fails on timeouts, truncated or corrupt bodies and redirect loops', async () => {
     const silent = await startServer(() => undefined)
-    expect(await get(`http://a.example:${silent.port}/`, { ...allowsAll, silentMs: 50 })).toContain(
-      'no data received',
-    )
+    expect(
+      await get(`http://a.example:${silent.port}/`, { ...allowsAll, idleTimeoutMs: 50 }),
+    ).toContain('no data received')
     const drip = await startServer((_request, response) => {
       const dripping = setInterval(() => response.write('x'), 10)
       response.on('close', () => clearInterval(dripping))

@@ -74,11 +74,11 @@ const textField = <K extends string>(name: K, text: string | null): Partial<Reco
 
 /** The theme as the form displays it, with defaults filled in. */
 function themeWithDefaults(settings: SiteSettings): ThemeSettings {
-  const { look } = settings
+  const { look: theme } = settings
   return {
-    ...look,
-    preset: knownOrDefault(presetNames, look.preset),
-    home: knownOrDefault(homeNames, look.home),
+    ...theme,
+    preset: knownOrDefault(presetNames, theme.preset),
+    home: knownOrDefault(homeNames, theme.home),
     blocks: blocksInOrder(settings),
     menu: buildNavigation(settings).map(({ url, isHidden }) => ({
       url,
@@ -105,21 +105,25 @@ function readThemeForm(form: URLSearchParams): ThemeSettings {
 function withChanges(
   current: ThemeSettings,
   shown: ThemeSettings,
-  typed: ThemeSettings,
+  submitted: ThemeSettings,
 ): ThemeSettings {
-  const names = new Set([...Object.keys(shown), ...Object.keys(typed)]) as Set<keyof ThemeSettings>
+  const names = new Set([...Object.keys(shown), ...Object.keys(submitted)]) as Set<
+    keyof ThemeSettings
+  >
   const changed = [...names].filter(
-    (name) => canonicalJson(shown[name] ?? null) !== canonicalJson(typed[name] ?? null),
+    (name) => canonicalJson(shown[name] ?? null) !== canonicalJson(submitted[name] ?? null),
   )
   const unchanged = Object.entries(current).filter(
     ([name]) => !changed.includes(name as keyof ThemeSettings),
   )
-  const updates = changed.flatMap((name) => (name in typed ? [[name, typed[name]] as const] : []))
+  const updates = changed.flatMap((name) =>
+    name in submitted ? [[name, submitted[name]] as const] : [],
+  )
   return Object.fromEntries([...unchanged, ...updates])
 }
 
-function themeFile(look: ThemeSettings): string {
-  const shared = Object.entries(look).filter(([name]) => !siteFields.some((own) => own === name))
+function themeFile(theme: ThemeSettings): string {
+  const shared = Object.entries(theme).filter(([name]) => !siteFields.some((own) => own === name))
   return `${JSON.stringify({ ringpost: 'theme', ...Object.fromEntries(shared) }, null, 2)}\n`
 }
 
@@ -151,11 +155,11 @@ interface FormState {
   readonly notice?: string
   readonly isBad?: boolean
   /** The submitted theme, if it was not saved. */
-  readonly typed?: ThemeSettings
+  readonly submitted?: ThemeSettings
   readonly was?: string
 }
 
-async function show(context: AdminContext, { notice, isBad, typed, was }: FormState = {}) {
+async function show(context: AdminContext, { notice, isBad, submitted, was }: FormState = {}) {
   const { web, c, locale } = context
   const { menu, appearance: messages } = locale.admin
   const done: Readonly<Record<string, string>> = {
@@ -163,7 +167,7 @@ async function show(context: AdminContext, { notice, isBad, typed, was }: FormSt
     theme: messages.themeTaken,
   }
   const [settings, { newest }] = await Promise.all([web.blog.settings(), web.layoutCache.load()])
-  const look = typed ?? themeWithDefaults(settings)
+  const theme = submitted ?? themeWithDefaults(settings)
   const policy = contentSecurityPolicy({ scripts: [], hasOwnScript: true })
   return adminPage(context, {
     title: menu.appearance.label,
@@ -176,8 +180,8 @@ async function show(context: AdminContext, { notice, isBad, typed, was }: FormSt
       <>
         <Notice isBad={isBad === true}>{notice ?? done[c.req.query('done') ?? '']}</Notice>
         <AppearanceForm
-          settings={{ ...settings, look }}
-          was={was ?? JSON.stringify(look)}
+          settings={{ ...settings, look: theme }}
+          was={was ?? JSON.stringify(theme)}
           hasPost={newest.length > 0}
         />
       </>
@@ -190,12 +194,12 @@ async function changeTheme(
   context: AdminContext,
   done: 'saved' | 'theme',
   change: (current: ThemeSettings) => ThemeSettings,
-  sent: Pick<FormState, 'typed' | 'was'> = {},
+  sent: Pick<FormState, 'submitted' | 'was'> = {},
 ): Promise<Response> {
   const { web, c, signedIn } = context
-  const { look } = await web.blog.settings()
+  const { look: theme } = await web.blog.settings()
   try {
-    await web.blog.changeSettings({ look: change(look) }, signedIn.name)
+    await web.blog.changeSettings({ look: change(theme) }, signedIn.name)
     return c.redirect(`${appearancePath}?done=${done}`, 303)
   } catch (error) {
     return show(context, {
@@ -207,14 +211,14 @@ async function changeTheme(
 }
 
 export function save(context: AdminFormContext): Promise<Response> {
-  const typed = readThemeForm(context.form)
+  const submitted = readThemeForm(context.form)
   const was = context.form.get('was') ?? ''
   if (context.form.has('up') || context.form.has('down')) {
-    return show(context, { notice: context.locale.admin.appearance.moved, typed, was })
+    return show(context, { notice: context.locale.admin.appearance.moved, submitted, was })
   }
   const shown = parseThemeJson(was) ?? {}
-  return changeTheme(context, 'saved', (current) => withChanges(current, shown, typed), {
-    typed,
+  return changeTheme(context, 'saved', (current) => withChanges(current, shown, submitted), {
+    submitted,
     was,
   })
 }
@@ -235,24 +239,24 @@ function forceColorScheme({ element }: ThemeStyle, scheme: string | null): strin
 /** @param view - `post` previews the newest post instead of the home page; `scheme` is light or dark. */
 async function preview(
   { web, c }: AdminContext,
-  typed: ThemeSettings,
+  submitted: ThemeSettings,
   view = new URLSearchParams(),
 ): Promise<Response> {
-  const look = { ...typed, css: `${typed.css ?? ''}${inertCss}` }
+  const theme = { ...submitted, css: `${submitted.css ?? ''}${inertCss}` }
   const known = await web.layoutCache.load()
-  const frame = { ...known, settings: { ...known.settings, look } }
+  const layout = { ...known, settings: { ...known.settings, look: theme } }
   const assets = { ...web.assets, fontDisplay: 'block' } as const
   const themed = {
     ...web,
     assets,
-    layoutCache: { ...web.layoutCache, load: () => Promise.resolve(frame) },
+    layoutCache: { ...web.layoutCache, load: () => Promise.resolve(layout) },
   }
-  const slug = view.has('post') ? frame.newest[0]?.slug : undefined
+  const slug = view.has('post') ? layout.newest[0]?.slug : undefined
   const found = slug === undefined ? undefined : await web.blog.posts.bySlug(slug)
   const page = await (found?.kind === 'post'
     ? postPage(themed, found.post, {})
     : homePage(themed, 1))
-  const style = buildThemeStyle(assets, look)
+  const style = buildThemeStyle(assets, theme)
   const rules = forceColorScheme(style, view.get('scheme'))
   const body = (typeof page.body === 'string' ? page.body : await page.body.text()).replace(
     style.element,
@@ -275,10 +279,10 @@ export async function previewPreset(context: AdminContext): Promise<Response> {
     accent: _accent,
     fonts: _fonts,
     css: _css,
-    ...look
+    ...theme
   } = (await context.web.layoutCache.load()).settings.look
   return preview(context, {
-    ...look,
+    ...theme,
     preset: knownOrDefault(presetNames, context.c.req.query('preset')),
   })
 }
@@ -293,8 +297,8 @@ export async function sendStyle({ web }: AdminContext): Promise<Response> {
 }
 
 async function exportTheme({ web }: AdminContext): Promise<Response> {
-  const { look } = await web.blog.settings()
-  return new Response(themeFile(look), {
+  const { look: theme } = await web.blog.settings()
+  return new Response(themeFile(theme), {
     headers: {
       'content-type': 'application/json; charset=utf-8',
       'content-disposition': 'attachment; filename="theme.json"',

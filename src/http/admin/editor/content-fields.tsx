@@ -3,7 +3,7 @@
 import type { Child } from 'hono/jsx'
 
 import { languageOptions } from '../../../kernel/languages.ts'
-import { useAdminMessages } from '../../words/locale.ts'
+import { useAdminMessages } from '../../i18n/locale.ts'
 import { Select, type FieldErrors } from '../common/field.tsx'
 import type { PostFormValues } from './post-form.ts'
 

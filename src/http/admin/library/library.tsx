@@ -19,11 +19,11 @@ import {
   useAdminMessages,
   formatPlural,
   useLocale,
-} from '../../words/locale.ts'
+} from '../../i18n/locale.ts'
 import { postPath } from '../../urls/links.ts'
 import { excerpt } from '../../markdown/html-fragments.ts'
 import { WebError } from '../../request/problem.ts'
-import { fill, fillWith } from '../../words/messages.ts'
+import { fill, fillWith } from '../../i18n/messages.ts'
 import { crosspostPath, postLibraryPath, withQuery } from '../common/paths.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import { Options, ButtonForm } from '../common/field.tsx'
@@ -39,7 +39,7 @@ import {
 } from './other-sites.ts'
 
 /** The maximum number of sites whose posts are listed when no site is selected. */
-const librarySites = 50
+const listedSitesMax = 50
 
 /** Derived from the original post, so that both sides of a partition create the same crosspost. */
 function crosspostId(here: Pick<Blog, 'site'>, original: Pick<Crosspost, 'site' | 'post'>): string {
@@ -83,10 +83,10 @@ function inputFor(site: string, original: PostView): PostInput {
 
 interface ListedPost extends RemotePost {
   /** The id of the local crosspost, if there is one. */
-  readonly shownAs: string | undefined
+  readonly crosspostId: string | undefined
 }
 
-const hostOf = ({ url }: OtherSite): string => new URL(url).host
+const getHost = ({ url }: OtherSite): string => new URL(url).host
 
 /** @param props.site - the name of the selected site. */
 function SearchForm(props: {
@@ -111,22 +111,22 @@ function SearchForm(props: {
             </label>
             <select id="site" name="site">
               <option value="">{messages.allSites}</option>
-              <Options of={sites.map((each) => [each.name, hostOf(each)])} chosen={site} />
+              <Options of={sites.map((each) => [each.name, getHost(each)])} chosen={site} />
             </select>
           </>
         )}
         <button type="submit">{messages.show}</button>
       </form>
-      {site !== undefined || find !== undefined || sites.length <= librarySites ? null : (
-        <p class="hint">{formatPlural(locale, messages.firstSites, librarySites)}</p>
+      {site !== undefined || find !== undefined || sites.length <= listedSitesMax ? null : (
+        <p class="hint">{formatPlural(locale, messages.firstSites, listedSitesMax)}</p>
       )}
     </>
   )
 }
 
 function PostList({
-  offers,
-  only,
+  offers: candidates,
+  only: siteFilter,
 }: {
   offers: readonly ListedPost[]
   only: string | undefined
@@ -135,30 +135,30 @@ function PostList({
   const messages = useAdminMessages().library
   return (
     <ul class="sessions">
-      {offers.map(({ site, post, shownAs }) => (
+      {candidates.map(({ site, post, crosspostId }) => (
         <li>
           <p>
             <strong dir="auto">
               <a href={site.url + postPath(post)}>{post.title}</a>
             </strong>{' '}
             <small>
-              {hostOf(site)} ·{' '}
+              {getHost(site)} ·{' '}
               <time datetime={isoSeconds(post.publishedAt)}>
                 {dates.exactDate(post.publishedAt)}
               </time>
             </small>
             {post.summary === '' ? null : <small dir="auto">{excerpt(post.summary, 160)}</small>}
           </p>
-          {shownAs === undefined ? (
+          {crosspostId === undefined ? (
             <ButtonForm
               action={postLibraryPath}
-              fields={{ site: site.name, post: post.id, only: only ?? '' }}
+              fields={{ site: site.name, post: post.id, only: siteFilter ?? '' }}
               aria-label={fill(messages.showHereWhich, { post: post.title })}
               label={messages.showHere}
             />
           ) : (
             <a
-              href={crosspostPath(shownAs)}
+              href={crosspostPath(crosspostId)}
               aria-label={fill(messages.shownHereWhich, { post: post.title })}
             >
               {messages.shownHere}
@@ -184,18 +184,18 @@ async function search(
 export async function show(context: AdminContext): Promise<Response> {
   const { c, locale } = context
   const param = (name: string): string | undefined => c.req.query(name)?.trim() || undefined
-  const only = param('site')
+  const siteFilter = param('site')
   const before = param('before')
   const find = param('find') ?? param('address')
   const allowed = await allowedSites(context)
-  const sites = allowed.filter(({ name }) => only === undefined || name === only)
+  const sites = allowed.filter(({ name }) => siteFilter === undefined || name === siteFilter)
   const found = await (find === undefined
-    ? listNewestPosts(context, sites.slice(0, librarySites), before)
+    ? listNewestPosts(context, sites.slice(0, listedSitesMax), before)
     : search(context, sites, find))
-  const offers = typeof found === 'string' ? [] : found
-  const isMore = find === undefined && offers.length === limits.libraryPosts
-  const older = isMore ? offers.at(-1)?.post.publishedAt : undefined
-  const taken = param('taken')
+  const candidates = typeof found === 'string' ? [] : found
+  const isMore = find === undefined && candidates.length === limits.libraryPosts
+  const older = isMore ? candidates.at(-1)?.post.publishedAt : undefined
+  const createdId = param('taken')
   const messages = locale.admin.library
   const noSites =
     otherSites(context).length === 0
@@ -206,22 +206,27 @@ export async function show(context: AdminContext): Promise<Response> {
     status: typeof found === 'string' ? 404 : 200,
     children: (
       <>
-        <Notice>{taken && fillWith(messages.taken, { edit: linkTo(crosspostPath(taken)) })}</Notice>
+        <Notice>
+          {createdId && fillWith(messages.taken, { edit: linkTo(crosspostPath(createdId)) })}
+        </Notice>
         <Notice isBad>{typeof found === 'string' ? found : undefined}</Notice>
         {allowed.length === 0 ? (
           <p class="empty">{noSites}</p>
         ) : (
           <>
             <p>{messages.what}</p>
-            <SearchForm sites={allowed} site={only} find={find} />
-            {offers.length === 0 ? (
+            <SearchForm sites={allowed} site={siteFilter} find={find} />
+            {candidates.length === 0 ? (
               <p class="empty">{messages.none}</p>
             ) : (
-              <PostList offers={await withCrossposts(context, offers)} only={only} />
+              <PostList offers={await withCrossposts(context, candidates)} only={siteFilter} />
             )}
             <Pagination
               next={
-                older && [withQuery(postLibraryPath, { site: only, before: older }), messages.older]
+                older && [
+                  withQuery(postLibraryPath, { site: siteFilter, before: older }),
+                  messages.older,
+                ]
               }
             />
           </>
@@ -234,18 +239,21 @@ export async function show(context: AdminContext): Promise<Response> {
 /** Adds the id of the existing crosspost to each result. */
 function withCrossposts(
   { web }: AdminContext,
-  offers: readonly RemotePost[],
+  candidates: readonly RemotePost[],
 ): Promise<readonly ListedPost[]> {
-  return mapConcurrent(offers, limits.storeConcurrency, async (offer) => {
-    const id = crosspostId(web.blog, { site: offer.site.name, post: offer.post.id })
+  return mapConcurrent(candidates, limits.storeConcurrency, async (candidate) => {
+    const id = crosspostId(web.blog, { site: candidate.site.name, post: candidate.post.id })
     // A failed read is harmless, because crossposting is idempotent.
     const crosspost = await web.blog.posts.read(id).catch(() => undefined)
-    return { ...offer, shownAs: crosspost?.status === 'published' ? id : undefined }
+    return { ...candidate, crosspostId: crosspost?.status === 'published' ? id : undefined }
   })
 }
 
 export async function submit(context: AdminFormContext): Promise<Response> {
   const { c, field } = context
-  const taken = await createCrosspost(context, { site: field('site'), post: field('post') })
-  return c.redirect(withQuery(postLibraryPath, { site: field('only') || undefined, taken }), 303)
+  const createdId = await createCrosspost(context, { site: field('site'), post: field('post') })
+  return c.redirect(
+    withQuery(postLibraryPath, { site: field('only') || undefined, taken: createdId }),
+    303,
+  )
 }

@@ -13,13 +13,13 @@ import type { AuthorView } from '../../../store/blog/blog.ts'
 import type { AppContext } from '../../context/app-context.ts'
 import { cookieOptions, readCookie } from '../../request/cookies.ts'
 import type { Env } from '../../request/env.ts'
-import { hashTag } from '../../../kernel/ids.ts'
+import { shortHash } from '../../../kernel/ids.ts'
 import { isStoreOutage, logFailure } from '../../request/problem.ts'
 import { readForm } from '../../request/read-body.ts'
 import { verifySignature, createSignature } from '../../request/security.ts'
 import { identifySender } from '../../request/sender.ts'
-import { type AdminLocale, formatPlural, useAdminMessages } from '../../words/locale.ts'
-import { fillWith } from '../../words/messages.ts'
+import { type AdminLocale, formatPlural, useAdminMessages } from '../../i18n/locale.ts'
+import { fillWith } from '../../i18n/messages.ts'
 import { barePage, type GuestContext } from '../common/admin-page.tsx'
 import { Field, Submit, Hidden, CurrentPassword } from '../common/field.tsx'
 import type { LoginAttempt } from '../common/login-limit.ts'
@@ -269,7 +269,7 @@ export async function startSession(
   const agent = c.req.header('user-agent') ?? ''
   const before = await readSession(web, c.req.raw.headers).catch(() => undefined)
   const { token } = await web.blog.sessions.start(account, { agent })
-  // defence: end-of-old-session
+  // defence: revoke-previous-session
   if (before !== undefined) {
     await web.blog.sessions.revoke(before.name, before.sessionId).catch((error: unknown) => {
       web.log.write('warn', 'failed to revoke the replaced session', { error: String(error) })
@@ -278,7 +278,7 @@ export async function startSession(
   web.log.write('info', 'user signed in', { name: account.name })
   // defence: new-session
   setSessionCookie(c, token, web.links.isHttps)
-  rememberDevice(context, account.name, to.device ?? hashTag(`device ${token}`))
+  rememberDevice(context, account.name, to.device ?? shortHash(`device ${token}`))
   return c.redirect(to.next, 303)
 }
 

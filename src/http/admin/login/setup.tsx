@@ -29,7 +29,7 @@ import {
   newAccount,
   type AccountNames,
 } from '../common/account-names.tsx'
-import { fillWith } from '../../words/messages.ts'
+import { fillWith } from '../../i18n/messages.ts'
 import { barePage, type GuestContext } from '../common/admin-page.tsx'
 import {
   Field,
@@ -66,7 +66,7 @@ async function getLinkState(web: AppContext, token: string): Promise<Closed | 'o
   if (setup === undefined) return 'none'
   const state = setup.stateOf(token)
   if (state !== 'open') return state
-  // defence: first-link-for-the-first
+  // defence: setup-link-requires-no-accounts
   return (await web.blog.authors.list()).length > 0 ? 'used' : 'open'
 }
 
@@ -152,7 +152,7 @@ function setupPage(
           capitals="words"
           isRequired
         />
-        <AccountField typed={values} errors={errors} isAlwaysRendered />
+        <AccountField submitted={values} errors={errors} isAlwaysRendered />
         <NewPassword label={messages.password} errors={errors} />
         <Submit label={messages.start} />
       </form>

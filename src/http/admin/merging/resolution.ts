@@ -18,9 +18,9 @@ const resolutions = ['later', 'shown', 'hidden', 'both', 'own'] as const
 export type Resolution = (typeof resolutions)[number]
 
 export interface Choice {
-  readonly answer: Resolution
+  readonly resolution: Resolution
   /** The custom text for the resolution `own`. */
-  readonly own: string
+  readonly customText: string
 }
 
 export const resolutionFieldName = (conflictId: string): string => `answer-${conflictId}`
@@ -48,8 +48,11 @@ export function readChoices(form: URLSearchParams): ReadonlyMap<string, Choice> 
   for (const [name, value] of form) {
     const id = /^answer-([0-9a-f]{64})$/.exec(name)?.[1]
     if (id === undefined) continue
-    const answer = resolutions.find((each) => each === value) ?? 'later'
-    choices.set(id, { answer, own: normaliseText(form.get(customTextFieldName(id)) ?? '') })
+    const resolution = resolutions.find((each) => each === value) ?? 'later'
+    choices.set(id, {
+      resolution,
+      customText: normaliseText(form.get(customTextFieldName(id)) ?? ''),
+    })
   }
   return choices
 }
@@ -71,8 +74,8 @@ export function applyResolutions(
   const replacements: Replacement[] = []
   for (const conflict of conflicts) {
     const choice = choices.get(conflict.id)
-    if (choice === undefined || choice.answer === 'later') continue
-    if (choice.answer === 'shown') {
+    if (choice === undefined || choice.resolution === 'later') continue
+    if (choice.resolution === 'shown') {
       resolves.push(conflict.id)
       continue
     }
@@ -107,10 +110,13 @@ function matchesBody(body: string, { at, shown }: ConflictView): boolean {
 }
 
 /** @returns undefined if the chosen version is unavailable. */
-function chosenText({ hidden, shown }: ConflictView, { answer, own }: Choice): string | undefined {
-  if (answer === 'own') return withSurroundingWhitespace(own, shown.text)
+function chosenText(
+  { hidden, shown }: ConflictView,
+  { resolution, customText }: Choice,
+): string | undefined {
+  if (resolution === 'own') return withSurroundingWhitespace(customText, shown.text)
   if (hidden.isUnreadable) return undefined
-  if (answer === 'hidden') return hidden.text
+  if (resolution === 'hidden') return hidden.text
   if (shown.isUnreadable) return undefined
   return withSurroundingWhitespace(`${hidden.text.trim()}\n\n${shown.text.trim()}`, shown.text)
 }

@@ -4,7 +4,7 @@
  *     GET   the comments of one status, newest first, with search and pagination
  *     POST  applies a decision ─303─▶ the same view, with the outcome and an Undo button
  *
- * Invariant: a decision states the content and status that the page showed. If either has changed, the comment is
+ * Invariant: each request includes the displayed content version and status. If either has changed, the comment is
  * skipped and the page reports it. Everything works without JavaScript.
  */
 
@@ -48,8 +48,8 @@ import {
   UnreadableNotice,
 } from '../common/components.tsx'
 import { Button, Hidden } from '../common/field.tsx'
-import { useAdminMessages, formatPlural, useLocale } from '../../words/locale.ts'
-import { fill, fillWith } from '../../words/messages.ts'
+import { useAdminMessages, formatPlural, useLocale } from '../../i18n/locale.ts'
+import { fill, fillWith } from '../../i18n/messages.ts'
 
 /** The page size. The outcome of a bulk action on a full page must fit into a URL. */
 export const queuePageComments = 50
@@ -162,7 +162,7 @@ interface ModerationPageProps {
 
 function ModerationPage(props: ModerationPageProps): Child {
   const { context, view, page, names, counts, outcome, isSettled } = props
-  const refusal = context.web.spam.refusal()
+  const accountError = context.web.spam.refusal()
   const failed = new Set(outcome?.failed)
   // A single comment needs no checkbox, unless its update failed and should be retried.
   const isAlone = page.comments.length === 1 && failed.size === 0
@@ -170,13 +170,13 @@ function ModerationPage(props: ModerationPageProps): Child {
   const isShort = isComplete && page.comments.length <= shortListMax
   // Show the outcome above the next comment, so that the moderator keeps their position.
   const next = context.c.req.query('next')
-  const isWithin = page.comments.some(({ id }) => id === next)
+  const isInline = page.comments.some(({ id }) => id === next)
   const { moderation: messages, lists } = useAdminMessages()
   const findPath = (find: string): string => viewPath({ ...view, find, cursor: undefined })
   return (
     <>
-      {isWithin ? null : <Outcome {...props} />}
-      {refusal === undefined ? null : <SpamCheckError why={refusal} />}
+      {isInline ? null : <Outcome {...props} />}
+      {accountError === undefined ? null : <SpamCheckError reason={accountError} />}
       {isSettled ? null : <Notice isNeutral>{messages.unsettled}</Notice>}
       <Tabs
         label={messages.lists}
@@ -196,7 +196,7 @@ function ModerationPage(props: ModerationPageProps): Child {
         <form method="post" action={queuePath} class="queue">
           <ViewFields view={view} />
           <input type="hidden" name="shown" value={page.comments.map(encodeSelection).join(' ')} />
-          {isAlone ? null : <BulkActionBar {...props} place="above" />}
+          {isAlone ? null : <BulkActionBar {...props} position="above" />}
           <ol>
             {page.comments.map((comment) => (
               <>
@@ -216,7 +216,7 @@ function ModerationPage(props: ModerationPageProps): Child {
               </>
             ))}
           </ol>
-          {isAlone ? null : <BulkActionBar {...props} place="below" />}
+          {isAlone ? null : <BulkActionBar {...props} position="below" />}
         </form>
       )}
       <Pagination
@@ -256,7 +256,7 @@ function Outcome(
     readonly isWithin?: boolean
   },
 ): Child {
-  const { context, view, outcome, reply, isWithin = false } = props
+  const { context, view, outcome, reply, isWithin: isInline = false } = props
   const sealed = context.c.req.query('done')
   const messages = useAdminMessages().moderation
   if (outcome === undefined) {
@@ -270,8 +270,8 @@ function Outcome(
   const buttons = (
     <>
       <Button
-        name={isWithin ? 'undo' : undefined}
-        value={isWithin ? sealed : undefined}
+        name={isInline ? 'undo' : undefined}
+        value={isInline ? sealed : undefined}
         label={messages.undo}
       />
       {reply === undefined ? null : <a href={reply}>{messages.reply}</a>}
@@ -288,7 +288,7 @@ function Outcome(
       {describeOutcome(outcome).map((sentence) => (
         <p>{sentence}</p>
       ))}
-      {outcome.isUndo || outcome.done.length === 0 ? null : isWithin ? (
+      {outcome.isUndo || outcome.done.length === 0 ? null : isInline ? (
         <p class="acts">{buttons}</p>
       ) : (
         <form method="post" action={queuePath} class="acts">
@@ -322,12 +322,12 @@ function SearchForm({ view }: { view: QueueView }): Child {
   )
 }
 
-function SpamCheckError({ why }: { why: string }): Child {
+function SpamCheckError({ reason }: { reason: string }): Child {
   return (
     <div class="notice bad" role="status">
       <p>
         {fillWith(useAdminMessages().moderation.refused, {
-          why: <InEnglish>{why}</InEnglish>,
+          why: <InEnglish>{reason}</InEnglish>,
           page: <code>akismet.com/account</code>,
           command: <code>ringpost doctor</code>,
         })}
@@ -343,7 +343,7 @@ function QueueNotes({ view, page, isSettled }: ModerationPageProps): Child {
   const { moderation: messages } = useAdminMessages()
   return (
     <>
-      <UnreadableNotice ids={unread} phrase={messages.unread} gap="ids" />
+      <UnreadableNotice ids={unread} message={messages.unread} placeholder="ids" />
       {view.find !== '' && next !== null ? (
         <p>
           {formatPlural(locale, messages.found, searched, { found: locale.number(found.length) })}
@@ -370,9 +370,9 @@ function emptyListMessage({ status, find, cursor }: QueueView, isSettled: boolea
 function BulkActionBar({
   view,
   page,
-  place,
-}: ModerationPageProps & { place: 'above' | 'below' }): Child {
-  const every = `every-${place}`
+  position,
+}: ModerationPageProps & { position: 'above' | 'below' }): Child {
+  const every = `every-${position}`
   const locale = useLocale()
   const messages = useAdminMessages().moderation
   return (

@@ -5,7 +5,7 @@ import { limits } from '../../../kernel/limits.ts'
 import type { EmailMessage } from '../../../mail/email-message.ts'
 import type { PostView } from '../../../store/blog/blog.ts'
 import { createSubscriberEmails } from '../../subscribers/emails.ts'
-import { fill } from '../../words/messages.ts'
+import { fill } from '../../i18n/messages.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
 import type { Consequences } from './consequences.ts'
 
