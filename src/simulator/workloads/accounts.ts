@@ -23,6 +23,7 @@ const weights = {
   changeProfile: 1,
   promote: 2,
   demote: 2,
+  makeContributor: 1,
   close: 1,
   usePasskey: 1,
   removePasskey: 1,
@@ -210,6 +211,10 @@ export const accounts: Workload = defineWorkload(weights, async (fixture) => {
       ),
       demote: administer(
         { do: 'role', role: 'author' },
+        { retracts: ['account is an administrator'] },
+      ),
+      makeContributor: administer(
+        { do: 'role', role: 'contributor' },
         { retracts: ['account is an administrator'] },
       ),
       close: administer(

@@ -1,7 +1,7 @@
 /** Side effects: each published post reaches every subscriber and the site it links to, and each signup gets its email. */
 
 import { hashEmail } from '../../../buckets/subscribers/reader.ts'
-import { createPostRequest } from '../clients/api.ts'
+import { createPostRequest, postSchema } from '../clients/api.ts'
 import { Write } from '../model/history.ts'
 import type { World } from '../world/world.ts'
 import { administrator, defineWorkload, type Workload } from './workload.ts'
@@ -25,6 +25,7 @@ export const deliveries: Workload<World> = defineWorkload(
       await blog.changeSettings({ webmentions: 'on' }, administrator)
     })
     const posts = new Map<string, Write>()
+    const postIds = new Map<string, string>()
     const signups = new Map<string, Write>()
 
     return {
@@ -34,10 +35,11 @@ export const deliveries: Workload<World> = defineWorkload(
           const { word } = actor
           const write = new Write(actor.label)
           posts.set(word, write)
-          await actor.send(
+          const response = await actor.send(
             write,
             createPostRequest(token, word, { body: `[A link](${linkTarget(word)})` }),
           )
+          if (response !== undefined) postIds.set(word, response.parse(postSchema).id)
         },
         throttle() {
           world.services.throttledUntilMs = world.scheduler.nowMs + throttleMs
@@ -57,7 +59,8 @@ export const deliveries: Workload<World> = defineWorkload(
           await actor.send(write, { to: 'POST /subscribe', form: { email } })
         },
       },
-      check({ report, isSettled }) {
+      async check(observer) {
+        const { report, isSettled } = observer
         const { emails, webmentions } = world.services
         const require = (holds: boolean, rule: string, detail: string): void =>
           report.require(holds, 'side-effects', rule, detail)
@@ -76,6 +79,11 @@ export const deliveries: Workload<World> = defineWorkload(
             const sentWhileHealthy = received.filter(({ atMs }) => atMs > world.disruptedAtMs)
             require(sentWhileHealthy.length <= 1, 'only a fault causes a repeated email', detail)
           }
+        }
+        for (const [word, id] of isSettled ? postIds : []) {
+          const { sent } = await observer.store((blog) => blog.deliveries.read(id))
+          const accepted = emails.filter(({ text }) => text.includes(word)).length
+          require(sent <= accepted, 'a delivery record counts only accepted emails', word)
         }
         for (const [email, write] of signups) {
           const isDue = isSettled && write.isAcknowledged

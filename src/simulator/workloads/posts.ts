@@ -67,6 +67,8 @@ function editorRequest(
       unlisted: flags.unlisted ? 'yes' : '',
       pinned: flags.pinned ? 'yes' : '',
       was: base.revision,
+      confirmed: 'form',
+      audience: 'email',
       do: button ?? (status === base.status ? 'keep' : editorButtons[status]),
     },
   }

@@ -8,6 +8,7 @@ import { faults } from './faults.ts'
 import { maintenance } from './maintenance.ts'
 import { newPosts } from './new-posts.ts'
 import { posts } from './posts.ts'
+import { publishing } from './publishing.ts'
 import { readers } from './readers.ts'
 import { site } from './site.ts'
 import type { World } from '../world/world.ts'
@@ -25,6 +26,7 @@ export const workloads: ReadonlyMap<string, Workload<World>> = new Map(
     site,
     readers,
     deliveries,
+    publishing,
     maintenance,
     faults,
   }),

@@ -1,0 +1,153 @@
+/** Publishing is a decision: a web-only post is never emailed, and a contributor's text goes live only after a review. */
+
+import { z } from 'zod'
+
+import type { Actor } from '../clients/actor.ts'
+import {
+  createPost,
+  postSchema,
+  savePostRequest,
+  signInRequest,
+  type Post,
+} from '../clients/api.ts'
+import type { Client, HeaderMap, HttpRequest, HttpResponse } from '../clients/client.ts'
+import { History, Write } from '../model/history.ts'
+import type { World } from '../world/world.ts'
+import { administrator, defineWorkload, initialPassword, type Workload } from './workload.ts'
+
+const weights = {
+  publishWebOnly: 2,
+  replace: 2,
+  scheduleWebOnly: 1,
+  scheduleEmail: 1,
+  contribute: 4,
+  approve: 2,
+  unpublish: 1,
+  read: 2,
+}
+const contributor = 'contributor'
+const audienceSchema = z.object({ webOnly: z.boolean().default(false) })
+
+function formRequest(headers: HeaderMap, post: Post, fields: Record<string, string>): HttpRequest {
+  const { id, title, body, revision } = post
+  return {
+    to: `POST /admin/posts/${id}`,
+    headers,
+    form: { title, body, kind: 'post', was: revision, ...fields },
+  }
+}
+
+export const publishing: Workload<World> = defineWorkload(weights, async (fixture) => {
+  const { client, token, session, world } = fixture
+  const submissions = await client.store(async (blog) => {
+    await blog.subscribers.importOne({
+      email: 'reader@example.org',
+      state: 'each',
+      createdMs: undefined,
+    })
+    await blog.newsletter.setEnabled(true, administrator)
+    await blog.authors.add(
+      { name: contributor, role: 'contributor', password: initialPassword },
+      administrator,
+    )
+    const create = async (title: string) =>
+      (await blog.posts.create({ title, webOnly: true }, { by: contributor })).post.id
+    return [await create('Submission A'), await create('Submission B')]
+  })
+  const { cookies } = (
+    await client.request(signInRequest(contributor, initialPassword))
+  ).assertSuccess()
+  const createDraft = (title: string) => createPost(client, token, title, { status: 'draft' })
+  const webOnly = [await createDraft('Unannounced A'), await createDraft('Unannounced B')]
+  const contested = {
+    name: 'the scheduled post',
+    post: await createDraft('Contested'),
+    history: new History<'post will be emailed'>(),
+  }
+  /** The contributor's words that no publisher has seen. */
+  const unreviewed = new Set<string>()
+
+  const onPost =
+    (ids: readonly string[], operate: (actor: Actor, post: Post) => Promise<unknown> | undefined) =>
+    async (actor: Actor): Promise<void> => {
+      const response = await actor.get(`/api/posts/${actor.choose.one(ids)}`, token)
+      if (response.isSuccess) await operate(actor, response.parse(postSchema))
+    }
+  const patch = (actor: Actor, post: Post, json: object, write = new Write(actor.label)) =>
+    actor.send(write, savePostRequest('PATCH', token, post, json))
+  /** Always based on the first revision, so no choice has seen another. */
+  const schedule = (isWebOnly: boolean) => async (actor: Actor) => {
+    const write = contested.history.add(actor.label, {
+      retracts: isWebOnly ? ['post will be emailed'] : [],
+    })
+    await patch(
+      actor,
+      contested.post,
+      { status: 'published', publishedAt: '2999-01-01T00:00:00Z', webOnly: isWebOnly },
+      write,
+    )
+  }
+  const requireReviewed = ({ report }: Client, response: HttpResponse | undefined): void => {
+    const shown = [...unreviewed].filter((word) => response?.text.includes(word))
+    report.require(
+      shown.length === 0,
+      'retraction',
+      'readers see only reviewed text of a contributor',
+      shown.join(),
+    )
+  }
+
+  return {
+    operations: {
+      async publishWebOnly(actor) {
+        const post = actor.choose.one(webOnly)
+        const form = { do: 'publish', confirmed: 'form', audience: 'web' }
+        if (actor.choose.oneIn(2)) await patch(actor, post, { status: 'published', webOnly: true })
+        else await actor.send(new Write(actor.label), formRequest(session, post, form))
+      },
+      // A client that does not know the field.
+      replace: onPost(
+        webOnly.map(({ id }) => id),
+        (actor, post) => {
+          const json = { title: post.title, body: actor.word, status: post.status }
+          return actor.send(new Write(actor.label), savePostRequest('PUT', token, post, json))
+        },
+      ),
+      scheduleWebOnly: schedule(true),
+      scheduleEmail: schedule(false),
+      contribute: onPost(submissions, (actor, post) => {
+        unreviewed.add(actor.word)
+        const form = {
+          body: `${post.body}\n\n${actor.word}`,
+          do: actor.choose.one(['keep', 'draft', 'submit', 'publish']),
+        }
+        return actor.send(new Write(actor.label), formRequest(cookies, post, form))
+      }),
+      approve: onPost(submissions, (actor, post) => {
+        for (const word of unreviewed) if (post.body.includes(word)) unreviewed.delete(word)
+        return patch(actor, post, { status: 'published' })
+      }),
+      unpublish: onPost(submissions, (actor, post) => patch(actor, post, { status: 'draft' })),
+      async read(actor) {
+        requireReviewed(actor, await actor.get(`/api/posts/${actor.choose.one(submissions)}`))
+      },
+    },
+    async check(observer) {
+      const { report } = observer
+      for (const id of submissions)
+        requireReviewed(observer, await observer.find(`/api/posts/${id}`))
+      const emailed = world.services.emails.find(({ text }) => /Unannounced|Submission/i.test(text))
+      report.require(
+        emailed === undefined,
+        'side-effects',
+        'a web-only post is never emailed',
+        emailed?.text ?? '',
+      )
+      const stored = (await observer.find(`/api/posts/${contested.post.id}`, token))?.parse(
+        audienceSchema,
+      )
+      if (stored !== undefined)
+        report.requireAspect(contested, 'post will be emailed', !stored.webOnly)
+    },
+  }
+})
