@@ -47,7 +47,11 @@ export interface BlogFixture {
 export async function startBlogFixture({
   beside,
   ...more
-}: { readonly imports?: Imports; readonly beside?: BlogFixture } = {}): Promise<BlogFixture> {
+}: {
+  readonly imports?: Imports
+  readonly beside?: BlogFixture
+  readonly sendLetter?: () => Promise<void>
+} = {}): Promise<BlogFixture> {
   let aheadMs = 0
   const baseClock = realClock()
   const clock = { ...baseClock, nowMs: () => baseClock.nowMs() + aheadMs }

@@ -53,6 +53,17 @@ function browserAt(server: Server, name: string, cookies: Map<string, string>): 
   }
 }
 
+/** Submits a form, and accepts the publish step if it appears. */
+export async function submitAndConfirm(
+  writer: Writer,
+  path: string,
+  fields: Parameters<Writer['post']>[1],
+): Promise<Response> {
+  const response = await writer.post(path, fields)
+  if (response.status !== 200) return response
+  return writer.post(path, sentForm(await response.text(), 'id="publish-step"'))
+}
+
 /** An editor form as it was loaded, which may since have become stale. */
 export interface EditorSession {
   /** Changes a form field. */
@@ -73,7 +84,7 @@ export async function openEditorSession(writer: Writer, postId: string): Promise
     },
     press: async (button) => {
       form.set('do', button)
-      const response = await writer.post(path, form)
+      const response = await submitAndConfirm(writer, path, form)
       const { status } = response
       if (status !== 303) throw new Error(`${writer.name} could not save: ${status}`)
       const next = await writer.get(response.headers.get('location') ?? '')

@@ -45,6 +45,38 @@ async function resend(): Promise<number> {
   return lab.other.subscribers.resend(post)
 }
 
+describe('the delivery record', () => {
+  test('counts sent, pending and failed emails through retries, and outlives the announcement', async () => {
+    const id = await start(20, (to) => (to === first ? missing : to === second && rejected))
+    await lab.blog.newsletter.announce()
+    expect(await lab.other.deliveries.read(id)).toEqual({ sent: 0, pending: 20, failed: 0 })
+    await lab.run(2)
+    expect(await lab.other.deliveries.read(id)).toEqual({ sent: 18, pending: 1, failed: 1 })
+    recover()
+    await lab.run(1, hour)
+    lab.clock.advance(40 * day)
+    await lab.publish('Soup')
+    await lab.run()
+    expect(await lab.other.deliveries.read(id)).toEqual({ sent: 19, pending: 0, failed: 1 })
+  })
+
+  test('counts every subscriber as failed once the delivery has expired', async () => {
+    const id = await start(20, () => rejected)
+    await lab.run(13, day)
+    expect(await lab.other.deliveries.read(id)).toEqual({ sent: 0, pending: 0, failed: 20 })
+  })
+
+  test('has nothing pending once the post is made web only, which stops its retries', async () => {
+    const id = await start(20, (to) => to === first && rejected)
+    await lab.run()
+    await lab.blog.posts.save(id, { webOnly: true }, { ifMatch: '*', mode: 'change', by: 'ada' })
+    recover()
+    await lab.run(2, hour)
+    expect(recipients()).toHaveLength(19)
+    expect(await lab.other.deliveries.read(id)).toEqual({ sent: 19, pending: 0, failed: 1 })
+  })
+})
+
 describe('bad mailboxes', () => {
   test('that are scattered over the list are retried with backoff and never pause delivery', async () => {
     await start(60, (to) => to.includes('0@') && rejected)

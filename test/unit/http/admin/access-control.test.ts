@@ -8,7 +8,7 @@ import { findHtmlErrors } from '../../../support/validate-html.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 
 const sameOrigin = { 'sec-fetch-site': 'same-origin' }
-const roles: readonly Role[] = ['author', 'editor', 'admin']
+const roles: readonly Role[] = ['contributor', 'author', 'editor', 'admin']
 
 /** The post used for routes with an `:id`. */
 const postId = '01HZZZZZZZ0000000000000000'
