@@ -5,7 +5,9 @@
 const mayImport = {
   'src/kernel': [],
   'src/bundler': [],
-  'src/browser': ['src/http/locales', 'src/kernel'],
+  // The working copy protocol and its client, which run in both the browser and the server.
+  'src/sync': [],
+  'src/browser': ['src/http/locales', 'src/kernel', 'src/sync'],
   'src/runtime': ['src/kernel'],
   'src/wire': ['src/kernel'],
   'src/terminal': ['src/kernel'],
@@ -86,6 +88,7 @@ const folders = {
   'src/store/site': ['blog', 'objects'],
   'src/store/posts': ['blog', 'objects', 'listings'],
   'src/store/collaboration': ['blog', 'objects', 'posts'],
+  'src/store/working-copies': ['blog', 'objects', 'posts', 'collaboration'],
   'src/store/subscribers': ['blog', 'objects', 'posts'],
   'src/store/comments': ['blog', 'objects', 'listings', 'posts'],
   'src/store/erasing': ['blog', 'objects', 'media', 'listings', 'accounts', 'posts', 'comments'],

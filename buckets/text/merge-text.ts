@@ -129,7 +129,7 @@ function isRewritten(
 }
 
 /** Creates a separate step budget for each side. */
-function budgets(): Budgets {
+export function budgets(): Budgets {
   return { earlier: { steps: stepsMax }, later: { steps: stepsMax } }
 }
 

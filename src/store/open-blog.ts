@@ -53,6 +53,7 @@ import { openSubscribers } from './subscribers/subscribers.ts'
 import { openTokens } from './accounts/tokens.ts'
 import { sharedRing, openRing, type OpenedRing } from './ring/ring-monitor.ts'
 import { openCollaboration } from './collaboration/collaboration.ts'
+import { openWorkingCopies } from './working-copies/working-copies.ts'
 import { openChangeFeed } from './maintenance/change-feed.ts'
 import { openMaintenance } from './maintenance/maintenance.ts'
 import { openViews } from './views/views.ts'
@@ -184,7 +185,10 @@ export function assembleBlog(options: BlogOptions): Blog {
     settle,
     settingsText: async () => JSON.stringify(await settings.settings()),
     listeners: erasedListeners,
-    eraseWriters: (isErased) => together.eraseWriters(isErased),
+    async eraseWriters(isErased) {
+      await together.eraseWriters(isErased)
+      await workingCopies.eraseWriters(isErased)
+    },
     isReplicationBehind: () =>
       centres.lateSinceMs() !== undefined || centres.others().some(({ isSilent }) => isSilent),
   })
@@ -244,15 +248,9 @@ export function assembleBlog(options: BlogOptions): Blog {
   })
   const onErased = erasedListeners.add
   const drafts = openDrafts({ ...core, source })
-  const together = openCollaboration({
-    ...core,
-    drafts,
-    source,
-    history,
-    absence,
-    onChange,
-    onErased,
-  })
+  const editing = { ...core, source, history, onChange, onErased }
+  const together = openCollaboration({ ...editing, drafts, absence })
+  const workingCopies = openWorkingCopies({ ...editing, recoverLegacyText: together.recoverLegacyText })
   const others = openOtherSites(core)
   const blog: Blog = {
     site,
@@ -287,6 +285,7 @@ export function assembleBlog(options: BlogOptions): Blog {
     }),
     sessions: openSessions({ ...core, accounts }),
     passkeys: openPasskeys(accounts, clock),
+    workingCopies,
     collaboration: together,
     views,
     media,
@@ -355,6 +354,7 @@ export function assembleBlog(options: BlogOptions): Blog {
       ring.stop()
       await Promise.all([changes.stop(), blog.sweeper.stop(), indexScheduler.stop(), views.stop()])
       await together.stop()
+      await workingCopies.stop()
       await settle()
     },
   }

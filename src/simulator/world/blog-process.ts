@@ -5,6 +5,7 @@ import '../../http/apps/micropub/micropub.ts'
 import '../../mail/mentions/send-webmention.ts'
 import '../../store/collaboration/erase-writers.ts'
 import '../../store/collaboration/working-copy.ts'
+import '../../store/working-copies/replica.ts'
 
 import { openMentions } from '../../server/site-workers.ts'
 import { getClusterRequirements } from '../../commands/store/open-store.ts'

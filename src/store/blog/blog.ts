@@ -26,6 +26,7 @@ import type { PostEntry, PostInput, PostView, Relations } from './post-view.ts'
 import type { OtherSites, Views, ChangeFeed, LocalState } from './site-operations.ts'
 import type { DeliveryRecords, Newsletter, Subscribers } from './subscriber-operations.ts'
 import type { Collaboration } from './collaboration-operations.ts'
+import type { WorkingCopies } from './working-copy-operations.ts'
 import type { AuthorReadTuning, ReadTuning, WriteTuning } from './tuning.ts'
 
 export type * from './account-operations.ts'
@@ -39,6 +40,7 @@ export type * from './post-view.ts'
 export type * from './site-operations.ts'
 export type * from './subscriber-operations.ts'
 export type * from './collaboration-operations.ts'
+export type * from './working-copy-operations.ts'
 export type * from './tuning.ts'
 
 export type MergeOutcome = 'none' | 'clean' | 'conflict' | 'pending'
@@ -76,7 +78,7 @@ export interface SaveOptions extends WriteTuning {
   readonly returnsTo?: readonly string[] | undefined
 }
 
-export interface CreateOptions extends WriteTuning {
+export interface CreateOptions extends WriteTuning, Pick<SaveOptions, 'together'> {
   readonly by: string
   /** The same key always means the same post id. */
   readonly idempotencyKey?: string
@@ -420,6 +422,8 @@ export interface Blog {
   readonly authors: Authors
   readonly sessions: Sessions
   readonly passkeys: Passkeys
+  readonly workingCopies: WorkingCopies
+  /** The shared documents of earlier releases. New code uses `workingCopies`. */
   readonly collaboration: Collaboration
   readonly views: Views
   readonly media: Media

@@ -74,6 +74,12 @@ interface Waiter {
   readonly fail: (error: unknown) => void
 }
 
+interface UnsavedText {
+  readonly accounts: ReadonlySet<string>
+  readonly body: string
+  readonly basedOn: readonly string[]
+}
+
 /** The stored state. */
 interface Summary {
   readonly stamp: string
@@ -169,11 +175,19 @@ export class WorkingCopy {
     )
   }
 
+  /** Reads the stored text. `accounts` is empty if all of it is saved. `stamp` identifies the stored updates. */
+  async readUnsaved(): Promise<UnsavedText & { stamp: string }> {
+    const found = await this.#core.objects.readSource(workingCopyBucket, this.#key, 'edit')
+    const values = [found, await this.#readOlder()].flatMap((each) => each?.value ?? [])
+    const stamp = hashId(values.map(({ update }) => update))
+    return { ...(await this.unsavedWithout(values, () => false)), stamp }
+  }
+
   /** The text of the stored `values` without the unsaved input of erased accounts, and the accounts that it is unsaved for. */
   async unsavedWithout(
     values: readonly WorkingCopyValue[],
     isErased: (account: string) => boolean,
-  ): Promise<{ accounts: ReadonlySet<string>; body: string; basedOn: readonly string[] }> {
+  ): Promise<UnsavedText> {
     for (const { update } of values) Y.applyUpdate(this.#doc, fromBase64(update))
     await this.#applySaves()
     const { heads, fields } = this.#post.view

@@ -7,142 +7,28 @@
  */
 
 import {
-  defaultFields,
   mapTextFields,
-  flagNames,
   normaliseText,
-  textFieldNames,
-  pickTextFields,
-  type FlagName,
   type PostFields,
-  type TextFieldName,
   type EditableFields,
   isPublic,
   type Publication,
 } from '../../../../buckets/post-fields.ts'
-import { parseRelation, formatRelation } from '../../../../buckets/relations.ts'
-import { tagDisplayNames } from '../../../../buckets/names.ts'
+import { parseRelation } from '../../../../buckets/relations.ts'
 import type { ContentType } from '../../../../buckets/sites/content-types.ts'
 import { containsTex } from '../../../kernel/tex.ts'
-import { localTimeToUtc, wallMs, zoneName } from '../../../kernel/time-zone.ts'
+import { localTimeToUtc, zoneName } from '../../../kernel/time-zone.ts'
 import type { PostInput } from '../../../store/blog/blog.ts'
-import { formatFieldValue, parseFieldValue } from '../../../store/blog/custom-fields.ts'
+import { parseFieldValue } from '../../../store/blog/custom-fields.ts'
+import { dataName, formFieldNames, mapCheckboxes, parseTagList, toLocalMinute, type FormFieldName, type PostFormValues } from '../../../store/blog/form-values.ts'
 import { WebError } from '../../request/problem.ts'
 import { limits } from '../../../kernel/limits.ts'
 import { trimmedParts } from '../../../kernel/text.ts'
 
+export * from '../../../store/blog/form-values.ts'
+
 /** The maximum length of a collaboration snapshot in a form. */
 const snapshotCharsMax = 48_000
-
-const basicNames = [
-  'title',
-  'body',
-  'tags',
-  'slug',
-  'kind',
-  'author',
-  'aliases',
-  /** A language tag, or empty for the site's language. */
-  'language',
-  /** `yes`, `no`, or empty to enable math if the body contains TeX. */
-  'math',
-  /** `closed`, or empty. */
-  'comments',
-  /** One relation per line (`formatRelation`). */
-  'relations',
-  /** Publication date to the minute, in the time zone `zone`, for an `<input type=datetime-local>`; may be empty. */
-  'at',
-  /** The publication date as it is stored, with seconds. */
-  'exact',
-  /** The site's time zone when the form was shown, an IANA name. */
-  'zone',
-] as const
-
-/** Flags are checkboxes with the value `yes` or empty, except for two whose default is not simply "off". */
-export type CheckboxName = Exclude<FlagName, 'commentsClosed' | 'math'>
-const checkboxNames = flagNames.filter((name) => name !== 'commentsClosed' && name !== 'math')
-
-export function mapCheckboxes<T>(make: (name: CheckboxName) => T): Record<CheckboxName, T> {
-  return Object.fromEntries(checkboxNames.map((name) => [name, make(name)])) as Record<
-    CheckboxName,
-    T
-  >
-}
-
-/** Fields that every form has. */
-export type FormFieldName = TextFieldName | CheckboxName | (typeof basicNames)[number]
-export const formFieldNames: readonly FormFieldName[] = [
-  ...basicNames,
-  ...textFieldNames,
-  ...checkboxNames,
-]
-
-/** The name of a custom field, such as `data.recipe.cookTime`. Empty fields are omitted. */
-type DataName = `data.${string}`
-
-export type PostFormValues = Readonly<Record<FormFieldName, string>> & {
-  readonly [name: DataName]: string
-}
-
-export const dataName = (kind: string, field: string): DataName => `data.${kind}.${field}`
-
-/** The union of the forms' field names. */
-export function collectFieldNames(
-  ...forms: readonly PostFormValues[]
-): readonly (keyof PostFormValues)[] {
-  return [
-    ...new Set([...formFieldNames, ...forms.flatMap(Object.keys)]),
-  ] as (keyof PostFormValues)[]
-}
-
-type FormPost = Omit<PostFields, 'status'>
-
-/** @param zone - the time zone in which dates are displayed. */
-export function toFormValues(post: FormPost, zone: string = 'UTC'): PostFormValues {
-  return {
-    title: post.title,
-    body: post.body,
-    ...pickTextFields(post),
-    tags: formatTagList(tagDisplayNames(post)),
-    slug: post.slug,
-    kind: post.type ?? post.kind,
-    author: post.author,
-    language: post.language ?? '',
-    math: formatMathSetting(post),
-    aliases: post.aliases.map((path) => `/${path}`).join('\n'),
-    relations: (post.relations ?? []).map(formatRelation).join('\n'),
-    comments: post.commentsClosed === true ? 'closed' : '',
-    ...mapCheckboxes((name) => (post[name] === true ? 'yes' : '')),
-    at: toLocalMinute(post.publishedAt, zone),
-    exact: post.publishedAt ?? '',
-    zone,
-    ...formatCustomFields(post, zone),
-  }
-}
-
-/** A post that was saved with TeX but without math stays that way until an author enables it. */
-function formatMathSetting({ math, body }: FormPost): string {
-  if (math === true) return 'yes'
-  return containsTex(body) ? 'no' : ''
-}
-
-function formatCustomFields(
-  { type = '', data = {} }: FormPost,
-  zone: string,
-): Record<DataName, string> {
-  const texts = Object.entries(data).map(([field, value]) => [
-    dataName(type, field),
-    formatFieldValue(value, zone),
-  ])
-  return Object.fromEntries(texts) as Record<DataName, string>
-}
-
-export const emptyFormValues: PostFormValues = toFormValues(defaultFields)
-
-function toLocalMinute(time: string | null, zone: string): string {
-  const ms = Date.parse(time ?? '')
-  return Number.isNaN(ms) ? '' : new Date(wallMs(ms, zone)).toISOString().slice(0, 16)
-}
 
 /** The form's date in ISO 8601 UTC, or null if it is empty. An invalid date is passed on for the store to reject. */
 export function parseFormDate({ at, zone }: Pick<PostFormValues, 'at' | 'zone'>): string | null {
@@ -167,24 +53,6 @@ export function readFormValues(form: URLSearchParams): PostFormValues {
     ...(Object.fromEntries(read) as Record<FormFieldName, string>),
   }
   return { ...values, zone: zoneName(values.zone) ?? 'UTC' }
-}
-
-/** Quotes a tag name that contains a Latin, Arabic or CJK comma. */
-function withQuotes(name: string): string {
-  return /^"|[,،、，]/.test(name) ? `"${name.replaceAll('"', '""')}"` : name
-}
-
-export function formatTagList(names: readonly string[]): string {
-  return names.map(withQuotes).join(', ')
-}
-
-/** Splits tag names at Latin, Arabic and CJK commas. Names may be quoted. */
-export function parseTagList(text: string): readonly string[] {
-  const names = text.matchAll(/[ \t]*(?:"((?:[^"\n]|"")+)"[ \t]*(?=[,،、，\n]|$)|([^,،、，\n]+))/g)
-  return [...names].flatMap(([, quoted, plain = '']) => {
-    const name = (quoted?.replaceAll('""', '"') ?? plain).trim()
-    return name === '' ? [] : [name]
-  })
 }
 
 /** Reads the selected content type and its custom fields. */

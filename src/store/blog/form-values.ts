@@ -1,0 +1,137 @@
+/** A post as the fields of the editor's form. A working copy stores changes in this form, because they may be incomplete. */
+
+import { tagDisplayNames } from '../../../buckets/names.ts'
+import { defaultFields, flagNames, pickTextFields, textFieldNames, type FlagName, type PostFields, type TextFieldName } from '../../../buckets/post-fields.ts'
+import { formatRelation } from '../../../buckets/relations.ts'
+import { containsTex } from '../../kernel/tex.ts'
+import { wallMs } from '../../kernel/time-zone.ts'
+import { formatFieldValue } from './custom-fields.ts'
+
+const basicNames = [
+  'title',
+  'body',
+  'tags',
+  'slug',
+  'kind',
+  'author',
+  'aliases',
+  /** A language tag, or empty for the site's language. */
+  'language',
+  /** `yes`, `no`, or empty to enable math if the body contains TeX. */
+  'math',
+  /** `closed`, or empty. */
+  'comments',
+  /** One relation per line (`formatRelation`). */
+  'relations',
+  /** Publication date to the minute, in the time zone `zone`, for an `<input type=datetime-local>`; may be empty. */
+  'at',
+  /** The publication date as it is stored, with seconds. */
+  'exact',
+  /** The site's time zone when the form was shown, an IANA name. */
+  'zone',
+] as const
+
+/** Flags are checkboxes with the value `yes` or empty, except for two whose default is not simply "off". */
+export type CheckboxName = Exclude<FlagName, 'commentsClosed' | 'math'>
+const checkboxNames = flagNames.filter((name) => name !== 'commentsClosed' && name !== 'math')
+
+export function mapCheckboxes<T>(make: (name: CheckboxName) => T): Record<CheckboxName, T> {
+  return Object.fromEntries(checkboxNames.map((name) => [name, make(name)])) as Record<
+    CheckboxName,
+    T
+  >
+}
+
+/** Fields that every form has. */
+export type FormFieldName = TextFieldName | CheckboxName | (typeof basicNames)[number]
+export const formFieldNames: readonly FormFieldName[] = [
+  ...basicNames,
+  ...textFieldNames,
+  ...checkboxNames,
+]
+
+/** The name of a custom field, such as `data.recipe.cookTime`. Empty fields are omitted. */
+type DataName = `data.${string}`
+
+export type PostFormValues = Readonly<Record<FormFieldName, string>> & {
+  readonly [name: DataName]: string
+}
+
+export const dataName = (kind: string, field: string): DataName => `data.${kind}.${field}`
+
+/** The union of the forms' field names. */
+export function collectFieldNames(
+  ...forms: readonly PostFormValues[]
+): readonly (keyof PostFormValues)[] {
+  return [
+    ...new Set([...formFieldNames, ...forms.flatMap(Object.keys)]),
+  ] as (keyof PostFormValues)[]
+}
+
+type FormPost = Omit<PostFields, 'status'>
+
+/** @param zone - the time zone in which dates are displayed. */
+export function toFormValues(post: FormPost, zone: string = 'UTC'): PostFormValues {
+  return {
+    title: post.title,
+    body: post.body,
+    ...pickTextFields(post),
+    tags: formatTagList(tagDisplayNames(post)),
+    slug: post.slug,
+    kind: post.type ?? post.kind,
+    author: post.author,
+    language: post.language ?? '',
+    math: formatMathSetting(post),
+    aliases: post.aliases.map((path) => `/${path}`).join('\n'),
+    relations: (post.relations ?? []).map(formatRelation).join('\n'),
+    comments: post.commentsClosed === true ? 'closed' : '',
+    ...mapCheckboxes((name) => (post[name] === true ? 'yes' : '')),
+    at: toLocalMinute(post.publishedAt, zone),
+    exact: post.publishedAt ?? '',
+    zone,
+    ...formatCustomFields(post, zone),
+  }
+}
+
+/** A post that was saved with TeX but without math stays that way until an author enables it. */
+function formatMathSetting({ math, body }: FormPost): string {
+  if (math === true) return 'yes'
+  return containsTex(body) ? 'no' : ''
+}
+
+function formatCustomFields(
+  { type = '', data = {} }: FormPost,
+  zone: string,
+): Record<DataName, string> {
+  const texts = Object.entries(data).map(([field, value]) => [
+    dataName(type, field),
+    formatFieldValue(value, zone),
+  ])
+  return Object.fromEntries(texts) as Record<DataName, string>
+}
+
+export const emptyFormValues: PostFormValues = toFormValues(defaultFields)
+
+export function toLocalMinute(time: string | null, zone: string): string {
+  const ms = Date.parse(time ?? '')
+  return Number.isNaN(ms) ? '' : new Date(wallMs(ms, zone)).toISOString().slice(0, 16)
+}
+
+/** Quotes a tag name that contains a Latin, Arabic or CJK comma. */
+function withQuotes(name: string): string {
+  return /^"|[,،、，]/.test(name) ? `"${name.replaceAll('"', '""')}"` : name
+}
+
+export function formatTagList(names: readonly string[]): string {
+  return names.map(withQuotes).join(', ')
+}
+
+/** Splits tag names at Latin, Arabic and CJK commas. Names may be quoted. */
+export function parseTagList(text: string): readonly string[] {
+  const names = text.matchAll(/[ \t]*(?:"((?:[^"\n]|"")+)"[ \t]*(?=[,،、，\n]|$)|([^,،、，\n]+))/g)
+  return [...names].flatMap(([, quoted, plain = '']) => {
+    const name = (quoted?.replaceAll('""', '"') ?? plain).trim()
+    return name === '' ? [] : [name]
+  })
+}
+

@@ -1,0 +1,106 @@
+/** `Blog` operations on working copies (`../working-copies/README.md`). Only `sync` checks permissions. */
+
+import type { SnapshotEntry } from '../../../buckets/collaboration/copies.ts'
+import type { PostFields } from '../../../buckets/post-fields.ts'
+import type { FieldValues, SyncRequest, SyncResponse, SyncState } from '../../sync/protocol.ts'
+import type { PostFormValues } from './form-values.ts'
+import type { PostView } from './post-view.ts'
+
+export type { SnapshotEntry }
+
+export interface WorkingCopyView {
+  readonly postId: string
+  /** Identifies this state. */
+  readonly version: string
+  /** The revisions that it includes. Empty if the post has never been saved. */
+  readonly basedOn: readonly string[]
+  /** Who started a post that has never been saved. Otherwise empty. */
+  readonly owner: string
+  readonly values: PostFormValues
+  /** Whether it differs from `basedOn`. */
+  readonly isChanged: boolean
+  /** The accounts that made those changes. */
+  readonly writers: readonly string[]
+  readonly changedAtMs: number
+  /** Newest first. */
+  readonly snapshots: readonly SnapshotEntry[]
+}
+
+export interface WorkingCopyEdit {
+  /** The title, the body, and the other form fields to change. */
+  readonly changes: FieldValues
+  /** The revisions that the changes were made to. */
+  readonly basedOn: readonly string[]
+}
+
+export interface PreparedSave {
+  /** The version's changes have been discarded since. */
+  readonly isDiscarded: boolean
+  /** The version that equals the submitted content, if there is one. Store it in `SaveOptions.together`. */
+  readonly version: string | undefined
+  readonly writers: readonly string[]
+  /** Open conflicts between earlier saves, both sides of which are in this version. */
+  readonly resolves: readonly string[]
+}
+
+/** A `zone` parameter is the time zone in which form values show dates. */
+export interface WorkingCopies {
+  /** @returns undefined if no working copy is stored. */
+  read(postId: string, zone: string): Promise<WorkingCopyView | undefined>
+  /** Like `read`, but returns undefined after a single read if there are no unsaved changes. */
+  readChanged(postId: string, zone: string): Promise<WorkingCopyView | undefined>
+  /**
+   * Returns the state that an editor starts with.
+   *
+   * @param initial - the content to start from if no working copy can be read. It is stored by the first `sync`.
+   */
+  open(
+    postId: string,
+    initial: PostView | PostFields,
+    zone: string,
+  ): Promise<{ readonly copy: WorkingCopyView; readonly state: SyncState }>
+  /**
+   * Stores an editor's changes, and returns everybody else's.
+   *
+   * @param editor.authorize - throws unless the account may edit. `post` is undefined if it is new or unreachable.
+   * @throws InvalidInputError, ErasedPostError
+   */
+  sync(
+    postId: string,
+    request: SyncRequest,
+    editor: {
+      readonly account: string
+      readonly zone: string
+      readonly authorize: (post: PostView | undefined, owner: string) => void
+    },
+  ): Promise<SyncResponse & { post: PostView | undefined; copy: WorkingCopyView | undefined }>
+  /** Merges changes that were made elsewhere into the working copy, by text. */
+  merge(postId: string, account: string, edit: WorkingCopyEdit): Promise<void>
+  /** Replaces the content, after taking a snapshot of it. */
+  restore(postId: string, account: string, changes: FieldValues): Promise<void>
+  /** Reverts to the saved post. Changes that `version` lacks are offered to their authors. Idempotent. */
+  discard(postId: string, version: string): Promise<void>
+  /**
+   * Call before saving a revision from a working copy.
+   *
+   * @param unsynced - the submitted form, if it may have been edited since it showed `version`.
+   */
+  prepareSave(
+    postId: string,
+    account: string,
+    version: string,
+    unsynced?: PostFormValues,
+  ): Promise<PreparedSave>
+  /** Call after that save, so that `version` stops counting as changed even if it produced no new revision. */
+  finishSave(postId: string, version: string, revision: string): Promise<void>
+  readSnapshot(postId: string, id: string): Promise<WorkingCopyEdit | undefined>
+  /** Stops offering a snapshot to the account. */
+  dismiss(postId: string, account: string, id: string): Promise<void>
+  /** The working copies in which the account has unsaved changes, most recently changed first. */
+  listByWriter(
+    account: string,
+    page: { readonly limit: number; readonly cursor?: string | undefined },
+  ): Promise<{ readonly copies: readonly WorkingCopyView[]; readonly next: string | null }>
+  /** Turns the account's unsaved text in the shared documents of earlier releases into private drafts. */
+  readonly recoverLegacyText: (postId: string, account: string) => Promise<void>
+}

@@ -1,0 +1,331 @@
+/**
+ * One epoch of a working copy: the editors' Yjs document (`src/sync/document.ts`), its base (`base.ts`), and
+ * `writers`, a Y.Map from each Yjs client with unsaved changes to its account.
+ *
+ * Invariant: every change advances the state vector, so a vector identifies a state. Yjs deletions do not, so each is
+ * accompanied by a write to `writers` or `ticks`.
+ */
+
+import * as Y from 'yjs'
+
+import { hashId } from '../../../buckets/canonical-json.ts'
+import { sortedUnique } from '../../../buckets/lattice.ts'
+import { mergeKeepingBoth } from '../../../buckets/text/merge-both.ts'
+import { wordPatches } from '../../../buckets/text/patches.ts'
+import type { Random } from '../../kernel/ports.ts'
+import { oneLine } from '../../kernel/text.ts'
+import { zoneName } from '../../kernel/time-zone.ts'
+import {
+  applyUpdate,
+  encodeUpdate,
+  encodeVector,
+  formatVersion,
+  getFieldArray,
+  isTextName,
+  readFieldEntries,
+  removeFieldEntries,
+  textNames,
+  writeField,
+  type TextName,
+} from '../../sync/document.ts'
+import type { DocumentUpdate, FieldValues, SyncState } from '../../sync/protocol.ts'
+import {
+  formatTagList,
+  parseTagList,
+  toFormValues,
+  type PostFormValues,
+} from '../blog/form-values.ts'
+import {
+  hashBody,
+  readBase,
+  recordStep,
+  revertLosingSteps,
+  toBase,
+  type Base,
+  type SavedContent,
+} from './base.ts'
+import { includesVector, parseVersion, type Generation, type Vector } from './versions.ts'
+import {
+  applyPatches,
+  deleteByClient,
+  firstServerClient,
+  includesEntry,
+  writeAs,
+} from './yjs-items.ts'
+
+type Texts = Readonly<Record<TextName, string>>
+
+/** An immutable summary of the document. */
+export interface Content {
+  readonly version: string
+  readonly base: Base
+  /** The title, the body, and the other form fields that were changed. */
+  readonly changes: FieldValues & Texts
+  readonly isChanged: boolean
+  readonly writers: readonly string[]
+}
+
+export class CopyDocument {
+  readonly epoch: string
+  readonly #random: Random
+  readonly #doc = new Y.Doc()
+  readonly #writers = this.#doc.getMap('writers')
+  /** One client id per map key, so that Yjs merges the tombstones of repeated writes. */
+  readonly #clients = new Map<string, number>()
+  #updates = 0
+  #content: Content | undefined
+  #encoded: string | undefined
+
+  constructor(epoch: string, random: Random) {
+    this.epoch = epoch
+    this.#random = random
+    this.#doc.on('update', () => {
+      this.#updates++
+      this.#content = this.#encoded = undefined
+    })
+  }
+
+  /** Starts an epoch. The same arguments give the same document on every server. */
+  static seed(
+    random: Random,
+    { discards, compactions }: Generation,
+    { base, changes, writers }: Pick<Content, 'base' | 'changes' | 'writers'>,
+  ): CopyDocument {
+    const hash = hashId([base, Object.entries(changes), writers]).slice(0, 16)
+    const document = new CopyDocument(`${discards}-${compactions}-${base.clock}-${hash}`, random)
+    const doc = document.#doc
+    writeAs(doc, firstServerClient, () => {
+      recordStep(doc, base)
+      for (const [name, value] of Object.entries(changes)) {
+        if (isTextName(name)) doc.getText(name).insert(0, value)
+        else getFieldArray(doc).push([[name, value]])
+      }
+      for (const [at, account] of writers.entries()) document.#writers.set(`seed ${at}`, account)
+    })
+    return document
+  }
+
+  static fromSaved(random: Random, saved: SavedContent, discards = 0): CopyDocument {
+    const { title, body } = saved.fields
+    const content = { base: toBase(saved), changes: { title, body }, writers: [] }
+    return CopyDocument.seed(random, { discards, compactions: 0 }, content)
+  }
+
+  get content(): Content {
+    if (this.#content !== undefined) return this.#content
+    const doc = this.#doc
+    const base = readBase(doc)
+    const [title, body] = [doc.getText('title').toJSON(), doc.getText('body').toJSON()]
+    const fields = Object.fromEntries(readFieldEntries(doc))
+    const isChanged =
+      Object.keys(fields).some((name) => name !== 'zone') ||
+      oneLine(title) !== base.fields.title ||
+      hashBody(body) !== base.bodyHash
+    return (this.#content = {
+      version: formatVersion(this.epoch, doc),
+      base,
+      changes: { ...fields, title, body },
+      isChanged,
+      writers: isChanged ? this.writersAfter([]) : [],
+    })
+  }
+
+  encode(): string {
+    return (this.#encoded ??= encodeUpdate(this.#doc))
+  }
+
+  includes(vector: Vector): boolean {
+    return includesVector(Y.decodeStateVector(Y.encodeStateVector(this.#doc)), vector)
+  }
+
+  /** The accounts with unsaved changes that none of these states includes. */
+  writersAfter(vectors: readonly Vector[]): readonly string[] {
+    const unseen = [...this.#writers].filter(
+      ([client]) => !vectors.some((vector) => includesEntry(vector, this.#writers, client)),
+    )
+    return sortedUnique(unseen.map(([, account]) => account).filter((a) => typeof a === 'string'))
+  }
+
+  values(zone: string): PostFormValues {
+    const saved = this.#savedValues(zone)
+    return { ...saved, ...this.content.changes, zone: saved.zone }
+  }
+
+  /** @param since - the client's state vector, or empty. */
+  toState(since: string, zone: string): SyncState {
+    const vector = encodeVector(this.#doc)
+    const { body: _body, ...saved } = this.#savedValues(zone)
+    const update = since === vector ? '' : encodeUpdate(this.#doc, since)
+    return { epoch: this.epoch, update, vector, was: this.content.base.heads.join('.'), saved }
+  }
+
+  /** Applies an update from the store, or from an editor of `account`. */
+  apply({ update, editedBy = [] }: Partial<DocumentUpdate> & { update: string }, account = ''): void {
+    const before = this.#updates
+    applyUpdate(this.#doc, update)
+    // Valid updates never depend on missing ones.
+    this.#doc.store.pendingStructs = this.#doc.store.pendingDs = null
+    if (this.#updates !== before) for (const client of editedBy) this.#credit(client, account)
+  }
+
+  /** Sets form fields on behalf of an account. */
+  edit(account: string, changes: FieldValues): void {
+    const [doc, client, before] = [this.#doc, this.#createClient(), this.#updates]
+    const zone = zoneName(changes['zone'] ?? '') ?? 'UTC'
+    const saved = { ...this.#savedValues(zone), zone }
+    const current: FieldValues = this.values(zone)
+    writeAs(doc, client, () => {
+      for (const [name, value] of Object.entries(changes)) {
+        if (name === 'zone' || name === 'exact' || value === (current[name] ?? '')) continue
+        if (isTextName(name))
+          applyPatches(doc.getText(name), wordPatches(current[name] ?? '', value))
+        else writeField(doc, saved, name, value)
+      }
+    })
+    if (this.#updates !== before) this.#credit(client, account)
+  }
+
+  /** Like `edit`, but also reverts the fields that `changes` lacks. */
+  replace(account: string, changes: FieldValues): void {
+    this.#tidy(() => removeFieldEntries(this.#doc, ([name]) => !Object.hasOwn(changes, name)))
+    this.edit(account, changes)
+  }
+
+  /** The title and body with the differences between `from` and `to` merged in. */
+  mergeTexts(from: Texts, to: Texts): { readonly texts: Texts; readonly hasOverlap: boolean } {
+    const { changes } = this.content
+    const title = mergeKeepingBoth(from.title, changes.title, to.title)
+    const body = mergeKeepingBoth(from.body, changes.body, to.body)
+    return {
+      texts: { title: title.hasOverlap ? to.title : title.text, body: body.text },
+      hasOverlap: title.hasOverlap || body.hasOverlap,
+    }
+  }
+
+  /** Merges an outside edit. @returns whether it overlapped unsaved changes. */
+  importEdit(from: SavedContent, to: SavedContent): boolean {
+    const { changes, base } = this.content
+    const { texts, hasOverlap } = this.mergeTexts(from.fields, to.fields)
+    const zone = zoneName(changes['zone'] ?? '')
+    const before: FieldValues = toFormValues(from.fields, zone)
+    const after: FieldValues = toFormValues(to.fields, zone)
+    const contested = readFieldEntries(this.#doc).filter(([name]) => before[name] !== after[name])
+    this.#step(toBase(to, base.savedVersion), texts, () => {
+      for (const [name, ours] of contested) {
+        const theirs = after[name] ?? ''
+        const value = name === 'tags' ? mergeTags(before[name] ?? '', [theirs, ours]) : theirs
+        writeField(this.#doc, after, name, value)
+      }
+    })
+    return (
+      hasOverlap || contested.some(([name, ours]) => name !== 'tags' && ours !== (after[name] ?? ''))
+    )
+  }
+
+  /** Advances the base to include a revision that was saved from `version` of this document. */
+  adoptSave(to: SavedContent, version: string): void {
+    this.#step(toBase(to, version), this.content.changes, () => this.#forgetChanges(version))
+  }
+
+  /** For a save that produced no revision, because its changes had no effect. */
+  markSaved(version: string): void {
+    this.#tidy(() => this.#forgetChanges(version))
+  }
+
+  /** Resolves concurrent steps and field changes. @returns the field values that lost. */
+  resolve(): FieldValues {
+    const doc = this.#doc
+    const lost = new Map<string, string>()
+    this.#tidy(() => revertLosingSteps(doc))
+    const { isChanged, base } = this.content
+    this.#tidy(() => {
+      if (!isChanged) this.#writers.clear()
+      const entries = readFieldEntries(doc)
+      for (const [name, winner] of new Map(entries)) {
+        const values = new Set(entries.flatMap(([each, value]) => (each === name ? [value] : [])))
+        if (values.size < 2) continue
+        if (name === 'tags') {
+          const saved = toFormValues(base.fields)
+          writeField(doc, saved, name, mergeTags(saved.tags, [...values]))
+          continue
+        }
+        for (const value of values) if (value !== winner) lost.set(name, value)
+        removeFieldEntries(doc, ([each, value]) => each === name && value !== winner)
+      }
+    })
+    return Object.fromEntries(lost)
+  }
+
+  /** Deletes the names and unsaved input of erased accounts. */
+  eraseWriters(isErased: (account: string) => boolean): void {
+    const doc = this.#doc
+    const saved = parseVersion(this.content.base.savedVersion)?.vector
+    const clients = [...this.#writers.keys()].filter((client) =>
+      isErased(String(this.#writers.get(client))),
+    )
+    this.#tidy(() => {
+      for (const sequence of [getFieldArray(doc), ...textNames.map((name) => doc.getText(name))]) {
+        deleteByClient(sequence, (client) =>
+          clients.includes(String(client)) ? [saved?.get(client) ?? 0, Infinity] : undefined,
+        )
+      }
+      for (const client of clients) this.#writers.delete(client)
+    })
+  }
+
+  #savedValues(zone: string): PostFormValues {
+    const { base, changes } = this.content
+    const shownZone = zoneName(changes['zone'] ?? zone)
+    return { ...toFormValues(base.fields, shownZone), math: base.math }
+  }
+
+  /** The client id is a hash of the inputs, so servers that are in the same state take the very same step. */
+  #step(base: Base, texts: Texts, updateFields: () => void): void {
+    const { changes } = this.content
+    const patches = textNames.map((name) => [name, wordPatches(changes[name], texts[name])] as const)
+    const hash = hashId([this.encode(), base, patches])
+    writeAs(this.#doc, firstServerClient + Number.parseInt(hash.slice(0, 12), 16), () => {
+      recordStep(this.#doc, base)
+      for (const [name, each] of patches) applyPatches(this.#doc.getText(name), each)
+      updateFields()
+    })
+  }
+
+  #forgetChanges(version: string): void {
+    const vector = parseVersion(version)?.vector ?? new Map<number, number>()
+    deleteByClient(getFieldArray(this.#doc), (client) => [0, vector.get(client) ?? 0])
+    for (const client of Array.from(this.#writers.keys()))
+      if (includesEntry(vector, this.#writers, client)) this.#writers.delete(client)
+  }
+
+  /** Runs a change that may consist only of deletions. */
+  #tidy(change: () => void): void {
+    const [client, before] = [this.#getClient('ticks'), this.#updates]
+    writeAs(this.#doc, client, change)
+    if (this.#updates !== before)
+      writeAs(this.#doc, client, () => this.#doc.getMap('ticks').set('', true))
+  }
+
+  #credit(client: number, account: string): void {
+    const key = String(client)
+    writeAs(this.#doc, this.#getClient(key), () => this.#writers.set(key, account))
+  }
+
+  #getClient(key: string): number {
+    const client = this.#clients.get(key) ?? this.#createClient()
+    this.#clients.set(key, client)
+    return client
+  }
+
+  #createClient(): number {
+    return firstServerClient + this.#random.uint32() * 2 ** 16 + (this.#random.uint32() >>> 16)
+  }
+}
+
+/** The tags that any side added, without those that any side removed. */
+function mergeTags(base: string, sides: readonly string[]): string {
+  const before = new Set(parseTagList(base))
+  const lists = sides.map((side) => new Set(parseTagList(side)))
+  const all = sortedUnique(lists.flatMap((list) => [...list]))
+  return formatTagList(all.filter((tag) => !before.has(tag) || lists.every((list) => list.has(tag))))
+}

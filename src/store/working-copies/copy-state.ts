@@ -1,0 +1,246 @@
+/** The changes that can be made to a post's working copy. `replica.ts` loads and stores the result. */
+
+import type { StoredDocument } from '../../../buckets/collaboration/copies.ts'
+import { wordPatches } from '../../../buckets/text/patches.ts'
+import { InvalidInputError } from '../../kernel/errors.ts'
+import { limits } from '../../kernel/limits.ts'
+import type { DocumentUpdate, SyncRequest } from '../../sync/protocol.ts'
+import type { PreparedSave, WorkingCopyEdit } from '../blog/blog.ts'
+import type { PostFormValues } from '../blog/form-values.ts'
+import { unsettled } from '../objects/cluster-state.ts'
+import type { StoreCore } from '../objects/core.ts'
+import type { History } from '../posts/history.ts'
+import type { MergedPost } from '../posts/post-source.ts'
+import { emptyContent } from './base.ts'
+import { CopyDocument, type Content } from './copy-document.ts'
+import { findResolvedConflicts, followRevisions, readSavedContent } from './follow-revisions.ts'
+import { SnapshotLog } from './snapshot-log.ts'
+import { compareEpochs, parseEpoch, parseVector, parseVersion } from './versions.ts'
+import { isPlainUpdate } from './yjs-items.ts'
+
+/** Larger than a post may be, so that an author can still shorten a text that is too long to save. */
+export const contentBytesMax: number = 2 * limits.postBodyBytesMax
+/** A new epoch drops the editing history once it exceeds this size. */
+export const historyBytesMax = 512_000
+/** A snapshot precedes the deletion of this many characters, or of most of a shorter text. */
+const largeDeletionChars = 200
+const smallDeletionChars = 10
+
+export type Dependencies = StoreCore & { readonly history: History }
+
+const measure = (changes: WorkingCopyEdit['changes']): number =>
+  Object.entries(changes)
+    .flat()
+    .reduce((sum, text) => sum + Buffer.byteLength(text), 0)
+
+function requireFits(bytes: number): void {
+  if (bytes <= contentBytesMax) return
+  const message = `is larger than ${contentBytesMax} bytes and was not autosaved; shorten it`
+  throw new InvalidInputError([{ field: 'body', message }])
+}
+
+function isLargeDeletion(before: string, after: string): boolean {
+  const threshold = Math.min(largeDeletionChars, Math.max(smallDeletionChars, before.length / 2))
+  return wordPatches(before, after).reduce((sum, [from, to]) => sum + to - from, 0) >= threshold
+}
+
+export class CopyState {
+  readonly snapshots: SnapshotLog
+  /** Undefined if the post is new or unreachable. */
+  post: MergedPost | undefined
+  document: CopyDocument | undefined
+  owner = ''
+  readonly #core: Dependencies
+  /** When the document last had no unsaved changes, as far as this server knows. */
+  #cleanAtMs = 0
+
+  constructor(core: Dependencies, postId: string) {
+    this.#core = core
+    this.snapshots = new SnapshotLog(core, postId)
+  }
+
+  /** Folds stored documents into the current one. @returns those that cannot be decoded. */
+  load(stored: readonly StoredDocument[]): readonly StoredDocument[] {
+    const fresh = stored.filter(
+      ({ epoch, update }) => epoch !== this.document?.epoch || update !== this.document.encode(),
+    )
+    const corrupt = fresh.filter(({ update }) => !isPlainUpdate(update))
+    for (const document of fresh)
+      if (!corrupt.includes(document)) this.#add({ ...document, editedBy: [] })
+    return corrupt
+  }
+
+  /** @returns false if the request depends on updates that this server lacks. @throws InvalidInputError */
+  receive(request: SyncRequest, account: string): boolean {
+    const since = parseVector(request.since)
+    const updates = [request, ...(request.orphan ? [request.orphan] : [])]
+    const isValid = updates.every(({ update }) => update === '' || isPlainUpdate(update))
+    if (since === undefined || parseVector(request.vector) === undefined || !isValid)
+      throw new InvalidInputError([{ field: 'update', message: 'must be a valid Yjs text update' }])
+    const { document } = this
+    const isComplete = since.size === 0 && request.update !== ''
+    if (!isComplete && !(document?.epoch === request.epoch && document.includes(since)))
+      return false
+    for (const update of updates.filter((each) => each.update !== '')) {
+      this.#requireRoom(update)
+      this.#claim(account)
+      this.#withSnapshots(() => this.#add(update, account))
+    }
+    return true
+  }
+
+  async merge(account: string, { changes, basedOn }: WorkingCopyEdit): Promise<void> {
+    const from = await readSavedContent(this.#core.history, this.post, basedOn)
+    if (from === undefined) await this.#core.cluster.assertAbsent(`revision ${basedOn.join()}`)
+    const { title, body } = (from ?? emptyContent).fields
+    const document = this.#ensureDocument(account)
+    const { texts, hasOverlap } = document.mergeTexts({ title, body }, { title, body, ...changes })
+    requireFits(measure(texts))
+    if (hasOverlap) this.#reportOverlap(document.content)
+    else this.snapshots.take('restore', document.content)
+    document.edit(account, { ...changes, ...texts })
+  }
+
+  restore(account: string, changes: WorkingCopyEdit['changes']): void {
+    const document = this.#ensureDocument(account)
+    this.snapshots.take('restore', document.content)
+    document.replace(account, changes)
+  }
+
+  discard(version: string): void {
+    const seen = parseVersion(version)
+    if (seen === undefined)
+      throw new InvalidInputError([{ field: 'copy', message: 'is invalid; reload the editor' }])
+    if (this.#isDiscarded(seen.epoch)) return
+    const { document, post } = this
+    if (document !== undefined) {
+      const { content } = document
+      if (post === undefined && content.base.heads.length > 0) throw unsettled('the saved post')
+      const offeredTo = document.writersAfter(seen.epoch === document.epoch ? [seen.vector] : [])
+      this.snapshots.take('discard', content, { offeredTo, ends: content.version })
+    }
+    this.document = this.#seed(parseEpoch(seen.epoch).discards + 1)
+  }
+
+  async prepareSave(
+    account: string,
+    version: string,
+    unsynced: PostFormValues | undefined,
+  ): Promise<PreparedSave> {
+    const { document, post } = this
+    const shown = parseVersion(version)
+    const isDiscarded = shown !== undefined && this.#isDiscarded(shown.epoch)
+    const outside = { isDiscarded, version: undefined, writers: [], resolves: [] }
+    if (shown === undefined || isDiscarded) return outside
+    const { writers = [], isChanged = false } = document?.content ?? {}
+    const resolves = post ? await findResolvedConflicts(this.#core.history, post, shown) : []
+    if (unsynced === undefined) return { isDiscarded, version, writers, resolves }
+    if (document?.content.version !== version || !isChanged) return { ...outside, writers }
+    // Otherwise, unsaved text that the form has removed would stay in the working copy.
+    requireFits(measure(unsynced))
+    this.#withSnapshots(() => document.replace(account, unsynced))
+    return { isDiscarded, version: document.content.version, writers, resolves }
+  }
+
+  finishSave(version: string, revision: string): void {
+    const { document } = this
+    if (document === undefined || document.epoch !== parseVersion(version)?.epoch) return
+    if (document.content.base.heads.join('.') === revision) document.markSaved(version)
+  }
+
+  eraseWriters(isErased: (account: string) => boolean): void {
+    this.document?.eraseWriters(isErased)
+    this.snapshots.evict(({ writers }) => writers.some(isErased))
+    if (!isErased(this.owner) || this.document === undefined) return
+    // The base of a new post has its owner's name as the byline.
+    const { changes, writers } = this.document.content
+    const { base } = this.#seed(0).content
+    this.#compact(this.document, { base, changes, writers })
+    this.owner = ''
+  }
+
+  /** Resolves concurrent changes, merges new revisions, and bounds the document's history. */
+  async reconcile(): Promise<void> {
+    const { document, post } = this
+    if (document === undefined) return
+    const lost = document.resolve()
+    if (Object.keys(lost).length > 0) {
+      const { content } = document
+      this.#reportOverlap({ ...content, changes: { ...content.changes, ...lost } })
+    }
+    const report = (before: Content): void => this.#reportOverlap(before)
+    if (post !== undefined && !(await followRevisions(this.#core, document, post, report))) {
+      this.snapshots.retire(document)
+      this.#compact(document, this.#seed(0).content)
+      return
+    }
+    const { content } = document
+    if (content.base.heads.length > 0) this.owner = ''
+    if (!content.isChanged) this.#cleanAtMs = this.#core.clock.nowMs()
+    if (document.encode().length * 0.75 - measure(content.changes) > historyBytesMax) {
+      this.snapshots.take('periodic', content, { ends: content.version })
+      this.#compact(document, content)
+    }
+  }
+
+  #compact({ epoch }: CopyDocument, content: Pick<Content, 'base' | 'changes' | 'writers'>): void {
+    const { discards, compactions } = parseEpoch(epoch)
+    const generation = { discards, compactions: compactions + 1 }
+    const base = { ...content.base, savedVersion: '' }
+    this.document = CopyDocument.seed(this.#core.random, generation, { ...content, base })
+  }
+
+  #add(update: DocumentUpdate, account?: string): void {
+    const current = this.document
+    if (current?.epoch === update.epoch) return current.apply(update, account)
+    const other = new CopyDocument(update.epoch, this.#core.random)
+    other.apply(update, account)
+    if (current !== undefined && compareEpochs(current.epoch, other.epoch) > 0)
+      return this.snapshots.retire(other)
+    if (current !== undefined) this.snapshots.retire(current)
+    this.document = other
+  }
+
+  #withSnapshots(change: () => void): void {
+    const { document } = this
+    const before = document?.content
+    change()
+    if (before?.isChanged !== true) this.#cleanAtMs = this.#core.clock.nowMs()
+    else if (document !== undefined && document.content !== before) {
+      if (isLargeDeletion(before.changes.body, document.content.changes.body))
+        this.snapshots.take('deletion', before)
+      else this.snapshots.takeIfDue(before, this.#cleanAtMs)
+    }
+  }
+
+  /** Tries a large update on a copy first, because Yjs cannot roll it back. */
+  #requireRoom({ epoch, update }: DocumentUpdate): void {
+    const current = this.document?.epoch === epoch ? this.document.encode() : ''
+    if (current.length + update.length <= contentBytesMax) return
+    const trial = new CopyDocument(epoch, this.#core.random)
+    for (const each of [current, update]) trial.apply({ update: each })
+    requireFits(measure(trial.content.changes))
+  }
+
+  #reportOverlap(before: Content): void {
+    if (before.writers.length > 0)
+      this.snapshots.take('conflict', before, { offeredTo: before.writers })
+  }
+
+  #isDiscarded(epoch: string): boolean {
+    return parseEpoch(this.document?.epoch ?? epoch).discards > parseEpoch(epoch).discards
+  }
+
+  #claim(account: string): void {
+    if (this.document === undefined && this.post === undefined) this.owner = account
+  }
+
+  #ensureDocument(account: string): CopyDocument {
+    this.#claim(account)
+    return (this.document ??= this.#seed(0))
+  }
+
+  #seed(discards: number): CopyDocument {
+    return CopyDocument.fromSaved(this.#core.random, this.post?.view ?? emptyContent, discards)
+  }
+}

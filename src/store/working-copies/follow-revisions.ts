@@ -1,0 +1,130 @@
+/**
+ * Advances a working copy to the post's heads.
+ *
+ *     a revision saved from this document   is already in its text, so only the base moves
+ *     any other revision                    is merged into the current text, three-way
+ *
+ * While something is unavailable, the base stays where it is. Saves are then stale, and are merged like any other.
+ */
+
+import { byClock, sortedUnique } from '../../../buckets/lattice.ts'
+import {
+  buildRevisionGraph,
+  collectAncestors,
+  findSuperseded,
+} from '../../../buckets/posts/graph.ts'
+import type { Revision } from '../../../buckets/posts/schema.ts'
+import { mapConcurrent } from '../../kernel/async.ts'
+import { limits } from '../../kernel/limits.ts'
+import type { Clock } from '../../kernel/ports.ts'
+import type { History } from '../posts/history.ts'
+import type { MergedPost } from '../posts/post-source.ts'
+import { emptyContent, type SavedContent } from './base.ts'
+import type { Content, CopyDocument } from './copy-document.ts'
+import { includesVector, parseVersion, type Version } from './versions.ts'
+
+/** Data that is still missing after this long, in a settled cluster, is considered lost. */
+const lostAfterMs = 600_000
+
+interface Dependencies {
+  readonly history: History
+  readonly clock: Clock
+}
+
+async function readRevisions(
+  history: History,
+  { value }: MergedPost,
+  ids: readonly string[],
+): Promise<readonly Revision[]> {
+  const read = await mapConcurrent(ids, limits.storeConcurrency, (id) => history.snapshot(value, id))
+  return read.filter((revision) => revision !== undefined)
+}
+
+/** @returns undefined if a revision is unavailable. */
+export async function readSavedContent(
+  history: History,
+  post: MergedPost | undefined,
+  ids: readonly string[],
+): Promise<SavedContent | undefined> {
+  if (ids.length === 0) return emptyContent
+  if (post === undefined || ids.join() === post.view.heads.join()) return post?.view
+  const heads = await readRevisions(history, post, ids)
+  return heads.length < ids.length ? undefined : history.viewAt(post.value, heads.toSorted(byClock))
+}
+
+/**
+ * @param onOverlap - receives the content from before an outside edit that overlapped it.
+ * @returns false if the base is permanently lost, so that the document can never catch up.
+ */
+export async function followRevisions(
+  { history, clock }: Dependencies,
+  document: CopyDocument,
+  post: MergedPost,
+  onOverlap: (before: Content) => void,
+): Promise<boolean> {
+  const { view } = post
+  const { base } = document.content
+  if (base.heads.join() === view.heads.join() || view.isPending || view.provisional) return true
+  const isLost = async (sinceMs: number): Promise<boolean> =>
+    clock.nowMs() - sinceMs > lostAfterMs && (await history.canTrustAbsence())
+  const graph = buildRevisionGraph(post.value, post.bases)
+  const all = collectAncestors(graph, view.heads)
+  // Usually this means that another server has seen a newer post than this one.
+  if (!base.heads.every((id) => all.has(id)) && !(await isLost(base.clock))) return true
+  const start = await readSavedContent(history, post, base.heads)
+  if (start === undefined) return !(await isLost(view.clock))
+
+  const included = collectAncestors(graph, base.heads)
+  const missing = [...all].filter((id) => !included.has(id))
+  const revisions = await readRevisions(history, post, missing)
+  if (revisions.length < missing.length && !(await isLost(view.clock))) return true
+
+  let current = start
+  const readWith = (ids: readonly string[]): Promise<SavedContent | undefined> => {
+    const union = sortedUnique([...current.heads, ...ids])
+    const superseded = findSuperseded(graph, union)
+    const heads = union.filter((id) => !superseded.has(id))
+    return readSavedContent(history, post, heads)
+  }
+  const importUpTo = (next: SavedContent): void => {
+    const before = document.content
+    if (next.heads.join() !== current.heads.join() && document.importEdit(current, next))
+      onOverlap(before)
+    current = next
+  }
+  for (const revision of revisions.toSorted(byClock)) {
+    const { mark = '' } = revision.together ?? {}
+    const version = parseVersion(mark)
+    // A deferred save is followed by its replay, which has the real parents.
+    if (version?.epoch !== document.epoch || revision.fields.deferred !== undefined) continue
+    if (!document.includes(version.vector)) {
+      // Importing its text now would duplicate the keystrokes when they arrive.
+      if (await isLost(revision.clock)) continue
+      return true
+    }
+    const [before, after] = await Promise.all([readWith(revision.parents), readWith([revision.id])])
+    if (before === undefined || after === undefined) return true
+    importUpTo(before)
+    document.adoptSave(after, mark)
+    current = after
+  }
+  importUpTo(view)
+  return true
+}
+
+/** Ids of the open conflicts between two saves that `version` includes. */
+export async function findResolvedConflicts(
+  history: History,
+  post: MergedPost,
+  version: Version,
+): Promise<readonly string[]> {
+  const conflicts = post.view.conflicts.filter(({ field }) => field === 'body' || field === 'title')
+  const sides = sortedUnique(conflicts.flatMap(({ shown, hidden }) => [shown, hidden]))
+  const included = (await readRevisions(history, post, sides)).flatMap(({ id, together }) => {
+    const saved = parseVersion(together?.mark)
+    return saved?.epoch === version.epoch && includesVector(version.vector, saved.vector) ? [id] : []
+  })
+  return conflicts.flatMap(({ id, shown, hidden }) =>
+    included.includes(shown) && included.includes(hidden) ? [id] : [],
+  )
+}

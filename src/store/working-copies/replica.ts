@@ -1,0 +1,195 @@
+/**
+ * A server's replica of one working copy.
+ *
+ *     requests ──▶ one round for all that are waiting: read ─▶ change ─▶ put ─▶ respond
+ *
+ * Invariant: a response shows only changes that are stored. Every put holds the whole document, and an editor resends
+ * whatever a server lacks, so neither a stale read nor a switch of servers loses anything.
+ */
+
+import { isSameJson } from '../../../buckets/canonical-json.ts'
+import { copies, copyKey, type CopyValue } from '../../../buckets/collaboration/copies.ts'
+import { sortedUnique } from '../../../buckets/lattice.ts'
+import { findMediaUrls } from '../../../buckets/media/urls.ts'
+import { sleep } from '../../kernel/async.ts'
+import type { WorkingCopyView } from '../blog/blog.ts'
+import type { MergedObject } from '../objects/merged-object.ts'
+import type { MergedPost } from '../posts/post-source.ts'
+import type { SavedContent } from './base.ts'
+import { CopyDocument } from './copy-document.ts'
+import { CopyState, type Dependencies } from './copy-state.ts'
+import { parseEpoch } from './versions.ts'
+
+/** Polls within this time of a round are served from memory. */
+const readEveryMs = 250
+/** Keystrokes are batched for this long after a put. */
+const putEveryMs = 100
+/** Both intervals grow with the document, which limits its traffic to the store. */
+const bytesPerMs = 1_000
+
+export interface Operation<Result, Response> {
+  readonly post: MergedPost | undefined
+  /** A `poll` changes nothing and tolerates slightly stale data. `typing` may wait for more of it. */
+  readonly pace?: 'poll' | 'typing'
+  readonly change: (state: CopyState) => Result | Promise<Result>
+  /** Called once the change is stored. */
+  readonly respond: (result: Result, state: CopyState) => Response
+}
+
+interface Waiter extends Pick<Operation<unknown, unknown>, 'post' | 'pace'> {
+  /** @returns the function that responds. */
+  readonly run: () => Promise<() => void>
+  readonly fail: (error: unknown) => void
+}
+
+export class Replica {
+  readonly #core: Dependencies
+  readonly #postId: string
+  readonly #state: CopyState
+  readonly #waiters: Waiter[] = []
+  #isBusy = false
+  #changedAtMs = 0
+  /** Monotonic times of the last successful round's start, and of the last put. */
+  #readAtMs = -Infinity
+  #putAtMs = -Infinity
+
+  constructor(core: Dependencies, postId: string) {
+    this.#core = core
+    this.#postId = postId
+    this.#state = new CopyState(core, postId)
+  }
+
+  run<Result, Response>(operation: Operation<Result, Response>): Promise<Response> {
+    return new Promise((resolve, fail) => {
+      const run = async (): Promise<() => void> => {
+        const result = await operation.change(this.#state)
+        return () => resolve(operation.respond(result, this.#state))
+      }
+      this.#waiters.push({ ...operation, run, fail })
+      if (!this.#isBusy) void this.#drain()
+    })
+  }
+
+  /** A document for an editor to start with. It is not stored. */
+  seed(saved: SavedContent): CopyDocument {
+    return CopyDocument.fromSaved(this.#core.random, saved)
+  }
+
+  toView(document: CopyDocument, zone: string): WorkingCopyView {
+    const { version, base, isChanged, writers } = document.content
+    return {
+      postId: this.#postId,
+      version,
+      basedOn: base.heads,
+      owner: this.#state.owner,
+      values: document.values(zone),
+      isChanged,
+      writers,
+      changedAtMs: this.#changedAtMs,
+      snapshots: this.#state.snapshots.newestFirst(),
+    }
+  }
+
+  async #drain(): Promise<void> {
+    const { clock } = this.#core
+    this.#isBusy = true
+    while (this.#waiters.length > 0) {
+      const pauseMs = this.#putAtMs + this.#stretch(putEveryMs) - clock.monotonicMs()
+      if (pauseMs > 0 && this.#waiters.some(({ pace }) => pace === 'typing'))
+        await sleep(clock, pauseMs)
+      const waiters = this.#waiters.splice(0)
+      try {
+        const responses = this.#canUseMemory(waiters) ? runAll(waiters) : this.#round(waiters)
+        for (const respond of await responses) respond?.()
+      } catch (error) {
+        this.#readAtMs = -Infinity
+        for (const { fail } of waiters) fail(error)
+      }
+    }
+    this.#isBusy = false
+  }
+
+  #stretch(ms: number): number {
+    return Math.max(ms, (this.#state.document?.encode().length ?? 0) / bytesPerMs)
+  }
+
+  #canUseMemory(waiters: readonly Waiter[]): boolean {
+    const heads = this.#state.post?.view.heads.join()
+    return (
+      this.#core.clock.monotonicMs() - this.#readAtMs < this.#stretch(readEveryMs) &&
+      waiters.every(({ pace, post }) => pace === 'poll' && post?.view.heads.join() === heads)
+    )
+  }
+
+  async #round(waiters: readonly Waiter[]): ReturnType<typeof runAll> {
+    const { objects, clock } = this.#core
+    const state = this.#state
+    const beganMs = clock.monotonicMs()
+    // A false "not found" is harmless once the document is in memory.
+    const purpose = state.document === undefined ? 'edit' : 'merge'
+    const found = await objects.read(copies, copyKey(this.#postId), purpose)
+    const stored = found?.value
+    state.post = waiters.at(-1)?.post ?? state.post
+    state.owner = stored?.owner ?? state.owner
+    this.#changedAtMs = stored?.atMs ?? this.#changedAtMs
+    state.snapshots.load(stored?.snapshots ?? state.snapshots.entries)
+    const corrupt = state.load(stored?.documents ?? [])
+    // Keystrokes go first, so that outside edits are merged into the latest text.
+    if (waiters.some(({ pace }) => pace === undefined)) await state.reconcile()
+    const responses = await runAll(waiters)
+    await state.reconcile()
+    await this.#store(found, corrupt)
+    this.#readAtMs = beganMs
+    return responses
+  }
+
+  /** @param corrupt - stored documents to preserve although they cannot be decoded. */
+  async #store(
+    found: MergedObject<CopyValue> | undefined,
+    corrupt: CopyValue['documents'],
+  ): Promise<void> {
+    const { objects, clock } = this.#core
+    const { document, snapshots, owner } = this.#state
+    const stored = found?.value
+    if (document === undefined) return
+    const { base, changes, isChanged, writers } = document.content
+    await snapshots.prepare()
+    // Opening a new post stores nothing until somebody types.
+    const isPristine = !isChanged && parseEpoch(document.epoch).discards === 0
+if (stored === undefined && isPristine && base.heads.length + snapshots.entries.length === 0)
+      return
+    const isStored =
+      found?.isUniform === true &&
+      stored?.version === document.content.version &&
+      stored.owner === owner &&
+      isSameJson(stored.snapshots, snapshots.entries)
+    if (!isStored) {
+      this.#putAtMs = clock.monotonicMs()
+      this.#changedAtMs = clock.nowMs()
+      const files = findMediaUrls(Object.values(changes).join('\n')).map(({ mark }) => mark)
+      const value: CopyValue = {
+        ...stored,
+        schema: 1,
+        postId: this.#postId,
+        owner,
+        documents: [{ epoch: document.epoch, update: document.encode() }, ...corrupt],
+        snapshots: snapshots.entries,
+        atMs: this.#changedAtMs,
+        version: document.content.version,
+        isChanged,
+        writers,
+        files: sortedUnique(files),
+      }
+      // The next round merges any siblings.
+      await objects.putWithoutReturn(copies, copyKey(this.#postId), value, found)
+    }
+    await snapshots.commit()
+  }
+}
+
+/** A request that fails does not affect the others. */
+async function runAll(waiters: readonly Waiter[]): Promise<readonly ((() => void) | void)[]> {
+  const responses = []
+  for (const { run, fail } of waiters) responses.push(await run().catch(fail))
+  return responses
+}

@@ -1,0 +1,115 @@
+/** Takes, lists and evicts the snapshots of one working copy. A snapshot is stored before the list that names it. */
+
+import { hashId } from '../../../buckets/canonical-json.ts'
+import {
+  mergeSnapshotEntries,
+  snapshotKey,
+  snapshots,
+  type SnapshotEntry,
+  type SnapshotValue,
+} from '../../../buckets/collaboration/copies.ts'
+import { ignoreStoreError } from '../../kernel/errors.ts'
+import type { StoreCore } from '../objects/core.ts'
+import { removeObjects } from '../objects/remove.ts'
+import type { Content, CopyDocument } from './copy-document.ts'
+import { parseVersion } from './versions.ts'
+
+/** Each reason has its own limit, so that routine snapshots never evict the others. */
+export const snapshotsPerReasonMax = 10
+export const snapshotIntervalMs = 300_000
+
+export class SnapshotLog {
+  readonly #core: StoreCore
+  readonly #postId: string
+  #entries: readonly SnapshotEntry[] = []
+  /** Snapshots that the stored list does not name yet. They outlive a failed round. */
+  readonly #pending = new Map<string, { entry: SnapshotEntry; value: SnapshotValue }>()
+  #evicted: readonly string[] = []
+
+  constructor(core: StoreCore, postId: string) {
+    this.#core = core
+    this.#postId = postId
+  }
+
+  /** Sorted by id, as they are stored. */
+  get entries(): readonly SnapshotEntry[] {
+    return this.#entries
+  }
+
+  newestFirst(): readonly SnapshotEntry[] {
+    return this.#entries.toSorted((a, b) => b.atMs - a.atMs)
+  }
+
+  load(stored: readonly SnapshotEntry[]): void {
+    const pending = [...this.#pending.values()].map(({ entry }) => entry)
+    this.#entries = mergeSnapshotEntries(stored, pending)
+    this.#evicted = []
+  }
+
+  /** Does nothing if the content is already saved as a revision. */
+  take(
+    reason: SnapshotEntry['reason'],
+    { changes, base, writers, isChanged, version }: Content,
+    details: Partial<Pick<SnapshotEntry, 'offeredTo' | 'ends'>> = {},
+  ): void {
+    if (!isChanged) return
+    const value = { schema: 1, changes, basedOn: base.heads, writers } as const
+    // Servers that take the same snapshot choose the same id.
+    const id = hashId([reason, value, details.offeredTo ?? [], version]).slice(0, 24)
+    // Stay ahead of skewed clocks, or the new snapshot could be the first to be evicted.
+    const atMs = Math.max(this.#core.clock.nowMs(), ...this.#entries.map((each) => each.atMs + 1))
+    const entry = { id, reason, atMs, writers, offeredTo: [], dismissedBy: [], ...details }
+    this.#pending.set(id, { entry, value })
+    this.#entries = mergeSnapshotEntries(this.#entries, [entry])
+  }
+
+  /** @param sinceMs - when the content was last known to be saved. */
+  takeIfDue(content: Content, sinceMs: number): void {
+    const lastMs = Math.max(sinceMs, ...this.#entries.map(({ atMs }) => atMs))
+    if (this.#core.clock.nowMs() - lastMs >= snapshotIntervalMs) this.take('periodic', content)
+  }
+
+  /** Offers a superseded document to the accounts whose changes are in no final snapshot of its epoch. */
+  retire(document: CopyDocument): void {
+    const known = this.#entries.flatMap(({ ends }) => {
+      const version = parseVersion(ends)
+      return version?.epoch === document.epoch ? [version.vector] : []
+    })
+    const offeredTo = document.writersAfter(known)
+    const { content } = document
+    if (offeredTo.length > 0) this.take('superseded', content, { offeredTo, ends: content.version })
+  }
+
+  dismiss(id: string, account: string): void {
+    const dismissed = this.#entries
+      .filter((entry) => entry.id === id && entry.offeredTo.includes(account))
+      .map((entry) => ({ ...entry, dismissedBy: [account] }))
+    this.#entries = mergeSnapshotEntries(this.#entries, dismissed)
+  }
+
+  evict(matches: (entry: SnapshotEntry) => boolean): void {
+    const ids = this.#entries.filter(matches).map(({ id }) => id)
+    this.#entries = this.#entries.filter(({ id }) => !ids.includes(id))
+    this.#evicted = [...this.#evicted, ...ids]
+    for (const id of ids) this.#pending.delete(id)
+  }
+
+  /** Applies the limit and stores the new snapshots. Call before storing `entries`. */
+  async prepare(): Promise<void> {
+    const all = this.newestFirst()
+    this.evict(
+      (entry) =>
+        all.filter(({ reason }) => reason === entry.reason).indexOf(entry) >= snapshotsPerReasonMax,
+    )
+    for (const [id, { value }] of this.#pending) {
+      await this.#core.objects.mergeInto(snapshots, snapshotKey(this.#postId, id), value)
+    }
+  }
+
+  /** Call after storing `entries`. */
+  async commit(): Promise<void> {
+    this.#pending.clear()
+    const keys = this.#evicted.map((id) => snapshotKey(this.#postId, id))
+    await removeObjects(this.#core, snapshots.type, keys).catch(ignoreStoreError)
+  }
+}

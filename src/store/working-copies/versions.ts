@@ -1,0 +1,58 @@
+/** Parses and compares epochs, state vectors and versions (`<epoch>.<state vector>`). */
+
+import { fromBase64 } from 'lib0/buffer'
+import * as Y from 'yjs'
+
+import { epochPattern } from '../../../buckets/collaboration/copies.ts'
+import { compareText } from '../../kernel/text.ts'
+
+export type Vector = ReadonlyMap<number, number>
+
+export interface Version {
+  readonly epoch: string
+  readonly vector: Vector
+}
+
+export interface Generation {
+  readonly discards: number
+  readonly compactions: number
+}
+
+export function parseEpoch(epoch: string): Generation & { readonly clock: number } {
+  const [discards = 0, compactions = 0, clock = 0] = epoch.split('-').map(Number)
+  return { discards, compactions, clock }
+}
+
+/**
+ * Positive if `a` supersedes `b`. A discard outranks every epoch that has not seen it. Within a generation, the epoch
+ * that started from the older revision wins, because the other was started by a server that could not find it.
+ */
+export function compareEpochs(a: string, b: string): number {
+  const [left, right] = [parseEpoch(a), parseEpoch(b)]
+  return (
+    left.discards - right.discards ||
+    left.compactions - right.compactions ||
+    right.clock - left.clock ||
+    compareText(a, b)
+  )
+}
+
+/** @returns undefined if the text is invalid. */
+export function parseVector(text: string): Vector | undefined {
+  try {
+    return text === '' ? new Map() : Y.decodeStateVector(fromBase64(text))
+  } catch {
+    return undefined
+  }
+}
+
+/** @returns undefined if the text is invalid. */
+export function parseVersion(text = ''): Version | undefined {
+  const [epoch = '', encoded = ''] = text.split('.')
+  const vector = epochPattern.test(epoch) ? parseVector(encoded) : undefined
+  return vector && { epoch, vector }
+}
+
+export function includesVector(whole: Vector, part: Vector): boolean {
+  return [...part].every(([client, clock]) => clock <= (whole.get(client) ?? 0))
+}

@@ -1,0 +1,177 @@
+/** Implements `Blog.workingCopies`. Yjs is loaded when the first working copy is. */
+
+import {
+  copies,
+  copyKey,
+  copyWriterField,
+  getPostIdFromKey,
+  isCopyKey,
+  isSnapshotKey,
+  snapshotKey,
+  snapshots,
+} from '../../../buckets/collaboration/copies.ts'
+import { ErasedPostError, ignoreStoreError } from '../../kernel/errors.ts'
+import { createLruCache } from '../../kernel/promise-cache.ts'
+import type { WorkingCopies } from '../blog/blog.ts'
+import { openRooms, type RoomOptions } from '../collaboration/rooms.ts'
+import { paginateByIndex } from '../objects/index-pagination.ts'
+import { keysUnder, removeObjects } from '../objects/remove.ts'
+import { isErased, type MergedPost } from '../posts/post-source.ts'
+import type { CopyState, Dependencies } from './copy-state.ts'
+import type { Replica } from './replica.ts'
+
+/** Maximum number of working copies held in memory. */
+const replicasMax = 64
+
+type Options = Dependencies & RoomOptions & Pick<WorkingCopies, 'recoverLegacyText'>
+
+interface InternalWorkingCopies extends WorkingCopies {
+  /** Removes the names and unsaved input of erased accounts, and the snapshots that contain any. */
+  eraseWriters(isErasedAccount: (account: string) => boolean): Promise<void>
+  stop(): Promise<void>
+}
+
+const unlessBlank = (post: MergedPost | undefined) => (post?.isBlank === true ? undefined : post)
+
+export function openWorkingCopies(options: Options): InternalWorkingCopies {
+  const { riak, site, clock, objects, source } = options
+  const rooms = openRooms(options)
+  const replicas = createLruCache<Replica>(replicasMax)
+  options.onErased((postId) => replicas.delete(postId))
+
+  async function getReplica(postId: string): Promise<Replica> {
+    const { Replica } = await import('./replica.ts')
+    const replica = replicas.get(postId) ?? new Replica(options, postId)
+    replicas.set(postId, replica)
+    return replica
+  }
+
+  const readPost = (postId: string) => source.read(postId, 'merge').catch(ignoreStoreError)
+
+  async function update<T>(postId: string, change: (state: CopyState) => T | Promise<T>): Promise<T> {
+    const [found, replica] = await Promise.all([readPost(postId), getReplica(postId)])
+    if (isErased(found)) throw new ErasedPostError(postId)
+    return replica.run({ post: unlessBlank(found?.merged), change, respond: (result) => result })
+  }
+
+  const read: WorkingCopies['read'] = async (postId, zone) => {
+    const [found, replica] = await Promise.all([readPost(postId), getReplica(postId)])
+    if (isErased(found)) return undefined
+    return replica.run({
+      post: unlessBlank(found?.merged),
+      change: () => undefined,
+      respond: (_, { document }) => document && replica.toView(document, zone),
+    })
+  }
+
+  const readChanged: WorkingCopies['readChanged'] = async (postId, zone) => {
+    const stored = (await objects.read(copies, copyKey(postId), 'merge'))?.value
+    const copy = stored?.isChanged === true ? await read(postId, zone) : undefined
+    return copy?.isChanged === true ? copy : undefined
+  }
+
+  return {
+    read,
+    readChanged,
+
+    async open(postId, initial, zone) {
+      const [found, replica] = await Promise.all([readPost(postId), getReplica(postId)])
+      const saved =
+        'revision' in initial
+          ? { heads: initial.revision.split('.'), clock: Math.max(0, Date.parse(initial.savedAt)) }
+          : { heads: [], clock: 0 }
+      const describe = (document = replica.seed({ ...saved, fields: initial })) => ({
+        copy: replica.toView(document, zone),
+        state: document.toState('', zone),
+      })
+      if (isErased(found)) return describe()
+      const opening = replica.run({
+        post: unlessBlank(found?.merged),
+        change: () => undefined,
+        respond: (_, { document }) => describe(document),
+      })
+      return (await opening.catch(ignoreStoreError)) ?? describe()
+    },
+
+    async sync(postId, request, { account, zone, authorize }) {
+      // Typing is stored even while the post is unreachable.
+      const room = await rooms.enter(postId).catch(ignoreStoreError)
+      if (room?.isErased === true) throw new ErasedPostError(postId)
+      const post = unlessBlank(room?.post)
+      const replica = await getReplica(postId)
+      return replica.run({
+        post,
+        pace: request.update === '' && request.orphan === undefined ? 'poll' : 'typing',
+        change(state) {
+          const isNew = state.document === undefined && room?.post === undefined
+          authorize(post?.post, isNew ? account : state.owner)
+          if (room !== undefined) rooms.recordPresence(room, { ...request, account, text: '' })
+          return state.receive(request, account)
+        },
+        respond(isReceived, { document }) {
+          const since = document?.epoch === request.epoch ? request.vector : ''
+          const others = (room === undefined ? [] : rooms.listOpen(room))
+            .filter(([window]) => window !== request.window)
+            .map(([window, other]) => ({ window, account: other.account, caret: other.caret }))
+          return {
+            state: isReceived ? document?.toState(since, zone) : undefined,
+            others,
+            post: post?.forAuthors,
+            copy: document && replica.toView(document, zone),
+          }
+        },
+      })
+    },
+
+    merge: (postId, account, edit) => update(postId, (state) => state.merge(account, edit)),
+    restore: (postId, account, changes) => update(postId, (state) => state.restore(account, changes)),
+    discard: (postId, version) => update(postId, (state) => state.discard(version)),
+    prepareSave: (postId, account, version, unsynced) =>
+      update(postId, (state) => state.prepareSave(account, version, unsynced)),
+    finishSave: (postId, version, revision) =>
+      update(postId, (state) => state.finishSave(version, revision)),
+    dismiss: (postId, account, id) => update(postId, (state) => state.snapshots.dismiss(id, account)),
+    recoverLegacyText: options.recoverLegacyText,
+
+    async readSnapshot(postId, id) {
+      const found = await objects.readSource(snapshots, snapshotKey(postId, id), 'edit')
+      if (found === undefined) await options.cluster.assertAbsent(`snapshot ${id}`)
+      return found?.value
+    },
+
+    async listByWriter(account, page) {
+      const { found, next } = await paginateByIndex({
+        ...page,
+        riak,
+        clock,
+        index: { type: copies.type, bucket: site, field: copyWriterField },
+        prefix: encodeURIComponent(account),
+        isSearch: false,
+        async read({ key }) {
+          const copy = await readChanged(getPostIdFromKey(key), 'UTC')
+          return copy?.writers.includes(account) === true ? copy : 'nothing'
+        },
+      })
+      return { copies: found, next }
+    },
+
+    async eraseWriters(isErasedAccount) {
+      const isAffected = (name: string): boolean => name !== '' && isErasedAccount(name)
+      const keys = await keysUnder(options, copies.type, 'together')
+      for (const key of keys.filter(isCopyKey)) {
+        const value = (await objects.read(copies, key, 'edit'))?.value
+        if (value === undefined) continue
+        const names = [value, ...value.snapshots].flatMap(({ writers }) => writers)
+        if ([value.owner, ...names].some(isAffected) && !(await source.isErased(value.postId)))
+          await update(value.postId, (state) => state.eraseWriters(isAffected))
+      }
+      // A crash can leave a snapshot that no working copy lists.
+      for (const key of keys.filter(isSnapshotKey)) {
+        const value = (await objects.read(snapshots, key, 'edit'))?.value
+        if (value?.writers.some(isAffected)) await removeObjects(options, snapshots.type, [key])
+      }
+    },
+
+    stop: rooms.stop,
+  }
+}

@@ -1,0 +1,69 @@
+/** Operations on Yjs documents that depend on which client wrote what. */
+
+import { fromBase64 } from 'lib0/buffer'
+import * as Y from 'yjs'
+
+import type { Patch } from '../../../buckets/text/patches.ts'
+import type { Vector } from './versions.ts'
+
+/** Client ids from here on belong to servers. Browsers use smaller ones. */
+export const firstServerClient: number = 2 ** 40
+
+/** Runs a transaction whose insertions belong to `client`. */
+export function writeAs(doc: Y.Doc, client: number, write: () => void): void {
+  const own = doc.clientID
+  doc.clientID = client
+  try {
+    doc.transact(write)
+  } finally {
+    doc.clientID = own
+  }
+}
+
+export function applyPatches(text: Y.Text, patches: readonly Patch[]): void {
+  text.applyDelta(
+    patches.flatMap(([from, to, insert], at) => [
+      { retain: from - (patches[at - 1]?.[1] ?? 0) },
+      { delete: to - from },
+      { insert },
+    ]),
+  )
+}
+
+/** Deletes each client's elements within a range [from, to) of its clock. */
+export function deleteByClient(
+  sequence: Y.Text | Y.Array<unknown>,
+  getRange: (client: number) => readonly [from: number, to: number] | undefined,
+): void {
+  const deletions: (readonly [index: number, length: number])[] = []
+  let index = 0
+  for (const { id, length, deleted } of Y.getTypeChildren(sequence)) {
+    if (deleted) continue
+    const [from, to] = getRange(id.client) ?? [0, 0]
+    const [start, end] = [Math.max(from - id.clock, 0), Math.min(to - id.clock, length)]
+    if (start < end) deletions.push([index + start, end - start])
+    index += length
+  }
+  for (const deletion of deletions.reverse()) sequence.delete(...deletion)
+}
+
+/** Whether the state `vector` includes the current value of a key. */
+export function includesEntry(vector: Vector, map: Y.Map<unknown>, key: string): boolean {
+  const id = map._map.get(key)?.lastId
+  return id !== undefined && id.clock < (vector.get(id.client) ?? 0)
+}
+
+/** Whether an update can be decoded and holds no formatting, embeds or nested types. */
+export function isPlainUpdate(update: string): boolean {
+  try {
+    return Y.decodeUpdate(fromBase64(update)).structs.every(
+      (struct) =>
+        !(struct instanceof Y.Item) ||
+        struct.content instanceof Y.ContentString ||
+        struct.content instanceof Y.ContentAny ||
+        struct.content instanceof Y.ContentDeleted,
+    )
+  } catch {
+    return false
+  }
+}
