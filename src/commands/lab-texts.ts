@@ -17,7 +17,7 @@ import type { Blog, ConflictView, SaveResult } from '../store/blog/blog.ts'
 import { CommandError } from '../terminal/command-error.ts'
 import type { CommandRuntime } from './program-options.ts'
 import { connectTo, openBlogOn } from './store/open-store.ts'
-import { readSyncRequest } from '../http/admin/editor/sync-request.ts'
+import { parseSyncRequest } from '../http/admin/editor/sync-request.ts'
 import { loadCollaborationScript } from '../http/files/assets.ts'
 
 const textId = '01J0000000000000000000TEXT'
@@ -174,15 +174,21 @@ const collaborationPost = {
 function openLabCollaboration(blogAt: (node: string) => Promise<Blog>): LabCollaboration {
   return {
     async meet(node, by, fields) {
-      const { collaboration, posts } = await blogAt(node)
-      const report = readSyncRequest(new URLSearchParams(fields), by)
-      const meet = () => collaboration.sync(collaborationId, report, () => undefined)
+      const { workingCopies, posts } = await blogAt(node)
+      if (fields !== '') {
+        const editor = { account: by, zone: 'UTC', authorize: () => undefined }
+        const { state, others } = await workingCopies.sync(
+          collaborationId,
+          parseSyncRequest(fields),
+          editor,
+        )
+        return { state, others }
+      }
       // Its first revision is the same through every node.
-      const meeting =
-        (await meet().catch(ignoreUnsettled)) ??
-        (await posts.create(collaborationPost, { by: 'lab', id: collaborationId }).then(meet))
-      const { post, others, shared } = requireText(meeting)
-      return { revision: post.revision, others, shared, script: loadCollaborationScript().path }
+      const post =
+        (await posts.read(collaborationId).catch(ignoreUnsettled)) ??
+        (await posts.create(collaborationPost, { by: 'lab', id: collaborationId })).post
+      return { state: (await workingCopies.open(collaborationId, post, 'UTC')).state, others: [] }
     },
   }
 }

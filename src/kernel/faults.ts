@@ -40,6 +40,8 @@ export const faults = {
   draftsOnly: 'Contributors cannot publish or change a published post. Ask an editor to do it.',
   othersText: 'This post belongs to {author}. Authors can only edit their own posts.',
   unsignedText: 'This post belongs to someone else. Authors can only edit their own posts.',
+  discarded:
+    'Somebody discarded these changes while you were editing. You can restore them from the history.',
   otherWriter: 'You are now signed in as {name}, but you made these changes as {writer}.',
 
   fileEmpty: 'the file is empty',

@@ -250,7 +250,10 @@ export function assembleBlog(options: BlogOptions): Blog {
   const drafts = openDrafts({ ...core, source })
   const editing = { ...core, source, history, onChange, onErased }
   const together = openCollaboration({ ...editing, drafts, absence })
-  const workingCopies = openWorkingCopies({ ...editing, recoverLegacyText: together.recoverLegacyText })
+  const workingCopies = openWorkingCopies({
+    ...editing,
+    recoverLegacyText: together.recoverLegacyText,
+  })
   const others = openOtherSites(core)
   const blog: Blog = {
     site,

@@ -16,7 +16,7 @@ import {
 } from './common/admin-page.tsx'
 import { type Stat, Stats, formatCount } from './common/components.tsx'
 import { hasRole } from './common/signed-in.ts'
-import { draftName } from './editor/autosave-notices.tsx'
+import { draftName, readOwnChanges } from './editor/autosave-notices.tsx'
 import { describePause } from './subscribers/delivery.tsx'
 import { path as subscribersPath } from './subscribers/subscribers.tsx'
 import { viewsSection } from './views/views.tsx'
@@ -40,21 +40,36 @@ async function readDashboard(context: AdminContext) {
   const autosaves = blog.drafts.listByAuthor(signedIn.name, { limit: 1 })
   const countComments = async (status: CommentStatus): Promise<BoundedCount | undefined> =>
     mayModerate ? blog.comments.queueCount(status).catch(ignoreStoreError) : undefined
-  const [unsaved, waiting, conflicts, review, published, scheduled, drafts, comments, spam, site] =
-    await Promise.all([
-      autosaves.catch(ignoreStoreError),
-      countPendingComments(context),
-      countOpenConflicts(context),
-      mayModerate ? count('review') : undefined,
-      count('published'),
-      count('scheduled'),
-      count('draft'),
-      countComments('approved'),
-      countComments('spam'),
-      isAdmin ? readSiteAlerts(context) : [],
-    ])
-  const autosaveAlerts = (unsaved?.drafts ?? []).map(({ postId, versions: [newest] }) => {
-    const title = newest === undefined ? '' : draftName(newest.fields, locale.admin)
+  const [
+    copies,
+    unsaved,
+    waiting,
+    conflicts,
+    review,
+    published,
+    scheduled,
+    drafts,
+    comments,
+    spam,
+    site,
+  ] = await Promise.all([
+    readOwnChanges(context, 1),
+    autosaves.catch(ignoreStoreError),
+    countPendingComments(context),
+    countOpenConflicts(context),
+    mayModerate ? count('review') : undefined,
+    count('published'),
+    count('scheduled'),
+    count('draft'),
+    countComments('approved'),
+    countComments('spam'),
+    isAdmin ? readSiteAlerts(context) : [],
+  ])
+  const privateDrafts = (unsaved?.drafts ?? []).flatMap(({ postId, versions }) =>
+    versions.map(({ fields }) => ({ postId, values: fields })),
+  )
+  const autosaveAlerts = [...copies, ...privateDrafts].slice(0, 1).map(({ postId, values }) => {
+    const title = draftName(values, locale.admin)
     return { message: fill(messages.unsaved, { title }), path: editorPath(postId) }
   })
   return {

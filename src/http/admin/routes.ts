@@ -24,7 +24,9 @@ import type { AppContext } from '../context/app-context.ts'
 import { showDashboard } from './dashboard.tsx'
 import { applyBulkAction } from './editor/bulk-actions.tsx'
 import { autosave } from './editor/autosave.tsx'
-import { syncEditor } from './editor/collaboration.tsx'
+import { syncLegacyEditor } from './editor/legacy-sync.ts'
+import { syncWorkingCopy } from './editor/sync.tsx'
+import { showChanges } from './merging/changes.tsx'
 import { showHistory, restoreRevision, compare } from './merging/history.tsx'
 import { showDeliveryRecord } from './publishing/delivery-record.tsx'
 import { showRelatedPosts } from './relations/related-posts.tsx'
@@ -96,8 +98,10 @@ export const adminRoutes: readonly AdminRoute[] = [
   { path: postsPath, ...anyRole, menu: 'posts', get: postList.show, post: applyBulkAction },
   { path: newPostPath, ...anyRole, get: editor.newPost },
   { path: postPage, ...writer, get: editor.show, post: editor.save },
+  { path: `${postPage}/sync`, ...writer, post: syncWorkingCopy },
+  { path: `${postPage}/changes`, ...anyRole, get: showChanges },
   { path: `${postPage}/typing`, ...writer, post: autosave },
-  { path: `${postPage}/together`, ...writer, post: syncEditor },
+  { path: `${postPage}/together`, ...writer, post: syncLegacyEditor },
   { path: '/admin/pasted', ...writer, post: pasted.convert },
   { path: '/admin/pasted/picture', ...anyRole, post: pasted.copyImage },
   { path: `${postPage}/others`, ...anyRole, get: others.show },

@@ -36,6 +36,7 @@ const webProblems = {
   BLOG_COMMENTS_CLOSED: { status: 403, title: 'Comments are closed' },
   BLOG_SIGNED_OUT: { status: 401, title: 'You need to sign in' },
   BLOG_ROLE_TOO_LOW: { status: 403, title: 'Your role does not allow this' },
+  BLOG_DISCARDED: { status: 409, title: 'These changes were discarded' },
   BLOG_OTHER_WRITER: { status: 409, title: 'A different user is now signed in' },
   BLOG_TOO_MANY_REQUESTS: { status: 429, title: 'Too many requests' },
   BLOG_CROSS_SITE: { status: 403, title: 'This form was sent from another site' },

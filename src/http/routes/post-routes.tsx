@@ -19,6 +19,7 @@ import { previewPage } from '../pages/preview.tsx'
 import type { Env } from '../request/env.ts'
 import { WebError } from '../request/problem.ts'
 import { readVisitorState } from '../comments/own-comments.ts'
+import { renderCurrentDraft } from '../queries/current-draft.ts'
 
 /** Newest comments in a post's feed. */
 export const feedComments = 100
@@ -219,5 +220,6 @@ export async function handlePreview(
   const { messages, dates } = (await web.layoutCache.load()).locale
   const time = dates.exactDate(new Date(untilMs).toISOString())
   const notice = fill(messages.post.preview, { time })
-  return web.pages.once(c, await previewPage(web, post, await web.rendered.render(post), notice))
+  const { fields, rendered } = await renderCurrentDraft(web, post)
+  return web.pages.once(c, await previewPage(web, fields, rendered, notice))
 }

@@ -10,6 +10,13 @@
 
 import type { Erasures } from '../blog/erasure-operations.ts'
 import type { Bucket } from '../../../buckets/bucket.ts'
+import {
+  copies,
+  getPostIdFromKey,
+  isCopyKey,
+  isSnapshotKey,
+  snapshots,
+} from '../../../buckets/collaboration/copies.ts'
 import { comments as commentBucket, effectiveStatus } from '../../../buckets/comments/bucket.ts'
 import type { CommentValue } from '../../../buckets/comments/schema.ts'
 import { drafts as draftBucket } from '../../../buckets/drafts/bucket.ts'
@@ -183,6 +190,8 @@ const restorers: Readonly<Record<ExportRecordType | 'subscribers' | 'otherSites'
 
 function selectRestorer({ type, key }: ExportRecord): Restorer {
   if (type !== 'sites') return restorers[type]
+  if (isCopyKey(key)) return { restore: restoreWorkingCopy, compare: compareByMerge(copies) }
+  if (isSnapshotKey(key)) return { restore: restoreSnapshot, compare: compareByMerge(snapshots) }
   if (key.startsWith(`${subscribersPrefix}/`)) return restorers.subscribers
   return key === othersKey ? restorers.otherSites : restorers.sites
 }
@@ -276,6 +285,41 @@ async function restoreDraft(options: BackupOptions, record: ExportRecord): Promi
   if (await source.isErased(value.postId)) return 'unchanged'
   if (await isErasedAccount(options, value.author)) return 'unchanged'
   return mergeOutcome(await objects.mergeInto(draftBucket, record.key, value))
+}
+
+/** Whether the record's post, or any of these accounts, has been erased. */
+async function involvesErased(
+  options: BackupOptions,
+  { key }: ExportRecord,
+  accounts: readonly string[],
+): Promise<boolean> {
+  for (const account of accounts) if (await isErasedAccount(options, account)) return true
+  return options.source.isErased(getPostIdFromKey(key))
+}
+
+async function restoreWorkingCopy(
+  options: BackupOptions,
+  record: ExportRecord,
+): Promise<RestoreOutcome> {
+  const value = parse(copies, record)
+  if (value.postId !== getPostIdFromKey(record.key))
+    throw invalidRecord(record, 'the working copy does not match the key')
+  if (await involvesErased(options, record, [value.owner, ...value.writers])) return 'unchanged'
+  const entries = []
+  for (const entry of value.snapshots)
+    if (!(await involvesErased(options, record, entry.writers))) entries.push(entry)
+  return mergeOutcome(
+    await options.objects.mergeInto(copies, record.key, { ...value, snapshots: entries }),
+  )
+}
+
+async function restoreSnapshot(
+  options: BackupOptions,
+  record: ExportRecord,
+): Promise<RestoreOutcome> {
+  const value = parse(snapshots, record)
+  if (await involvesErased(options, record, value.writers)) return 'unchanged'
+  return mergeOutcome(await options.objects.mergeInto(snapshots, record.key, value))
 }
 
 async function restoreOtherSites(

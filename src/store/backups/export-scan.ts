@@ -14,6 +14,7 @@
  */
 
 import type { Bucket } from '../../../buckets/bucket.ts'
+import { copies, isCopyKey, snapshotKey, snapshots } from '../../../buckets/collaboration/copies.ts'
 import { comments as commentBucket } from '../../../buckets/comments/bucket.ts'
 import type { CommentValue } from '../../../buckets/comments/schema.ts'
 import { drafts as draftBucket, type DraftValue } from '../../../buckets/drafts/bucket.ts'
@@ -98,6 +99,7 @@ export class ExportScan {
     }
     yield { kind: 'rest' }
     yield* this.#settings()
+    yield* this.#workingCopies()
     if (request.addresses) yield* this.#subscribers()
     for await (const fetched of this.#scan(mediaBucket, isManifestKey)) {
       yield* this.#object('media', mediaBucket, fetched)
@@ -197,6 +199,23 @@ export class ExportScan {
     if (fetched.found !== undefined) yield* this.#object('sites', siteBucket, fetched)
     const others = await this.#fetch(otherSites, othersKey)
     if (others.found !== undefined) yield* this.#object('sites', otherSites, others)
+  }
+
+  /** Working copies that hold anything but the saved post, each after its snapshots. */
+  async *#workingCopies(): AsyncGenerator<ExportScanStep> {
+    for await (const copy of this.#scan(copies, isCopyKey)) {
+      // Riak may still list the key of an erased post's working copy.
+      if (copy.found === undefined && copy.failure === undefined) continue
+      const value = copy.found?.value
+      if (value?.isChanged === false && value.snapshots.length === 0) continue
+      const keys = value?.snapshots.map(({ id }) => snapshotKey(value.postId, id)) ?? []
+      for await (const snapshot of this.#readAll(snapshots, keys)) {
+        // It may have been evicted since.
+        if (snapshot.found !== undefined || snapshot.failure !== undefined)
+          yield* this.#object('sites', snapshots, snapshot)
+      }
+      yield* this.#object('sites', copies, copy)
+    }
   }
 
   /** Confirmed subscribers and tombstones of erased people. Pending emails are left out, so that a copy sends none. */

@@ -1,11 +1,25 @@
 /** A post as the fields of the editor's form. A working copy stores changes in this form, because they may be incomplete. */
 
 import { tagDisplayNames } from '../../../buckets/names.ts'
-import { defaultFields, flagNames, pickTextFields, textFieldNames, type FlagName, type PostFields, type TextFieldName } from '../../../buckets/post-fields.ts'
-import { formatRelation } from '../../../buckets/relations.ts'
+import {
+  defaultFields,
+  flagNames,
+  mapTextFields,
+  normaliseFields,
+  type EditableFields,
+  pickTextFields,
+  textFieldNames,
+  type FlagName,
+  type PostFields,
+  type TextFieldName,
+} from '../../../buckets/post-fields.ts'
+import { formatRelation, parseRelation } from '../../../buckets/relations.ts'
+import type { ContentType } from '../../../buckets/sites/content-types.ts'
+import { trimmedParts } from '../../kernel/text.ts'
 import { containsTex } from '../../kernel/tex.ts'
-import { wallMs } from '../../kernel/time-zone.ts'
-import { formatFieldValue } from './custom-fields.ts'
+import { localTimeToUtc, wallMs } from '../../kernel/time-zone.ts'
+import { formatFieldValue, parseFieldValue } from './custom-fields.ts'
+import type { PostInput } from './post-view.ts'
 
 const basicNames = [
   'title',
@@ -112,7 +126,7 @@ function formatCustomFields(
 
 export const emptyFormValues: PostFormValues = toFormValues(defaultFields)
 
-export function toLocalMinute(time: string | null, zone: string): string {
+function toLocalMinute(time: string | null, zone: string): string {
   const ms = Date.parse(time ?? '')
   return Number.isNaN(ms) ? '' : new Date(wallMs(ms, zone)).toISOString().slice(0, 16)
 }
@@ -135,3 +149,87 @@ export function parseTagList(text: string): readonly string[] {
   })
 }
 
+/** The form's date in ISO 8601 UTC, or null if it is empty. An invalid date is passed on for the store to reject. */
+export function parseFormDate({ at, zone }: Pick<PostFormValues, 'at' | 'zone'>): string | null {
+  return at === '' ? null : (localTimeToUtc(zone, at) ?? `${at}Z`)
+}
+
+/** Reads the selected content type and its custom fields. */
+function readContentType(
+  values: PostFormValues,
+  kinds: readonly ContentType[],
+  before: Pick<PostFields, 'type' | 'data'>,
+): Pick<PostInput, 'kind' | 'type' | 'data'> {
+  if (values.kind === 'page' || values.kind === 'post')
+    return { kind: values.kind, type: '', data: {} }
+  const kind = kinds.find(({ name }) => name === values.kind)
+  // The content type was removed, so the form has no inputs for it. Leave the post's data unchanged.
+  if (kind === undefined) return { kind: 'post', type: values.kind }
+  const { properties } = kind.schema
+  const data = Object.entries(properties).flatMap(([field, schema]) => {
+    const value = parseFieldValue(schema, values[dataName(kind.name, field)] ?? '', values.zone)
+    return value === undefined ? [] : [[field, value] as const]
+  })
+  // Preserve the values of fields that were removed from the content type.
+  const others = Object.entries(before.type === kind.name ? (before.data ?? {}) : {}).filter(
+    ([field]) => !(field in properties),
+  )
+  return { kind: 'post', type: kind.name, data: Object.fromEntries([...others, ...data]) }
+}
+
+/** Fields whose value needs more than the text of one input. */
+type Composed = 'status' | 'publishedAt' | 'kind' | 'type' | 'data'
+
+/**
+ * Converts form values to the fields to save. The store validates them.
+ *
+ * @param kinds - the blog's content types.
+ * @param before - the stored post, unless it is new.
+ */
+export function toPostInput(
+  values: PostFormValues,
+  kinds: readonly ContentType[],
+  before: Pick<PostFields, 'type' | 'data'> = {},
+): PostInput {
+  const { title, body, slug, author } = values
+  const tags = parseTagList(values.tags)
+  const fields: Required<Omit<EditableFields, Composed>> = {
+    title,
+    body,
+    ...mapTextFields((name) => values[name]),
+    slug,
+    author,
+    tags,
+    // Send all names, so that respelling a tag to equal its key also takes effect.
+    tagNames: tags,
+    aliases: trimmedParts(values.aliases, /\n/),
+    relations: trimmedParts(values.relations, /\n/).map(parseRelation),
+    language: values.language,
+    math: values.math === '' ? containsTex(body) : values.math !== 'no',
+    commentsClosed: values.comments === 'closed',
+    ...mapCheckboxes((name) => values[name] !== ''),
+  }
+  return { ...fields, ...readContentType(values, kinds, before), ...readChangedDate(values) }
+}
+
+/** Omits an unchanged date, so that the store can set it on first publication. */
+function readChangedDate(values: PostFormValues): Pick<PostInput, 'publishedAt'> {
+  if (values.at === toLocalMinute(values.exact, values.zone)) return {}
+  return { publishedAt: parseFormDate(values) }
+}
+
+/** Applies the form's values to their base revision. */
+export function applyFormValues(
+  values: PostFormValues,
+  base: PostFields,
+  kinds: readonly ContentType[],
+): PostFields {
+  const { publishedAt, ...input } = toPostInput(values, kinds, base)
+  const date = publishedAt === undefined ? {} : { publishedAt: validDateOrBase(publishedAt, base) }
+  return normaliseFields({ ...input, ...date }, base)
+}
+
+/** An incomplete date is ignored. */
+function validDateOrBase(time: string | null, base: PostFields): string | null {
+  return time === null || !Number.isNaN(Date.parse(time)) ? time : base.publishedAt
+}

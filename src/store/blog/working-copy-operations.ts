@@ -58,7 +58,11 @@ export interface WorkingCopies {
     postId: string,
     initial: PostView | PostFields,
     zone: string,
-  ): Promise<{ readonly copy: WorkingCopyView; readonly state: SyncState }>
+  ): Promise<{
+    readonly copy: WorkingCopyView
+    readonly state: SyncState
+    readonly isStored: boolean
+  }>
   /**
    * Stores an editor's changes, and returns everybody else's.
    *
@@ -99,7 +103,12 @@ export interface WorkingCopies {
   /** The working copies in which the account has unsaved changes, most recently changed first. */
   listByWriter(
     account: string,
-    page: { readonly limit: number; readonly cursor?: string | undefined },
+    page: {
+      readonly limit: number
+      readonly cursor?: string | undefined
+      /** Only the account's own posts that have never been saved. */
+      readonly isNew?: boolean
+    },
   ): Promise<{ readonly copies: readonly WorkingCopyView[]; readonly next: string | null }>
   /** Turns the account's unsaved text in the shared documents of earlier releases into private drafts. */
   readonly recoverLegacyText: (postId: string, account: string) => Promise<void>

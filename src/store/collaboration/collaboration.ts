@@ -29,7 +29,8 @@ export interface CollaborationOptions extends RoomOptions {
   readonly absence: PostAbsence
 }
 
-interface InternalCollaboration extends Collaboration, Pick<Recurring, 'stop'>, Pick<WorkingCopies, 'recoverLegacyText'> {
+interface InternalCollaboration
+  extends Collaboration, Pick<Recurring, 'stop'>, Pick<WorkingCopies, 'recoverLegacyText'> {
   /** Removes the names and unsaved input of erased accounts from all posts. */
   eraseWriters(isErased: (account: string) => boolean): Promise<void>
 }
@@ -47,17 +48,17 @@ export function openCollaboration(options: CollaborationOptions): InternalCollab
   }
   options.onErased(forget)
 
-function enter(postId: string): Promise<Room> {
-cleanupTask.start()
-return rooms.enter(postId)
-}
+  function enter(postId: string): Promise<Room> {
+    cleanupTask.start()
+    return rooms.enter(postId)
+  }
 
-async function listDocuments(postId: string): Promise<readonly string[]> {
-const keys = await keysUnder(options, presence.type, collaborationPrefix(postId))
-return keys.map(idOfKey).filter(isHash)
-}
+  async function listDocuments(postId: string): Promise<readonly string[]> {
+    const keys = await keysUnder(options, presence.type, collaborationPrefix(postId))
+    return keys.map(idOfKey).filter(isHash)
+  }
 
-async function load(post: MergedPost, id: string): Promise<WorkingCopy> {
+  async function load(post: MergedPost, id: string): Promise<WorkingCopy> {
     const first = isHash(id) ? await history.snapshot(post.value, id) : undefined
     if (first === undefined) throw unsettled(`revision ${id}`)
     const { WorkingCopy } = await import('./working-copy.ts')
@@ -99,7 +100,7 @@ async function load(post: MergedPost, id: string): Promise<WorkingCopy> {
     const { post, postId } = room
     if (post === undefined) return true
     if (rooms.listOpen(room).length > 0) return false
-for (const id of await listDocuments(postId)) await (await load(post, id)).drop(post)
+    for (const id of await listDocuments(postId)) await (await load(post, id)).drop(post)
     return true
   }
 
@@ -129,17 +130,23 @@ for (const id of await listDocuments(postId)) await (await load(post, id)).drop(
         return undefined
       }
       authorize(post.post)
-const { shared } = report
-const joined = shared?.joining === undefined ? shared : undefined
-rooms.recordPresence(room, { ...report, text: joined?.text ?? '', caret: joined?.caret ?? '' })
+      const { shared } = report
+      const joined = shared?.joining === undefined ? shared : undefined
+      rooms.recordPresence(room, {
+        ...report,
+        text: joined?.text ?? '',
+        caret: joined?.caret ?? '',
+      })
       const text = shared && (await getWorkingCopy(post, shared.text))
       const [update, offer] = await Promise.all([
         shared && text?.exchange(post, { ...report, shared }),
         chooseWorkingCopy(room, post),
       ])
-      const others = rooms.listOpen(room).flatMap(([window, { account, text: id, caret }]) =>
-        window === report.window ? [] : [{ window, account, text: id, caret }],
-      )
+      const others = rooms
+        .listOpen(room)
+        .flatMap(([window, { account, text: id, caret }]) =>
+          window === report.window ? [] : [{ window, account, text: id, caret }],
+        )
       return { post: post.forAuthors, others, offer, shared: update }
     },
 
@@ -153,19 +160,19 @@ rooms.recordPresence(room, { ...report, text: joined?.text ?? '', caret: joined?
       )
     },
 
-async recoverLegacyText(postId, account) {
-for (const id of await listDocuments(postId)) {
-const { post } = await enter(postId)
-const unsaved = post && (await (await load(post, id)).readUnsaved())
-if (unsaved?.accounts.has(account) !== true) continue
-const { body, basedOn, stamp } = unsaved
-// The id is stable, so a draft that its author has dismissed does not return.
-const draft = { id: hashId([id, stamp]), fields: { body }, basedOn, replaces: [] }
-await options.drafts.save(postId, account, draft)
-}
-},
+    async recoverLegacyText(postId, account) {
+      for (const id of await listDocuments(postId)) {
+        const { post } = await enter(postId)
+        const unsaved = post && (await (await load(post, id)).readUnsaved())
+        if (unsaved?.accounts.has(account) !== true) continue
+        const { body, basedOn, stamp } = unsaved
+        // The id is stable, so a draft that its author has dismissed does not return.
+        const draft = { id: hashId([id, stamp]), fields: { body }, basedOn, replaces: [] }
+        await options.drafts.save(postId, account, draft)
+      }
+    },
 
-async eraseWriters(isErased) {
+    async eraseWriters(isErased) {
       const keys = await keysUnder(options, presence.type, 'together')
       if (keys.length === 0) return
       const { eraseWritersAt } = await import('./erase-writers.ts')

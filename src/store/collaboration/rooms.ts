@@ -1,6 +1,12 @@
 /** Caches each post that is open in an editor, and tracks who has it open on any server. */
 
-import { mergePresence, presence, presenceKey, type OpenWindow, type PresenceValue } from '../../../buckets/collaboration/presence.ts'
+import {
+  mergePresence,
+  presence,
+  presenceKey,
+  type OpenWindow,
+  type PresenceValue,
+} from '../../../buckets/collaboration/presence.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
 import { createLruCache } from '../../kernel/promise-cache.ts'
 import type { Blog } from '../blog/blog.ts'
@@ -76,8 +82,9 @@ export function openRooms(options: RoomOptions): Rooms {
     if (read !== undefined) room.post = read.merged
     room.isErased ||= isErased(read)
     if (room.post === undefined) {
- room.windows = { schema: 1, windows: Object.fromEntries(recent(room.windows)) }
- return }
+      room.windows = { schema: 1, windows: Object.fromEntries(recent(room.windows)) }
+      return
+    }
     const all = mergePresence(room.windows, found?.value ?? room.windows)
     room.windows = { ...all, windows: Object.fromEntries(recent(all)) }
     if (
@@ -97,7 +104,7 @@ export function openRooms(options: RoomOptions): Rooms {
     const room = rooms.get(postId) ?? {
       postId,
       post: undefined,
-isErased: false,
+      isErased: false,
       windows: { schema: 1, windows: {} },
       polledAtMs: -Infinity,
       usedAtMs: 0,
@@ -127,6 +134,15 @@ isErased: false,
     if (isDue || isClosed || before === undefined) void poll(room).catch(ignoreStoreError)
   }
 
-return { enter, poll, recordPresence, listOpen, list: () => [...rooms.values()], delete: (postId) => void rooms.delete(postId),
-async stop() { await Promise.allSettled([...rooms.values()].flatMap((room) => room.polling ?? [])) } }
+  return {
+    enter,
+    poll,
+    recordPresence,
+    listOpen,
+    list: () => [...rooms.values()],
+    delete: (postId) => void rooms.delete(postId),
+    async stop() {
+      await Promise.allSettled([...rooms.values()].flatMap((room) => room.polling ?? []))
+    },
+  }
 }

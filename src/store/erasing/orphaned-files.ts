@@ -1,9 +1,18 @@
 /**
  * Finds and deletes uploaded files that only erased posts reference.
  *
- * A file is in use if its URL appears in another post's heads, an autosave or a setting. Older revisions do not count.
+ * A file is in use if its URL appears in another post's heads or working copy, an autosave or a setting. Older revisions
+ * and snapshots do not count.
  */
 
+import {
+  copies,
+  copyKey,
+  getPostIdFromKey,
+  isCopyKey,
+  snapshotKey,
+  snapshots,
+} from '../../../buckets/collaboration/copies.ts'
 import { drafts as draftBucket } from '../../../buckets/drafts/bucket.ts'
 import { toShortHash, findMediaUrls } from '../../../buckets/media/urls.ts'
 import {
@@ -60,10 +69,32 @@ export async function findUnreferencedFiles(
       })
     }
   }
+  for (const key of (await keysUnder(core, copies.type, 'together')).filter(isCopyKey)) {
+    if (isErased(getPostIdFromKey(key))) continue
+    const copy = (await core.objects.readSource(copies, key, 'edit'))?.value
+    if (copy?.isChanged === true) markUsed(copy.files)
+  }
   const hashes = await mapConcurrent([...candidates.values()], limits.storeConcurrency, (mark) =>
     resolveFileHash(core, mark, 'edit'),
   )
   return hashes.filter((hash) => hash !== undefined)
+}
+
+/** Ids of the uploaded files in a post's working copy and snapshots. */
+export async function readWorkingCopyFiles(
+  { objects }: StoreCore,
+  postId: string,
+): Promise<readonly string[]> {
+  const copy = (await objects.read(copies, copyKey(postId), 'edit'))?.value
+  const older = await mapConcurrent(
+    copy?.snapshots ?? [],
+    limits.storeConcurrency,
+    async ({ id }) => {
+      const snapshot = (await objects.read(snapshots, snapshotKey(postId, id), 'edit'))?.value
+      return Object.values(snapshot?.changes ?? {}).flatMap(extractFileIds)
+    },
+  )
+  return [...(copy?.files ?? []), ...older.flat()]
 }
 
 async function readFileReferences(

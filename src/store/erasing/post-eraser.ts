@@ -46,7 +46,7 @@ import type { ErasedPosts } from '../posts/erased-posts.ts'
 import type { PostWriter } from '../posts/post-writer.ts'
 import { removeFromListings, releaseSlugs, stripListing, type IsErased } from './erased-entries.ts'
 import type { Lookups } from './lookups.ts'
-import { referencedFiles, findUnreferencedFiles } from './orphaned-files.ts'
+import { readWorkingCopyFiles, referencedFiles, findUnreferencedFiles } from './orphaned-files.ts'
 
 export interface PostEraserOptions extends StoreCore, Lists {
   readonly writer: PostWriter
@@ -111,6 +111,7 @@ export async function collectFootprint(
       for (const { fields } of draft?.heads ?? [])
         for (const hash of referencedFiles(fields)) files.add(hash)
     })
+    for (const file of await readWorkingCopyFiles(options, id)) files.add(file)
     comments.push(...((await lookups.attempt(() => liveCommentKeys(options, id))) ?? []))
   }
   const counts = { posts, revisions, drafts, comments: comments.length }

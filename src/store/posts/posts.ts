@@ -55,7 +55,7 @@ export function openPosts(options: PostsOptions): Posts {
       const { id, isNewId } = chooseId(options, create)
       let submitted = ''
       const first = (nowMs: number): Revision => {
-        const revision = firstRevision(id, checked, create.by, nowMs)
+        const revision = firstRevision(id, checked, create, nowMs)
         submitted = revision.id
         return revision
       }
@@ -237,7 +237,7 @@ function chooseId(
 function firstRevision(
   id: string,
   checked: Partial<PostFields>,
-  by: string,
+  { by, together }: CreateOptions,
   nowMs: number,
 ): Revision {
   const fields = normaliseFields({ author: by, ...checked })
@@ -252,6 +252,7 @@ function firstRevision(
     conflicts: [],
     clock: nextClock(nowMs, []),
     savedAtMs: nowMs,
+    ...(together && { together }),
   })
 }
 

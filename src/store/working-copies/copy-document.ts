@@ -160,7 +160,10 @@ export class CopyDocument {
   }
 
   /** Applies an update from the store, or from an editor of `account`. */
-  apply({ update, editedBy = [] }: Partial<DocumentUpdate> & { update: string }, account = ''): void {
+  apply(
+    { update, editedBy = [] }: Partial<DocumentUpdate> & { update: string },
+    account = '',
+  ): void {
     const before = this.#updates
     applyUpdate(this.#doc, update)
     // Valid updates never depend on missing ones.
@@ -218,7 +221,8 @@ export class CopyDocument {
       }
     })
     return (
-      hasOverlap || contested.some(([name, ours]) => name !== 'tags' && ours !== (after[name] ?? ''))
+      hasOverlap ||
+      contested.some(([name, ours]) => name !== 'tags' && ours !== (after[name] ?? ''))
     )
   }
 
@@ -282,7 +286,9 @@ export class CopyDocument {
   /** The client id is a hash of the inputs, so servers that are in the same state take the very same step. */
   #step(base: Base, texts: Texts, updateFields: () => void): void {
     const { changes } = this.content
-    const patches = textNames.map((name) => [name, wordPatches(changes[name], texts[name])] as const)
+    const patches = textNames.map(
+      (name) => [name, wordPatches(changes[name], texts[name])] as const,
+    )
     const hash = hashId([this.encode(), base, patches])
     writeAs(this.#doc, firstServerClient + Number.parseInt(hash.slice(0, 12), 16), () => {
       recordStep(this.#doc, base)
@@ -327,5 +333,7 @@ function mergeTags(base: string, sides: readonly string[]): string {
   const before = new Set(parseTagList(base))
   const lists = sides.map((side) => new Set(parseTagList(side)))
   const all = sortedUnique(lists.flatMap((list) => [...list]))
-  return formatTagList(all.filter((tag) => !before.has(tag) || lists.every((list) => list.has(tag))))
+  return formatTagList(
+    all.filter((tag) => !before.has(tag) || lists.every((list) => list.has(tag))),
+  )
 }

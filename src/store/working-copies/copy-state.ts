@@ -4,9 +4,10 @@ import type { StoredDocument } from '../../../buckets/collaboration/copies.ts'
 import { wordPatches } from '../../../buckets/text/patches.ts'
 import { InvalidInputError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
-import type { DocumentUpdate, SyncRequest } from '../../sync/protocol.ts'
+import { zoneName } from '../../kernel/time-zone.ts'
+import type { DocumentUpdate, FieldValues, SyncRequest } from '../../sync/protocol.ts'
 import type { PreparedSave, WorkingCopyEdit } from '../blog/blog.ts'
-import type { PostFormValues } from '../blog/form-values.ts'
+import { toFormValues, type PostFormValues } from '../blog/form-values.ts'
 import { unsettled } from '../objects/cluster-state.ts'
 import type { StoreCore } from '../objects/core.ts'
 import type { History } from '../posts/history.ts'
@@ -28,7 +29,7 @@ const smallDeletionChars = 10
 
 export type Dependencies = StoreCore & { readonly history: History }
 
-const measure = (changes: WorkingCopyEdit['changes']): number =>
+const measure = (changes: FieldValues): number =>
   Object.entries(changes)
     .flat()
     .reduce((sum, text) => sum + Buffer.byteLength(text), 0)
@@ -90,18 +91,25 @@ export class CopyState {
   }
 
   async merge(account: string, { changes, basedOn }: WorkingCopyEdit): Promise<void> {
-    const from = await readSavedContent(this.#core.history, this.post, basedOn)
+    // The drafts API does not require a base.
+    const heads = basedOn.length > 0 ? basedOn : (this.post?.view.heads ?? [])
+    const from = await readSavedContent(this.#core.history, this.post, heads)
     if (from === undefined) await this.#core.cluster.assertAbsent(`revision ${basedOn.join()}`)
-    const { title, body } = (from ?? emptyContent).fields
+    const { fields } = from ?? emptyContent
+    const { title, body } = fields
+    const before: FieldValues = toFormValues(fields, zoneName(changes['zone'] ?? ''))
+    const changed = Object.entries(changes).filter(
+      ([name, value]) => name === 'zone' || value !== before[name],
+    )
     const document = this.#ensureDocument(account)
     const { texts, hasOverlap } = document.mergeTexts({ title, body }, { title, body, ...changes })
-    requireFits(measure(texts))
+    requireFits(measure({ ...changes, ...texts }))
     if (hasOverlap) this.#reportOverlap(document.content)
     else this.snapshots.take('restore', document.content)
-    document.edit(account, { ...changes, ...texts })
+    document.edit(account, { ...Object.fromEntries(changed), ...texts })
   }
 
-  restore(account: string, changes: WorkingCopyEdit['changes']): void {
+  restore(account: string, changes: FieldValues): void {
     const document = this.#ensureDocument(account)
     this.snapshots.take('restore', document.content)
     document.replace(account, changes)
@@ -138,7 +146,11 @@ export class CopyState {
     if (document?.content.version !== version || !isChanged) return { ...outside, writers }
     // Otherwise, unsaved text that the form has removed would stay in the working copy.
     requireFits(measure(unsynced))
-    this.#withSnapshots(() => document.replace(account, unsynced))
+    // A form omits empty custom fields.
+    const emptied = Object.keys(document.values('UTC')).map((name) => [name, ''] as const)
+    this.#withSnapshots(() =>
+      document.edit(account, { ...Object.fromEntries(emptied), ...unsynced }),
+    )
     return { isDiscarded, version: document.content.version, writers, resolves }
   }
 

@@ -36,7 +36,9 @@ async function readRevisions(
   { value }: MergedPost,
   ids: readonly string[],
 ): Promise<readonly Revision[]> {
-  const read = await mapConcurrent(ids, limits.storeConcurrency, (id) => history.snapshot(value, id))
+  const read = await mapConcurrent(ids, limits.storeConcurrency, (id) =>
+    history.snapshot(value, id),
+  )
   return read.filter((revision) => revision !== undefined)
 }
 
@@ -122,7 +124,9 @@ export async function findResolvedConflicts(
   const sides = sortedUnique(conflicts.flatMap(({ shown, hidden }) => [shown, hidden]))
   const included = (await readRevisions(history, post, sides)).flatMap(({ id, together }) => {
     const saved = parseVersion(together?.mark)
-    return saved?.epoch === version.epoch && includesVector(version.vector, saved.vector) ? [id] : []
+    return saved?.epoch === version.epoch && includesVector(version.vector, saved.vector)
+      ? [id]
+      : []
   })
   return conflicts.flatMap(({ id, shown, hidden }) =>
     included.includes(shown) && included.includes(hidden) ? [id] : [],

@@ -156,7 +156,7 @@ export class Replica {
     await snapshots.prepare()
     // Opening a new post stores nothing until somebody types.
     const isPristine = !isChanged && parseEpoch(document.epoch).discards === 0
-if (stored === undefined && isPristine && base.heads.length + snapshots.entries.length === 0)
+    if (stored === undefined && isPristine && base.heads.length + snapshots.entries.length === 0)
       return
     const isStored =
       found?.isUniform === true &&

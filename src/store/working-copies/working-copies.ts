@@ -48,7 +48,10 @@ export function openWorkingCopies(options: Options): InternalWorkingCopies {
 
   const readPost = (postId: string) => source.read(postId, 'merge').catch(ignoreStoreError)
 
-  async function update<T>(postId: string, change: (state: CopyState) => T | Promise<T>): Promise<T> {
+  async function update<T>(
+    postId: string,
+    change: (state: CopyState) => T | Promise<T>,
+  ): Promise<T> {
     const [found, replica] = await Promise.all([readPost(postId), getReplica(postId)])
     if (isErased(found)) throw new ErasedPostError(postId)
     return replica.run({ post: unlessBlank(found?.merged), change, respond: (result) => result })
@@ -76,14 +79,24 @@ export function openWorkingCopies(options: Options): InternalWorkingCopies {
 
     async open(postId, initial, zone) {
       const [found, replica] = await Promise.all([readPost(postId), getReplica(postId)])
+      const heads = 'revision' in initial ? initial.revision.split('.') : []
+      const view = found?.merged?.view
       const saved =
-        'revision' in initial
-          ? { heads: initial.revision.split('.'), clock: Math.max(0, Date.parse(initial.savedAt)) }
-          : { heads: [], clock: 0 }
-      const describe = (document = replica.seed({ ...saved, fields: initial })) => ({
-        copy: replica.toView(document, zone),
-        state: document.toState('', zone),
-      })
+        view?.heads.join() === heads.join()
+          ? view
+          : {
+              heads,
+              fields: initial,
+              clock: 'savedAt' in initial ? Date.parse(initial.savedAt) : 0,
+            }
+      const describe = (stored?: CopyState['document']) => {
+        const document = stored ?? replica.seed(saved)
+        return {
+          copy: replica.toView(document, zone),
+          state: document.toState('', zone),
+          isStored: stored !== undefined,
+        }
+      }
       if (isErased(found)) return describe()
       const opening = replica.run({
         post: unlessBlank(found?.merged),
@@ -124,13 +137,15 @@ export function openWorkingCopies(options: Options): InternalWorkingCopies {
     },
 
     merge: (postId, account, edit) => update(postId, (state) => state.merge(account, edit)),
-    restore: (postId, account, changes) => update(postId, (state) => state.restore(account, changes)),
+    restore: (postId, account, changes) =>
+      update(postId, (state) => state.restore(account, changes)),
     discard: (postId, version) => update(postId, (state) => state.discard(version)),
     prepareSave: (postId, account, version, unsynced) =>
       update(postId, (state) => state.prepareSave(account, version, unsynced)),
     finishSave: (postId, version, revision) =>
       update(postId, (state) => state.finishSave(version, revision)),
-    dismiss: (postId, account, id) => update(postId, (state) => state.snapshots.dismiss(id, account)),
+    dismiss: (postId, account, id) =>
+      update(postId, (state) => state.snapshots.dismiss(id, account)),
     recoverLegacyText: options.recoverLegacyText,
 
     async readSnapshot(postId, id) {
@@ -148,8 +163,11 @@ export function openWorkingCopies(options: Options): InternalWorkingCopies {
         prefix: encodeURIComponent(account),
         isSearch: false,
         async read({ key }) {
+          if (page.isNew && (await objects.read(copies, key, 'merge'))?.value?.owner !== account)
+            return 'nothing'
           const copy = await readChanged(getPostIdFromKey(key), 'UTC')
-          return copy?.writers.includes(account) === true ? copy : 'nothing'
+          const isMatch = copy?.writers.includes(account) && (!page.isNew || copy.owner === account)
+          return copy && isMatch ? copy : 'nothing'
         },
       })
       return { copies: found, next }

@@ -40,6 +40,8 @@ export function erasePath(kind: 'post' | 'comment', id: string): string {
 export const openConflictsPath = '/admin/conflicts'
 
 export const historyPath = (postId: string): string => `${editorPath(postId)}/history`
+export const changesPath = (postId: string, snapshot?: string): string =>
+  `${editorPath(postId)}/changes${snapshot === undefined ? '' : `?snapshot=${snapshot}`}`
 export const relatedPostsPath = (postId: string): string => `${editorPath(postId)}/around`
 export const deliveryPath = (postId: string): string => `${editorPath(postId)}/delivery`
 export const conflictsPath = (postId: string): string => `${editorPath(postId)}/conflicts`

@@ -1,12 +1,12 @@
 /**
- * Notices about a post's autosaves. The newest is loaded into the form, with a button to discard it. If the post was
- * saved later, the autosave is only offered. Older autosaves are in the history.
+ * Offers a user's private drafts, which come from the drafts API and from earlier releases. They enter the working copy
+ * only if that user says so.
  */
 
 import type { Child } from 'hono/jsx'
 
 import { defaultFields, type PostFields } from '../../../../buckets/post-fields.ts'
-import type { DraftVersion, PostView } from '../../../store/blog/blog.ts'
+import type { DraftVersion, PostView, WorkingCopyView } from '../../../store/blog/blog.ts'
 import { ignoreStoreError } from '../../../kernel/errors.ts'
 import { useAdminMessages } from '../../i18n/locale.ts'
 import { fillWith, type AdminMessages } from '../../i18n/messages.ts'
@@ -19,6 +19,7 @@ import { toFormValues } from './post-form.ts'
 import { matchesStoredPost } from './store-autosave.ts'
 import { Button } from '../common/field.tsx'
 import { oneLine } from '../../../kernel/text.ts'
+import { mayWrite } from '../common/signed-in.ts'
 
 /** Reads the autosaves that differ from the saved post, newest first. */
 export async function readAutosaves(
@@ -41,16 +42,6 @@ export async function readArchivedAutosaves(
   return (
     (await drafts.older(getPostId(context), context.signedIn.name).catch(ignoreStoreError)) ?? []
   )
-}
-
-/** @returns the autosave to load into the form, or undefined if the saved post is newer. */
-export function autosaveToLoad(
-  [newest]: readonly DraftVersion[],
-  post: PostView | undefined,
-): DraftVersion | undefined {
-  if (newest === undefined || post === undefined) return newest
-  const isBasedOnCurrent = newest.basedOn.join('.') === post.revision
-  return isBasedOnCurrent || newest.savedAt > post.savedAt ? newest : undefined
 }
 
 /** The fields as a save would store them, ignoring the status, which buttons set, and the seconds of the date. */
@@ -86,51 +77,11 @@ export function AutosaveDiff(props: {
   )
 }
 
-export interface AutosaveNoticeProps {
+interface AutosaveNoticeProps {
   readonly postId: string
   readonly versions: readonly DraftVersion[]
   readonly post: PostView | undefined
-  /** The version that is in the form. */
-  readonly chosen: DraftVersion | undefined
   readonly hasOlder: boolean
-}
-
-function LoadedAutosave({
-  version,
-  post,
-}: {
-  version: DraftVersion
-  post: PostView | undefined
-}): Child {
-  const time = <SavedAt at={version.savedAt} />
-  const messages = useAdminMessages().unsaved
-  if (post === undefined) {
-    return (
-      <>
-        <p>{fillWith(messages.typed, { time })}</p>
-        <p class="acts">
-          <Button name="drop" value={version.id} label={messages.discard} />
-        </p>
-      </>
-    )
-  }
-  const isPublished = post.status === 'published'
-  const last = (text: string): Child => <strong>{text}</strong>
-  return (
-    <>
-      <p>
-        {fillWith(isPublished ? messages.lastTypedPublished : messages.lastTyped, { last, time })}
-      </p>
-      <AutosaveDiff version={version} post={post} />
-      <p class="acts">
-        <Button
-          name="take"
-          value="saved"
-          label={isPublished ? messages.backToPublished : messages.backToSaved}
-        />
-      </p>
-    </>
-  )
 }
 
 function OfferedAutosave({
@@ -150,7 +101,8 @@ function OfferedAutosave({
         })}{' '}
         {post !== undefined && version.basedOn.join('.') !== post.revision
           ? messages.offeredOld
-          : null}
+          : null}{' '}
+        {useAdminMessages().workingCopy.privateDraft}
       </p>
       <AutosaveDiff version={version} post={post} />
       <p class="acts">
@@ -162,24 +114,13 @@ function OfferedAutosave({
 }
 
 /** Rendered inside the editor form, so that its buttons also submit the current content. */
-export function AutosaveNotice({
-  postId,
-  versions,
-  post,
-  chosen,
-  hasOlder,
-}: AutosaveNoticeProps): Child {
-  const [newest] = versions
-  const shown = chosen ?? newest
+export function AutosaveNotice({ postId, versions, post, hasOlder }: AutosaveNoticeProps): Child {
+  const [shown] = versions
   if (shown === undefined) return <></>
   const isMore = hasOlder || versions.some((version) => version !== shown)
   return (
     <div class="notice unsaved-texts">
-      {chosen === undefined ? (
-        <OfferedAutosave version={shown} post={post} />
-      ) : (
-        <LoadedAutosave version={chosen} post={post} />
-      )}
+      <OfferedAutosave version={shown} post={post} />
       {isMore ? (
         <p>
           {fillWith(useAdminMessages().unsaved.earlier, {
@@ -211,7 +152,23 @@ export function draftName(
   return oneLine(title) || Array.from(excerpt).slice(0, 60).join('') || unsaved.untitled
 }
 
-/** Reads autosaves and drafts, most recently changed first. Unreadable ones are omitted. */
+/** The working copies that this user changed last and may still edit. Unreadable ones are omitted. */
+export async function readOwnChanges(
+  { web: { blog }, signedIn }: Pick<AdminContext, 'web' | 'signedIn'>,
+  limit: number,
+): Promise<readonly WorkingCopyView[]> {
+  const page = await blog.workingCopies
+    .listByWriter(signedIn.name, { limit })
+    .catch(ignoreStoreError)
+  const editable = (page?.copies ?? []).map(async (copy) => {
+    if (copy.owner === signedIn.name) return [copy]
+    const post = await blog.posts.read(copy.postId).catch(ignoreStoreError)
+    return post !== undefined && post.status !== 'deleted' && mayWrite(signedIn, post) ? [copy] : []
+  })
+  return (await Promise.all(editable)).flat()
+}
+
+/** Reads working copies, autosaves and drafts, most recently changed first. Unreadable ones are omitted. */
 export async function readUnfinished({
   web,
   signedIn,
@@ -219,7 +176,8 @@ export async function readUnfinished({
 }: AdminContext): Promise<Unfinished[]> {
   const { drafts, adminPosts } = web.blog
   const limit = unfinishedOffered
-  const [autosaves, saved] = await Promise.all([
+  const [copies, autosaves, saved] = await Promise.all([
+    readOwnChanges({ web, signedIn }, limit),
     drafts.listByAuthor(signedIn.name, { limit }).catch(ignoreStoreError),
     adminPosts.page({ shelf: 'draft', by: signedIn.name, limit }).catch(ignoreStoreError),
   ])
@@ -232,6 +190,10 @@ export async function readUnfinished({
     if (newest === undefined) continue
     const title = draftName(newest.fields, locale.admin)
     found.set(postId, { postId, title, at: newest.savedAt })
+  }
+  for (const { postId, values, changedAtMs } of copies) {
+    const at = new Date(changedAtMs).toISOString()
+    found.set(postId, { postId, title: draftName(values, locale.admin), at })
   }
   return [...found.values()].sort((a, b) => (a.at < b.at ? 1 : -1)).slice(0, limit)
 }

@@ -1,13 +1,9 @@
 /**
- * `POST /admin/posts/ID/typing`: the autosave endpoint. The response contains any concurrent saves, merged with the
- * submitted content.
+ * `POST /admin/posts/ID/typing`: stores a private draft, for tabs and browser backups of earlier releases. The response
+ * contains any concurrent saves, merged with the submitted content.
  */
 
-import {
-  pickPostFields,
-  normaliseFields,
-  type PostFields,
-} from '../../../../buckets/post-fields.ts'
+import { pickPostFields, type PostFields } from '../../../../buckets/post-fields.ts'
 import { mergeSides, type Side } from '../../../../buckets/posts/merge-fields.ts'
 import type { ContentType } from '../../../../buckets/sites/content-types.ts'
 import type { PostView, RevisionSummary } from '../../../store/blog/blog.ts'
@@ -17,7 +13,7 @@ import { requireSameUser, getPostId, readEditableOrNewPost } from '../common/pos
 import { readForSave } from './edit-access.ts'
 import { ignoreUnsettled } from '../../../kernel/errors.ts'
 import {
-  toPostInput,
+  applyFormValues,
   collectFieldNames,
   readBaseRevisions,
   readFormValues,
@@ -32,22 +28,6 @@ import { toolbarProps, renderToolbarParts } from './toolbar.tsx'
 
 /** Saves that are searched for the names of authors whose changes were merged. */
 const revisionsSearched = 10
-
-/** Applies the form's values to their base revision. */
-function applyFormValues(
-  values: PostFormValues,
-  base: PostFields,
-  kinds: readonly ContentType[],
-): PostFields {
-  const { publishedAt, ...input } = toPostInput(values, kinds, base)
-  const date = publishedAt === undefined ? {} : { publishedAt: validDateOrBase(publishedAt, base) }
-  return normaliseFields({ ...input, ...date }, base)
-}
-
-/** An incomplete date is ignored. */
-function validDateOrBase(time: string | null, base: PostFields): string | null {
-  return time === null || !Number.isNaN(Date.parse(time)) ? time : base.publishedAt
-}
 
 const toMergeSide = (id: string, fields: PostFields): Side => ({
   fields,
@@ -164,7 +144,7 @@ export async function autosave(context: AdminFormContext): Promise<Response> {
     postId: getPostId(context),
     versions: versions.filter(({ id }) => !shownIds.includes(id)),
     post,
-    chosen: undefined,
+
     hasOlder: older.length > 0,
   }
   return c.json({ parts: { unsaved: renderToText(<AutosaveNotice {...props} />, context.locale) } })

@@ -13,7 +13,7 @@ import { mapConcurrent } from '../../../kernel/async.ts'
 import { ignoreStoreError } from '../../../kernel/errors.ts'
 import { limits } from '../../../kernel/limits.ts'
 import { isId } from '../../../kernel/ids.ts'
-import type { PostInput, PostView } from '../../../store/blog/blog.ts'
+import type { PostInput, PostView, SaveOptions } from '../../../store/blog/blog.ts'
 import { formatPlural, useAdminMessages, useLocale } from '../../i18n/locale.ts'
 import type { AdminFormContext, AdminContext } from '../common/admin-page.tsx'
 import { Button } from '../common/field.tsx'
@@ -22,6 +22,9 @@ import { openSealed, seal } from '../common/sealed.ts'
 import { confirmPublication } from '../publishing/confirmation.ts'
 import { findPosts, listPath, readListView, type ListView } from './find-posts.ts'
 import { parseTagList, formatTagList } from './post-form.ts'
+import { readDraftChanges } from '../../queries/current-draft.ts'
+import { checkPostInput } from '../../../store/blog/post-input.ts'
+import { buildInput } from './save-post.ts'
 
 /** The maximum number of posts on a page of the list. */
 const selectedMax = 2 * limits.adminPagePosts
@@ -104,22 +107,41 @@ async function readChangeable(
   return post.status !== 'published' || hasRole(signedIn.role, 'author') ? post : undefined
 }
 
+/** A post, with the content of its working copy if that is to be saved too. */
+interface Target extends Pick<SaveOptions, 'together'> {
+  readonly post: PostView
+  readonly content?: PostInput
+}
+
+/** @returns undefined if the post cannot be published as it stands. @throws StoreError, InvalidInputError */
+async function readForPublishing(context: AdminContext, id: string): Promise<Target | undefined> {
+  const post = await readChangeable(context, id)
+  const copy = post && (await readDraftChanges(context.web, post))
+  if (post === undefined || copy === undefined) return post && { post }
+  if (copy.basedOn.join('.') !== post.revision) return undefined
+  const content = await buildInput(context, copy.values, post)
+  checkPostInput(content, 'change')
+  return { post, content, together: { mark: copy.version, writers: copy.writers } }
+}
+
 /** @param confirmed - the posts as the user has confirmed them. By default, they are read now. */
 async function changeEach(
   context: AdminContext,
   changes: Outcome['undo'],
-  confirmed?: readonly PostView[],
+  confirmed?: readonly Target[],
 ): Promise<Outcome> {
   const { web, signedIn } = context
   const undo: (readonly [string, Change])[] = []
   let failed = 0
   let scheduled = 0
   await mapConcurrent(changes, limits.storeConcurrency, async ([id, change]) => {
-    const post = confirmed
-      ? confirmed.find((each) => each.id === id)
-      : await readChangeable(context, id)
+    const target = confirmed?.find((each) => each.post.id === id)
+    const post = confirmed ? target?.post : await readChangeable(context, id)
     if (post === undefined) return failed++
-    if (change.status === 'published' && !isPublic({ ...post, ...change }, web.clock.nowMs()))
+    if (
+      change.status === 'published' &&
+      !isPublic({ ...post, ...target?.content, ...change }, web.clock.nowMs())
+    )
       scheduled++
     const planned = plan(post, change)
     // The post may be public on replicas that this server has not read.
@@ -130,8 +152,12 @@ async function changeEach(
       ifMatch: post.revision.split('.'),
       mode: 'change',
       by: signedIn.name,
+      isForm: true,
+      together: target?.together,
     } as const
-    const saved = await web.blog.posts.save(id, input, options).catch(ignoreStoreError)
+    const saved = await web.blog.posts
+      .save(id, { ...target?.content, ...input }, options)
+      .catch(ignoreStoreError)
     return saved === undefined ? failed++ : planned && undo.push([id, planned.back])
   })
   return { changed: undo.length, failed, scheduled, undo }
@@ -143,20 +169,25 @@ async function publishEach(
   ids: readonly string[],
 ): Promise<Outcome | Response> {
   const read = await mapConcurrent(ids, limits.storeConcurrency, (id) =>
-    readChangeable(context, id),
+    readForPublishing(context, id).catch(ignoreStoreError),
   )
-  const posts = read.filter((post) => post !== undefined)
+  const targets = read.filter((target) => target !== undefined)
   const input = { status: 'published' } as const
-  const saves = posts
-    .filter(({ status }) => status !== 'published')
-    .map((post) => ({ id: post.id, post, input }))
+  const saves = targets
+    .filter(({ post }) => post.status !== 'published')
+    .map(({ post, content, together }) => ({
+      id: post.id,
+      post,
+      input: { ...content, ...input },
+      writers: together?.writers,
+    }))
   const version = hashId(saves.map((save) => [save.post.revision, save.input]))
   const decision = saves.length === 0 ? {} : await confirmPublication(context, saves, { version })
   if (decision instanceof Response) return decision
   return changeEach(
     context,
     ids.map((id) => [id, { ...input, ...decision }]),
-    posts,
+    targets,
   )
 }
 

@@ -5,7 +5,7 @@
 
 import { getCookie, setCookie } from 'hono/cookie'
 
-import { ignoreUnsettled } from '../../../kernel/errors.ts'
+import { ignoreUnsettled, OperationError } from '../../../kernel/errors.ts'
 import type { PostView } from '../../../store/blog/blog.ts'
 import { cookieOptions } from '../../request/cookies.ts'
 import { verifySignature, createSignature } from '../../request/security.ts'
@@ -75,4 +75,20 @@ export async function readForSave(
     if (!hasAccess(context)) throw error
     return { post: undefined, isAbsent: false }
   }
+}
+
+/**
+ * @param post - undefined if it has never been saved, or is unreachable.
+ * @param owner - who started a post that has never been saved.
+ * @throws WebError BLOG_ROLE_TOO_LOW; OperationError BLOG_UNSETTLED where the permission cannot be checked.
+ */
+export function requireCopyAccess(
+  context: AdminContext,
+  post: PostView | undefined,
+  owner: string,
+): void {
+  if (post?.startedBy === undefined && hasAccess(context)) return
+  if (post === undefined && owner === '')
+    throw new OperationError('BLOG_UNSETTLED', 'the post is unavailable; try again shortly')
+  requirePostAccess(context.signedIn, post ?? { author: '', startedBy: owner })
 }

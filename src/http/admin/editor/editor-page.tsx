@@ -38,6 +38,7 @@ import {
   formFieldNames,
 } from './post-form.ts'
 import { toolbarProps, BottomAction, EditorToolbar } from './toolbar.tsx'
+import type { SyncState } from '../../../sync/protocol.ts'
 
 function dataNames(kinds: readonly ContentType[]): readonly string[] {
   return kinds.flatMap(({ name, schema }) =>
@@ -134,10 +135,10 @@ export interface EditorState {
   readonly typed: PostFormValues
   /** The dot-separated revision ids that `typed` is based on. Empty for a new post. */
   readonly was: string
-  /** The dot-separated ids of the autosaves that the form shows. */
-  readonly held?: string
-  /** The collaboration snapshot; see `readSnapshot`. */
-  readonly mark?: string
+  /** The version of the working copy that `typed` is based on. */
+  readonly copy?: string
+  /** Undefined if the form shows rejected input instead of the working copy. */
+  readonly sync?: SyncState
   readonly errors?: FieldErrors
   /** Notices above the form, about the last save and about autosaves. */
   readonly notices?: Child
@@ -231,7 +232,7 @@ const advancedFields = ['relations', 'aliases'] as const
 type SeparateField = 'title' | 'body' | 'exact' | 'zone' | (typeof advancedFields)[number]
 
 export function EditorPage({ context, ...state }: EditorState & { context: AdminContext }): Child {
-  const { post, typed, was, held = '', errors = new Map<string, string>() } = state
+  const { post, typed, was, errors = new Map<string, string>() } = state
   const { name: writer, role } = context.signedIn
   const { settings, tags } = context.web.layoutCache.cached()
   const postId = getPostId(context)
@@ -302,11 +303,11 @@ export function EditorPage({ context, ...state }: EditorState & { context: Admin
       autocomplete="off"
       data-writer={writer}
       data-fields={[...formFieldNames, ...dataNames(settings.kinds)].join(' ')}
-      data-due={post !== undefined && post.revision !== was ? 'yes' : undefined}
+      data-sync={JSON.stringify(state.sync)}
     >
       {/* Enter in a field presses the first button: this one does nothing. */}
       {raw('<button type="submit" disabled hidden></button>')}
-      <Hidden was={was} writer={writer} held={held} together={state.mark ?? ''} />
+      <Hidden was={was} writer={writer} copy={state.copy} />
       <Hidden exact={typed.exact} zone={typed.zone} />
       <EditorToolbar {...bar} previewPath={adminPreviewPath(postId)} />
       <noscript>

@@ -6,34 +6,21 @@
  * Invariant: submitting an unmodified form changes nothing. The store validates the fields.
  */
 
-import {
-  mapTextFields,
-  normaliseText,
-  type PostFields,
-  type EditableFields,
-  isPublic,
-  type Publication,
-} from '../../../../buckets/post-fields.ts'
-import { parseRelation } from '../../../../buckets/relations.ts'
-import type { ContentType } from '../../../../buckets/sites/content-types.ts'
-import { containsTex } from '../../../kernel/tex.ts'
-import { localTimeToUtc, zoneName } from '../../../kernel/time-zone.ts'
+import { normaliseText, isPublic, type Publication } from '../../../../buckets/post-fields.ts'
+import { zoneName } from '../../../kernel/time-zone.ts'
 import type { PostInput } from '../../../store/blog/blog.ts'
-import { parseFieldValue } from '../../../store/blog/custom-fields.ts'
-import { dataName, formFieldNames, mapCheckboxes, parseTagList, toLocalMinute, type FormFieldName, type PostFormValues } from '../../../store/blog/form-values.ts'
+import {
+  formFieldNames,
+  type FormFieldName,
+  type PostFormValues,
+} from '../../../store/blog/form-values.ts'
 import { WebError } from '../../request/problem.ts'
 import { limits } from '../../../kernel/limits.ts'
-import { trimmedParts } from '../../../kernel/text.ts'
 
 export * from '../../../store/blog/form-values.ts'
 
 /** The maximum length of a collaboration snapshot in a form. */
 const snapshotCharsMax = 48_000
-
-/** The form's date in ISO 8601 UTC, or null if it is empty. An invalid date is passed on for the store to reject. */
-export function parseFormDate({ at, zone }: Pick<PostFormValues, 'at' | 'zone'>): string | null {
-  return at === '' ? null : (localTimeToUtc(zone, at) ?? `${at}Z`)
-}
 
 export function readFormValues(form: URLSearchParams): PostFormValues {
   for (const name of formFieldNames) {
@@ -53,70 +40,6 @@ export function readFormValues(form: URLSearchParams): PostFormValues {
     ...(Object.fromEntries(read) as Record<FormFieldName, string>),
   }
   return { ...values, zone: zoneName(values.zone) ?? 'UTC' }
-}
-
-/** Reads the selected content type and its custom fields. */
-function readContentType(
-  values: PostFormValues,
-  kinds: readonly ContentType[],
-  before: Pick<PostFields, 'type' | 'data'>,
-): Pick<PostInput, 'kind' | 'type' | 'data'> {
-  if (values.kind === 'page' || values.kind === 'post')
-    return { kind: values.kind, type: '', data: {} }
-  const kind = kinds.find(({ name }) => name === values.kind)
-  // The content type was removed, so the form has no inputs for it. Leave the post's data unchanged.
-  if (kind === undefined) return { kind: 'post', type: values.kind }
-  const { properties } = kind.schema
-  const data = Object.entries(properties).flatMap(([field, schema]) => {
-    const value = parseFieldValue(schema, values[dataName(kind.name, field)] ?? '', values.zone)
-    return value === undefined ? [] : [[field, value] as const]
-  })
-  // Preserve the values of fields that were removed from the content type.
-  const others = Object.entries(before.type === kind.name ? (before.data ?? {}) : {}).filter(
-    ([field]) => !(field in properties),
-  )
-  return { kind: 'post', type: kind.name, data: Object.fromEntries([...others, ...data]) }
-}
-
-/** Fields whose value needs more than the text of one input. */
-type Composed = 'status' | 'publishedAt' | 'kind' | 'type' | 'data'
-
-/**
- * Converts form values to the fields to save. The store validates them.
- *
- * @param kinds - the blog's content types.
- * @param before - the stored post, unless it is new.
- */
-export function toPostInput(
-  values: PostFormValues,
-  kinds: readonly ContentType[],
-  before: Pick<PostFields, 'type' | 'data'> = {},
-): PostInput {
-  const { title, body, slug, author } = values
-  const tags = parseTagList(values.tags)
-  const fields: Required<Omit<EditableFields, Composed>> = {
-    title,
-    body,
-    ...mapTextFields((name) => values[name]),
-    slug,
-    author,
-    tags,
-    // Send all names, so that respelling a tag to equal its key also takes effect.
-    tagNames: tags,
-    aliases: trimmedParts(values.aliases, /\n/),
-    relations: trimmedParts(values.relations, /\n/).map(parseRelation),
-    language: values.language,
-    math: values.math === '' ? containsTex(body) : values.math !== 'no',
-    commentsClosed: values.comments === 'closed',
-    ...mapCheckboxes((name) => values[name] !== ''),
-  }
-  return { ...fields, ...readContentType(values, kinds, before), ...readChangedDate(values) }
-}
-
-/** Omits an unchanged date, so that the store can set it on first publication. */
-function readChangedDate(values: PostFormValues): Pick<PostInput, 'publishedAt'> {
-  if (values.at === toLocalMinute(values.exact, values.zone)) return {}
-  return { publishedAt: parseFormDate(values) }
 }
 
 /** The actions of the form's submit buttons. */

@@ -12,11 +12,19 @@ import type {
   AdminPostEntry,
   AdminPostPage,
   DraftView,
+  WorkingCopyView,
 } from '../../../store/blog/blog.ts'
 import { useDates, useAdminMessages, formatPlural, useLocale } from '../../i18n/locale.ts'
 import { postPath } from '../../urls/links.ts'
 import { fill, fillWith } from '../../i18n/messages.ts'
-import { editorPath, newPostPath, adminPreviewPath, postsPath } from '../common/paths.ts'
+import {
+  changesPath,
+  historyPath,
+  editorPath,
+  newPostPath,
+  adminPreviewPath,
+  postsPath,
+} from '../common/paths.ts'
 import { showActionResult } from '../common/action-result.tsx'
 import { adminPage, contentLanguage, type AdminContext } from '../common/admin-page.tsx'
 import { Field, Select } from '../common/field.tsx'
@@ -48,6 +56,13 @@ import { KnownTags } from './editor-page.tsx'
 import { BulkActionNotice, BulkActionBar, RenameTag } from './bulk-actions.tsx'
 import { mapCheckboxes, getDisplayStatus } from './post-form.ts'
 import { draftName } from './autosave-notices.tsx'
+import {
+  NewPostList,
+  readChangedCopies,
+  withDraftChanges,
+  type NewPostPage,
+} from './listed-copies.tsx'
+import { describeUnpublished } from './working-copy-notices.tsx'
 
 /** The number of autosaves listed above the posts. */
 const autosavesListed = 20
@@ -63,6 +78,8 @@ interface PostListProps {
   readonly unsaved: { readonly drafts: readonly DraftView[]; readonly next: string | null }
   /** False while nodes are down or recovering, when indexes may be incomplete. */
   readonly isSettled: boolean
+  readonly newPosts: NewPostPage
+  readonly copies: ReadonlyMap<string, WorkingCopyView>
   readonly displayNameOf: DisplayNames
   /** The months that have published posts. */
   readonly months: readonly string[]
@@ -112,7 +129,7 @@ function AutosaveList({ context, view, unsaved: { drafts, next } }: PostListProp
 function DiscardedNotice({ context }: PostListProps): Child {
   const discardedId = context.c.req.query('thrown')
   if (discardedId === undefined || !isId(discardedId)) return null
-  const back = linkTo(`${editorPath(discardedId)}?draft=older`)
+  const back = linkTo(historyPath(discardedId))
   return <NoticeLine>{fillWith(context.locale.admin.posts.discarded, { back })}</NoticeLine>
 }
 
@@ -194,6 +211,7 @@ function Entry(props: EntryProps): Child {
   const { post, view } = props
   const status = getDisplayStatus(post, props.context.web.clock.nowMs())
   const isPublished = status === 'published'
+  const copy = post.status === 'published' ? props.copies.get(post.id) : undefined
   const locale = useLocale()
   const { posts: messages, bar, differences } = useAdminMessages()
   return (
@@ -234,6 +252,14 @@ function Entry(props: EntryProps): Child {
       </h3>
       <p class="about">
         <PostDate {...props} />
+        {copy === undefined ? null : (
+          <>
+            {' · '}
+            <a href={changesPath(post.id)}>
+              {describeUnpublished(locale, copy.writers.map(props.displayNameOf))}
+            </a>
+          </>
+        )}
         {post.tags.map((tag, at) => (
           <>
             {at === 0 ? ' · ' : ', '}
@@ -309,6 +335,7 @@ function PostList(props: PostListProps): Child {
       </p>
       <DiscardedNotice {...props} />
       <BulkActionNotice {...props} />
+      {find === '' ? <NewPostList context={context} page={props.newPosts} /> : null}
       <AutosaveList {...props} />
       <Tabs
         label={messages.shelves}
@@ -340,7 +367,7 @@ function PostList(props: PostListProps): Child {
           />
           <ul class="posts">
             {page.posts.map((post) => (
-              <Entry {...props} post={post} />
+              <Entry {...props} post={withDraftChanges(context, post, props.copies.get(post.id))} />
             ))}
           </ul>
         </form>
@@ -373,22 +400,44 @@ export async function show(context: AdminContext): Promise<Response> {
 async function showList(context: AdminContext, view: ListView): Promise<Response> {
   const { web, c, signedIn, locale } = context
   const cursor = c.req.query('unsaved')
-  const [page, counts, unsaved, { isSettled }, months = []] = await Promise.all([
+  const [page, counts, unsaved, newPosts, { isSettled }, months = []] = await Promise.all([
     web.layoutCache.load().then(() => findPosts(context, view)),
     countAll(statusFilters, (shelf) =>
       web.blog.adminPosts.count(shelf, getOwnerFilter(context, view)),
     ),
     web.blog.drafts.listByAuthor(signedIn.name, { limit: autosavesListed, cursor }),
+    web.blog.workingCopies.listByWriter(signedIn.name, {
+      limit: autosavesListed,
+      cursor: c.req.query('new'),
+      isNew: true,
+    }),
     web.blog.health(),
     web.layoutCache.months().catch(ignoreStoreError),
   ])
-  const saves = page.posts.map((post) => ({ by: post.savedBy }))
+  const copies = await readChangedCopies(context, page.posts)
+  const saves = page.posts.map(({ id, savedBy }) => ({
+    by: savedBy,
+    with: copies.get(id)?.writers ?? [],
+  }))
   const displayNameOf = await loadDisplayNames(context, saves)
   return adminPage(context, {
     title: locale.admin.posts.title,
     script: web.assets.listingScript.path,
     children: (
-      <PostList {...{ context, view, page, counts, months, unsaved, isSettled, displayNameOf }} />
+      <PostList
+        {...{
+          context,
+          view,
+          page,
+          counts,
+          months,
+          unsaved,
+          newPosts,
+          copies,
+          isSettled,
+          displayNameOf,
+        }}
+      />
     ),
   })
 }

@@ -1,8 +1,8 @@
 /**
  * Shows who else has a post open. Nothing is locked.
  *
- * The editor polls every 30 seconds (`assets/editor/others.js`), which also serves as its heartbeat. Users on other
- * servers are detected only through their autosaves, which are in the store.
+ * This is for the form without JavaScript, and for tabs of earlier releases. It knows the editors that sync with this
+ * server, and the authors of private drafts.
  */
 
 import type { Child } from 'hono/jsx'
@@ -41,6 +41,11 @@ function getPresence(web: AppContext, postId: string): Map<string, number> {
   return lastSeen
 }
 
+export function recordHeartbeat(context: AdminContext): void {
+  const { web, signedIn } = context
+  getPresence(web, getPostId(context)).set(signedIn.name, web.clock.nowMs())
+}
+
 /** Omits users with autosaves if those cannot be read. */
 export async function readOtherEditors(context: AdminContext, id: string): Promise<OtherEditors> {
   const { web, signedIn } = context
@@ -74,10 +79,10 @@ export function PresenceNotice({ writers: { now, before } }: { writers: OtherEdi
 }
 
 export async function show(context: AdminContext): Promise<Response> {
-  const { web, c, signedIn } = context
+  const { c } = context
   await readEditablePost(context)
   const id = getPostId(context)
-  getPresence(web, id).set(signedIn.name, web.clock.nowMs())
+  recordHeartbeat(context)
   const others = renderToText(
     <PresenceNotice writers={await readOtherEditors(context, id)} />,
     context.locale,

@@ -1,7 +1,7 @@
 /**
  * `/admin/preview/ID`: a post as readers will see it.
  *
- *     GET   the saved post
+ *     GET   a draft's working copy, or else the saved post
  *     POST  the form's current content, as a full page or, for scripts, as a fragment
  */
 
@@ -15,6 +15,7 @@ import { previewPage } from '../../pages/preview.tsx'
 import { wantsJson, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import { requireEditablePost, getPostId } from '../common/post-access.ts'
 import { toPostInput, parseFormDate, readFormValues } from './post-form.ts'
+import { renderCurrentDraft } from '../../queries/current-draft.ts'
 
 /** Marks the notice with the user's language, because the surrounding page uses the blog's. */
 function previewNotice(
@@ -34,8 +35,9 @@ function previewNotice(
 export async function showSaved(context: AdminContext): Promise<Response> {
   const { web, c } = context
   const post = await requireEditablePost(context)
-  const notice = previewNotice(context, 'previewSaved')
-  return web.pages.once(c, await previewPage(web, post, await web.rendered.render(post), notice))
+  const { fields, rendered } = await renderCurrentDraft(web, post)
+  const notice = previewNotice(context, fields === post ? 'previewSaved' : 'previewTyped')
+  return web.pages.once(c, await previewPage(web, fields, rendered, notice))
 }
 
 /** Reads nothing from the store, so that it works during an outage. */

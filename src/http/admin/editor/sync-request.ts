@@ -1,48 +1,41 @@
-/** Parses the sync request of a collaborative editor, in `/admin` or in the Lab. */
+/** Parses an editor's sync request, in `/admin` or in the Lab. */
 
 import { z } from 'zod'
 
-import { normaliseText } from '../../../../buckets/post-fields.ts'
+import { epochPattern } from '../../../../buckets/collaboration/copies.ts'
 import { windowPattern } from '../../../../buckets/collaboration/presence.ts'
-import { hashPattern } from '../../../kernel/ids.ts'
-import type { EditorSyncRequest } from '../../../store/blog/blog.ts'
+import type { SyncRequest } from '../../../sync/protocol.ts'
 import { WebError } from '../../request/problem.ts'
-import { readBaseRevisions, readSnapshot } from './post-form.ts'
 
-const number = z.coerce.number().int().min(0)
+const updateSchema = z.object({
+  // The counters must have room to grow.
+  epoch: z
+    .string()
+    .regex(epochPattern)
+    .regex(/^\d{1,12}-\d{1,12}-/),
+  update: z.string(),
+  editedBy: z.array(z.int().min(0)).max(1_000),
+})
 
-const syncRequestSchema = z.object({
+const requestSchema: z.ZodType<SyncRequest> = updateSchema.extend({
   window: z.string().regex(windowPattern),
-  count: number,
-  text: z.string().regex(hashPattern).optional(),
-  has: z.string().default(''),
-  stamp: z.string().default(''),
-  basis: z.string().default(''),
-  caret: z.string().max(64).default(''),
-  update: z.string().optional(),
-  since: z.string().default(''),
-  client: number.default(0),
-  body: z.string().optional(),
+  count: z.int().min(0),
+  since: z.string(),
+  vector: z.string(),
+  caret: z.string().max(400),
+  isClosed: z.boolean(),
+  orphan: updateSchema.optional(),
 })
 
 /** @throws WebError BLOG_BAD_PARAMETER */
-export function readSyncRequest(form: URLSearchParams, account: string): EditorSyncRequest {
-  const parsed = syncRequestSchema.safeParse(Object.fromEntries(form))
-  if (!parsed.success) {
-    const field = parsed.error.issues[0]?.path.join('.') ?? ''
-    throw new WebError('BLOG_BAD_PARAMETER', `${field} is missing or invalid.`)
-  }
-  const { window, count, text, update, since, client, body, ...seen } = parsed.data
-  const typed = update === undefined ? undefined : { update, since, client }
-  const joining =
-    body === undefined ? undefined : { body: normaliseText(body), mark: readSnapshot(form) }
-  const shared = text === undefined ? undefined : { text, ...seen, typed, joining }
-  return {
-    window,
-    count,
-    account,
-    isClosed: form.has('closed'),
-    was: readBaseRevisions(form),
-    shared,
+export function parseSyncRequest(json: string): SyncRequest {
+  try {
+    return requestSchema.parse(JSON.parse(json))
+  } catch (error) {
+    const path = error instanceof z.ZodError ? (error.issues[0]?.path ?? []) : []
+    throw new WebError(
+      'BLOG_BAD_PARAMETER',
+      `${['sync', ...path].join('.')} is missing or invalid.`,
+    )
   }
 }

@@ -36,6 +36,9 @@ import { readBaseRevisions } from '../editor/post-form.ts'
 import { readArchivedAutosaves, readAutosaves, AutosaveDiff } from '../editor/autosave-notices.tsx'
 import { HistoryPage } from './history-page.tsx'
 import { Button, Hidden } from '../common/field.tsx'
+import { ignoreStoreError } from '../../../kernel/errors.ts'
+import { readEditableCopy } from '../editor/working-copy-actions.ts'
+import { readSnapshotHistory } from './changes.tsx'
 
 /** Revisions on a page of a post's history. */
 const historyPageRevisions = 50
@@ -60,9 +63,12 @@ function AutosaveHistory({
             </h3>
             <AutosaveDiff version={version} post={post} />
             <form method="post" action={historyPath(postId)} class="acts">
-              <a class="button" href={`${editorPath(postId)}?draft=${version.id}`}>
-                {messages.continue}
-              </a>
+              <Button
+                name="take"
+                value={version.id}
+                formaction={editorPath(postId)}
+                label={messages.continue}
+              />
               <Button name="drop" value={version.id} label={messages.delete} />
             </form>
           </li>
@@ -122,12 +128,13 @@ async function readAutosaveHistory(context: AdminContext, post: PostView | undef
   return { postId: getPostId(context), post, texts: [...unsaved, ...older] }
 }
 
-/** The history of a post that has only autosaves, which are private to their author. */
+/** The history of a post that has never been saved. */
 async function showAutosavesOnly(context: AdminContext): Promise<Response> {
   const autosaves = await readAutosaveHistory(context, undefined)
   const { locale } = context
   const messages = locale.admin.history
-  if (autosaves.texts.length === 0) throw new WebError('BLOG_NOT_FOUND')
+  const snapshots = await readSnapshotHistory(context, await readEditableCopy(context, undefined))
+  if (autosaves.texts.length === 0 && snapshots === null) throw new WebError('BLOG_NOT_FOUND')
   return adminPage(context, {
     title: messages.newTitle,
     children: (
@@ -135,6 +142,7 @@ async function showAutosavesOnly(context: AdminContext): Promise<Response> {
         <p>
           <a href={editorPath(autosaves.postId)}>{messages.back}</a>
         </p>
+        {snapshots?.section}
         <AutosaveHistory {...autosaves} />
       </>
     ),
@@ -152,6 +160,9 @@ export async function showHistory(context: AdminContext): Promise<Response> {
     cursor,
   })
   const page = requireFound(found)
+  const copy =
+    cursor === undefined ? await readEditableCopy(context, post).catch(ignoreStoreError) : undefined
+  const snapshots = await readSnapshotHistory(context, copy)
   return adminPage(context, {
     title: fill(locale.admin.history.title, { post: quoteTitle(post, locale.admin) }),
     children: (
@@ -163,6 +174,7 @@ export async function showHistory(context: AdminContext): Promise<Response> {
           isRestored={c.req.query('back') !== undefined}
           displayNameOf={await loadDisplayNames(context, page.revisions)}
         />
+        {snapshots?.section}
         {cursor === undefined ? (
           <AutosaveHistory {...await readAutosaveHistory(context, post)} />
         ) : null}

@@ -1,0 +1,63 @@
+/**
+ * `POST /admin/posts/ID/sync`: an open editor exchanges changes to the working copy (`src/sync`).
+ *
+ * It polls instead of streaming: every request rechecks the session and role, proxies do not buffer it, and it neither
+ * delays shutdown nor occupies one of the browser's six connections.
+ */
+
+import { hashId } from '../../../../buckets/canonical-json.ts'
+import { sortedUnique } from '../../../../buckets/lattice.ts'
+import type { EditorSyncResponse } from '../../../sync/protocol.ts'
+import { renderToText } from '../../pages/layout.tsx'
+import { getTimeZone } from '../../queries/current-draft.ts'
+import type { AdminFormContext } from '../common/admin-page.tsx'
+import { loadDisplayNames } from '../common/display-names.ts'
+import { getPostId, requireSameUser } from '../common/post-access.ts'
+import { requireCopyAccess } from './edit-access.ts'
+import { getDisplayStatus } from './post-form.ts'
+import { recordHeartbeat } from './presence.tsx'
+import { parseSyncRequest } from './sync-request.ts'
+import { renderToolbarParts, toolbarProps } from './toolbar.tsx'
+import { listOffers, readCopyNotices } from './working-copy-notices.tsx'
+
+export async function syncWorkingCopy(context: AdminFormContext): Promise<Response> {
+  const { web, c, form, signedIn, locale } = context
+  requireSameUser(context)
+  const { state, others, post, copy } = await web.blog.workingCopies.sync(
+    getPostId(context),
+    parseSyncRequest(form.get('sync') ?? ''),
+    {
+      account: signedIn.name,
+      zone: getTimeZone(web),
+      authorize: (found, owner) => requireCopyAccess(context, found, owner),
+    },
+  )
+  recordHeartbeat(context)
+  const previous = form.get('shown') ?? ''
+  const response: EditorSyncResponse = { state, others, shown: previous }
+  if (state === undefined || copy === undefined) return c.json(response)
+  // The page of an unreachable post keeps its buttons, and that of an empty new post its notices.
+  if (
+    post === undefined &&
+    (copy.basedOn.length > 0 || (!copy.isChanged && copy.snapshots.length === 0))
+  )
+    return c.json(response)
+
+  const accounts = sortedUnique(others.map(({ account }) => account))
+  const shown = hashId([
+    [post?.revision ?? '', getDisplayStatus(post, web.clock.nowMs())],
+    [copy.isChanged, copy.writers, listOffers(copy, signedIn.name)],
+    accounts,
+  ])
+  if (shown === previous) return c.json(response)
+  const [displayNameOf, notices] = await Promise.all([
+    loadDisplayNames(context, [{ by: '', with: accounts }]),
+    readCopyNotices(context, post, copy),
+  ])
+  const parts = {
+    ...renderToolbarParts(toolbarProps(context, post), locale),
+    unsaved: renderToText(<>{notices}</>, locale),
+  }
+  const names = Object.fromEntries(accounts.map((account) => [account, displayNameOf(account)]))
+  return c.json({ ...response, shown, parts, names } satisfies EditorSyncResponse)
+}

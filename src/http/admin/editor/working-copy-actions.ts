@@ -1,0 +1,133 @@
+/**
+ * Form buttons that change the working copy and save no revision.
+ *
+ *     discard            reverts to the saved post
+ *     restore, dismiss   merges or hides an offered snapshot
+ *     revert             replaces the content with a snapshot
+ *     take, drop         merges or archives one of the user's private drafts
+ *     step=back, store   only stores the form, for browsers without JavaScript
+ */
+
+import type {
+  PostView,
+  SnapshotEntry,
+  WorkingCopyEdit,
+  WorkingCopyView,
+} from '../../../store/blog/blog.ts'
+import { getTimeZone } from '../../queries/current-draft.ts'
+import { requireFound } from '../../request/problem.ts'
+import { wantsJson, type AdminContext, type AdminFormContext } from '../common/admin-page.tsx'
+import { editorPath, postsPath } from '../common/paths.ts'
+import { getPostId, readEditableOrNewPost } from '../common/post-access.ts'
+import { readArchivedAutosaves, readAutosaves } from './autosave-notices.tsx'
+import { requireCopyAccess } from './edit-access.ts'
+import { readBaseRevisions, readFormValues, toFormValues } from './post-form.ts'
+import { discardedError } from './save-post.ts'
+import { storeAutosave } from './store-autosave.ts'
+
+const buttons = ['discard', 'restore', 'dismiss', 'revert', 'take', 'drop', 'store']
+
+export const isCopyAction = (form: URLSearchParams): boolean =>
+  form.get('step') === 'back' || buttons.some((name) => form.has(name))
+
+/** @throws WebError BLOG_ROLE_TOO_LOW */
+export async function readEditableCopy(
+  context: AdminContext,
+  post: PostView | undefined,
+): Promise<WorkingCopyView | undefined> {
+  const { web } = context
+  const copy = await web.blog.workingCopies.read(getPostId(context), getTimeZone(web))
+  if (copy !== undefined) requireCopyAccess(context, post, copy.owner)
+  return copy
+}
+
+export function listVisibleSnapshots(
+  { signedIn }: AdminContext,
+  copy: WorkingCopyView | undefined,
+): readonly SnapshotEntry[] {
+  return (copy?.snapshots ?? []).filter(
+    ({ reason, offeredTo }) => reason !== 'superseded' || offeredTo.includes(signedIn.name),
+  )
+}
+
+/** @throws WebError BLOG_NOT_FOUND */
+export async function requireSnapshot(
+  context: AdminContext,
+  copy: WorkingCopyView | undefined,
+  id: string,
+): Promise<SnapshotEntry & WorkingCopyEdit> {
+  const entry = listVisibleSnapshots(context, copy).find((each) => each.id === id)
+  const edit = entry && (await context.web.blog.workingCopies.readSnapshot(getPostId(context), id))
+  return requireFound(
+    entry && edit && { ...entry, ...edit },
+    'This snapshot no longer exists. Choose another one from the history.',
+  )
+}
+
+/** Preserves the input of a form that was not synced. */
+async function storeForm(context: AdminFormContext, post: PostView | undefined): Promise<void> {
+  const { web, form, signedIn } = context
+  if (form.has('synced') || !form.has('body')) return
+  const [id, version] = [getPostId(context), form.get('copy')]
+  // The text in a tab of an earlier release is private.
+  if (version === null) {
+    await storeAutosave(context, post, await readAutosaves(context, post))
+    return
+  }
+  const changes = readFormValues(form)
+  const { workingCopies } = web.blog
+  const prepared = await workingCopies.prepareSave(id, signedIn.name, version, changes)
+  if (prepared.isDiscarded) throw discardedError()
+  if (prepared.version === undefined)
+    await workingCopies.merge(id, signedIn.name, { changes, basedOn: readBaseRevisions(form) })
+}
+
+/** @param selected - a private draft's id, or `saved` to archive them all. */
+async function takePrivateDraft(
+  context: AdminFormContext,
+  post: PostView | undefined,
+  selected: string,
+): Promise<void> {
+  const { web, signedIn } = context
+  const { drafts, workingCopies } = web.blog
+  const postId = getPostId(context)
+  const active = await readAutosaves(context, post)
+  if (selected === 'saved')
+    return drafts.archive(
+      postId,
+      signedIn.name,
+      active.map(({ id }) => id),
+    )
+  const draft = [...active, ...(await readArchivedAutosaves(context))].find(
+    ({ id }) => id === selected,
+  )
+  // A repeated request finds it archived, under another id.
+  if (draft === undefined) return
+  const changes = toFormValues(draft.fields, getTimeZone(web))
+  await workingCopies.merge(postId, signedIn.name, { changes, basedOn: draft.basedOn })
+  if (active.includes(draft)) await drafts.archive(postId, signedIn.name, [selected])
+}
+
+export async function applyCopyAction(context: AdminFormContext): Promise<Response> {
+  const { web, c, form, field, signedIn } = context
+  const { workingCopies, drafts } = web.blog
+  const [id, account] = [getPostId(context), signedIn.name]
+  const post = await readEditableOrNewPost(context, form.get('was') === '')
+  const copy = await readEditableCopy(context, post)
+  if (form.has('discard')) await workingCopies.discard(id, field('copy'))
+  else await storeForm(context, post)
+
+  if (form.has('restore')) {
+    await workingCopies.merge(id, account, await requireSnapshot(context, copy, field('restore')))
+  } else if (form.has('revert')) {
+    const { changes } = await requireSnapshot(context, copy, field('revert'))
+    await workingCopies.restore(id, account, changes)
+  } else if (form.has('take')) await takePrivateDraft(context, post, field('take'))
+  else if (form.has('drop')) await drafts.archive(id, account, [field('drop')])
+  const handled = field('dismiss') || field('restore') || field('revert')
+  if (handled !== '') await workingCopies.dismiss(id, account, handled)
+
+  const isEmptied = form.has('discard') || (form.has('drop') && copy?.isChanged !== true)
+  const next = post === undefined && isEmptied ? `${postsPath}?thrown=${id}` : editorPath(id)
+  return wantsJson(c) ? c.json({ next }) : c.redirect(next, 303)
+}

@@ -1,0 +1,79 @@
+/** The notices above the editor: unpublished changes, and text that is offered to the signed-in user alone. */
+
+import type { Child } from 'hono/jsx'
+
+import type { PostView, SnapshotEntry, WorkingCopyView } from '../../../store/blog/blog.ts'
+import { useAdminMessages, type Locale } from '../../i18n/locale.ts'
+import { fill, fillWith } from '../../i18n/messages.ts'
+import type { AdminContext } from '../common/admin-page.tsx'
+import { SavedAt } from '../common/components.tsx'
+import { loadDisplayNames } from '../common/display-names.ts'
+import { Button } from '../common/field.tsx'
+import { changesPath } from '../common/paths.ts'
+import { AutosaveNotice, readArchivedAutosaves, readAutosaves } from './autosave-notices.tsx'
+
+/** Newest first. */
+export function listOffers(
+  { snapshots }: WorkingCopyView,
+  account: string,
+): readonly SnapshotEntry[] {
+  return snapshots.filter(
+    ({ offeredTo, dismissedBy }) => offeredTo.includes(account) && !dismissedBy.includes(account),
+  )
+}
+
+export function describeUnpublished(locale: Locale, names: readonly string[]): string {
+  const { unpublished, unpublishedBy } = locale.admin.workingCopy
+  return names.length === 0 ? unpublished : fill(unpublishedBy, { names: locale.list(names) })
+}
+
+function Offer({ postId, offer }: { postId: string; offer: SnapshotEntry }): Child {
+  const { workingCopy: messages, unsaved } = useAdminMessages()
+  const isConflict = offer.reason === 'conflict'
+  const time = <SavedAt at={new Date(offer.atMs).toISOString()} />
+  return (
+    <div class="notice ask" role="status">
+      <p>{fillWith(isConflict ? messages.overlap : messages.offered, { time })}</p>
+      <p class="acts">
+        <a href={changesPath(postId, offer.id)}>{unsaved.different}</a>
+        {isConflict ? null : (
+          <Button name="restore" value={offer.id} label={messages.restoreMine} />
+        )}
+        <Button name="dismiss" value={offer.id} label={messages.dismiss} />
+      </p>
+    </div>
+  )
+}
+
+/** Render the result inside the editor's form, which its buttons submit. */
+export async function readCopyNotices(
+  context: AdminContext,
+  post: PostView | undefined,
+  copy: WorkingCopyView,
+): Promise<Child[]> {
+  const { locale, signedIn } = context
+  const { postId, writers } = copy
+  const [versions, displayNameOf] = await Promise.all([
+    readAutosaves(context, post),
+    loadDisplayNames(context, [{ by: '', with: writers }]),
+  ])
+  const [offer] = listOffers(copy, signedIn.name)
+  const notices: Child[] = []
+  if (copy.isChanged && post?.status === 'published') {
+    notices.push(
+      <div class="notice unpublished-changes">
+        <p>{describeUnpublished(locale, writers.map(displayNameOf))}</p>
+        <p class="acts">
+          <a href={changesPath(postId)}>{locale.admin.unsaved.different}</a>
+          <Button name="discard" value="yes" label={locale.admin.unsaved.backToPublished} />
+        </p>
+      </div>,
+    )
+  }
+  if (offer !== undefined) notices.push(<Offer postId={postId} offer={offer} />)
+  if (versions.length > 0) {
+    const hasOlder = (await readArchivedAutosaves(context)).length > 0
+    notices.push(<AutosaveNotice {...{ postId, versions, post, hasOlder }} />)
+  }
+  return notices
+}
