@@ -22,7 +22,6 @@ const mayImport = {
   // that `src/mail` sends to readers.
   'src/http': [
     'src/bundler',
-    'src/browser',
     'src/sync',
     'src/kernel',
     'src/store',
@@ -390,7 +389,7 @@ module.exports = {
     {
       name: 'server code does not import browser code',
       severity: 'error',
-      from: { path: '^src/(?!browser/|http/assets/)' },
+      from: { path: '^src/(?!browser/)' },
       to: { path: '^src/browser/' },
     },
   ],

@@ -1,6 +1,5 @@
 /** Defines the scripts and stylesheets that browsers load, and compiles them with esbuild. */
 
-import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { BuildOptions, buildSync } from 'esbuild'
 
@@ -17,15 +16,6 @@ const assets = 'src/http/assets'
 /** Public pages load classic scripts (`iife`); the admin pages and the Lab load modules (`esm`). */
 function script(name: string, format: 'iife' | 'esm'): Bundle {
   return () => ({ entryPoints: [`src/browser/entries/${name}.ts`], format })
-}
-
-/** The editor's files share one scope, so they are concatenated in the given order. */
-function editorScript(...names: readonly string[]): Bundle {
-  return (root) => {
-    const resolveDir = join(root, assets, 'editor')
-    const sources = names.map((name) => readFileSync(join(resolveDir, `${name}.js`), 'utf8'))
-    return { stdin: { contents: sources.join('\n'), resolveDir }, format: 'esm' }
-  }
 }
 
 function stylesheet(...names: readonly string[]): Bundle {
@@ -45,22 +35,8 @@ const bundles: Readonly<Record<string, Bundle>> = {
   'setup.js': script('setup', 'esm'),
   'lab.js': script('lab', 'esm'),
   'lab-collaboration.js': script('lab-collaboration', 'esm'),
-  'editor.js': editorScript(
-    'imports',
-    'text',
-    'keeping',
-    'form',
-    'saving',
-    'preview',
-    'typing',
-    'files',
-    'pasting',
-    'together',
-    'others',
-    'begin',
-  ),
-  'listing.js': editorScript('keeping', 'listing'),
-  'collaboration.js': () => ({ entryPoints: [`${assets}/together/shared-text.js`], format: 'esm' }),
+  'editor.js': script('editor', 'esm'),
+  'listing.js': script('listing', 'esm'),
   'style.css': stylesheet('palette', 'style'),
   'admin.css': stylesheet(
     'palette',
@@ -69,6 +45,7 @@ const bundles: Readonly<Record<string, Bundle>> = {
     'moderation',
     'post-list',
     'editor',
+    'editor-text',
     'merging',
     'media',
     'people',

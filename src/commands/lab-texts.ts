@@ -18,7 +18,6 @@ import { CommandError } from '../terminal/command-error.ts'
 import type { CommandRuntime } from './program-options.ts'
 import { connectTo, openBlogOn } from './store/open-store.ts'
 import { parseSyncRequest } from '../http/admin/editor/sync-request.ts'
-import { loadCollaborationScript } from '../http/files/assets.ts'
 
 const textId = '01J0000000000000000000TEXT'
 const site = 'lab'
@@ -195,7 +194,5 @@ function openLabCollaboration(blogAt: (node: string) => Promise<Blog>): LabColla
 
 function findScript(path: string): string | undefined {
   if (path === '/lab.js') return loadBundle('lab.js')
-  if (path === '/together.js') return loadBundle('lab-collaboration.js')
-  const collaboration = loadCollaborationScript()
-  return path === collaboration.path ? collaboration.bytes.toString() : undefined
+  return path === '/together.js' ? loadBundle('lab-collaboration.js') : undefined
 }

@@ -5,6 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
 import { hasBrowser, openBrowser } from './chromium.ts'
 import { startBlogFixture, type BlogFixture } from './blog-fixture.ts'
+import { readBody } from './editor-body.ts'
 
 const image = {
   name: 'pier.png',
@@ -75,18 +76,19 @@ describe.skipIf(!hasBrowser)('admin UI usability', { timeout: 120_000 }, () => {
     const page = await context.newPage()
     await page.goto(`${fixture.url}/admin/posts/${id}`)
     const preview = page.getByText('Live preview')
+    await page.click('#preview')
     await preview.waitFor()
     await page.setViewportSize({ width: 700, height: 900 })
     await preview.waitFor({ state: 'detached' })
     await page.setViewportSize({ width: 1280, height: 900 })
-    await preview.waitFor()
+    await page.locator('#settings').waitFor()
     const [chooser] = await Promise.all([
       page.waitForEvent('filechooser'),
       page.getByRole('button', { name: 'Image', exact: true }).click(),
     ])
     await chooser.setFiles(image)
     await page.getByLabel('Alt text for pier.png').fill('A pier')
-    expect(await page.locator('#body').inputValue()).toMatch(
+    expect(await readBody(page)).toMatch(
       /^The boat came back\.\n\n!\[A pier\]\(\/media\/pier-\w+\.png\)\n\n$/,
     )
     await context.close()

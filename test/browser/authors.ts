@@ -6,6 +6,7 @@ import { expect } from 'vitest'
 
 import { runToEnd, serve, type RunningServer } from '../support/program.ts'
 import { axeViolations, saveScreenshot, measureOverflow } from './chromium.ts'
+import { selectText } from './editor-body.ts'
 
 const password = 'three words of theirs'
 
@@ -43,10 +44,15 @@ export async function startAuthorSession(
   return { name, server, context }
 }
 
-/** Blocks live collaboration requests, so that each author saves an independent edit. */
-export async function blockCollaboration(...authors: readonly Author[]): Promise<void> {
-  for (const { context } of authors) await context.route('**/together', (route) => route.abort())
+/** Opens the editor without its script, so that a save is independent of other authors' edits. */
+export async function openPlainForm({ context, server }: Author, id: string): Promise<Page> {
+  const page = await context.newPage()
+  await page.route('**/assets/editor.*', (route) => route.abort())
+  await page.goto(`${server.url}/admin/posts/${id}`)
+  return page
 }
+
+const isPlainForm = (page: Page): Promise<boolean> => page.isVisible('textarea#body')
 
 /** @param page - a subpath of the editor URL, such as `/history`. */
 export async function openEditor(
@@ -64,13 +70,44 @@ export async function replaceInBody(
   search: string,
   replacement: string,
 ): Promise<void> {
-  const text = page.locator('#body')
-  await text.fill((await text.inputValue()).replace(search, replacement))
+  if (await isPlainForm(page)) {
+    const field = page.locator('#body')
+    await field.fill((await field.inputValue()).replace(search, replacement))
+  } else {
+    await selectText(page, search)
+    await page.keyboard.insertText(replacement)
+  }
 }
 
+/** Presses Update, and confirms if the post contains other people's changes. */
 export async function save(page: Page): Promise<void> {
+  const loaded = (await isPlainForm(page)) && page.waitForEvent('load')
   await page.locator('#do-keep').click()
-  await page.locator('#kept', { hasText: /^Saved$/ }).waitFor()
+  await loaded
+  await finishPublishing(page)
+}
+
+/** Waits for the outcome of Publish or Update, and accepts the confirmation page if there is one. */
+export async function finishPublishing(page: Page): Promise<void> {
+  const confirm = page.locator('#confirm')
+  const saved = page.locator('#kept:text-is("Saved"), textarea#body')
+  await confirm.or(saved).waitFor({ timeout: 120_000 })
+  if (await confirm.isVisible()) await Promise.all([page.waitForURL(/done=/), confirm.click()])
+}
+
+export async function discardChanges(page: Page): Promise<void> {
+  await Promise.all([
+    page.waitForEvent('load'),
+    page.getByRole('button', { name: 'Discard changes' }).click(),
+  ])
+}
+
+/** Goes from the editor to History, restores the newest snapshot with this label and returns to the editor. */
+export async function restoreSnapshot(page: Page, label: string): Promise<void> {
+  await page.getByRole('link', { name: 'History', exact: true }).first().click()
+  await page.getByRole('link', { name: label }).first().click()
+  await page.getByRole('button', { name: 'Restore snapshot' }).click()
+  await page.locator('.cm-content').waitFor()
 }
 
 /** A post as the API returns it. */

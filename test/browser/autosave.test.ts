@@ -4,14 +4,15 @@ import type { Browser, BrowserContext, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 
 import { until } from '../support/program.ts'
+import { discardChanges, restoreSnapshot } from './authors.ts'
 import { hasBrowser, saveScreenshot, openBrowser } from './chromium.ts'
 import {
-  placeCaretAfter,
   closeContext,
   startBlogFixture,
   waitForSaveStatus,
   type BlogFixture,
 } from './blog-fixture.ts'
+import { placeCaretAfter, readBody } from './editor-body.ts'
 
 describe.skipIf(!hasBrowser)('autosave', { timeout: 120_000 }, () => {
   let browser: Browser
@@ -32,32 +33,31 @@ describe.skipIf(!hasBrowser)('autosave', { timeout: 120_000 }, () => {
   })
   afterEach(async () => {
     await closeContext(cho)
-    const { drafts } = await fixture.blog.drafts.listByAuthor('cho', { limit: 20 })
-    for (const { postId, versions } of drafts) {
-      const ids = versions.map(({ id }) => id)
-      await fixture.blog.drafts.settle(postId, 'cho', ids)
-    }
+    const { workingCopies } = fixture.blog
+    const { copies } = await workingCopies.listByWriter('cho', { limit: 20, isNew: true })
+    for (const { postId, version } of copies) await workingCopies.discard(postId, version)
   })
 
   const parsePostId = (targetPage: Page): string => /[0-9A-Z]{26}/.exec(targetPage.url())![0]
   const startNewPost = async (title: string, targetPage = page): Promise<string> => {
     await targetPage.goto(`${fixture.url}/admin/posts/new`)
-    await targetPage.locator('.pane-head').first().waitFor()
+    await targetPage.locator('.tools').waitFor()
     await targetPage.locator('#title').pressSequentially(title)
     await targetPage.locator('#body').focus()
     return parsePostId(targetPage)
   }
   const edit = async (id: string, targetPage = page): Promise<void> => {
     await targetPage.goto(`${fixture.url}/admin/posts/${id}`)
-    await targetPage.locator('.pane-head').first().waitFor()
+    await targetPage.locator('.tools').waitFor()
   }
-  const readAutosaves = async (id: string): Promise<readonly string[]> =>
-    ((await fixture.blog.drafts.read(id, 'cho'))?.versions ?? []).map(({ fields }) => fields.body)
+  const readAutosave = async (id: string): Promise<string> =>
+    (await fixture.readUnsavedBody(id)) ?? ''
   const waitForAutosave = (id: string, body: string): Promise<unknown> =>
-    until(`"${body.slice(-40)}" is autosaved`, 30_000, async () => {
-      const bodies = await readAutosaves(id)
-      return bodies.length === 1 && bodies[0]!.trimEnd() === body
-    })
+    until(
+      `"${body.slice(-40)}" is autosaved`,
+      30_000,
+      async () => (await readAutosave(id)) === body,
+    )
   const waitUntilListed = (words: string): Promise<void> =>
     page.locator('#unsaved li', { hasText: words }).waitFor()
 
@@ -65,12 +65,13 @@ describe.skipIf(!hasBrowser)('autosave', { timeout: 120_000 }, () => {
     const id = await startNewPost('No pause')
     const startedAt = Date.now()
     let typed = ''
-    while ((await readAutosaves(id)).length === 0 && Date.now() - startedAt < 20_000) {
+    while ((await readAutosave(id)).length === 0 && Date.now() - startedAt < 20_000) {
       await page.keyboard.type('word ')
       typed += 'word '
     }
-    expect(await readAutosaves(id)).toHaveLength(1)
-    expect(typed.length).toBeGreaterThan((await readAutosaves(id))[0]!.trimEnd().length - 1)
+    const autosaved = await readAutosave(id)
+    expect(autosaved).not.toBe('')
+    expect(typed).toContain(autosaved)
     expect(Date.now() - startedAt).toBeLessThan(10_000)
   })
 
@@ -96,7 +97,7 @@ describe.skipIf(!hasBrowser)('autosave', { timeout: 120_000 }, () => {
       await page.getByRole('link', { name: 'New post' }).click()
       await page.locator('#unsaved a', { hasText: `Left by ${trigger}` }).click()
       await page.waitForURL(`**/${id}`)
-      expect(await page.locator('#body').inputValue()).toMatch(/^Half a sent\n?$/)
+      expect(await readBody(page)).toMatch(/^Half a sent\n?$/)
     },
   )
 
@@ -106,11 +107,11 @@ describe.skipIf(!hasBrowser)('autosave', { timeout: 120_000 }, () => {
     await waitForSaveStatus(page, 'Autosaved')
     await page.keyboard.type(' three')
     await page.reload()
-    const body = page.locator('#body')
+
     await until(
       'the body is restored',
       30_000,
-      async () => (await body.inputValue()).trim() === 'One two three',
+      async () => (await readBody(page)).trim() === 'One two three',
     )
     await placeCaretAfter(page, 'three')
     await page.keyboard.type(' four')
@@ -130,10 +131,10 @@ describe.skipIf(!hasBrowser)('autosave', { timeout: 120_000 }, () => {
     const id = await startNewPost('Stopped')
     await page.keyboard.type('To the end')
     await page.evaluate(`{
-      const { fromEntries } = Object
+      const { stringify } = JSON
       addEventListener('beforeunload', () => {
-        Object.fromEntries = () => {
-          Object.fromEntries = fromEntries
+        JSON.stringify = () => {
+          JSON.stringify = stringify
           throw new Error('stopped')
         }
       })
@@ -161,7 +162,7 @@ describe.skipIf(!hasBrowser)('autosave', { timeout: 120_000 }, () => {
     await waitForSaveStatus(page, 'Backed up in this browser')
     await page.close()
     await cho.setOffline(false)
-    expect(await readAutosaves(id)).toEqual([])
+    expect(await readAutosave(id)).toBe('')
     page = await cho.newPage()
     await page.goto(`${fixture.url}/admin/posts/new`)
     await page.locator('#unsaved a', { hasText: 'In a tunnel' }).waitFor()
@@ -170,7 +171,7 @@ describe.skipIf(!hasBrowser)('autosave', { timeout: 120_000 }, () => {
     await waitForAutosave(id, 'Dark here')
   })
 
-  test('restores the latest of three unsaved sessions, and keeps all three in the history after a discard', async () => {
+  test('accumulates three unsaved sessions, and keeps them in the history after a discard', async () => {
     const published = 'As published.\n'
     const post = await fixture.post(
       { title: 'Visited', body: published, status: 'published' },
@@ -178,33 +179,28 @@ describe.skipIf(!hasBrowser)('autosave', { timeout: 120_000 }, () => {
     )
     for (const words of [' One.', ' Two.', ' Three.']) {
       await edit(post.id)
-      await placeCaretAfter(page, (await page.locator('#body').inputValue()).trimEnd())
+      await placeCaretAfter(page, (await readBody(page)).trimEnd())
       await page.keyboard.type(words)
       await page.goto('about:blank')
       await until(`${words} is autosaved`, 30_000, async () =>
-        ((await readAutosaves(post.id))[0] ?? '').includes(words),
+        (await readAutosave(post.id)).includes(words),
       )
     }
     await edit(post.id)
-    expect(await page.locator('#body').inputValue()).toBe('As published. One. Two. Three.\n')
-    expect(await page.locator('.unsaved-texts').count()).toBe(1)
-    expect(await page.locator('.unsaved-texts').textContent()).toContain('not published yet')
-    await page.locator('.unsaved-texts summary').click()
+    expect(await readBody(page)).toBe('As published. One. Two. Three.\n')
+    await page.getByText('Unpublished changes by Cho').waitFor()
+    await page.getByRole('link', { name: 'View changes' }).click()
+    await page.waitForURL('**/changes')
     // Only the body differs. The status and the seconds of the date must not appear as changes.
-    expect(await page.locator('.unsaved-texts dt').count()).toBe(0)
+    expect(await page.locator('main dt').count()).toBe(0)
     await saveScreenshot(page, 'unsaved-shown')
-    await page.getByRole('button', { name: 'Discard changes' }).click()
-    await page.waitForURL(/draft=saved/)
-    expect(await page.locator('#body').inputValue()).toBe(published)
+    await discardChanges(page)
+    expect(await readBody(page)).toBe(published)
     await edit(post.id)
-    expect(await page.locator('#body').inputValue()).toBe(published)
-    expect(await page.locator('.unsaved-texts').count()).toBe(0)
-    await page.goto(`${fixture.url}/admin/posts/${post.id}/history`)
-    const older = page.locator('#typed li')
-    expect(await older.count()).toBe(3)
-    await saveScreenshot(page, 'unsaved-history')
-    await older.first().getByRole('link', { name: 'Continue editing' }).click()
-    expect(await page.locator('#body').inputValue()).toBe('As published. One. Two. Three.\n')
+    expect(await readBody(page)).toBe(published)
+    expect(await page.locator('.unpublished-changes').count()).toBe(0)
+    await restoreSnapshot(page, 'Discarded changes')
+    expect(await readBody(page)).toBe('As published. One. Two. Three.\n')
     expect((await fixture.readPost(post.id)).body).toBe(published)
   })
 
@@ -226,9 +222,9 @@ describe.skipIf(!hasBrowser)('autosave', { timeout: 120_000 }, () => {
     await page.locator('#summary').fill('Short')
     await page.getByLabel('Publish date').fill('2026-06-02T10:00')
     await waitForSaveStatus(page, 'Autosaved')
-    await edit(post.id)
-    const diff = page.locator('.unsaved-texts details')
-    await diff.locator('summary').click()
+    await page.getByRole('link', { name: 'View changes' }).click()
+    await page.waitForURL('**/changes')
+    const diff = page.locator('main')
     const names = await diff.locator('dt').allTextContents()
     expect(names).toEqual(['Summary', 'URL slug', 'Date', 'Tags'])
     expect(await diff.locator('del').allTextContents()).toContain('one')
@@ -238,7 +234,7 @@ describe.skipIf(!hasBrowser)('autosave', { timeout: 120_000 }, () => {
   test('is cleared when the post is published just before leaving the page', async () => {
     const id = await startNewPost('Saved and gone')
     await page.keyboard.type('All of it')
-    await page.locator('#do-publish').click()
+    await Promise.all([page.waitForRequest(`**/${id}`), page.locator('#do-publish').click()])
     await page.goto('about:blank')
     await until('the post is published', 30_000, async () => {
       return (await fixture.blog.posts.read(id))?.status === 'published'
@@ -247,22 +243,38 @@ describe.skipIf(!hasBrowser)('autosave', { timeout: 120_000 }, () => {
     await until(
       'the autosave is cleared',
       30_000,
-      async () => (await readAutosaves(id)).length === 0,
+      async () => (await readAutosave(id)).length === 0,
     )
     await edit(id)
-    expect(await page.locator('.unsaved-texts').count()).toBe(0)
+    expect(await page.locator('.unpublished-changes').count()).toBe(0)
+  })
+
+  test('asks before leaving the page while Publish is still waiting for the server', async () => {
+    await startNewPost('Not yet')
+    await cho.setOffline(true)
+    await page.locator('#do-publish').click()
+    const [dialog] = await Promise.all([
+      page.waitForEvent('dialog'),
+      page.close({ runBeforeUnload: true }),
+    ])
+    expect(dialog.type()).toBe('beforeunload')
+    await dialog.dismiss()
+    await cho.setOffline(false)
+    await waitForSaveStatus(page, 'Saved')
   })
 
   test('can be restored with Undo after it is discarded', async () => {
     await startNewPost('Thrown')
     await page.keyboard.type('Dear me')
     await waitForSaveStatus(page, 'Autosaved')
-    await page.reload()
-    await page.getByRole('button', { name: 'Discard autosave' }).click()
+    await page.goto(`${fixture.url}/admin/posts`)
+    await page.getByRole('link', { name: 'Discard autosave' }).click()
+    await page.getByRole('button', { name: 'Discard changes' }).click()
     await page.getByText('Autosave discarded.').waitFor()
     expect(await page.locator('#unsaved li').count()).toBe(0)
     await page.getByRole('link', { name: 'Undo' }).click()
-    await page.locator('#body').waitFor()
-    expect((await page.locator('#body').inputValue()).trim()).toBe('Dear me')
+    await page.getByRole('link', { name: 'Discarded changes' }).click()
+    await page.getByRole('button', { name: 'Restore snapshot' }).click()
+    expect((await readBody(page)).trim()).toBe('Dear me')
   })
 })

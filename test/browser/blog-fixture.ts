@@ -37,6 +37,8 @@ export interface BlogFixture {
   /** Saves an edit based on the revision of `post`. */
   change(post: PostView, input: PostInput, by: string): Promise<void>
   readPost(id: string): Promise<PostView>
+  /** The body of the working copy, or undefined if the copy equals the saved post. */
+  readUnsavedBody(id: string): Promise<string | undefined>
 }
 
 /**
@@ -109,6 +111,9 @@ export async function startBlogFixture({
     async change({ id, revision }, input, by) {
       await blog.posts.save(id, input, { ifMatch: revision.split('.'), mode: 'change', by })
     },
+    async readUnsavedBody(id) {
+      return (await blog.workingCopies.readChanged(id, 'UTC'))?.values.body
+    },
     async readPost(id) {
       const post = await blog.posts.read(id)
       if (post === undefined) throw new Error(`post not found: ${id}`)
@@ -145,14 +150,4 @@ export async function waitForErrorBanner(page: Page, expected: string): Promise<
     const message = (await page.locator('#trouble').textContent()) ?? ''
     return expected === '' ? message === '' : message.includes(expected)
   })
-}
-
-/** Moves the caret to just after the first occurrence of `search` in the body field. */
-export async function placeCaretAfter(page: Page, search: string): Promise<void> {
-  await page.evaluate(`{
-    const body = document.querySelector('#body')
-    const at = body.value.indexOf(${JSON.stringify(search)}) + ${search.length}
-    body.focus()
-    body.setSelectionRange(at, at)
-  }`)
 }

@@ -60,7 +60,7 @@ describe.skipIf(!hasBrowser)('editor under browser translation', { timeout: 60_0
     await saveStatus.getByText('AUTOSAVED').waitFor()
     await page.evaluate(`{
       window.said = []
-      new MutationObserver(() => said.push(kept.textContent)).observe(kept, { childList: true, subtree: true })
+      new MutationObserver(() => kept.ariaLive !== 'off' && said.push(kept.textContent)).observe(kept, { childList: true, subtree: true })
     }`)
     await page.keyboard.type(' Salt.')
     expect(await page.evaluate('said')).toEqual([])

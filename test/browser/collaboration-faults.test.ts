@@ -1,18 +1,22 @@
 /**
- * Five browsers randomly type, paste, delete, undo and save through two servers and five nodes, during API edits, node
- * crashes and a network partition. Every typed character is unique, so losses and duplicates can be detected.
+ * Five browsers randomly type, paste, delete, undo, reload and publish through two servers and five nodes, during API
+ * edits, node crashes and a network partition. A second run adds discards and restores. Every typed character is unique,
+ * so losses, duplicates and leaks can be detected.
  *
  * `SEED` reproduces a run's choices. `RIAK_NODES` selects an existing cluster, which is not partitioned or killed.
  */
 
 import type { Browser, Page } from 'playwright-core'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 
 import { Laboratory } from '../support/laboratory.ts'
 import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 import { createToken, freshFolder, until } from '../support/program.ts'
 import { isFullRun, rounds } from '../support/rounds.ts'
 import {
+  discardChanges,
+  finishPublishing,
+  restoreSnapshot,
   openEditor,
   publish,
   fetchPost,
@@ -22,12 +26,12 @@ import {
   type Headers,
 } from './authors.ts'
 import { hasBrowser, openBrowser } from './chromium.ts'
+import { evaluateInEditor, readBody, selectRange } from './editor-body.ts'
 
 const seed = Number(process.env['SEED'] ?? (isFullRun ? Date.now() % 1_000_000 : 1))
 const stepsOfPhase = Number(process.env['STEPS'] ?? rounds(15, 150))
 const initialBody = 'The sky is blue.\n\nGrass is green.\n\nSnow is white.\n'
 
-const readBody = (page: Page): Promise<string> => page.locator('#body').inputValue()
 const sorted = (characters: Iterable<string>): string => [...characters].sort().join('')
 
 /** A simulated user who types from a private character range and deletes only those characters. */
@@ -95,16 +99,13 @@ describe.skipIf(!hasBrowser)(
     async function act(page: Page, typist: Typist): Promise<void> {
       const [kind, position] = [randomBelow(20), randomBelow(10_000)]
       const ownCharacters = [...typist.characters]
-      const select = (where: string, length: number) =>
-        page.evaluate(
-          `{ const at = ${where}; body.focus(); body.setSelectionRange(at, at + ${length}) }`,
-        )
+
       if (kind < 12 || ownCharacters.length === 0) {
-        await select(`${position} % (body.value.length + 1)`, 0)
+        await selectRange(page, `${position} % (text.length + 1)`, 0)
         await page.keyboard.insertText(typist.fresh(kind < 9 ? 1 : 12))
       } else if (kind < 16) {
         const character = ownCharacters[position % ownCharacters.length] ?? ''
-        await select(`body.value.indexOf('${character}')`, 1)
+        await selectRange(page, `text.indexOf('${character}')`, 1)
         await page.keyboard.press('Backspace')
         typist.characters.delete(character)
       } else if (kind < 19) {
@@ -114,9 +115,8 @@ describe.skipIf(!hasBrowser)(
       } else await page.keyboard.press('Control+s')
     }
 
-    test(`converges on a body that contains each character exactly once (SEED=${seed})`, async () => {
+    async function openFiveEditors(id: string): Promise<Page[]> {
       const [ana, ben] = authors
-      const id = await publish(ana, `Together ${seed}`, initialBody, headers)
       const contexts = await Promise.all(
         [ana, ben, ana, ben, ben].map(async (author) => {
           const storageState = await author.context.storageState()
@@ -125,20 +125,53 @@ describe.skipIf(!hasBrowser)(
         }),
       )
       const pages = await Promise.all(contexts.map((author) => openEditor(author, id)))
-      for (const page of pages) await page.locator('#others', { hasText: 'as you type' }).waitFor()
+      for (const page of pages) await page.locator('#others', { hasText: 'also editing' }).waitFor()
+      onTestFinished(async () => {
+        for (const { context } of contexts) await context.close()
+      })
+      return pages
+    }
+
+    async function appendViaApi(author: Author, id: string, line: string): Promise<void> {
+      const { body, revision } = await fetchPost(author, id, headers)
+      const response = await fetch(`${author.server.url}/api/posts/${id}`, {
+        method: 'PATCH',
+        headers: { ...headers, 'if-match': `"${revision}"` },
+        body: JSON.stringify({ body: `${body}${line}\n` }),
+      })
+      expect(response.status, await response.text()).toBe(200)
+    }
+
+    /** Presses Update, and runs `meanwhile` before confirming. @returns the body that the publisher was shown. */
+    async function pressUpdate(page: Page, meanwhile: () => Promise<unknown>): Promise<string> {
+      const shown = await evaluateInEditor<string>(
+        page,
+        "document.getElementById('do-keep').click(), text",
+      )
+      await meanwhile()
+      await finishPublishing(page)
+      return shown
+    }
+
+    async function readRevisionBodies(id: string): Promise<string[]> {
+      const url = `${authors[0].server.url}/api/posts/${id}/revisions`
+      const read = async <T>(path: string) =>
+        (await (await fetch(url + path, { headers })).json()) as T
+      const { revisions } = await read<{ revisions: { id: string }[] }>('?limit=100')
+      return Promise.all(
+        revisions.map(async (each) => (await read<{ body: string }>(`/${each.id}`)).body),
+      )
+    }
+
+    test(`converges on a body that contains each character exactly once (SEED=${seed})`, async () => {
+      const [ana, ben] = authors
+      const id = await publish(ana, `Together ${seed}`, initialBody, headers)
+      const pages = await openFiveEditors(id)
       const writers = pages.map((page, number) => ({ page, typist: new Typist(number) }))
       const apiClient = new Typist(pages.length)
 
-      const editViaApi = async (author: Author): Promise<void> => {
-        const { body, revision } = await fetchPost(author, id, headers)
-        const response = await fetch(`${author.server.url}/api/posts/${id}`, {
-          method: 'PATCH',
-          headers: { ...headers, 'if-match': `"${revision}"` },
-          body: JSON.stringify({ body: `${body}${apiClient.fresh(3)}\n` }),
-        })
-        expect(response.status, await response.text()).toBe(200)
-      }
-      const setOffline = (isOffline: boolean) => contexts[4]?.context.setOffline(isOffline)
+      const editViaApi = (author: Author) => appendViaApi(author, id, apiClient.fresh(3))
+      const setOffline = (isOffline: boolean) => pages[4]?.context().setOffline(isOffline)
       const nodeToKill = 3 + randomBelow(3)
       const phases = [
         () => editViaApi(ana),
@@ -151,12 +184,18 @@ describe.skipIf(!hasBrowser)(
         () => laboratory?.heal(),
         () => Promise.all([setOffline(false), laboratory?.riak('start', String(nodeToKill))]),
       ]
+      const published: string[] = []
       for (const begin of phases) {
         await begin()
         for (let step = 0; step < stepsOfPhase; step++) {
           const writer = writers[randomBelow(writers.length)]
           if (writer !== undefined) await act(writer.page, writer.typist)
         }
+        // The fifth browser may be offline.
+        const publisher = randomBelow(4)
+        const other = writers[(publisher + 1) % 4]!
+        published.push(await pressUpdate(pages[publisher]!, () => act(other.page, other.typist)))
+        await other.page.reload()
       }
 
       const typed = [apiClient, ...writers.map(({ typist }) => typist)].flatMap((each) => [
@@ -165,10 +204,7 @@ describe.skipIf(!hasBrowser)(
       const expected = sorted([...typed, ...initialBody.split(''), '\n', '\n'])
       let texts: string[] = []
       await until('all editors show the same body', 120_000, async () => {
-        // An editor leaves the session after a long time alone with no unsaved changes, so rejoin.
-        for (const page of pages)
-          await page.evaluate("document.querySelector('#others button')?.click()")
-        texts = await Promise.all(pages.map(readBody))
+        texts = await Promise.all(pages.map((page) => readBody(page)))
         return new Set(texts).size === 1 && sorted(texts[0] ?? '') === expected
       }).catch(String)
       for (const text of texts) expect(sorted(text)).toBe(expected)
@@ -179,6 +215,90 @@ describe.skipIf(!hasBrowser)(
         return (await fetchPost(ben, id, headers)).body === texts[0]
       })
       for (const page of pages) expect(await readBody(page)).toBe(texts[0])
+      expect(await readRevisionBodies(id)).toEqual(expect.arrayContaining(published))
+    })
+
+    test(`publishes exactly what the publisher was shown, amid discards and restores (SEED=${seed})`, async () => {
+      const id = await publish(authors[0], `Shown ${seed}`, initialBody, headers)
+      const pages = await openFiveEditors(id)
+      const typist = new Typist(0)
+      const readLive = async () => (await fetchPost(authors[0], id, headers)).body
+      const findNew = (text: string, known: string) =>
+        typist.findOwnCharacters(text).filter((character) => !known.includes(character))
+      let live = initialBody
+      /** The latest API edit, which every editor must receive. */
+      let apiLine = ''
+      /** Characters that must not come back, except by a restore. */
+      let discarded = ''
+      let lastDiscardedBody: string | undefined
+
+      async function type(page: Page): Promise<string> {
+        const characters = typist.fresh(1 + randomBelow(4))
+        await selectRange(page, `${randomBelow(10_000)} % (text.length + 1)`, 0)
+        await page.keyboard.insertText(characters)
+        return characters
+      }
+      const converge = (): Promise<string> =>
+        until('all editors show the same body', 120_000, async () => {
+          const texts = await Promise.all(pages.map((page) => readBody(page)))
+          return new Set(texts).size === 1 && findNew(apiLine, texts[0]!).length === 0 && texts[0]
+        })
+
+      const operations: Record<string, (page: Page, other: Page) => Promise<unknown>> = {
+        save: (page) => page.keyboard.press('Control+s'),
+        async reload(page) {
+          const characters = await type(page)
+          await page.reload()
+          expect(findNew(characters, await readBody(page))).toEqual([])
+        },
+        async editViaApi() {
+          apiLine = typist.fresh(3)
+          await appendViaApi(authors[randomBelow(2)]!, id, apiLine)
+          live += `${apiLine}\n`
+        },
+        async publish(page, other) {
+          const shown = await pressUpdate(page, () => type(other))
+          const before = live
+          live = await readLive()
+          expect(await readRevisionBodies(id)).toContain(shown)
+          expect(findNew(live, shown + before)).toEqual([])
+          // Otherwise the save was merged with a revision that had not reached the publisher yet.
+          if (findNew(before, shown).length === 0) expect(live).toBe(shown)
+        },
+        async discard(page, other) {
+          lastDiscardedBody = await converge()
+          await other.context().setOffline(true)
+          discarded += findNew(lastDiscardedBody, live).join('') + (await type(other))
+          await discardChanges(page)
+          await other.context().setOffline(false)
+          expect(await converge()).toBe(live)
+        },
+        async restore(page) {
+          if (lastDiscardedBody === undefined) return
+          await converge()
+          await restoreSnapshot(page, 'Discarded changes')
+          apiLine = ''
+          discarded = findNew(discarded, lastDiscardedBody).join('')
+          expect(await converge()).toBe(lastDiscardedBody)
+        },
+      }
+
+      for (let round = 0; round < rounds(2, 8); round++) {
+        const remaining = Object.entries(operations)
+        while (remaining.length > 0) {
+          const [name, operate] = remaining.splice(randomBelow(remaining.length), 1)[0]!
+          for (let count = 0; count < 3; count++) await type(pages[randomBelow(5)]!)
+          const index = randomBelow(5)
+          await operate(pages[index]!, pages[(index + 1 + randomBelow(4)) % 5]!)
+          expect(await readLive(), `the live body after ${name}`).toBe(live)
+          const visible = live + (await readBody(pages[index]!))
+          expect(findNew(discarded, visible).join(''), `discarded text after ${name}`).toBe(
+            discarded,
+          )
+        }
+      }
+      const final = typist.findOwnCharacters(await converge())
+      expect(sorted(final)).toBe(sorted(new Set(final)))
     })
   },
 )

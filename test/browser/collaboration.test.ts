@@ -7,20 +7,20 @@ import type { PostView } from '../../src/store/blog/blog.ts'
 import { auditPage } from './authors.ts'
 import { hasBrowser, openBrowser } from './chromium.ts'
 import {
-  placeCaretAfter,
   closeContext,
   startBlogFixture,
   waitForSaveStatus,
   type BlogFixture,
 } from './blog-fixture.ts'
+import { placeCaretAfter, readBody, selectText } from './editor-body.ts'
 
 const text = 'The sky is blue.\n\nGrass is green.\n\nSnow is white.\n'
 const pollOptions = { timeout: 30_000 }
 
 const expectBody = (page: Page, body: string): Promise<void> =>
-  expect.poll(() => page.locator('#body').inputValue(), pollOptions).toBe(body)
+  expect.poll(() => readBody(page), pollOptions).toBe(body)
 const waitForCollaboration = (page: Page): Promise<void> =>
-  page.locator('#others', { hasText: 'as you type' }).waitFor()
+  page.locator('#others', { hasText: 'also editing' }).waitFor()
 
 async function typeAfter(page: Page, words: string, typed: string): Promise<void> {
   await placeCaretAfter(page, words)
@@ -36,13 +36,6 @@ async function createImeComposer(page: Page): Promise<(composition: string) => P
       selectionEnd: composition.length,
     })
 }
-
-const select = (page: Page, words: string): Promise<unknown> =>
-  page.evaluate(`{
-    const at = body.value.indexOf(${JSON.stringify(words)})
-    body.focus()
-    body.setSelectionRange(at, at + ${words.length})
-  }`)
 
 describe.skipIf(!hasBrowser)('live collaboration', { timeout: 120_000 }, () => {
   let browser: Browser
@@ -87,14 +80,12 @@ describe.skipIf(!hasBrowser)('live collaboration', { timeout: 120_000 }, () => {
     await Promise.all([typeAfter(annPage, 'sky is', ' so'), typeAfter(benPage, 'Snow is', ' not')])
     const both = text.replace('sky is', 'sky is so').replace('Snow is', 'Snow is not')
     for (const page of [annPage, benPage]) await expectBody(page, both)
-    await annPage.locator('.carets [data-name=Ben]').waitFor({ state: 'attached' })
+    await annPage.locator('.remote-caret[data-name=Ben]').waitFor({ state: 'attached' })
     await auditPage(annPage, 'together')
     await annPage.keyboard.type(' very')
     await benPage.keyboard.press('Control+z')
     const undone = text.replace('sky is', 'sky is so very')
-    await expect
-      .poll(() => annPage.locator('#body').inputValue(), pollOptions)
-      .not.toContain('is not')
+    await expect.poll(() => readBody(annPage), pollOptions).not.toContain('is not')
     await benPage.keyboard.press('Control+Shift+z')
     const redone = undone.replace('Snow is', 'Snow is not')
     for (const page of [annPage, benPage]) await expectBody(page, redone)
@@ -108,29 +99,26 @@ describe.skipIf(!hasBrowser)('live collaboration', { timeout: 120_000 }, () => {
       .toBe('By a program')
 
     await benPage.keyboard.press('Control+s')
-    for (const page of [annPage, benPage]) await waitForSaveStatus(page, 'Saved')
+    await waitForSaveStatus(benPage, 'Saved')
     expect(await fixtures[0].readPost(post.id)).toMatchObject({ body: all, conflicts: [] })
     for (const page of [annPage, benPage]) await expectBody(page, all)
     await annPage.goto(`${annPage.url()}/history`)
     expect(await annPage.locator('.history h2').first().textContent()).toContain('Ben and Ann')
   })
 
-  test('shares private changes only on request and does not duplicate them after a reload', async () => {
-    post = await fixtures[0].post({ title: 'Private', body: text })
-    const annPage = await edit('ann')
-    await typeAfter(annPage, 'blue', ' and secret')
-    await waitForSaveStatus(annPage, 'Autosaved')
-    const benPage = await edit('ben')
-    const share = annPage.getByRole('button', { name: 'Share my changes' })
-    await share.waitFor()
+  test('shares what was typed before the other editor connected, without duplicating it after a reload', async () => {
+    post = await fixtures[0].post({ title: 'Early', body: text })
+    const [annPage, benPage] = await Promise.all([edit('ann'), edit('ben')])
+    for (const page of [annPage, benPage]) {
+      await page.route('**/sync', (route) => route.abort())
+      await page.reload()
+    }
+    await typeAfter(annPage, 'blue', ' and wide')
     await typeAfter(benPage, 'white', ' and cold')
-    await waitForSaveStatus(benPage, 'Autosaved and shared with co-editors')
-    await expectBody(benPage, text.replace('white', 'white and cold'))
-    await share.click()
-    const both = text.replace('white', 'white and cold').replace('blue', 'blue and secret')
+    for (const page of [annPage, benPage]) await page.unrouteAll()
+    const both = text.replace('white', 'white and cold').replace('blue', 'blue and wide')
     for (const page of [annPage, benPage]) await expectBody(page, both)
     await annPage.reload()
-    await waitForCollaboration(annPage)
     await typeAfter(annPage, 'green', '!')
     for (const page of [annPage, benPage]) await expectBody(page, both.replace('green', 'green!'))
   })
@@ -149,12 +137,12 @@ describe.skipIf(!hasBrowser)('live collaboration', { timeout: 120_000 }, () => {
     const back = await context.newPage()
     await back.goto(url)
     await expect
-      .poll(() => benPage.locator('#body').inputValue(), pollOptions)
+      .poll(() => readBody(benPage), pollOptions)
       .toMatch(/^The sky is blue( at home from the train| from the train at home)\.\n/)
-    await expectBody(back, await benPage.locator('#body').inputValue())
+    await expectBody(back, await readBody(benPage))
   })
 
-  test('defers remote edits during IME composition', async () => {
+  test('applies remote edits without interrupting an IME composition', async () => {
     const [annPage, benPage] = await openBothEditors()
     const compose = await createImeComposer(annPage)
     await placeCaretAfter(annPage, 'white')
@@ -162,7 +150,7 @@ describe.skipIf(!hasBrowser)('live collaboration', { timeout: 120_000 }, () => {
     await typeAfter(benPage, 'The', ' wide')
     await compose('ゆき')
     await expectBody(benPage, text.replace('The', 'The wide').replace('white', 'whiteゆき'))
-    await expectBody(annPage, text.replace('white', 'whiteゆき'))
+    await expectBody(annPage, text.replace('The', 'The wide').replace('white', 'whiteゆき'))
     await annPage.keyboard.insertText('雪')
     const both = text.replace('The', 'The wide').replace('white', 'white雪')
     for (const page of [annPage, benPage]) await expectBody(page, both)
@@ -170,14 +158,13 @@ describe.skipIf(!hasBrowser)('live collaboration', { timeout: 120_000 }, () => {
     await expectBody(annPage, text.replace('The', 'The wide'))
   })
 
-  test('defers remote edits while the context menu is open', async () => {
+  test('keeps a word selected for a spelling correction while another author types before it', async () => {
     const [annPage, benPage] = await openBothEditors()
+    await selectText(annPage, 'blue')
     await annPage.locator('#body').dispatchEvent('contextmenu')
     await typeAfter(benPage, 'The', ' wide')
-    await waitForSaveStatus(benPage, 'Autosaved and shared with co-editors')
-    expect(await annPage.inputValue('#body')).toBe(text)
-    await annPage.mouse.move(9, 9)
     await expectBody(annPage, text.replace('The', 'The wide'))
+    expect(await annPage.evaluate('String(getSelection())')).toBe('blue')
   })
 
   test('applies remote edits during a typing pause on Android, where every word is composed', async () => {
@@ -200,7 +187,7 @@ describe.skipIf(!hasBrowser)('live collaboration', { timeout: 120_000 }, () => {
       for (const page of pages) await page.context().setOffline(false)
     }
     await whileOffline(async (page, isAnn) => {
-      await select(page, isAnn ? 'sky is' : ' is blue')
+      await selectText(page, isAnn ? 'sky is' : ' is blue')
       await page.keyboard.press('Backspace')
     })
     for (const page of pages) await expectBody(page, text.replace('sky is blue', ''))
@@ -210,7 +197,7 @@ describe.skipIf(!hasBrowser)('live collaboration', { timeout: 120_000 }, () => {
     const restored = text.replace('white', 'white!').replace('green', 'green?')
     for (const page of pages) await expectBody(page, restored)
     await whileOffline(async (page, isAnn) => {
-      await select(page, isAnn ? 'blue.\n\nGrass' : 'sky is blue')
+      await selectText(page, isAnn ? 'blue.\n\nGrass' : 'sky is blue')
       await page.keyboard.press(isAnn ? 'Control+Shift+8' : 'Control+b')
     })
     const marked = restored
@@ -219,36 +206,42 @@ describe.skipIf(!hasBrowser)('live collaboration', { timeout: 120_000 }, () => {
     for (const page of pages) await expectBody(page, marked)
   })
 
-  test('merges concurrent tag changes and records a conflict for concurrent title changes', async () => {
-    const [annPage, benPage] = await openBothEditors()
-    await Promise.all([annPage.fill('#tags', 'sky'), benPage.fill('#tags', 'snow')])
-    await benPage.keyboard.press('Control+s')
-    await expect.poll(() => annPage.inputValue('#tags'), pollOptions).toBe('snow, sky')
-    await Promise.all([annPage.fill('#title', 'Hers'), benPage.fill('#title', 'His')])
-    await benPage.keyboard.press('Control+s')
-    await expect
-      .poll(async () => (await fixtures[0].readPost(post.id)).title, pollOptions)
-      .toBe('His')
-    await annPage.keyboard.press('Control+s')
-    await annPage.locator('#said', { hasText: 'review the conflict' }).waitFor()
-    expect((await fixtures[0].readPost(post.id)).conflicts).toMatchObject([{ field: 'title' }])
+  test('merges concurrent changes to the title and the tags', async () => {
+    const pages = await openBothEditors()
+    for (const page of pages) await page.context().setOffline(true)
+    await Promise.all([pages[0].fill('#tags', 'sky'), pages[1].fill('#tags', 'snow')])
+    await Promise.all([
+      pages[0].fill('#title', 'All Together'),
+      pages[1].fill('#title', 'Together now'),
+    ])
+    for (const page of pages) await page.context().setOffline(false)
+    for (const page of pages) {
+      await expect
+        .poll(() => page.inputValue('#tags'), pollOptions)
+        .toMatch(/^(snow, sky|sky, snow)$/)
+      expect(await page.inputValue('#title')).toBe('All Together now')
+    }
   })
 
   test('keeps the visible lines in place when another author types above them', async () => {
     const long = Array.from({ length: 200 }, (_, at) => `Line ${at}.\n`).join('')
     const [annPage, benPage] = await openBothEditors(long)
-    await annPage.evaluate('body.scrollTop = 2000')
-    const toEnd = () => annPage.evaluate<number>('body.scrollHeight - body.scrollTop')
-    const before = await toEnd()
+    await placeCaretAfter(annPage, 'Line 70.')
+    await annPage.keyboard.press('ArrowLeft')
+    await annPage.waitForFunction('scrollY > 1000')
+    const readTop = async () =>
+      (await annPage.locator('#body').getByText('Line 70.').boundingBox())!.y
+    const before = await readTop()
     await typeAfter(benPage, 'Line 3.', '\nand\nmore')
     await expectBody(annPage, long.replace('Line 3.', 'Line 3.\nand\nmore'))
-    expect(Math.abs((await toEnd()) - before)).toBeLessThan(2)
+    await expect.poll(async () => Math.abs((await readTop()) - before), pollOptions).toBeLessThan(2)
   })
 
   test('draws a remote caret at the correct position in right-to-left text', async () => {
     const [annPage, benPage] = await openBothEditors(`${text}مرحبا بالعالم\n`)
     await placeCaretAfter(benPage, 'مرحبا')
-    const left = async () => (await annPage.locator('.carets [data-name=Ben]').boundingBox())?.x
+    const left = async () =>
+      (await annPage.locator('.remote-caret[data-name=Ben]').boundingBox())?.x
     const field = await annPage.locator('#body').boundingBox()
     await expect.poll(left, pollOptions).toBeGreaterThan((field?.x ?? 0) + (field?.width ?? 0) / 2)
   })
@@ -260,6 +253,6 @@ describe.skipIf(!hasBrowser)('live collaboration', { timeout: 120_000 }, () => {
     await fixtures[1].change(post, changed, 'a program')
     await expectBody(annPage, changed.body)
     expect(await annPage.locator('#title').inputValue()).toBe(changed.title)
-    expect((await fixtures[0].blog.drafts.read(post.id, 'ann'))?.versions ?? []).toEqual([])
+    expect(await fixtures[0].readUnsavedBody(post.id)).toBeUndefined()
   })
 })

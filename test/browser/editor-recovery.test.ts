@@ -8,7 +8,6 @@ import type { PostView } from '../../src/store/blog/blog.ts'
 import { until } from '../support/program.ts'
 import { hasBrowser, openBrowser } from './chromium.ts'
 import {
-  placeCaretAfter,
   closeContext,
   startBlogFixture,
   signIn,
@@ -16,6 +15,7 @@ import {
   waitForErrorBanner,
   type BlogFixture,
 } from './blog-fixture.ts'
+import { placeCaretAfter, readBody } from './editor-body.ts'
 
 const text = 'One line.\n\nAnother line.\n'
 
@@ -84,9 +84,7 @@ describe.skipIf(!hasBrowser)('editor failure recovery', { timeout: 120_000 }, ()
     await page.locator('#body').fill(editedBody)
     releaseScript()
     await waitForSaveStatus(page, 'Autosaved')
-    expect((await fixture.blog.drafts.read(post.id, 'ann'))?.versions[0]?.fields.body).toBe(
-      editedBody,
-    )
+    expect(await fixture.readUnsavedBody(post.id)).toBe(editedBody)
   })
 
   test('asks for confirmation before saving as a different user', async () => {
@@ -145,6 +143,20 @@ describe.skipIf(!hasBrowser)('editor failure recovery', { timeout: 120_000 }, ()
     expect(history?.revisions.filter(({ by }) => by === 'ann')).toHaveLength(3)
   })
 
+  test('turns a backup from the previous editor into a private draft', async () => {
+    const typed = { title: 'Precious', body: editedBody, kind: 'post' }
+    const backup = JSON.stringify({ typed, was: post.revision, held: '' })
+    await page.evaluate(
+      `localStorage.setItem('ringpost text ann ${post.id} 0123456789abcdef', ${JSON.stringify(backup)})`,
+    )
+    await page.reload()
+    await page.locator('#unsaved [name=take]').waitFor()
+    expect((await fixture.blog.drafts.read(post.id, 'ann'))?.versions[0]?.fields.body).toBe(
+      editedBody,
+    )
+    expect(await readBody(page)).toBe(text)
+  })
+
   test('shows a validation error next to its field and keeps the body', async () => {
     await page.keyboard.type(' good')
     await page.locator('#title').fill('')
@@ -161,7 +173,7 @@ describe.skipIf(!hasBrowser)('editor failure recovery', { timeout: 120_000 }, ()
   })
 
   test.each(['closed', 'crashed'])(
-    'restores changes from a tab that %s while offline and offers to discard them',
+    'restores changes from a tab that %s while offline',
     async (outcome) => {
       await ann.setOffline(true)
       await page.keyboard.type(' good')
@@ -172,21 +184,17 @@ describe.skipIf(!hasBrowser)('editor failure recovery', { timeout: 120_000 }, ()
       const next = await ann.newPage()
       await next.goto(`${fixture.url}/admin/posts/${post.id}`)
       await until('the body is restored', 30_000, async () => {
-        return (await next.locator('#body').inputValue()) === editedBody
+        return (await readBody(next)) === editedBody
       })
-      const unsaved = next.locator('.unsaved-texts')
-      await unsaved.locator('summary').click()
-      expect((await unsaved.locator('ins').allTextContents()).join('').trim()).toBe('good')
-      await unsaved.getByRole('button', { name: 'Discard changes' }).waitFor()
+
       await next.keyboard.press('Control+s')
       await waitUntilSaved()
       await waitForSaveStatus(next, 'Saved')
-      await next.reload()
-      expect(await next.locator('.unsaved-texts').count()).toBe(0)
+      expect(await next.evaluate('Object.keys(localStorage)')).toEqual([])
     },
   )
 
-  test('keeps separate autosaves for two tabs of one author and merges their saves', async () => {
+  test('shares the working copy between two tabs of one author', async () => {
     const other = await ann.newPage()
     await other.goto(page.url())
     await placeCaretAfter(other, 'One')
@@ -195,7 +203,7 @@ describe.skipIf(!hasBrowser)('editor failure recovery', { timeout: 120_000 }, ()
     await page.bringToFront()
     await page.keyboard.type(' good')
     await waitForSaveStatus(page, 'Autosaved')
-    expect((await fixture.blog.drafts.read(post.id, 'ann'))?.versions).toHaveLength(2)
+    expect(await fixture.readUnsavedBody(post.id)).toBe(editedBody.replace('One', 'One fine'))
     await page.keyboard.press('Control+s')
     await waitForSaveStatus(page, 'Saved')
     await other.bringToFront()
@@ -205,6 +213,6 @@ describe.skipIf(!hasBrowser)('editor failure recovery', { timeout: 120_000 }, ()
       body: editedBody.replace('One', 'One fine'),
       conflicts: [],
     })
-    expect(await fixture.blog.drafts.read(post.id, 'ann')).toBeUndefined()
+    expect(await fixture.readUnsavedBody(post.id)).toBeUndefined()
   })
 })

@@ -15,13 +15,13 @@ import {
   measureOverflow,
 } from './chromium.ts'
 import {
-  placeCaretAfter,
   closeContext,
   startBlogFixture,
   waitForSaveStatus,
   waitForErrorBanner,
   type BlogFixture,
 } from './blog-fixture.ts'
+import { placeCaretAfter, readBody } from './editor-body.ts'
 
 const lines = ['First paragraph.', 'Second paragraph.', 'Third paragraph.'] as const
 const pixelPng =
@@ -59,12 +59,13 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
     await page.goto(`${fixture.url}/admin/posts/${id}`)
     return page
   }
-  const body = (page: Page): Promise<string> => page.locator('#body').inputValue()
+
   test('shows a live, sanitised preview that matches the public page', async () => {
     ann = await fixture.signedInContext(browser, 'ann')
     const post = await fixture.post({ title: 'Seen', body: text, status: 'published' })
     const page = await edit(ann, post.id)
     const problems = collectPageProblems(page, fixture.url)
+    await page.click('#preview')
     const preview = page.frameLocator('iframe')
     await preview.locator('.prose', { hasText: 'Third paragraph.' }).waitFor()
     await page.locator('#body').press('Control+End')
@@ -79,7 +80,7 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
         return [style.fontFamily, style.color, style.fontSize, style.lineHeight] })()`
     const frame = page.frames()[1]!
     const shown = await frame.evaluate(styleScript('.prose p'))
-    await page.keyboard.press('Control+s')
+    await page.click('#do-keep')
     await waitForSaveStatus(page, 'Saved')
     const reader = await ann.newPage()
     await reader.setViewportSize({ width: await frame.evaluate<number>('innerWidth'), height: 900 })
@@ -90,31 +91,37 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
     expect(problems.foreign.filter((url) => !url.startsWith('about:'))).toEqual([])
   })
 
-  test('autosaves privately and leaves the published post unchanged until it is saved', async () => {
+  test('autosaves the working copy and leaves the published post unchanged until it is updated', async () => {
     ann = await fixture.signedInContext(browser, 'ann')
     const post = await fixture.post({ title: 'Kept', body: text, status: 'published' })
     const page = await edit(ann, post.id)
     await placeCaretAfter(page, 'Second')
     await page.keyboard.type(' and best')
     await waitForSaveStatus(page, 'Autosaved')
-    expect((await fixture.blog.drafts.read(post.id, 'ann'))?.versions[0]?.fields.body).toContain(
-      'Second and best paragraph.',
-    )
+    expect(await fixture.readUnsavedBody(post.id)).toContain('Second and best paragraph.')
     expect((await fixture.readPost(post.id)).body).toBe(text)
     await page.locator('#do-keep').click()
     await waitForSaveStatus(page, 'Saved')
     expect((await fixture.readPost(post.id)).body).toContain('Second and best paragraph.')
-    expect(await fixture.blog.drafts.read(post.id, 'ann')).toBeUndefined()
+    expect(await fixture.readUnsavedBody(post.id)).toBeUndefined()
   })
 
   test('ignores an Enter key that confirms an IME composition', async () => {
     ann = await fixture.signedInContext(browser, 'ann')
     const page = await edit(ann, (await fixture.post({ title: '京都', body: '- 寺' })).id)
+    const input = await ann.newCDPSession(page)
     // Safari sends the event after the composition ends; other browsers send it before.
     for (const eventInit of ['keyCode: 229', 'isComposing: true']) {
       for (const field of ['title', 'body']) {
         await placeCaretAfter(page, '寺')
         await page.focus(`#${field}`)
+        // CodeMirror tracks the composition itself, and has its own workaround for Safari's order of events.
+        if (field === 'body')
+          await input.send('Input.imeSetComposition', {
+            text: 'て',
+            selectionStart: 1,
+            selectionEnd: 1,
+          })
         const isPrevented = await page.evaluate(
           `!document.activeElement.dispatchEvent(
             new KeyboardEvent('keydown', { key: 'Enter', ${eventInit}, bubbles: true, cancelable: true }))`,
@@ -132,16 +139,15 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
     const remoteEdit = { body: text.replace('First', 'Very first'), tags: ['together'] }
     await fixture.change(post, remoteEdit, 'ben')
     await page.keyboard.type(' and')
-    await page.locator('#said', { hasText: 'Ben' }).waitFor()
-    await page.frameLocator('iframe').getByText('Very first paragraph.').waitFor()
+    await page.locator('#body').getByText('Very first paragraph.').waitFor()
     await page.keyboard.type(' last')
-    expect(await body(page)).toBe(
+    expect(await readBody(page)).toBe(
       text.replace('First', 'Very first').replace('Third', 'Third and last'),
     )
     expect(await page.locator('#tags').inputValue()).toBe('together')
     await page.keyboard.press('Control+s')
     await waitForSaveStatus(page, 'Saved')
-    expect((await fixture.readPost(post.id)).body).toBe(await body(page))
+    expect((await fixture.readPost(post.id)).body).toBe(await readBody(page))
   })
 
   test('accepts a save after 30 minutes despite a concurrent edit (Ghost 9841)', async () => {
@@ -186,7 +192,7 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
     )
     await waitForSaveStatus(page, 'Saved')
     await waitForErrorBanner(page, '')
-    expect(await body(page)).toBe('One two three')
+    expect(await readBody(page)).toBe('One two three')
   })
 
   test('leaves no unsaved changes after a double click on Publish', async () => {
@@ -194,13 +200,10 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
     const page = await ann.newPage()
     await page.goto(`${fixture.url}/admin/posts/new`)
     await page.locator('#title').fill('Twice')
-    let responses = 0
-    page.on('response', (response) => {
-      if (/posts\/[0-9A-Z]{26}$/.test(response.url())) responses += 1
-    })
+
     await page.getByRole('button', { name: 'Publish' }).first().dblclick()
-    await until('both responses arrive', 30_000, () => Promise.resolve(responses === 2))
     await waitForSaveStatus(page, 'Saved')
+    expect(await fixture.readUnsavedBody(page.url().slice(-26))).toBeUndefined()
   })
 
   test('publishes with Ctrl+Enter from a field and with the button at the end of the form', async () => {
@@ -218,8 +221,6 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
       30_000,
       async () => (await fixture.readPost(id)).summary === 'Short.',
     )
-    await page.getByRole('button', { name: 'Hide preview' }).click()
-    await page.getByRole('button', { name: 'Preview', exact: true }).waitFor()
   })
 
   test('offers an outdated autosave instead of overwriting the newer revision (Gutenberg 79777)', async () => {
@@ -231,17 +232,17 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
     const newer = text.replace('First', 'Newest first')
     await fixture.change(post, { body: newer }, 'ann')
     const page = await edit(ann, post.id)
-    expect(await body(page)).toBe(newer)
+    expect(await readBody(page)).toBe(newer)
     const offer = page.locator('.unsaved-texts')
     expect(await offer.textContent()).toContain('The post has been updated since')
     await offer.locator('summary').click()
     expect(await offer.locator('ins, del').allTextContents()).toContain('Old second')
-    await Promise.all([page.waitForURL(/draft=/), offer.locator('button[name=take]').click()])
+    await Promise.all([page.waitForEvent('load'), offer.locator('button[name=take]').click()])
     // The versions are merged in the editor without being saved.
     await until('the body contains both edits', 30_000, async () =>
-      (await body(page)).includes('Newest'),
+      (await readBody(page)).includes('Newest'),
     )
-    expect(await body(page)).toBe(newer.replace('Second', 'Old second'))
+    expect(await readBody(page)).toBe(newer.replace('Second', 'Old second'))
     expect((await fixture.readPost(post.id)).body).toBe(newer)
   })
 
@@ -255,7 +256,7 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
     await until(
       'the current body is shown',
       30_000,
-      async () => (await body(page)) === 'All new.\n',
+      async () => (await readBody(page)) === 'All new.\n',
     )
     await placeCaretAfter(page, 'new')
     await page.keyboard.type('er')
@@ -279,7 +280,9 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
       page.getByRole('button', { name: 'Image', exact: true }).click(),
     ])
     await chooser.setFiles(pixel)
-    await until('the image is inserted', 30_000, async () => (await body(page)).includes('/media/'))
+    await until('the image is inserted', 30_000, async () =>
+      (await readBody(page)).includes('/media/'),
+    )
     await page.keyboard.type('One [pixel]')
     await page.keyboard.press('Backspace')
     await page.getByRole('button', { name: 'Save draft' }).click()
@@ -288,7 +291,7 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
     await page.getByLabel('Alt text for pixel.png').fill('One pixel')
     await page.keyboard.press('Enter')
     await page.keyboard.type('Below.')
-    expect(await body(page)).toMatch(
+    expect(await readBody(page)).toMatch(
       /^First paragraph\.\n\n!\[One pixel\]\(\/media\/pixel-[0-9a-v]{12}\.png\)\n\nBelow\.\n\nSecond/,
     )
     const paste = (type: string, bytes: string, event: string): Promise<void> =>
@@ -305,7 +308,7 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
     await until(
       'both images are inserted',
       30_000,
-      async () => (await body(page)).split('/media/').length === 3,
+      async () => (await readBody(page)).split('/media/').length === 3,
     )
     await page.keyboard.press('Enter')
     await paste('image/png', btoa('<script>alert(1)</script>'), "new DragEvent('drop', how)")
@@ -313,6 +316,7 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
     await rejected.getByText('Unsupported file type. Choose an image').waitFor()
     await rejected.getByRole('button', { name: 'Skip this file' }).click()
     expect(await rejected.count()).toBe(0)
+    await page.click('#preview')
     await page.frameLocator('iframe').locator('img[alt="One pixel"][width="1"]').waitFor()
     // A save during a slow upload includes the image.
     await page.route('**/admin/media', async (route) => {
@@ -339,7 +343,7 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
     await paste('image/png', pixelPng, "new ClipboardEvent('paste', how)")
     await page.keyboard.type('Who writes on', { delay: 150 })
     await page.keyboard.type(' goes on.')
-    expect(await body(page)).toContain('Who writes on goes on.')
+    expect(await readBody(page)).toContain('Who writes on goes on.')
   })
 
   test('drops an empty trailing list item on save but keeps one with content', async () => {
@@ -354,7 +358,7 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
     await keys.type('sail')
     await keys.press('End')
     await keys.press('Enter')
-    expect(await body(page)).toBe('- rope\n- **sail**\n- ')
+    expect(await readBody(page)).toBe('- rope\n- **sail**\n- ')
     await page.getByRole('button', { name: 'Publish' }).first().click()
     await waitForSaveStatus(page, 'Saved')
     expect((await fixture.readPost(id)).body).toBe('- rope\n- **sail**')
@@ -362,15 +366,13 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
     await keys.press('Enter')
     // Leaving the field with Tab also removes the empty item.
     await keys.press('Tab')
-    expect(await body(page)).toBe('- rope\n- **sail**')
+    expect(await readBody(page)).toBe('- rope\n- **sail**')
     await page.locator('#body').press('Control+End')
     await keys.type(', tar')
     await keys.press('Enter')
     await keys.press('Control+s')
-    await until('the body is saved', 30_000, async () =>
-      (await fixture.readPost(id)).body.includes('tar'),
-    )
-    expect((await fixture.readPost(id)).body).toBe('- rope\n- **sail**, tar')
+    await waitForSaveStatus(page, 'Autosaved')
+    expect(await fixture.readUnsavedBody(id)).toBe('- rope\n- **sail**, tar')
   })
 
   test('keeps relations in the autosave sent by a closing tab', async () => {
@@ -388,12 +390,11 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
     await page.close({ runBeforeUnload: true })
     // The tab closes and sends its autosave after `close` has returned.
     await until('the autosave is stored', 30_000, async () => {
-      const unsaved = await fixture.blog.drafts.read(id, 'ann')
-      return page.isClosed() && unsaved?.versions[0]?.fields.body.includes('One word.')
+      return page.isClosed() && (await fixture.readUnsavedBody(id))?.includes('One word.')
     })
     const reopened = await edit(ann, id)
     await until('the autosave is restored', 30_000, async () =>
-      (await body(reopened)).includes('One word.'),
+      (await readBody(reopened)).includes('One word.'),
     )
     expect(await reopened.locator('#relations').inputValue()).toBe('cites: https://tides.example/a')
     await reopened.getByRole('button', { name: 'Update' }).first().click()
@@ -429,22 +430,22 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
     await keys.press('Enter')
     await keys.press('Enter')
     const listAndTable = '- rope\n- sail\n\n| Day | Wind |\n| --- | --- |\n| Monday | 4 |\n\n\n'
-    expect(await body(page)).toBe(listAndTable)
+    expect(await readBody(page)).toBe(listAndTable)
     await keys.type('the tide')
     await keys.press('Shift+Home')
     await paste({ 'text/plain': 'https://tides.example/a' })
     await keys.press('Enter')
     const linked = `${listAndTable.trimEnd()}\n\n[the tide](https://tides.example/a)\n\n`
-    expect(await body(page)).toBe(linked)
+    expect(await readBody(page)).toBe(linked)
     await paste({ 'text/plain': 'Way\nWe left', 'text/html': '<h2>Way</h2><p>We <b>left</b></p>' })
     await until('the paste is converted to Markdown', 30_000, async () =>
-      (await body(page)).includes('## Way'),
+      (await readBody(page)).includes('## Way'),
     )
     await keys.type('.')
-    expect(await body(page)).toBe(`${linked.trimEnd()}\n\n## Way\n\nWe **left**.\n`)
+    expect(await readBody(page)).toBe(`${linked.trimEnd()}\n\n## Way\n\nWe **left**.\n`)
     await keys.press('Control+z')
     await keys.press('Control+z')
-    expect(await body(page)).toContain('Way\nWe left')
+    expect(await readBody(page)).toContain('Way\nWe left')
     // Word and LibreOffice paste `file:` image URLs that the page cannot read. The heading becomes the title.
     await page.locator('#title').fill('')
     await page.locator('#body').focus()
@@ -458,10 +459,77 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
     })
     await until('all images are inserted', 30_000, async () =>
       /^Harbour\n\n!\[The pier\]\(\/media\/.*\)\n\n- Boats !\[\]\(\/media\/.*\)\n\nHome\n\n!\[\]\(\/media\/.*\)\n/.test(
-        await body(page),
+        await readBody(page),
       ),
     )
     expect(await page.locator('#title').inputValue()).toBe('At sea')
+  })
+
+  test('styles Markdown in the theme’s typeface without violating the CSP', async () => {
+    const { look } = await fixture.blog.settings()
+    await fixture.blog.changeSettings({ look: { ...look, fonts: 'book' } }, 'ann')
+    ann = await fixture.signedInContext(browser, 'ann')
+    const { id } = await fixture.post({ title: 'Styled', body: '## Tides\n\nA **high** one.' })
+    const page = await ann.newPage()
+    const problems = collectPageProblems(page, fixture.url)
+    const readStyle = (selector: string, name: string) =>
+      page.evaluate(`getComputedStyle(document.querySelector('${selector}')).${name}`)
+    await until('the editor uses the font', 30_000, async () => {
+      await page.goto(`${fixture.url}/admin/posts/${id}`)
+      return (await readStyle('#body', 'fontFamily')) === 'words, Georgia, serif'
+    })
+    expect(await readStyle('.md-h2', 'fontFamily')).toContain('heads')
+    expect(await readStyle('.md-strong', 'fontWeight')).toBe('700')
+    expect(await readStyle('#body', 'whiteSpace')).toBe('break-spaces')
+    await page.selectOption('#language', 'de')
+    const field = page.getByRole('textbox', { name: 'Content (Markdown)' })
+    expect([await field.getAttribute('lang'), await field.getAttribute('spellcheck')]).toEqual([
+      'de',
+      'true',
+    ])
+    expect(problems).toEqual({ errors: [], foreign: [] })
+    await fixture.blog.changeSettings({ look }, 'ann')
+  })
+
+  test('adds a cover image from the settings, previews it inline and removes it', async () => {
+    ann = await fixture.signedInContext(browser, 'ann')
+    const page = await edit(ann, (await fixture.post({ title: 'Cover', body: text })).id)
+    const buffer = Buffer.from(pixelPng, 'base64')
+    await page.setInputFiles('#settings [type=file]', {
+      name: 'pixel.png',
+      mimeType: 'image/png',
+      buffer,
+    })
+    await page.waitForFunction("document.querySelector('.md-image img')?.naturalWidth === 1")
+    expect(await readBody(page)).toMatch(/^!\[\]\(\/media\/\S+\)\n\nFirst/)
+    await page.getByRole('button', { name: 'Remove' }).click()
+    expect(await readBody(page)).toBe(text)
+    expect(await page.textContent('.words')).toBe('6 words')
+  })
+
+  test('renders only part of a long post, and finds text in the rest', async () => {
+    ann = await fixture.signedInContext(browser, 'ann')
+    const body = `${'Some hay.\n\n'.repeat(3_000)}A needle.`
+    const page = await edit(ann, (await fixture.post({ title: 'Haystack', body })).id)
+    expect(await page.locator('.cm-line').count()).toBeLessThan(200)
+    await page.locator('#title').press('Control+f')
+    await page.keyboard.type('needle\n')
+    await page.locator('.cm-searchMatch-selected').waitFor()
+    expect(await axeViolations(page)).toEqual([])
+  })
+
+  test('opens the settings on a phone to show an invalid field', async () => {
+    ann = await fixture.signedInContext(browser, 'ann', { width: 390 })
+    const page = await edit(ann, (await fixture.post({ title: 'Phone', body: text })).id)
+    const toggle = page.getByRole('button', { name: 'Post settings' })
+    await toggle.click()
+    await page.getByText('Relations and redirects').click()
+    await page.fill('#relations', 'not a relation')
+    await toggle.click()
+    expect(await page.isVisible('#relations')).toBe(false)
+    await page.click('#do-draft')
+    await page.locator('#relations:focus').waitFor()
+    expect(await axeViolations(page)).toEqual([])
   })
 
   test('shows who else has the post open before anyone types', async () => {
@@ -519,7 +587,7 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
       status: 'published',
       publishedAt: `${ahead}T00:30:00.000Z`,
     })
-    expect(await page.locator('#standing').textContent()).toMatch(/^Scheduled for .* 09:30$/)
+    expect(await page.locator('#standing').textContent()).toMatch(/^Scheduled for .* 09:30 GMT\+9$/)
     await fixture.blog.changeSettings({ timeZone: 'UTC' }, 'ann')
   })
 
@@ -556,7 +624,7 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
     }
     await tabTo('a[href="/admin/posts/new"]')
     await Promise.all([page.waitForURL(/posts\/[0-9A-Z]{26}/), page.keyboard.press('Enter')])
-    await page.locator('.pane-head').first().waitFor()
+    await page.locator('.tools').waitFor()
     if (!(await page.evaluate('document.activeElement.id === "title"'))) await tabTo('#title')
     await page.keyboard.type('No mouse')
     await page.keyboard.press('Enter')
@@ -564,7 +632,7 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
     await page.keyboard.press('Control+b')
     await page.keyboard.type('bold')
     await page.keyboard.press('Control+b')
-    expect(await body(page)).toBe('Some **bold**')
+    expect(await readBody(page)).toBe('Some **bold**')
     await tabTo('#tags')
     await page.keyboard.type('keys')
     await page.keyboard.press('Enter')
@@ -588,6 +656,8 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
       for (const path of ['/admin/posts', `/admin/posts/${post.id}`, '/admin/posts/new']) {
         await page.goto(fixture.url + path)
         if (width > 1000 && path.includes(post.id)) {
+          expect(await axeViolations(page), 'with the settings').toEqual([])
+          await page.click('#preview')
           await page.frameLocator('iframe').locator('.prose').waitFor()
         }
         expect(await axeViolations(page), path).toEqual([])

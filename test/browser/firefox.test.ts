@@ -7,6 +7,7 @@ import { png } from '../support/files.ts'
 import { until } from '../support/program.ts'
 import { startBlogFixture, type BlogFixture } from './blog-fixture.ts'
 import { hasFirefox, openFirefox, openWindow } from './firefox.ts'
+import { dropFile, placeCaretAfter, readBody } from './editor-body.ts'
 
 const lines = ['First paragraph.', 'Second paragraph.', 'Third paragraph.'] as const
 const text = lines.join('\n\n')
@@ -38,7 +39,7 @@ describe.skipIf(!hasFirefox)('Firefox', { timeout: 120_000 }, () => {
   }
   const readValue = (selector: string): Promise<string> =>
     page.$eval(selector, (field) => ('value' in field ? String(field.value) : ''))
-  const body = (): Promise<string> => readValue('#body')
+  const body = (): Promise<string> => readBody(page)
   const waitForSaveStatus = (words: string): Promise<unknown> =>
     page.waitForFunction(`document.querySelector('#kept').textContent === '${words}'`)
   const pressWithControl = async (key: 'b' | 's' | 'v' | 'z'): Promise<void> => {
@@ -46,13 +47,6 @@ describe.skipIf(!hasFirefox)('Firefox', { timeout: 120_000 }, () => {
     await page.keyboard.press(key)
     await page.keyboard.up('Control')
   }
-  const placeCaretAfter = (words: string): Promise<unknown> =>
-    page.evaluate(`{
-      const body = document.querySelector('#body')
-      const at = body.value.indexOf('${words}') + ${words.length}
-      body.focus()
-      body.setSelectionRange(at, at)
-    }`)
 
   test('previews, autosaves, restores and publishes a post typed with keyboard shortcuts', async () => {
     await open('/admin/posts/new', 'ann')
@@ -66,6 +60,7 @@ describe.skipIf(!hasFirefox)('Firefox', { timeout: 120_000 }, () => {
     await page.keyboard.type('\n\n- one\ntwo')
     const written = 'Some **bold**\n\n- one\n- two'
     expect(await body()).toBe(written)
+    await page.click('#preview')
     await page.waitForFunction(
       "document.querySelector('iframe').contentDocument.querySelector('li + li')?.textContent === 'two'",
     )
@@ -81,7 +76,7 @@ describe.skipIf(!hasFirefox)('Firefox', { timeout: 120_000 }, () => {
   test('converts pasted HTML to Markdown, undoes the paste and inserts a dropped image', async () => {
     const { id } = await fixture.post({ title: 'Pasted', body: text })
     await open(`/admin/posts/${id}`, 'ann')
-    await placeCaretAfter(lines[0])
+    await placeCaretAfter(page, lines[0])
     const copied = "{ 'text/plain': ' We left', 'text/html': ' We <b>left</b>' }"
     await page.evaluate(`navigator.clipboard.write([new ClipboardItem(${copied})])`)
     await pressWithControl('v')
@@ -91,16 +86,7 @@ describe.skipIf(!hasFirefox)('Firefox', { timeout: 120_000 }, () => {
     await pressWithControl('z')
     await pressWithControl('z')
     expect(await body()).toBe(text)
-    await page.evaluate(`{
-      const body = document.querySelector('#body')
-      const { left, top } = body.getBoundingClientRect()
-      const style = getComputedStyle(body)
-      const dataTransfer = new DataTransfer()
-      dataTransfer.items.add(new File([new Uint8Array([${png.join()}])], 'dot.png'))
-      const clientX = left + body.clientWidth - 30
-      const clientY = top + parseFloat(style.paddingTop) + 2.5 * parseFloat(style.lineHeight)
-      body.dispatchEvent(new DragEvent('drop', { bubbles: true, cancelable: true, dataTransfer, clientX, clientY }))
-    }`)
+    await dropFile(page, lines[1], 'dot.png', png)
     await page.waitForSelector('.asked input')
     await page.type('.asked input', 'A dot')
     await page.keyboard.press('Enter')
@@ -110,10 +96,10 @@ describe.skipIf(!hasFirefox)('Firefox', { timeout: 120_000 }, () => {
   test("merges another author's save into the editor and preserves the caret position", async () => {
     const post = await fixture.post({ title: 'Both', body: text })
     await open(`/admin/posts/${post.id}`, 'ann')
-    await placeCaretAfter('Third')
+    await placeCaretAfter(page, 'Third')
     await fixture.change(post, { body: text.replace('First', 'Very first') }, 'ben')
     await page.keyboard.type(' and')
-    await page.waitForFunction("document.querySelector('#said').textContent.includes('Ben')")
+    await page.waitForFunction("document.querySelector('#body').textContent.includes('Very first')")
     await page.keyboard.type(' last')
     await pressWithControl('s')
     await waitForSaveStatus('Saved')

@@ -9,6 +9,7 @@ import sharp from 'sharp'
 import { Laboratory } from '../support/laboratory.ts'
 import { freshFolder, until } from '../support/program.ts'
 import { withNewPage } from './chromium.ts'
+import { placeCaretAfter, readBody } from './editor-body.ts'
 
 const viewport = { width: 800, height: 440 }
 const keyMs = 110
@@ -16,7 +17,7 @@ const pauseMs = 1_300
 
 /** Captures one frame per step, so that the result does not depend on the machine's speed. */
 async function play(page: Page, frame: (ms: number) => Promise<void>): Promise<void> {
-  const textIn = (id: string): Promise<string> => page.locator(`#${id}`).inputValue()
+  const textIn = (id: string): Promise<string> => readBody(page, id)
   const waitForSync = (): Promise<unknown> =>
     until(
       'both editors show the same text',
@@ -41,12 +42,8 @@ async function play(page: Page, frame: (ms: number) => Promise<void>): Promise<v
     await page.getByText(words).waitFor()
   }
 
-  await page.locator('#ana:not([readonly])').waitFor()
-  await page.locator('#ben:not([readonly])').waitFor()
-  await page.evaluate(`for (const area of document.querySelectorAll('textarea')) {
-    const at = area.value.toLowerCase().indexOf(area.id + ' brings') + 10
-    area.setSelectionRange(at, at)
-  }`)
+  await placeCaretAfter(page, 'Ana brings', 'ana')
+  await placeCaretAfter(page, 'Ben brings', 'ben')
   await page.locator('[data-name=Ana]').waitFor({ state: 'attached' })
   await frame(pauseMs / 2)
   await type({ ana: ' bread and cheese', ben: ' apples and tea' }, true)

@@ -13,6 +13,7 @@ import {
   collectPageProblems,
 } from './chromium.ts'
 import { openBrowser, measureOverflow, measureZoomedOverflow } from './chromium.ts'
+import { readBody } from './editor-body.ts'
 
 const pollOptions = { timeout: 120_000 }
 
@@ -131,16 +132,16 @@ describe.skipIf(!hasBrowser)('Lab page', { timeout: 600_000 }, () => {
         await page.keyboard.insertText(words)
       }
       await type(ana, 'Tea. ')
-      await expect.poll(() => ben.inputValue(), pollOptions).toContain('Tea. ')
+      await expect.poll(() => readBody(page, 'ben'), pollOptions).toContain('Tea. ')
       await page.getByRole('button', { name: 'Partition the network' }).click()
       await page.getByText('The network is partitioned').waitFor()
       await type(ana, 'Bread. ')
       await type(ben, 'Apples. ')
       await page.getByRole('button', { name: 'Heal the network' }).click()
       const all = /\nTea\. (Bread\. Apples|Apples\. Bread)\. $/
-      for (const area of [ana, ben])
-        await expect.poll(() => area.inputValue(), pollOptions).toMatch(all)
-      expect(await ana.inputValue()).toBe(await ben.inputValue())
+      for (const id of ['ana', 'ben'])
+        await expect.poll(() => readBody(page, id), pollOptions).toMatch(all)
+      expect(await readBody(page, 'ana')).toBe(await readBody(page, 'ben'))
       expect(await axeViolations(page)).toEqual([])
     })
   })

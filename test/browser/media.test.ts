@@ -15,6 +15,7 @@ import {
   openBrowser,
   measureOverflow,
 } from './chromium.ts'
+import { readBody } from './editor-body.ts'
 
 const file = (name: string, bytes: Uint8Array, mimeType = 'image/png') => ({
   name,
@@ -153,7 +154,7 @@ describe.skipIf(!hasBrowser)('media library', { timeout: 120_000 }, () => {
         hasText: 'It still loads from closed.example',
       })
       await failedUpload.getByText('its server answers 403').waitFor()
-      expect(await page.locator('#body').inputValue()).toMatch(
+      expect(await readBody(page)).toMatch(
         /^Our boat !\[a\]\(\/media\/[^)]+\)\n\nThe \*\*pier\*\* !\[b\]\(https:\/\/closed.example\/pier.png\)$/,
       )
       await failedUpload.getByRole('button', { name: 'Keep external image' }).click()
@@ -166,8 +167,9 @@ describe.skipIf(!hasBrowser)('media library', { timeout: 120_000 }, () => {
       await page.setInputFiles('input[type=file][multiple]', [
         file('pier.mp4', hostileFiles['a film that is HTML']!, 'video/mp4'),
       ])
+      await page.click('#preview')
       await page.frameLocator('iframe').locator('video[controls]').waitFor()
-      const written = (await page.locator('#body').inputValue()).trim()
+      const written = (await readBody(page)).trim()
       expect(written).toMatch(/^<video src="\/media\/pier-\w+\.mp4" controls><\/video>$/)
       await page.goto(`${url}/admin/media`)
       expect(await page.locator('.files input').first().inputValue()).toBe(written)

@@ -10,7 +10,6 @@ import type { Run } from '../support/program.ts'
 import { isFullRun } from '../support/rounds.ts'
 import {
   auditPage,
-  blockCollaboration,
   openEditor,
   publish,
   fetchPost,
@@ -61,7 +60,7 @@ describe.runIf(hasBrowser && isFullRun)(
         folder: folder.path,
         riak: `127.0.0.1:${base + 27}`,
       })
-      await blockCollaboration(ana, ben)
+
       const token = await createToken(ana.server.env)
       headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' }
     })

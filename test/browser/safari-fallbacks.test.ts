@@ -7,6 +7,7 @@ import { png } from '../support/files.ts'
 import { until } from '../support/program.ts'
 import { hasBrowser, openBrowser } from './chromium.ts'
 import { startBlogFixture, type BlogFixture } from './blog-fixture.ts'
+import { dropFile, readBody } from './editor-body.ts'
 
 const lines = Array.from({ length: 60 }, (_, number) => `Paragraph ${number}.`)
 
@@ -21,6 +22,7 @@ describe.skipIf(!hasBrowser)('editor with Safari limitations', { timeout: 60_000
     const { id } = await fixture.post({ title: 'Long', body: lines.join('\n\n') })
     page = await context.newPage()
     await page.goto(`${fixture.url}/admin/posts/${id}`)
+    await page.click('#preview')
     await page.frameLocator('iframe').getByText('Paragraph 59.').waitFor()
   })
   afterAll(async () => {
@@ -38,20 +40,10 @@ describe.skipIf(!hasBrowser)('editor with Safari limitations', { timeout: 60_000
   })
 
   test('inserts an image at the drop position without caretPositionFromPoint', async () => {
-    await page.evaluate(`{
-      delete Document.prototype.caretPositionFromPoint
-      const body = document.querySelector('#body')
-      body.setSelectionRange(0, 0)
-      body.scrollTop = 10 * parseFloat(getComputedStyle(body).lineHeight)
-      const { left, top } = body.getBoundingClientRect()
-      const dataTransfer = new DataTransfer()
-      dataTransfer.items.add(new File([new Uint8Array([${[...png].join()}])], 'boat.png'))
-      const [clientX, clientY] = [left + body.clientWidth - 30, top + 30]
-      body.dispatchEvent(new DragEvent('drop', { bubbles: true, cancelable: true, dataTransfer, clientX, clientY }))
-    }`)
-    const text = page.locator('#body')
+    await page.evaluate('delete Document.prototype.caretPositionFromPoint')
+    await dropFile(page, 'Paragraph 5.', 'boat.png', png)
     const written = await until('the image is inserted', 30_000, async () => {
-      const value = await text.inputValue()
+      const value = await readBody(page)
       return value.includes('/media/') && value
     })
     expect(written).toMatch(/\nParagraph 5\.\n+!\[\]\(\/media\/boat-\w+\.png\)\n+Paragraph 6\.\n/)

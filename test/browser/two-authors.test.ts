@@ -10,10 +10,11 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { createToken, freeBasePort, freshFolder, run, until, type Run } from '../support/program.ts'
 import {
   auditPage,
-  blockCollaboration,
+  openPlainForm,
   openEditor,
   publish,
   fetchPost,
+  finishPublishing,
   save,
   startAuthorSession,
   replaceInBody,
@@ -45,7 +46,7 @@ describe.skipIf(!hasBrowser)('two authors on two servers', { timeout: 600_000 },
     const at = { folder: folder.path, riak: `127.0.0.1:${base + 17}` }
     ana = await startAuthorSession(browser, 'ana', at)
     ben = await startAuthorSession(browser, 'ben', at)
-    await blockCollaboration(ana, ben)
+
     const token = await createToken(ana.server.env)
     headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' }
   })
@@ -74,7 +75,7 @@ describe.skipIf(!hasBrowser)('two authors on two servers', { timeout: 600_000 },
 
   test('edits to different lines are merged, with a notice that names the other author', async () => {
     const id = await publishPost('Apart')
-    const [anaPage, benPage] = await Promise.all([openEditor(ana, id), openEditor(ben, id)])
+    const [anaPage, benPage] = await Promise.all([openPlainForm(ana, id), openPlainForm(ben, id)])
     await replaceInBody(anaPage, 'The sky is blue.', 'The sky is red.')
     await replaceInBody(benPage, 'Snow is white.', 'Snow is grey.')
     await save(anaPage)
@@ -88,7 +89,7 @@ describe.skipIf(!hasBrowser)('two authors on two servers', { timeout: 600_000 },
 
   test('conflicting edits are resolved side by side, and readers never see conflict markers', async () => {
     const id = await publishPost('Clash')
-    const [anaPage, benPage] = await Promise.all([openEditor(ana, id), openEditor(ben, id)])
+    const [anaPage, benPage] = await Promise.all([openPlainForm(ana, id), openPlainForm(ben, id)])
     await replaceInBody(anaPage, 'Grass is green.', 'Grass is mostly yellow here.')
     await replaceInBody(benPage, 'Grass is green.', 'Grass is what cows eat.')
     await save(anaPage)
@@ -124,7 +125,7 @@ describe.skipIf(!hasBrowser)('two authors on two servers', { timeout: 600_000 },
 
   test('an edit concurrent with a deletion survives as a draft with a conflict', async () => {
     const id = await publishPost('Deleted')
-    const [anaPage, benPage] = await Promise.all([openEditor(ana, id), openEditor(ben, id)])
+    const [anaPage, benPage] = await Promise.all([openPlainForm(ana, id), openPlainForm(ben, id)])
     await replaceInBody(benPage, 'Snow is white.', 'Snow is melting.')
     await anaPage.locator('.more summary').click()
     await anaPage.locator('#do-delete').click()
@@ -154,6 +155,7 @@ describe.skipIf(!hasBrowser)('two authors on two servers', { timeout: 600_000 },
       await page.locator('#trouble', { hasText: /./ }).waitFor()
     await auditPage(benPage, 'two-authors-away')
     await startNode()
+    await Promise.all([anaPage, benPage].map(finishPublishing))
     await until('both servers return both edits', 120_000, async () => {
       const texts = await Promise.all([readPost(ana, id), readPost(ben, id)])
       return texts.every(
@@ -164,7 +166,7 @@ describe.skipIf(!hasBrowser)('two authors on two servers', { timeout: 600_000 },
 
   test('the history lists every save, and restoring a revision removes none', async () => {
     const id = await publishPost('History')
-    const [anaPage, benPage] = await Promise.all([openEditor(ana, id), openEditor(ben, id)])
+    const [anaPage, benPage] = await Promise.all([openPlainForm(ana, id), openPlainForm(ben, id)])
     await replaceInBody(anaPage, 'The sky is blue.', 'The sky is endless.')
     await replaceInBody(benPage, 'Grass is green.', 'Grass grows.')
     await save(anaPage)

@@ -4,3 +4,9 @@ export async function fetchPage(url: string): Promise<Document | undefined> {
   if (!response?.ok || response.redirected) return undefined
   return new DOMParser().parseFromString(await response.text(), 'text/html')
 }
+
+/** Reloads the contents of one element of the current page. */
+export async function reloadElement(id: string): Promise<void> {
+  const reloaded = (await fetchPage(location.href))?.getElementById(id)
+  if (reloaded) document.getElementById(id)?.replaceChildren(...reloaded.childNodes)
+}

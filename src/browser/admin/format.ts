@@ -1,9 +1,10 @@
 /** Substitutes the placeholders in interface messages. */
 
+import type { PluralForms } from '../shared/messages.ts'
+
 type Part = string | Node
 /** A `{name:label}` placeholder takes a function that wraps the label, for example in a link. */
 type Values = Readonly<Record<string, Part | ((label: string) => Part)>>
-type PluralForms = Partial<Record<Intl.LDMLPluralRule, string>> & { other: string }
 
 /** Applies bidi isolation, so that the punctuation of a Latin name stays in place in right-to-left text. */
 function isolate(part: Part): Part {
@@ -27,8 +28,12 @@ export function formatMessage(message: string, values: Readonly<Record<string, s
 }
 
 /** Selects the plural form for the page's locale and substitutes `{count}`. */
-export function formatPlural(forms: PluralForms, count: number): string {
+export function formatPlural(
+  forms: PluralForms,
+  count: number,
+  values: Readonly<Record<string, string>> = {},
+): string {
   const { lang } = document.documentElement
   const message = forms[new Intl.PluralRules(lang).select(count)] ?? forms.other
-  return formatMessage(message, { count: count.toLocaleString(lang) })
+  return formatMessage(message, { ...values, count: count.toLocaleString(lang) })
 }

@@ -2,7 +2,7 @@
 
 import { createElement, hasModifierKey, requireElement } from '../shared/dom.ts'
 import { messages } from '../shared/messages.ts'
-import { loadValues, storeValues, type FormValues } from './storage.ts'
+import { loadValues, storeValues, type FormValues } from '../shared/storage.ts'
 
 type Field = HTMLInputElement | HTMLTextAreaElement
 

@@ -1,76 +1,48 @@
 /** The Lab's collaboration page: two editors share a Yjs document, each through a different node. */
 
+import { SyncClient } from '../../sync/client.ts'
+import type { SyncState } from '../../sync/protocol.ts'
 import { errorMessage, fetchState, request, runAction, shortName } from '../lab/api.ts'
 import { bindNetworkButtons } from '../lab/network-buttons.ts'
-import { requireElement } from '../shared/dom.ts'
+import { replaceTextarea } from '../markdown/view.ts'
+import { requireElement, setText } from '../shared/dom.ts'
+import { randomHex } from '../shared/random-hex.ts'
 import { sleep } from '../shared/sleep.ts'
-
-/** The blog editor's binding between Yjs and a textarea (`src/http/assets/together/shared-text.js`). */
-interface Binding {
-  report(): Record<string, string>
-  take(update: unknown): void
-  showCarets(carets: readonly { name: string; caret: unknown }[]): void
-}
-
-interface BindingModule {
-  SharedText: new (
-    textarea: HTMLTextAreaElement,
-    state: unknown,
-    localText: undefined,
-    listeners: object,
-  ) => Binding
-}
-
-interface SyncResponse {
-  readonly revision: string
-  /** The URL of the binding module. */
-  readonly script: string
-  readonly shared: unknown
-  readonly others: readonly { readonly account: string; readonly caret: unknown }[]
-}
-
-/** Skips unchanged text, which screen readers would announce again. */
-function setStatus(element: Element, text: string): void {
-  if (element.textContent !== text) element.textContent = text
-}
+import { BodyBinding } from '../working-copy/binding.ts'
 
 async function runEditor(editor: HTMLElement, node: string): Promise<never> {
   const author = editor.dataset['by']
-  const textarea = requireElement('textarea', HTMLTextAreaElement, editor)
   const output = requireElement('output', Element, editor)
-  const windowId = crypto.randomUUID().replaceAll('-', '').slice(0, 16)
-  let sequence = 0
-  let session: { revision: string; binding: Binding } | undefined
+  let session: { client: SyncClient; binding: BodyBinding } | undefined
 
-  function send(fields: Record<string, string>): Promise<SyncResponse> {
-    const report = new URLSearchParams({ window: windowId, count: String(++sequence), ...fields })
-    return request('/together', { node, by: author, report: String(report) })
-  }
-
-  async function join() {
-    const { revision, script } = await send({})
-    const { SharedText } = (await import(script)) as BindingModule
-    const { shared } = await send({ text: revision, was: revision, body: '' })
-    const binding = new SharedText(textarea, shared, undefined, {})
-    textarea.readOnly = false
-    return { revision, binding }
+  async function open() {
+    const sender = { node, by: author }
+    const { state } = await request<{ state: SyncState }>('/together', { ...sender, report: '' })
+    const client: SyncClient = new SyncClient({
+      state,
+      window: randomHex(16),
+      send: (report) => request('/together', { ...sender, report: JSON.stringify(report) }),
+      onReset: () => binding.reset(),
+    })
+    const view = replaceTextarea(requireElement('textarea', HTMLTextAreaElement, editor), [])
+    const binding = new BodyBinding(view, client)
+    return { client, binding }
   }
 
   async function sync(): Promise<void> {
-    const { revision, binding } = (session ??= await join())
-    const response = await send({ text: revision, ...binding.report() })
-    binding.take(response.shared)
-    const others = response.others.filter(({ account }) => account !== author)
-    binding.showCarets(others.map(({ account, caret }) => ({ name: account, caret })))
+    const { client, binding } = (session ??= await open())
+    client.caret = binding.encodeCaret()
+    const others = (await client.sync()).others.filter(({ account }) => account !== author)
+    binding.afterSync(others.map(({ account, caret }) => ({ name: account, caret })))
   }
 
   requireElement('b', Element, editor).textContent = shortName(node)
   for (;;) {
     try {
       await sync()
-      setStatus(output, `Saved through ${shortName(node)}`)
+      setText(output, `Saved through ${shortName(node)}`)
     } catch (error) {
-      setStatus(output, `Not saved yet: ${errorMessage(error)}`)
+      setText(output, `Not saved yet: ${errorMessage(error)}`)
     }
     await sleep(100)
   }
@@ -86,9 +58,7 @@ const networkStatus = requireElement('#network', Element)
 bindNetworkButtons(
   () => nodeNames,
   (action, nodes) => {
-    runAction(action, nodes).catch((error: unknown) =>
-      setStatus(networkStatus, errorMessage(error)),
-    )
+    runAction(action, nodes).catch((error: unknown) => setText(networkStatus, errorMessage(error)))
   },
 )
 
@@ -96,7 +66,7 @@ for (;;) {
   const state = await fetchState().catch(() => undefined)
   const isPartitioned = state?.nodes.some(({ cut }) => cut.length > 0) ?? false
   const status = isPartitioned ? 'The network is partitioned' : 'The network is healthy'
-  setStatus(networkStatus, state ? status : 'The Lab has stopped')
+  setText(networkStatus, state ? status : 'The Lab has stopped')
   document.body.classList.toggle('is-cut', isPartitioned)
   await sleep(500)
 }

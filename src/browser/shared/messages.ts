@@ -2,8 +2,16 @@
 
 import { scripts, type admin } from '../../http/locales/en.json'
 
+export type PluralForms = Partial<Record<Intl.LDMLPluralRule, string>> & { other: string }
+
 /** Each of these groups is present only on the admin pages that request it. */
-type AdminMessages = Pick<typeof admin, 'choosing' | 'importScript' | 'mediaScript' | 'uploading'>
+type AdminMessages = Pick<
+  typeof admin,
+  'choosing' | 'importScript' | 'mediaScript' | 'uploading'
+> & {
+  // The server groups plural forms under their common key.
+  writing: typeof admin.writing & Record<'words' | 'alsoHere', PluralForms>
+}
 
 export const messages = {
   ...scripts,

@@ -7,7 +7,7 @@
  */
 
 import { readdirSync, readFileSync } from 'node:fs'
-import { brotliCompressSync, gzipSync } from 'node:zlib'
+import { brotliCompressSync, constants, gzipSync } from 'node:zlib'
 
 import { presetNames, type PresetName } from '../../../buckets/sites/theme.ts'
 import { loadBundle } from '../../bundler/load.ts'
@@ -78,13 +78,15 @@ function asset(
       return (gzip ??= gzipSync(bytes, { level: 9 }))
     },
     get br() {
-      return (br ??= brotliCompressSync(bytes))
+      // The highest quality would block the event loop for a second on the editor's script.
+      const params = { [constants.BROTLI_PARAM_QUALITY]: bytes.length > 100_000 ? 6 : 11 }
+      return (br ??= brotliCompressSync(bytes, { params }))
     },
   }
 }
 
-function script(name: string, bundle = name): Asset {
-  return asset(name, 'js', 'text/javascript; charset=utf-8', loadBundle(`${bundle}.js`))
+function script(name: string): Asset {
+  return asset(name, 'js', 'text/javascript; charset=utf-8', loadBundle(`${name}.js`))
 }
 
 function css(name: string): Asset {
@@ -109,17 +111,16 @@ function findFont(path: string): Asset | undefined {
   return [...loadFonts().values()].find((font) => font.path === path)
 }
 
-const collaborationAssetName = 'together-0'
-let collaborationScript: Asset | undefined
+let editorScript: Asset | undefined
 
-/** Yjs and its textarea binding, which the editor imports when a second author joins. Loaded on first use. */
-export function loadCollaborationScript(): Asset {
-  return (collaborationScript ??= script(collaborationAssetName, 'collaboration'))
+/** Loaded on first use, because it is much larger than the other assets. */
+function loadEditorScript(): Asset {
+  return (editorScript ??= script('editor'))
 }
 
 function findLazyAsset(path: string): Asset | undefined {
-  if (path.startsWith(`/assets/${collaborationAssetName}.`)) {
-    const found = loadCollaborationScript()
+  if (path.startsWith('/assets/editor.')) {
+    const found = loadEditorScript()
     return found.path === path ? found : undefined
   }
   return path.endsWith('.woff2') ? findFont(path) : undefined
@@ -147,7 +148,7 @@ function readAssets(): Assets {
     passkeyScript: script('passkey'),
     appearanceScript: script('appearance'),
     imageUploadScript: script('picture'),
-    editorScript: script('editor'),
+
     listingScript: script('listing'),
     icon: asset('icon', 'svg', 'image/svg+xml', read('icon.svg').trim()),
   }
@@ -165,6 +166,9 @@ function readAssets(): Assets {
     inlineStyle: { element: `<style>${style}</style>`, hash: contentHash(style) },
     themeStyles,
     fontDisplay: 'optional',
+    get editorScript() {
+      return loadEditorScript()
+    },
     get fonts() {
       return loadFonts()
     },

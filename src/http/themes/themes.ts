@@ -137,24 +137,37 @@ function fontFace(assets: Assets, family: string, file: string): string {
   )
 }
 
-function fontRules(assets: Assets, pair: FontPair): string {
+function fontFaces(assets: Assets, pair: FontPair): string {
   // Browsers try the last declared face first.
   const files = (name: string): readonly string[] =>
     ['latin-ext-normal', 'latin-normal', 'latin-italic'].map((part) => `${name}-${part}`)
-  const faces = [
+  return [
     ...files(pair.heads).map((file) => fontFace(assets, 'heads', file)),
     ...files(pair.text).map((file) => fontFace(assets, 'words', file)),
-  ]
-  const { heads, text } = pair.fallback
+  ].join('')
+}
+
+function fontVariables({ fallback }: FontPair): string {
+  return `--heads:heads,${fallback.heads};--serif:words,${fallback.text}`
+}
+
+/** The CSS that gives the post editor the theme's typefaces. Empty for system fonts. */
+export function buildEditorFontStyle(assets: Assets, theme: ThemeSettings): string {
+  const pair = resolveFontPair(theme)
+  return pair === undefined ? '' : `${fontFaces(assets, pair)}:root{${fontVariables(pair)}}`
+}
+
+function fontRules(assets: Assets, pair: FontPair): string {
+  const { text } = pair.fallback
   const small = pair.hasSmall ? `;--sans:words,${text}` : ''
   return (
-    `${faces.join('')}:root{--heads:heads,${heads};--serif:words,${text}${small};--column:${pair.column}rem}` +
+    `${fontFaces(assets, pair)}:root{${fontVariables(pair)}${small};--column:${pair.column}rem}` +
     'h1,h2,h3,h4,h5,h6,.site-title{font-family:var(--heads)}'
   )
 }
 
 /** Returns the selected or default font pair, or undefined for system fonts. */
-function resolveFontPair(theme: ThemeSettings): FontPair | undefined {
+export function resolveFontPair(theme: ThemeSettings): FontPair | undefined {
   const chosen = fontNames.find((name) => name === theme.fonts)
   const name = chosen ?? (theme.fonts === deviceFonts ? undefined : resolvePreset(theme).fonts)
   return name === undefined ? undefined : fontPairs[name]

@@ -20,7 +20,7 @@ import { InvalidInputError } from '../../../kernel/errors.ts'
 import { reason } from '../../../kernel/faults.ts'
 import type { SiteSettings } from '../../../store/blog/blog.ts'
 import { parseThemeJson } from '../../../store/blog/settings-text.ts'
-import { buildThemeStyle, type ThemeStyle } from '../../themes/themes.ts'
+import { buildEditorFontStyle, buildThemeStyle, type ThemeStyle } from '../../themes/themes.ts'
 import { homePage } from '../../pages/home.tsx'
 import { buildNavigation } from '../../pages/layout.tsx'
 import { postPage } from '../../pages/post.tsx'
@@ -288,10 +288,14 @@ export async function previewPreset(context: AdminContext): Promise<Response> {
 }
 
 /** The stylesheet of the editor's preview. */
-export async function sendStyle({ web }: AdminContext): Promise<Response> {
+export async function sendStyle({ web, c }: AdminContext): Promise<Response> {
   const { settings } = await web.layoutCache.load()
-  const style = buildThemeStyle({ ...web.assets, fontDisplay: 'block' }, settings.look)
-  return new Response(forceColorScheme(style, null), {
+  const assets = { ...web.assets, fontDisplay: 'block' } as const
+  const css =
+    c.req.query('fonts') === undefined
+      ? forceColorScheme(buildThemeStyle(assets, settings.look), null)
+      : buildEditorFontStyle(assets, settings.look)
+  return new Response(css, {
     headers: { 'content-type': 'text/css; charset=utf-8', 'cache-control': 'private, no-store' },
   })
 }

@@ -1,4 +1,4 @@
-/** The editor form. It works without JavaScript; the scripts in `assets/editor` add autosave, live preview and more. */
+/** The editor form. It works without JavaScript; `src/browser/editor` adds CodeMirror, syncing and the preview. */
 
 import type { Child } from 'hono/jsx'
 import { raw } from 'hono/html'
@@ -9,11 +9,13 @@ import { limits } from '../../../kernel/limits.ts'
 import type { PostView, SiteSettings, TagCount } from '../../../store/blog/blog.ts'
 import { getInputType } from '../../../store/blog/custom-fields.ts'
 import { documentLanguage } from '../../pages/layout.tsx'
+import { resolveFontPair } from '../../themes/themes.ts'
 import { useAdminMessages } from '../../i18n/locale.ts'
 import { fill, fillWith } from '../../i18n/messages.ts'
 import { editorPath, themeStylePath, adminPreviewPath } from '../common/paths.ts'
 import { contentLanguage, type AdminContext } from '../common/admin-page.tsx'
 import {
+  Button,
   TextArea,
   describedBy,
   Field,
@@ -179,19 +181,23 @@ function TitleField({ typed, errors, lang }: FormProps): Child {
   )
 }
 
-function BodyField({ typed, errors, settings, lang: contentLang }: FormProps): Child {
+function BodyField({ typed, errors, lang }: FormProps): Child {
   const label = useAdminMessages().editor.text
   const labelProps = { name: 'body', label, error: errors.get('body') }
-  const { lang, dir = 'ltr' } = documentLanguage(settings.language)
   return (
-    <div class="panes" id="panes" data-style={themeStylePath} data-lang={lang} data-dir={dir}>
-      <div class="pane">
-        <Labelled {...labelProps}>
-          <textarea id="body" name="body" lang={contentLang} rows={22} {...describedBy(labelProps)}>
-            {textAreaContent(typed.body)}
-          </textarea>
-        </Labelled>
-      </div>
+    <div class="body-field">
+      <Labelled {...labelProps}>
+        <textarea
+          id="body"
+          name="body"
+          lang={lang}
+          rows={22}
+          placeholder={label}
+          {...describedBy(labelProps)}
+        >
+          {textAreaContent(typed.body)}
+        </textarea>
+      </Labelled>
     </div>
   )
 }
@@ -228,7 +234,7 @@ function ContentType(form: FormProps): Child {
 
 /** Rarely used fields, which are collapsed while they are empty. */
 const advancedFields = ['relations', 'aliases'] as const
-/** Fields that are rendered outside the post settings grid. */
+/** Fields that are rendered outside the post settings list. */
 type SeparateField = 'title' | 'body' | 'exact' | 'zone' | (typeof advancedFields)[number]
 
 export function EditorPage({ context, ...state }: EditorState & { context: AdminContext }): Child {
@@ -238,19 +244,12 @@ export function EditorPage({ context, ...state }: EditorState & { context: Admin
   const postId = getPostId(context)
   const bar = toolbarProps(context, post)
   const form = { typed, errors, settings, lang: contentLanguage(context) }
+  const { lang, dir = 'ltr' } = documentLanguage(settings.language)
   const fieldProps = createFieldProps<FormFieldName>(typed, errors)
   const admin = useAdminMessages()
   const messages = admin.editor
   /** The post settings, in display order. */
   const settingsFields: Readonly<Record<Exclude<FormFieldName, SeparateField>, Child>> = {
-    tags: (
-      <Field
-        {...fieldProps('tags')}
-        label={messages.tags}
-        hint={messages.tagsHint}
-        list="known-tags"
-      />
-    ),
     slug: <Field {...fieldProps('slug')} label={messages.address} hint={messages.addressHint} />,
     at: (
       <Field
@@ -259,6 +258,14 @@ export function EditorPage({ context, ...state }: EditorState & { context: Admin
         hint={messages.dateHint}
         error={errors.get('publishedAt')}
         type="datetime-local"
+      />
+    ),
+    tags: (
+      <Field
+        {...fieldProps('tags')}
+        label={messages.tags}
+        hint={messages.tagsHint}
+        list="known-tags"
       />
     ),
     ...mapTextFields((name) => {
@@ -301,37 +308,47 @@ export function EditorPage({ context, ...state }: EditorState & { context: Admin
       method="post"
       action={editorPath(postId)}
       autocomplete="off"
+      data-style={themeStylePath}
+      data-lang={lang}
+      data-dir={dir}
       data-writer={writer}
       data-fields={[...formFieldNames, ...dataNames(settings.kinds)].join(' ')}
       data-sync={JSON.stringify(state.sync)}
     >
+      {resolveFontPair(settings.look) && <link rel="stylesheet" href={`${themeStylePath}?fonts`} />}
       {/* Enter in a field presses the first button: this one does nothing. */}
       {raw('<button type="submit" disabled hidden></button>')}
       <Hidden was={was} writer={writer} copy={state.copy} />
       <Hidden exact={typed.exact} zone={typed.zone} />
       <EditorToolbar {...bar} previewPath={adminPreviewPath(postId)} />
-      <noscript>
-        <p class="notice ask">
-          {fillWith(messages.withoutScript, {
-            media: (text) => (
-              <a href="/admin/media" target="_blank">
-                {text}
-              </a>
-            ),
-          })}
-        </p>
-      </noscript>
-      <div id="said">{state.notices}</div>
-      <div id="others">{state.others}</div>
-      <div id="unsaved">{state.unsaved}</div>
-      <TitleField {...form} />
-      <BodyField {...form} />
-      <section class="about" aria-labelledby="about-title">
-        <h2 id="about-title">{messages.about}</h2>
-        <div class="columns">{Object.values(settingsFields)}</div>
-        <details open={advancedFields.some((name) => typed[name] !== '' || errors.has(name))}>
-          <summary>{messages.rare}</summary>
-          <div class="columns">
+      <div class="panes" id="panes">
+        <div class="writing-column">
+          <noscript>
+            <p class="notice ask">
+              {fillWith(messages.withoutScript, {
+                media: (text) => (
+                  <a href="/admin/media" target="_blank">
+                    {text}
+                  </a>
+                ),
+              })}
+            </p>
+            {post?.status === 'published' && (
+              <Button name="store" value="yes" label={admin.workingCopy.store} />
+            )}
+            {state.others}
+          </noscript>
+          <div id="said">{state.notices}</div>
+          <div id="unsaved">{state.unsaved}</div>
+          <TitleField {...form} />
+          <BodyField {...form} />
+        </div>
+        <section id="settings" class="about" aria-labelledby="about-title">
+          <h2 id="about-title">{messages.about}</h2>
+          {Object.values(settingsFields)}
+          <details open={advancedFields.some((name) => typed[name] !== '' || errors.has(name))}>
+            <summary>{messages.rare}</summary>
+
             {advancedFields.map((name) => (
               <TextArea
                 {...fieldProps(name)}
@@ -340,15 +357,16 @@ export function EditorPage({ context, ...state }: EditorState & { context: Admin
                 rows={3}
               />
             ))}
-          </div>
-        </details>
-        <KnownTags tags={tags} />
-      </section>
-      <p class="writing-end">
-        <span id="last-act">
-          <BottomAction {...bar} />
-        </span>
-      </p>
+          </details>
+          <KnownTags tags={tags} />
+
+          <p class="writing-end">
+            <span id="last-act">
+              <BottomAction {...bar} />
+            </span>
+          </p>
+        </section>
+      </div>
     </form>
   )
 }

@@ -86,11 +86,17 @@ interface PostListProps {
 }
 
 /** `listing.js` adds autosaves that exist only in this browser. */
-function AutosaveList({ context, view, unsaved: { drafts, next } }: PostListProps): Child {
+function AutosaveList({
+  context,
+  view,
+  newPosts,
+  unsaved: { drafts, next },
+}: PostListProps): Child {
   const { admin } = context.locale
   const messages = admin.posts
   return (
     <div id="unsaved" data-writer={context.signedIn.name}>
+      {view.find === '' ? <NewPostList context={context} page={newPosts} /> : null}
       {drafts.length === 0 || view.find !== '' ? null : (
         <section class="unsaved" aria-labelledby="unsaved-title">
           <h2 id="unsaved-title">{messages.unsaved}</h2>
@@ -335,7 +341,7 @@ function PostList(props: PostListProps): Child {
       </p>
       <DiscardedNotice {...props} />
       <BulkActionNotice {...props} />
-      {find === '' ? <NewPostList context={context} page={props.newPosts} /> : null}
+
       <AutosaveList {...props} />
       <Tabs
         label={messages.shelves}

@@ -174,13 +174,17 @@ function Actions(props: ToolbarProps): Child {
   const dates = useDates()
   return (
     <>
-      {post === undefined ? null : <a href={historyPath(post.id)}>{messages.history}</a>}
+      {post && (
+        <a class="button quiet" href={historyPath(post.id)}>
+          {messages.history}
+        </a>
+      )}
       {primary.map((action) => (
         <ActionButton {...action} />
       ))}
       {post !== undefined ? (
         <details class="more">
-          <summary>{messages.more}</summary>
+          <summary class="button quiet">{messages.more}</summary>{' '}
           <div>
             {link === undefined ? null : (
               <a href={link.path}>
@@ -216,6 +220,7 @@ export function BottomAction(props: ToolbarProps): Child {
 
 export function EditorToolbar(props: ToolbarProps & { readonly previewPath: string }): Child {
   const messages = useAdminMessages().bar
+  const { about } = useAdminMessages().editor
   return (
     <div class="writing-bar">
       <p class="standing">
@@ -225,17 +230,26 @@ export function EditorToolbar(props: ToolbarProps & { readonly previewPath: stri
         </span>{' '}
         <span id="kept" role="status"></span>
       </p>
+      <p id="others" role="status"></p>
       <div class="acts">
+        {' '}
         <Button
           id="preview"
+          class="quiet"
           formaction={props.previewPath}
           formtarget="_blank"
           aria-label={messages.previewTab}
           label={messages.preview}
         />
         <div id="acts">
-          <Actions {...props} />
+          <Actions {...props} />{' '}
         </div>
+        <button type="button" id="settings-toggle" class="quiet" title={about} hidden>
+          <span class="unseen">{about}</span>
+          <svg viewBox="0 0 16 16" aria-hidden="true">
+            <path d="M1.5 2.5h13v11h-13zM10 2.5v11" />
+          </svg>
+        </button>
       </div>
       <p id="trouble" role="alert"></p>
     </div>

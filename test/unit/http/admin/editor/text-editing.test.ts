@@ -1,26 +1,18 @@
-/** The editor's text operations, including applying server patches while the user keeps typing. */
+/** The editor's text operations. */
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
+import {
+  countWords,
+  toggleLineFormat,
+  trailingEmptyItem,
+  nextMarker,
+  nextCell,
+  type LineFormat,
+} from '../../../../../src/browser/markdown/syntax.ts'
+import { findChange } from '../../../../../src/browser/shared/text-change.ts'
 import { computePatches, type Patch } from '../../../../../src/http/admin/editor/text-patches.ts'
-
-interface TextScript {
-  readonly moved: (
-    sent: string,
-    now: string,
-    patches: readonly Patch[],
-  ) => readonly Patch[] | undefined
-  readonly countWords: (text: string) => number
-  readonly markLines: (text: string, kind: string) => string
-  readonly bareItem: RegExp
-  readonly nextMark: (line: string) => string | undefined
-  readonly nextCell: (text: string, at: number, step: number) => [number, number] | undefined
-}
-const file = new URL('../../../../../src/http/assets/editor/text.js', import.meta.url).href
-const { moved, countWords, markLines, bareItem, nextMark, nextCell } = (await import(
-  file
-)) as TextScript
 
 const replay = (text: string, patches: readonly Patch[]): string =>
   patches.reduceRight((all, [from, to, put]) => all.slice(0, from) + put + all.slice(to), text)
@@ -58,49 +50,14 @@ describe('text patches', () => {
   })
 })
 
-describe('rebasing patches over text typed during a save', () => {
-  const sent = 'first\nsecond\nthird\n'
-
-  test('applies changes that do not overlap', () => {
-    const stored = 'FIRST\nsecond\nthird\nlast\n'
-    const now = 'first\nsecond, and more\nthird\n'
-    const patches = moved(sent, now, computePatches(sent, stored))!
-    expect(replay(now, patches)).toBe('FIRST\nsecond, and more\nthird\nlast\n')
-  })
-
-  test('gives up when the changes overlap', () => {
-    const stored = 'first\nSECOND\nthird\n'
-    expect(
-      moved(
-        sent,
-        'first\nsecond and\nthird\n'.replace('second', 'sec0nd'),
-        computePatches(sent, stored),
-      ),
-    ).toBeUndefined()
-    const atTheEnd = [[sent.length, sent.length, 'theirs']] as const
-    expect(moved(sent, `${sent}mine`, atTheEnd)).toBeUndefined()
-  })
-
-  test('never loses a character from either side', () => {
-    const typing = fc.record({
-      at: fc.nat(),
-      cut: fc.nat(3),
-      put: fc.constantFrom('X', 'XX\n', ''),
-    })
-    fc.assert(
-      fc.property(text, text, typing, (from, stored, { at, cut, put }) => {
-        const position = at % (from.length + 1)
-        const now = from.slice(0, position) + put + from.slice(position + cut)
-        const patches = computePatches(from, stored)
-        const rebased = moved(from, now, patches)
-        if (rebased === undefined) return
-        const both = replay(now, rebased)
-        const typed = (all: string): number => all.split('X').length - 1
-        expect(typed(both)).toBe(typed(now))
-        expect(both.length).toBe(stored.length + now.length - from.length)
-      }),
-    )
-  })
+test('findChange turns one text into another without splitting a surrogate pair', () => {
+  fc.assert(
+    fc.property(text, text, (before, after) => {
+      const { from, to, insert } = findChange(before, after)
+      expect(replay(before, [[from, to, insert]])).toBe(after)
+      expect(`${before.slice(from, to)} ${insert}`).not.toMatch(/\p{Surrogate}/u)
+    }),
+  )
 })
 
 test('countWords handles punctuation, numbers and CJK text', () => {
@@ -109,14 +66,14 @@ test('countWords handles punctuation, numbers and CJK text', () => {
   expect(countWords('  \n')).toBe(0)
 })
 
-test.each([
+test.each<[LineFormat, string[]]>([
   ['heading', ['Way', '## Way', '### Way', 'Way']],
   ['list', ['a\n\nb', '- a\n\n- b', 'a\n\nb']],
   ['numbers', ['- a\n- b', '1. a\n2. b', 'a\nb']],
   ['quote', ['a\n\nb', '> a\n> \n> b', 'a\n\nb']],
 ])('the "%s" button cycles through its formats', (kind, [first = '', ...steps]) => {
   const seen: string[] = []
-  for (let now = first; seen.length < steps.length;) seen.push((now = markLines(now, kind)))
+  for (let now = first; seen.length < steps.length;) seen.push((now = toggleLineFormat(now, kind)))
   expect(seen).toEqual(steps)
 })
 
@@ -132,7 +89,7 @@ test.each([
   ['**bold** words', undefined],
   ['2026.', undefined],
 ])('Enter after "%s" inserts "%s" on the next line', (line, next) => {
-  expect(nextMark(line)).toBe(next)
+  expect(nextMarker(line)).toBe(next)
 })
 
 test.each([
@@ -141,7 +98,7 @@ test.each([
   ['It was in\n2024.', 'It was in\n2024.'],
   ['a - ', 'a - '],
 ])('inserting an image after %j removes only an empty list marker', (text, left) => {
-  expect(text.replace(bareItem, '')).toBe(left)
+  expect(text.replace(trailingEmptyItem, '')).toBe(left)
 })
 
 test('Tab moves between table cells, skips the separator row and exits at both ends', () => {

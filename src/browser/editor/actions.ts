@@ -1,0 +1,146 @@
+/**
+ * The editor's submit buttons and their shortcuts.
+ *
+ * Invariant: a button that can publish submits the content as it was when the button was pressed, even if the request
+ * is retried or confirmed later.
+ */
+
+import type { EditorView } from '@codemirror/view'
+
+import { formatMessage } from '../admin/format.ts'
+import { ignoreRequestError, postForm, RequestError, type Fields } from '../admin/post-form.ts'
+import { removeEmptyItem } from '../markdown/lists.ts'
+import { isComposing, requireElement } from '../shared/dom.ts'
+import { messages } from '../shared/messages.ts'
+import { sleep } from '../shared/sleep.ts'
+import { form, navigateWithFields, showFieldErrors, showParts } from './form.ts'
+import { revealField } from './panels.ts'
+import type { Outcome, Session } from './session.ts'
+import { showHint, showStatus } from './status.ts'
+import { isUploading, waitForUploads } from './uploads.ts'
+
+interface SaveResponse {
+  readonly parts?: Fields
+  /** Nothing was saved, because publishing needs confirmation. */
+  readonly confirm?: boolean
+  readonly next?: string
+}
+
+const text = messages.writing
+const signOutWaitMs = 5_000
+/** "Unpublish" has the same id, but is in the "More" menu. */
+const saveDraftButton = '#acts > #do-draft'
+
+/** The serialised submissions that have no response yet. */
+const pending = new Set<string>()
+
+async function submit(session: Session, content: Fields): Promise<Outcome> {
+  const fields = { ...content, writer: session.writer }
+  try {
+    const { parts, confirm, next } = await postForm<SaveResponse>(form.action, fields, true)
+    if (confirm || next) {
+      pending.clear()
+      if (next) location.assign(next)
+      else navigateWithFields(form.action, fields)
+      return { status: text.keptUnsaved }
+    }
+    showFieldErrors([])
+    showParts(parts)
+    history.replaceState(null, '', form.action)
+    return { status: text.saved }
+  } catch (error) {
+    if (!(error instanceof RequestError) || error.isTransient) throw error
+    if (error.problem.code === 'BLOG_OTHER_WRITER') throw error
+    const invalid = showFieldErrors(error.problem.errors ?? [])
+    if (invalid) revealField(invalid)
+    const why = invalid ? text.seeBelow : formatMessage(text.notSavedWhy, { why: error.message })
+    return { status: text.notSaved, error: why }
+  }
+}
+
+/** Stores the working copy, and also saves a revision if the post turns out to be still a draft. */
+async function saveWithoutPublishing(session: Session): Promise<void> {
+  showStatus(text.saving)
+  await waitForUploads()
+  let content: Fields | undefined
+  session.enqueue(async () => {
+    // Captured after any earlier save has finished, so that it is based on that revision.
+    content ??= { ...session.client.capture(), do: 'draft' }
+    if (session.client.isPending) await session.sync()
+    return form.querySelector(saveDraftButton)
+      ? submit(session, content)
+      : { status: text.keptUnsaved }
+  })
+}
+
+async function pressButton(session: Session, { name, value }: HTMLButtonElement): Promise<void> {
+  showStatus(text.saving)
+  await waitForUploads()
+  const content = { ...session.client.capture(), [name]: value }
+  const key = JSON.stringify(content)
+  // Ignore the second half of a double click.
+  if (pending.has(key)) return
+  pending.add(key)
+  session.enqueue(async () => {
+    const outcome = await submit(session, content)
+    pending.delete(key)
+    return outcome
+  })
+}
+
+/** Adds the page to the site's menu or removes it, without saving the post. */
+async function toggleMenuEntry(button: HTMLButtonElement): Promise<void> {
+  try {
+    const response = await postForm<{ button: string }>(button.formAction, { menu: button.value })
+    requireElement('#in-menu', Element).outerHTML = response.button
+    requireElement('#in-menu', HTMLElement).focus()
+  } catch (error) {
+    const why = (error instanceof RequestError && error.message) || text.tryLater
+    showHint(formatMessage(text.menuUnchanged, { why }))
+  }
+}
+
+function closeMoreMenu(): void {
+  form.querySelector('.more')?.removeAttribute('open')
+}
+
+export function bindActions(view: EditorView, session: Session): void {
+  form.addEventListener('submit', (event) => {
+    event.preventDefault()
+    const button = event.submitter
+    if (!(button instanceof HTMLButtonElement)) return
+    closeMoreMenu()
+    removeEmptyItem(view)
+    if (button.name === 'menu') void toggleMenuEntry(button)
+    else if (button.matches(saveDraftButton)) void saveWithoutPublishing(session)
+    else void pressButton(session, button)
+  })
+  addEventListener('keydown', (event) => {
+    if (event.key === 'Escape') closeMoreMenu()
+    if (!(event.ctrlKey || event.metaKey) || event.altKey || event.shiftKey) return
+    // On a non-Latin keyboard layout, use the key's position.
+    const code = /^[a-z]$/i.test(event.key) ? `Key${event.key.toUpperCase()}` : event.code
+    if (code === 'KeyS') {
+      event.preventDefault()
+      removeEmptyItem(view)
+      if (!event.repeat) void saveWithoutPublishing(session)
+    } else if (event.key === 'Enter' && !isComposing(event)) {
+      event.preventDefault()
+      document.getElementById('do-last')?.click()
+    }
+  })
+  addEventListener('click', ({ target }) => {
+    if (target instanceof Element && !target.closest('.more')) closeMoreMenu()
+  })
+  addEventListener('beforeunload', (event) => {
+    if (pending.size > 0 || isUploading()) event.preventDefault()
+  })
+  const signOut = requireElement('.who', HTMLFormElement)
+  signOut.addEventListener('submit', (event) => {
+    if (!session.client.isPending) return
+    // Send the last edits while the session is still valid.
+    event.preventDefault()
+    const synced = session.client.sync().catch(ignoreRequestError)
+    void Promise.race([synced, sleep(signOutWaitMs)]).then(() => signOut.submit())
+  })
+}

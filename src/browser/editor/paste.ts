@@ -1,0 +1,91 @@
+/** Converts pasted rich text to Markdown, and turns the selection into a link when a URL is pasted over it. */
+
+import { EditorView } from '@codemirror/view'
+
+import { ignoreRequestError, postForm } from '../admin/post-form.ts'
+import { applyFormat, selectedText, surround } from '../markdown/commands.ts'
+import { isInCodeBlock } from '../markdown/language.ts'
+import { blockSeparator, isUrl } from '../markdown/syntax.ts'
+import { normaliseLineBreaks } from '../markdown/view.ts'
+import { messages } from '../shared/messages.ts'
+import { createAnchor } from './anchors.ts'
+import { titleField } from './form.ts'
+import { extractPlaceholders, readImageFiles } from './pasted-images.ts'
+import { showHint } from './status.ts'
+import { importImage, uploadFiles } from './uploads.ts'
+
+function linkSelection(view: EditorView, url: string): boolean {
+  const label = selectedText(view.state)
+  if (!/^\S[^\n]*$/.test(label) || isUrl(label.trim())) return false
+  const suffix = `](${url.replaceAll('(', '%28').replaceAll(')', '%29')})`
+  const end = 1 + label.length + suffix.length
+  return surround(view, '[', suffix, [end, end])
+}
+
+/** Moves a leading heading to the title, unless the post has a different one. @returns the remaining Markdown. */
+function extractTitle(markdown: string): string {
+  const [heading = '', title] = /^# ([^\n\\*_`[<]+)\n+/.exec(markdown) ?? []
+  if (title === undefined || (titleField.value.trim() || title) !== title) return markdown
+  titleField.value = title
+  titleField.dispatchEvent(new Event('input', { bubbles: true }))
+  return markdown.slice(heading.length)
+}
+
+/** @returns where the Markdown starts, or undefined if the plain text has been edited since it was pasted. */
+function replacePlainText(
+  view: EditorView,
+  from: number,
+  plain: string,
+  markdown: string,
+): number | undefined {
+  const { state } = view
+  const to = from + plain.length
+  if (state.sliceDoc(from, to) !== plain) return undefined
+  const isBlock = /\n|^(?:#{1,6} |[-*>|] |\d+\. |```)/.test(markdown)
+  const before = isBlock ? blockSeparator(state.sliceDoc(0, from)) : ''
+  const after = isBlock && to < state.doc.lineAt(to).to ? '\n\n' : ''
+  const insert = before + markdown + after
+  if (insert !== plain) applyFormat(view, { changes: { from, to, insert }, scrollIntoView: false })
+  return from + before.length
+}
+
+/** Inserts the plain text immediately, and replaces it when the server has converted the HTML. Undo restores it. */
+async function pasteRichText(
+  view: EditorView,
+  plain: string,
+  html: string,
+  rtf: string,
+): Promise<void> {
+  const anchor = createAnchor(view.state.selection.main.from)
+  applyFormat(view, view.state.replaceSelection(plain))
+  const { markdown } = await postForm<{ markdown?: string }>('/admin/pasted', { html })
+  if (!markdown) return
+  const isAtStart = view.state.sliceDoc(0, anchor.position).trim() === ''
+  const { text, images } = extractPlaceholders(isAtStart ? extractTitle(markdown) : markdown)
+  const start = replacePlainText(view, anchor.position, plain, text)
+  const files = images.length > 0 ? readImageFiles(html, rtf) : []
+  for (const image of images) {
+    const file = files[image.index]
+    if (file === undefined || start === undefined) showHint(messages.writing.picturesLost)
+    else uploadFiles(view, [file], createAnchor(start + image.offset), image)
+  }
+  if (start === undefined) return
+  const linked = text.matchAll(/!\[(?:\\.|[^\]\\])*\]\((https?:[^\s()]+)/g)
+  for (const url of new Set(Array.from(linked, (match) => match[1] ?? ''))) {
+    if (!url.startsWith(`${location.origin}/`)) importImage(view, url)
+  }
+}
+
+export const pasteHandler = EditorView.domEventHandlers({
+  paste({ clipboardData: data }, view) {
+    if (data === null || isInCodeBlock(view.state)) return false
+    const plain = normaliseLineBreaks(data.getData('text/plain'))
+    const html = data.getData('text/html')
+    if (isUrl(plain.trim())) return linkSelection(view, plain.trim())
+    if (plain === '' || html === '' || data.types.includes('vscode-editor-data')) return false
+    // RTF can be very large, so read it only if there are images.
+    const rtf = /<img/i.test(html) ? data.getData('text/rtf') : ''
+    pasteRichText(view, plain, html, rtf).catch(ignoreRequestError)
+    return true
+  },
+})

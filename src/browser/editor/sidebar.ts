@@ -1,0 +1,61 @@
+/** Enhances the post settings with a cover image picker and tag suggestions. */
+
+import { ViewPlugin, type EditorView } from '@codemirror/view'
+
+import { imageTypes } from '../admin/upload.ts'
+import { applyFormat } from '../markdown/commands.ts'
+import { createButton, createElement, requireElement } from '../shared/dom.ts'
+import { messages } from '../shared/messages.ts'
+import { createAnchor } from './anchors.ts'
+import { revealField } from './panels.ts'
+import { createFileInput, uploadFiles } from './uploads.ts'
+
+const coverCharsMax = 2_000
+
+/** The cover is the image at the start of the body. */
+function findCover({ state }: EditorView): { length: number; url: string | undefined } {
+  const image = /^!\[(?:\\.|[^\]\\])*\]\(([^\s)]+)(?: "[^"\n]*")?\)\n*/
+  const [markdown = '', url] = image.exec(state.sliceDoc(0, coverCharsMax)) ?? []
+  return { length: markdown.length, url }
+}
+
+export const coverPicker = ViewPlugin.define((view) => {
+  const { cover, coverWhat, removeCover } = messages.writing
+  const input = createFileInput({ accept: imageTypes, ariaLabel: cover }, (files) => {
+    revealField(view.contentDOM)
+    uploadFiles(view, files, createAnchor(0))
+  })
+  const add = createButton(cover, () => input.click())
+  add.title = coverWhat
+  const image = createElement('img', { alt: cover, referrerPolicy: 'no-referrer' })
+  const remove = createButton(removeCover, () => {
+    applyFormat(view, { changes: { from: 0, to: findCover(view).length }, scrollIntoView: false })
+    add.focus()
+  })
+  remove.className = 'compact'
+  const picker = createElement('div', { className: 'cover-picker' }, add)
+  requireElement('#about-title', Element).after(picker, input)
+  let shownUrl: string | undefined
+  function update(): void {
+    const { url } = findCover(view)
+    if (url === shownUrl) return
+    shownUrl = url
+    if (url) image.src = url
+    picker.replaceChildren(...(url ? [image, remove] : [add]))
+  }
+  update()
+  return { update }
+})
+
+/** Browsers complete the whole field, so each suggestion starts with the tags that are already there. */
+export function suggestTags(): void {
+  const field = requireElement('#tags', HTMLInputElement)
+  const list = requireElement('#known-tags', HTMLDataListElement)
+  const known = Array.from(list.options, ({ value }) => value)
+  field.addEventListener('input', () => {
+    const prefix = /^.*[,،、，]\s*/.exec(field.value)?.[0] ?? ''
+    const used = new Set(prefix.split(/[,،、，]/).map((tag) => tag.trim()))
+    const unused = known.filter((tag) => !used.has(tag))
+    list.replaceChildren(...unused.map((tag) => createElement('option', { value: prefix + tag })))
+  })
+}

@@ -1,0 +1,100 @@
+/** Pure functions on Markdown source. */
+
+export const isUrl = (text: string): boolean => /^(?:https?:\/\/|mailto:)\S+$/.test(text)
+
+export const escapeLabel = (text: string): string => text.replace(/[[\]\\]/g, '\\$&')
+
+/** Each Chinese or Japanese character counts as a word. */
+export function countWords(text: string): number {
+  const words =
+    /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}]|[\p{L}\p{N}]+(?:['’\-.][\p{L}\p{N}]+)*/gu
+  return text.match(words)?.length ?? 0
+}
+
+/** An empty list item at the end of the text. An inserted block replaces it. */
+export const trailingEmptyItem = /(?<![^\n])[ \t]*(?:[-*+]|\d{1,3}[.)])[ \t]+$/
+
+/** Returns the line breaks that are needed to start a new block after `text`. */
+export function blockSeparator(text: string): string {
+  if (text === '' || text.endsWith('\n\n')) return ''
+  return text.endsWith('\n') ? '\n' : '\n\n'
+}
+
+const markers = { list: /^[-*+] +/, numbers: /^\d+[.)] +/, quote: /^> ?/ }
+export type LineFormat = keyof typeof markers | 'heading'
+
+/** Adds a marker to each line, or removes it if all lines have it. Headings cycle through levels 2 and 3. */
+export function toggleLineFormat(text: string, format: LineFormat): string {
+  const lines = text.split('\n')
+  const isSeparator = (line: string): boolean => line === '' && lines.length > 1
+  if (format === 'heading') {
+    const [, level = ''] = /^(#*) /.exec(text) ?? []
+    const marker = level === '##' ? '### ' : level.length > 2 ? '' : '## '
+    return lines
+      .map((line) => (isSeparator(line) ? '' : marker + line.replace(/^#+ +/, '')))
+      .join('\n')
+  }
+  const isSet = text !== '' && lines.every((line) => line === '' || markers[format].test(line))
+  let number = 0
+  return lines
+    .map((line) => {
+      if (isSet) return line.replace(markers[format], '')
+      if (format === 'quote') return `> ${line}`
+      if (isSeparator(line)) return ''
+      const content = line.replace(markers.list, '').replace(markers.numbers, '')
+      return format === 'list' ? `- ${content}` : `${++number}. ${content}`
+    })
+    .join('\n')
+}
+
+export const isTableRow = (line: string): boolean => /^\s*\|.*\|\s*$/.test(line)
+
+/**
+ * Returns the marker that continues a list, quote or table on the next line: an empty string if the item is empty, and
+ * undefined for any other line.
+ */
+export function nextMarker(line: string): string | undefined {
+  if (isTableRow(line)) {
+    return /^[\s|]*$/.test(line) ? '' : `|${'  |'.repeat(findCells(line).length)}`
+  }
+  const [marker, indent = '', bullet, number, delimiter = '', checkbox] =
+    /^(\s*)(?:([-*+]|> ?)|(\d+)([.)])) ?(\[[ xX]\] )?/.exec(line) ?? []
+  if (marker === undefined || !/[\s>]$/.test(marker)) return undefined
+  if (line.trim() === marker.trim()) return ''
+  const next = bullet?.trim() ?? `${Number(number) + 1}${delimiter}`
+  return `${indent}${next} ${checkbox === undefined ? '' : '[ ] '}`
+}
+
+type Range = [from: number, to: number]
+
+/** Returns the range of each cell's trimmed content. */
+function findCells(row: string): Range[] {
+  const pipes = Array.from(row.matchAll(/(?<!\\)\|/g), ({ index }) => index)
+  return pipes.slice(0, -1).map((pipe, column) => {
+    const cell = row.slice(pipe + 1, pipes[column + 1])
+    const from = pipe + 1 + (cell.trim() === '' ? Math.min(1, cell.length) : cell.search(/\S/))
+    return [from, from + cell.trim().length]
+  })
+}
+
+/** Returns the next (`step` 1) or previous (-1) table cell, or undefined outside a table and at either end of it. */
+export function nextCell(text: string, position: number, step: number): Range | undefined {
+  const cells: Range[] = []
+  let current: number | undefined
+  let start = 0
+  for (const line of text.split('\n')) {
+    const isCurrentLine = start <= position && position <= start + line.length
+    if (!isTableRow(line)) {
+      if (current !== undefined || isCurrentLine) break
+      cells.length = 0
+    } else if (!/^[\s|:-]*-[\s|:-]*$/.test(line)) {
+      for (const [from, to] of findCells(line)) {
+        if (isCurrentLine && (current === undefined || start + from <= position))
+          current = cells.length
+        cells.push([start + from, start + to])
+      }
+    }
+    start += line.length + 1
+  }
+  return current === undefined ? undefined : cells[current + step]
+}

@@ -1,0 +1,21 @@
+export interface TextChange {
+  readonly from: number
+  readonly to: number
+  readonly insert: string
+}
+
+const isLowSurrogate = (text: string, index: number): boolean =>
+  (text.charCodeAt(index) & 0xfc00) === 0xdc00
+
+/** Returns the smallest single replacement that turns `before` into `after` without splitting a surrogate pair. */
+export function findChange(before: string, after: string): TextChange {
+  const shorter = Math.min(before.length, after.length)
+  let prefix = 0
+  while (prefix < shorter && before[prefix] === after[prefix]) prefix++
+  if (prefix > 0 && isLowSurrogate(before, prefix)) prefix--
+  let suffix = 0
+  while (suffix < shorter - prefix && before.at(-1 - suffix) === after.at(-1 - suffix)) suffix++
+  if (isLowSurrogate(after, after.length - suffix)) suffix--
+  const insert = after.slice(prefix, after.length - suffix)
+  return { from: prefix, to: before.length - suffix, insert }
+}

@@ -1,0 +1,92 @@
+/**
+ * Yjs undoes a deletion by inserting a copy just before the deleted text. If two people delete the same text and both
+ * undo that, it would appear twice. Copies therefore get recognisable client ids, and editors remove all but the first.
+ */
+
+import * as Y from 'yjs'
+
+/** Added to a tab's 32-bit client id during undo and redo. */
+const clientOffset = 2 ** 32
+
+const isCopy = (client: number): boolean => client >= clientOffset && client < 2 * clientOffset
+const characterKey = ({ client, clock }: Y.ID, offset: number): string =>
+  `${client} ${clock + offset}`
+
+/** Maps each copied character to the one that it was copied from. */
+function findOriginals(doc: Y.Doc, clients: readonly number[]): ReadonlyMap<string, string> {
+  const originals = new Map<string, string>()
+  for (const client of clients) {
+    let previous: Y.ID | null = null
+    let offset = 0
+    for (const item of doc.store.clients.get(client) ?? []) {
+      const original = item instanceof Y.Item ? item.rightOrigin : null
+      // The parts of a split item have the same right origin.
+      if (!Y.compareIDs(original, previous)) offset = 0
+      previous = original
+      for (let index = 0; original && index < item.length; index++) {
+        originals.set(characterKey(item.id, index), characterKey(original, offset++))
+      }
+    }
+  }
+  return originals
+}
+
+function findDuplicates(text: Y.Text, originals: ReadonlyMap<string, string>) {
+  const seen = new Set<string>()
+  const ranges: { from: number; to: number }[] = []
+  let start = 0
+  for (const { id, length, deleted } of Y.getTypeChildren(text)) {
+    if (deleted) continue
+    for (let index = 0; isCopy(id.client) && index < length; index++) {
+      let key = characterKey(id, index)
+      for (let next = originals.get(key); next; next = originals.get(key)) key = next
+      const last = ranges.at(-1)
+      if (!seen.has(key)) seen.add(key)
+      else if (last?.to === start + index) last.to++
+      else ranges.push({ from: start + index, to: start + index + 1 })
+    }
+    start += length
+  }
+  return ranges
+}
+
+export class DeduplicatingUndoManager extends Y.UndoManager {
+  readonly #text: Y.Text
+  #checkedClocks = ''
+
+  constructor(text: Y.Text) {
+    // The CodeMirror binding adds its own origin.
+    super(text, { trackedOrigins: new Set() })
+    this.#text = text
+  }
+
+  override undo() {
+    return this.#restore(() => super.undo())
+  }
+
+  override redo() {
+    return this.#restore(() => super.redo())
+  }
+
+  removeDuplicates(): void {
+    const { doc } = this
+    const clients = [...doc.store.clients.keys()].filter(isCopy)
+    const clocks = clients.map((client) => Y.getState(doc.store, client)).join()
+    if (clients.length < 2 || clocks === this.#checkedClocks) return
+    this.#checkedClocks = clocks
+    const duplicates = findDuplicates(this.#text, findOriginals(doc, clients))
+    doc.transact(() => {
+      for (const { from, to } of duplicates.reverse()) this.#text.delete(from, to - from)
+    })
+  }
+
+  #restore<T>(action: () => T): T {
+    this.doc.clientID += clientOffset
+    try {
+      return action()
+    } finally {
+      this.doc.clientID -= clientOffset
+      this.removeDuplicates()
+    }
+  }
+}

@@ -1,0 +1,168 @@
+/** What Discard, Publish, Ctrl+S and History do to a working copy that several people edit. */
+
+import type { Browser, BrowserContext, Page } from 'playwright-core'
+import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'
+
+import { auditPage, discardChanges, finishPublishing, restoreSnapshot, save } from './authors.ts'
+import {
+  closeContext,
+  startBlogFixture,
+  waitForSaveStatus,
+  type BlogFixture,
+} from './blog-fixture.ts'
+import { hasBrowser, openBrowser } from './chromium.ts'
+import { placeCaretAfter, readBody } from './editor-body.ts'
+
+const text = 'The story begins.\n\nIt has a tpyo.\n\nThe story ends.'
+const pollOptions = { timeout: 30_000 }
+
+const expectBody = (page: Page, body: string): Promise<void> =>
+  expect.poll(() => readBody(page), pollOptions).toBe(body)
+
+async function append(page: Page, addition: string, status = 'Autosaved'): Promise<void> {
+  await placeCaretAfter(page, await readBody(page))
+  await page.keyboard.insertText(addition)
+  await waitForSaveStatus(page, status)
+}
+
+describe.skipIf(!hasBrowser)('the working copy', { timeout: 120_000 }, () => {
+  let browser: Browser
+  let fixture: BlogFixture
+  const contexts: BrowserContext[] = []
+
+  beforeAll(async () => {
+    ;[browser, fixture] = await Promise.all([openBrowser(), startBlogFixture()])
+  })
+  afterEach(async () => {
+    for (const context of contexts.splice(0)) await closeContext(context)
+  })
+  afterAll(async () => {
+    await browser.close()
+    await fixture.stop()
+  })
+
+  const createPublished = () =>
+    fixture.post({ title: 'A story', body: text, status: 'published' }, 'cho')
+
+  async function edit(name: string, id: string): Promise<Page> {
+    const context = await fixture.signedInContext(browser, name)
+    contexts.push(context)
+    const page = await context.newPage()
+    await page.goto(`${fixture.url}/admin/posts/${id}`)
+    return page
+  }
+
+  test('never brings back or publishes discarded text when others open the post later', async () => {
+    const { id } = await createPublished()
+    const [ann, ben] = await Promise.all([edit('ann', id), edit('ben', id)])
+    await append(ann, ' A regrettable sentence.')
+    await ben.getByText('Unpublished changes by Ann').waitFor()
+    await auditPage(ben, 'unpublished-changes')
+    await ben.goto('about:blank')
+    await ann.reload()
+    await discardChanges(ann)
+    await ann.close()
+    fixture.advanceClock(12 * 60_000)
+    await ben.goBack()
+    const cho = await edit('cho', id)
+    await append(ben, ' Fin.')
+    await expectBody(cho, `${text} Fin.`)
+    await save(ben)
+    expect((await fixture.readPost(id)).body).toBe(`${text} Fin.`)
+  })
+
+  test('offers text that was typed concurrently with a discard to its author', async () => {
+    const { id } = await createPublished()
+    const [ann, ben] = await Promise.all([edit('ann', id), edit('ben', id)])
+    await ben.context().setOffline(true)
+    await append(ann, ' Unwanted.')
+    await append(ben, ' From the train.', 'Backed up in this browser')
+    await discardChanges(ann)
+    await ben.context().setOffline(false)
+    await expectBody(ben, text)
+    await ben.keyboard.press('Control+z')
+    expect(await readBody(ben)).toBe(text)
+    await ben.getByRole('button', { name: 'Restore my text' }).click()
+    await expectBody(ann, `${text} From the train.`)
+  })
+
+  test('is what bulk Publish publishes for a draft', async () => {
+    const { id } = await fixture.post({ title: 'Outline', body: 'Three points.' })
+    const page = await edit('ann', id)
+    await page.fill('#title', 'Essay')
+    await append(page, ' Now in full.')
+    await page.goto(`${fixture.url}/admin/posts`)
+    await page.getByLabel('Select: Essay').check()
+    await page.getByRole('button', { name: 'Publish', exact: true }).click()
+    await expect
+      .poll(() => fixture.readPost(id), pollOptions)
+      .toMatchObject({ status: 'published', title: 'Essay', body: 'Three points. Now in full.' })
+  })
+
+  test.each(['an API edit', 'a restored revision'])(
+    'includes %s after select-all, delete and undo',
+    async (source) => {
+      const corrected = text.replace('tpyo', 'typo')
+      const first = await fixture.post({ title: 'Undone', body: corrected, status: 'published' })
+      await fixture.change(first, { body: text }, 'ann')
+      const [ann, ben] = await Promise.all([edit('ann', first.id), edit('ben', first.id)])
+      await ann.locator('#body').press('Control+a')
+      await ann.keyboard.press('Delete')
+      await expectBody(ben, '')
+      await ann.keyboard.press('Control+z')
+      await expectBody(ben, text)
+      if (source === 'an API edit') {
+        await fixture.change(await fixture.readPost(first.id), { body: corrected }, 'a program')
+      } else {
+        await ben.getByRole('link', { name: 'History' }).click()
+        await ben.getByText('Restore…').last().click()
+        await ben.getByRole('button', { name: 'Restore this revision' }).click()
+      }
+      await expectBody(ann, corrected)
+      await save(ann)
+      expect(await fixture.readPost(first.id)).toMatchObject({ body: corrected, conflicts: [] })
+    },
+  )
+
+  test('can be restored from History after a co-author replaces all of it', async () => {
+    const { id } = await createPublished()
+    const [ann, ben] = await Promise.all([edit('ann', id), edit('ben', id)])
+    await append(ann, ' An hour of work.')
+    await expectBody(ben, `${text} An hour of work.`)
+    await ben.locator('#body').press('Control+a')
+    await ben.keyboard.insertText('Wrong window')
+    await expectBody(ann, 'Wrong window')
+    await restoreSnapshot(ann, 'Before a large deletion')
+    for (const page of [ann, ben]) await expectBody(page, `${text} An hour of work.`)
+  })
+
+  test.each(['published', 'draft'] as const)(
+    'is not published by Ctrl+S in a tab that was opened while the status was %s',
+    async (status) => {
+      const post = await fixture.post({ title: 'Half', body: text, status })
+      const [ann, ben] = await Promise.all([edit('ann', post.id), edit('ben', post.id)])
+      await append(ben, ' Half a sent')
+      await expectBody(ann, `${text} Half a sent`)
+      await ann.context().setOffline(true)
+      await ann.keyboard.press('Control+s')
+      await fixture.change(post, { status: 'published' }, 'a program')
+      await ann.context().setOffline(false)
+      await waitForSaveStatus(ann, 'Autosaved')
+      expect(await fixture.readPost(post.id)).toMatchObject({ body: text, status: 'published' })
+    },
+  )
+
+  test('keeps text that is typed during the confirmation unpublished', async () => {
+    const { id } = await createPublished()
+    const [ann, ben] = await Promise.all([edit('ann', id), edit('ben', id)])
+    await append(ben, ' Seen.')
+    await expectBody(ann, `${text} Seen.`)
+    await ann.click('#do-keep')
+    await ann.locator('#confirm').waitFor()
+    await append(ben, ' Unseen.')
+    await finishPublishing(ann)
+    expect((await fixture.readPost(id)).body).toBe(`${text} Seen.`)
+    await expectBody(ann, `${text} Seen. Unseen.`)
+    await ann.getByText('Unpublished changes by Ben').waitFor()
+  })
+})
