@@ -94,7 +94,12 @@ export function createParts(deps: SiteDeps, firstSite: AppParts | undefined): Ap
   const blog = deps.library === undefined ? deps.blog : withCrossposts(deps.blog, crossposts)
   // A check that is currently failing still counts as configured.
   const hasSpamCheck = deps.spam !== undefined && deps.spam.check.state() !== 'unset'
-  const layout = createLayoutCache({ ...deps, blog, hasSpamCheck })
+  const layout = createLayoutCache({
+    ...deps,
+    blog,
+    hasSpamCheck,
+    sendsMail: deps.config.sendsMail === true,
+  })
   // Uses the unwrapped store, because it reads many candidates. The page resolves only the crossposts that it shows.
   const related = createRelated(deps)
   const invalidate = (change: StoreChange): void => {

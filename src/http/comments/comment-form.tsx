@@ -210,11 +210,11 @@ export function BodyField(props: {
   )
 }
 
-export function Honeypot(): Child {
+export function Honeypot({ id = 'fax' }: { id?: 'fax' | 'signup-fax' }): Child {
   return (
     <div class="hp" aria-hidden="true">
-      <label for="fax">{useMessages().form.leaveEmpty}</label>
-      <input id="fax" name={honeypotName} type="text" tabindex={-1} autocomplete="off" />
+      <label for={id}>{useMessages().form.leaveEmpty}</label>
+      <input id={id} name={honeypotName} type="text" tabindex={-1} autocomplete="off" />
     </div>
   )
 }

@@ -17,7 +17,7 @@ export type Flavour = 'post' | 'comment'
 
 /** Ids reserved by the page layout. None ends in a number, so a numeric suffix avoids them. */
 const pageIds =
-  /^(?:main|comments|(?:comments|respond|related|preview)-title|respond|fax|(?:author|email|url|body)(?:-(?:hint|error))?|comment-notice|comment-[0-9A-Z]{26}|side-[a-z]+)$/
+  /^(?:main|comments|(?:comments|respond|related|preview)-title|respond|(?:signup-)?fax|(?:author|email|url|body)(?:-(?:hint|error))?|comment-notice|comment-[0-9A-Z]{26}|side-[a-z]+)$/
 
 const inline = [
   ...['a', 'abbr', 'b', 'bdi', 'bdo', 'br', 'cite', 'code', 'del', 'dfn', 'em', 'i', 'ins', 'kbd'],

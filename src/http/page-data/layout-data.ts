@@ -6,6 +6,7 @@
 import { isDeepStrictEqual } from 'node:util'
 
 import { parseMediaId } from '../../../buckets/media/urls.ts'
+import { waitAtMost } from '../../kernel/async.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock, Log } from '../../kernel/ports.ts'
 import { tryDecodeUri } from '../../kernel/text.ts'
@@ -14,6 +15,9 @@ import type { Blog, ListingPage, PostEntry, SiteSettings, TagCount } from '../..
 import { readImageSize, type ImageDimensions } from '../markdown/image-sizes.ts'
 import { createEnglishLocale, loadLocale, type Locale } from '../i18n/locale.ts'
 import { postPath } from '../urls/links.ts'
+
+/** Pages wait this long for the newsletter's state, which is read from a quorum, and then use the previous one. */
+const newsletterReadMsMax = 250
 
 export interface LayoutData {
   readonly settings: SiteSettings
@@ -31,6 +35,8 @@ export interface LayoutData {
   /** The number of blocked spam comments, including those before migration. Undefined until it has been read. */
   readonly spamKilled: number | undefined
   readonly hasSpamCheck: boolean
+  /** Whether readers can subscribe by email. */
+  readonly hasNewsletter: boolean
   /** False until the settings and tags have been read. */
   readonly isComplete: boolean
 }
@@ -48,7 +54,7 @@ export interface LayoutCache {
   ensureSettings(): Promise<boolean>
   /** Returns the last loaded data without querying the store. */
   cached(): LayoutData
-  /** Whether a tag or a menu link has disappeared since the last call. Every cached page may still show it. */
+  /** Whether, since the last call, a tag or menu link disappeared or the newsletter was toggled, outdating all pages. */
   takeRemoval(): boolean
   /** Months in which something was published, `yyyy-mm`, newest first. @throws what the store throws. */
   months(): Promise<readonly string[]>
@@ -75,6 +81,7 @@ export function createLayoutCache(deps: {
   readonly clock: Clock
   readonly log: Log
   readonly hasSpamCheck: boolean
+  readonly sendsMail: boolean
 }): LayoutCache {
   const { blog, clock, log, hasSpamCheck } = deps
   /** Used until the settings have been read. */
@@ -88,6 +95,7 @@ export function createLayoutCache(deps: {
     nextPublicationMs: undefined,
     spamKilled: undefined,
     hasSpamCheck,
+    hasNewsletter: false,
     isComplete: false,
   }
   let last = placeholder
@@ -96,6 +104,7 @@ export function createLayoutCache(deps: {
   let freshUntilMs = -Infinity
   let drops = 0
   let hasRemoval = false
+  let hasNewsletter = false
   let inFlight: Promise<LayoutData> | undefined
   let localSpamCount: number | undefined
   /** Loaded lazily, and invalidated with the rest of the layout data. */
@@ -138,6 +147,16 @@ export function createLayoutCache(deps: {
     return lastSettings
   }
 
+  async function refreshNewsletter(): Promise<void> {
+    if (!deps.sendsMail) return
+    const reading = blog.newsletter.read().then(({ isOn }) => {
+      hasNewsletter = isOn
+    })
+    await waitAtMost(clock, newsletterReadMsMax, reading, (error) => {
+      log.write('debug', 'the newsletter state could not be read', { error: String(error) })
+    })
+  }
+
   async function read(): Promise<LayoutData> {
     const dropsAtStart = drops
     months = undefined
@@ -149,6 +168,7 @@ export function createLayoutCache(deps: {
         () => ({ entries: last.newest, nextPublicationMs: last.nextPublicationMs }),
       ),
       readOr(blog.spamReport(), () => undefined),
+      refreshNewsletter(),
     ])
     // The counter only grows, so a smaller value comes from a stale replica.
     if (spam !== undefined) localSpamCount = Math.max(localSpamCount ?? 0, spam.killed)
@@ -167,9 +187,11 @@ export function createLayoutCache(deps: {
       nextPublicationMs: listing.nextPublicationMs,
       spamKilled: localSpamCount === undefined ? undefined : localSpamCount + settings.spamBefore,
       hasSpamCheck,
+      hasNewsletter,
       isComplete: settings !== placeholder.settings && tags !== placeholder.tags,
     }
-    hasRemoval ||= hasLostLink(last, read)
+    hasRemoval ||=
+      hasLostLink(last, read) || (hasSettings() && last.hasNewsletter !== hasNewsletter)
     // Keep the object's identity if nothing changed, so that memoised renders stay valid.
     if (!hasSettings() || !isDeepStrictEqual(read, last)) last = read
     const freshMs = last.isComplete ? limits.pageFreshMs : limits.missingPageFreshMs

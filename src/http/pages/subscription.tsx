@@ -54,6 +54,29 @@ export function SubscribeForm({ email, frequency = 'each', error }: SubscribeFor
   )
 }
 
+/** The short form on the home page and under posts. */
+export function SignupBox(): Child {
+  const { newsletter, mail, frame } = useMessages()
+  return (
+    <form class="notice signup" method="post" action="/subscribe">
+      <h2>{newsletter.title}</h2>
+      <p class="buttons">
+        <input
+          name="email"
+          type="email"
+          autocomplete="email"
+          aria-label={newsletter.address}
+          placeholder={newsletter.address}
+          required
+        />
+        <button type="submit">{frame.subscribe}</button>
+      </p>
+      <Honeypot id="signup-fax" />
+      <p class="hint">{mail.wantHint}</p>
+    </form>
+  )
+}
+
 /** An uncached page with the newsletter heading. */
 export function newsletterPage(web: AppContext, children: Child, status = 200): Page {
   const frame = web.layoutCache.cached()
