@@ -2,6 +2,8 @@ import { beforeEach, describe, expect, test } from 'vitest'
 
 import { hashEmail } from '../../../buckets/subscribers/reader.ts'
 import { createMailKey, subscriptionLink } from '../../../src/http/comments/mail-link.ts'
+import { subscriberCountTtlMs } from '../../../src/http/admin/common/subscriber-count.ts'
+import { ServerGroup } from '../../support/server-group.ts'
 import { findHtmlErrors } from '../../support/validate-html.ts'
 import { openTestApp, testSecret, type TestApp } from '../../support/test-app.ts'
 
@@ -203,4 +205,44 @@ describe('newsletter delivery', () => {
     const response = await app.form(path, { resend: 'unknown' }, admin)
     expect(await response.text()).toContain('Only a published post')
   })
+})
+
+test('the admin menu shows a cached count of active subscribers', async () => {
+  const menuCount = async () =>
+    /Subscribers <span class="number">(\d+)/.exec(await open('/admin/posts', admin))?.[1]
+  await subscribe('unconfirmed@example.org')
+  await upload({ 'a.csv': ana })
+  await app.blog.subscribers.importOne({ email: 'ben@example.org', state: 'weekly', createdMs: 0 })
+  expect(await menuCount()).toBe('1')
+  app.clock.advance(subscriberCountTtlMs)
+  await expect.poll(menuCount, { timeout: 30_000 }).toBe('2')
+})
+
+test.each(['on', 'off'])('a notice confirms that the newsletter was turned %s', async (state) => {
+  const { headers } = await app.form(path, { do: state }, admin)
+  expect(await open(headers.get('location') ?? '', admin)).toContain(`Newsletter turned ${state}.`)
+})
+
+test('the home page and posts show a signup form while another server has the newsletter on', async () => {
+  const group = new ServerGroup()
+  const writer = await group.openBlog()
+  await writer.changeSettings({ title: 'Harbour' }, 'ada')
+  await group.publish(writer, 'Boats')
+  const server = await group.start({
+    config: {
+      publicUrl: 'https://blog.example',
+      trustProxy: 0,
+      secret: testSecret,
+      sendsMail: true,
+    },
+  })
+  for (const isOn of [false, true, false]) {
+    await group.run(writer.newsletter.setEnabled(isOn, 'ada'))
+    await group.runWorkers(30_000)
+    for (const page of ['/', '/posts/boats']) {
+      const html = await server.read(page)
+      expect(html.includes('action="/subscribe"')).toBe(isOn)
+      if (isOn) expect(await findHtmlErrors(html)).toEqual([])
+    }
+  }
 })

@@ -16,6 +16,8 @@ interface Sent extends EmailMessage {
   readonly to: string
 }
 
+const password = 'a good long password'
+
 let clock: VirtualClock
 let riak: MemoryRiakKv
 let blog: Blog
@@ -66,9 +68,10 @@ beforeEach(async () => {
   failures.clear()
   mail = createWorker(blog)
   const { authors } = blog
-  await authors.add({ name: 'ann', role: 'admin', email: 'ann@blog.example' }, 'tests')
-  await authors.add({ name: 'ben', role: 'editor' }, 'tests')
-  await authors.add({ name: 'cho', role: 'author', email: 'cho@blog.example' }, 'tests')
+  await authors.add({ name: 'ann', role: 'admin', email: 'ann@blog.example', password }, 'tests')
+  await authors.add({ name: 'ben', role: 'editor', password }, 'tests')
+  await authors.add({ name: 'invited', role: 'editor', email: 'invited@blog.example' }, 'tests')
+  await authors.add({ name: 'cho', role: 'author', email: 'cho@blog.example', password }, 'tests')
   const bread = { title: 'Bread', status: 'published' } as const
   postId = (await blog.posts.create(bread, { by: 'ann' })).post.id
   await comment('Older than the first look.')
@@ -125,7 +128,10 @@ describe('the moderator notification', () => {
   })
 
   test('is retried with the same id for a deferred moderator only', async () => {
-    await blog.authors.add({ name: 'dee', role: 'admin', email: 'dee@blog.example' }, 'tests')
+    await blog.authors.add(
+      { name: 'dee', role: 'admin', email: 'dee@blog.example', password },
+      'tests',
+    )
     await comment('One.')
     failures.set('dee@blog.example', new EmailDeferred('451 greylisted'))
     await pollAfter(limits.mailPollMs)

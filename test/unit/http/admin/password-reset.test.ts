@@ -105,3 +105,11 @@ test('without email, the reset page shows the CLI command instead of a form', as
   expect(html).toContain('ringpost author password NAME')
   expect(html).not.toContain('<form')
 })
+
+test('the dashboard asks for an email address if the account has none', async () => {
+  const session = await app.blog.signIn('ana')
+  const dashboard = async () => (await app.get('/admin', session)).text()
+  expect(await dashboard()).not.toContain('Add an email address')
+  await app.blog.authors.change('ana', { email: '' }, 'ana')
+  expect(await dashboard()).toContain('Add an email address')
+})

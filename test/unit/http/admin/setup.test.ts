@@ -68,6 +68,13 @@ describe('the setup link', () => {
     expect(done).toBe(1)
   })
 
+  test('validates and stores the owner’s email address', async () => {
+    expect(await (await show()).text()).toContain('name="email"')
+    expect((await send({ email: 'rusty' })).status).toBe(422)
+    await send({ email: 'rusty@example.org' })
+    expect((await app.blog.authors.read('rusty'))?.email).toBe('rusty@example.org')
+  })
+
   test('returns 410 for GET and POST after it is used', async () => {
     await send()
     expect((await show()).status).toBe(410)
