@@ -115,8 +115,10 @@ export function createCommentMail(options: CommentMailOptions): MailWorker {
     }
     const comments = await listCommentsSince(sinceMs)
     if (writtenBetween(comments, sinceMs, untilMs).length === 0) return
+    // The address of a pending invitation may be mistyped.
     const moderators = (await blog.authors.list()).filter(
-      ({ role, email }) => (role === 'admin' || role === 'editor') && email !== '',
+      ({ role, email, hasPassword }) =>
+        (role === 'admin' || role === 'editor') && email !== '' && hasPassword,
     )
     if (moderators.length === 0) return
     await withLease(moderationEmailJob, clock, async () => {

@@ -95,7 +95,7 @@ const tasks: Readonly<Record<string, (context: TaskContext) => Promise<void>>> =
     await page.getByText('Revision restored.').waitFor()
   },
   async 'Change the accent colour'({ page, press }) {
-    await press(page.locator('nav').getByRole('link', { name: 'Appearance' }).first())
+    await press(page.locator('main').getByRole('link', { name: 'Appearance' }))
     const colour = page.locator('#accent')
     await press(colour)
     await colour.fill('#0a6b4f')
@@ -120,7 +120,8 @@ const tasks: Readonly<Record<string, (context: TaskContext) => Promise<void>>> =
   },
   async 'Approve a comment'({ page, fixture, press }) {
     await commentOn(fixture, 'Held')
-    await press(page.locator('nav').getByRole('link', { name: /^Comments/ }))
+    await page.reload()
+    await press(page.getByRole('link', { name: /^Comments awaiting/ }))
     await press(page.getByRole('button', { name: /^Approve: comment by Sanna/ }).first())
     await page.getByText('Undo').waitFor()
   },

@@ -24,7 +24,12 @@ export async function renderNewsletter(
     { by: 'ann' },
   )
   const log = recordingLog()
-  const rendered = createRenderedPosts({ blog, clock: realClock(), log, pictures: sharpImageScaler(log) })
+  const rendered = createRenderedPosts({
+    blog,
+    clock: realClock(),
+    log,
+    pictures: sharpImageScaler(log),
+  })
   const emailFor = await createSubscriberEmails({ blog, rendered, url, secret: 'secret' }).posts([
     post,
   ])

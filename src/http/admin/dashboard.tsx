@@ -7,7 +7,13 @@ import { limits } from '../../kernel/limits.ts'
 import type { BoundedCount, CommentStatus, PostStatusFilter } from '../../store/blog/blog.ts'
 import { useAdminMessages } from '../i18n/locale.ts'
 import { fill } from '../i18n/messages.ts'
-import { editorPath, newPostPath, openConflictsPath, postsPath } from './common/paths.ts'
+import {
+  accountPath,
+  editorPath,
+  newPostPath,
+  openConflictsPath,
+  postsPath,
+} from './common/paths.ts'
 import {
   adminPage,
   type AdminContext,
@@ -81,6 +87,9 @@ async function readDashboard(context: AdminContext) {
         : []),
       ...toAlert(messages.waiting, waiting, '/admin/comments'),
       ...site,
+      ...(web.sendLetter !== undefined && signedIn.account.email === ''
+        ? [{ message: messages.noEmail, path: accountPath }]
+        : []),
     ],
     figures: [
       ...toStat(messages.published, published, `${postsPath}?shelf=published`),
@@ -149,7 +158,7 @@ const roleHints = {
   contributor: 'mayDraft',
 } as const
 
-/** Links to the pages that are not in the main menu. */
+/** Links to the pages that configure the blog. */
 function Shortcuts({ locale, menu }: AdminContext): Child {
   const shortcuts = menu.flatMap(({ path, name }) => {
     const entry = locale.admin.menu[name]

@@ -43,6 +43,8 @@ import { restrictToDrafts } from './common/contributor.ts'
 import { createLoginLimit } from './common/login-limit.ts'
 import { loginPath } from './common/paths.ts'
 import { sessionToken, requireRole, hasRole } from './common/signed-in.ts'
+import { createSubscriberCount } from './common/subscriber-count.ts'
+import { createIdentify } from './login/password-login.ts'
 import { showLogin, signIn, signOut, forgottenPath } from './login/login.tsx'
 import { showSetup, submitSetup } from './login/setup.tsx'
 import { forgottenPage, createResetHandler } from './users/password-reset.tsx'
@@ -64,17 +66,19 @@ export function routeAdmin(app: Hono<Env>, web: AppContext): void {
     c.res.headers.set('cache-control', 'private, no-store')
   })
   const logins = createLoginLimit(web)
+  const identify = createIdentify(web)
+  const subscriberCount = createSubscriberCount(web)
   const route = (
     method: 'get' | 'post',
     path: string,
     handle: (context: GuestContext) => Reply,
   ): void => {
     app[method](path, async (c) =>
-      handle({ web, c, logins, locale: await negotiateLocale(web, c) }),
+      handle({ web, c, logins, subscriberCount, locale: await negotiateLocale(web, c) }),
     )
   }
   route('get', '/admin/login', showLogin)
-  route('post', '/admin/login', signIn)
+  route('post', '/admin/login', (context) => signIn(context, identify))
   route('post', '/admin/logout', signOut)
   route('get', '/admin/setup', showSetup)
   route('post', '/admin/setup', submitSetup)

@@ -130,6 +130,13 @@ export const adminRoutes: readonly AdminRoute[] = [
     get: moderation.show,
     post: moderation.submit,
   },
+  {
+    path: subscribers.path,
+    ...admin,
+    menu: 'subscribers',
+    get: subscribers.show,
+    post: subscribers.submit,
+  },
   { path: settings.path, ...designer, menu: 'settings', get: settings.show, post: settings.save },
   {
     path: appearancePath,
@@ -151,12 +158,6 @@ export const adminRoutes: readonly AdminRoute[] = [
   { path: nextStepPath, ...admin, post: importing.confirmOrUndo },
   { path: exportPath, ...admin, post: importing.downloadExport },
   { path: people.path, ...tab('people'), get: people.show, post: people.submit },
-  {
-    path: subscribers.path,
-    ...tab('subscribers'),
-    get: subscribers.show,
-    post: subscribers.submit,
-  },
   {
     path: subscribers.filePath,
     ...admin,

@@ -1,5 +1,5 @@
 /**
- * The display name and username of a new account.
+ * The display name, username and email address of a new account.
  *
  * Most users enter one name for both. A name that is not a valid username, such as Лена or 山田, needs a second field.
  */
@@ -8,6 +8,7 @@ import type { Child } from 'hono/jsx'
 
 import { accountName, isAccountName } from '../../../../buckets/authors/bucket.ts'
 import { isReservedName } from '../../../kernel/reserved-names.ts'
+import type { AppContext } from '../../context/app-context.ts'
 import { type Locale, useAdminMessages } from '../../i18n/locale.ts'
 import { toFieldErrors, Field, createFieldProps, type FieldErrors } from './field.tsx'
 
@@ -64,5 +65,25 @@ export function AccountField(props: {
         autocomplete="username"
       />
     </div>
+  )
+}
+
+/** The user's own email address. It is required if the server can send a password reset link. */
+export function EmailField(props: {
+  readonly web: AppContext
+  readonly email: string
+  readonly errors: FieldErrors
+}): Child {
+  const { web, email, errors } = props
+  const { account, names } = useAdminMessages()
+  return (
+    <Field
+      {...createFieldProps({ email }, errors)('email')}
+      label={account.email}
+      hint={`${names.emailHint} ${account.emailHint}`}
+      type="email"
+      autocomplete="email"
+      isRequired={web.sendLetter !== undefined}
+    />
   )
 }

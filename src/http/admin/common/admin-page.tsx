@@ -9,6 +9,7 @@ import { type AdminLocale, loadAdminLocale } from '../../i18n/locale.ts'
 import { type AdminMessages, fill } from '../../i18n/messages.ts'
 import type { LoginLimit } from './login-limit.ts'
 import { type SignedIn, hasRole } from './signed-in.ts'
+import type { SubscriberCount } from './subscriber-count.ts'
 import type { Child } from 'hono/jsx'
 import { raw } from 'hono/html'
 import { escapeHtml } from '../../../kernel/text.ts'
@@ -27,6 +28,7 @@ export interface GuestContext {
   readonly locale: AdminLocale
   /** The rate limiter for password attempts. */
   readonly logins: LoginLimit
+  readonly subscriberCount: SubscriberCount
 }
 
 /** The context of a request by a user whose role permits the route. */
@@ -95,9 +97,10 @@ export function contentLanguage({
 /** Renders a page with the menu, for a signed-in user. */
 export async function adminPage(context: AdminContext, page: AdminPage): Promise<Response> {
   const { signedIn, menu, c, locale } = context
-  const [waiting, conflicts] = await Promise.all([
+  const [waiting, conflicts, subscribers = 0] = await Promise.all([
     countPendingComments(context),
     countOpenConflicts(context),
+    menu.some(({ name }) => name === 'subscribers') ? context.subscriberCount.get() : 0,
   ])
   const { admin } = locale
   const messages = admin.frame
@@ -122,6 +125,9 @@ export async function adminPage(context: AdminContext, page: AdminPage): Promise
                       {waiting}
                       <span class="unseen"> {messages.waiting}</span>
                     </span>
+                  ) : null}
+                  {name === 'subscribers' && subscribers > 0 ? (
+                    <span class="number">{locale.number(subscribers)}</span>
                   ) : null}
                 </a>
               </li>
@@ -177,7 +183,7 @@ function ariaCurrent(
 
 /** Renders a page without navigation, unless `menu` and `tabs` are given. */
 export function barePage(
-  { web, c, locale }: Omit<GuestContext, 'logins'>,
+  { web, c, locale }: Pick<GuestContext, 'web' | 'c' | 'locale'>,
   page: AdminPage,
   menu?: Child,
   tabs?: Child,

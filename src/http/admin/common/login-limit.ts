@@ -35,7 +35,7 @@ export const loginNameRefillMs = 6_000
 export interface LoginAttempt {
   /** See `sender.ts`. */
   readonly addressGroup: string
-  /** The normalised username, or '' if it is invalid. */
+  /** The normalised username or email address, or '' if it is invalid. */
   readonly name: string
   /** The device id, if the request has a valid device cookie for this account. */
   readonly device: string | undefined

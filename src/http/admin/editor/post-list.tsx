@@ -198,15 +198,13 @@ function PostDate({ post, ...props }: EntryProps): Child {
     return <>{fillWith(messages.appears, { time: <SavedAt at={post.publishedAt} /> })}</>
   }
   const dates = useDates()
-  const formatDay = (at: string | null): string => dates.shortDateOfYear(at ?? '')
+  const time = dates.exactDate(post.publishedAt ?? '')
+  const saved = dates.exactDate(post.savedAt)
   const showsEditor = !['', systemActors.merge, props.context.signedIn.name].includes(post.savedBy)
   return (
     <>
       {status === 'published'
-        ? fill(messages.publishedAt, {
-            time: formatDay(post.publishedAt),
-            saved: formatDay(post.savedAt),
-          })
+        ? fill(time === saved ? messages.publishedUnchanged : messages.publishedAt, { time, saved })
         : fillWith(messages.savedAt, { time: <SavedAt at={post.savedAt} /> })}
       {showsEditor ? ` ${fill(messages.by, { name: props.displayNameOf(post.savedBy) })}` : null}
     </>

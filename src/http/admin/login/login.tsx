@@ -1,12 +1,11 @@
 /**
- * Sign-in and sign-out. An unknown username and a wrong password get the same response, to prevent account enumeration.
+ * Sign-in and sign-out. An unknown account and a wrong password get the same response, to prevent account enumeration.
  */
 
 import type { Context } from 'hono'
 import type { Child } from 'hono/jsx'
 import { setCookie } from 'hono/cookie'
 
-import { accountName, isAccountName } from '../../../../buckets/authors/bucket.ts'
 import { limits } from '../../../kernel/limits.ts'
 import { parseUrl } from '../../../kernel/text.ts'
 import type { AuthorView } from '../../../store/blog/blog.ts'
@@ -22,12 +21,12 @@ import { type AdminLocale, formatPlural, useAdminMessages } from '../../i18n/loc
 import { fillWith } from '../../i18n/messages.ts'
 import { barePage, type GuestContext } from '../common/admin-page.tsx'
 import { Field, Submit, Hidden, CurrentPassword } from '../common/field.tsx'
-import type { LoginAttempt } from '../common/login-limit.ts'
 import { safeNext } from '../common/paths.ts'
 import { Notice } from '../common/components.tsx'
 import { readSession, setSessionCookie } from '../common/signed-in.ts'
 import { PasskeyForm } from '../passkeys/passkey-form.tsx'
 import { supportsPasskeys, requestOptions, verifyAssertion } from '../passkeys/webauthn.ts'
+import { isEmailLogin, type Identify } from './password-login.ts'
 
 export const forgottenPath = '/admin/forgotten'
 
@@ -146,14 +145,6 @@ export async function showLogin(context: GuestContext): Promise<Response> {
   return loginPage(context, { next, notice })
 }
 
-function buildAttempt({ web, c }: GuestContext, username: string): LoginAttempt {
-  const known = accountName(username)
-  const name = isAccountName(known) ? known : ''
-  const { addressGroup } = identifySender(c, web.config.trustProxy)
-  const device = knownDevice(c.req.raw.headers, name, web.config.secret)
-  return { addressGroup, name, device }
-}
-
 export function formatWaitMessage(locale: AdminLocale, seconds: number): string {
   const { waitSeconds, waitMinutes } = locale.admin.login
   return seconds < 90
@@ -161,37 +152,60 @@ export function formatWaitMessage(locale: AdminLocale, seconds: number): string 
     : formatPlural(locale, waitMinutes, Math.ceil(seconds / 60))
 }
 
-export async function signIn(context: GuestContext): Promise<Response> {
+export async function signIn(context: GuestContext, identify: Identify): Promise<Response> {
   const { web, c, locale, logins } = context
   const form = await readForm(c, limits.loginFormBytesMax)
-  const username = (form.get('name') ?? '').slice(0, limits.authorCharsMax)
-  const messages = locale.admin.login
-  const formState = { name: username, next: safeNext(form.get('next')) }
+  const submitted = (form.get('name') ?? '').slice(0, limits.authorCharsMax)
+  const formState = { name: submitted, next: safeNext(form.get('next')) }
   const credential = form.get('credential')
   if (credential !== undefined) return signInByPasskey(context, credential, formState)
-  const attempt = buildAttempt(context, username)
-  const wait = logins.take(attempt)
-  if (wait > 0) {
-    const error = formatWaitMessage(locale, wait)
-    const headers = { 'retry-after': String(wait) }
-    return loginPage(context, { ...formState, error, headers, status: 429 })
-  }
   try {
-    const account = await web.blog.authors.verify(username, form.get('password') ?? '')
+    const identity = await identify(submitted)
+    const { addressGroup } = identifySender(c, web.config.trustProxy)
+    const device = knownDevice(c.req.raw.headers, identity.username, web.config.secret)
+    const attempt = { addressGroup, name: identity.identifier, device }
+    const wait = logins.take(attempt)
+    if (wait > 0) {
+      const error = formatWaitMessage(locale, wait)
+      const headers = { 'retry-after': String(wait) }
+      return await loginPage(context, { ...formState, error, headers, status: 429 })
+    }
+    const account = await identity
+      .verify(form.get('password') ?? '', attempt)
+      .catch((error: unknown) => {
+        if (isStoreOutage(error)) logins.refund(attempt)
+        throw error
+      })
     if (account === undefined) {
-      web.log.write('info', 'login failed', { address: attempt.addressGroup })
-      // Saying that a username is syntactically invalid reveals nothing about existing accounts.
-      const isInvalidName = attempt.name === '' && username.trim() !== ''
-      const error = isInvalidName ? messages.noName : messages.wrong
-      return await loginPage(context, { ...formState, error, status: 401 })
+      web.log.write('info', 'login failed', { address: addressGroup })
+      return await loginPage(context, {
+        ...formState,
+        ...(await describeFailure(context, submitted, identity.identifier)),
+      })
     }
     logins.recordSuccess(attempt)
-    return await startSession(context, account, { next: formState.next, device: attempt.device })
+    return await startSession(context, account, { next: formState.next, device })
   } catch (error) {
     if (!isStoreOutage(error)) throw error
-    logins.refund(attempt)
     return unavailablePage(context, formState, error)
   }
+}
+
+/** Depends only on the syntax of the input and the state of the cluster, so it reveals nothing about accounts. */
+async function describeFailure(
+  { web, locale }: GuestContext,
+  submitted: string,
+  identifier: string,
+): Promise<Pick<LoginForm, 'error' | 'status'>> {
+  const messages = locale.admin.login
+  if (!isEmailLogin(submitted)) {
+    const isInvalidName = identifier === '' && submitted.trim() !== ''
+    return { error: isInvalidName ? messages.noName : messages.wrong, status: 401 }
+  }
+  // While nodes are down, the account may be missing from the index.
+  return (await web.blog.health()).isSettled
+    ? { error: messages.wrongEmail, status: 401 }
+    : { error: messages.emailUnavailable, status: 503 }
 }
 
 /** Signatures cannot be guessed, so the password rate limit does not apply. */
@@ -207,7 +221,7 @@ async function signInByPasskey(
       const error = locale.admin.passkeys.refused
       return await loginPage(context, { ...formState, error, status: 401 })
     }
-    const { device } = buildAttempt(context, account.name)
+    const device = knownDevice(context.c.req.raw.headers, account.name, web.config.secret)
     return await startSession(context, account, { next: formState.next, device })
   } catch (error) {
     if (!isStoreOutage(error)) throw error
@@ -222,7 +236,8 @@ function unavailablePage(
 ): Promise<Response> {
   const { web, c, locale } = context
   logFailure(web, c, cause)
-  const error = locale.admin.login.away
+  const { away, emailUnavailable } = locale.admin.login
+  const error = isEmailLogin(formState.name ?? '') ? emailUnavailable : away
   return loginPage(context, { ...formState, error, status: 503 })
 }
 

@@ -9,7 +9,7 @@ import { commonLanguages } from '../../../kernel/languages.ts'
 import { limits } from '../../../kernel/limits.ts'
 import { systemActors } from '../../../kernel/reserved-names.ts'
 import { zoneName } from '../../../kernel/time-zone.ts'
-import { checkName, checkPasswordLength } from '../../../store/blog/account-input.ts'
+import { checkName, checkPasswordLength, checkProfile } from '../../../store/blog/account-input.ts'
 import {
   emptySettings,
   defaultTagline,
@@ -25,6 +25,7 @@ import type { Env } from '../../request/env.ts'
 import { firstPostPath } from '../common/paths.ts'
 import {
   AccountField,
+  EmailField,
   toNameErrors,
   newAccount,
   type AccountNames,
@@ -54,6 +55,7 @@ const statuses: Readonly<Record<Closed, number>> = {
 
 interface SetupValues extends AccountNames {
   readonly token: string
+  readonly email: string
   readonly title: string
   readonly language: string
   /** The time zone of the browser; empty without scripts. */
@@ -97,6 +99,7 @@ export async function showSetup(context: GuestContext): Promise<Response> {
     token,
     name: '',
     account: '',
+    email: '',
     title: title === defaultSiteTitle ? '' : title,
     language: preferredLanguage(c),
     zone: '',
@@ -153,6 +156,7 @@ function setupPage(
           isRequired
         />
         <AccountField submitted={values} errors={errors} isAlwaysRendered />
+        <EmailField web={web} email={values.email} errors={errors} />
         <NewPassword label={messages.password} errors={errors} />
         <Submit label={messages.start} />
       </form>
@@ -168,6 +172,7 @@ export async function submitSetup(context: GuestContext): Promise<Response> {
     token: field('token'),
     name: field('name').trim(),
     account: field('account').trim(),
+    email: field('email').trim(),
     title: field('title').trim(),
     language: field('language'),
     zone: field('zone'),
@@ -201,6 +206,7 @@ function validateSetup(values: SetupValues, password: string, again: string): vo
   const issues = new Issues()
   if (values.title === '') issues.add('title', reason('empty'))
   checkName(issues, newAccount(values).name)
+  checkProfile(issues, { email: values.email })
   checkPasswordLength(issues, password)
   if (password !== again) issues.add('again', reason('passwordsDiffer'))
   issues.throwIfAny()
@@ -228,7 +234,7 @@ async function createFirstAccount(
     await web.blog.changeSettings({ timeZone }, systemActors.setUp, { isGuess: true })
   }
   return web.blog.authors.add(
-    { ...newAccount(values), password, role: 'admin' },
+    { ...newAccount(values), email: values.email, password, role: 'admin' },
     systemActors.setUp,
   )
 }

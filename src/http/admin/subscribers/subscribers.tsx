@@ -47,6 +47,9 @@ export async function show(
     Promise.all(states.map((each) => blog.subscribers.count(each))),
     listSubscribers(context, state, skip),
   ])
+  const [everyPost = 0, weekly = 0] = counts
+  context.subscriberCount.set(everyPost + weekly)
+  const done = new Map(Object.entries(messages.done)).get(c.req.query('done') ?? '')
   const deliveries = await readDeliveries(context, newsletter)
   const listUrl = `${path}?state=${state}`
   const hasOlder = find === '' && skip + pageLength < (counts[states.indexOf(state)] ?? 0)
@@ -56,7 +59,7 @@ export async function show(
     children: (
       <>
         {imported === undefined ? null : <ImportSummary result={imported} />}
-        <Notice>{notice}</Notice>
+        <Notice>{notice ?? done}</Notice>
         <Notice isNeutral>{describePause(newsletter, locale)}</Notice>
         {web.config.sendsMail === true ? (
           <Switch isOn={newsletter.isOn} />
@@ -94,7 +97,7 @@ function Switch({ isOn }: { isOn: boolean }): Child {
   const messages = useAdminMessages().subscribers
 
   return (
-    <form method="post" action={path}>
+    <form method="post" action={path} class="panel setting">
       <p>{isOn ? fillWith(messages.isOn, { page: linkTo('/subscribe') }) : messages.isOff}</p>
       <p>
         <Button
@@ -211,11 +214,11 @@ export async function submit(request: AdminFormContext): Promise<Response> {
   const [reader, turn] = [form.get('leave') ?? '', form.get('do')]
   if (isEmailHash(reader)) {
     await web.blog.subscribers.choose(reader, 'left', signedIn.name)
-    return c.redirect(`${path}?state=left`, 303)
+    return c.redirect(`${path}?state=left&done=left`, 303)
   }
-  if (turn === 'on' || turn === 'off')
-    await web.blog.newsletter.setEnabled(turn === 'on', signedIn.name)
-  return c.redirect(path, 303)
+  if (turn !== 'on' && turn !== 'off') return c.redirect(path, 303)
+  await web.blog.newsletter.setEnabled(turn === 'on', signedIn.name)
+  return c.redirect(`${path}?done=${turn}`, 303)
 }
 
 export async function uploadFiles(context: AdminContext): Promise<Response> {

@@ -1,5 +1,5 @@
 /**
- * Links for setting a password. An administrator passes an invitation on by hand. A reset link is emailed, expires
+ * Links for setting a password. An invitation is emailed or passed on by hand. A reset link is only emailed, expires
  * sooner, and is valid only while the account has the same email address.
  *
  * Links are signed instead of stored, and include the account's session generation (`src/store/accounts/sessions.ts`).
@@ -9,7 +9,10 @@
 
 import type { AuthorView } from '../../../store/blog/blog.ts'
 import type { AppContext } from '../../context/app-context.ts'
+import { waitAtMost } from '../../../kernel/async.ts'
 import { shortHash } from '../../../kernel/ids.ts'
+import { fill } from '../../i18n/messages.ts'
+import type { AdminContext } from '../common/admin-page.tsx'
 import { openSealed, seal } from '../common/sealed.ts'
 
 /** The lifetime of an invitation. */
@@ -64,4 +67,25 @@ export async function verifyInvitation(
   // defence: invitation-once
   const isValid = account?.generation === invitation.generation && account.role !== 'none'
   return isValid ? account : 'dead'
+}
+
+/** How long the administrator waits for the mail server. */
+const sendMsMax = 10_000
+
+/** @returns whether the mail server accepted the email in time, or undefined if there is nothing to send. */
+export async function emailInvitation(
+  { web, locale }: AdminContext,
+  { email, hasPassword }: AuthorView,
+  url: string,
+): Promise<boolean | undefined> {
+  if (web.sendLetter === undefined || email === '' || hasPassword) return undefined
+  const messages = locale.admin.accounts.invite
+  const blog = web.layoutCache.cached().settings.title
+  const subject = fill(messages.subject, { site: blog })
+  const text = `${subject}\n\n${messages.body}\n\n${url}\n`
+  const sending = web.sendLetter({ id: `invitation.${shortHash(url)}`, blog, subject, text }, email)
+  const { kind } = await waitAtMost(web.clock, sendMsMax, sending, (error) => {
+    web.log.write('warn', 'failed to send an invitation', { error: String(error) })
+  })
+  return kind === 'done'
 }

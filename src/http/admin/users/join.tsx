@@ -9,6 +9,7 @@ import { isStoreOutage, logFailure } from '../../request/problem.ts'
 import { readForm } from '../../request/read-body.ts'
 import { secretUrlHeaders } from '../../request/security.ts'
 import { fill, fillWith } from '../../i18n/messages.ts'
+import { EmailField } from '../common/account-names.tsx'
 import { accountPath } from '../common/paths.ts'
 import { barePage, type GuestContext } from '../common/admin-page.tsx'
 import { toFieldErrors, Field, NewPassword, Submit, type FormErrors } from '../common/field.tsx'
@@ -49,6 +50,7 @@ interface JoinForm extends FormErrors {
   readonly key: string
   readonly account: AuthorView
   readonly displayName?: string
+  readonly email?: string
 }
 
 function joinPage(context: GuestContext, form: JoinForm): Promise<Response> {
@@ -76,6 +78,9 @@ function joinPage(context: GuestContext, form: JoinForm): Promise<Response> {
             autocomplete="name"
           />
         )}
+        {account.hasPassword ? null : (
+          <EmailField web={context.web} email={form.email ?? account.email} errors={errors} />
+        )}
         <NewPassword label={login.password} errors={errors} />
         <Submit label={login.signIn} />
       </form>
@@ -91,7 +96,10 @@ export async function join(context: GuestContext, path: LinkPath): Promise<Respo
   const displayName = field('displayName').trim()
   const account = await verifyInvitation(web, path, key)
   if (account === 'dead') return invalidLinkPage(context, path)
-  const formState = { path, key, account, displayName }
+  // Once an account has a password, changing its email address requires that password.
+  const email = account.hasPassword ? undefined : form.get('email')?.trim()
+  const profile = { displayName, ...(email === undefined ? {} : { email }) }
+  const formState = { path, key, account, ...profile }
   if (field('password') !== field('again')) {
     const { passwordsDiffer } = locale.admin.faults
     const errors = new Map([['again', passwordsDiffer]])
@@ -100,7 +108,7 @@ export async function join(context: GuestContext, path: LinkPath): Promise<Respo
   try {
     const { authors } = web.blog
     // Set the password last, because doing so invalidates the link.
-    if (path === joinPath) await authors.change(account.name, { displayName }, account.name)
+    if (path === joinPath) await authors.change(account.name, profile, account.name)
     const updated = await authors.setPassword(account.name, field('password'), account.name)
     if (updated === undefined) return await invalidLinkPage(context, path)
     // After a reset, the account page lets the owner spot passkeys that someone else added.

@@ -30,9 +30,14 @@ import {
   type FormErrors,
 } from '../common/field.tsx'
 import { Notice, CopyableValue, linkTo } from '../common/components.tsx'
-import { createInvitationUrl } from './invitation.ts'
+import { createInvitationUrl, emailInvitation } from './invitation.ts'
 
 export const path = '/admin/people'
+
+interface Invitee extends AccountNames {
+  readonly email: string
+  readonly role: string
+}
 
 interface FormState extends FormErrors {
   /** An invitation link, which is shown only once. */
@@ -41,8 +46,10 @@ interface FormState extends FormErrors {
     readonly address: string
     /** The request's origin, if it differs from the link's. */
     readonly here?: string
+    /** Undefined if no email was attempted. */
+    readonly isEmailed: boolean | undefined
   }
-  readonly submitted?: AccountNames & { readonly role: string }
+  readonly submitted?: Invitee
 }
 
 const roles: readonly Role[] = ['contributor', 'author', 'editor', 'admin']
@@ -65,26 +72,33 @@ function successMessage(
   return notice && fill(notice, { name, role: role === 'none' ? role : names[role] })
 }
 
-function InvitationLink({ to, address, here }: NonNullable<FormState['link']>): Child {
+function InvitationLink({ to, address, here, isEmailed }: NonNullable<FormState['link']>): Child {
   const messages = useAdminMessages().accounts
   const name = to.displayName
   return (
-    <CopyableValue
-      id="link"
-      value={address}
-      label={fill(messages.link, { name, account: to.name })}
-    >
-      {here === undefined ? null : (
-        <p class="hint">
-          {fillWith(messages.elsewhere, {
-            here,
-            there: new URL(address).origin,
-            name,
-            setting: <code>RINGPOST_URL={here}</code>,
-          })}
-        </p>
+    <>
+      {isEmailed === undefined ? null : (
+        <Notice isBad={!isEmailed}>
+          {fill(messages.invite[isEmailed ? 'sent' : 'notSent'], { email: to.email })}
+        </Notice>
       )}
-    </CopyableValue>
+      <CopyableValue
+        id="link"
+        value={address}
+        label={fill(messages.link, { name, account: to.name })}
+      >
+        {here === undefined ? null : (
+          <p class="hint">
+            {fillWith(messages.elsewhere, {
+              here,
+              there: new URL(address).origin,
+              name,
+              setting: <code>RINGPOST_URL={here}</code>,
+            })}
+          </p>
+        )}
+      </CopyableValue>
+    </>
   )
 }
 
@@ -159,7 +173,10 @@ function AccountActions({ account, role }: { account: AuthorView; role: Role }):
 }
 
 function Invite({ errors = new Map(), submitted }: FormState): Child {
-  const fieldProps = createFieldProps({ name: submitted?.name ?? '' }, errors)
+  const fieldProps = createFieldProps(
+    { name: submitted?.name ?? '', email: submitted?.email ?? '' },
+    errors,
+  )
   const { invite: messages, role } = useAdminMessages().accounts
   return (
     <form method="post" action={path} class="narrow">
@@ -173,6 +190,7 @@ function Invite({ errors = new Map(), submitted }: FormState): Child {
         isRequired
       />
       {submitted === undefined ? null : <AccountField submitted={submitted} errors={errors} />}
+      <Field {...fieldProps('email')} label={useAdminMessages().account.email} type="email" />
       <Select
         name="role"
         label={role}
@@ -213,10 +231,17 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
   })
 }
 
-function linkFor({ web, c }: AdminContext, to: AuthorView): NonNullable<FormState['link']> {
+/** Creates a link for setting the password, and emails it if the invitation is pending. */
+async function issueLink(
+  context: AdminContext,
+  to: AuthorView,
+): Promise<NonNullable<FormState['link']>> {
+  const { web, c } = context
   const here = c.req.header('origin') ?? ''
   const isElsewhere = parseUrl(here) !== undefined && here !== web.links.origin
-  return { to, address: createInvitationUrl(web, to), ...(isElsewhere ? { here } : {}) }
+  const address = createInvitationUrl(web, to)
+  const isEmailed = await emailInvitation(context, to, address)
+  return { to, address, isEmailed, ...(isElsewhere ? { here } : {}) }
 }
 
 const isRole = (text: string): text is Role => roles.some((role) => role === text)
@@ -229,12 +254,13 @@ export async function submit(context: AdminFormContext): Promise<Response> {
   const action = field('do')
   const name = field('name')
   const role = field('role')
-  if (action === 'invite') return invite(context, { name, account: field('account'), role })
+  if (action === 'invite')
+    return invite(context, { name, account: field('account'), email: field('email'), role })
   const account = await authors.read(name)
   if (account === undefined) return show(context, { formError: fill(messages.noAccount, { name }) })
   if (account.name === signedIn.name) return show(context, { formError: messages.ownAccount })
   const by = signedIn.name
-  if (action === 'link') return show(context, { link: linkFor(context, account) })
+  if (action === 'link') return show(context, { link: await issueLink(context, account) })
   if (action === 'role' && isRole(role)) {
     // Closed accounts have no role form, so whoever submits one has not seen the account close.
     const changed = await authors.setRole(account.name, role, by, { reopen: false })
@@ -249,12 +275,9 @@ export async function submit(context: AdminFormContext): Promise<Response> {
 }
 
 /** Creates or reopens an account, and shows its invitation link. */
-async function invite(
-  context: AdminFormContext,
-  submitted: AccountNames & { readonly role: string },
-): Promise<Response> {
+async function invite(context: AdminFormContext, submitted: Invitee): Promise<Response> {
   const { web, signedIn, locale } = context
-  const { role } = submitted
+  const { email, role } = submitted
   if (!isRole(role)) {
     return show(context, {
       submitted,
@@ -263,9 +286,9 @@ async function invite(
   }
   let account: AuthorView
   try {
-    account = await web.blog.authors.add({ ...newAccount(submitted), role }, signedIn.name)
+    account = await web.blog.authors.add({ ...newAccount(submitted), email, role }, signedIn.name)
   } catch (error) {
     return show(context, { submitted, errors: toNameErrors(error, submitted, locale) })
   }
-  return show(context, { link: linkFor(context, account) })
+  return show(context, { link: await issueLink(context, account) })
 }

@@ -57,10 +57,8 @@ describe('signing in', () => {
     expect(await page.text()).toContain('Your username is <strong>ana</strong>')
   })
 
-  test('explains the username format when given a display name or email address', async () => {
-    for (const name of ['Лена', 'ana@example.org']) {
-      expect(await (await signIn({ name })).text()).toContain('letters a to z')
-    }
+  test('explains the username format when given a display name', async () => {
+    expect(await (await signIn({ name: 'Лена' })).text()).toContain('letters a to z')
     expect(await (await signIn({ name: 'nobody' })).text()).toContain(
       'Incorrect username or password.',
     )
