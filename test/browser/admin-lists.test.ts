@@ -44,7 +44,7 @@ describe.skipIf(!hasBrowser)('admin post list and appearance page', { timeout: 1
       if (javaScriptEnabled) expect(await axeViolations(page)).toEqual([])
       await page.locator('.many [name=tag]').fill('Sea')
       await page.keyboard.press('Enter')
-      await page.getByText('1 post updated.').waitFor()
+      await page.getByText('Tag added to 1 post.').waitFor()
       await checkbox.press('Space')
       await press(page, 'Unpublish')
       await page.locator('.shelf.draft').waitFor()

@@ -44,6 +44,8 @@ interface Outcome {
   readonly failed: number
   /** The status that the bulk action set. Absent after tagging, renaming and undoing. */
   readonly status?: Change['status'] | undefined
+  /** The action, if it did not set a status. */
+  readonly action?: 'tagged' | 'untagged' | 'renamed' | 'undone'
   /** Posts that were to be published, and wait for a future date. */
   readonly scheduled?: number
   /** The inverse change for each post. */
@@ -288,10 +290,11 @@ export async function applyBulkAction(context: AdminFormContext): Promise<Respon
     outcome = {
       ...(await (renamed ? undoRename(context, renamed) : changeEach(context, undo))),
       undo: [],
+      action: 'undone',
     }
     if (renamed !== undefined) view = { ...view, cursor: undefined, tag: renamed.from }
   } else if (view.tag !== undefined && name !== '') {
-    outcome = await rename(context, view.tag, name)
+    outcome = { ...(await rename(context, view.tag, name)), action: 'renamed' }
     const isDone = outcome.isMore === false && outcome.failed === 0
     view = { ...view, cursor: undefined, tag: isDone ? tagKey(name) : view.tag }
   } else {
@@ -305,7 +308,11 @@ export async function applyBulkAction(context: AdminFormContext): Promise<Respon
       ? publishEach(context, ids)
       : changeEach(context, changes))
     if (result instanceof Response) return result
-    outcome = { ...result, status: change.status }
+    const action = change.untag === undefined ? 'tagged' : 'untagged'
+    outcome = {
+      ...result,
+      ...(change.status === undefined ? { action } : { status: change.status }),
+    }
   }
   return c.redirect(listPath(view, seal(purpose, outcome, web.config.secret)), 303)
 }
@@ -327,7 +334,7 @@ export function BulkActionNotice({
   // Scheduled posts are not public yet, so the notice must not call them published.
   const summary =
     outcome.status === undefined || scheduled > 0
-      ? messages.changed
+      ? messages[outcome.action ?? 'changed']
       : messages.statusChanged[outcome.status]
   return (
     <div class={failed > 0 ? 'notice bad' : 'notice'} role={failed > 0 ? 'alert' : 'status'}>

@@ -184,7 +184,7 @@ test('renaming a tag updates all its posts, merges with an existing tag and redi
   const done = await press(await show('/admin/posts?tag=js'), 'class="find rename"', {
     rename: 'JavaScript',
   })
-  expect(done).toContain(`${limits.adminPagePosts + 2} posts updated.`)
+  expect(done).toContain(`Tag renamed in ${limits.adminPagePosts + 2} posts.`)
   expect(await stored(both)).toMatchObject({ tags: ['javascript'], tagNames: ['JavaScript'] })
   expect(await titles('?tag=js')).toEqual([])
   expect((await app.get('/tags/js/feed.atom')).headers.get('location')).toBe(
@@ -202,7 +202,7 @@ test('undoing a tag merge restores each post’s tags and preserves later edits'
   })
   app.clock.advance(1)
   await app.blog.posts.save(old, { body: 'Since.' }, { ifMatch: '*', mode: 'change', by: 'ed' })
-  expect(await undo(done)).toContain('2 posts updated.')
+  expect(await undo(done)).toContain('Changes to 2 posts undone.')
   expect(await stored(old)).toMatchObject({ tags: ['js'], tagNames: ['JS'], body: 'Since.' })
   expect((await stored(both))?.tags).toEqual(['js', 'web'])
   expect((await stored(other))?.tags).toEqual(['web'])
