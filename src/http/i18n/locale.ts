@@ -131,13 +131,15 @@ export async function loadAdminLocale(
   const cached = adminLocales.get(key)
   if (cached !== undefined) return cached
   const base = await loadLocale(language, zone)
+  // Times without a date use the same 24-hour clock as timestamps.
+  const dates = base.isEnglish ? base.dates : createDateFormatters(`${language}-u-hc-h23`, zone)
   let timestamps: Intl.DateTimeFormat | undefined
   const exactDate = (iso: string): string => {
     const ms = Date.parse(iso)
     timestamps ??= createTimestampFormat(language, isZone(zone) ? zone : 'UTC')
     return Number.isNaN(ms) ? iso : timestamps.format(ms)
   }
-  const locale = { ...base, dates: { ...base.dates, exactDate }, language }
+  const locale = { ...base, dates: { ...dates, exactDate }, language }
   adminLocales.set(key, locale)
   return locale
 }

@@ -93,6 +93,9 @@ const selectorsFor = ({ name, attribs }: Element): string[] => [
 export function inlineStyles(html: string, styles: EmailStyles): string {
   const document = parseDocument(html)
   DomUtils.getElementsByTagName('table', document).forEach(labelCells)
+  for (const item of DomUtils.getElementsByTagName('li', document)) {
+    if (childElements(item)[0]?.attribs['class'] === 'task') item.attribs['class'] = 'task-item'
+  }
 
   const render = (nodes: Element['children'], parent: readonly string[]): string =>
     nodes

@@ -66,6 +66,7 @@ export function buildEmailStyles(theme: ThemeSettings, isRightToLeft: boolean): 
     h4: heading(18),
     ul: list,
     ol: list,
+    '.task-item': 'list-style:none',
     hr: `margin:32px 0;border:0;border-top:1px solid ${line}`,
     sup: 'line-height:0',
     blockquote: `${block};padding:0 18px;border-${start}:3px solid ${link}`,

@@ -66,7 +66,7 @@ export interface Stat {
 /** A row of labelled statistics, each optionally linked to the list that it counts. */
 export function Stats({ figures }: { figures: readonly Stat[] }): Child {
   return (
-    <dl class="numbers">
+    <dl class="numbers panel">
       {figures.map(({ name, value, path }) => (
         <div>
           <dt>{name}</dt>
