@@ -68,10 +68,10 @@ type Call = (...args: readonly unknown[]) => unknown
 
 /** Synchronous operations, which cannot be delayed or failed. */
 const synchronous = new Set([
-  ...['posts.freshId', 'comments.cursorAt', 'comments.discard', 'walk.onSeen'],
+  ...['posts.freshId', 'comments.cursorAt', 'comments.discard', 'postScan.onSeen'],
   ...['reports.counted', 'reports.onDue'],
 ])
-const iterables = new Set(['walk.changedSince', 'copies.walk', 'copies.mediaChunks'])
+const iterables = new Set(['postScan.changedSince', 'backups.walk', 'backups.mediaChunks'])
 
 const exampleSettings: SiteSettings = {
   title: 'Ring of Keys',
@@ -183,15 +183,15 @@ export function openWatchedBlog(clock: Clock): WatchedBlog {
       settings = changed
     },
     posts: instrument('posts', real.posts),
-    adminPosts: instrument('desk', real.adminPosts),
+    adminPosts: instrument('adminPosts', real.adminPosts),
     drafts: instrument('drafts', real.drafts),
     listings: instrument('listings', real.listings),
     relations: instrument('relations', real.relations),
     authors: instrument('authors', real.authors),
     sessions: instrument('sessions', real.sessions),
     media: instrument('media', real.media),
-    postScan: instrument('walk', real.postScan),
-    backups: instrument('copies', real.backups),
+    postScan: instrument('postScan', real.postScan),
+    backups: instrument('backups', real.backups),
     comments: withOverrides(comments, {
       async queue(query) {
         const found = await comments.queue(query)

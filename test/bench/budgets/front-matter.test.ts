@@ -27,23 +27,23 @@ const bomb = ['a: &a [x,x,x,x,x,x,x,x,x]', ...'b c d e f g h i j'.split(' ')].ma
 const deep = 100_000
 
 test.each([
-  ['an alias bomb', `---\n${bomb.join('\n')}\n---\nText`, 'broken YAML'],
+  ['an alias bomb', `---\n${bomb.join('\n')}\n---\nText`, 'invalid YAML'],
   [
     'nested flow lists',
     `---\ntitle: ${'['.repeat(deep)}${']'.repeat(deep)}\n---\nText`,
-    'broken YAML',
+    'invalid YAML',
   ],
-  ['nested block lists', `---\ntitle:\n  ${'- '.repeat(deep)}a\n---\nText`, 'broken YAML'],
-  ['nested mappings', `---\ntitle: ${'{a: '.repeat(deep / 2)}\n---\nText`, 'broken YAML'],
+  ['nested block lists', `---\ntitle:\n  ${'- '.repeat(deep)}a\n---\nText`, 'invalid YAML'],
+  ['nested mappings', `---\ntitle: ${'{a: '.repeat(deep / 2)}\n---\nText`, 'invalid YAML'],
   [
     'nested TOML arrays',
     `+++\ntitle = ${'['.repeat(deep)}${']'.repeat(deep)}\n+++\nText`,
-    'broken TOML',
+    'invalid TOML',
   ],
   [
     'nested JSON arrays',
     `{"title": ${'['.repeat(deep)}${']'.repeat(deep)}\n}\nText`,
-    'broken JSON',
+    'invalid JSON',
   ],
 ])('rejects front matter with %s and imports the other files', async (_, text, reason) => {
   writeInto(root, { 'bomb.md': text, 'zz-good.md': '# Good\n\nText\n' })

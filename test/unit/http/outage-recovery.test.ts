@@ -55,7 +55,7 @@ async function submitAndUndo(path: string, fields: Record<string, string>, faili
 }
 
 test('a bulk action offers Undo although the post list cannot be loaded', async () => {
-  await submitAndUndo('/admin/posts', { 'post[]': id, do: 'draft' }, 'drafts.of')
+  await submitAndUndo('/admin/posts', { 'post[]': id, do: 'draft' }, 'drafts.listByAuthor')
   expect((await app.blog.posts.read(id))?.status).toBe('published')
 })
 

@@ -154,7 +154,7 @@ describe('a resized image', () => {
   test('is served even if storing it fails', async () => {
     const app = openTestApp({ pictures: scaler() })
     const hash = await upload(app, photo(2_000))
-    app.blog.failing.set('media.keepSmaller', new Error('away'))
+    app.blog.failing.set('media.storeResized', new Error('away'))
     expect(await (await app.get(`/media/${hash}/480/a.jpg`)).text()).toBe('a picture of 480')
   })
 

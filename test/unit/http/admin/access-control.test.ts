@@ -26,7 +26,7 @@ const as = (role: Role): Promise<{ readonly cookie: string }> => app.blog.signIn
 /** The mutating store operations called so far. */
 function writes(): readonly string[] {
   const reading =
-    /\.(?:read|list|authenticate|verify|page|tags|months|queue|queueCount|counts?|of|others|older|namesOf|bySlug|revisions?|conflicts|open|bytes|start|freshId|exportedAtMs)$|^(?:settings|spamReport|health)$/
+    /\.(?:read|list|authenticate|verify|page|tags|months|queue|queueCount|counts?|listByAuthor|others|older|namesOf|bySlug|revisions?|conflicts|open|bytes|start|freshId|exportedAtMs)$|^(?:settings|spamReport|health)$/
   return [...app.blog.calls.keys()].filter((operation) => !reading.test(operation))
 }
 

@@ -133,7 +133,7 @@ describe('/admin/appearance', () => {
     const rejected = await save(await fillForm({ logo: 'javascript:x' }))
     expect(rejected.status).toBe(422)
     const html = await rejected.text()
-    expect(html).toContain('Your changes were not saved: logo: a path of this site')
+    expect(html).toContain('Your changes were not saved: logo: must be a local path')
     expect(html).toContain('value="javascript:x"')
     expect(await look()).toEqual({})
     app.blog.addAccount('bob', 'editor')
@@ -158,7 +158,7 @@ describe('a theme file', () => {
     ['{"preset": ', 'the file is not a valid theme: Unexpected end of JSON input'],
     ['{"title": "My blog"}', 'the file is not a Ringpost theme'],
     ['{"ringpost": "theme", "accent": "red"}', 'accent: must be a colour such as #8a3b12'],
-    ['{"ringpost": "theme", "preset": "loud"}', 'preset: one of quiet, magazine'],
+    ['{"ringpost": "theme", "preset": "loud"}', 'preset: must be one of quiet, magazine'],
     ['{"ringpost": "theme", "blocks": [{"id": 7}]}', 'blocks.0.id: Invalid input'],
   ])('is rejected with an explanation when invalid: %s', async (content, message) => {
     const { importTheme, look } = await setUp(theme)

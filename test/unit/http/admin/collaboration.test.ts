@@ -43,7 +43,7 @@ describe('the collaboration endpoint', () => {
     const response = await sync(ben.cookie, { window: 'c'.repeat(16) })
     const { offer, script } = (await response.json()) as { offer: string; script: string }
     expect(offer).toBe(post.revision)
-    expect(await (await app.get(script)).text()).toContain('class SharedText')
+    expect(await (await app.get(script)).text()).toContain(' as SharedText')
   })
 
   test('rejects malformed requests and updates', async () => {

@@ -37,7 +37,7 @@ test('the dashboard shows authors their post counts but no site information', as
 
 test('the dashboard omits a count that cannot be read', async () => {
   const app = openTestApp()
-  app.blog.failing.set('desk.count', new OperationError('BLOG_TIMEOUT', 'no answer'))
+  app.blog.failing.set('adminPosts.count', new OperationError('BLOG_TIMEOUT', 'no answer'))
   const html = await overview(app, 'admin')
   expect(html).not.toContain('<dt>Drafts</dt>')
   expect(html).toContain('<dt>Comments</dt>')
