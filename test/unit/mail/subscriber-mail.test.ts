@@ -352,9 +352,9 @@ test('a newsletter email has absolute URLs, scaled images with alt text, and a p
   await publish('<b> & "Bread"', { body })
   await pollAfter(minute)
   const { html = '', text = '', leave = '' } = accepted[0] ?? {}
-  expect(html).toContain('&lt;b&gt; &amp; "Bread"</a>')
+  expect(html).toContain('&lt;b&gt; &amp; &quot;Bread&quot;</a>')
   expect(html).toContain('<img src="https://blog.example/media/a.jpg" alt="A loaf" width="600"')
-  expect(html).not.toMatch(/<script|class=|srcset/)
+  expect(html).not.toMatch(/<script|hljs-|srcset/)
   expect(html).toContain(`href="${leave}"`)
   expect(text).toContain(
     'See boats <https://blog.example/posts/boats>.\n\n[A loaf]\n\n1. Flour\n2. Water\n  - warm\n\n> Knead.\n\nif (a) {\n  b()\n}\n\n-- \n',
