@@ -10,12 +10,12 @@ import { join } from 'node:path'
 import { setTimeout as rest } from 'node:timers/promises'
 import * as Y from 'yjs'
 
-import type { PostView, WorkingCopyUpdate } from '../../src/store/blog/blog.ts'
 import { openBlog } from '../../src/store/open-blog.ts'
 import { cheapPasswords } from '../../src/simulator/world/cheap-passwords.ts'
 import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 import { realClock } from '../support/real-clock.ts'
-import { SharedWindow } from '../../src/simulator/clients/shared-window.ts'
+import { SyncClient } from '../../src/sync/client.ts'
+import type { EditorSyncResponse, SyncRequest, SyncState } from '../../src/sync/protocol.ts'
 import { makeText, seeded } from './blog-data.ts'
 import type { PacedReader } from './paced-reader.ts'
 import { connectBuilt } from './connect-built.ts'
@@ -31,8 +31,8 @@ const writerCount = 10
 const earlierKeys = 20_000
 /** Five keystrokes per second. Every tenth is a deletion. */
 const keyMs = 200
-/** The editor's intervals between sync requests, and between autosaves of a post of this size. */
-const pausesMs = { typing: 60, together: 200, draft: 28_000 }
+/** The editor's intervals between sync requests. */
+const pausesMs = { typing: 60, together: 200 }
 const randomInt = seeded(45)
 
 export const collaborationSuite: Suite = {
@@ -63,7 +63,7 @@ export const collaborationSuite: Suite = {
       const count = async () => ({
         cpu: cpuMs(first.pid) ?? 0,
         puts: await readPutCount(folder.path),
-        bytes: Y.encodeStateAsUpdate(writers[0]?.window.doc ?? new Y.Doc()).length,
+        bytes: Y.encodeStateAsUpdate(writers[0]?.client.doc ?? new Y.Doc()).length,
       })
       const before = await count()
       const [reads, { delays, keys }] = await Promise.all([
@@ -128,12 +128,15 @@ async function createWriters({ address }: RunningServer): Promise<readonly Write
     { title: 'Long', body: makeText(5e5, randomInt) },
     { by },
   )
+  const { state } = await blog.workingCopies.open(post.id, post, 'UTC')
   const writers: Writer[] = []
   for (let number = 0; number < writerCount; number++) {
     const name = `writer${number}`
     const password = 'ferns under a quiet granite bridge'
     const account = await blog.authors.add({ name, role: 'editor', password }, by)
-    writers.push(new Writer(name, (await blog.sessions.start(account, { agent: by })).token, post))
+    writers.push(
+      new Writer(state, (await blog.sessions.start(account, { agent: by })).token, post.id),
+    )
   }
   await blog.stop()
   await riak.stop()
@@ -141,60 +144,40 @@ async function createWriters({ address }: RunningServer): Promise<readonly Write
 }
 
 class Writer {
-  readonly window: SharedWindow
+  readonly client: SyncClient
   readonly #token: string
-  readonly #post: PostView
-  #names = ''
-  #held = ''
+  readonly #postId: string
+  #server = ''
+  #shown = ''
 
-  constructor(name: string, token: string, post: PostView) {
-    this.window = new SharedWindow(name, post)
+  constructor(state: SyncState, token: string, postId: string) {
+    const window = randomBytes(8).toString('hex')
+    this.client = new SyncClient({ state, window, send: (request) => this.#send(request) })
     this.#token = token
-    this.#post = post
+    this.#postId = postId
   }
 
   press(at: number, count: number): void {
-    if (count % 10 === 9) this.window.text.delete(at, 1)
-    else this.window.text.insert(at, 'k')
+    if (count % 10 === 9) this.client.body.delete(at, 1)
+    else this.client.body.insert(at, 'k')
   }
 
   typeAllOver(keys: number): void {
-    const { doc, text } = this.window
+    const { doc, body: text } = this.client
     doc.transact(() => {
       for (let count = 0; count < keys; count++) this.press(randomInt(text.length), count)
     })
   }
 
   async exchange(url: string): Promise<void> {
-    const { window, count, shared } = this.window.report()
-    const { text, has, stamp, basis, typed } = shared
-    const caret = randomBytes(12).toString('base64')
-    const fields = { window, count, text, has, stamp, basis, caret, named: this.#names, ...typed }
-    const response = (await this.#send(`${url}/admin/posts/${this.#post.id}/together`, fields)) as {
-      readonly shared: WorkingCopyUpdate
-      readonly others: readonly { readonly account: string }[]
-    }
-    if (response.shared.isFull) throw new Error('the working copy is full')
-    this.#names = response.others.map(({ account }) => account).join(' ')
-    this.window.take(response.shared)
+    this.#server = url
+    this.client.caret = randomBytes(12).toString('base64')
+    await this.client.sync()
   }
 
-  async autosave(url: string): Promise<void> {
-    const [held, version] = [this.#held, randomBytes(32).toString('hex')]
-    this.#held = version
-    const form = { title: 'Long', kind: 'post', body: this.window.text.toJSON() }
-    const fields = { ...form, held, version, together: this.window.mark(), shared: 1 }
-    await this.#send(`${url}/admin/posts/${this.#post.id}/typing`, fields)
-  }
-
-  async #send(url: string, fields: Readonly<Record<string, string | number>>): Promise<unknown> {
-    const body = Object.entries<string | number>({
-      ...fields,
-      was: this.#post.revision,
-      zone: 'UTC',
-    })
-      .map(([name, text]) => `${name}=${String(text).replace(/[%&+=]/g, encodeURIComponent)}`)
-      .join('&')
+  async #send(request: SyncRequest): Promise<EditorSyncResponse> {
+    const url = `${this.#server}/admin/posts/${this.#postId}/sync`
+    const body = `shown=${this.#shown}&sync=${encodeURIComponent(JSON.stringify(request))}`
     const headers = {
       accept: 'application/json',
       'content-type': 'application/x-www-form-urlencoded',
@@ -204,7 +187,9 @@ class Writer {
     const response = await fetch(url, { method: 'POST', headers, body })
     if (!response.ok)
       throw new Error(`${url} responded with ${response.status}: ${await response.text()}`)
-    return response.json()
+    const result = (await response.json()) as EditorSyncResponse
+    this.#shown = result.shown
+    return result
   }
 }
 
@@ -215,7 +200,7 @@ async function writeFor(writers: readonly Writer[], urls: readonly string[], sec
   const delays: number[] = []
   let keys = 0
   const write = async (writer: Writer, number: number): Promise<void> => {
-    const { doc, text } = writer.window
+    const { doc, body: text } = writer.client
     const url = urls[number % urls.length] ?? ''
     const onTransaction = ({ local, beforeState, afterState }: Y.Transaction): void => {
       for (const [client, end] of afterState) {
@@ -246,18 +231,11 @@ async function writeFor(writers: readonly Writer[], urls: readonly string[], sec
         await Promise.race([woken, rest(pressed > reported ? pausesMs.typing : pausesMs.together)])
       }
     }
-    const autosaveLoop = async (): Promise<void> => {
-      let pauseMs = (pausesMs.draft * number) / writerCount
-      for (; performance.now() + pauseMs < endMs; pauseMs = pausesMs.draft) {
-        await rest(pauseMs)
-        await writer.autosave(url)
-      }
-    }
-    await Promise.all([type(), syncLoop(), autosaveLoop()])
+    await Promise.all([type(), syncLoop()])
     doc.off('afterTransaction', onTransaction)
   }
   await Promise.all(writers.map(write))
-  const texts = new Set(writers.map(({ window }) => window.text.toJSON()))
+  const texts = new Set(writers.map(({ client }) => client.body.toJSON()))
   if (texts.size > 1)
     throw new Error('the editors still differ two seconds after the last keystroke')
   return { delays, keys }

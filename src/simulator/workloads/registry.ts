@@ -13,6 +13,7 @@ import { readers } from './readers.ts'
 import { site } from './site.ts'
 import type { World } from '../world/world.ts'
 import type { Workload } from './workload.ts'
+import { workingCopies } from './working-copies.ts'
 import { writing } from './writing.ts'
 
 export const workloads: ReadonlyMap<string, Workload<World>> = new Map(
@@ -27,6 +28,7 @@ export const workloads: ReadonlyMap<string, Workload<World>> = new Map(
     readers,
     deliveries,
     publishing,
+    workingCopies,
     maintenance,
     faults,
   }),

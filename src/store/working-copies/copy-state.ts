@@ -22,7 +22,7 @@ import { isPlainUpdate } from './yjs-items.ts'
 /** Larger than a post may be, so that an author can still shorten a text that is too long to save. */
 export const contentBytesMax: number = 2 * limits.postBodyBytesMax
 /** A new epoch drops the editing history once it exceeds this size. */
-export const historyBytesMax = 512_000
+export const historyBytesMax = 1_500_000
 /** A snapshot precedes the deletion of this many characters, or of most of a shorter text. */
 const largeDeletionChars = 200
 const smallDeletionChars = 10
@@ -52,8 +52,10 @@ export class CopyState {
   document: CopyDocument | undefined
   owner = ''
   readonly #core: Dependencies
-  /** When the document last had no unsaved changes, as far as this server knows. */
-  #cleanAtMs = 0
+  /** When the current unsaved changes began, if this server saw that. */
+  #changedSinceMs = 0
+  /** The state before the edits since the last `reconcile`, and an upper bound on the content's size after them. */
+  #edits: { readonly document: CopyDocument; readonly before: Content; bytes: number } | undefined
 
   constructor(core: Dependencies, postId: string) {
     this.#core = core
@@ -83,9 +85,11 @@ export class CopyState {
     if (!isComplete && !(document?.epoch === request.epoch && document.includes(since)))
       return false
     for (const update of updates.filter((each) => each.update !== '')) {
+      this.#beginEdit()
       this.#requireRoom(update)
+      if (this.document === undefined) this.#changedSinceMs = this.#core.clock.nowMs()
       this.#claim(account)
-      this.#withSnapshots(() => this.#add(update, account))
+      this.#add(update, account)
     }
     return true
   }
@@ -140,17 +144,16 @@ export class CopyState {
     const isDiscarded = shown !== undefined && this.#isDiscarded(shown.epoch)
     const outside = { isDiscarded, version: undefined, writers: [], resolves: [] }
     if (shown === undefined || isDiscarded) return outside
-    const { writers = [], isChanged = false } = document?.content ?? {}
+    const { writers = [] } = document?.content ?? {}
     const resolves = post ? await findResolvedConflicts(this.#core.history, post, shown) : []
     if (unsynced === undefined) return { isDiscarded, version, writers, resolves }
-    if (document?.content.version !== version || !isChanged) return { ...outside, writers }
+    if (document?.content.version !== version) return { ...outside, writers }
     // Otherwise, unsaved text that the form has removed would stay in the working copy.
     requireFits(measure(unsynced))
     // A form omits empty custom fields.
     const emptied = Object.keys(document.values('UTC')).map((name) => [name, ''] as const)
-    this.#withSnapshots(() =>
-      document.edit(account, { ...Object.fromEntries(emptied), ...unsynced }),
-    )
+    this.#beginEdit()
+    document.edit(account, { ...Object.fromEntries(emptied), ...unsynced })
     return { isDiscarded, version: document.content.version, writers, resolves }
   }
 
@@ -175,6 +178,7 @@ export class CopyState {
   async reconcile(): Promise<void> {
     const { document, post } = this
     if (document === undefined) return
+    this.#snapshotBeforeEdits()
     const lost = document.resolve()
     if (Object.keys(lost).length > 0) {
       const { content } = document
@@ -188,7 +192,7 @@ export class CopyState {
     }
     const { content } = document
     if (content.base.heads.length > 0) this.owner = ''
-    if (!content.isChanged) this.#cleanAtMs = this.#core.clock.nowMs()
+
     if (document.encode().length * 0.75 - measure(content.changes) > historyBytesMax) {
       this.snapshots.take('periodic', content, { ends: content.version })
       this.#compact(document, content)
@@ -213,22 +217,29 @@ export class CopyState {
     this.document = other
   }
 
-  #withSnapshots(change: () => void): void {
+  #beginEdit(): void {
     const { document } = this
-    const before = document?.content
-    change()
-    if (before?.isChanged !== true) this.#cleanAtMs = this.#core.clock.nowMs()
-    else if (document !== undefined && document.content !== before) {
-      if (isLargeDeletion(before.changes.body, document.content.changes.body))
-        this.snapshots.take('deletion', before)
-      else this.snapshots.takeIfDue(before, this.#cleanAtMs)
-    }
+    if (document === undefined || this.#edits?.document === document) return
+    this.#snapshotBeforeEdits()
+    this.#edits = { document, before: document.content, bytes: measure(document.content.changes) }
+  }
+
+  #snapshotBeforeEdits(): void {
+    if (this.#edits === undefined) return
+    const { document, before } = this.#edits
+    this.#edits = undefined
+    if (!before.isChanged) this.#changedSinceMs = this.#core.clock.nowMs()
+    else if (isLargeDeletion(before.changes.body, document.content.changes.body))
+      this.snapshots.take('deletion', before)
+    else if (document.content !== before) this.snapshots.takeIfDue(before, this.#changedSinceMs)
   }
 
   /** Tries a large update on a copy first, because Yjs cannot roll it back. */
   #requireRoom({ epoch, update }: DocumentUpdate): void {
+    const edits = this.#edits ?? { bytes: 0 }
+    edits.bytes += update.length
+    if (edits.bytes <= contentBytesMax) return
     const current = this.document?.epoch === epoch ? this.document.encode() : ''
-    if (current.length + update.length <= contentBytesMax) return
     const trial = new CopyDocument(epoch, this.#core.random)
     for (const each of [current, update]) trial.apply({ update: each })
     requireFits(measure(trial.content.changes))

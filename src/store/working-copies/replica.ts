@@ -25,7 +25,7 @@ const readEveryMs = 250
 /** Keystrokes are batched for this long after a put. */
 const putEveryMs = 100
 /** Both intervals grow with the document, which limits its traffic to the store. */
-const bytesPerMs = 1_000
+const bytesPerMs = 4_000
 
 export interface Operation<Result, Response> {
   readonly post: MergedPost | undefined

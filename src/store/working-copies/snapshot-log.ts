@@ -49,13 +49,13 @@ export class SnapshotLog {
   /** Does nothing if the content is already saved as a revision. */
   take(
     reason: SnapshotEntry['reason'],
-    { changes, base, writers, isChanged, version }: Content,
+    { changes, base, writers, isChanged }: Content,
     details: Partial<Pick<SnapshotEntry, 'offeredTo' | 'ends'>> = {},
   ): void {
     if (!isChanged) return
     const value = { schema: 1, changes, basedOn: base.heads, writers } as const
     // Servers that take the same snapshot choose the same id.
-    const id = hashId([reason, value, details.offeredTo ?? [], version]).slice(0, 24)
+    const id = hashId([reason, value, details.offeredTo ?? [], details.ends ?? '']).slice(0, 24)
     // Stay ahead of skewed clocks, or the new snapshot could be the first to be evicted.
     const atMs = Math.max(this.#core.clock.nowMs(), ...this.#entries.map((each) => each.atMs + 1))
     const entry = { id, reason, atMs, writers, offeredTo: [], dismissedBy: [], ...details }

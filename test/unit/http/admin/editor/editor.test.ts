@@ -216,24 +216,25 @@ describe('an autosave', () => {
     expect(await response.text()).toContain('Merged changes from your other tab or device.')
   })
 
-  test('is loaded into the editor, and moves to the history when discarded', async () => {
+  test('is offered but not loaded, and moves to the history when discarded', async () => {
     const path = await startPost()
     await press(path, 'publish', { title: 'Out', body: 'As published.' })
     for (const body of ['One.', 'Two.', 'Three.']) await autosave(path, body)
     const url = path.split('?')[0]!
     const html = await show(url)
     expect(await findHtmlErrors(html)).toEqual([])
-    expect(readBody(html)).toBe('Three.')
+    expect(readBody(html)).toBe('As published.')
+    expect(html).toContain('<ins>Three</ins>')
     expect(html.match(/class="notice unsaved-texts"/g)).toHaveLength(1)
-    const back = sentForm(html, 'id="writing"', { button: ['take', 'saved'] })
-    const response = await app.form(url, back, headers)
+    const response = await app.form(url, { take: 'saved' }, headers)
     expect(readBody(await show(response.headers.get('location')!))).toBe('As published.')
     expect(readBody(await show(url))).toBe('As published.')
     const history = await show(`${url}/history`)
     expect(await findHtmlErrors(history)).toEqual([])
     expect(history).toContain('<ins>Three</ins>')
-    const older = /draft=([0-9a-f]{64})/.exec(history)![1]!
-    expect(readBody(await show(`${url}?draft=${older}`))).toBe('Three.')
+    const older = /name="take" value="([0-9a-f]{64})"/.exec(history)![1]!
+    await app.form(url, { take: older }, headers)
+    expect(readBody(await show(url))).toBe('Three.')
     const discarded = await app.form(`${url}/history`, { drop: older }, headers)
     expect(discarded.status).toBe(303)
     expect(await show(`${url}/history`)).not.toContain('Three')
@@ -268,7 +269,9 @@ describe('an autosave', () => {
     const list = await show(response.headers.get('location')!)
     expect(list).not.toContain('Autosaves')
     const [, link = ''] = /href="([^"]+)">Undo/.exec(list) ?? []
-    expect(readBody(await show(link))).toBe('Never saved.')
+    const [, take = ''] = /name="take" value="([0-9a-f]{64})"/.exec(await show(link)) ?? []
+    await app.form(path.split('?')[0]!, { take }, headers)
+    expect(readBody(await show(path))).toBe('Never saved.')
   })
 
   test('from a day ago does not show its author as currently editing', async () => {

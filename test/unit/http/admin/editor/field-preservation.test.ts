@@ -112,6 +112,13 @@ async function autosaveEdit(): Promise<string> {
   return 'Boil it for two hours.\n'
 }
 
+/** Merges the autosave that a page offers into the working copy. @returns the editor. */
+async function takeAutosave(page = path): Promise<string> {
+  const [, take = ''] = /name="take" value="([0-9a-f]{64})"/.exec(await show(page)) ?? []
+  await app.form(path, { take }, headers)
+  return show(path)
+}
+
 test('the fixture sets every editable field', () => {
   expect(Object.keys(written).sort()).toEqual([...names].sort())
   for (const name of names) expect(post[name], name).toEqual(written[name])
@@ -120,14 +127,13 @@ test('the fixture sets every editable field', () => {
 describe('every post field is preserved', () => {
   test('after reopening the editor with an autosave', async () => {
     const typed = await autosaveEdit()
-    await saveAndCompare(await show(path), typed)
+    await saveAndCompare(await takeAutosave(), typed)
   })
 
   test('after discarding an autosave and recovering it from the history', async () => {
     const typed = await autosaveEdit()
-    await app.form(path, formIn(await show(path), ['take', 'saved']), headers)
-    const [, version = ''] = /draft=([0-9a-f]{64})/.exec(await show(`${path}/history`)) ?? []
-    await saveAndCompare(await show(`${path}?draft=${version}`), typed)
+    await app.form(path, { take: 'saved' }, headers)
+    await saveAndCompare(await takeAutosave(`${path}/history`), typed)
   })
 
   test('after a rejected save', async () => {
@@ -190,7 +196,7 @@ describe('every post field is preserved', () => {
     const sent = await app.send('PUT', url, { fields: { body } }, { token: 'A' })
     const { versions } = (await sent.json()) as { versions: { fields: PostFields }[] }
     compare(versions[0]!.fields, { ...post, body })
-    await saveAndCompare(await show(path), body)
+    await saveAndCompare(await takeAutosave(), body)
   })
 })
 
@@ -201,8 +207,7 @@ test('the browser’s local backup covers every content field of the form', asyn
   expect(inForm.filter((name) => !backedUp.split(' ').includes(name))).toEqual([
     'was',
     'writer',
-    'held',
-    'together',
+    'copy',
   ])
 })
 
@@ -211,7 +216,7 @@ test('an autosave preserves an incomplete relation exactly as entered', async ()
   const typed = 'preserves\r\npart of: \r\ncites: https://garden.example/quince (page'
   form.set('relations', typed)
   await app.form(`${path}/typing`, form, { ...headers, accept: 'application/json' })
-  expect(formIn(await show(path)).get('relations')).toBe(typed)
+  expect(formIn(await takeAutosave()).get('relations')).toBe(typed)
 })
 
 test('saving a post preserves its data after its content type is removed', async () => {

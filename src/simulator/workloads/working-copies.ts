@@ -1,0 +1,256 @@
+/** Browser tabs that share a published post's working copy, while the API edits the post too. */
+
+import { z } from 'zod'
+
+import { KeyedQueue } from '../../kernel/async.ts'
+import { assert, ignoreStoreError } from '../../kernel/errors.ts'
+import type { Blog } from '../../store/blog/blog.ts'
+import { SyncClient } from '../../sync/client.ts'
+import type { SyncResponse, SyncState } from '../../sync/protocol.ts'
+import type { Actor } from '../clients/actor.ts'
+import { conflictsSchema, createPost, postSchema, savePostRequest } from '../clients/api.ts'
+import type { HttpRequest, HttpResponse } from '../clients/client.ts'
+import type { Observer } from '../clients/observer.ts'
+import { Write } from '../model/history.ts'
+import { findMarkers, paragraphCount } from '../model/text.ts'
+import { defineWorkload, type Fixture, type Workload } from './workload.ts'
+
+const weights = { type: 10, publish: 2, editByApi: 2, reload: 1, discard: 1, restore: 1 }
+const tabCount = 2
+const reconnectRounds = 3
+/** Few enough that no snapshot is evicted. */
+const discardsMax = 3
+
+type Send = (request: HttpRequest) => Promise<HttpResponse | undefined>
+
+class NoResponse extends Error {}
+
+const asEdit =
+  (actor: Actor): Send =>
+  (request) =>
+    actor.send(new Write(actor.label), request, { what: 'a change to a working copy' })
+
+/** The position at which a step inserts its word. */
+function choosePosition(actor: Actor, body: string): number {
+  const paragraph = `Paragraph ${actor.choose.below(paragraphCount)}.`
+  return body.includes(paragraph) ? body.indexOf(paragraph) + paragraph.length : body.length
+}
+
+class Tab {
+  readonly client: SyncClient
+  readonly #queue = new KeyedQueue()
+  #send: Send | undefined
+
+  constructor(post: SharedPost, state: SyncState, number: number) {
+    this.client = new SyncClient({
+      state,
+      window: number.toString(16).padStart(16, '0'),
+      send: async (request) => {
+        const response = await this.#send?.(
+          post.request('/sync', { sync: JSON.stringify(request) }),
+        )
+        if (response === undefined) throw new NoResponse()
+        return response.parse(z.custom<SyncResponse>())
+      },
+    })
+  }
+
+  /** @returns whether a server responded. */
+  sync(send: Send): Promise<boolean> {
+    return this.#queue.run('sync', async () => {
+      this.#send = send
+      try {
+        await this.client.sync()
+        return true
+      } catch (error) {
+        if (error instanceof NoResponse) return false
+        throw error
+      }
+    })
+  }
+}
+
+class SharedPost {
+  readonly id: string
+  readonly tabs: Tab[] = []
+  /** Marker words, by what has happened to them. */
+  readonly typed = new Set<string>()
+  /** In a save or an API edit, acknowledged or not. */
+  readonly submitted = new Set<string>()
+  readonly savedByApi = new Set<string>()
+  readonly discarded = new Set<string>()
+  readonly restored = new Set<string>()
+  readonly #fixture: Fixture
+  #opened = 0
+
+  constructor(fixture: Fixture, id: string) {
+    this.#fixture = fixture
+    this.id = id
+  }
+
+  request(path: string, form: Readonly<Record<string, string>>): HttpRequest {
+    const headers = { ...this.#fixture.session, accept: 'application/json' }
+    return { to: `POST /admin/posts/${this.id}${path}`, headers, form }
+  }
+
+  async openTab({ posts, workingCopies }: Blog): Promise<Tab | undefined> {
+    const post = await posts.read(this.id, { seen: [] }).catch(ignoreStoreError)
+    const opened = post && (await workingCopies.open(this.id, post, 'UTC'))
+    return opened && new Tab(this, opened.state, ++this.#opened)
+  }
+
+  async read({ workingCopies }: Blog) {
+    const copy = await workingCopies.read(this.id, 'UTC')
+    const snapshots = (copy?.snapshots ?? []).map(async ({ id }) => {
+      const snapshot = await workingCopies.readSnapshot(this.id, id).catch(ignoreStoreError)
+      return { id, body: snapshot?.changes['body'] ?? '' }
+    })
+    return { copy, snapshots: await Promise.all(snapshots) }
+  }
+
+  async check(observer: Observer): Promise<void> {
+    const { report } = observer
+    const [path, { token }] = [`/api/posts/${this.id}`, this.#fixture]
+    const post = (await observer.get(path, token)).parse(postSchema)
+    const conflicts = (await observer.get(`${path}/conflicts`, token)).parse(conflictsSchema).text
+    const { copy, snapshots } = await observer.store((blog) => this.read(blog))
+    const body = copy?.values.body ?? ''
+    const describe = (word: string): string => `${word} in ${post.slug}: ${JSON.stringify(body)}`
+    observer.requireSameEverywhere('working copy', post.slug, body)
+    observer.requireEqual(
+      'a working copy includes every save',
+      post.slug,
+      copy?.basedOn.join('.') ?? '',
+      post.revision,
+    )
+    const recoverable = [body, conflicts, ...snapshots.map((snapshot) => snapshot.body)].join('\n')
+    for (const word of this.typed)
+      report.require(
+        recoverable.includes(word),
+        'durability',
+        'typed text is in the working copy, a snapshot or a conflict',
+        describe(word),
+      )
+    for (const word of this.savedByApi)
+      report.require(
+        (body + conflicts).includes(word),
+        'durability',
+        'an outside edit is in the working copy or a conflict',
+        describe(word),
+      )
+    for (const word of findMarkers(post.body))
+      report.require(
+        this.submitted.has(word),
+        'retraction',
+        'only text that a publisher was shown goes live',
+        describe(word),
+      )
+    for (const word of findMarkers(body).filter((each) => !this.restored.has(each))) {
+      report.require(
+        !this.discarded.has(word) || this.submitted.has(word),
+        'retraction',
+        'discarded text does not return',
+        describe(word),
+      )
+      report.require(
+        body.split(word).length === 2,
+        'uniqueness',
+        'text appears once in a working copy',
+        describe(word),
+      )
+    }
+  }
+}
+
+export const workingCopies: Workload = defineWorkload(weights, async (fixture) => {
+  const { client, token, world } = fixture
+  const post = new SharedPost(fixture, (await createPost(client, token, 'working-copy')).id)
+  const synchronise = async (): Promise<void> => {
+    for (const tab of post.tabs) await tab.sync((request) => client.request(request))
+  }
+  while (post.tabs.length < tabCount) {
+    const tab = await client.store((blog) => post.openTab(blog))
+    assert(tab !== undefined, 'the post was created')
+    post.tabs.push(tab)
+  }
+  await synchronise()
+  let discards = 0
+
+  return {
+    operations: {
+      async type(actor) {
+        const tab = actor.choose.one(post.tabs)
+        const { body } = tab.client
+        body.insert(choosePosition(actor, body.toJSON()), ` ${actor.word}`)
+        // The tab resends its text, so the word must arrive even if this request fails.
+        post.typed.add(actor.word)
+        await tab.sync(asEdit(actor))
+      },
+      async publish(actor) {
+        const tab = actor.choose.one(post.tabs)
+        const shown = tab.client.capture()
+        if (!(await tab.sync(asEdit(actor)))) return
+        for (const word of findMarkers(shown.body)) post.submitted.add(word)
+        const form = { ...shown, do: 'keep', confirmed: 'form', audience: 'web' }
+        const guarantee = {
+          what: 'an edit',
+          mayReject: ({ status }: HttpResponse) => status === 409 && discards > 0,
+        }
+        const response = await actor.send(new Write(actor.label), post.request('', form), guarantee)
+        const own = response?.parse(z.object({ own: z.string() })).own
+        if (own === undefined) return
+        const stored = await actor.store(({ posts }) =>
+          posts.revision(post.id, own).catch(ignoreStoreError),
+        )
+        actor.report.require(
+          (stored?.body ?? shown.body) === shown.body,
+          'durability',
+          'a save stores exactly the text that was shown',
+          actor.label,
+        )
+        await tab.sync(asEdit(actor))
+      },
+      async editByApi(actor) {
+        const response = await actor.get(`/api/posts/${post.id}`, token)
+        if (!response.isSuccess) return
+        const base = response.parse(postSchema)
+        const at = choosePosition(actor, base.body)
+        const body = `${base.body.slice(0, at)} ${actor.word}${base.body.slice(at)}`
+        post.submitted.add(actor.word)
+        if (
+          await actor.send(new Write(actor.label), savePostRequest('PATCH', token, base, { body }))
+        )
+          post.savedByApi.add(actor.word)
+      },
+      async reload(actor) {
+        const index = actor.choose.below(tabCount)
+        const tab = await actor.store((blog) => post.openTab(blog))
+        if (tab === undefined) return
+        for (const closed of post.tabs.splice(index, 1, tab))
+          tab.client.recover(closed.client.backup())
+        await tab.sync(asEdit(actor))
+      },
+      async discard(actor) {
+        if (++discards > discardsMax) return
+        const { copy, body } = actor.choose.one(post.tabs).client.capture()
+        if (await actor.send(new Write(actor.label), post.request('', { discard: 'yes', copy })))
+          for (const word of findMarkers(body)) post.discarded.add(word)
+      },
+      async restore(actor) {
+        const found = await actor.store((blog) => post.read(blog).catch(ignoreStoreError))
+        const snapshots = found?.snapshots.filter(({ body }) => body !== '') ?? []
+        if (snapshots.length === 0) return
+        const { id, body } = actor.choose.one(snapshots)
+        for (const word of findMarkers(body)) post.restored.add(word)
+        await actor.send(new Write(actor.label), post.request('', { restore: id }))
+      },
+    },
+    async reconnect() {
+      for (let round = 0; round < reconnectRounds; round++) {
+        await synchronise()
+        await world.scheduler.sleep(2_000)
+      }
+    },
+    check: (observer) => post.check(observer),
+  }
+})

@@ -1,0 +1,357 @@
+/** A partition is modelled as two stores, and healing copies objects across as siblings. */
+
+import fc from 'fast-check'
+import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+
+import { copies, isSnapshotKey, type CopyValue } from '../../../buckets/collaboration/copies.ts'
+import { mergeKeepingBoth } from '../../../buckets/text/merge-both.ts'
+import type { Clock } from '../../../src/kernel/ports.ts'
+import type { RiakKv } from '../../../src/riak/riak-kv.ts'
+import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
+import type { Blog, PostInput } from '../../../src/store/blog/blog.ts'
+import { keysUnder } from '../../../src/store/objects/remove.ts'
+import { contentBytesMax, historyBytesMax } from '../../../src/store/working-copies/copy-state.ts'
+import {
+  snapshotIntervalMs,
+  snapshotsPerReasonMax,
+} from '../../../src/store/working-copies/snapshot-log.ts'
+import { SyncClient } from '../../../src/sync/client.ts'
+import { mergeLaws } from '../../support/laws.ts'
+import { blogOn, memoryRiak } from '../../support/open-blog.ts'
+import { realClock } from '../../support/real-clock.ts'
+
+const id = '01HZZZZZZZ0000000000000000'
+const body = 'The sky is blue.\n\nGrass is green.\n'
+
+interface Side {
+  readonly riak: RiakKv
+  readonly blog: Blog
+}
+
+let aheadMs = 0
+const machine = realClock()
+const clock: Clock = {
+  ...machine,
+  nowMs: () => machine.nowMs() + aheadMs,
+  monotonicMs: () => machine.monotonicMs() + aheadMs,
+}
+
+let left: Side
+let right: Side
+let ann: SyncClient
+let ben: SyncClient
+let count = 0
+
+async function openSide(): Promise<Side> {
+  const riak = memoryRiak(clock)
+  return { riak, blog: await blogOn(riak, { clock, random: seededRandom(++count) }) }
+}
+
+async function openTab({ blog }: Side, account: string): Promise<SyncClient> {
+  const { state } = await blog.workingCopies.open(id, (await blog.posts.read(id))!, 'UTC')
+  return new SyncClient({
+    state,
+    window: String(++count).padStart(16, '0'),
+    send(request) {
+      aheadMs += 2_000
+      return blog.workingCopies.sync(id, request, {
+        account,
+        zone: 'UTC',
+        authorize: () => undefined,
+      })
+    },
+  })
+}
+
+const listKeys = async ({ riak }: Side, type: string): Promise<readonly string[]> =>
+  type === 'posts'
+    ? [id]
+    : keysUnder({ riak, site: 'blog' }, type, type === 'sites' ? `together/${id}` : id)
+
+async function replicate(...types: readonly string[]): Promise<void> {
+  for (const [from, to] of [
+    [left, right],
+    [right, left],
+  ] as const) {
+    for (const type of types) {
+      for (const key of await listKeys(from, type)) {
+        const at = { type, bucket: 'blog', key }
+        for (const { value, contentType } of (await from.riak.get(at, {}))?.siblings ?? [])
+          await to.riak.put(at, { value, contentType }, {})
+      }
+    }
+  }
+}
+
+const sync = () => ann.sync().then(() => ben.sync())
+
+/** @returns the body on which both tabs agree. */
+async function heal(): Promise<string> {
+  await sync()
+  await replicate('revisions', 'posts', 'sites')
+  await sync()
+  await replicate('sites')
+  await sync()
+  expect(ben.fields()).toEqual(ann.fields())
+  expect(ben.body.toJSON()).toBe(ann.body.toJSON())
+  return ann.body.toJSON()
+}
+
+const editByApi = ({ blog }: Side, input: PostInput) =>
+  blog.posts.save(id, input, { ifMatch: '*', mode: 'change', by: 'api' })
+
+async function save(tab: SyncClient, { blog }: Side) {
+  const shown = tab.capture()
+  await tab.sync()
+  const { writers, resolves } = await blog.workingCopies.prepareSave(id, 'ann', shown.copy)
+  const options = {
+    ifMatch: shown.was.split('.'),
+    together: { mark: shown.copy, writers },
+    resolves,
+  }
+  return (await blog.posts.save(
+    id,
+    { body: shown.body },
+    { ...options, mode: 'change', by: 'ann' },
+  ))!.post
+}
+
+async function readSnapshots({ blog: { workingCopies } }: Side) {
+  const { snapshots } = (await workingCopies.read(id, 'UTC'))!
+  return Promise.all(
+    snapshots.map(async (entry) => ({
+      ...entry,
+      ...(await workingCopies.readSnapshot(id, entry.id))!,
+    })),
+  )
+}
+
+async function exportRecords({ blog }: Side) {
+  const records = []
+  for await (const step of blog.backups.walk({ addresses: true }))
+    if (step.kind === 'copy') records.push(step.copy)
+  return records
+}
+
+beforeEach(async () => {
+  left = await openSide()
+  right = await openSide()
+  await left.blog.posts.create({ title: 'Colours', body, tags: ['old'] }, { by: 'ann', id })
+  await replicate('revisions', 'posts')
+  ann = await openTab(left, 'ann')
+  ben = await openTab(right, 'ben')
+})
+afterEach(() => Promise.all([left.blog.stop(), right.blog.stop()]))
+
+describe('across a partition', () => {
+  test('the title, body and tags merge, and the losing value of another field becomes a snapshot', async () => {
+    for (const [name, value] of Object.entries({
+      title: 'All Colours',
+      body: `A ${body}`,
+      tags: 'a',
+      slug: 'a',
+    }))
+      ann.set(name, value)
+    for (const [name, value] of Object.entries({
+      title: 'Colours!',
+      body: `${body}B`,
+      tags: 'old, b',
+      slug: 'b',
+    }))
+      ben.set(name, value)
+    expect(await heal()).toBe(`A ${body}B`)
+    expect(ann.fields()).toMatchObject({ title: 'All Colours!', tags: 'a, b', slug: 'b' })
+    expect((await readSnapshots(left)).map(({ changes }) => changes['slug'])).toEqual(['a'])
+  })
+
+  test('an outside edit that both sides merged appears once', async () => {
+    ann.body.insert(0, 'Ann\n\n')
+    ben.body.insert(body.length, '\nBen')
+    await editByApi(left, { body: body.replace('blue', 'grey') })
+    await replicate('revisions', 'posts')
+    await sync()
+    await editByApi(right, { body: 'The sky is dark grey.\n\nGrass was green.\n' })
+    expect(await heal()).toBe('Ann\n\nThe sky is dark grey.\n\nGrass was green.\n\nBen')
+  })
+
+  test('a save that arrives before its keystrokes is not applied twice', async () => {
+    ann.body.insert(0, 'Once ')
+    await save(ann, left)
+    await replicate('revisions', 'posts')
+    expect(await heal()).toBe(`Once ${body}`)
+  })
+
+  test('the next save resolves a conflict between two saves of the working copy', async () => {
+    ann.body.insert(0, 'Ann ')
+    ben.body.insert(0, 'Ben ')
+    await Promise.all([save(ann, left), save(ben, right)])
+    await heal()
+    expect((await left.blog.posts.read(id))?.conflicts).toHaveLength(1)
+    expect(await save(ann, left)).toMatchObject({ body: `Ann Ben ${body}`, conflicts: [] })
+  })
+
+  test('a discard wins over later typing that has not seen it, and repeating it changes nothing', async () => {
+    ann.body.insert(0, 'Regret ')
+    await heal()
+    const { copy } = ann.capture()
+    await left.blog.workingCopies.discard(id, copy)
+    ben.body.insert(0, 'Concurrent ')
+    expect(await heal()).toBe(body)
+    expect(await readSnapshots(right)).toMatchObject([
+      { reason: 'superseded', offeredTo: ['ben'], changes: { body: `Concurrent Regret ${body}` } },
+      { reason: 'discard', offeredTo: [], changes: { body: `Regret ${body}` } },
+    ])
+    ann.body.insert(0, 'Afterwards ')
+    await ann.sync()
+    await left.blog.workingCopies.discard(id, copy)
+    expect(await heal()).toBe(`Afterwards ${body}`)
+  })
+})
+
+describe('an outside edit', () => {
+  test('is merged by text after everything was deleted and typed again', async () => {
+    for (const text of ['', `${body}More`]) {
+      ann.set('body', text)
+      await ann.sync()
+    }
+    await editByApi(left, { body: body.replace('blue', 'grey'), unlisted: true })
+    await ann.sync()
+    expect(ann.capture()).toMatchObject({
+      body: `${body.replace('blue', 'grey')}More`,
+      unlisted: 'yes',
+    })
+  })
+
+  test('that overlaps unsaved changes is reported to their author', async () => {
+    ann.set('body', body.replace('blue', 'red'))
+    await editByApi(left, { body: body.replace('blue', 'grey') })
+    await ann.sync()
+    expect(ann.body.toJSON()).toBe(body.replace('blue', 'red grey'))
+    expect(await readSnapshots(left)).toMatchObject([{ reason: 'conflict', offeredTo: ['ann'] }])
+  })
+
+  test.each([
+    ['It ends.', 'It ends. Mine', 'It ends. Theirs', 'It ends. Mine Theirs', false],
+    ['It ends.', 'It ends. One two', 'It ends. One', 'It ends. One two', false],
+    ['A tpyo', 'A tpyo and more', 'A typo', 'A typo and more', false],
+    ['a\n', 'a\nThe cat.\n', 'a\nThe dog.\n', 'a\nThe cat.\nThe dog.\n', false],
+    ['a b c', 'a  c', 'a X c', 'a X c', true],
+    ['a dog', 'a cats', 'a cat', 'a cats cat', true],
+  ])('of %j merges %j and %j into %j', (base, ours, theirs, text, hasOverlap) => {
+    expect(mergeKeepingBoth(base, ours, theirs)).toEqual({ text, hasOverlap })
+  })
+})
+
+describe('limits', () => {
+  test('periodic snapshots are bounded, and evict no others', async () => {
+    for (const text of [`${body}An essay`, '']) {
+      ann.set('body', text)
+      await ann.sync()
+    }
+    for (let round = 0; round < snapshotsPerReasonMax + 3; round++) {
+      aheadMs += snapshotIntervalMs
+      ann.body.insert(0, ` ${round}`)
+      await ann.sync()
+    }
+    const reasons = (await readSnapshots(left)).map(({ reason }) => reason)
+    expect(reasons).toEqual([...Array<string>(snapshotsPerReasonMax).fill('periodic'), 'deletion'])
+    expect((await listKeys(left, 'sites')).filter(isSnapshotKey)).toHaveLength(reasons.length)
+  })
+
+  test('an oversized text stays in the browser until it is shortened', async () => {
+    await ann.sync()
+    ann.body.insert(0, 'x'.repeat(contentBytesMax))
+    await expect(ann.sync()).rejects.toThrow('shorten it')
+    expect(ann.isPending).toBe(true)
+    ann.body.delete(1, contentBytesMax - 1)
+    expect(await heal()).toBe(`x${body}`)
+  })
+
+  test('an oversized history is dropped, and the text is preserved', async () => {
+    ann.body.insert(0, 'Mine ')
+    ann.doc.getMap('padding').set('x'.repeat(historyBytesMax), true)
+    expect((await ann.sync()).state?.update.length).toBeLessThan(2_000)
+    expect(await heal()).toBe(`Mine ${body}`)
+    expect((await right.blog.workingCopies.read(id, 'UTC'))?.writers).toEqual(['ann'])
+  })
+})
+
+test('an export restores the working copy and its snapshots, but not discarded text', async () => {
+  for (const text of [`${body}An essay`, 'Short']) {
+    ann.set('body', text)
+    await ann.sync()
+  }
+  const records = await exportRecords(left)
+  await left.blog.workingCopies.discard(id, ann.capture().copy)
+  for (const record of records)
+    for (const { blog } of [left, right]) await blog.backups.restore(record)
+  await sync()
+  expect([ann.body.toJSON(), ben.body.toJSON()]).toEqual([body, 'Short'])
+  expect(await readSnapshots(right)).toMatchObject([{ changes: { body: `${body}An essay` } }])
+})
+
+describe('erasing', () => {
+  test('a person removes their unsaved text and snapshots, and nobody else’s text', async () => {
+    await left.blog.authors.add(
+      { name: 'zelda', role: 'editor', password: 'ferns under a granite bridge' },
+      'ann',
+    )
+    const zelda = await openTab(left, 'zelda')
+    zelda.body.insert(0, 'Saved ')
+    await save(zelda, left)
+    zelda.body.insert(0, 'Private ')
+    zelda.set('summary', 'Private')
+    await zelda.sync()
+    aheadMs += snapshotIntervalMs
+    ann.body.insert(body.length, 'Ann')
+    await ann.sync()
+    expect(await readSnapshots(left)).toHaveLength(1)
+    const before = await exportRecords(left)
+    await left.blog.erasures.erase({ kind: 'person', id: 'zelda' }, 'ann')
+    for (const record of before) await left.blog.backups.restore(record)
+    await ann.sync()
+    expect(ann.capture()).toMatchObject({ body: `Saved ${body}Ann`, summary: '' })
+    const [stored, ...others] = (await exportRecords(left)).filter(({ key }) =>
+      key.startsWith('together/'),
+    )
+    expect(others).toEqual([])
+    const { documents } = JSON.parse(stored!.json) as CopyValue
+    expect(stored!.json + atob(documents[0]!.update)).not.toMatch(/zelda|Private/)
+  })
+
+  test('a post removes its working copy, which an open tab cannot store again', async () => {
+    ann.body.insert(0, 'Private ')
+    await ann.sync()
+    await left.blog.erasures.erase({ kind: 'post', id }, 'ann')
+    await expect(ann.sync()).rejects.toThrow('erased')
+    expect(await listKeys(left, 'sites')).toEqual([])
+  })
+})
+
+describe('stored working copies', () => {
+  const names = fc.subarray(['ann', 'ben'])
+  const entry = (name: string) =>
+    fc.record({
+      id: fc.constant(name),
+      reason: fc.constant('discard'),
+      atMs: fc.nat(2),
+      writers: names,
+      offeredTo: names,
+      dismissedBy: names,
+    })
+  const values: fc.Arbitrary<CopyValue> = fc.record({
+    schema: fc.constant(1),
+    postId: fc.constant(id),
+    owner: fc.constantFrom('', 'ann', 'ben'),
+    documents: fc.subarray(
+      ['a', 'b', 'c'].map((update) => ({ epoch: `0-0-0-${'0'.repeat(16)}`, update })),
+    ),
+    snapshots: fc.tuple(entry('a'), entry('b')).chain((both) => fc.subarray(both)),
+    atMs: fc.nat(2),
+    version: fc.constantFrom('', 'a', 'b'),
+    isChanged: fc.boolean(),
+    writers: names,
+    files: names,
+  })
+  mergeLaws((a, b) => copies.merge(a, b), values)
+})
