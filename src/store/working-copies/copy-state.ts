@@ -131,7 +131,10 @@ export class CopyState {
       const offeredTo = document.writersAfter(seen.epoch === document.epoch ? [seen.vector] : [])
       this.snapshots.take('discard', content, { offeredTo, ends: content.version })
     }
-    this.document = this.#seed(parseEpoch(seen.epoch).discards + 1)
+    this.document = this.#seed(
+      parseEpoch(seen.epoch).discards + 1,
+      document?.content.base.fields.author,
+    )
   }
 
   async prepareSave(
@@ -263,7 +266,9 @@ export class CopyState {
     return (this.document ??= this.#seed(0))
   }
 
-  #seed(discards: number): CopyDocument {
-    return CopyDocument.fromSaved(this.#core.random, this.post?.view ?? emptyContent, discards)
+  /** @param author - the byline, if the post has never been saved. */
+  #seed(discards: number, author = ''): CopyDocument {
+    const empty = { ...emptyContent, fields: { ...emptyContent.fields, author } }
+    return CopyDocument.fromSaved(this.#core.random, this.post?.view ?? empty, discards)
   }
 }

@@ -68,6 +68,15 @@ const listKeys = async ({ riak }: Side, type: string): Promise<readonly string[]
     ? [id]
     : keysUnder({ riak, site: 'blog' }, type, type === 'sites' ? `together/${id}` : id)
 
+/** Riak also lists the keys of deleted objects. */
+async function listStoredKeys(side: Side): Promise<readonly string[]> {
+  const keys = await listKeys(side, 'sites')
+  const found = await Promise.all(
+    keys.map((key) => side.riak.get({ type: 'sites', bucket: 'blog', key }, {})),
+  )
+  return keys.filter((_, at) => found[at]?.siblings.some(({ isTombstone }) => !isTombstone))
+}
+
 async function replicate(...types: readonly string[]): Promise<void> {
   for (const [from, to] of [
     [left, right],
@@ -255,7 +264,7 @@ describe('limits', () => {
     }
     const reasons = (await readSnapshots(left)).map(({ reason }) => reason)
     expect(reasons).toEqual([...Array<string>(snapshotsPerReasonMax).fill('periodic'), 'deletion'])
-    expect((await listKeys(left, 'sites')).filter(isSnapshotKey)).toHaveLength(reasons.length)
+    expect((await listStoredKeys(left)).filter(isSnapshotKey)).toHaveLength(reasons.length)
   })
 
   test('an oversized text stays in the browser until it is shortened', async () => {
@@ -324,7 +333,7 @@ describe('erasing', () => {
     await ann.sync()
     await left.blog.erasures.erase({ kind: 'post', id }, 'ann')
     await expect(ann.sync()).rejects.toThrow('erased')
-    expect(await listKeys(left, 'sites')).toEqual([])
+    expect(await listStoredKeys(left)).toEqual([])
   })
 })
 

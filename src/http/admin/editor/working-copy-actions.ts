@@ -23,7 +23,7 @@ import { readArchivedAutosaves, readAutosaves } from './autosave-notices.tsx'
 import { requireCopyAccess } from './edit-access.ts'
 import { readBaseRevisions, readFormValues, toFormValues } from './post-form.ts'
 import { discardedError } from './save-post.ts'
-import { storeAutosave } from './store-autosave.ts'
+import { matchesStoredPost, storeAutosave } from './store-autosave.ts'
 
 const buttons = ['discard', 'restore', 'dismiss', 'revert', 'take', 'drop', 'store']
 
@@ -75,6 +75,7 @@ async function storeForm(context: AdminFormContext, post: PostView | undefined):
     return
   }
   const changes = readFormValues(form)
+  if (post === undefined && matchesStoredPost(changes, post)) return
   const { workingCopies } = web.blog
   const prepared = await workingCopies.prepareSave(id, signedIn.name, version, changes)
   if (prepared.isDiscarded) throw discardedError()

@@ -222,5 +222,5 @@ test('an autosave preserves an incomplete relation exactly as entered', async ()
 test('saving a post preserves its data after its content type is removed', async () => {
   await autosaveEdit()
   await app.blog.changeSettings({ kinds: [{ name: 'preserve', schema: null }] }, 'ed')
-  await saveAndCompare(await show(path), 'Boil it for two hours.\n')
+  await saveAndCompare(await takeAutosave(), 'Boil it for two hours.\n')
 })
