@@ -20,8 +20,11 @@ export function previewFields(
 export async function readDraftChanges(
   web: AppContext,
   { id, status }: PostView,
+  options?: { readonly isStrict: boolean },
 ): Promise<WorkingCopyView | undefined> {
-  return status === 'draft' ? web.blog.workingCopies.readChanged(id, getTimeZone(web)) : undefined
+  return status === 'draft'
+    ? web.blog.workingCopies.readChanged(id, getTimeZone(web), options)
+    : undefined
 }
 
 /** Renders a post for a preview. `fields` is `post` itself unless it is a draft with unsaved changes. */

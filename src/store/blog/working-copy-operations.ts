@@ -48,7 +48,14 @@ export interface WorkingCopies {
   /** @returns undefined if no working copy is stored. */
   read(postId: string, zone: string): Promise<WorkingCopyView | undefined>
   /** Like `read`, but returns undefined after a single read if there are no unsaved changes. */
-  readChanged(postId: string, zone: string): Promise<WorkingCopyView | undefined>
+  readChanged(
+    postId: string,
+    zone: string,
+    options?: {
+      /** Throws `BLOG_UNSETTLED` if no working copy was found but one may exist. */
+      readonly isStrict?: boolean
+    },
+  ): Promise<WorkingCopyView | undefined>
   /**
    * Returns the state that an editor starts with.
    *

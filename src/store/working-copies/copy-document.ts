@@ -47,6 +47,7 @@ import {
 import { includesVector, parseVersion, type Generation, type Vector } from './versions.ts'
 import {
   applyPatches,
+  countServerWrites,
   deleteByClient,
   firstServerClient,
   includesEntry,
@@ -164,11 +165,15 @@ export class CopyDocument {
     { update, editedBy = [] }: Partial<DocumentUpdate> & { update: string },
     account = '',
   ): void {
-    const before = this.#updates
+    const [before, serverWrites] = [this.#updates, countServerWrites(this.#doc)]
     applyUpdate(this.#doc, update)
     // Valid updates never depend on missing ones.
     this.#doc.store.pendingStructs = this.#doc.store.pendingDs = null
-    if (this.#updates !== before) for (const client of editedBy) this.#credit(client, account)
+    if (this.#updates === before || account === '') return
+    // Changes that an editor only relays from another server come with that server's record of their author.
+    const isRelayed = countServerWrites(this.#doc) > serverWrites
+    const clients = editedBy.length > 0 || isRelayed ? editedBy : [this.#getClient(`@${account}`)]
+    for (const client of clients) this.#credit(client, account)
   }
 
   /** Sets form fields on behalf of an account. */

@@ -26,6 +26,8 @@ export const historyBytesMax = 1_500_000
 /** A snapshot precedes the deletion of this many characters, or of most of a shorter text. */
 const largeDeletionChars = 200
 const smallDeletionChars = 10
+/** How far a client's epoch may be ahead of this server's, so that its counters cannot be exhausted. */
+const epochLeadMax = 100_000
 
 export type Dependencies = StoreCore & { readonly history: History }
 
@@ -77,7 +79,9 @@ export class CopyState {
   receive(request: SyncRequest, account: string): boolean {
     const since = parseVector(request.since)
     const updates = [request, ...(request.orphan ? [request.orphan] : [])]
-    const isValid = updates.every(({ update }) => update === '' || isPlainUpdate(update))
+    const isValid = updates.every(
+      ({ epoch, update }) => this.#isPlausible(epoch) && (update === '' || isPlainUpdate(update)),
+    )
     if (since === undefined || parseVector(request.vector) === undefined || !isValid)
       throw new InvalidInputError([{ field: 'update', message: 'must be a valid Yjs text update' }])
     const { document } = this
@@ -119,12 +123,13 @@ export class CopyState {
     document.replace(account, changes)
   }
 
-  discard(version: string): void {
+  async discard(version: string): Promise<void> {
     const seen = parseVersion(version)
-    if (seen === undefined)
+    if (seen === undefined || !this.#isPlausible(seen.epoch))
       throw new InvalidInputError([{ field: 'copy', message: 'is invalid; reload the editor' }])
     if (this.#isDiscarded(seen.epoch)) return
     const { document, post } = this
+    if ((document ?? post) === undefined) await this.#core.cluster.assertAbsent('the saved post')
     if (document !== undefined) {
       const { content } = document
       if (post === undefined && content.base.heads.length > 0) throw unsettled('the saved post')
@@ -251,6 +256,14 @@ export class CopyState {
   #reportOverlap(before: Content): void {
     if (before.writers.length > 0)
       this.snapshots.take('conflict', before, { offeredTo: before.writers })
+  }
+
+  #isPlausible(epoch: string): boolean {
+    const [theirs, ours] = [parseEpoch(epoch), parseEpoch(this.document?.epoch ?? '')]
+    return (
+      Math.max(theirs.discards - ours.discards, theirs.compactions - ours.compactions) <=
+      epochLeadMax
+    )
   }
 
   #isDiscarded(epoch: string): boolean {

@@ -67,8 +67,10 @@ export function openWorkingCopies(options: Options): InternalWorkingCopies {
     })
   }
 
-  const readChanged: WorkingCopies['readChanged'] = async (postId, zone) => {
-    const stored = (await objects.read(copies, copyKey(postId), 'merge'))?.value
+  const readChanged: WorkingCopies['readChanged'] = async (postId, zone, { isStrict } = {}) => {
+    const stored = (await objects.read(copies, copyKey(postId), isStrict ? 'edit' : 'merge'))?.value
+    if (isStrict && stored === undefined)
+      await options.cluster.assertAbsent(`the working copy of ${postId}`)
     const copy = stored?.isChanged === true ? await read(postId, zone) : undefined
     return copy?.isChanged === true ? copy : undefined
   }

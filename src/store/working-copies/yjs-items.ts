@@ -9,6 +9,11 @@ import type { Vector } from './versions.ts'
 /** Client ids from here on belong to servers. Browsers use smaller ones. */
 export const firstServerClient: number = 2 ** 40
 
+export function countServerWrites({ store }: Y.Doc): number {
+  const servers = [...store.clients.keys()].filter((client) => client >= firstServerClient)
+  return servers.reduce((sum, client) => sum + Y.getState(store, client), 0)
+}
+
 /** Runs a transaction whose insertions belong to `client`. */
 export function writeAs(doc: Y.Doc, client: number, write: () => void): void {
   const own = doc.clientID

@@ -7,7 +7,6 @@ import { copies, isSnapshotKey, type CopyValue } from '../../../buckets/collabor
 import { mergeKeepingBoth } from '../../../buckets/text/merge-both.ts'
 import type { Clock } from '../../../src/kernel/ports.ts'
 import type { RiakKv } from '../../../src/riak/riak-kv.ts'
-import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
 import type { Blog, PostInput } from '../../../src/store/blog/blog.ts'
 import { keysUnder } from '../../../src/store/objects/remove.ts'
 import { contentBytesMax, historyBytesMax } from '../../../src/store/working-copies/copy-state.ts'
@@ -44,7 +43,7 @@ let count = 0
 
 async function openSide(): Promise<Side> {
   const riak = memoryRiak(clock)
-  return { riak, blog: await blogOn(riak, { clock, random: seededRandom(++count) }) }
+  return { riak, blog: await blogOn(riak, { clock }) }
 }
 
 async function openTab({ blog }: Side, account: string): Promise<SyncClient> {

@@ -118,7 +118,7 @@ interface Target extends Pick<SaveOptions, 'together'> {
 /** @returns undefined if the post cannot be published as it stands. @throws StoreError, InvalidInputError */
 async function readForPublishing(context: AdminContext, id: string): Promise<Target | undefined> {
   const post = await readChangeable(context, id)
-  const copy = post && (await readDraftChanges(context.web, post))
+  const copy = post && (await readDraftChanges(context.web, post, { isStrict: true }))
   if (post === undefined || copy === undefined) return post && { post }
   if (copy.basedOn.join('.') !== post.revision) return undefined
   const content = await buildInput(context, copy.values, post)

@@ -8,11 +8,7 @@ import type { SyncRequest } from '../../../sync/protocol.ts'
 import { WebError } from '../../request/problem.ts'
 
 const updateSchema = z.object({
-  // The counters must have room to grow.
-  epoch: z
-    .string()
-    .regex(epochPattern)
-    .regex(/^\d{1,12}-\d{1,12}-/),
+  epoch: z.string().regex(epochPattern),
   update: z.string(),
   editedBy: z.array(z.int().min(0)).max(1_000),
 })

@@ -66,3 +66,21 @@ test('an author cannot save the unreachable post of another author', async () =>
   form.set('writer', 'ben')
   expect((await ben.post(path, form)).status).toBe(503)
 })
+
+test('discarding the changes to an unreachable post fails instead of emptying its working copy', async () => {
+  const { path, form, ana } = await setUp('editor')
+  form.set('discard', 'yes')
+  form.set('was', '')
+  expect((await ana.post(path, form)).status).toBe(503)
+})
+
+test('bulk Publish skips a draft whose working copy may be unreachable', async () => {
+  const { sides, ana } = await setUp('editor')
+  const { post } = await sides.b.posts.create({ title: 'Outline' }, { by: 'ana' })
+  const response = await ana.post(
+    '/admin/posts',
+    new URLSearchParams({ 'post[]': post.id, do: 'published' }),
+  )
+  expect(response.status).toBe(303)
+  expect((await sides.b.posts.read(post.id))?.status).toBe('draft')
+})

@@ -280,10 +280,23 @@ describe('the sync endpoint', () => {
     [{ window: 'none' }, 400],
     [{ epoch: 'none' }, 400],
     [{ update: 'nonsense' }, 422],
+    [{ epoch: `${'9'.repeat(16)}-0-0-${'0'.repeat(16)}` }, 422],
     [{ vector: '/w==' }, 422],
   ])('rejects the malformed request %j', async (change, status) => {
     const sync = JSON.stringify({ ...(await openTab(ann)).closingRequest(), ...change })
     expect((await app.form(`${path}/sync`, { sync }, { ...ann, ...json })).status).toBe(status)
+  })
+
+  test('credits an edit that its request does not declare', async () => {
+    const tab = await append(ben, '')
+    tab.body.delete(0, 4)
+    app.clock.advance(2_000)
+    await app.form(
+      `${path}/sync`,
+      { sync: JSON.stringify({ ...tab.closingRequest(), editedBy: [] }) },
+      { ...ben, ...json },
+    )
+    expect(await show(path)).toContain('Unpublished changes by Ben')
   })
 
   test('of an earlier release tells its tabs to continue on their own', async () => {
