@@ -37,7 +37,7 @@ const bundles: Readonly<Record<string, Bundle>> = {
   'lab-collaboration.js': script('lab-collaboration', 'esm'),
   'editor.js': script('editor', 'esm'),
   'listing.js': script('listing', 'esm'),
-  'style.css': stylesheet('palette', 'style'),
+  'style.css': stylesheet('palette', 'math', 'style'),
   'admin.css': stylesheet(
     'palette',
     'admin',

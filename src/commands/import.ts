@@ -4,7 +4,7 @@ import { setPriority } from 'node:os'
 import { basename, resolve } from 'node:path'
 
 import type { SyncOption } from '../embedded/index.ts'
-import { isHeavy, renderPostMarkdown } from '../http/markdown/markdown.ts'
+import { isHeavyPost, renderPostMarkdown } from '../http/markdown/markdown.ts'
 import { createRenderWorker } from '../http/markdown/render-worker-pool.ts'
 import { isRingpostExport } from '../import/restore/export-archive.ts'
 
@@ -84,7 +84,7 @@ async function importSource(
   const { listener, end } = showImportProgress(opened, terminal, clock)
   const worker = createRenderWorker(machine)
   const render = async (body: string): Promise<string> =>
-    isHeavy(body) ? worker.render(body) : renderPostMarkdown(body)
+    isHeavyPost(body) ? worker.render(body) : renderPostMarkdown(body)
   let report: ImportReport
   let stopped: ImportStoppedError | undefined
   try {

@@ -54,3 +54,11 @@ export function languageOptions(tag: string): LanguageList {
   if (tag === '' || common.some(([each]) => each === tag)) return common
   return [[tag, languageTag(tag) === undefined ? tag : languageName(tag)], ...common]
 }
+
+let englishNames: Intl.DisplayNames | undefined
+
+/** Whether a tag names a real language, unlike the well-formed `js` or `php`. */
+export function isLanguage(tag: string): boolean {
+  englishNames ??= new Intl.DisplayNames(['en'], { type: 'language', fallback: 'none' })
+  return languageTag(tag) !== undefined && englishNames.of(tag.trim()) !== undefined
+}

@@ -58,7 +58,7 @@ function unescapeTex(source: string, hasEscapedDelimiters: boolean): string {
     .replaceAll('&amp;', '&')
   const hasPlainCommand = /\\[a-zA-Z]/.test(tex.replaceAll('\\\\', ''))
   const hasEscapes =
-    hasEscapedDelimiters || /\\\\[a-zA-Z]{2}|\\\\[{}%,]|\\[_*[<]|^\\[-+=]/m.test(tex)
+    hasEscapedDelimiters || /\\\\[a-zA-Z]{2}|\\\\[{}%,]|\\{4}|\\[_*[<]|^\\[-+=]/m.test(tex)
   if (hasEscapes && !hasPlainCommand) return tex.replace(/\\([\\*[\]~_<#>+=|:.)\n-])/g, '$1')
   const repaired = tex.replace(/(?<!\\)\\(\*|_(?=[{\\]|\w\b))/g, '$1')
   return hasEscapedDelimiters ? repaired.replace(/\\(\\[{},;])|\\\\(\\\\)/g, '$1$2') : repaired
@@ -102,6 +102,9 @@ function toFormula(match: RegExpExecArray): Formula | undefined {
     return isMath ? { ...formula, isDisplay: true } : undefined
   }
   if (dollar === undefined) return formula
+  // WordPress.com writes `$latex x^2&s=2$`.
+  if (tex.startsWith('latex '))
+    return { ...formula, tex: formula.tex.replace(/^latex |&(?:s|bg|fg)=[\w-]+/g, '') }
   return !/\n\s*\n/.test(tex) && isDollarFormula(tex, text.slice(end, end + 3))
     ? formula
     : undefined

@@ -4,6 +4,7 @@
  */
 
 import { parseUrl, unescapeHtml } from '../../kernel/text.ts'
+import { withPlainTextMath } from './math/readable-math.ts'
 
 const voidTags = new Set(['br', 'hr', 'img', 'source', 'wbr', 'col'])
 
@@ -92,7 +93,7 @@ const footnotePattern =
 /** The text without markup, on one line. */
 export function plainText(html: string): string {
   return unescapeHtml(
-    html
+    withPlainTextMath(html)
       .replace(footnotePattern, '')
       .replace(/<pre[\s\S]*?<\/pre>/g, ' ')
       .replace(/<[^>]*>/g, (tag) =>

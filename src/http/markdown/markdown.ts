@@ -7,7 +7,6 @@
 import { slug } from 'github-slugger'
 import { LRUCache } from 'lru-cache'
 import { Marked, Tokenizer, type MarkedExtension } from 'marked'
-import { DomHandler, Parser } from 'htmlparser2'
 
 import { escapeFormulas } from '../../import/html/formulas.ts'
 import { escapeHtml, unescapeHtml, decodeUri } from '../../kernel/text.ts'
@@ -20,6 +19,8 @@ import {
   getExplicitId,
 } from './marked-rules.ts'
 import { embedLines } from './embeds.ts'
+import { MathPlaceholders } from './math/placeholders.ts'
+import { withReadableMath } from './math/readable-math.ts'
 import { sanitize } from './sanitize.ts'
 
 /** A longer Markdown text is rendered in a worker: 850 kB take about 0.3 s. */
@@ -33,7 +34,11 @@ const renderInlineMarksMax = 1_500
 const renderedCommentsBytesMax = 8_388_608
 
 /** Renders a post body. Headings start at h2, never skip a level, and have an id and a self-link. */
-export function renderPostMarkdown(source: string): string {
+export function renderPostMarkdown(
+  source: string,
+  { math = false }: { readonly math?: boolean } = {},
+): string {
+  const formulas = new MathPlaceholders(source)
   const footnotes = createFootnotes()
   const legacyIds = new LegacyIds()
   const marked = new Marked(
@@ -46,10 +51,13 @@ export function renderPostMarkdown(source: string): string {
     footnotes.extension,
     {
       renderer: {
+        code: ({ lang = '', text }) =>
+          /^math(?:\s|$)/i.test(lang) &&
+          `<p>${formulas.add({ tex: text, source: text, isDisplay: true })}</p>\n`,
         heading(token) {
           const { tokens, depth } = token
           const html = this.parser.parseInline(tokens)
-          const text = html.replace(/<sup class="fn">.*?<\/sup>|<[^>]*>/g, '')
+          const text = formulas.restore(html).replace(/<sup class="fn">.*?<\/sup>|<[^>]*>/g, '')
           // Published anchors spell out other entities (`#cafeacute`), and links depend on them.
           const label = text.replace(/&(?:#\w+|amp|lt|gt|quot|apos|nbsp);/g, unescapeHtml)
           if (label.trim() === '' && !html.includes('<img')) return ''
@@ -63,11 +71,17 @@ export function renderPostMarkdown(source: string): string {
       },
     },
   )
-  const tokens = marked.lexer(escapeFormulas(source))
+  const tokens = marked.lexer(escapeFormulas(formulas.extract(math)))
   applyAttributeIds(tokens)
   const html = marked.parser(tokens)
   const notes = footnotes.list(new marked.Parser(marked.defaults))
-  return repairFragmentLinks(legacyIds.addTo(sanitize(withReadableMath(html + notes), 'post')))
+  const safe = sanitize(withReadableMath(html + notes), 'post')
+  return formulas.render(repairFragmentLinks(legacyIds.addTo(safe)))
+}
+
+/** As `isHeavy`. With TeX macros, even a short post can use up the whole math budget. */
+export function isHeavyPost(source: string): boolean {
+  return isHeavy(source) || /\\(?:[gex]?def|(?:future)?let|[a-z]{3,7}command)\b/.test(source)
 }
 
 /** Whether rendering may be slow. marked is quadratic in delimiters: 60 kB of `*a_` takes half a minute. */
@@ -151,84 +165,6 @@ class LegacyIds {
     })
   }
 }
-
-/*
- * MathML as plain HTML: `<mfrac>` becomes `a/b`, `<msup>` a superscript. Browsers parse the inside of MathML by rules of
- * its own, which attacks on sanitizers use; so no MathML gets into a page.
- *
- *     <math><msup><mi>x</mi><mn>2</mn></msup>…<annotation>x^2</annotation></math>   ──▶   x<sup>2</sup>…
- */
-
-type Node = DomHandler['root']['children'][number]
-
-const formula = /<math[\s>][\s\S]*?<\/math\s*>/gi
-const depthMax = 60
-
-function withReadableMath(html: string): string {
-  if (!/<math[\s>]/i.test(html)) return html
-  return html.replace(formula, (source) => {
-    const handler = new DomHandler()
-    new Parser(handler, { decodeEntities: true }).end(source)
-    return `<span>${renderMathNodes(handler.root.children, 0).trim()}</span>`
-  })
-}
-
-const renderMathNodes = (nodes: readonly Node[], depth: number): string =>
-  nodes.map((node) => renderMathNode(node, depth + 1)).join('')
-
-function renderMathNode(node: Node, depth: number): string {
-  if (node.nodeType === 3) return 'data' in node ? escapeHtml(node.data.replace(/\s+/g, ' ')) : ''
-  if (!('attribs' in node) || depth > depthMax) return ''
-  const parts = node.children.filter((child) => 'attribs' in child)
-  const part = (at: number): string => renderMathNodes(parts.slice(at, at + 1), depth)
-  const renderChildren = (): string =>
-    renderMathNodes(parts.length > 0 ? parts : node.children, depth)
-  switch (node.name) {
-    case 'mfrac':
-      return `${grouped(part(0))}/${grouped(part(1))}`
-    case 'msqrt':
-      return `√${grouped(renderChildren())}`
-    case 'mroot':
-      return `<sup>${part(1)}</sup>√${grouped(part(0))}`
-    case 'msup':
-    case 'mover':
-      return `${part(0)}<sup>${part(1)}</sup>`
-    case 'msub':
-    case 'munder':
-      return `${part(0)}<sub>${part(1)}</sub>`
-    case 'msubsup':
-    case 'munderover':
-      return `${part(0)}<sub>${part(1)}</sub><sup>${part(2)}</sup>`
-    case 'mfenced':
-      return `(${parts.map((each) => renderMathNode(each, depth)).join(', ')})`
-    case 'mo':
-      return padOperator(renderMathNodes(node.children, depth).trim())
-    case 'mtable':
-      return parts.map((row) => renderMathNode(row, depth)).join('; ')
-    case 'mtr':
-      return parts.map((cell) => renderMathNode(cell, depth)).join(', ')
-    case 'mspace':
-      return ' '
-    case 'mtext':
-      return renderMathNodes(node.children, depth)
-    case 'semantics':
-      return part(0)
-    case 'annotation':
-    case 'annotation-xml':
-    case 'script':
-    case 'style':
-      return ''
-    default:
-      return parts.length > 0 ? renderChildren() : renderMathNodes(node.children, depth).trim()
-  }
-}
-
-/** Adds parentheses, except around a single letter or a number. */
-const grouped = (html: string): string =>
-  /^(?:\p{L}|[\p{N}.,]*)$/u.test(html) ? html : `(${html})`
-
-const padOperator = (operator: string): string =>
-  /^(?:[=+−≤≥≠≈→←⇒⇔∈±×·-]|&lt;|&gt;)$/.test(operator) ? ` ${operator} ` : operator
 
 /**
  * Repairs fragment links that use another platform's heading ids:

@@ -1,54 +1,10 @@
 /** Our renderers for marked. Their HTML is not safe yet: it must pass `sanitize.ts`. */
 
 import { Tokenizer, type MarkedExtension, type Token, type Tokens } from 'marked'
-import { createRequire } from 'node:module'
-import type { HLJSApi, LanguageFn } from 'highlight.js'
 
 import { upperFirst, escapeHtml } from '../../kernel/text.ts'
+import { renderCode, renderPostCode } from './code-blocks.ts'
 
-/* Syntax highlighting on the server. */
-
-/** Longer code blocks are not highlighted. */
-const highlightCharsMax = 65_536
-
-/** Languages besides the 36 of highlight.js/common. */
-const extraLanguages =
-  'apache awk clojure cmake dart dockerfile elixir erlang erlang-repl fsharp haskell ' +
-  'http julia lisp nginx ocaml powershell prolog properties protobuf scala scheme vim'
-
-let loaded: HLJSApi | undefined
-
-/** Loads highlight.js lazily, because its sixty grammars would slow down startup. */
-function loadHighlighter(): HLJSApi {
-  if (loaded !== undefined) return loaded
-  const require = createRequire(import.meta.url)
-  const highlighter = require('highlight.js/lib/common') as HLJSApi
-  for (const name of extraLanguages.split(' ')) {
-    highlighter.registerLanguage(name, require(`highlight.js/lib/languages/${name}`) as LanguageFn)
-  }
-  return (loaded = highlighter)
-}
-
-/**
- * @param language - the first word after the fence, as written.
- * @returns HTML with `hljs-…` spans; undefined for an unknown language or a text too long to parse.
- */
-function highlightCode(code: string, language: string): string | undefined {
-  if (code.length > highlightCharsMax) return undefined
-  const name = language.toLowerCase()
-  if (name === '') return undefined
-  const highlighter = loadHighlighter()
-  if (!highlighter.getLanguage(name)) return undefined
-  try {
-    return highlighter.highlight(code, { language: name, ignoreIllegals: true }).value
-  } catch {
-    // A grammar may fail on unusual code, which is then shown without highlighting.
-    return undefined
-  }
-}
-
-/** A line longer than this scrolls at 320 px, so the block must be reachable by keyboard. */
-const columnsThatFit = 32
 /** The highlighting budget per comment. Highlighting takes quadratic time: 15 ms at this size. */
 export const commentHighlightCharsMax = 2_560
 
@@ -88,15 +44,6 @@ const componentTags: MarkedExtension = {
   ],
 }
 
-function renderCode({ text, lang }: Tokens.Code): string {
-  const language = /^[\w+#.-]+/.exec((lang ?? '').trim())?.[0]?.toLowerCase() ?? ''
-  const code = text.replace(/\n$/, '')
-  const html = highlightCode(code, language) ?? escapeHtml(code)
-  const isWide = code.split('\n').some((line) => line.length > columnsThatFit)
-  const name = language === '' ? '' : ` class="language-${language.replace(/[^\w+-]/g, '')}"`
-  return `<pre${isWide ? ' tabindex="0"' : ''}><code${name}>${html}\n</code></pre>\n`
-}
-
 /** The marker of a GitHub alert, such as `> [!NOTE]`. */
 const alertMark = /^\[!(NOTE|TIP|IMPORTANT|WARNING|CAUTION)\][ \t]*\n?/i
 
@@ -111,7 +58,7 @@ const rules: MarkedExtension = {
     },
   },
   renderer: {
-    code: renderCode,
+    code: renderPostCode,
     table(token) {
       const cell = (tableCell: Tokens.TableCell): string => {
         const content = this.parser.parseInline(tableCell.tokens)

@@ -200,6 +200,12 @@ export function withPunctuation(
         doneUpTo = start
       }
     }
+    if (html.startsWith('<math', start)) {
+      // A formula counts as one word of its sentence.
+      at = html.indexOf('</math>', start) + '</math>'.length
+      paragraph.last = 'x'
+      if (at > start) continue
+    }
     at = html.indexOf('>', start) + 1 || html.length
     const isEnd = html[start + 1] === '/'
     const nameEnd = findMatchEnd(tagName, html, start + 1)

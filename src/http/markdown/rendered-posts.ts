@@ -14,7 +14,7 @@ import type { Clock, Log, ImageScaler } from '../../kernel/ports.ts'
 import type { Media, PostView } from '../../store/blog/blog.ts'
 import { escapeHtml } from '../../kernel/text.ts'
 import { resolveAgainstOriginal, excerpt, leadText, plainText } from './html-fragments.ts'
-import { isHeavy, renderPostMarkdown } from './markdown.ts'
+import { isHeavy, isHeavyPost, renderPostMarkdown } from './markdown.ts'
 import { createImageSizer } from './image-sizes.ts'
 import { runTask, type HtmlTask } from './render-tasks.ts'
 import { createRenderWorker } from './render-worker-pool.ts'
@@ -44,12 +44,12 @@ interface Rendering {
   readonly isRawSource: boolean
 }
 
-export type RenderedInput = Pick<PostView, 'id' | 'revision' | 'body' | 'summary' | 'home'>
+export type RenderedInput = Pick<PostView, 'id' | 'revision' | 'body' | 'summary' | 'home' | 'math'>
 
 export interface RenderedPosts {
   render(post: RenderedInput): Promise<RenderedPost>
   /** Renders a draft without caching it. */
-  preview(text: Pick<PostView, 'id' | 'body' | 'summary'>): Promise<RenderedPost>
+  preview(text: Pick<PostView, 'id' | 'body' | 'summary' | 'math'>): Promise<RenderedPost>
   /** Converts submitted HTML to Markdown. @throws InvalidInputError; OperationError BLOG_OVERLOADED */
   convert(html: string, task: HtmlTask): Promise<string>
   /** Terminates the worker. Long posts are shown as raw source afterwards. */
@@ -104,13 +104,14 @@ export function createRenderedPosts(
 
   /** @returns undefined if rendering fails. */
   async function renderSafely(
-    post: Pick<RenderedInput, 'id' | 'body'>,
+    post: Pick<RenderedInput, 'id' | 'body' | 'math'>,
   ): Promise<string | undefined> {
     try {
-      if (isHeavy(post.body)) return await worker.render(post.body)
+      const task = post.math === true ? 'mathMarkdownToHtml' : 'markdownToHtml'
+      if (isHeavyPost(post.body)) return await worker.render(post.body, task)
       return await enqueue(async () => {
         await new Promise<void>((resolve) => deps.clock.afterTurn(resolve))
-        return renderPostMarkdown(post.body)
+        return renderPostMarkdown(post.body, post)
       })
     } catch (error) {
       deps.log.write('warn', 'a post is shown unrendered', { id: post.id, error: String(error) })
@@ -122,7 +123,7 @@ export function createRenderedPosts(
     async render(post) {
       // The key includes the lengths, because a merge can change without a new revision while its base is unreadable.
       const at = `${post.id}/${post.revision}/${post.home?.url ?? ''}/${post.home?.revision ?? ''}`
-      const key = `${at}/${post.body.length}/${post.summary.length}`
+      const key = `${at}/${post.body.length}/${post.summary.length}/${post.math === true}`
       const cached = cache.get(key)
       if (cached) return cached
       const pending = inFlight.get(key) ?? renderUncached(post).finally(() => inFlight.delete(key))

@@ -13,6 +13,7 @@ import sanitizeHtml from 'sanitize-html'
 
 import { escapeHtml } from '../../kernel/text.ts'
 import { withPortableImages } from '../markdown/image-srcset.ts'
+import { withEmailMath } from '../markdown/math/readable-math.ts'
 import { emailWidth, type EmailStyles } from './email-styles.ts'
 
 type Element = ReturnType<typeof DomUtils.getElementsByTagName>[number]
@@ -42,7 +43,7 @@ const mediaToLink: sanitizeHtml.Transformer = (_name, { src = '' }) => ({
 
 /** Removes or replaces what email clients cannot display. @param html - sanitised, with absolute URLs. */
 export function simplifyForEmail(html: string): string {
-  return sanitizeHtml(withPortableImages(html), {
+  return sanitizeHtml(withEmailMath(withPortableImages(html)), {
     allowedTags: [...sanitizeHtml.defaults.allowedTags, ...html5Blocks, 'img', 'del', 'ins'],
     allowedAttributes: {
       '*': ['class', 'lang', 'dir'],

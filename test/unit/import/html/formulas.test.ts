@@ -11,12 +11,17 @@ test.each([
   '$$\n\\begin{matrix} a & b \\\\ c & d \\end{matrix}\n$$',
   '$$\\{a\\} \\, b_1 * c_1 * d$$, and $a < b$',
   '$$\na\n= b\n- c\n+ d\n$$',
-])('renders a formula as typed: %s', (text) => {
+])('keeps Markdown from changing a formula: %s', (text) => {
   const typed = text.replace(/\s+/g, ' ')
-  expect(extractVisibleText(renderPostMarkdown(text))).toBe(typed)
+  const renderAsTex = (source: string): string =>
+    extractVisibleText(
+      renderPostMarkdown(source).replace(/<math .*?x-tex">([^<]*).*?<\/math>/gs, '$$$$$1$$$$'),
+    )
+  const trimmed = typed.replace(/^\$\$ (.*) \$\$$/, '$$$$$1$$$$')
+  expect(renderAsTex(text)).toBe(trimmed)
   expect(extractVisibleText(renderCommentMarkdown(text))).toBe(typed)
   // Older imports stored formulas already escaped.
-  expect(extractVisibleText(renderPostMarkdown(escapeFormulas(text)))).toBe(typed)
+  expect(renderAsTex(escapeFormulas(text))).toBe(trimmed)
 })
 
 test('escapes formulas inside a list', () => {

@@ -19,7 +19,7 @@ test.each([
   ],
   ['[a](/b){.external target="_blank"} `x^2^`', '<p><a href="/b">a</a> <code>x^2^</code></p>\n'],
   ['$x^2+y^2$, $a~b~c$ and 5^2^', '<p>$x^2+y^2$, $a~b~c$ and 5<sup>2</sup></p>\n'],
-  ['$$\na^2+b^2\n$$ {#eq-a}', '<p>$$\na^2+b^2\n$$</p>\n'],
+  ['$$\na^2+b^2\n$$ {#eq-a}', renderPostMarkdown('$$a^2+b^2$$')],
   ['#. One\n#. Two', '<ol>\n<li>One</li>\n<li>Two</li>\n</ol>\n'],
   ['| Roses are\n|   red', '<p>Roses are<br />red</p>\n'],
 ])('converts the pandoc syntax in %j', (text, html) => {

@@ -1,0 +1,139 @@
+import { expect, test, vi } from 'vitest'
+
+import { plainText } from '../../../../src/http/markdown/html-fragments.ts'
+import { isHeavyPost, renderPostMarkdown } from '../../../../src/http/markdown/markdown.ts'
+import { withPunctuation } from '../../../../src/http/markdown/punctuation.ts'
+import { simplifyForEmail } from '../../../../src/http/subscribers/email-markup.ts'
+import { containsTex, findFormulas } from '../../../../src/kernel/tex.ts'
+import { unescapeHtml } from '../../../../src/kernel/text.ts'
+import { emptySettings } from '../../../../src/store/blog/blog.ts'
+
+const r = String.raw
+const render = (source: string): string => renderPostMarkdown(source, { math: true })
+const listTex = (html: string): string[] =>
+  Array.from(html.matchAll(/x-tex">([^<]*)/g), ([, tex = '']) => unescapeHtml(tex))
+
+test.each([
+  ['$$a*b*c$$', 'a*b*c', true],
+  ['So\n$$\na\n=\nb\n$$\nholds', 'a\n=\nb', true],
+  ['> $$\n> a\n> - b\n> $$', 'a\n- b', true],
+  ['```math\na < b\n```', 'a < b', true],
+  ['- ```sh\n  ls\n  ```\n\n$$k$$', 'k', true],
+  [r`$$\begin{alignat}{2}10&x\end{alignat}$$`, r`\begin{alignat}{2}10&x\end{alignat}`, true],
+  ['Let $$n$$ be odd', 'n', false],
+])('renders %j without the math setting', (source, tex, isDisplay) => {
+  const html = renderPostMarkdown(source)
+  expect(listTex(html)).toEqual([tex])
+  expect(html.includes('display="block"')).toBe(isDisplay)
+})
+
+test.each([
+  ['**$k^*$** and $j^*$', ['k^*', 'j^*']],
+  ['The $n$th costs $5 ($\\pi$)', ['n', r`\pi`]],
+  [r`\(\{1\}\) or \(9\%\)`, [r`\{1\}`, r`9\%`]],
+  [r`\[ a \\[2pt] b_1 \]`, [r`a \\[2pt] b_1`]],
+  [r`\\(\\sum\_{i} a\\)`, [r`\sum_{i} a`]],
+  [r`\\\[\\pi r^2\\\]`, [r`\pi r^2`]],
+  [r`\begin{align*}a&=1\\b&=2\end{align*}`, [r`\begin{align*}a&=1\\b&=2\end{align*}`]],
+  [r`\begin{multline}a+\\b\end{multline}`, [r`\begin{multline}a+\\b\end{multline}`]],
+  ['| A |\n|---|\n| $|z|^2$ |', ['|z|^2']],
+  ['<div>$a &lt; b$</div>', ['a < b']],
+  ['1. One\n\n    $ e^x $', ['e^x']],
+  ['Note[^a]\n\n[^a]: $`t_0`$', ['t_0']],
+  ['设$x$为$latex y^2&s=2$', ['x', 'y^2']],
+])('detects %j, and renders it only with the math setting', (source, formulas) => {
+  expect(containsTex(source)).toBe(true)
+  expect(listTex(render(source))).toEqual(formulas)
+  expect(renderPostMarkdown(source)).not.toContain('<math')
+})
+
+test.each([
+  'From $5 to $10, $5-$10, US$7 or 8$.',
+  '$BIGCMS and $OTHER_CMS, $HOME/$USER, $a_1$b, $? and $!',
+  'Cheap is $, fair is $$ and dear is $$$. We chose $$.',
+  '| A | B |\n|---|---|\n| Inn | $$ |\n| Bar | $$ |',
+  r`See \[1\], \[sic\] and \$x^2\$.`,
+  '`$x^2$`\n\n~~~\n$$x^2$$\n~~~\n\n    $$x^2$$',
+  '[a](/b/$x_1$) https://a.example/$x_1$',
+])('leaves %j as text', (source) => {
+  expect(containsTex(source)).toBe(false)
+  expect(render(source)).not.toMatch(/<math|class="tex"/)
+  expect(render(source)).toBe(renderPostMarkdown(source))
+})
+
+test('keeps the source in attributes, HTML code and heading ids', () => {
+  const html = render('## Why $n^2$\n\n![$a"<b$](/a.png) <code>$x^2$</code>')
+  expect(html).toContain('id="why-n2"')
+  expect(html).toContain('alt="$a&quot;&lt;b$"')
+  expect(html).toContain('<code>$x^2$</code>')
+  expect(listTex(html)).toEqual(['n^2'])
+})
+
+test('shows invalid TeX as escaped source', () => {
+  expect(render(r`$\oops{<b>}$`)).toMatch(
+    /^<p><code class="tex" title="[^"<]+">\$\\oops\{&lt;b&gt;\}\$<\/code>/,
+  )
+})
+
+test('TeX cannot add links, images, styles or console output', () => {
+  const log = vi.spyOn(console, 'log')
+  const html = render(
+    r`$$\href{/a}{b}\includegraphics{a.png}\htmlId{a}{b}\pmb{c}\message{d}\text{<img>}$$`,
+  )
+  expect(html).toContain('<math')
+  expect(html).not.toMatch(/ (?:href|src|id|style)=|<img/)
+  expect(log).not.toHaveBeenCalled()
+  log.mockRestore()
+})
+
+test('shares macros within a post, but not between posts', () => {
+  const source = r`$\newcommand{\R}{Q}\DeclareMathOperator{\rk}{rank}$ and $\rk\R$`
+  expect(render(source)).toContain('<mi>Q</mi>')
+  expect(isHeavyPost(source)).toBe(true)
+  expect(render(r`$\rk$`)).not.toContain('<math')
+})
+
+test('numbers equations and resolves forward references', () => {
+  const html = render(
+    r`\eqref{z} \begin{align}a\\b\nonumber\\c\tag{C}\end{align} \begin{equation}d\label{z}\end{equation}`,
+  )
+  expect(html.match(/(?<=<mtext>)\(\w\)/g)).toEqual(['(2)', '(1)', '(C)', '(2)'])
+})
+
+test('uses Unicode letters for font variants', () => {
+  expect(plainText(render(r`$\mathbb{RE}\mathcal{LO}\mathbf{v}\boldsymbol\omega$`))).toBe('ℝ𝔼ℒ𝒪𝐯𝝎')
+})
+
+test.each([
+  ['endless recursion', r`\def\a{\a}\a`],
+  ['a large recursive macro', r`\def\a{\a ${'x'.repeat(5_000)}}\a`],
+  ['doubling arguments', r`\def\a#1{\a{#1#1}}\a x`],
+  ['many copies of an argument', r`\def\a#1{${'#1'.repeat(2_000)}}\a{${'x'.repeat(5_000)}}`],
+  ['a column count in a macro', r`\def\n{99999}\let\b\begin\b{alignat}{\n\n}a\end{alignat}`],
+  ['a billion columns', r`\begin{alignat}{999999999}a\end{alignat}`],
+])('shows a formula with %s as source, and renders the next one', (_name, tex) => {
+  expect(listTex(render(`$$${tex}$$\n\n$$y$$`))).toEqual(['y'])
+})
+
+test('limits the total amount of math in a post', () => {
+  const { length } = listTex(render('$x$ '.repeat(10_000)))
+  expect(length).toBeGreaterThan(5_000)
+  expect(length).toBeLessThan(10_000)
+})
+
+test.each(['$a ', r`\(`, r`\[`, r`\\[`, r`\begin{align}`, '<a b="', '> '])(
+  'scans many unclosed %j in linear time',
+  (part) => {
+    expect(findFormulas(`${part.repeat(50_000)} $`, true)).toEqual([])
+  },
+  5_000,
+)
+
+test('excerpts, emails and quotation marks treat a formula as part of its sentence', () => {
+  const html = render(r`"Take $x^2$" or $\frac{a}{b''}$`)
+  expect(plainText(html)).toMatch(/^"Take x\^2" or a\//)
+  expect(simplifyForEmail(html)).toContain(r`x<sup>2</sup></span>" or <code>\frac{a}{b''}</code>`)
+  const page = withPunctuation(`<article class="post">${html}</article>`, emptySettings)
+  expect(page).toContain('</math>” or')
+  expect(listTex(page)).toEqual(listTex(html))
+})
