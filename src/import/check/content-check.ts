@@ -49,7 +49,9 @@ export function checkContent(
   html: string,
 ): readonly Note[] {
   const metadata = [post.title, post.summary, post.author, ...post.tags].join('\n')
-  const rendered = new RenderedPost(html, metadata, original.hosts)
+  // Formulas are compared by their TeX source.
+  const withTex = html.replace(/<math .*?<annotation [^>]*>([^<]*).*?<\/math>/gs, '<code>$1</code>')
+  const rendered = new RenderedPost(withTex, metadata, original.hosts)
   const source = readSource(original)
   const unconverted = post.notes.filter(({ kind }) =>
     Object.values<string>(templateNotes).includes(kind),

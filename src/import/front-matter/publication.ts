@@ -103,6 +103,8 @@ export function readFlags(metadata: MetadataTable): Flags {
       matches(no, 'comments', 'comment', 'allowcomments') ||
       matches(yes, 'commentsclosed', 'nocomments', 'disablecomments') ||
       matches(/^closed$/i, 'commentstatus'),
+    // Themes often have `math: false` as boilerplate, so only an enabled setting overrides detection.
+    ...(matches(yes, 'math', 'mathjax', 'katex', 'usemath', 'usemathjax') && { math: true }),
     // Hexo orders its sticky posts by a number.
     pinned: matches(yes, 'pinned', 'pin', 'sticky', 'featured') || matches(/^[1-9]\d*$/, 'sticky'),
     unlisted:

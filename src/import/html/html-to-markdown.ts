@@ -258,6 +258,14 @@ function renderInlineElement(node: HtmlElement, context: Context): string {
 function renderMath(node: HtmlElement, context: Context): string {
   if (context.flavour === 'comment') return renderInline(node.children, context)
   context.whitespace.endsInSpace = false
+  const annotation = node.children
+    .flatMap(getChildren)
+    .filter(isElement)
+    .find((child) => attribute(child, 'encoding') === 'application/x-tex')
+  const tex = rawText(annotation?.children ?? [])
+    .replace(/\s+/g, ' ')
+    .trim()
+  if (tex !== '') return escapeMarkdown(`$$${tex}$$`)
   return writeHtml([node]).replace(/[*_`~[\]\\$|!]/g, (char) => `&#${char.codePointAt(0) ?? 0};`)
 }
 

@@ -36,7 +36,8 @@ import {
 import { readFrontMatter } from '../front-matter/front-matter.ts'
 import type { FrontMatter, MetadataTable } from '../front-matter/parse-metadata.ts'
 import { convertCodeCells } from './notebook.ts'
-import { withCodeLanguages, withCodeTitles } from './code-blocks.ts'
+import { withCodeLanguages } from './code-blocks.ts'
+import { pickLanguage } from '../text/translations.ts'
 import { convertDialect } from '../text/dialects.ts'
 import { convertCallouts } from './callouts.ts'
 import { withMarkdownInHtml } from '../text/html-blocks.ts'
@@ -91,6 +92,8 @@ export interface MarkdownPost {
   readonly oldUrl: string | undefined
   /** Set if it is not the site's default language. */
   readonly language: string | undefined
+  /** Values that the post shares with its translations. */
+  readonly translationKeys: readonly string[]
 }
 
 export type ReadPost =
@@ -177,6 +180,11 @@ function buildPost(
       isSlugExplicit: urls.isExplicit,
       status,
       ...readFlags(metadata),
+      ...pickLanguage(
+        language,
+        ...languageFields.map((name) => metadata.get(name)),
+        site?.language,
+      ),
       kind,
       author: formatByline(byline || siteAuthor),
       ...(siteAuthor === '' ? {} : { isDefaultAuthor: true }),
@@ -190,8 +198,19 @@ function buildPost(
     image: readLeadImage(metadata, titled.body),
     oldUrl: urls.hasPermalink ? undefined : url,
     language,
+    translationKeys: [
+      ...fields
+        .filter(([name, value]) => translationField.test(name) && value !== '')
+        .map(([, value]) => `key:${value}`),
+      `path:${path}`,
+      // Pelican and Jekyll Polyglot match translations by slug.
+      ...(urls.slug === '' ? [] : [`slug:${urls.slug}`]),
+    ],
   }
 }
+
+const languageFields = ['lang', 'language', 'locale']
+const translationField = /^(?:translation[_-]?(?:key|id)|(?:lang[_-]?)?ref|page_id)$/i
 
 /** Obsidian plugins such as Excalidraw and Kanban store their data in notes. */
 const isPluginData = (metadata: MetadataTable): boolean =>
@@ -263,7 +282,7 @@ function convertBody(
     hasWikiLinks ? undefined : isImagePath,
   )
   const tagless = convertTemplateTags(linked, notes, { ...tags, hasCallouts: true })
-  return convertDialect(convertCallouts(withCodeTitles(withCodeLanguages(tagless))), site?.dialect)
+  return convertDialect(convertCallouts(withCodeLanguages(tagless)), site?.dialect)
 }
 
 /** Whether every paragraph starts with a tag, as in the output of an HTML editor. */

@@ -12,6 +12,7 @@ import type {
 } from '../source/import-source.ts'
 import { resolveFiles, InlineFiles } from '../source/resolve-files.ts'
 import { extractPath, slugFromTitle, uniqueSlugs, postPath } from '../text/slugs.ts'
+import { Translations } from '../text/translations.ts'
 import { rewriteFileLinks, indexPostUrls } from './file-links.ts'
 import {
   database,
@@ -48,7 +49,11 @@ interface PlannedPost extends Pick<SourcePost, 'kind' | 'title' | 'slug'> {
   readonly date: string
   /** Undefined if the file was not cached and must be read again. */
   readonly read: ReadFile | undefined
+  /** The old site's language code, unless it is the default language. */
   readonly language: string | undefined
+  /** The language to store. */
+  readonly languageTag: string | undefined
+  readonly translationKeys: readonly string[]
   /**
    * On a slug collision the lowest rank keeps the plain slug: published before draft, default language before
    * translation.
@@ -197,6 +202,8 @@ async function planPosts(
       slug: titleSlug || post.slug,
       read: isCached ? read : undefined,
       language,
+      languageTag: post.language,
+      translationKeys: read.translationKeys,
       rank: (post.status === 'draft' ? 2 : 0) + (language === undefined ? 0 : 1),
     })
   }
@@ -218,6 +225,16 @@ async function isDuplicate(
   return one.kind === 'text' && other.kind === 'text' && one.text === other.text
 }
 
+/** Prefers a published post in the default language as the original. */
+function linkTranslations(planned: readonly PlannedPost[]): Translations {
+  const translations = new Translations()
+  const order = ({ rank, languageTag }: PlannedPost): number =>
+    2 * rank + (languageTag === undefined ? 0 : 1)
+  for (const post of planned.toSorted((a, b) => order(a) - order(b)))
+    translations.add({ slug: post.slug, language: post.languageTag }, post.translationKeys)
+  return translations
+}
+
 async function* readPlannedPosts(
   folder: FolderContext,
   planned: readonly PlannedPost[],
@@ -225,6 +242,7 @@ async function* readPlannedPosts(
   const urls = indexPostUrls(
     planned.map(({ path, slug, kind, title }) => [path, postPath(kind, slug), title]),
   )
+  const translations = linkTranslations(planned)
   for (const { path, slug, read: cached } of planned) {
     const read = cached ?? (await readPost(folder, { path }))
     if (read.kind !== 'post') {
@@ -241,6 +259,7 @@ async function* readPlannedPosts(
     yield {
       post: {
         ...post,
+        ...translations.getFields(slug),
         localKey: path,
         slug,
         body,

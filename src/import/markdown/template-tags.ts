@@ -390,7 +390,11 @@ function toCodeBlock(open: Tag, text: string, close: Tag): string {
   const { caption, language: named } =
     open.name === 'highlight' ? highlighted : parseCodeHeader(open.rest)
   const language = /^[\w+#.-]{1,40}$/.test(named) ? named : ''
-  return `${caption === '' ? '' : `${caption}\n\n`}${codeBlock(code, language)}`
+  const lines = /\b(?:hl_lines=|mark_lines=|mark:)"?([\d, -]+)/
+    .exec(open.rest)?.[1]
+    ?.match(/[\d-]+/g)
+  const info = lines ? `${language} {${lines.join()}}` : language
+  return `${caption === '' ? '' : `${caption}\n\n`}${codeBlock(code, info)}`
 }
 
 function noteOnce({ name }: Tag, kind: string, description: string, notes: Note[]): void {

@@ -72,6 +72,9 @@ export interface OldPost {
   readonly status?: OldStatus
   readonly hasPassword?: boolean
   readonly isForMembers?: boolean
+  readonly language?: string | undefined
+  /** Shared by all language versions of a post. */
+  readonly translationKey?: string | undefined
   readonly isSticky?: boolean
   readonly areCommentsClosed?: boolean
   /** `title` and `excerpt` are HTML. */

@@ -3,6 +3,7 @@
 import { limits } from '../../kernel/limits.ts'
 import { parseUrl } from '../../kernel/text.ts'
 import { derivedId } from '../../kernel/ids.ts'
+import { pickLanguage, Translations } from '../text/translations.ts'
 import { truncate } from '../text/plain-text.ts'
 import {
   normalizeHost,
@@ -43,6 +44,7 @@ export class PostPlan {
   readonly shared: Map<string, string> = new Map()
   /** Ids and slugs that differ from `deriveIdAndSlug`, keyed by the post's position in the source. */
   readonly renamed: Map<number, IdAndSlug> = new Map()
+  readonly translations: Translations = new Translations()
   readonly #claimSlug = uniqueSlugs()
   readonly #ids = new Set<string>()
   #sharedChars = 0
@@ -108,6 +110,8 @@ export class PostPlan {
       explicitSlug(post) || (await slugFromTitle(htmlToLine(post.title), id, importedSlug))
     const slug = this.#claimSlug(preferredSlug || id.toLowerCase())
     if (id !== derived.id || slug !== derived.slug) this.renamed.set(position, { id, slug })
+    if (post.translationKey !== undefined && post.status === 'published')
+      this.translations.add({ slug, ...pickLanguage(post.language) }, [post.translationKey])
     const path = postPath(post.type === 'page' ? 'page' : 'post', slug)
     for (const alias of listAliases(post)) {
       if (!this.paths.has(alias)) this.paths.set(alias, path)

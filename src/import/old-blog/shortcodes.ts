@@ -31,6 +31,7 @@ const codeNames =
   'c|cpp|csharp|objc|vb|vbnet|fsharp|delphi|pascal|perl|powershell|scala|groovy|erlang|clojure|haskell|go|swift|r|' +
   'matlab|yaml|diff'
 const codeShortcode = new RegExp(`(\\[?)\\[(${codeNames})(\\s[^[\\]]{0,2000})?\\]`, 'g')
+const mathShortcode = /(?<!\[)\[(latex|katex|math|tex)(?:\s[^[\]]{0,200})?\]/g
 const captionShortcode = /\[((?:wp_)?caption)(\s[^[\]]{0,4000})?\]/g
 /** Includes Jetpack's slideshow variants. */
 const galleryShortcode =
@@ -78,7 +79,8 @@ export function convertCodeShortcodes(text: string): string {
 
 export function shortcodesToHtml(text: string, images: FindImages): string {
   if (!text.includes('[') || text.length > limits.importTextCharsMax) return text
-  return replaceEnclosed(text, captionShortcode, '[/$1]', captionHtml)
+  const withMath = replaceEnclosed(text, mathShortcode, '[/$1]', (tex) => `$$${tex.trim()}$$`)
+  return replaceEnclosed(withMath, captionShortcode, '[/$1]', captionHtml)
     .replace(embedShortcode, '\n\n$1\n\n')
     .replace(galleryShortcode, (fullMatch, attributes?: string) => {
       const options = parseAttributes(attributes ?? '')

@@ -1,5 +1,6 @@
 /** Converts an `OldPost` and its comment threads to Ringpost's posts and comments. */
 
+import { pickLanguage } from '../text/translations.ts'
 import type { Tagged } from '../../../buckets/names.ts'
 import { limits } from '../../kernel/limits.ts'
 import { oneLine, unique } from '../../kernel/text.ts'
@@ -108,6 +109,8 @@ export function readPost(
     status,
     kind: post.type === 'page' ? 'page' : 'post',
     author: formatByline(byline),
+    ...pickLanguage(post.language),
+    ...plan.translations.getFields(slug),
     pinned: post.isSticky === true,
     commentsClosed: post.areCommentsClosed === true,
     ...resolveDate(post, status, notes),

@@ -19,6 +19,7 @@ import {
   type PostFields,
 } from '../../../buckets/post-fields.ts'
 import { InvalidInputError, StoreError, ignoreStoreError } from '../../kernel/errors.ts'
+import { containsTex } from '../../kernel/tex.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock } from '../../kernel/ports.ts'
 import { zoneName } from '../../kernel/time-zone.ts'
@@ -349,7 +350,7 @@ function toStoredFields(post: SourcePost, body: string): PostFields {
   const revisedAt = resolveRevisedAt(post)
   // Pages have no comments and cannot be pinned.
   const pageFlags = post.kind === 'page' ? { commentsClosed: false, pinned: false } : {}
-  const fields = { ...pickPostFields(post), ...pageFlags, body }
+  const fields = { math: containsTex(body), ...pickPostFields(post), ...pageFlags, body }
   return normaliseFields(
     checkPostInput(revisedAt === undefined ? fields : { ...fields, revisedAt }, 'whole'),
   )

@@ -6,6 +6,7 @@
  * out of the listings.
  */
 
+import { isSameJson } from '../../../buckets/canonical-json.ts'
 import { toShortHash, parseMediaId, fileNameFromUrl } from '../../../buckets/media/urls.ts'
 import { postFieldNames, pickFlags, type PostFields } from '../../../buckets/post-fields.ts'
 import { retryWhileBusy, limitConcurrency } from '../../kernel/async.ts'
@@ -227,7 +228,8 @@ export class ImportTarget {
     const { feedId: _feedId, revisedAt: _guessed, ...changes } = input
     const revisedAt = existing?.revision === last.revisionId ? post.revisedAt : undefined
     // Reset optional fields explicitly, or the store would keep the old tag spellings and flags.
-    const fields = { tagNames: [], ...pickFlags({}), ...changes, ...(revisedAt && { revisedAt }) }
+    const reset = { tagNames: [], language: '', relations: [], ...pickFlags({}) }
+    const fields = { ...reset, ...changes, ...(revisedAt && { revisedAt }) }
     await this.#begin()
     const options = { ifMatch: [last.revisionId], mode: 'replace', by } as const
     const saved = await this.write(({ posts }) => posts.save(id, fields, options))
@@ -278,8 +280,8 @@ export function createLogEntry(
 }
 
 function isSame(a: PostFields, b: PostFields): boolean {
-  const names = [...postFieldNames, 'tagNames'] as const
-  return names.every((name) => JSON.stringify(a[name]) === JSON.stringify(b[name]))
+  const names = [...postFieldNames, 'tagNames', 'relations'] as const
+  return names.every((name) => isSameJson(a[name], b[name]))
 }
 
 /**

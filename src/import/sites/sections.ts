@@ -4,6 +4,7 @@
  */
 
 import { posix } from 'node:path'
+import { isLanguage } from '../../kernel/languages.ts'
 import { readFrontMatter } from '../front-matter/front-matter.ts'
 import type { MetadataTable } from '../front-matter/parse-metadata.ts'
 import type { SourceFile } from '../source/file-names.ts'
@@ -113,7 +114,16 @@ export function sectionSite(files: readonly SourceFile[], options: SectionOption
           : options.buildUrl({ folders, name, language }, permalinkValues),
     }
   }
-  return { detection: options.detection, zone: options.zone, author: options.author, classify }
+  const { detection, zone, author, languages } = options
+  // Generators default to English, whatever language a single-language site is written in.
+  const isLanguageSet = languages.known.size > 1 || languages.first !== 'en'
+  return {
+    detection,
+    zone,
+    author,
+    language: isLanguageSet ? languages.first : undefined,
+    classify,
+  }
 }
 
 /** If roots are nested, the innermost one is used. */
@@ -196,16 +206,6 @@ export function inferLanguages(paths: readonly string[]): ReadonlySet<string> {
     if (all.has(name + extension) && isLanguage(code)) seen.add(code.toLowerCase())
   }
   return seen
-}
-
-const names = new Intl.DisplayNames(['en'], { type: 'language', fallback: 'none' })
-
-function isLanguage(code: string): boolean {
-  try {
-    return code !== '' && names.of(code) !== undefined
-  } catch {
-    return false
-  }
 }
 
 /*

@@ -76,6 +76,8 @@ export interface Site {
   readonly readMetadata?: (text: string, path: string) => FrontMatter | undefined
   /** IANA name of the zone for times without one. */
   readonly zone?: string | undefined
+  /** The language of the posts that name none. */
+  readonly language?: string | undefined
   /** The default author. */
   readonly author?: string | undefined
   /** Derives a post's id in the old feeds from its old URL. @param day - the local date, such as `2013-03-11`. */

@@ -11,7 +11,13 @@
  * Invariant: bodies are held one post at a time, and a plan grows by a few hundred bytes per post.
  */
 
-import type { Flags, PostKind, PostStatus, TextFields } from '../../../buckets/post-fields.ts'
+import type {
+  Flags,
+  PostFields,
+  PostKind,
+  PostStatus,
+  TextFields,
+} from '../../../buckets/post-fields.ts'
 import type { CommentToImport } from '../../store/blog/blog.ts'
 import type { SourceField } from '../text/attachments.ts'
 import type { Note } from '../text/notes.ts'
@@ -38,7 +44,7 @@ export type ImportFormat = (typeof importFormats)[number]
  */
 export type DateSource = 'stated' | 'path' | 'mtime' | 'none'
 
-export interface SourcePost extends TextFields, Flags {
+export interface SourcePost extends TextFields, Flags, Pick<PostFields, 'language' | 'relations'> {
   readonly id: string
   /** The path or number that `id` is derived from, if another source may use the same one (`run/post-identity.ts`). */
   readonly localKey?: string

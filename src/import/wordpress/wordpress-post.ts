@@ -1,5 +1,6 @@
 /** Converts a WordPress post row, from a WXR export or a database dump, to importer records. */
 
+import { isLanguage } from '../../kernel/languages.ts'
 import type { Row } from '../text/csv.ts'
 import type { OldTerm, OldStatus, OldRecord, OldPost, OldComment } from '../old-blog/old-post.ts'
 import { asArray, asString, asObject } from '../text/json-values.ts'
@@ -108,6 +109,9 @@ export function* convertWordPressPost(post: WordPressPost): Generator<OldRecord>
 function toOldPost(post: WordPressPost): OldPost {
   const row = trimValues(post.row)
   const authors = post.terms.filter(({ taxonomy }) => taxonomy === 'author')
+  // The taxonomies of the Polylang plugin.
+  const language = post.terms.find(({ taxonomy }) => taxonomy === 'language')
+  const translations = post.terms.find(({ taxonomy }) => taxonomy === 'post_translations')
   return {
     guid: row.guid,
     number: row.ID,
@@ -128,7 +132,14 @@ function toOldPost(post: WordPressPost): OldPost {
     authors,
     published: { utc: row.post_date_gmt, local: row.post_date, zoned: post.pubDate ?? '' },
     changed: { utc: row.post_modified_gmt, local: row.post_modified },
-    terms: post.terms.filter((term) => !authors.includes(term)),
+    language: language?.slug,
+    translationKey: translations?.name,
+    terms: post.terms.filter(
+      (term) =>
+        !authors.includes(term) &&
+        term !== translations &&
+        !(term === language && isLanguage(term.slug ?? '')),
+    ),
     comments: post.comments.map(toOldComment),
     skippedComments: post.skippedComments ?? 0,
     isEdited:

@@ -11,7 +11,7 @@ const convert = (text: string): string => {
 test.each([
   ['So:\n\n    :::python\n    if a:\n        b()\n\n    c()\n\nEnd', 'python'],
   ['So:\n\n    #!python\n    if a:\n        b()\n\n    c()\n\nEnd', 'python'],
-  ['So:\n\n\t:::c++ hl_lines="1 2"\n\tif a:\n\t    b()\n\n\tc()\n\nEnd', 'c++'],
+  ['So:\n\n\t:::c++ hl_lines="1 2"\n\tif a:\n\t    b()\n\n\tc()\n\nEnd', 'c++ hl_lines="1 2"'],
 ])('converts %j to a fenced block in its declared language', (text, language) => {
   expect(convert(text)).toBe(`So:\n\n\`\`\`${language}\nif a:\n    b()\n\nc()\n\`\`\`\n\nEnd`)
 })

@@ -328,7 +328,7 @@ describe('WordPress blocks', () => {
       'math',
       '<div class="wp-block-math"><math display="block"><semantics><msup><mi>a</mi><mn>2</mn></msup>' +
         '<annotation encoding="application/x-tex">a^2</annotation></semantics></math></div>',
-      '<math><semantics><msup><mi>a</mi><mn>2</mn></msup></semantics></math>\n',
+      '$$a^2$$\n',
     ],
     [
       'query with results',
