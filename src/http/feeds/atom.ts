@@ -54,7 +54,7 @@ function person(name: string, uri?: string): string {
 function entryXml(entry: FeedEntry): string {
   const { episode } = entry
   return [
-    '<entry>',
+    entry.language === undefined ? '<entry>' : `<entry xml:lang="${x(entry.language)}">`,
     `<id>${x(entry.atomId)}</id>`,
     `<title>${x(entry.title)}</title>`,
     `<link rel="alternate" type="text/html" href="${x(entry.url)}"/>`,

@@ -11,6 +11,8 @@ import { rebase } from '../markdown/html-fragments.ts'
 import { sha256, isId } from '../../kernel/ids.ts'
 import type { AnyListing, ListingPage, PostView } from '../../store/blog/blog.ts'
 import type { LayoutData } from '../page-data/layout-data.ts'
+import { getPostLanguage } from '../page-data/related-posts.ts'
+import { withPortableImages } from '../markdown/image-srcset.ts'
 import { postPath } from '../urls/links.ts'
 import { readEntries } from '../queries/read-entries.ts'
 import { localiseDescription } from '../markdown/localize-html.ts'
@@ -38,6 +40,8 @@ export interface FeedEntry {
   readonly author: string
   readonly tags: readonly { readonly key: string; readonly name: string }[]
   readonly summary: string
+  /** Undefined if the post has no language of its own. */
+  readonly language: string | undefined
   /** HTML with absolute URLs. Undefined once the feed exceeds its size limit. */
   readonly html: string | undefined
   /** The post's first audio file, as a podcast enclosure. */
@@ -176,9 +180,16 @@ async function toEntry(
     author: post.author,
     tags: post.tags.map((key) => ({ key, name: tagName(post, key) })),
     summary: localiseDescription(locale, rendered),
-    html: isFull ? rebase(withCustomFields(rendered.html, post, settings, locale), url) : undefined,
+    language: getPostLanguage(post),
+    html: isFull
+      ? rebase(withCustomFields(withPortableImages(rendered.html), post, settings, locale), url)
+      : undefined,
     episode: await findEpisode(web, rendered.html, url),
   }
+}
+
+function findSharedLanguage([first, ...others]: readonly FeedEntry[]): string | undefined {
+  return others.every(({ language }) => language === first?.language) ? first?.language : undefined
 }
 
 export async function readFeed(
@@ -209,7 +220,7 @@ export async function readFeed(
     id: toUrn(`feed of ${web.blog.site} ${label}`),
     title: at.title === undefined ? settings.title : `${at.title} : ${settings.title}`,
     subtitle: settings.tagline,
-    language: settings.language,
+    language: (name.kind === 'tag' ? findSharedLanguage(entries) : undefined) ?? settings.language,
     url: web.links.absolute(at.path),
     selfUrl: web.links.absolute(at.self),
     cover: cover === undefined ? undefined : web.links.absolute(cover),

@@ -24,6 +24,7 @@ export function jsonFeed(web: AppContext, feed: Feed): Page {
         ? { content_text: entry.summary }
         : { content_html: entry.html }),
       summary: entry.summary,
+      language: entry.language,
       date_published: isoSeconds(entry.publishedAt),
       date_modified: isoSeconds(entry.updatedAt),
       ...(entry.author === '' ? {} : { authors: [{ name: entry.author }] }),

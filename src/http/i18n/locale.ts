@@ -42,6 +42,8 @@ export interface Locale {
   /** The messages of the admin interface. */
   readonly admin: AdminMessages
   readonly dates: SiteDates
+  /** The language of the messages. */
+  readonly language: string
   readonly isEnglish: boolean
   /** Whether the site's language is right-to-left, even if the interface falls back to English. */
   readonly isRightToLeft: boolean
@@ -65,6 +67,7 @@ export function createEnglishLocale(zone: string, isRtl = false): Locale {
     messages: english,
     admin: english.admin,
     dates: englishDates(zone),
+    language: 'en',
     isEnglish: true,
     isRightToLeft: isRtl,
     number: formatInteger,
@@ -83,6 +86,7 @@ function createLocale({ tag, messages }: Catalogue, zone: string): Locale {
     messages,
     admin: messages.admin,
     dates: createDateFormatters(tag, zone),
+    language: tag,
     isEnglish: false,
     isRightToLeft: isRightToLeft(tag),
     number: (count) => numbers.format(count),

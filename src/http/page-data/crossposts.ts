@@ -129,6 +129,8 @@ export function openCrossposts({ clock, library }: Deps): Crossposts {
       ...local,
       ...mergeMetadata(local, original),
       body: original.body,
+      math: original.math === true,
+      ...(original.language === undefined ? {} : { language: original.language }),
       ...(type === undefined ? {} : { type, data }),
       ...(original.feedId === undefined ? {} : { feedId: original.feedId }),
       isPending: local.isPending || original.isPending,

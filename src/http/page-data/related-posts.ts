@@ -249,6 +249,8 @@ export async function findNeighbours(
 /** The maximum numbers of backlinks and series shown. */
 const mentionsShown = 6
 const seriesShown = 3
+/** A translation whose relation names no language costs a read. */
+const languageReadsMax = 10
 
 type PostLink = Pick<PostEntry, 'slug' | 'kind' | 'title'>
 
@@ -290,7 +292,7 @@ export const unrelated: PostRelations = {
 interface Deps {
   readonly blog: Pick<Blog, 'posts' | 'relations'>
   readonly log: Log
-  /** The site's language, which applies to posts that are not translations. */
+  /** The site's language, which applies to posts without their own. */
   readonly language: string
 }
 
@@ -321,7 +323,9 @@ async function read(deps: Deps, post: PostView): Promise<PostRelations> {
   ])
   const translations =
     siblings ??
-    (incoming.translations.length === 0 ? [] : withOriginal(deps, post, incoming.translations))
+    (incoming.translations.length === 0
+      ? []
+      : await withOriginal(deps, post, incoming.translations))
   return {
     // A post may link to one of its own former slugs.
     mentions: incoming.others.filter(({ id }) => id !== post.id),
@@ -359,28 +363,48 @@ function titleFromTarget(target: string): string {
 async function loadTranslations(deps: Deps, target: string): Promise<readonly Translation[]> {
   const { post, names } = await resolveTarget(deps, target)
   const { translations } = await deps.blog.relations.to(names, 0)
-  return post === undefined ? toTranslations(translations) : withOriginal(deps, post, translations)
+  return post === undefined
+    ? toTranslations(deps, translations)
+    : withOriginal(deps, post, translations)
 }
 
-function withOriginal(
-  { language }: Deps,
+async function withOriginal(
+  deps: Deps,
   post: PostView,
   translations: readonly RelatedEntry[],
-): readonly Translation[] {
+): Promise<readonly Translation[]> {
   const { slug, kind, title } = post
-  return [{ slug, kind, title, language }, ...toTranslations(translations)]
+  const language = getPostLanguage(post) ?? deps.language
+  return [{ slug, kind, title, language }, ...(await toTranslations(deps, translations, language))]
 }
 
-function toTranslations(translations: readonly RelatedEntry[]): readonly Translation[] {
-  return translations.flatMap(({ slug, kind, title, relations }) => {
-    const language = getTranslationLanguage(relations)
+async function toTranslations(
+  deps: Deps,
+  entries: readonly RelatedEntry[],
+  originalLanguage = deps.language,
+): Promise<readonly Translation[]> {
+  let reads = 0
+  const readLanguage = async (id: string): Promise<string | undefined> => {
+    const post = ++reads > languageReadsMax ? undefined : await deps.blog.posts.read(id)
+    const language = post && (getPostLanguage(post) ?? deps.language)
+    return language === originalLanguage ? undefined : language
+  }
+  const translations = entries.map(async ({ id, slug, kind, title, relations }) => {
+    const language = getPostLanguage({ relations }) ?? (await readLanguage(id))
     return language === undefined ? [] : [{ slug, kind, title, language }]
   })
+  return (await Promise.all(translations)).flat()
 }
 
-/** Returns a translation's language, if it declares a valid one. */
-export function getTranslationLanguage(relations: readonly Relation[] = []): string | undefined {
-  const declared = relations.find(({ type }) => type === translationOf)?.properties?.['language']
+export interface LanguageFields {
+  readonly language?: string
+  readonly relations?: readonly Relation[] | undefined
+}
+
+/** Returns the post's own language, or else the one in its `translation-of` relation, if it is valid. */
+export function getPostLanguage({ language, relations = [] }: LanguageFields): string | undefined {
+  const declared =
+    language || relations.find(({ type }) => type === translationOf)?.properties?.['language']
   return typeof declared === 'string' ? languageTag(declared) : undefined
 }
 

@@ -16,6 +16,7 @@ import { postPath, tagPath, authorPath } from '../urls/links.ts'
 import { localiseHtml } from '../markdown/localize-html.ts'
 import type { AppContext } from '../context/app-context.ts'
 import { excerpt } from '../markdown/html-fragments.ts'
+import { getPostLanguage, type LanguageFields } from '../page-data/related-posts.ts'
 import { isoSeconds, useDates, formatPlural, useLocale } from '../i18n/locale.ts'
 import { fill } from '../i18n/messages.ts'
 
@@ -73,8 +74,14 @@ function Pinned(): Child {
   )
 }
 
+/** The `lang` attribute for dates and labels inside a post that has its own language. */
+export function useInterfaceLanguage(post: LanguageFields): string | undefined {
+  return getPostLanguage(post) === undefined ? undefined : useLocale().language
+}
+
 export interface EntryProps {
-  readonly post: Pick<PostView, 'slug' | 'kind' | 'title' | 'tags' | 'tagNames' | 'publishedAt'>
+  readonly post: LanguageFields &
+    Pick<PostView, 'slug' | 'kind' | 'title' | 'tags' | 'tagNames' | 'publishedAt'>
   /** The cover image as sanitised HTML. It comes first to avoid layout shift. */
   readonly lead?: string
   /** Safe HTML, headings from h3. */
@@ -91,8 +98,9 @@ export function Entry(props: EntryProps): Child {
   const path = postPath(post)
   const locale = useLocale()
   const { list } = locale.messages
+  const lang = useInterfaceLanguage(post)
   return (
-    <article class="entry">
+    <article class="entry" lang={getPostLanguage(post)}>
       {raw(lead)}
       <header>
         <h2 class="title" dir="auto">
@@ -100,21 +108,21 @@ export function Entry(props: EntryProps): Child {
             {post.title}
           </a>
         </h2>
-        <p class="meta">
+        <p class="meta" lang={lang}>
           {isPinned ? <Pinned /> : null}
           {post.publishedAt === null ? null : <DateLine at={post.publishedAt} />}
         </p>
       </header>
       <Prose html={html} />
       {isCut ? (
-        <p class="more">
+        <p class="more" lang={lang}>
           <a href={path} aria-label={fill(list.continueReading, { post: post.title })}>
             {list.readOn}
           </a>
         </p>
       ) : null}
       {post.tags.length === 0 && commentCount === 0 ? null : (
-        <footer class="meta">
+        <footer class="meta" lang={lang}>
           <TagLine post={post} />
           {commentCount === 0 ? null : (
             <a class="count" href={`${path}#comments`}>

@@ -192,8 +192,10 @@ function renderBody(
   around: { readonly isFront: boolean; readonly aside: Child },
 ): string {
   const { navigation, sidebar } = renderLayout(web, layout)
+  const { language } = layout.settings
   const body = (
     <body
+      lang={(head.language ?? language) === language ? undefined : language}
       data-words={head.script === undefined ? undefined : serialiseScriptMessages(layout.locale)}
     >
       <a class="skip" href="#main">
@@ -258,7 +260,8 @@ export function htmlPage(
   const { style } = renderLayout(web, layout)
   // Render the body separately, so that scans for punctuation, iframes and media skip the long inline stylesheet.
   const bodyHtml = renderBody(web, layout, head, children, { isFront, aside })
-  const html = tag('html', documentLanguage(layout.settings.language))
+  const { language } = layout.settings
+  const html = tag('html', { ...documentLanguage(language), lang: head.language ?? language })
   const body = `<!DOCTYPE html>${html}${headTags(web, layout, head, style, jsonLd)}${bodyHtml}</html>`
   // Other caches must not show the old page after a scheduled publication.
   const staleSeconds = expiresAtMs - nowMs < 120_000 ? 0 : 30
@@ -294,6 +297,8 @@ export interface Head {
   /** Absent on the front page, whose title is the site's. */
   readonly title?: string
   readonly description?: string
+  /** The language of the title and the main content. The layout around them stays in the site's language. */
+  readonly language?: string
   /** The canonical path and query. Absent on error pages. */
   readonly canonical?: string
   /** For a crosspost, the original's URL, which becomes the canonical URL. */
@@ -403,8 +408,8 @@ function socialMetaTags(
   head: Head,
   description: string,
 ): readonly string[] {
-  const { article, canonical } = head
-  const { title: site, language, look } = layout.settings
+  const { article, canonical, language = layout.settings.language } = head
+  const { title: site, look } = layout.settings
   const card = normaliseLocalPath(look.card ?? '')
   const image = head.image ?? (card === undefined ? undefined : web.links.absolute(card))
   return [

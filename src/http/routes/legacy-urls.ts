@@ -6,6 +6,7 @@
  */
 
 import { isSlug } from '../../../buckets/names.ts'
+import { isLanguage } from '../../kernel/languages.ts'
 import { parseTagSegment, tagPath } from '../urls/links.ts'
 
 const legacyPathsByTarget: Readonly<Record<string, readonly string[]>> = {
@@ -80,6 +81,21 @@ export function resolveLegacyPath(
   return monthNumber >= 1 && monthNumber <= 12
     ? `/archive/${year}/${month.padStart(2, '0')}`
     : undefined
+}
+
+/**
+ * Resolves the URLs of one language of a multilingual site, such as `de` and `de/index.xml`. The importer tags
+ * translations with their language, so that tag replaces the language's home page and feeds.
+ */
+export function resolveLanguagePath(
+  path: string,
+  hasTag: (tag: string) => boolean,
+): string | undefined {
+  const [, language = '', rest = 'home'] =
+    /^([a-z]{2}(?:-[a-z]{2,4})?)(?:\/(.+))?$/.exec(path.toLowerCase()) ?? []
+  const target = isLanguage(language) ? resolveLegacyPath(rest) : undefined
+  if (target === '/') return hasTag(language) ? tagPath(language) : undefined
+  return target?.startsWith('/feed.') && hasTag(language) ? tagPath(language) + target : target
 }
 
 /** Returns the redirect target for a query that `isLegacyQuery` accepts. */

@@ -19,6 +19,7 @@ import {
   resolveLegacyQuery,
   classifySubresource,
   guessSlug,
+  resolveLanguagePath,
   resolveLegacyPath,
 } from './legacy-urls.ts'
 import { slashedTagPage, loadTagAliases } from './public-routes.ts'
@@ -89,6 +90,16 @@ async function resolveUnmatchedPath(web: AppContext, path: string, number: numbe
   if (legacyTarget !== undefined && legacyTarget !== path) {
     return redirectPage(legacyTarget, [...imported.dependsOn, 'settings'])
   }
+  const post = await guessPost(web, bare, imported)
+  // Most unknown paths need no tags.
+  if (post.status !== 404 || resolveLanguagePath(bare, () => true) === undefined) return post
+  const { tags } = await web.layoutCache.loadOrThrow()
+  const target = resolveLanguagePath(bare, (name) => tags.some(({ tag }) => tag === name))
+  return target === undefined ? post : redirectPage(target, [...post.dependsOn, 'tags'])
+}
+
+/** Looks for a post at the path or its parent. @param imported - the 404 page of the alias lookup. */
+async function guessPost(web: AppContext, bare: string, imported: Page): Promise<Page> {
   const part = classifySubresource(bare)
   const triesSlugFirst = part === undefined
   const direct = triesSlugFirst ? await guessedPage(web, bare, imported) : imported

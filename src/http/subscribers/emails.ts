@@ -10,8 +10,9 @@ import { escapeHtml } from '../../kernel/text.ts'
 import { rebase } from '../markdown/html-fragments.ts'
 import type { RenderedPost, RenderedPosts } from '../markdown/rendered-posts.ts'
 import { withCustomFields } from '../pages/custom-fields.tsx'
+import { getPostLanguage } from '../page-data/related-posts.ts'
 import { formatPlural, loadLocale } from '../i18n/locale.ts'
-import { fill } from '../i18n/messages.ts'
+import { fill, isRightToLeft } from '../i18n/messages.ts'
 import { localiseDefaults } from '../page-data/layout-data.ts'
 import { button, createLayout, link, type EmailContext } from './email-layout.ts'
 import { inlineStyles, simplifyForEmail } from './email-markup.ts'
@@ -29,6 +30,12 @@ interface Article {
 interface Content {
   readonly html: string
   readonly text: string
+}
+
+function withLanguage(post: PostView, html: string): string {
+  const language = getPostLanguage(post)
+  if (language === undefined) return html
+  return `<div lang="${escapeHtml(language)}" dir="${isRightToLeft(language) ? 'rtl' : 'ltr'}">${html}</div>`
 }
 
 function renderTitle(
@@ -51,8 +58,10 @@ function renderFullPost(context: EmailContext, { post, rendered }: Article): Con
   const { url, settings, locale, styles } = context
   const href = url + postPath(post)
   const body = withCustomFields(localiseHtml(locale, rendered.html), post, settings, locale)
-  const source =
-    renderTitle(context, post, 'h1', rendered.standfirst) + simplifyForEmail(rebase(body, href))
+  const source = withLanguage(
+    post,
+    renderTitle(context, post, 'h1', rendered.standfirst) + simplifyForEmail(rebase(body, href)),
+  )
   const action = button(href, locale.messages.newsletter.viewOnline)
   for (const candidate of [{ ...styles, ...syntaxStyles }, styles]) {
     const html = inlineStyles(source + action, candidate)
@@ -66,9 +75,11 @@ function renderExcerpts(context: EmailContext, articles: readonly Article[]): Co
   const source = articles
     .map(
       ({ post, rendered }) =>
-        renderTitle(context, post, articles.length === 1 ? 'h1' : 'h2') +
-        `<p>${escapeHtml(localiseDescription(locale, rendered))}</p>` +
-        `<p>${link(url + postPath(post), locale.messages.list.readOn)}</p>`,
+        withLanguage(
+          post,
+          renderTitle(context, post, articles.length === 1 ? 'h1' : 'h2') +
+            `<p>${escapeHtml(localiseDescription(locale, rendered))}</p>`,
+        ) + `<p>${link(url + postPath(post), locale.messages.list.readOn)}</p>`,
     )
     .join('\n<hr>')
   return { html: inlineStyles(source, styles), text: toEmailText(source) }

@@ -18,6 +18,8 @@ export interface PostFields extends Omit<PostEntry, 'id'> {
   readonly unlisted: boolean
   readonly commentsClosed: boolean
   readonly pinned: boolean
+  readonly language: string
+  readonly math: boolean
 }
 
 export interface Post extends PostFields {
@@ -58,6 +60,8 @@ export const postSchema: z.ZodType<Post> = entry.extend({
   unlisted: z.boolean(),
   commentsClosed: z.boolean(),
   pinned: z.boolean(),
+  language: z.string(),
+  math: z.boolean(),
 })
 
 export const commentSchema: z.ZodType<Comment> = z.object({

@@ -66,6 +66,8 @@ function editorRequest(
       comments: flags.commentsClosed ? 'closed' : '',
       unlisted: flags.unlisted ? 'yes' : '',
       pinned: flags.pinned ? 'yes' : '',
+      language: flags.language,
+      math: flags.math ? 'yes' : 'no',
       was: base.revision,
       confirmed: 'form',
       audience: 'email',
@@ -194,7 +196,12 @@ export const posts: Workload = defineWorkload(weights, async (fixture) => {
       }),
       retag: saving((_base, { choose }) => ({ tags: choose.some(['t0', 't1', 't2']) })),
       rename: saving((_base, { choose }) => ({ slug: `renamed-${choose.one(['a', 'b'])}` })),
-      pin: saving(({ pinned }) => ({ pinned: !pinned })),
+      // Also changes the other settings that do not affect visibility.
+      pin: saving(({ pinned, math }, { choose }) => ({
+        pinned: !pinned,
+        math: !math,
+        language: choose.one(['de', 'fr', '']),
+      })),
       link: saving(({ body }, { choose }) => ({
         body: body.replace('Paragraph 4.', `$& [link](/posts/post-${choose.below(3)})`),
       })),

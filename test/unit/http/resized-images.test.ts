@@ -105,7 +105,9 @@ describe('a short media URL', () => {
     const html = await postWith(app, `![A boat](/media/${name})`)
     expect(html).toContain(`srcset="/media/480/${name} 480w, /media/800/${name} 800w, `)
     expect(html).toContain(`<img src="/media/${name}" width="1000" height="100" alt="A boat"`)
-    expect(html).toContain(`<meta property="og:image" content="https://blog.example/media/${name}"`)
+    const resized = `https://blog.example/media/1200/${name}?format=jpeg`
+    expect(html).toContain(`<meta property="og:image" content="${resized}"`)
+    expect(await (await app.get('/feed.atom')).text()).toContain(`src=&quot;${resized}`)
 
     const original = await app.get(`/media/${name}`)
     expect(Buffer.from(await original.arrayBuffer())).toEqual(photo(1_000))
