@@ -167,6 +167,7 @@ export function assembleBlog(options: BlogOptions): Blog {
   const settle = async (): Promise<void> => {
     await queue.idle()
     await deriver.idle()
+    await source.idle()
     await Promise.all([listings.writer.idle(), threads.writer.idle()])
     await catalogs.writer.idle()
     await counter.idle()

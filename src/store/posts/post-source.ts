@@ -57,6 +57,7 @@ export class PostSource {
   /** Keyed by the value, which is the same object as long as the post does not change (`objects/merged-object.ts`). */
   readonly #merged = new WeakMap<PostValue, MergedPost>()
   readonly #ownHost: string | undefined
+  readonly #pendingCopies = new Set<Promise<void>>()
 
   /** @param options.ownHost - the host of the blog, to recognise links to it. */
   constructor(options: {
@@ -178,6 +179,11 @@ export class PostSource {
     return { merged: last, hadConcurrentWrite: true }
   }
 
+  /** Waits for copies to the history, which outlive their save if the put of the post fails first. */
+  async idle(): Promise<void> {
+    await Promise.all(this.#pendingCopies)
+  }
+
   async #putOnce(
     id: string,
     next: PostValue,
@@ -200,12 +206,16 @@ export class PostSource {
       this.#objects.put(postBucket, id, fitted.value, before, options.tuning),
       ...options.fresh
         .filter((revision) => !isDropped(revision))
-        // The post also holds this revision, so after a failure the next save can store it.
-        .map((revision) =>
-          this.#storeRevision(id, revision, undefined).catch(this.#logRevisionFailure(id)),
-        ),
+        .map((revision) => this.#copyRevision(id, revision)),
     ])
     return stored
+  }
+
+  /** The post also holds this revision, so after a failure the next save can store it. */
+  #copyRevision(id: string, revision: Revision): Promise<void> {
+    const copy = this.#storeRevision(id, revision, undefined).catch(this.#logRevisionFailure(id))
+    this.#pendingCopies.add(copy)
+    return copy.finally(() => this.#pendingCopies.delete(copy))
   }
 
   #storeRevision(id: string, revision: Revision, tuning: WriteTuning | undefined): Promise<void> {
