@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { loadNodeState } from '../ring/node-state.ts'
 import { newTypeProps } from '../ring/bucket-props.ts'
@@ -24,6 +25,20 @@ async function oldDisk(ringSize = 64): Promise<MemoryDisk> {
   return disk
 }
 
+/** A disk written by the last version that used format 1. The key `k` has two siblings, indexed as `tag_bin=old`. */
+async function capturedDisk(): Promise<MemoryDisk> {
+  const json = readFileSync(new URL('format-1-disk.json', import.meta.url), 'utf8')
+  const disk = new MemoryDisk()
+  await disk.write(
+    Object.entries(JSON.parse(json) as Record<string, string>).map(([key, value]) => ({
+      kind: 'put',
+      key: Buffer.from(key, 'base64'),
+      value: Buffer.from(value, 'base64'),
+    })),
+  )
+  return disk
+}
+
 describe('upgrading a format 1 disk', () => {
   test('preserves the ring, bucket types and properties across two starts', async () => {
     const disk = await oldDisk(16)
@@ -35,6 +50,22 @@ describe('upgrading a format 1 disk', () => {
       const props = status.kind === 'active' ? [...status.props.keys()] : []
       expect(props).toEqual([...newTypeProps.keys(), 'active', 'claimant'])
       expect(node.buckets.props(posts).get('n_val')).toBe(2)
+    }
+  })
+
+  test('preserves objects, their siblings and their index entries across two starts', async () => {
+    const disk = await capturedDisk()
+    for (const format of [1, 2]) {
+      expect(JSON.parse(text((await disk.get(metaKeys.node()))!))).toMatchObject({ format })
+      const { node } = await openEmbedded({ disk })
+      const found = await node.get(posts, bytes('k'), { r: 3, notFoundOk: false })
+      const values = found.kind === 'found' ? found.object.values : []
+      expect(values.map(({ value }) => text(value)).sort()).toEqual(['one', 'two'])
+      const match = { kind: 'equals', value: bytes('old') } as const
+      const query = { of: posts, field: bytes('tag_bin'), match, returnTerms: false }
+      const keys: string[] = []
+      for await (const page of node.index(query)) keys.push(...page.map(({ key }) => text(key)))
+      expect(keys).toEqual(['k'])
     }
   })
 

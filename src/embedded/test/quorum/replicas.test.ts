@@ -139,13 +139,30 @@ describe('read repair (19)', () => {
     expect(cluster.repaired).toBe(0)
   })
 
+  test('a read times out at its deadline when a required replica does not respond', async () => {
+    await cluster.put('k', 'v', undefined, { dw: 3 })
+    const unresponsive = cluster.preflist('k')[1]!.node
+    cluster.carry = ({ to }, deliver) => {
+      if (to !== unresponsive) deliver()
+    }
+    const outcomes: unknown[] = []
+    const record = (outcome: unknown) => outcomes.push(outcome)
+    cluster.get('k', { r: 3, timeoutMs: 200 }).then(record, record)
+    await cluster.settle()
+    cluster.clock.advance(199)
+    await cluster.settle()
+    expect(outcomes).toEqual([])
+    cluster.clock.advance(1)
+    await cluster.settle()
+    expect(outcomes).toMatchObject([{ message: 'timeout' }])
+    expect(cluster.clock.pending).toBe(0)
+  })
+
   test('completed reads leave no timeout timers pending', async () => {
     await cluster.put('k', 'v', undefined, { dw: 3 })
     const get = cluster.get('k', { r: 3, timeoutMs: 200 })
-    const [first] = cluster.preflist('k')
     const other = cluster.get('k', { r: 3, timeoutMs: 200 })
     await Promise.all([get, other])
-    cluster.stop(first?.node ?? '')
     expect(cluster.clock.pending).toBe(0)
   })
 })

@@ -1,6 +1,9 @@
 import { describe, expect, test, vi } from 'vitest'
 import { decodeRing } from '../../ring/ring-codec.ts'
 import { ringMembers, getMemberStatus } from '../../ring/ring-state.ts'
+import { loadNodeState } from '../../ring/node-state.ts'
+import { MemoryDisk } from '../../../runtime/memory-disk.ts'
+import { seededRandom } from '../../../simulator/world/seeded-random.ts'
 import { metaKeys } from '../../objects/meta-keys.ts'
 import { RingFixture, type RingNode } from '../../../../test/support/ring-fixture.ts'
 
@@ -65,6 +68,19 @@ describe('cluster join', () => {
     expect(ringMembers(a.ring.state())).toEqual([a.name])
     expect(world.removed).toEqual([])
     expect(await world.soon(b.ring.join(a.name))).toBe('done')
+  })
+
+  test('a join between different ring sizes is rejected and changes neither ring', async () => {
+    const world = new RingFixture()
+    const [a] = (await world.start(1)) as [RingNode]
+    const [name, disk] = ['dev2@127.0.0.1', new MemoryDisk()]
+    const address = { host: '127.0.0.1', port: 1 }
+    await loadNodeState(disk, seededRandom(1), { name, address, ringSize: 16 })
+    const b = await world.open(name, disk)
+    expect(await world.soon(b.ring.join(a.name))).toBe('different-ring-sizes')
+    expect(await world.soon(a.ring.join(b.name))).toBe('different-ring-sizes')
+    expect([a, b].map(({ ring }) => ring.ring().size)).toEqual([64, 16])
+    for (const node of [a, b]) expect(ringMembers(node.ring.state())).toEqual([node.name])
   })
 
   test('a node cannot join itself or an unreachable node', async () => {
