@@ -10,6 +10,21 @@ if (reason !== undefined) console.log(`container tests skipped: ${reason}`)
 
 const riakName = riakImage ?? 'an embedded node'
 
+/** Longer than a Riak request may take, and than the 5 s after which the change feed repeats an event. */
+const stableMs = 6_000
+
+/** Index writes can outlast a save, and evict the home page when they finish. Waits until it is no longer evicted. */
+async function waitUntilHomeIsCached(url: string, text: string): Promise<void> {
+  let last = { misses: '', sinceMs: 0 }
+  await until('the home page stays cached', 60_000, async () => {
+    expect(await (await fetch(`${url}/`)).text()).toContain(text)
+    const metrics = await (await fetch(`${url}/metrics`)).text()
+    const [misses] = /^ringpost_page_cache_total\{result="miss"\} \d+$/m.exec(metrics)!
+    if (misses !== last.misses) last = { misses, sinceMs: performance.now() }
+    return performance.now() - last.sinceMs >= stableMs
+  })
+}
+
 describe.skipIf(reason !== undefined)(`container failover on ${riakName}`, () => {
   let engine: Engine
   const started: StartedTestContainer[] = []
@@ -91,8 +106,7 @@ describe.skipIf(reason !== undefined)(`container failover on ${riakName}`, () =>
         body: JSON.stringify({ title, body: 'Text.', status: 'published' }),
       })
     expect((await write('Before the crash')).status).toBe(201)
-    const before = await (await fetch(`${url}/`)).text()
-    expect(before).toContain('Before the crash')
+    await waitUntilHomeIsCached(url, 'Before the crash')
 
     await riak.stop({ timeout: 0, remove: true })
     started.splice(started.indexOf(riak), 1)
