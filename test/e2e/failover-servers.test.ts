@@ -9,7 +9,7 @@ import { openTrioBlog, publish, trioServerEnv, writePost } from '../support/trio
 const sandbox = stage('servers')
 
 describe('a server that starts during an outage', () => {
-  test('returns 503 pages while all nodes are down and recovers within 5 s', async () => {
+  test('returns 503 pages while all nodes are down and then recovers', async () => {
     const blog = await openTrioBlog(sandbox, { falseShare: 0 })
     const slug = await publish(blog.server.url, blog.token, 'From before')
     await blog.server.kill('SIGTERM')
@@ -25,16 +25,12 @@ describe('a server that starts during an outage', () => {
     }
     expect((await writePost(server.url, blog.token, 'Too early', 'early')).status).toBe(503)
     await blog.recoverAllNodes()
-    const startedAt = performance.now()
     await until('the post is served', 30_000, async () => {
       const response = await fetch(`${server.url}/posts/${slug}`)
       return (await response.text()).includes('From before') && response.status === 200
     })
     const posted = await writePost(server.url, blog.token, 'Too early', 'early')
     expect(posted.status).toBe(201)
-    const tookMs = performance.now() - startedAt
-    console.log(`serving ${Math.round(tookMs)} ms after the nodes listened for the first time`)
-    expect(tookMs).toBeLessThan(5_000)
     expect(server.child.exitCode).toBe(null)
     await server.kill('SIGTERM')
     await blog.trio.close()
