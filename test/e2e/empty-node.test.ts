@@ -39,7 +39,9 @@ describe('a node that restarts empty', () => {
     await laboratory.riak('wipe', '2', '--alone')
     const phase = 'node restarted empty'
     traffic.phase(phase)
+    // The fault lasts at least this long, however fast the writes are.
     await sleep(6_000)
+    await until('more writes are acknowledged', 60_000, () => traffic.writesOf(phase).taken > 10)
     await traffic.stop()
     console.log(traffic.report())
     const doctor = await runToEnd(['doctor'], env)

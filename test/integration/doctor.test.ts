@@ -14,6 +14,7 @@ import { openClusterNode } from '../support/cluster-node.ts'
 import { openHttpNode } from '../support/http-node.ts'
 import { blogOn, recordingLog } from '../support/open-blog.ts'
 import { freePort, until } from '../support/program.ts'
+import { fakeClock } from '../support/fake-clock.ts'
 import { connect, stub, timed } from '../support/riak-client.ts'
 import { bitcask, openRiak, openRiakLike, securityOn } from '../support/stub-riak-versions.ts'
 import type { CheckName, NamedFinding } from '../../src/commands/checks/finding.ts'
@@ -23,13 +24,13 @@ interface Opened extends StoreToExamine {
   readonly blog: Blog
 }
 
-async function open(addresses: readonly string[]): Promise<Opened> {
-  const riak = await connect(addresses, { mayStartDown: true })
-  const blog = await blogOn(riak, { isSingleNode: false })
+async function open(addresses: readonly string[], clock = systemClock()): Promise<Opened> {
+  const riak = await connect(addresses, { clock, mayStartDown: true })
+  const blog = await blogOn(riak, { clock, isSingleNode: false })
   onTestFinished(() => blog.stop())
   return {
     site: 'blog',
-    clock: systemClock(),
+    clock,
     random: seededRandom(9),
     addresses,
     riak,
@@ -129,9 +130,10 @@ describe('doctor', () => {
   })
 
   test('finishes within 30 s when a node responds only to pings', async () => {
+    const clock = fakeClock()
     const mockNode = await openRiakLike((request) => !respondsWhenHung.has(request.name))
-    const store = await open([mockNode.address])
-    const { value: findings, ms } = await timed(() => runChecks(store))
+    const store = await open([mockNode.address], clock)
+    const { value: findings, ms } = await timed(clock, () => runChecks(store))
     expect(ms).toBeLessThan(30_000)
     expect(filterByCheck(findings, 'nodes')).toMatchObject([{ state: 'ok' }])
     expect(filterByCheck(findings, 'cluster')).toMatchObject([

@@ -3,6 +3,7 @@
 import type { Socket } from 'node:net'
 import { describe, expect, test } from 'vitest'
 import type { StubRequest } from '../../support/stub-riak.ts'
+import { fakeClock } from '../../support/fake-clock.ts'
 import { connect, stub, timed } from '../../support/riak-client.ts'
 
 const at = { type: 'posts', bucket: 'blog', key: 'k' }
@@ -81,10 +82,11 @@ describe('retries', () => {
   })
 
   test('a put that times out is sent once and fails as indefinite', async () => {
+    const clock = fakeClock()
     const node = await stub()
     node.on('RpbPutReq', () => undefined)
-    const kv = await connect([node.address])
-    const { ms } = await timed(() =>
+    const kv = await connect([node.address], { clock })
+    const { ms } = await timed(clock, () =>
       expect(kv.put(at, content, { timeoutMs: 100 })).rejects.toMatchObject({
         code: 'BLOG_TIMEOUT',
         outcome: 'indefinite',
@@ -193,7 +195,7 @@ describe('malformed responses', () => {
     node.on('RpbListKeysReq', (request) => {
       request.reply('RpbListKeysResp', part('a'))
       if (request.serial === 1) {
-        setTimeout(() => request.socket.destroy(), 20)
+        request.socket.end()
         return
       }
       request.reply('RpbListKeysResp', part('b'))
@@ -227,7 +229,8 @@ describe('limits', () => {
   test('a call fails immediately as overloaded when 4,096 are queued', async () => {
     const node = await stub()
     node.on('RpbPutReq', () => undefined)
-    const kv = await connect([node.address])
+    const clock = fakeClock()
+    const kv = await connect([node.address], { clock })
     const put = (): Promise<string> =>
       kv.put(at, content, { timeoutMs: 1_000 }).then(
         () => 'stored',
@@ -240,7 +243,7 @@ describe('limits', () => {
       code: 'BLOG_OVERLOADED',
       outcome: 'definite',
     })
-    const codes = await Promise.all([...waiting, ...more])
+    const { value: codes } = await timed(clock, () => Promise.all([...waiting, ...more]))
     expect(new Set(codes)).toEqual(new Set(['BLOG_TIMEOUT', 'BLOG_OVERLOADED']))
   })
 })

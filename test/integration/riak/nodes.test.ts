@@ -4,7 +4,8 @@ import { spawn } from 'node:child_process'
 import { createServer } from 'node:net'
 import { once } from 'node:events'
 import { describe, expect, onTestFinished, test } from 'vitest'
-import { connect, stub, timed, type LogLine } from '../../support/riak-client.ts'
+import { fakeClock } from '../../support/fake-clock.ts'
+import { advanceUntil, connect, stub, timed, type LogLine } from '../../support/riak-client.ts'
 import { openStubRiak } from '../../support/stub-riak.ts'
 
 const at = { type: 'posts', bucket: 'blog', key: 'k' }
@@ -30,11 +31,14 @@ describe('node selection', () => {
   })
 
   test('connects when one node is down', async () => {
+    const clock = fakeClock()
     const node = await stub()
     const lines: LogLine[] = []
-    const kv = await connect([`127.0.0.1:${await deadPort()}`, node.address], { lines })
+    const kv = await connect([`127.0.0.1:${await deadPort()}`, node.address], { clock, lines })
     expect(kv.health()).toMatchObject({ up: 1, of: 2 })
-    const { ms } = await timed(() => Promise.all(Array.from({ length: 200 }, () => kv.get(at))))
+    const { ms } = await timed(clock, () =>
+      Promise.all(Array.from({ length: 200 }, () => kv.get(at))),
+    )
     expect(ms).toBeLessThan(1_500)
     expect(lines.map((line) => line.event)).toContain('a Riak node is unreachable')
   })
@@ -78,19 +82,23 @@ describe('node selection', () => {
 
 describe('node failure and recovery', () => {
   test('reads fail over without delay, and health tracks the failure and the recovery', async () => {
+    const clock = fakeClock()
     const dying = await openStubRiak()
     const other = await stub()
     const lines: LogLine[] = []
-    const kv = await connect([dying.address, other.address], { lines })
+    const kv = await connect([dying.address, other.address], { clock, lines })
     const before = kv.health()
     expect(before).toMatchObject({ up: 2, of: 2 })
+    clock.advance(1)
     await dying.close()
-    const { ms } = await timed(() => Promise.all(Array.from({ length: 100 }, () => kv.get(at))))
+    const { ms } = await timed(clock, () =>
+      Promise.all(Array.from({ length: 100 }, () => kv.get(at))),
+    )
     expect(ms).toBeLessThan(1_500)
-    await expect.poll(() => kv.health().up, { timeout: 5_000 }).toBe(1)
+    await advanceUntil(clock, 5_000, () => kv.health().up === 1)
     expect(kv.health().changedAtMs).toBeGreaterThan(before.changedAtMs)
     const restarted = await stub(dying.port)
-    await expect.poll(() => kv.health().up, { timeout: 10_000 }).toBe(2)
+    await advanceUntil(clock, 10_000, () => kv.health().up === 2)
     for (let i = 0; i < 10; i++) await kv.get(at)
     expect(restarted.received('RpbGetReq')).toBeGreaterThanOrEqual(4)
     expect(lines.at(-1)).toMatchObject({ level: 'info', event: 'a Riak node is reachable' })
@@ -111,17 +119,22 @@ describe('node failure and recovery', () => {
   })
 
   test('with all nodes down, the first write fails as definite after 1 s and later ones fail fast', async () => {
+    const clock = fakeClock()
     const node = await openStubRiak()
-    const kv = await connect([node.address])
+    const kv = await connect([node.address], { clock })
     await node.close()
-    await expect.poll(() => kv.health().up, { timeout: 5_000 }).toBe(0)
+    await advanceUntil(clock, 5_000, () => kv.health().up === 0)
     const unavailable = { code: 'BLOG_UNAVAILABLE', outcome: 'definite' }
-    const first = await timed(() => expect(kv.put(at, content)).rejects.toMatchObject(unavailable))
+    const first = await timed(clock, () =>
+      expect(kv.put(at, content)).rejects.toMatchObject(unavailable),
+    )
     expect(first.ms).toBeLessThan(2_500)
-    const second = await timed(() => expect(kv.put(at, content)).rejects.toMatchObject(unavailable))
+    const second = await timed(clock, () =>
+      expect(kv.put(at, content)).rejects.toMatchObject(unavailable),
+    )
     expect(second.ms).toBeLessThan(200)
     await stub(node.port)
-    await expect.poll(() => kv.health().up, { timeout: 10_000 }).toBe(1)
+    await advanceUntil(clock, 10_000, () => kv.health().up === 1)
     await kv.put(at, content)
   })
 
@@ -156,27 +169,37 @@ describe('hung nodes', () => {
   }
 
   test('reads are hedged to another node before the hung node is marked down', async () => {
+    const clock = fakeClock()
     const nodes = [await stub(), await stub()]
-    const kv = await connect(nodes.map((node) => node.address))
+    const kv = await connect(
+      nodes.map((node) => node.address),
+      { clock },
+    )
     await hang(nodes[0]!)
-    const { value, ms } = await timed(() =>
+    const { value, ms } = await timed(clock, () =>
       Promise.all(Array.from({ length: 10 }, () => kv.get(at))),
     )
     expect(value).toHaveLength(10)
     // The hedge delay is 0.5 s without latency samples. The node is marked down after 2.5 s.
     expect(ms).toBeLessThan(1_500)
     expect(kv.health().up).toBe(2)
-    await expect.poll(() => kv.health().up, { timeout: 10_000 }).toBe(1)
-    const later = await timed(() => Promise.all(Array.from({ length: 10 }, () => kv.get(at))))
+    await advanceUntil(clock, 10_000, () => kv.health().up === 1)
+    const later = await timed(clock, () =>
+      Promise.all(Array.from({ length: 10 }, () => kv.get(at))),
+    )
     expect(later.ms).toBeLessThan(1_000)
   })
 
   test('with latency samples, reads do not wait for a hung or intermittently slow node', async () => {
+    const clock = fakeClock()
     const nodes = [await stub(), await stub(), await stub()]
-    const kv = await connect(nodes.map((node) => node.address))
+    const kv = await connect(
+      nodes.map((node) => node.address),
+      { clock },
+    )
     const reads = async (count: number): Promise<number[]> => {
       const durations: number[] = []
-      for (let n = 0; n < count; n++) durations.push((await timed(() => kv.get(at))).ms)
+      for (let n = 0; n < count; n++) durations.push((await timed(clock, () => kv.get(at))).ms)
       return durations.toSorted((a, b) => a - b)
     }
     await reads(200)
@@ -189,7 +212,7 @@ describe('hung nodes', () => {
     // One of the other nodes delays every fifth response by 2 s.
     nodes[1]!.on('RpbGetReq', (request) => {
       const respond = (): void => request.reply('RpbGetResp', {})
-      if (request.serial % 5 === 0) setTimeout(respond, 2_000)
+      if (request.serial % 5 === 0) clock.after(2_000, respond)
       else respond()
     })
     const whileSlow = await reads(200)
@@ -209,14 +232,18 @@ describe('hung nodes', () => {
   })
 
   test('slow nodes that respond to pings stay up, and a read goes to at most two nodes', async () => {
+    const clock = fakeClock()
     const nodes = [await stub(), await stub()]
-    const kv = await connect(nodes.map((node) => node.address))
+    const kv = await connect(
+      nodes.map((node) => node.address),
+      { clock },
+    )
     for (const node of nodes) {
       node.on('RpbGetReq', (request) => {
-        setTimeout(() => request.reply('RpbGetResp', {}), 2_000)
+        clock.after(2_000, () => request.reply('RpbGetResp', {}))
       })
     }
-    expect(await kv.get(at)).toBeUndefined()
+    expect((await timed(clock, () => kv.get(at))).value).toBeUndefined()
     for (const node of nodes) expect(node.received('RpbGetReq')).toBe(1)
     expect(kv.health().up).toBe(2)
   })
@@ -235,12 +262,13 @@ describe('process lifecycle', () => {
     const open = kv.get({ type: 't', bucket: 'b', key: 'hang' }).catch((error) => error.code)
     await kv.stop()
     console.log('stopped', await open)
+    // Sockets close in the next turn of the event loop.
+    for (const turn of [1, 2]) await new Promise(setImmediate)
+    console.log('open handles', process.getActiveResourcesInfo().filter((type) => /Timeout|TCP/.test(type)))
   `
 
   /** Runs `source` in a child process and waits for it to exit. */
-  async function run(
-    source: string,
-  ): Promise<{ code: number | null; out: string; err: string; ms: number }> {
+  async function run(source: string): Promise<{ code: number | null; out: string; err: string }> {
     const child = spawn(
       process.execPath,
       ['--import', 'tsx', '--input-type=module', '--eval', source],
@@ -251,24 +279,21 @@ describe('process lifecycle', () => {
     })
     let out = ''
     let err = ''
-    let stoppedAt = 0
     child.stdout.on('data', (chunk: Buffer) => {
       out += chunk.toString()
-      stoppedAt = performance.now()
     })
     child.stderr.on('data', (chunk: Buffer) => {
       err += chunk.toString()
     })
     const [code] = (await once(child, 'close')) as [number | null]
-    return { code, out, err, ms: performance.now() - stoppedAt }
+    return { code, out, err }
   }
 
   test('the process exits after stop() with one node down and one hung', async () => {
     const hanging = await stub()
     hanging.on('RpbGetReq', () => undefined)
     const result = await run(program([`127.0.0.1:${await deadPort()}`, hanging.address]))
-    expect(result).toMatchObject({ code: 0, out: 'stopped BLOG_UNAVAILABLE\n' })
-    expect(result.ms).toBeLessThan(1_500)
+    expect(result).toMatchObject({ code: 0, out: 'stopped BLOG_UNAVAILABLE\nopen handles []\n' })
   })
 
   test('loading the client writes nothing to stderr', async () => {

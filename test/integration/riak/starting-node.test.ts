@@ -3,7 +3,7 @@
  * unknown message. A stopping node briefly does the same, or fails because its ETS tables are gone (observed on 3.2.3).
  */
 import { describe, expect, test } from 'vitest'
-import { connect, stub, timed } from '../../support/riak-client.ts'
+import { connect, stub } from '../../support/riak-client.ts'
 import type { StubRiak } from '../../support/stub-riak.ts'
 import { until } from '../../support/program.ts'
 
@@ -54,10 +54,10 @@ describe('a node that is starting', () => {
     const only = await stub()
     const riak = await connect([only.address])
     simulateStarting(only)
-    const reading = timed(() => riak.get(at))
+    const reading = riak.get(at)
     await until('the node receives the read', 5_000, () => only.received('RpbGetReq') > 0)
     simulateReady(only)
-    expect((await reading).value).toBeUndefined()
+    expect(await reading).toBeUndefined()
     expect(riak.health().up).toBe(1)
   })
 

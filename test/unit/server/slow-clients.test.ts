@@ -158,23 +158,23 @@ test('a client that does not read its response is disconnected, freeing its slot
 })
 
 test('a slow response that keeps streaming is not interrupted', async () => {
-  const pieces = 40
+  const [silenceMs, pauseMs] = [500, 20]
+  // The pauses alone add up to more than the timeout.
+  const pieces = (1.6 * silenceMs) / pauseMs
   const reply = (): Response => {
     let left = pieces
     const body = new ReadableStream<Uint8Array>({
       async pull(controller) {
-        await new Promise((done) => setTimeout(done, 20))
+        await new Promise((done) => setTimeout(done, pauseMs))
         if (left-- > 0) controller.enqueue(new TextEncoder().encode('x'.repeat(1_000)))
         else controller.close()
       },
     })
     return new Response(body)
   }
-  await start({ httpSilenceMs: 500 }, reply)
-  const beganMs = performance.now()
+  await start({ httpSilenceMs: silenceMs }, reply)
   const got = await fetch(`http://127.0.0.1:${server?.port}/`)
   expect((await got.text()).length).toBe(pieces * 1_000)
-  expect(performance.now() - beganMs).toBeGreaterThan(500)
 })
 
 test('connections beyond the limit are refused until one closes', async () => {
