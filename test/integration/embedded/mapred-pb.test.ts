@@ -138,6 +138,12 @@ describe('job cancellation', () => {
   })
 })
 
+async function expectNextJobToRun(): Promise<void> {
+  const frames = await submit('{"inputs":"num","query":[]}')
+  expect(frames.length).toBeGreaterThan(1)
+  expect(frames.at(-1)!.code).toBe(24)
+}
+
 describe('hostile jobs', () => {
   const deep = `{"inputs":${'['.repeat(500_000)}`
   const phases = `{"inputs":"num","query":[${'{"map":{}},'.repeat(limits.mapReducePhasesMax + 1)}]}`
@@ -147,13 +153,16 @@ describe('hostile jobs', () => {
     ['half a million brackets', deep, /^too_large$/],
     ['more phases than a job may have', phases, /^\{query,/],
     ['more inputs than a job may have', many, /^too_large$/],
-    ['a value that is not UTF-8', '{"inputs":"\xff","query":[]}', /./],
     ['no JSON at all', '\x00\x01\x02', /^\{invalid_json,/],
-  ])('the node survives a job with %s', async (_what, job, expected) => {
-    const text = job.includes('\xff') ? Buffer.from(job, 'latin1') : job
-    const frames = await submit(text)
-    if (frames.at(-1)!.code === 0) expect(lastError(frames)).toMatch(expected)
-    expect(await submit('{"inputs":"num","query":[]}')).not.toHaveLength(0)
+  ])('the node rejects a job with %s, and runs the next job', async (_what, job, expected) => {
+    expect(lastError(await submit(job))).toMatch(expected)
+    await expectNextJobToRun()
+  })
+
+  test('the node rejects a job that is not UTF-8, and runs the next job', async () => {
+    const frames = await submit(Buffer.from('{"inputs":"\xff","query":[]}', 'latin1'))
+    expect(lastError(frames)).toBe('not_json')
+    await expectNextJobToRun()
   })
 
   test('a job with 50,000 inputs yields so that other requests are served', async () => {
