@@ -131,7 +131,7 @@ describe('accounts', () => {
     ])
     expect(await runAuthor(['add', 'ana', '--role', 'author'], 'short\n')).toEqual([
       2,
-      expect.stringContaining('password: at least 10 characters'),
+      expect.stringContaining('password: use at least 10 characters'),
     ])
     expect(await runAuthor(['add', 'ana'])).toEqual([2, expect.stringContaining('--role')])
     expect((await author(['add', 'ana', '--role', 'author'], `${password}\r\n`)).code).toBe(0)
