@@ -86,7 +86,7 @@ describe.skipIf(!hasBrowser)('live collaboration', { timeout: 120_000 }, () => {
     await benPage.keyboard.press('Control+z')
     const undone = text.replace('sky is', 'sky is so very')
     await expect.poll(() => readBody(annPage), pollOptions).not.toContain('is not')
-    await benPage.keyboard.press('Control+Shift+z')
+    await benPage.keyboard.press('Control+Shift+Z')
     const redone = undone.replace('Snow is', 'Snow is not')
     for (const page of [annPage, benPage]) await expectBody(page, redone)
 
@@ -223,19 +223,25 @@ describe.skipIf(!hasBrowser)('live collaboration', { timeout: 120_000 }, () => {
     }
   })
 
-  test('keeps the visible lines in place when another author types above them', async () => {
-    const long = Array.from({ length: 200 }, (_, at) => `Line ${at}.\n`).join('')
-    const [annPage, benPage] = await openBothEditors(long)
-    await placeCaretAfter(annPage, 'Line 70.')
-    await annPage.keyboard.press('ArrowLeft')
-    await annPage.waitForFunction('scrollY > 1000')
-    const readTop = async () =>
-      (await annPage.locator('#body').getByText('Line 70.').boundingBox())!.y
-    const before = await readTop()
-    await typeAfter(benPage, 'Line 3.', '\nand\nmore')
-    await expectBody(annPage, long.replace('Line 3.', 'Line 3.\nand\nmore'))
-    await expect.poll(async () => Math.abs((await readTop()) - before), pollOptions).toBeLessThan(2)
-  })
+  test.each(['focused', 'unfocused'])(
+    'keeps the visible lines of the %s editor in place when another author types above them',
+    async (focus) => {
+      const long = Array.from({ length: 200 }, (_, at) => `Line ${at}.\n`).join('')
+      const [annPage, benPage] = await openBothEditors(long)
+      await placeCaretAfter(annPage, 'Line 70.')
+      await annPage.keyboard.press('ArrowLeft')
+      await annPage.waitForFunction('scrollY > 1000')
+      if (focus === 'unfocused') await annPage.locator('#body').blur()
+      const readTop = async () =>
+        (await annPage.locator('#body').getByText('Line 70.').boundingBox())!.y
+      const before = await readTop()
+      await typeAfter(benPage, 'Line 3.', '\nand\nmore')
+      await expectBody(annPage, long.replace('Line 3.', 'Line 3.\nand\nmore'))
+      await expect
+        .poll(async () => Math.abs((await readTop()) - before), pollOptions)
+        .toBeLessThan(2)
+    },
+  )
 
   test('draws a remote caret at the correct position in right-to-left text', async () => {
     const [annPage, benPage] = await openBothEditors(`${text}مرحبا بالعالم\n`)

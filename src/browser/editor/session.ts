@@ -79,7 +79,12 @@ export class Session {
   }
 
   enqueue(task: Task): void {
-    this.#tasks.push(task)
+    const editedAtMs = this.#editedAtMs
+    this.#tasks.push(async () => {
+      const outcome = await task()
+      // A save does not cover what was typed while it was in progress.
+      return editedAtMs === this.#editedAtMs ? outcome : { ...outcome, status: text.keptUnsaved }
+    })
     showStatus(text.saving)
     this.#schedule(0)
   }

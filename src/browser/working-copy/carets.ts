@@ -1,6 +1,6 @@
 /** Shows other editors' carets. The Yjs binding's own carets use inline styles, which the CSP blocks. */
 
-import { StateEffect, StateField } from '@codemirror/state'
+import { RangeSet, StateEffect, StateField } from '@codemirror/state'
 import { Decoration, EditorView, WidgetType, type DecorationSet } from '@codemirror/view'
 import { fromBase64, toBase64 } from 'lib0/buffer'
 import * as Y from 'yjs'
@@ -96,6 +96,9 @@ export function showCarets(view: EditorView, doc: Y.Doc, carets: readonly Remote
     if (index === undefined || index > view.state.doc.length) return []
     return Decoration.widget({ widget: new CaretWidget(name), side: 1 }).range(index)
   })
-  if (view.composing || widgets.length + view.state.field(caretField).size === 0) return
-  view.dispatch({ effects: setCarets.of(Decoration.set(widgets, true)) })
+  const decorations = Decoration.set(widgets, true)
+  if (view.composing || RangeSet.eq([decorations], [view.state.field(caretField)])) return
+  // Force the pending layout first. A second update before it would lose the scroll anchor of a remote edit.
+  view.lineBlockAtHeight(0)
+  view.dispatch({ effects: setCarets.of(decorations) })
 }
