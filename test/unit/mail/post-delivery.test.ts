@@ -60,6 +60,14 @@ describe('the delivery record', () => {
     expect(await lab.other.deliveries.read(id)).toEqual({ sent: 19, pending: 0, failed: 1 })
   })
 
+  test('is erased with its post', async () => {
+    const id = await start(1)
+    await lab.run()
+    expect((await lab.blog.deliveries.read(id)).sent).toBe(1)
+    await lab.blog.erasures.erase({ kind: 'post', id }, 'ada')
+    expect((await lab.blog.deliveries.read(id)).sent).toBe(0)
+  })
+
   test('counts every subscriber as failed once the delivery has expired', async () => {
     const id = await start(20, () => rejected)
     await lab.run(13, day)

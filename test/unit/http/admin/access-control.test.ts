@@ -17,8 +17,9 @@ let app: TestApp
 beforeEach(async () => {
   app = openTestApp()
   for (const role of roles) app.blog.addAccount(`an-${role}`, role)
-  const by = 'an-author'
-  await app.blog.posts.create({ title: 'Own text', author: by }, { by, id: postId })
+  // The post belongs to both its creator and its byline.
+  const options = { by: 'an-author', id: postId }
+  await app.blog.posts.create({ title: 'Own text', author: 'an-contributor' }, options)
   app.blog.calls.clear()
 })
 const as = (role: Role): Promise<{ readonly cookie: string }> => app.blog.signIn(`an-${role}`)
