@@ -21,6 +21,7 @@ const weights = {
   scheduleWebOnly: 1,
   scheduleEmail: 1,
   contribute: 4,
+  review: 2,
   approve: 2,
   unpublish: 1,
   read: 2,
@@ -52,7 +53,11 @@ export const publishing: Workload<World> = defineWorkload(weights, async (fixtur
     )
     const create = async (title: string) =>
       (await blog.posts.create({ title, webOnly: true }, { by: contributor })).post.id
-    return [await create('Submission A'), await create('Submission B')]
+    return [
+      await create('Submission A'),
+      await create('Submission B'),
+      await create('Submission C'),
+    ]
   })
   const { cookies } = (
     await client.request(signInRequest(contributor, initialPassword))
@@ -66,6 +71,10 @@ export const publishing: Workload<World> = defineWorkload(weights, async (fixtur
   }
   /** The contributor's words that no publisher has seen. */
   const unreviewed = new Set<string>()
+  /** The version of each submission that the publisher has open. */
+  const opened = new Map<string, Post>()
+  for (const id of submissions)
+    opened.set(id, (await client.get(`/api/posts/${id}`, token)).parse(postSchema))
 
   const onPost =
     (ids: readonly string[], operate: (actor: Actor, post: Post) => Promise<unknown> | undefined) =>
@@ -123,7 +132,9 @@ export const publishing: Workload<World> = defineWorkload(weights, async (fixtur
         }
         return actor.send(new Write(actor.label), formRequest(cookies, post, form))
       }),
-      approve: onPost(submissions, (actor, post) => {
+      review: onPost(submissions, (_actor, post) => void opened.set(post.id, post)),
+      approve: onPost(submissions, (actor, latest) => {
+        const post = actor.choose.one([latest, opened.get(latest.id) ?? latest])
         for (const word of unreviewed) if (post.body.includes(word)) unreviewed.delete(word)
         return patch(actor, post, { status: 'published' })
       }),
