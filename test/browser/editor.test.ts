@@ -525,7 +525,7 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
     await toggle.click()
     await page.getByText('Relations and redirects').click()
     await page.fill('#relations', 'not a relation')
-    await toggle.click()
+    await page.click('#preview')
     expect(await page.isVisible('#relations')).toBe(false)
     await page.click('#do-draft')
     await page.locator('#relations:focus').waitFor()

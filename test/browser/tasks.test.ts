@@ -63,7 +63,7 @@ const tasks: Readonly<Record<string, (context: TaskContext) => Promise<void>>> =
     await choose(button(page, 'Image'), picture)
     await page.locator('.words', { hasText: /^[3-9]|\d\d/ }).waitFor()
     await press(button(page, 'Publish').first())
-    await link(page, 'View post').waitFor()
+    await link(page, 'View post').first().waitFor()
   },
   async 'Correct a published post'({ page, fixture, press }) {
     const { slug } = await fixture.post({ title: 'Wether', body: '    code', status: 'published' })

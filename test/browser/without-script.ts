@@ -40,7 +40,7 @@ async function write(page: Page, { url }: BlogFixture, picture: ImageFile): Prom
   await page.locator('.shelf.scheduled').waitFor()
   await page.fill('#at', '2020-01-01T09:30')
   await button(page, 'Update').first().click()
-  await page.getByRole('link', { name: 'View post' }).click()
+  await page.getByRole('link', { name: 'View post' }).first().click()
   await page.locator('.prose img').waitFor()
 }
 

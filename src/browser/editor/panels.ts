@@ -31,7 +31,7 @@ export function revealField(field: HTMLElement): void {
 
 export function setUpPanels(): void {
   for (const [name, button] of toggles) {
-    Object.assign(button, { type: 'button', hidden: false, ariaLabel: null })
+    Object.assign(button, { type: 'button', ariaLabel: null })
     button.addEventListener('click', () => {
       const isOpen = form.dataset['panel'] === name
       if (name === 'settings' && !narrowScreen.matches) {

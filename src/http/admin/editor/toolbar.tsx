@@ -244,7 +244,7 @@ export function EditorToolbar(props: ToolbarProps & { readonly previewPath: stri
         <div id="acts">
           <Actions {...props} />{' '}
         </div>
-        <button type="button" id="settings-toggle" class="quiet" title={about} hidden>
+        <button type="button" id="settings-toggle" class="quiet" title={about}>
           <span class="unseen">{about}</span>
           <svg viewBox="0 0 16 16" aria-hidden="true">
             <path d="M1.5 2.5h13v11h-13zM10 2.5v11" />
