@@ -76,7 +76,7 @@ export async function fillRichBlog(blog: Blog): Promise<void> {
   }
   await blog.changeSettings(
     {
-      kinds: buildStarterTypes(english.admin.starters),
+      kinds: buildStarterTypes(english.admin.presets),
       title: 'A rich blog',
       about: 'Of *everything* one.',
       spamSince: 2009,

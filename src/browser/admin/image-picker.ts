@@ -10,7 +10,7 @@ export function addImagePickers(): void {
     const input = createElement('input', { type: 'file', accept: imageTypes, hidden: true })
     const button = createElement('button', {
       type: 'button',
-      textContent: messages.choosing.choose,
+      textContent: messages.imagePicker.choose,
     })
     button.addEventListener('click', () => input.click())
     input.onchange = async () => {
@@ -23,7 +23,7 @@ export function addImagePickers(): void {
         button.textContent = describeUploadError(response)
         return
       }
-      button.textContent = messages.choosing.another
+      button.textContent = messages.imagePicker.replace
       field.value = response.body?.url ?? ''
       field.dispatchEvent(new Event('input', { bubbles: true }))
     }

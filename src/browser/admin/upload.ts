@@ -43,10 +43,10 @@ export function isRetryable({ status }: UploadResponse): boolean {
 
 export function describeUploadError({ status, body }: UploadResponse): string {
   const { uploading } = messages
-  if (status === 0) return uploading.broken
+  if (status === 0) return uploading.connectionLost
   if (status === 401) return uploading.signedOut
   if (body?.errors) return uploading.empty
   // Ringpost always sends problem details, so a 413 without them comes from a reverse proxy.
   if (status === 413 && !body) return uploading.tooLarge
-  return body?.detail || body?.title || uploading.refused
+  return body?.detail || body?.title || uploading.rejected
 }

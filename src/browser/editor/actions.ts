@@ -26,7 +26,7 @@ interface SaveResponse {
   readonly next?: string
 }
 
-const text = messages.writing
+const text = messages.editorScript
 const signOutWaitMs = 5_000
 /** "Unpublish" has the same id, but is in the "More" menu. */
 const saveDraftButton = '#acts > #do-draft'
@@ -42,7 +42,7 @@ async function submit(session: Session, content: Fields): Promise<Outcome> {
       pending.clear()
       if (next) location.assign(next)
       else navigateWithFields(form.action, fields)
-      return { status: text.keptUnsaved }
+      return { status: text.autosaved }
     }
     showFieldErrors([])
     showParts(parts)
@@ -53,7 +53,9 @@ async function submit(session: Session, content: Fields): Promise<Outcome> {
     if (error.problem.code === 'BLOG_OTHER_WRITER') throw error
     const invalid = showFieldErrors(error.problem.errors ?? [])
     if (invalid) revealField(invalid)
-    const why = invalid ? text.seeBelow : formatMessage(text.notSavedWhy, { why: error.message })
+    const why = invalid
+      ? text.validationFailed
+      : formatMessage(text.notSavedWithReason, { why: error.message })
     return { status: text.notSaved, error: why }
   }
 }
@@ -69,7 +71,7 @@ async function saveWithoutPublishing(session: Session): Promise<void> {
     if (session.client.isPending) await session.sync()
     return form.querySelector(saveDraftButton)
       ? submit(session, content)
-      : { status: text.keptUnsaved }
+      : { status: text.autosaved }
   })
 }
 
@@ -96,7 +98,7 @@ async function toggleMenuEntry(button: HTMLButtonElement): Promise<void> {
     requireElement('#in-menu', HTMLElement).focus()
   } catch (error) {
     const why = (error instanceof RequestError && error.message) || text.tryLater
-    showHint(formatMessage(text.menuUnchanged, { why }))
+    showHint(formatMessage(text.menuUpdateFailed, { why }))
   }
 }
 

@@ -22,7 +22,7 @@ import { coverPicker } from './sidebar.ts'
 import { hintElement } from './status.ts'
 import { fileHandlers, uploadList } from './uploads.ts'
 
-const { find, next, previous, done } = messages.writing
+const { find, next, previous, done } = messages.editorScript
 
 /** The browser's own search would miss most of a long post, because CodeMirror renders only the visible part. */
 const findInPost = [

@@ -52,7 +52,7 @@ let wasScheduled = false
 export function reflectFields(): void {
   // Swedish dates have the same format as the field: 2026-12-24 18:00.
   const now = new Date().toLocaleString('sv', { timeZone: readField('zone') || 'UTC' })
-  const { schedule, publish } = messages.writing
+  const { schedule, publish } = messages.editorScript
   const isScheduled = readField('at') > now.replace(' ', 'T')
   for (const button of form.querySelectorAll('[name=do][value=publish]')) {
     if (isScheduled || wasScheduled) setText(button, isScheduled ? schedule : publish)

@@ -34,7 +34,7 @@ interface Tool {
   readonly run: Command
 }
 
-const labels = messages.writing
+const labels = messages.editorScript
 export const isApple = /Mac|iP/.test(navigator.userAgent)
 export const modifierLabel = isApple ? '⌘' : 'Ctrl+'
 
@@ -60,7 +60,7 @@ const tools: readonly Tool[] = [
     run: toggleLines('list'),
   },
   {
-    label: labels.numbers,
+    label: labels.numberedList,
     icon: 'M7 4h7M7 8h7M7 12h7M2 3l1-.7v3.4M1.8 10.3c.2-1 2-1 1.9.1-.1.8-1.9 1.6-1.9 2.3h2',
     key: 'Shift+7',
     run: toggleLines('numbers'),
@@ -124,8 +124,8 @@ export function createFormattingToolbar(view: EditorView): HTMLElement {
     uploadFiles(view, files),
   )
   const imageTool: Tool = {
-    label: labels.picture,
-    tooltip: labels.pictureHow,
+    label: labels.image,
+    tooltip: labels.imageHint,
     icon: 'M2 3h12v10H2zM2.5 11.5l3.5-4 3 3 2-2 2.5 3M10.5 6v0',
     run() {
       fileInput.click()

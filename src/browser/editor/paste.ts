@@ -66,7 +66,7 @@ async function pasteRichText(
   const files = images.length > 0 ? readImageFiles(html, rtf) : []
   for (const image of images) {
     const file = files[image.index]
-    if (file === undefined || start === undefined) showHint(messages.writing.picturesLost)
+    if (file === undefined || start === undefined) showHint(messages.editorScript.imagesNotPasted)
     else uploadFiles(view, [file], createAnchor(start + image.offset), image)
   }
   if (start === undefined) return

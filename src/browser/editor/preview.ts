@@ -10,7 +10,7 @@ const pauseMs = 300
 const retryMs = 3_000
 
 export function setUpPreview(readContent: () => Fields): void {
-  const { preview, asReaders, openPage } = messages.writing
+  const { preview, livePreview, openPage } = messages.editorScript
   const { lang = '', dir = '', style = '' } = form.dataset
   const url = requireElement('#preview', HTMLButtonElement).formAction
   const frame = createElement('iframe', { title: preview })
@@ -20,7 +20,7 @@ export function setUpPreview(readContent: () => Fields): void {
     `<link rel="stylesheet" href="${style}"></head><body><div class="columns"><main></main></div></body></html>`
   const openButton = createButton(openPage, () => navigateWithFields(url, readContent(), '_blank'))
   openButton.className = 'quiet compact'
-  const heading = createElement('div', { className: 'pane-head' }, asReaders, openButton)
+  const heading = createElement('div', { className: 'pane-head' }, livePreview, openButton)
   const pane = createElement('div', { id: 'preview-pane' }, heading, frame)
 
   /** Differs from the preview's scroll position once the user has scrolled the preview itself. */

@@ -40,7 +40,7 @@ const typingPauseMs = 500
 /** The number of failed polls that are ignored while there is nothing to save. */
 const quietFailuresMax = 2
 
-const text = messages.writing
+const text = messages.editorScript
 const account = form.dataset['writer'] ?? ''
 const postId = form.action.split('/').at(-1) ?? ''
 
@@ -83,7 +83,7 @@ export class Session {
     this.#tasks.push(async () => {
       const outcome = await task()
       // A save does not cover what was typed while it was in progress.
-      return editedAtMs === this.#editedAtMs ? outcome : { ...outcome, status: text.keptUnsaved }
+      return editedAtMs === this.#editedAtMs ? outcome : { ...outcome, status: text.autosaved }
     })
     showStatus(text.saving)
     this.#schedule(0)
@@ -132,7 +132,7 @@ export class Session {
 
   #handleEdit(): void {
     this.#editedAtMs = performance.now()
-    this.#outcome = { ...this.#outcome, status: text.keptUnsaved }
+    this.#outcome = { ...this.#outcome, status: text.autosaved }
     if (this.#backupTimer === undefined) this.#restartBackupTimer()
     if (this.#failures > 0) return
     showStatus(text.saving, false)
@@ -229,9 +229,9 @@ export class Session {
     if (!isSaving && this.#failures <= quietFailuresMax) return
     showPresence([])
     const isBackedUp = this.#backUp()
-    if (isSaving) showStatus(isBackedUp ? text.keptHere : text.notSaved)
+    if (isSaving) showStatus(isBackedUp ? text.backedUpLocally : text.notSaved)
     const isPlainOutage = error.isTransient && error.status !== 401
-    if (!isBackedUp && isPlainOutage) showError(text.keepsNoCopy)
+    if (!isBackedUp && isPlainOutage) showError(text.localBackupUnavailable)
     else showError(...this.#describeFailure(error))
   }
 
@@ -241,7 +241,7 @@ export class Session {
         this.writer = ''
         this.#schedule(0)
       }
-      return [message, ' ', createButton(text.saveAnyway, proceed)]
+      return [message, ' ', createButton(text.saveAsCurrentUser, proceed)]
     }
     if (status === 401) {
       const signIn = (label: string) =>
@@ -250,9 +250,9 @@ export class Session {
     }
     if (!isTransient) {
       const why = problem.errors?.map((error) => `${error.field}: ${error.message}`).join('; ')
-      return [formatMessage(text.serverRefuses, { why: why || message })]
+      return [formatMessage(text.autosaveRejected, { why: why || message })]
     }
-    const retry = createButton(text.tryNow, () => this.#schedule(0))
-    return [status === 0 ? text.unreachable : text.storeAway, ' ', retry]
+    const retry = createButton(text.retryNow, () => this.#schedule(0))
+    return [status === 0 ? text.unreachable : text.databaseUnavailable, ' ', retry]
   }
 }

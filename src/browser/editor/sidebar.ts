@@ -20,15 +20,15 @@ function findCover({ state }: EditorView): { length: number; url: string | undef
 }
 
 export const coverPicker = ViewPlugin.define((view) => {
-  const { cover, coverWhat, removeCover } = messages.writing
-  const input = createFileInput({ accept: imageTypes, ariaLabel: cover }, (files) => {
+  const { featuredImage, featuredImageHint, removeFeaturedImage } = messages.editorScript
+  const input = createFileInput({ accept: imageTypes, ariaLabel: featuredImage }, (files) => {
     revealField(view.contentDOM)
     uploadFiles(view, files, createAnchor(0))
   })
-  const add = createButton(cover, () => input.click())
-  add.title = coverWhat
-  const image = createElement('img', { alt: cover, referrerPolicy: 'no-referrer' })
-  const remove = createButton(removeCover, () => {
+  const add = createButton(featuredImage, () => input.click())
+  add.title = featuredImageHint
+  const image = createElement('img', { alt: featuredImage, referrerPolicy: 'no-referrer' })
+  const remove = createButton(removeFeaturedImage, () => {
     applyFormat(view, { changes: { from: 0, to: findCover(view).length }, scrollIntoView: false })
     add.focus()
   })

@@ -51,7 +51,7 @@ export function showPresence(names: readonly string[]): void {
     return
   }
   const list = new Intl.ListFormat(document.documentElement.lang).format(names)
-  const title = formatPlural(messages.writing.alsoHere, names.length, { names: list })
+  const title = formatPlural(messages.editorScript.othersEditing, names.length, { names: list })
   const avatars = names.map((name) => {
     const [initial = ''] = name
     const avatar = createElement(

@@ -52,7 +52,7 @@ function focusNextPrompt(view: EditorView): void {
 }
 
 function promptForAltText(view: EditorView, { name, url }: StoredFile): void {
-  const { whatItShows, whatItShowsHint, done } = messages.writing
+  const { altText, altTextHint, done } = messages.editorScript
   const input = createElement('input', { type: 'text', autocomplete: 'off' })
   const close = (): void => {
     row.remove()
@@ -60,9 +60,9 @@ function promptForAltText(view: EditorView, { name, url }: StoredFile): void {
   }
   const row = addRow(
     createElement('img', { src: url.replace(/[^/]+$/, '240/$&'), alt: '' }),
-    createElement('label', {}, formatMessage(whatItShows, { name }), ' ', input),
+    createElement('label', {}, formatMessage(altText, { name }), ' ', input),
     createButton(done, close),
-    createElement('small', {}, whatItShowsHint),
+    createElement('small', {}, altTextHint),
   )
   row.className = 'asked'
   let markdown = `![](${url})`
@@ -117,8 +117,8 @@ export function uploadFiles(
       insertFile(view, response.body as StoredFile, anchor, pasted)
       return
     }
-    const skip = createButton(messages.writing.leaveOut, () => row.remove())
-    const retry = createButton(messages.writing.tryAgain, () => {
+    const skip = createButton(messages.editorScript.skipFile, () => row.remove())
+    const retry = createButton(messages.editorScript.tryAgain, () => {
       row.remove()
       uploadFiles(view, [file], anchor, pasted)
     })
@@ -135,19 +135,19 @@ export function uploadFiles(
 
 /** Copies an image from another site into the media library, and updates its URL in the body. */
 export function importImage(view: EditorView, address: string): void {
-  const { pictureFrom, pictureStays, noAnswer, leaveThere } = messages.writing
+  const { imageFrom, imageCopyFailed, noResponse, keepExternalImage } = messages.editorScript
   const { host } = new URL(address)
   queue = queue.then(async () => {
-    const label = formatMessage(pictureFrom, { host })
+    const label = formatMessage(imageFrom, { host })
     const row = addRow(label, ' ', createElement('progress', { ariaLabel: label }))
     try {
       const { url } = await postForm<StoredFile>('/admin/pasted/picture', { address })
       for (const end of [')', ' ']) replaceAll(view, `](${address}${end}`, `](${url}${end}`)
       row.remove()
     } catch (error) {
-      const why = (error instanceof RequestError && error.message) || noAnswer
-      const dismiss = createButton(leaveThere, () => row.remove())
-      row.replaceChildren(formatMessage(pictureStays, { host, why }), ' ', dismiss)
+      const why = (error instanceof RequestError && error.message) || noResponse
+      const dismiss = createButton(keepExternalImage, () => row.remove())
+      row.replaceChildren(formatMessage(imageCopyFailed, { host, why }), ' ', dismiss)
     }
   })
 }

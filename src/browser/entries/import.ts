@@ -38,7 +38,7 @@ function initUploadForm(form: HTMLFormElement): void {
     }
     isUploading = button.disabled = true
     const progress = document.createElement('progress')
-    const label = formatMessage(messages.importScript.sending, {
+    const label = formatMessage(messages.importScript.uploading, {
       file: files.map(({ name }) => name).join(', '),
     })
     progress.setAttribute('aria-label', label)

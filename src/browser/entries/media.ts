@@ -26,7 +26,7 @@ async function drainQueue(): Promise<void> {
 /** Queues the upload, and adds a row with the file's name, progress and result. */
 function addFile(file: File): void {
   const row = createElement('li')
-  const status = createElement('span', { textContent: labels.waits })
+  const status = createElement('span', { textContent: labels.queued })
   const progress = createElement('progress')
   progress.setAttribute('aria-label', file.name)
   row.append(createElement('strong', { textContent: file.name }), progress, status)
@@ -47,11 +47,11 @@ function addFile(file: File): void {
     return
   }
   queue.push(async () => {
-    status.textContent = labels.underWay
+    status.textContent = labels.uploading
     const response = await upload(form.action, file, (fraction) => (progress.value = fraction))
     if (isUploaded(response)) {
       progress.remove()
-      status.textContent = response.status === 201 ? labels.isHere : labels.wasHere
+      status.textContent = response.status === 201 ? labels.uploaded : labels.alreadyExists
       return
     }
     showError(describeUploadError(response))

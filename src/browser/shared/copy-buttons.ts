@@ -32,7 +32,7 @@ export function addInputCopyButtons(): void {
     const button = createCopyButton(() => {
       input.select()
       return copyText(input.value)
-    }, messages.selectedByHand)
+    }, messages.copyManually)
     button.className = 'quiet'
     button.setAttribute('aria-describedby', input.id)
     input.after(button)

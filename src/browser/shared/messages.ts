@@ -7,10 +7,10 @@ export type PluralForms = Partial<Record<Intl.LDMLPluralRule, string>> & { other
 /** Each of these groups is present only on the admin pages that request it. */
 type AdminMessages = Pick<
   typeof admin,
-  'choosing' | 'importScript' | 'mediaScript' | 'uploading'
+  'imagePicker' | 'importScript' | 'mediaScript' | 'uploading'
 > & {
   // The server groups plural forms under their common key.
-  writing: typeof admin.writing & Record<'words' | 'alsoHere', PluralForms>
+  editorScript: typeof admin.editorScript & Record<'words' | 'othersEditing', PluralForms>
 }
 
 export const messages = {

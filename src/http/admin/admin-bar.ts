@@ -25,7 +25,7 @@ export async function createAdminBar(
   pageLanguage: string,
 ): Promise<(page: PageSubject) => string> {
   const locale = await loadAdminLocale(parseAcceptLanguage(headers.get('accept-language')), 'UTC')
-  const messages = locale.admin.visitorBar
+  const messages = locale.admin.toolbar
   const { lang, dir = 'ltr' } = documentLanguage(locale.language)
   const isSame = pageLanguage === lang || pageLanguage.startsWith(`${lang}-`)
   const language = isSame ? '' : ` lang="${lang}" dir="${dir}"`

@@ -36,7 +36,7 @@ interface Alert {
 
 async function readDashboard(context: AdminContext) {
   const { web, signedIn, locale } = context
-  const messages = locale.admin.overview
+  const messages = locale.admin.dashboard
   const { blog } = web
   const isAdmin = hasRole(signedIn.role, 'admin')
   const by = hasRole(signedIn.role, 'editor') ? undefined : signedIn.name
@@ -85,7 +85,7 @@ async function readDashboard(context: AdminContext) {
       ...(review?.count
         ? toAlert(messages.review, formatCount(review), `${postsPath}?shelf=review`)
         : []),
-      ...toAlert(messages.waiting, waiting, '/admin/comments'),
+      ...toAlert(messages.pendingComments, waiting, '/admin/comments'),
       ...site,
       ...(web.sendLetter !== undefined && signedIn.account.email === ''
         ? [{ message: messages.noEmail, path: accountPath }]
@@ -112,7 +112,7 @@ function toStat(name: string, found: BoundedCount | undefined, path: string): re
 /** Alerts for administrators: store problems, a paused newsletter and an overdue backup. */
 async function readSiteAlerts({ web, locale }: AdminContext): Promise<readonly Alert[]> {
   const { blog, clock } = web
-  const messages = locale.admin.overview
+  const messages = locale.admin.dashboard
   const [backupMs, health, posts, accounts, newsletter] = await Promise.all([
     blog.backups.exportedAtMs().catch(ignoreStoreError),
     blog.health(),
@@ -126,7 +126,7 @@ async function readSiteAlerts({ web, locale }: AdminContext): Promise<readonly A
   const creationTimes = accounts?.map(({ createdAt }) => Date.parse(createdAt)) ?? []
   const isOld = clock.nowMs() - (backupMs ?? Math.min(...creationTimes)) > limits.exportAgeNoteMs
   return [
-    ...(health.isSettled ? [] : [{ message: messages.storeAway, path }]),
+    ...(health.isSettled ? [] : [{ message: messages.clusterDegraded, path }]),
     ...(pause === undefined
       ? []
       : [{ message: locale.admin.menu.subscribers.label, detail: pause, path: subscribersPath }]),
@@ -136,7 +136,7 @@ async function readSiteAlerts({ web, locale }: AdminContext): Promise<readonly A
 }
 
 function Alerts({ needs }: { needs: readonly Alert[] }): Child {
-  if (needs.length === 0) return <p>{useAdminMessages().overview.nothing}</p>
+  if (needs.length === 0) return <p>{useAdminMessages().dashboard.nothingToDo}</p>
   return (
     <div class="notice ask">
       <ul>
@@ -180,7 +180,7 @@ function Shortcuts({ locale, menu }: AdminContext): Child {
 
 export async function showDashboard(context: AdminContext): Promise<Response> {
   const { signedIn, locale } = context
-  const messages = locale.admin.overview
+  const messages = locale.admin.dashboard
   const [{ needs, figures }, views] = await Promise.all([
     readDashboard(context),
     viewsSection(context),

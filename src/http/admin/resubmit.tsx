@@ -27,7 +27,7 @@ export function extractSubmittedText(form: URLSearchParams): string {
 
 function ResubmitForm({ path, form }: { path: string; form: URLSearchParams }): Child {
   const fields = [...form].filter(([name, value]) => name !== 'current' || value !== '')
-  const messages = useAdminMessages().again
+  const messages = useAdminMessages().resubmit
   if (fields.some(([name]) => secretField.test(name))) {
     return <p>{fillWith(messages.passwords, { account: linkTo(accountPath) })}</p>
   }
@@ -36,7 +36,7 @@ function ResubmitForm({ path, form }: { path: string; form: URLSearchParams }): 
       {fields.map(([name, value]) => (
         <input type="hidden" name={name} value={value} />
       ))}
-      <Submit label={messages.send} />
+      <Submit label={messages.submit} />
     </form>
   )
 }
@@ -63,7 +63,7 @@ function limitEscaping(form: URLSearchParams): void {
 export function signedOutPage(context: GuestContext, form: URLSearchParams): Promise<Response> {
   limitEscaping(form)
   const { c, locale } = context
-  const messages = locale.admin.again
+  const messages = locale.admin.resubmit
   const signIn = (text: string): Child => (
     <a href={loginPath('/admin')} target="_blank" rel="noopener">
       {text}
@@ -74,7 +74,7 @@ export function signedOutPage(context: GuestContext, form: URLSearchParams): Pro
     status: 401,
     children: (
       <>
-        <p>{fillWith(messages.signedOutWhat, { signIn })}</p>
+        <p>{fillWith(messages.signedOutHint, { signIn })}</p>
         <ResubmitForm path={c.req.path} form={form} />
       </>
     ),
@@ -88,14 +88,14 @@ export async function storeUnavailablePage(
 ): Promise<Response> {
   limitEscaping(form)
   const { web, c, locale } = context
-  const messages = locale.admin.again
+  const messages = locale.admin.resubmit
   const { refusal } = await web.blog.health()
   return barePage(context, {
-    title: messages.away,
+    title: messages.databaseUnavailable,
     status: 503,
     children: (
       <>
-        <p role="alert">{messages.awayWhat}</p>
+        <p role="alert">{messages.databaseUnavailableHint}</p>
         {refusal !== undefined && <p lang="en">{refusal}</p>}
         <ResubmitForm path={c.req.path} form={form} />
       </>
@@ -107,16 +107,16 @@ export async function storeUnavailablePage(
 export function reselectFilesPage(context: GuestContext, isSignedOut: boolean): Promise<Response> {
   const { c, locale } = context
   const { path } = c.req
-  const messages = locale.admin.again
+  const messages = locale.admin.resubmit
 
   const links = { signIn: linkTo(loginPath(path)), back: linkTo(path) }
   return barePage(context, {
     ...(isSignedOut
       ? { title: messages.signedOut, status: 401 }
-      : { title: messages.away, status: 503 }),
+      : { title: messages.databaseUnavailable, status: 503 }),
     children: (
       <p role="alert">
-        {fillWith(isSignedOut ? messages.filesSignedOut : messages.filesAway, links)}
+        {fillWith(isSignedOut ? messages.filesSignedOut : messages.filesDatabaseUnavailable, links)}
       </p>
     ),
   })
@@ -129,16 +129,16 @@ export function forbiddenPage(
   submitted: string,
 ): Promise<Response> {
   const { locale } = context
-  const messages = locale.admin.again
+  const messages = locale.admin.resubmit
   return barePage(context, {
     title: messages.forbidden,
     status: 403,
     children: (
       <>
-        <p>{fill(messages.forbiddenWhat, { why: localiseReason(locale, error) })}</p>
+        <p>{fill(messages.forbiddenHint, { why: localiseReason(locale, error) })}</p>
         <UnsavedText text={submitted} />
         <p>
-          <a href="/admin">{messages.overview}</a>
+          <a href="/admin">{messages.backToDashboard}</a>
         </p>
       </>
     ),

@@ -79,14 +79,14 @@ function renderSettings(context: AdminContext, state: SettingsState): Promise<Re
   return adminPage(context, {
     title: menu.settings.label,
     script: context.web.assets.imageUploadScript.path,
-    scriptMessages: ['uploading', 'choosing'],
+    scriptMessages: ['uploading', 'imagePicker'],
     status: hasErrors ? 422 : 200,
     children: (
       <>
         {isSaved === true ? (
           <Notice>{fillWith(messages.saved, { blog: linkTo('/') })}</Notice>
         ) : null}
-        {hasErrors ? <Notice isBad>{messages.refused}</Notice> : null}
+        {hasErrors ? <Notice isBad>{messages.validationFailed}</Notice> : null}
         <form method="post" action={path}>
           {settingNames.map((name) => {
             const field = { ...settings[name], ...fieldProps(name) }

@@ -61,7 +61,7 @@ export function validateCommentDraft(
 ): ReadonlyMap<string, string> {
   const errors = validateComment(toCommentInput(draft), locale)
   if (draft.wantsAnswers !== true || draft.email !== '') return errors
-  return new Map([...errors, ['email', locale.messages.faults.email]])
+  return new Map([...errors, ['email', locale.messages.commentErrors.email]])
 }
 
 /** Maps validation issues to localised messages by field. The `form` message appears above all fields. */
@@ -69,7 +69,8 @@ export function localiseCommentErrors(
   { issues }: InvalidInputError,
   locale: Locale,
 ): ReadonlyMap<string, string> {
-  const { author, email, url, body, tooLong, longComment, lostParent } = locale.messages.faults
+  const { author, email, url, body, tooLong, longComment, parentNotFound } =
+    locale.messages.commentErrors
   const advice = new Map([
     ['author', author],
     ['email', email],
@@ -78,7 +79,7 @@ export function localiseCommentErrors(
   ])
   return new Map(
     issues.map(({ field, message, fault }): [string, string] => {
-      if (field === 'parent') return ['form', lostParent]
+      if (field === 'parent') return ['form', parentNotFound]
       if (fault?.code === 'bytes') return [field, longComment]
       if (fault?.code !== 'tooLong') return [field, advice.get(field) ?? message]
       return [field, formatPlural(locale, tooLong, Number(fault.values['count']))]

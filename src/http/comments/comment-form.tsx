@@ -55,14 +55,14 @@ export interface CommentFormProps {
 export const notifyRepliesField = 'answers'
 
 function NotifyRepliesCheckbox({ isChecked }: { isChecked: boolean }): Child {
-  const { want, wantHint } = useMessages().mail
+  const { optIn, optInHint } = useMessages().replyNotifications
   return (
     <label class="remember">
       <input type="checkbox" name={notifyRepliesField} value="1" checked={isChecked} />
       <span>
-        {want}
+        {optIn}
         <br />
-        <span class="hint">{wantHint}</span>
+        <span class="hint">{optInHint}</span>
       </span>
     </label>
   )
@@ -73,7 +73,7 @@ function AuthorFields(
 ): Child {
   const { draft, errors, sendsMail } = props
   const first = findFirstInvalidField(errors)
-  const { name: label, email, emailHint, website } = useMessages().form
+  const { name: label, email, emailHint, website } = useMessages().commentForm
   const fields = [
     { name: 'author', label, charsMax: limits.commentAuthorCharsMax },
     { name: 'email', label: email, hint: emailHint, charsMax: limits.emailCharsMax },
@@ -106,8 +106,9 @@ function AuthorFields(
 
 export function CommentForm(props: CommentFormProps): Child {
   const { action, ticket, draft, errors = noErrors, preview, replyingTo, cancel, writer } = props
-  const { form, comments, scripts } = useMessages()
-  const title = replyingTo === undefined ? form.title : fill(comments.replyTo, { name: replyingTo })
+  const { commentForm, comments, scripts } = useMessages()
+  const title =
+    replyingTo === undefined ? commentForm.title : fill(comments.replyTo, { name: replyingTo })
   return (
     <section id="respond" aria-labelledby="respond-title">
       <h2 id="respond-title" dir="auto">
@@ -130,7 +131,7 @@ export function CommentForm(props: CommentFormProps): Child {
           <p>
             {/* If the session expires before submission, the comment keeps this name. */}
             <input type="hidden" name="author" value={writer} />
-            {fillWith(form.writer, { name: <b>{writer}</b> })}
+            {fillWith(commentForm.signedInAs, { name: <b>{writer}</b> })}
           </p>
         )}
         <BodyField
@@ -139,7 +140,7 @@ export function CommentForm(props: CommentFormProps): Child {
           isFocused={findFirstInvalidField(errors) === 'body'}
         />
         <Honeypot />
-        <SubmitButtons send={form.send} />
+        <SubmitButtons send={commentForm.submit} />
       </form>
     </section>
   )
@@ -189,7 +190,7 @@ export function BodyField(props: {
   readonly isFocused: boolean
 }): Child {
   const { value, error } = props
-  const messages = useMessages().form
+  const messages = useMessages().commentForm
   return (
     <Field name="body" label={messages.comment} hint={messages.markdown} error={error}>
       {(described) => (
@@ -213,7 +214,7 @@ export function BodyField(props: {
 export function Honeypot({ id = 'fax' }: { id?: 'fax' | 'signup-fax' }): Child {
   return (
     <div class="hp" aria-hidden="true">
-      <label for={id}>{useMessages().form.leaveEmpty}</label>
+      <label for={id}>{useMessages().commentForm.leaveEmpty}</label>
       <input id={id} name={honeypotName} type="text" tabindex={-1} autocomplete="off" />
     </div>
   )
@@ -224,7 +225,7 @@ export function SubmitButtons({ send }: { send: string }): Child {
     <p class="buttons">
       <button type="submit">{send}</button>{' '}
       <button type="submit" name="preview" value="1" class="quiet">
-        {useMessages().form.preview}
+        {useMessages().commentForm.preview}
       </button>
     </p>
   )
@@ -244,7 +245,7 @@ export function FormErrors({ errors }: { errors: ReadonlyMap<string, string> }):
       tabindex={-1}
       autofocus={findFirstInvalidField(errors) === undefined}
     >
-      {errors.get('form') ?? useMessages().faults.summary}
+      {errors.get('form') ?? useMessages().commentErrors.summary}
     </p>
   )
 }
@@ -262,7 +263,7 @@ export function Preview(props: {
       tabindex={-1}
       autofocus={isFocused}
     >
-      <h3 id="preview-title">{useMessages().form.preview}</h3>
+      <h3 id="preview-title">{useMessages().commentForm.preview}</h3>
       <div id={commentAnchor(comment.id)} class="comment">
         <CommentBody comment={comment} />
       </div>

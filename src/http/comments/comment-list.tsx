@@ -244,13 +244,13 @@ function Comment(props: ListProps & { node: ThreadNode; comment: CommentView }):
 }
 
 function Branch({ nodes, ...rest }: ListProps & { nodes: readonly ThreadNode[] }): Child {
-  const { notShown } = useMessages().comments
+  const { unavailable } = useMessages().comments
   return (
     <ol class="comments">
       {nodes.map((node) => (
         <li>
           {node.comment === undefined ? (
-            <p class="meta missing">{notShown}</p>
+            <p class="meta missing">{unavailable}</p>
           ) : (
             <Comment {...rest} node={node} comment={node.comment} />
           )}

@@ -161,7 +161,7 @@ function Comments(props: SectionProps): Child {
       </h2>
       {thread ? null : (
         <p class="notice" role="status">
-          {messages.unread}
+          {messages.loadFailed}
         </p>
       )}
       {thread ? <PaginatedComments {...props} thread={thread} /> : null}

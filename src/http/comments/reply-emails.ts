@@ -36,14 +36,14 @@ export function createReplyEmails(options: {
   return {
     async confirmation({ comment, postTitle: post }) {
       const { title, messages } = await loadMessages()
-      const { mail } = messages
+      const { replyNotifications } = messages
       const unsubscribeUrl = preferencesLink(comment)
       const lines = [
-        `${fill(mail.published, { post })}\n${commentLink(comment)}`,
-        `${mail.confirm}\n${unsubscribeUrl}`,
-        mail.notAsked,
+        `${fill(replyNotifications.published, { post })}\n${commentLink(comment)}`,
+        `${replyNotifications.confirm}\n${unsubscribeUrl}`,
+        replyNotifications.notRequested,
       ]
-      const subject = mail.question
+      const subject = replyNotifications.confirmSubject
       return {
         id: `question.${comment.id}`,
         blog: title,
@@ -55,14 +55,17 @@ export function createReplyEmails(options: {
 
     async replyNotification({ comment, answered = comment, postTitle: post }) {
       const { title, messages } = await loadMessages()
-      const { mail } = messages
+      const { replyNotifications } = messages
       const unsubscribeUrl = preferencesLink(answered)
-      const subject = fill(mail.answered, { name: commenterName(comment, messages), post })
+      const subject = fill(replyNotifications.replied, {
+        name: commenterName(comment, messages),
+        post,
+      })
       const lines = [
         subject,
         quoteForEmail(comment.body, quoteCharsMax),
         commentLink(comment),
-        `${mail.leave}\n${unsubscribeUrl}`,
+        `${replyNotifications.unsubscribe}\n${unsubscribeUrl}`,
       ]
       return {
         id: `answer.${comment.id}`,

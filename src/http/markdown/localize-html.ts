@@ -16,19 +16,19 @@ const labelPattern = new RegExp(
   'g',
 )
 
-function getTranslations({ cards, marks, post }: Messages): ReadonlyMap<string, string> {
+function getTranslations({ cards, markdownLabels, post }: Messages): ReadonlyMap<string, string> {
   return new Map([
     ['Video on', cards.video],
     ['Map on', cards.map],
     ['Post by', cards.post],
-    ['Note', marks.note],
-    ['Tip', marks.tip],
-    ['Important', marks.important],
-    ['Warning', marks.warning],
-    ['Caution', marks.caution],
-    ['done', marks.done],
-    ['to do', marks.toDo],
-    ['Back to content', post.backToText],
+    ['Note', markdownLabels.note],
+    ['Tip', markdownLabels.tip],
+    ['Important', markdownLabels.important],
+    ['Warning', markdownLabels.warning],
+    ['Caution', markdownLabels.caution],
+    ['done', markdownLabels.done],
+    ['to do', markdownLabels.toDo],
+    ['Back to content', post.backToContent],
   ])
 }
 

@@ -71,8 +71,8 @@ export function localiseDefaults(
   const { tagline, colophon } = settings
   return {
     ...settings,
-    tagline: tagline === defaultTagline ? messages.unnamed.tagline : tagline,
-    colophon: colophon === defaultColophon ? messages.unnamed.colophon : colophon,
+    tagline: tagline === defaultTagline ? messages.siteDefaults.tagline : tagline,
+    colophon: colophon === defaultColophon ? messages.siteDefaults.colophon : colophon,
   }
 }
 

@@ -32,7 +32,7 @@ export async function aboutPageFromSettings(web: AppContext): Promise<Page | und
   if (about === '' && colophon === '') return undefined
   const html = (text: string): string => rebase(renderPostMarkdown(text), '/about')
   const { messages } = layout.locale
-  const heading = messages.frame.about
+  const heading = messages.layout.about
   return htmlPage(
     web,
     // Hide the same text in the sidebar.

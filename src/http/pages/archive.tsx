@@ -87,12 +87,12 @@ export async function archivePage(web: AppContext): Promise<Page> {
     web,
     layout,
     {
-      title: messages.frame.archive,
+      title: messages.layout.archive,
       description: messages.archive.description,
       canonical: '/archive',
     },
     <>
-      <h1 class="listing-title">{messages.frame.archive}</h1>
+      <h1 class="listing-title">{messages.layout.archive}</h1>
       <p class="meta">
         {months.length === 0
           ? messages.archive.empty

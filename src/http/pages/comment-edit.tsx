@@ -33,12 +33,12 @@ export function EditForm(props: EditProps): Child {
   const { path, id, untilMs, stamp, body, errors, preview } = props
   const action = editCommentPath(path, id)
   const { messages, dates } = useLocale()
-  const { edit, form } = messages
+  const { editComment, commentForm } = messages
   return (
-    <section id="respond" aria-label={edit.title}>
+    <section id="respond" aria-label={editComment.title}>
       <p class="meta">
-        {fill(edit.until, { time: dates.exactTime(untilMs) })}{' '}
-        <a href={`${path}#comments`}>{edit.back}</a>
+        {fill(editComment.until, { time: dates.exactTime(untilMs) })}{' '}
+        <a href={`${path}#comments`}>{editComment.cancel}</a>
       </p>
       {preview === undefined ? null : <Preview comment={preview} isFocused={errors.size === 0} />}
       <FormErrors errors={errors} />
@@ -46,15 +46,15 @@ export function EditForm(props: EditProps): Child {
         <input type="hidden" name="stamp" value={stamp} />
         <BodyField value={body} error={errors.get('body')} isFocused={errors.has('body')} />
         <Honeypot />
-        <SubmitButtons send={form.save} />
+        <SubmitButtons send={commentForm.save} />
       </form>
       <form method="post" action={action} class="respond">
         <details>
-          <summary>{edit.delete}</summary>
-          <p>{edit.deleteWhat}</p>
+          <summary>{editComment.delete}</summary>
+          <p>{editComment.deleteHint}</p>
           <p class="buttons">
             <button type="submit" name="delete" value="1">
-              {edit.deleteIt}
+              {editComment.deleteButton}
             </button>
           </p>
         </details>
@@ -79,7 +79,7 @@ function page(web: AppContext, title: string, status: number, children: Child): 
 export function editPage(web: AppContext, props: EditProps, status: number = 200): Page {
   return page(
     web,
-    web.layoutCache.cached().locale.messages.edit.title,
+    web.layoutCache.cached().locale.messages.editComment.title,
     status,
     <EditForm {...props} />,
   )
@@ -91,14 +91,14 @@ export function editClosedPage(
   about: { readonly path: string; readonly id: string; readonly unsavedText: string },
 ): Page {
   const { path, id, unsavedText } = about
-  const { closed, closedWhy } = web.layoutCache.cached().locale.messages.edit
+  const { closed, closedReason } = web.layoutCache.cached().locale.messages.editComment
   return page(
     web,
     closed,
     403,
     <>
       <p>
-        {fillWith(closedWhy, {
+        {fillWith(closedReason, {
           comment: (text) => <a href={commentPath(path, id)}>{text}</a>,
           form: (text) => <a href={`${path}#respond`}>{text}</a>,
         })}
@@ -110,14 +110,14 @@ export function editClosedPage(
 
 /** Shown if the comment has been deleted. @param unsavedText - the unsaved text, displayed for copying. */
 export function editGonePage(web: AppContext, path: string, unsavedText: string): Page {
-  const { gone, goneWhy } = web.layoutCache.cached().locale.messages.edit
+  const { removed, removedReason } = web.layoutCache.cached().locale.messages.editComment
   return page(
     web,
-    gone,
+    removed,
     410,
     <>
       <p>
-        {fillWith(goneWhy, {
+        {fillWith(removedReason, {
           comments: (text) => <a href={`${path}#comments`}>{text}</a>,
         })}
       </p>

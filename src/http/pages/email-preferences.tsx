@@ -23,27 +23,27 @@ export interface EmailPreferencesProps {
 }
 
 function EmailPreferences({ key, choices, comment }: EmailPreferencesProps): Child {
-  const { mail } = useMessages()
+  const { replyNotifications } = useMessages()
   const { wants, stopped } = choices
   const isStoppedHere = comment !== undefined && stopped.has(comment.postId)
   const post = comment?.postTitle ?? ''
   const state = (): string => {
-    if (wants === undefined) return mail.question
-    if (!wants) return mail.off
-    return isStoppedHere ? fill(mail.offHere, { post }) : mail.on
+    if (wants === undefined) return replyNotifications.confirmSubject
+    if (!wants) return replyNotifications.off
+    return isStoppedHere ? fill(replyNotifications.offForPost, { post }) : replyNotifications.on
   }
   const buttons = [
-    { choice: 'mail', words: mail.want, isOffered: wants !== true || isStoppedHere },
+    { choice: 'mail', words: replyNotifications.optIn, isOffered: wants !== true || isStoppedHere },
     {
       choice: 'post',
-      words: fill(mail.stopHere, { post }),
+      words: fill(replyNotifications.stopForPost, { post }),
       isOffered: wants === true && comment !== undefined && !isStoppedHere,
     },
-    { choice: 'none', words: mail.stop, isOffered: wants !== false },
+    { choice: 'none', words: replyNotifications.stop, isOffered: wants !== false },
   ].filter(({ isOffered }) => isOffered)
   return (
     <section class="lone">
-      <h1>{mail.title}</h1>
+      <h1>{replyNotifications.title}</h1>
       <p role="status">{state()}</p>
       <form method="post" action={`${mailPath}?key=${encodeURIComponent(key)}`} class="respond">
         <p class="buttons">
@@ -61,7 +61,9 @@ function EmailPreferences({ key, choices, comment }: EmailPreferencesProps): Chi
       </form>
       {comment === undefined ? null : (
         <p>
-          <a href={commentPath(`/posts/${comment.postId}`, comment.id)}>{mail.comment}</a>
+          <a href={commentPath(`/posts/${comment.postId}`, comment.id)}>
+            {replyNotifications.comment}
+          </a>
         </p>
       )}
     </section>
@@ -70,7 +72,7 @@ function EmailPreferences({ key, choices, comment }: EmailPreferencesProps): Chi
 
 export function emailPreferencesPage(web: AppContext, props: EmailPreferencesProps): Page {
   const layout = web.layoutCache.cached()
-  const head = { title: layout.locale.messages.mail.title, isUnlisted: true }
+  const head = { title: layout.locale.messages.replyNotifications.title, isUnlisted: true }
   const page = htmlPage(web, layout, head, <EmailPreferences {...props} />, {
     dependsOn: [],
     isCacheable: false,

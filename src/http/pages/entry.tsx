@@ -117,7 +117,7 @@ export function Entry(props: EntryProps): Child {
       {isCut ? (
         <p class="more" lang={lang}>
           <a href={path} aria-label={fill(list.continueReading, { post: post.title })}>
-            {list.readOn}
+            {list.continueReadingShort}
           </a>
         </p>
       ) : null}

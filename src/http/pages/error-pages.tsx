@@ -35,19 +35,19 @@ function messagePage(
 
 /** Links to the search, the archive and the newest posts. */
 function Suggestions({ layout }: { layout: LayoutData }): Child {
-  const { missing } = useMessages()
+  const { notFound } = useMessages()
   return (
     <>
       <SearchBox />
       <p>
-        {fillWith(missing.browse, {
+        {fillWith(notFound.browse, {
           archive: (text) => <a href="/archive">{text}</a>,
           tags: (text) => <a href="/tags">{text}</a>,
         })}
       </p>
       {layout.newest.length === 0 ? null : (
         <>
-          <h2>{missing.newest}</h2>
+          <h2>{notFound.recentPosts}</h2>
           <EntryList entries={layout.newest} show="date" />
         </>
       )}
@@ -61,7 +61,7 @@ export function missingPage(
   dependsOn: readonly string[],
   children: Child = null,
 ): Page {
-  const { title, heading, text } = web.layoutCache.cached().locale.messages.missing
+  const { title, heading, text } = web.layoutCache.cached().locale.messages.notFound
   return messagePage(
     web,
     { title, heading },
@@ -80,7 +80,7 @@ export function gonePage(
   dependsOn: readonly string[],
   children: Child = null,
 ): Page {
-  const { goneTitle, goneHeading, goneText } = web.layoutCache.cached().locale.messages.missing
+  const { goneTitle, goneHeading, goneText } = web.layoutCache.cached().locale.messages.notFound
   return messagePage(
     web,
     { title: goneTitle, heading: goneHeading },
@@ -98,23 +98,23 @@ export function renderOutageNotice(
   fromMs: number | undefined,
   { messages, dates }: Locale,
 ): string {
-  const { copy, copyOf } = messages.away
+  const { cachedPage, cachedPageWithTime } = messages.outage
   const message =
     fromMs === undefined
-      ? copy
-      : fill(copyOf, { time: dates.exactDate(new Date(fromMs).toISOString()) })
+      ? cachedPage
+      : fill(cachedPageWithTime, { time: dates.exactDate(new Date(fromMs).toISOString()) })
   return `<p class="notice away" role="status">${escapeHtml(message)}</p>`
 }
 
 /** The home page during a store outage if nothing is cached. The 503 makes search engines keep their copy. */
 export function homeOutagePage(web: AppContext, error: unknown): Page {
-  const { title, text, meanwhile } = web.layoutCache.cached().locale.messages.away
+  const { title, text, hint } = web.layoutCache.cached().locale.messages.outage
   const page = messagePage(
     web,
     { title },
     <>
       <p>{text}</p>
-      <p>{meanwhile}</p>
+      <p>{hint}</p>
     </>,
     { status: 503, dependsOn: [], isCacheable: false },
   )
@@ -127,7 +127,7 @@ export function UnsavedText({ text }: { readonly text: string }): Child {
   return (
     <>
       <p>
-        <label for="typed">{useMessages().edit.unsaved}</label>
+        <label for="typed">{useMessages().editComment.unsaved}</label>
       </p>
       <textarea id="typed" rows={8} dir="auto" readonly>
         {/* Browsers drop the first line break of a text area. */}
@@ -147,7 +147,7 @@ export function errorPage(web: AppContext, error: unknown, children: Child = nul
     const options = { status: problem.status, dependsOn: [], isCacheable: false }
     return messagePage(web, { title: messages.comments.closed }, children, options)
   }
-  const { frontPage, other, ...known } = messages.errors
+  const { homePage, other, ...known } = messages.errors
   const byStatus: Readonly<Record<string, typeof other>> = known
   // Other statuses are rare and have specific titles only in English.
   const message = byStatus[problem.status] ?? {
@@ -161,7 +161,7 @@ export function errorPage(web: AppContext, error: unknown, children: Child = nul
       <p>{isEnglish && problem.code === 'BLOG_CROSS_SITE' ? problem.detail : message.text}</p>
       {children}
       {problem.status < 500 ? null : (
-        <p>{fillWith(frontPage, { home: (text) => <a href="/">{text}</a> })}</p>
+        <p>{fillWith(homePage, { home: (text) => <a href="/">{text}</a> })}</p>
       )}
     </>,
     { status: problem.status, dependsOn: [], isCacheable: false },

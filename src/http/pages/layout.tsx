@@ -48,10 +48,10 @@ function replacesSection({ url, name }: Link, section: Link): boolean {
 /** All entries that the navigation can have, in the order of the theme. */
 export function buildNavigation(
   { menu, look }: Pick<SiteSettings, 'menu' | 'look'>,
-  { frame, search }: Pick<Messages, 'frame' | 'search'> = english,
+  { layout, search }: Pick<Messages, 'layout' | 'search'> = english,
 ): readonly NavigationEntry[] {
   const named = look.menu ?? []
-  const names = { ...frame, search: search.title }
+  const names = { ...layout, search: search.title }
   const builtIn = sections.map((section) => ({ url: `/${section}`, name: names[section] }))
   const all = [...builtIn.slice(0, 3), ...menu, ...builtIn.slice(3)].filter(
     (entry) => !builtIn.includes(entry) || !menu.some((link) => replacesSection(link, entry)),
@@ -96,7 +96,7 @@ function Masthead({ layout, navigation, path, isFront }: MastheadProps): Child {
         {isFront ? <h1 class="site-title">{name}</h1> : <p class="site-title">{name}</p>}
         {tagline === '' ? null : <p class="tagline">{tagline}</p>}
       </div>
-      <nav aria-label={messages.frame.menu}>
+      <nav aria-label={messages.layout.menu}>
         {/* The list is a sibling of this element, so wide screens can show it even when this is closed. */}
         {isLong ? (
           <details class="fold">
@@ -141,7 +141,7 @@ export function renderToText(node: Child, locale?: Locale | string): string {
 }
 
 function Footer({ layout }: { layout: LayoutData }): Child {
-  const { archive, subscribe } = useMessages().frame
+  const { archive, subscribe } = useMessages().layout
   return (
     <footer class="foot">
       <p>
@@ -199,7 +199,7 @@ function renderBody(
       data-words={head.script === undefined ? undefined : serialiseScriptMessages(layout.locale)}
     >
       <a class="skip" href="#main">
-        {layout.locale.messages.frame.skip}
+        {layout.locale.messages.layout.skip}
       </a>
       {raw(adminBarSlot)}
       <Masthead

@@ -48,7 +48,7 @@ export async function listingPage(
     web,
     layout,
     {
-      title: page > 1 ? fill(messages.frame.pageTitle, { title, page: number(page) }) : title,
+      title: page > 1 ? fill(messages.layout.pageTitle, { title, page: number(page) }) : title,
       description: upperFirst(formatPlural(locale, about[0], listing.total, about[1])),
       canonical: pagePath(path, page),
       prev: newer,
@@ -85,9 +85,9 @@ export async function tagsPage(web: AppContext): Promise<Page> {
   return htmlPage(
     web,
     { ...layout, tags: [] },
-    { title: messages.frame.tags, description: messages.tags.description, canonical: '/tags' },
+    { title: messages.layout.tags, description: messages.tags.description, canonical: '/tags' },
     <>
-      <h1 class="listing-title">{messages.frame.tags}</h1>
+      <h1 class="listing-title">{messages.layout.tags}</h1>
       {sorted.length === 0 ? <p>{messages.tags.empty}</p> : null}
       {/* With many tags, highlight the most used ones. */}
       {sorted.length > cloudMax ? <TagCloud tags={sorted} max={cloudMax} /> : null}
@@ -157,7 +157,7 @@ export async function tagPage(web: AppContext, tag: string, page: number): Promi
       })),
       links: (
         <>
-          <a href={`${path}/subscribe`}>{messages.frame.subscribe}</a> ·{' '}
+          <a href={`${path}/subscribe`}>{messages.layout.subscribe}</a> ·{' '}
           <a href="/tags">{messages.tags.all}</a>
         </>
       ),
@@ -198,7 +198,7 @@ export async function authorPage(web: AppContext, author: string, page: number):
       dependsOn,
       about: [locale.messages.list.byAuthor, { author: name }],
       feeds: [{ title: name, path: feed }],
-      links: <a href={feed}>{locale.messages.frame.subscribe}</a>,
+      links: <a href={feed}>{locale.messages.layout.subscribe}</a>,
     },
   )
 }

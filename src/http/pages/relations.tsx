@@ -32,10 +32,10 @@ export function SeriesLine({ series }: Pick<PostRelations, 'series'>): Child {
 
 function SeriesNeighbours({ title, before, after }: Series): Child {
   if (before === undefined && after === undefined) return null
-  const { moreOf, previousPart, nextPart } = useMessages().relations
+  const { moreInSeries, previousPart, nextPart } = useMessages().relations
   return (
-    <nav class="related series" aria-label={fill(moreOf, { series: title })}>
-      <h2>{fillWith(moreOf, { series: <cite>{title}</cite> })}</h2>
+    <nav class="related series" aria-label={fill(moreInSeries, { series: title })}>
+      <h2>{fillWith(moreInSeries, { series: <cite>{title}</cite> })}</h2>
       <ul>
         {before === undefined ? null : (
           <li>{fillWith(previousPart, { post: <a href={postPath(before)}>{before.title}</a> })}</li>
@@ -85,14 +85,14 @@ export function TranslationLine(props: {
 /** Describes how a post refers to this one. Empty for a plain link. */
 function describeRelation(
   { relations }: RelatedEntry,
-  { how, types }: Messages['relations'],
+  { incoming, types }: Messages['relations'],
 ): string {
   const labels = new Map(Object.entries(types))
   const relationTypes = relations.map(({ type }) => type).filter((type) => type !== plainMention)
   const description = relationTypes
     .map((type) => labels.get(type) ?? formatRelationType(type))
     .join(', ')
-  return description === '' ? '' : fill(how, { how: description })
+  return description === '' ? '' : fill(incoming, { how: description })
 }
 
 function Mentions({ mentions, mentionsTotal }: PostRelations): Child {

@@ -20,7 +20,7 @@ export function SearchBox(props: { readonly value?: string; readonly isFocused?:
         required
         autofocus={isFocused}
       />
-      <button type="submit">{messages.send}</button>
+      <button type="submit">{messages.submit}</button>
     </form>
   )
 }

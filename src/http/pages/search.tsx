@@ -117,12 +117,12 @@ async function renderSearchPage(
   const layout = options.status === 503 ? web.layoutCache.cached() : await web.layoutCache.load()
   const { messages: siteMessages, number } = layout.locale
   const { search } = siteMessages
-  const title = words === '' ? search.title : fill(search.titleOf, { words })
+  const title = words === '' ? search.title : fill(search.titleWithQuery, { words })
   return htmlPage(
     web,
     layout,
     {
-      title: page > 1 ? fill(siteMessages.frame.pageTitle, { title, page: number(page) }) : title,
+      title: page > 1 ? fill(siteMessages.layout.pageTitle, { title, page: number(page) }) : title,
       description: search.description,
       isUnlisted: true,
     },
@@ -149,11 +149,11 @@ function SearchOutcome(props: {
     <>
       <p class="meta" role="status">
         {total === 0
-          ? fill(search.nothing, { words })
+          ? fill(search.noResults, { words })
           : formatPlural(locale, search.found, total, { words })}
-        {isLoose && total > 0 ? ` ${search.loose}` : null}
+        {isLoose && total > 0 ? ` ${search.partialMatches}` : null}
         {meant === undefined ? null : (
-          <> {fillWith(search.meant, { words: <a href={searchPath(meant, 1)}>{meant}</a> })}</>
+          <> {fillWith(search.didYouMean, { words: <a href={searchPath(meant, 1)}>{meant}</a> })}</>
         )}
       </p>
       <IndexingNotice response={response} />
@@ -177,7 +177,7 @@ function SearchOutcome(props: {
         older={page < pages ? searchPath(words, page + 1) : undefined}
         page={page}
         pages={pages}
-        names={[search.better, search.more]}
+        names={[search.previous, search.more]}
       />
     </>
   )
@@ -195,10 +195,10 @@ function IndexingNotice({ response }: { readonly response: SearchResponse }): Ch
 function describeProgress({ state }: SearchResponse, locale: Locale): string {
   const { known, archive, unread } = state
   const { search } = locale.messages
-  if (unread > 0) return formatPlural(locale, search.unread, unread)
+  if (unread > 0) return formatPlural(locale, search.notIndexed, unread)
   const isTotalKnown = archive !== undefined && archive >= known
-  if (!isTotalKnown) return formatPlural(locale, search.reading, known)
-  return formatPlural(locale, search.readingOf, archive, { known: locale.number(known) })
+  if (!isTotalKnown) return formatPlural(locale, search.indexing, known)
+  return formatPlural(locale, search.indexingWithTotal, archive, { known: locale.number(known) })
 }
 
 function Result({ post, title, text }: SearchResult): Child {
@@ -235,9 +235,9 @@ function Hints({ isAfter = false }: { readonly isAfter?: boolean }): Child {
   const { search } = useMessages()
   return (
     <div class="prose">
-      <p>{isAfter ? search.hintsAfter : search.hints}</p>
+      <p>{isAfter ? search.noResultsHints : search.hints}</p>
       <p>
-        {fillWith(search.elsewhere, {
+        {fillWith(search.browse, {
           archive: (text) => <a href="/archive">{text}</a>,
           tags: (text) => <a href="/tags">{text}</a>,
         })}
@@ -264,6 +264,6 @@ function UnavailableNotice({ error }: { readonly error: unknown }): Child {
 }
 
 function describeUnavailability(error: unknown, { search }: Messages): string {
-  if (!(error instanceof SearchUnavailableError)) return search.storeAway
+  if (!(error instanceof SearchUnavailableError)) return search.databaseUnavailable
   return error.code === 'BLOG_UNAVAILABLE' ? search.starting : search.busy
 }

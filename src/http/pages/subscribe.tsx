@@ -24,7 +24,7 @@ export async function subscribePage(
   const base = tag === undefined ? '' : tagPath(tag.key)
   const what = tag === undefined ? title : fill(subscribe.tagOnSite, { tag: tag.name, site: title })
   const heading =
-    tag === undefined ? messages.frame.subscribe : fill(subscribe.toTag, { tag: tag.name })
+    tag === undefined ? messages.layout.subscribe : fill(subscribe.toTag, { tag: tag.name })
   const mayMail = tag === undefined && web.config.sendsMail === true
   const hasNewsletter = mayMail && (await web.blog.newsletter.read()).isOn
   const linkTo =
@@ -49,9 +49,9 @@ export async function subscribePage(
             <h2>{subscribe.byFeed}</h2>
           </>
         ) : null}
-        <p>{fillWith(subscribe.what, { what: <bdi>{what}</bdi> })}</p>
+        <p>{fillWith(subscribe.intro, { what: <bdi>{what}</bdi> })}</p>
         <div class="field">
-          <label for="feed">{subscribe.address}</label>
+          <label for="feed">{subscribe.feedUrl}</label>
           <div class="copying">
             <input
               id="feed"

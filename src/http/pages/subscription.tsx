@@ -20,11 +20,11 @@ export interface SubscribeFormProps {
 }
 
 export function SubscribeForm({ email, frequency = 'each', error }: SubscribeFormProps): Child {
-  const { newsletter, mail, frame } = useMessages()
+  const { newsletter, replyNotifications, layout } = useMessages()
   return (
     <form method="post" action="/subscribe">
       <div class={error === undefined ? 'field' : 'field wrong'}>
-        <label for="address">{newsletter.address}</label>
+        <label for="address">{newsletter.email}</label>
         <input
           id="address"
           name="email"
@@ -37,7 +37,7 @@ export function SubscribeForm({ email, frequency = 'each', error }: SubscribeFor
           aria-describedby="address-hint"
         />
         <p class={error === undefined ? 'hint' : 'error'} id="address-hint">
-          {error ?? mail.wantHint}
+          {error ?? replyNotifications.optInHint}
         </p>
       </div>
       {frequencies.map((option) => (
@@ -48,7 +48,7 @@ export function SubscribeForm({ email, frequency = 'each', error }: SubscribeFor
       ))}
       <Honeypot />
       <p class="buttons">
-        <button type="submit">{frame.subscribe}</button>
+        <button type="submit">{layout.subscribe}</button>
       </p>
     </form>
   )
@@ -56,7 +56,7 @@ export function SubscribeForm({ email, frequency = 'each', error }: SubscribeFor
 
 /** The short form on the home page and under posts. */
 export function SignupBox(): Child {
-  const { newsletter, mail, frame } = useMessages()
+  const { newsletter, replyNotifications, layout } = useMessages()
   return (
     <form class="notice signup" method="post" action="/subscribe">
       <h2>{newsletter.title}</h2>
@@ -65,14 +65,14 @@ export function SignupBox(): Child {
           name="email"
           type="email"
           autocomplete="email"
-          aria-label={newsletter.address}
-          placeholder={newsletter.address}
+          aria-label={newsletter.email}
+          placeholder={newsletter.email}
           required
         />
-        <button type="submit">{frame.subscribe}</button>
+        <button type="submit">{layout.subscribe}</button>
       </p>
       <Honeypot id="signup-fax" />
-      <p class="hint">{mail.wantHint}</p>
+      <p class="hint">{replyNotifications.optInHint}</p>
     </form>
   )
 }
@@ -101,13 +101,13 @@ export function SubscriptionChoices(props: {
   readonly action: string
 }): Child {
   const { subscriber, site, action } = props
-  const { newsletter, frame } = useMessages()
+  const { newsletter, layout } = useMessages()
   if (subscriber === undefined) {
     return (
       <>
-        <p role="status">{newsletter.gets.none}</p>
+        <p role="status">{newsletter.status.none}</p>
         <p>
-          <a href="/subscribe">{frame.subscribe}</a>
+          <a href="/subscribe">{layout.subscribe}</a>
         </p>
       </>
     )
@@ -118,7 +118,7 @@ export function SubscriptionChoices(props: {
     state === 'unconfirmed'
       ? [[question?.frequency ?? 'each', newsletter.confirm]]
       : [
-          ...(currentFrequency === undefined ? [] : [['left', newsletter.leave]]),
+          ...(currentFrequency === undefined ? [] : [['left', newsletter.unsubscribe]]),
           ...frequencies
             .filter((option) => option !== currentFrequency)
             .map((option) => [option, newsletter[option]]),
@@ -127,8 +127,8 @@ export function SubscriptionChoices(props: {
     <>
       <p role="status">
         {state === 'unconfirmed'
-          ? fill(newsletter.question, { site })
-          : newsletter.gets[currentFrequency ?? 'none']}
+          ? fill(newsletter.confirmSubject, { site })
+          : newsletter.status[currentFrequency ?? 'none']}
       </p>
       <p>
         <bdi>{email}</bdi>

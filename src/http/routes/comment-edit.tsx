@@ -50,7 +50,7 @@ function notSaved(
   props: EditProps,
 ): Promise<Response> {
   logFailure(web, c, error)
-  const { notSaved: message } = web.layoutCache.cached().locale.messages.faults
+  const { notSaved: message } = web.layoutCache.cached().locale.messages.commentErrors
   const form = <EditForm {...props} errors={new Map([['form', message]])} />
   return web.pages.privately(c, errorPage(web, error, form))
 }
@@ -87,8 +87,8 @@ async function save(edit: Edit, form: Form, rateLimits: CommentRateLimits): Prom
   const isPreview = form.has('preview')
   const wait = rateLimits[isPreview ? 'previews' : 'comments'].take(sender.addressGroup)
   if (wait > 0) {
-    const { manyPreviews, manyEdits } = locale.messages.faults
-    const message = formatPlural(locale, isPreview ? manyPreviews : manyEdits, wait)
+    const { tooManyPreviews, tooManyEdits } = locale.messages.commentErrors
+    const message = formatPlural(locale, isPreview ? tooManyPreviews : tooManyEdits, wait)
     return redisplay(429, { errors: new Map([['form', message]]) }, { 'retry-after': String(wait) })
   }
   if (isPreview) return redisplay(200, { preview: buildCommentPreview(changed, web.clock) })

@@ -196,9 +196,9 @@ async function storeComment(submission: CommentSubmission, postId: string, sende
   }
 }
 
-function notStored(error: unknown, { faults }: Messages): string {
+function notStored(error: unknown, { commentErrors }: Messages): string {
   const { status } = describeError(error).problem
-  return status < 500 ? faults.notStored : faults.notStoredNow
+  return status < 500 ? commentErrors.notStored : commentErrors.notStoredNow
 }
 
 /** Over the rate limit, only the form is shown, because rendering the post is the cost being limited. */
@@ -206,7 +206,7 @@ function showPreview(submission: CommentSubmission, previews: RateLimit): Promis
   const wait = previews.take(submission.sender.addressGroup)
   if (wait === 0) return redisplayForm(submission, {})
   const { locale } = submission.web.layoutCache.cached()
-  const message = formatPlural(locale, locale.messages.faults.manyPreviews, wait)
+  const message = formatPlural(locale, locale.messages.commentErrors.tooManyPreviews, wait)
   const rejection = new WebError('BLOG_TOO_MANY_REQUESTS', message, { 'retry-after': String(wait) })
   return showFormOnly(submission, { errors: new Map([['form', message]]) }, rejection)
 }
@@ -243,7 +243,7 @@ export async function receiveComment(
   const { addressGroup } = submission.sender
   const wait = writer === undefined ? rateLimits.comments.take(addressGroup) : 0
   if (wait > 0) {
-    const message = formatPlural(locale, locale.messages.faults.manyComments, wait)
+    const message = formatPlural(locale, locale.messages.commentErrors.tooManyComments, wait)
     const headers = { 'retry-after': String(wait) }
     return redisplayForm(submission, { errors: new Map([['form', message]]), status: 429, headers })
   }
@@ -251,7 +251,7 @@ export async function receiveComment(
     const accepted = await storeComment(submission, postId, senders)
     if (accepted?.comment.status === 'deleted') {
       // An identical comment within ten minutes is a duplicate, even if the first was deleted.
-      const errors = new Map([['body', locale.messages.faults.alreadyDeleted]])
+      const errors = new Map([['body', locale.messages.commentErrors.alreadyDeleted]])
       return await redisplayForm(submission, { errors, status: 422 })
     }
     return acknowledgeComment(web, c, submission.path, accepted)

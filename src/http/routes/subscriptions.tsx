@@ -54,7 +54,10 @@ export function subscribeHandler(web: AppContext): (c: Context<Env>) => Promise<
       <SubscribeForm {...{ email, frequency, error }} />
     )
     if (!isPlainEmailAddress(email)) {
-      return web.pages.privately(c, newsletterPage(web, formWithError(messages.faults.email), 422))
+      return web.pages.privately(
+        c,
+        newsletterPage(web, formWithError(messages.commentErrors.email), 422),
+      )
     }
     const waitSeconds =
       senders.take(identifySender(c, config.trustProxy).addressGroup) || globalLimit.take('')

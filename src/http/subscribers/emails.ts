@@ -79,7 +79,7 @@ function renderExcerpts(context: EmailContext, articles: readonly Article[]): Co
           post,
           renderTitle(context, post, articles.length === 1 ? 'h1' : 'h2') +
             `<p>${escapeHtml(localiseDescription(locale, rendered))}</p>`,
-        ) + `<p>${link(url + postPath(post), locale.messages.list.readOn)}</p>`,
+        ) + `<p>${link(url + postPath(post), locale.messages.list.continueReadingShort)}</p>`,
     )
     .join('\n<hr>')
   return { html: inlineStyles(source, styles), text: toEmailText(source) }
@@ -108,7 +108,7 @@ export function createSubscriberEmails(options: {
       const { title } = context.settings
       const { newsletter } = context.locale.messages
       const unsubscribeUrl = url + subscriptionLink(reader, secret)
-      const subject = fill(newsletter.question, { site: title })
+      const subject = fill(newsletter.confirmSubject, { site: title })
       const body = inlineStyles(
         `<h1>${escapeHtml(subject)}</h1>${button(unsubscribeUrl, newsletter.confirm)}`,
         context.styles,
@@ -117,8 +117,8 @@ export function createSubscriberEmails(options: {
         id: `subscribe.${sha256(`${unsubscribeUrl} ${askedMs}`).slice(0, 32)}`,
         blog: title,
         subject,
-        text: `${subject}\n\n${newsletter.confirm}\n${unsubscribeUrl}\n\n${newsletter.notAsked}\n`,
-        html: createLayout(context, { subject, body })(escapeHtml(newsletter.notAsked)),
+        text: `${subject}\n\n${newsletter.confirm}\n${unsubscribeUrl}\n\n${newsletter.notRequested}\n`,
+        html: createLayout(context, { subject, body })(escapeHtml(newsletter.notRequested)),
         leave: unsubscribeUrl,
       }
     },

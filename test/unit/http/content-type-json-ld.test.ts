@@ -12,7 +12,7 @@ let app: TestApp
 beforeEach(async () => {
   app = openTestApp()
   await app.blog.changeSettings(
-    { title: 'Crumbs', kinds: buildStarterTypes(english.admin.starters) },
+    { title: 'Crumbs', kinds: buildStarterTypes(english.admin.presets) },
     'a test',
   )
 })

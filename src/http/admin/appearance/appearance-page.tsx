@@ -103,7 +103,7 @@ function PreviewOptions({ hasPost }: { hasPost: boolean }): Child {
     <p class="preview-choices">
       {hasPost ? (
         <label class="choice">
-          <input type="checkbox" form="look" name="post" value="1" /> {messages.showPost}
+          <input type="checkbox" form="look" name="post" value="1" /> {messages.previewPost}
         </label>
       ) : null}
       {(['light', 'dark'] as const).map((scheme) => (
@@ -120,8 +120,8 @@ function Blocks({ settings }: { settings: SiteSettings }): Child {
   const titles = useMessages().sidebar
   return (
     <fieldset>
-      <legend>{messages.sidebar}</legend>
-      <p class="hint">{messages.sidebarHint}</p>
+      <legend>{messages.widgets}</legend>
+      <p class="hint">{messages.widgetsHint}</p>
       <ol class="order">
         {blocksInOrder(settings).map(({ id, title = '', isHidden }, at) => (
           <SortableItem
@@ -135,7 +135,7 @@ function Blocks({ settings }: { settings: SiteSettings }): Child {
               name={`block-${id}-title`}
               value={title}
               placeholder={titles[id]}
-              aria-label={fill(messages.ownTitle, { name: titles[id] })}
+              aria-label={fill(messages.customTitle, { name: titles[id] })}
             />
           </SortableItem>
         ))}
@@ -170,9 +170,9 @@ export function AppearanceForm(props: {
   const { look } = settings
   const messages = useAdminMessages().appearance
   const fontChoices = [
-    ['', messages.fontsOfTheme] as const,
+    ['', messages.themeFonts] as const,
     ...fontNames.map((name) => [name, messages.fontPairs[name]] as const),
-    [deviceFonts, messages.fontsOfDevice] as const,
+    [deviceFonts, messages.systemFonts] as const,
   ]
   const fonts = fontChoices.some(([name]) => name === look.fonts) ? look.fonts : ''
   const home = knownOrDefault(homeNames, look.home)
@@ -202,7 +202,7 @@ export function AppearanceForm(props: {
               id="has-accent"
             />
             <span>
-              {messages.ownColour} <span class="hint">{messages.ownColourHint}</span>
+              {messages.customColour} <span class="hint">{messages.customColourHint}</span>
             </span>
           </label>
           <input
@@ -226,21 +226,26 @@ export function AppearanceForm(props: {
               checked={look.punctuation === 'typed'}
             />
             <span>
-              {messages.asTyped} <span class="hint">{messages.asTypedHint}</span>
+              {messages.plainPunctuation} <span class="hint">{messages.plainPunctuationHint}</span>
             </span>
           </label>
         </fieldset>
         <fieldset>
           <legend>{messages.home}</legend>
           {homeNames.map((name) => (
-            <Choice name="home" value={name} {...messages.homes[name]} isChosen={name === home} />
+            <Choice
+              name="home"
+              value={name}
+              {...messages.homeLayouts[name]}
+              isChosen={name === home}
+            />
           ))}
         </fieldset>
         <Menu settings={settings} />
         <Blocks settings={settings} />
         <fieldset>
-          <legend>{messages.pictures}</legend>
-          <p class="hint">{fillWith(messages.picturesHint, { media: linkTo('/admin/media') })}</p>
+          <legend>{messages.images}</legend>
+          <p class="hint">{fillWith(messages.imagesHint, { media: linkTo('/admin/media') })}</p>
           <Field name="logo" {...messages.logo} value={look.logo ?? ''} />
           <Field name="icon" {...messages.icon} value={look.icon ?? ''} />
           <Field name="card" {...messages.card} value={look.card ?? ''} />
@@ -265,7 +270,7 @@ export function AppearanceForm(props: {
       <form class="theme" method="post" action={themePath} enctype="multipart/form-data">
         <h2>{messages.file}</h2>
         <p>
-          {fillWith(messages.saveFile, {
+          {fillWith(messages.exportTheme, {
             save: (text) => (
               <a href={`${appearancePath}?file=theme`} download="theme.json">
                 {text}
@@ -273,9 +278,9 @@ export function AppearanceForm(props: {
             ),
           })}
         </p>
-        <label for="file">{messages.takeFile}</label>
+        <label for="file">{messages.importFile}</label>
         <input id="file" name="file" type="file" accept="application/json,.json" required={true} />
-        <button type="submit">{messages.useIt}</button>
+        <button type="submit">{messages.importTheme}</button>
       </form>
     </div>
   )

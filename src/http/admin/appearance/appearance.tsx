@@ -164,7 +164,7 @@ async function show(context: AdminContext, { notice, isBad, submitted, was }: Fo
   const { menu, appearance: messages } = locale.admin
   const done: Readonly<Record<string, string>> = {
     saved: messages.saved,
-    theme: messages.themeTaken,
+    theme: messages.themeImported,
   }
   const [settings, { newest }] = await Promise.all([web.blog.settings(), web.layoutCache.load()])
   const theme = submitted ?? themeWithDefaults(settings)
@@ -173,7 +173,7 @@ async function show(context: AdminContext, { notice, isBad, submitted, was }: Fo
     title: menu.appearance.label,
     status: isBad === true ? 422 : 200,
     script: web.assets.appearanceScript.path,
-    scriptMessages: ['uploading', 'choosing'],
+    scriptMessages: ['uploading', 'imagePicker'],
     headers: { 'content-security-policy': `${policy}; frame-src 'self'` },
     isFullWidth: true,
     children: (

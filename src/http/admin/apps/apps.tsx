@@ -33,12 +33,12 @@ async function show(
       <>
         {c.req.query('done') === 'end' ? <Notice>{messages.revoked}</Notice> : null}
         {created && <TokenToCopy {...created} />}
-        <p>{fillWith(apps.what, { address: <code>{web.links.absolute('/')}</code> })}</p>
+        <p>{fillWith(apps.intro, { address: <code>{web.links.absolute('/')}</code> })}</p>
         <TokenList tokens={tokens} action={path} />
         <form method="post" action={path} class="narrow">
           <h2>{messages.create}</h2>
           <Field name="name" label={messages.name} hint={apps.tokenHint} isRequired />
-          <Submit label={messages.createIt} does="create" />
+          <Submit label={messages.createButton} does="create" />
         </form>
       </>
     ),
@@ -78,7 +78,7 @@ const requestFields = [
 /** Shows an error instead of redirecting, because the redirect URI of an invalid request cannot be trusted. */
 function rejectRequest(context: AdminContext, parameter: string): Promise<Response> {
   const { menu, apps } = context.locale.admin
-  const children = <Notice isBad>{fill(apps.wrong, { parameter })}</Notice>
+  const children = <Notice isBad>{fill(apps.invalidParameter, { parameter })}</Notice>
   return adminPage(context, { title: menu.apps.label, status: 400, children })
 }
 
@@ -90,7 +90,7 @@ function showConsent(context: AdminContext, fields: URLSearchParams): Promise<Re
   const [client, redirect] = [new URL(request.client), new URL(request.redirect)]
   const name = <strong>{context.signedIn.name}</strong>
   return adminPage(context, {
-    title: fill(messages.question, { app: client.host }),
+    title: fill(messages.consentTitle, { app: client.host }),
     headers: { 'content-security-policy': policy },
     children: (
       <form method="post" action={appPaths.consent} class="narrow">
@@ -99,15 +99,15 @@ function showConsent(context: AdminContext, fields: URLSearchParams): Promise<Re
             requestFields.map((name) => [name, fields.get(name) ?? undefined]),
           )}
         />
-        <p>{fillWith(messages.asks, { app: <code>{client.href}</code>, name })}</p>
+        <p>{fillWith(messages.consentIntro, { app: <code>{client.href}</code>, name })}</p>
         {redirect.origin === client.origin ? null : (
           <Notice isBad>
-            {fillWith(messages.elsewhere, { address: <code>{redirect.href}</code> })}
+            {fillWith(messages.redirectWarning, { address: <code>{redirect.href}</code> })}
           </Notice>
         )}
         {request.grants.length === 0 ? null : (
           <fieldset>
-            <legend>{messages.may}</legend>
+            <legend>{messages.permissions}</legend>
             {request.grants.map((grant) => (
               <p>
                 <label>

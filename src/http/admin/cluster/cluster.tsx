@@ -95,9 +95,9 @@ export async function show(context: AdminContext): Promise<Response> {
   // Statistics on automatic maintenance and manual backups.
   const maintenanceStats = [
     { name: messages.lastBackup, value: formatTime(backupMs) },
-    { name: messages.listsChecked, value: formatTime(verifiedMs) },
+    { name: messages.indexesChecked, value: formatTime(verifiedMs) },
     { name: messages.siblingsMerged, value: locale.number(web.blog.siblings().merges) },
-    { name: messages.healed, value: locale.number(web.blog.sweeper.healed()) },
+    { name: messages.indexRepairs, value: locale.number(web.blog.sweeper.healed()) },
   ]
   // Commands apply to the primary site unless `--site` is given.
   const command = (
@@ -109,13 +109,13 @@ export async function show(context: AdminContext): Promise<Response> {
     children: (
       <>
         <div class={isHealthy ? 'notice' : 'notice bad'} role={isHealthy ? 'status' : 'alert'}>
-          <p>{answers ? messages.answers : messages.silent}</p>
+          <p>{answers ? messages.responding : messages.notResponding}</p>
           <p>{describeRingState(locale, state, report)}</p>
         </div>
-        {report === undefined ? <p>{messages.noReport}</p> : <Report report={report} />}
+        {report === undefined ? <p>{messages.statusUnavailable}</p> : <Report report={report} />}
         <h2>{messages.backup}</h2>
         <Stats figures={maintenanceStats} />
-        <p class="hint">{fillWith(messages.upkeep, { command })}</p>
+        <p class="hint">{fillWith(messages.maintenanceHint, { command })}</p>
       </>
     ),
   })
@@ -131,14 +131,14 @@ function describeRingState(
 ): string {
   const messages = locale.admin.cluster
   const { isSettled, troubleAgeMs } = state
-  if (isSettled) return report?.isEmbedded === true ? messages.settledAlone : messages.settled
+  if (isSettled) return report?.isEmbedded === true ? messages.healthySingleNode : messages.healthy
   const why =
     troubleAgeMs === undefined
-      ? messages.notWhole
+      ? messages.nodesNotReached
       : troubleAgeMs < 60_000
-        ? messages.away
-        : formatPlural(locale, messages.wasAway, Math.round(troubleAgeMs / 60_000))
-  return fill(messages.unsettled, { why })
+        ? messages.nodeDown
+        : formatPlural(locale, messages.nodeWasDown, Math.round(troubleAgeMs / 60_000))
+  return fill(messages.degraded, { why })
 }
 
 function Report({ report }: { report: ClusterReport }): Child {
@@ -148,12 +148,12 @@ function Report({ report }: { report: ClusterReport }): Child {
     <>
       {findings.length === 0 ? null : (
         <section aria-labelledby="findings">
-          <h2 id="findings">{messages.findings}</h2>
+          <h2 id="findings">{messages.diagnostics}</h2>
           <ul class="findings">
             {findings.map(({ isWrong, what, advice }) => (
               <li class={isWrong ? 'wrong' : undefined}>
                 <p>
-                  {isWrong ? <strong>{messages.needsHand} </strong> : null}
+                  {isWrong ? <strong>{messages.actionRequired} </strong> : null}
                   <InEnglish>{what}.</InEnglish>
                 </p>
                 {advice === undefined ? null : (
@@ -168,11 +168,11 @@ function Report({ report }: { report: ClusterReport }): Child {
       )}
       <h2>{messages.nodes}</h2>
       <Nodes nodes={nodes} />
-      <p class="hint">{messages.times}</p>
+      <p class="hint">{messages.latencyHint}</p>
       <h2>{messages.owners}</h2>
       <Ownership {...report} />
       <p class="hint">
-        {isEmbedded ? messages.onOneDisk : messages.onTheRing}{' '}
+        {isEmbedded ? messages.replicasOnOneDisk : messages.replicasOnRing}{' '}
         {isEmbedded
           ? null
           : fillWith(messages.transfers, { command: <code>{admin} transfers</code> })}
@@ -189,7 +189,7 @@ function Nodes({ nodes }: { nodes: readonly ReportedNode[] }): Child {
       <table class="figures">
         <thead>
           <tr>
-            {(['node', 'riak', 'ping', 'reads', 'writes', 'lately'] as const).map((column) => (
+            {(['node', 'riak', 'ping', 'reads', 'writes', 'lastMinute'] as const).map((column) => (
               <th scope="col">{messages.columns[column]}</th>
             ))}
           </tr>
@@ -200,7 +200,7 @@ function Nodes({ nodes }: { nodes: readonly ReportedNode[] }): Child {
               <th scope="row">
                 {node.name ?? node.address}
                 {node.name === undefined ? (
-                  <strong class="error"> {messages.noAnswer}</strong>
+                  <strong class="error"> {messages.nodeNotResponding}</strong>
                 ) : null}
                 {node.isStranger === true ? (
                   <strong class="error"> {messages.noRequests}</strong>
@@ -220,14 +220,14 @@ function Nodes({ nodes }: { nodes: readonly ReportedNode[] }): Child {
   )
 }
 
-function formatLatencies(times: ResponseTimes | undefined, { tooFew }: Messages): string {
-  return times === undefined ? tooFew : `${formatMs(times.median)}, ${formatMs(times.slow)}`
+function formatLatencies(times: ResponseTimes | undefined, { notEnoughData }: Messages): string {
+  return times === undefined ? notEnoughData : `${formatMs(times.median)}, ${formatMs(times.slow)}`
 }
 
 /** Uses hooks, so it must be called during rendering. */
 function formatCounters({ name, numbers }: ReportedNode, messages: Messages): string {
   if (name === undefined) return ''
-  if (numbers === undefined) return messages.notTold
+  if (numbers === undefined) return messages.statsUnavailable
   const { number } = useLocale()
   const { gets, puts, readRepairs } = numbers
   return fill(messages.counters, {
@@ -242,7 +242,7 @@ function Ownership({ owners, nodes }: ClusterReport): Child {
   const locale = useLocale()
   const messages = useAdminMessages().cluster
   if (owners.length === 0) return <p>{messages.noOwners}</p>
-  if (shares.length === 0) return <p>{messages.ownersLate}</p>
+  if (shares.length === 0) return <p>{messages.ownersTimedOut}</p>
   const unknown = owners.filter((owner) => owner === undefined).length
   return (
     <div class="ownership">
@@ -265,7 +265,7 @@ function Ownership({ owners, nodes }: ClusterReport): Child {
           <li>
             {formatPlural(
               locale,
-              nodes.some(isUnreachable) ? messages.ofAway : messages.unseen,
+              nodes.some(isUnreachable) ? messages.ownerDown : messages.ownerUnknown,
               unknown,
             )}
           </li>

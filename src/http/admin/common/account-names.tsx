@@ -53,15 +53,15 @@ export function AccountField(props: {
   const { submitted, errors, isAlwaysRendered = false } = props
   const isNeeded = needsUsername(submitted.name)
   if (!isNeeded && !isAlwaysRendered) return null
-  const messages = useAdminMessages().names
+  const messages = useAdminMessages().accountFields
   const state: Readonly<Record<string, string>> = isNeeded ? {} : { hidden: 'hidden' }
 
   return (
     <div id="own-account" {...state}>
       <Field
         {...createFieldProps({ account: submitted.account }, errors)('account')}
-        label={messages.account}
-        hint={messages.accountHint}
+        label={messages.username}
+        hint={messages.usernameHint}
         autocomplete="username"
       />
     </div>
@@ -75,12 +75,12 @@ export function EmailField(props: {
   readonly errors: FieldErrors
 }): Child {
   const { web, email, errors } = props
-  const { account, names } = useAdminMessages()
+  const { account, accountFields } = useAdminMessages()
   return (
     <Field
       {...createFieldProps({ email }, errors)('email')}
       label={account.email}
-      hint={`${names.emailHint} ${account.emailHint}`}
+      hint={`${accountFields.emailHint} ${account.emailHint}`}
       type="email"
       autocomplete="email"
       isRequired={web.sendLetter !== undefined}

@@ -103,7 +103,7 @@ export async function adminPage(context: AdminContext, page: AdminPage): Promise
     menu.some(({ name }) => name === 'subscribers') ? context.subscriberCount.get() : 0,
   ])
   const { admin } = locale
-  const messages = admin.frame
+  const messages = admin.layout
   const current = menu.find(({ path }) => path === c.req.path)
   const parentPath = current?.under ?? c.req.path
   const top = (
@@ -123,7 +123,7 @@ export async function adminPage(context: AdminContext, page: AdminPage): Promise
                   {path === '/admin/comments' && waiting !== undefined ? (
                     <span class="count">
                       {waiting}
-                      <span class="unseen"> {messages.waiting}</span>
+                      <span class="unseen"> {messages.pending}</span>
                     </span>
                   ) : null}
                   {name === 'subscribers' && subscribers > 0 ? (
@@ -252,7 +252,7 @@ function renderDocument(
         data-words={serializeScriptMessages(page, locale)}
       >
         <a class="skip" href="#main">
-          {locale.admin.frame.skip}
+          {locale.admin.layout.skip}
         </a>
         <header class="top">
           <p class="site">

@@ -125,7 +125,7 @@ export function Pagination({
   const [back, forward] = isRightToLeft ? ['→', '←'] : ['←', '→']
   if (!first && !next) return null
   return (
-    <nav class="pages" aria-label={useAdminMessages().frame.pages}>
+    <nav class="pages" aria-label={useAdminMessages().layout.pages}>
       {first ? (
         <a href={first[0]}>
           {back} {first[1]}

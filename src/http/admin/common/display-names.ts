@@ -5,7 +5,7 @@ import { isReservedName, systemActors } from '../../../kernel/reserved-names.ts'
 import type { AdminMessages } from '../../i18n/messages.ts'
 import type { GuestContext } from './admin-page.tsx'
 
-const systemLabels: Readonly<Record<string, keyof AdminMessages['people']>> = {
+const systemLabels: Readonly<Record<string, keyof AdminMessages['actors']>> = {
   [systemActors.merge]: 'server',
   [systemActors.slugs]: 'server',
   [systemActors.importer]: 'import',
@@ -35,6 +35,6 @@ export async function loadDisplayNames(
   const known = new Map(entries)
   return (by) => {
     const name = systemLabels[by]
-    return name === undefined ? (known.get(by) ?? by) : locale.admin.people[name]
+    return name === undefined ? (known.get(by) ?? by) : locale.admin.actors[name]
   }
 }

@@ -219,7 +219,7 @@ export function NewPassword({ label, errors }: { label: string; errors: FieldErr
       />
       <Field
         {...fieldProps('again')}
-        label={messages.again}
+        label={messages.confirmPassword}
         type="password"
         autocomplete="new-password"
         isRequired
@@ -276,5 +276,5 @@ export function toFieldErrors(error: unknown, locale: Locale): ReadonlyMap<strin
 export function formatValidationError(error: unknown, locale: Locale): string {
   if (!(error instanceof InvalidInputError)) throw error
   const reasons = error.issues.map((issue) => localiseReason(locale, issue).replace(/[.。।]$/, ''))
-  return fill(locale.admin.fields.refused, { why: reasons.join('; ') })
+  return fill(locale.admin.fields.notSaved, { why: reasons.join('; ') })
 }

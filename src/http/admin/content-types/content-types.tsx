@@ -42,7 +42,7 @@ export async function show(
   was?: string,
 ): Promise<Response> {
   const { web, c, locale } = context
-  const { menu, kinds: messages } = locale.admin
+  const { menu, contentTypes: messages } = locale.admin
   const done: Readonly<Record<string, string>> = {
     saved: messages.saved,
     removed: messages.removed,
@@ -68,13 +68,13 @@ export async function show(
 }
 
 function ContentTypeList({ kinds }: { kinds: readonly ContentType[] }): Child {
-  const { kinds: messages, starters } = useAdminMessages()
-  const others = buildStarterTypes(starters).filter(
+  const { contentTypes: messages, presets } = useAdminMessages()
+  const others = buildStarterTypes(presets).filter(
     ({ name }) => !kinds.some((kind) => kind.name === name),
   )
   return (
     <>
-      <p>{messages.what}</p>
+      <p>{messages.intro}</p>
       {kinds.length === 0 ? null : (
         <ul class="sessions">
           {kinds.map(({ name, schema: { title, properties } }) => (
@@ -94,7 +94,7 @@ function ContentTypeList({ kinds }: { kinds: readonly ContentType[] }): Child {
                 fields={{ kind: name }}
                 name="do"
                 value="remove"
-                aria-label={fill(messages.removeWhich, { kind: title })}
+                aria-label={fill(messages.removeAriaLabel, { kind: title })}
                 label={messages.remove}
               />
             </li>
@@ -103,7 +103,7 @@ function ContentTypeList({ kinds }: { kinds: readonly ContentType[] }): Child {
       )}
       {others.length === 0 ? null : (
         <form method="post" action={path}>
-          <h2>{messages.ready}</h2>
+          <h2>{messages.presets}</h2>
           <input type="hidden" name="do" value="begin" />
           <p class="acts">
             {others.map(({ name, schema }) => (
@@ -113,7 +113,7 @@ function ContentTypeList({ kinds }: { kinds: readonly ContentType[] }): Child {
         </form>
       )}
       <form method="post" action={path} class="narrow">
-        <h2>{messages.own}</h2>
+        <h2>{messages.custom}</h2>
         <Field name="title" label={messages.name} hint={messages.nameHint} isRequired />
         <p>
           <Button name="do" value="make" label={messages.create} />
@@ -130,7 +130,7 @@ function ContentTypeForm({
   kind: ContentType
   was: string | undefined
 }): Child {
-  const messages = useAdminMessages().kinds
+  const messages = useAdminMessages().contentTypes
   const empty: Row = { name: '', title: '', use: 'line' }
   const rows = [...toRows(kind), ...Array.from({ length: rowsToAdd }, () => empty)]
   return (
@@ -154,7 +154,7 @@ function ContentTypeForm({
 }
 
 function Template({ kind: { schema } }: { kind: ContentType }): Child {
-  const messages = useAdminMessages().kinds
+  const messages = useAdminMessages().contentTypes
   return (
     <>
       <TextArea
@@ -166,15 +166,16 @@ function Template({ kind: { schema } }: { kind: ContentType }): Child {
       />
       <details>
         <summary>{messages.templateHelp}</summary>
-        <p>{fillWith(messages.templateWhat, { example: <code>- {'{{field}}'}</code> })}</p>
+        <p>{fillWith(messages.templateSyntax, { example: <code>- {'{{field}}'}</code> })}</p>
         <ul>
-          {[...Object.entries(schema.properties), ['text', { title: messages.text }] as const].map(
-            ([name, { title = name }]) => (
-              <li>
-                <code>{`{{${name}}}`}</code> {title}
-              </li>
-            ),
-          )}
+          {[
+            ...Object.entries(schema.properties),
+            ['text', { title: messages.postContent }] as const,
+          ].map(([name, { title = name }]) => (
+            <li>
+              <code>{`{{${name}}}`}</code> {title}
+            </li>
+          ))}
         </ul>
       </details>
     </>
@@ -183,7 +184,7 @@ function Template({ kind: { schema } }: { kind: ContentType }): Child {
 
 function FieldRow({ row, index }: { row: Row; index: number }): Child {
   const locale = useLocale()
-  const messages = useAdminMessages().kinds
+  const messages = useAdminMessages().contentTypes
   return (
     <p>
       <input type="hidden" name={`field-${index}`} value={row.name} />
@@ -191,19 +192,19 @@ function FieldRow({ row, index }: { row: Row; index: number }): Child {
         type="text"
         name={`title-${index}`}
         value={row.title}
-        aria-label={formatPlural(locale, messages.nameOfField, index + 1)}
+        aria-label={formatPlural(locale, messages.fieldName, index + 1)}
         autocomplete="off"
       />{' '}
       <select
         name={`use-${index}`}
-        aria-label={formatPlural(locale, messages.useOfField, index + 1)}
+        aria-label={formatPlural(locale, messages.fieldType, index + 1)}
       >
         {row.use === 'choice' ? (
           <option value="choice" selected>
-            {messages.uses.choice}
+            {messages.fieldTypes.choice}
           </option>
         ) : null}
-        <Options of={inputTypes.map((use) => [use, messages.uses[use]])} chosen={row.use} />
+        <Options of={inputTypes.map((use) => [use, messages.fieldTypes[use]])} chosen={row.use} />
       </select>
     </p>
   )
@@ -226,10 +227,10 @@ function readChange(
   { form, locale }: AdminFormContext,
   kinds: readonly ContentType[],
 ): ContentTypeChange | undefined {
-  const { starters } = locale.admin
+  const { presets } = locale.admin
   const name = form.get('kind') ?? ''
   const action = form.get('do')
-  if (action === 'begin') return buildStarterTypes(starters).find((kind) => kind.name === name)
+  if (action === 'begin') return buildStarterTypes(presets).find((kind) => kind.name === name)
   if (action === 'make') {
     const title = (form.get('title') ?? '').trim()
     const name = nameFromTitle(title) || numberedName(kinds)
@@ -240,14 +241,14 @@ function readChange(
   if (before === undefined) return undefined
   return {
     name,
-    schema: action === 'remove' ? null : mergeFormChanges(form, before.schema, starters),
+    schema: action === 'remove' ? null : mergeFormChanges(form, before.schema, presets),
   }
 }
 
 export async function submit(context: AdminFormContext): Promise<Response> {
   const { web, c, form, signedIn } = context
   const change = readChange(context, (await web.blog.settings()).kinds)
-  if (change === undefined) return show(context, context.locale.admin.kinds.gone)
+  if (change === undefined) return show(context, context.locale.admin.contentTypes.notFound)
   const { name, schema } = change
   try {
     await web.blog.changeSettings({ kinds: [change] }, signedIn.name)
@@ -302,7 +303,7 @@ function toRows({ schema }: ContentType): readonly Row[] {
 function mergeFormChanges(
   form: URLSearchParams,
   now: ContentTypeSchema,
-  messages: Pick<AdminMessages['starters'], 'perLine'>,
+  messages: Pick<AdminMessages['presets'], 'perLine'>,
 ): ContentTypeSchema {
   // `was` holds the schema that the form was rendered from.
   const shown = contentTypeSchema.safeParse(tryParseJson(form.get('was') ?? '')).data ?? now
@@ -328,7 +329,7 @@ function mergeFormChanges(
 function readSchemaForm(
   form: URLSearchParams,
   before: ContentTypeSchema,
-  { perLine }: Pick<AdminMessages['starters'], 'perLine'>,
+  { perLine }: Pick<AdminMessages['presets'], 'perLine'>,
 ): ContentTypeSchema {
   const schemas = schemasByInputType(perLine)
   const properties: Record<string, ContentTypeField> = {}

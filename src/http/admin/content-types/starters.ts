@@ -29,7 +29,7 @@ const minutes = (title: string): ContentTypeField => ({ type: 'integer', title, 
 export function buildStarterTypes({
   perLine,
   ...messages
-}: AdminMessages['starters']): readonly ContentType[] {
+}: AdminMessages['presets']): readonly ContentType[] {
   const { recipe, event, review, job } = messages
   return [
     {
@@ -54,9 +54,9 @@ export function buildStarterTypes({
         title: event.title,
         'x-schema-org': 'Event',
         properties: {
-          startDate: { type: 'string', title: event.begins, format: 'date-time' },
+          startDate: { type: 'string', title: event.starts, format: 'date-time' },
           endDate: { type: 'string', title: event.ends, format: 'date-time' },
-          location: text(event.place),
+          location: text(event.location),
           organizer: text(event.organiser),
           offers: { type: 'string', title: event.tickets, format: 'uri' },
         },
@@ -69,8 +69,8 @@ export function buildStarterTypes({
         title: review.title,
         'x-schema-org': 'Review',
         properties: {
-          itemReviewed: text(review.what),
-          itemType: choice(review.it, {
+          itemReviewed: text(review.item),
+          itemType: choice(review.category, {
             Book: review.book,
             Movie: review.film,
             CreativeWorkSeries: review.series,
@@ -79,7 +79,7 @@ export function buildStarterTypes({
             Product: review.product,
             LocalBusiness: review.business,
           }),
-          reviewRating: { type: 'number', title: review.stars, minimum: 0, maximum: 5 },
+          reviewRating: { type: 'number', title: review.rating, minimum: 0, maximum: 5 },
         },
       },
     },
@@ -91,16 +91,16 @@ export function buildStarterTypes({
         'x-schema-org': 'JobPosting',
         properties: {
           hiringOrganization: text(job.employer),
-          jobLocation: text(job.place),
+          jobLocation: text(job.location),
           addressCountry: text(job.country),
           jobLocationType: { type: 'boolean', title: job.remote },
-          employmentType: choice(job.hours, {
+          employmentType: choice(job.employmentType, {
             FULL_TIME: job.fullTime,
             PART_TIME: job.partTime,
             TEMPORARY: job.temporary,
             INTERN: job.internship,
           }),
-          validThrough: { type: 'string', title: job.until, format: 'date' },
+          validThrough: { type: 'string', title: job.deadline, format: 'date' },
         },
       },
     },

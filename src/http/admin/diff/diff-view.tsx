@@ -101,11 +101,13 @@ function collapseUnchanged(blocks: readonly DiffBlock[]): readonly Part[] {
 
 function UnchangedLines({ head, skipped, tail }: Part): Child {
   const locale = useLocale()
-  const { alike } = useAdminMessages().differences
+  const { unchangedLines } = useAdminMessages().diff
   return (
     <>
       {head === '' ? null : <div class="source">{head}</div>}
-      {skipped === 0 ? null : <p class="skipped">{formatPlural(locale, alike, skipped)}</p>}
+      {skipped === 0 ? null : (
+        <p class="skipped">{formatPlural(locale, unchangedLines, skipped)}</p>
+      )}
       {tail === '' ? null : <div class="source">{tail}</div>}
     </>
   )
@@ -125,7 +127,7 @@ export function TextDifferences({ before, after, view, names }: TextDifferencesP
   const last = changed.length > changedBlocksMax ? changed[changedBlocksMax] : undefined
   const shown = last === undefined ? all : all.slice(0, all.indexOf(last))
   const locale = useLocale()
-  const { more } = useAdminMessages().differences
+  const { more } = useAdminMessages().diff
   const rest =
     last === undefined ? null : (
       <p class="notice ask">{formatPlural(locale, more, changed.length - changedBlocksMax)}</p>
@@ -183,11 +185,11 @@ export function TextDifferences({ before, after, view, names }: TextDifferencesP
 
 /** The notice shown while a post's replicas disagree or some are unreachable. */
 export function SyncNotice({ post }: { post: Pick<PostView, 'isPending' | 'isSpreading'> }): Child {
-  const { spreading, pending } = useAdminMessages().differences
+  const { syncing, pending } = useAdminMessages().diff
   if (post.isSpreading !== true && !post.isPending) return null
   return (
     <p class="notice ask" role="status">
-      {post.isSpreading === true ? spreading : pending}
+      {post.isSpreading === true ? syncing : pending}
     </p>
   )
 }
@@ -208,7 +210,7 @@ const listFields: readonly (readonly [ChangedName, (fields: PostFields) => reado
 ]
 
 function fieldText(fields: PostFields, name: PostFieldName): string {
-  if (name === 'status') return useAdminMessages().differences.status[fields.status]
+  if (name === 'status') return useAdminMessages().diff.status[fields.status]
   if (name === 'commentsClosed') {
     return useAdminMessages().settingsPage[fields.commentsClosed === true ? 'closed' : 'open']
   }
@@ -278,20 +280,20 @@ function lookUpLabel(names: Names, name: ChangedName): string {
 }
 
 /** The field's name as a heading. */
-function fieldTitle(name: ChangedName, { differences }: AdminMessages): string {
-  return lookUpLabel(differences.titles, name)
+function fieldTitle(name: ChangedName, { diff }: AdminMessages): string {
+  return lookUpLabel(diff.titles, name)
 }
 
 /** The field's name for use in a sentence, such as "the title". @param kind - the post's content type, if defined. */
 export function conflictName(
   { field, part }: ConflictField,
   kind: ContentType | undefined,
-  { differences }: AdminMessages,
+  { diff }: AdminMessages,
 ): string {
   const name = customFieldName(part)
   if (name === undefined)
-    return lookUpLabel(differences.fields, postFieldNames.find((each) => each === part) ?? field)
-  return fill(differences.field, { name: kind?.schema.properties[name]?.title ?? name })
+    return lookUpLabel(diff.fields, postFieldNames.find((each) => each === part) ?? field)
+  return fill(diff.field, { name: kind?.schema.properties[name]?.title ?? name })
 }
 
 /** Joins field names for use in a sentence, such as "the title and the tags". */
@@ -299,5 +301,5 @@ export function formatFieldList(
   { list, admin }: Pick<AdminLocale, 'list' | 'admin'>,
   fields: readonly ChangedName[],
 ): string {
-  return list(fields.map((field) => lookUpLabel(admin.differences.fields, field)))
+  return list(fields.map((field) => lookUpLabel(admin.diff.fields, field)))
 }

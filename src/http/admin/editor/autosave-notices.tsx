@@ -60,10 +60,10 @@ export function AutosaveDiff(props: {
   const { version, post } = props
   const { fields } = version
   const before = post ?? { ...defaultFields, author: fields.author }
-  const messages = useAdminMessages().unsaved
+  const messages = useAdminMessages().autosaves
   return (
     <details>
-      <summary>{messages.different}</summary>
+      <summary>{messages.viewChanges}</summary>
       <FieldDifferences before={before} after={post ? asSaved(fields, post) : fields} />
       {before.body === fields.body ? null : (
         <TextDifferences
@@ -91,23 +91,23 @@ function OfferedAutosave({
   version: DraftVersion
   post: PostView | undefined
 }): Child {
-  const messages = useAdminMessages().unsaved
+  const messages = useAdminMessages().autosaves
   return (
     <>
       <p>
-        {fillWith(messages.offered, {
+        {fillWith(messages.available, {
           here: (text) => <strong>{text}</strong>,
           time: <SavedAt at={version.savedAt} />,
         })}{' '}
         {post !== undefined && version.basedOn.join('.') !== post.revision
-          ? messages.offeredOld
+          ? messages.outdated
           : null}{' '}
         {useAdminMessages().workingCopy.privateDraft}
       </p>
       <AutosaveDiff version={version} post={post} />
       <p class="acts">
         <Button name="take" value={version.id} label={messages.continue} />
-        <Button name="drop" value={version.id} label={messages.putAside} />
+        <Button name="drop" value={version.id} label={messages.moveToHistory} />
       </p>
     </>
   )
@@ -123,7 +123,7 @@ export function AutosaveNotice({ postId, versions, post, hasOlder }: AutosaveNot
       <OfferedAutosave version={shown} post={post} />
       {isMore ? (
         <p>
-          {fillWith(useAdminMessages().unsaved.earlier, {
+          {fillWith(useAdminMessages().autosaves.earlier, {
             history: linkTo(`${historyPath(postId)}#typed`),
           })}
         </p>
@@ -146,10 +146,10 @@ export interface Unfinished {
 /** Labels an autosave with its title or its first words. */
 export function draftName(
   { title, body }: Pick<PostFields, 'title' | 'body'>,
-  { unsaved }: AdminMessages,
+  { autosaves }: AdminMessages,
 ): string {
   const excerpt = oneLine(body.slice(0, 300).replace(/[#*_`>|~]+/g, ' '))
-  return oneLine(title) || Array.from(excerpt).slice(0, 60).join('') || unsaved.untitled
+  return oneLine(title) || Array.from(excerpt).slice(0, 60).join('') || autosaves.untitled
 }
 
 /** The working copies that this user changed last and may still edit. Unreadable ones are omitted. */
@@ -203,7 +203,7 @@ export function UnfinishedPosts({ texts }: { texts: readonly Unfinished[] }): Ch
 
   return (
     <div class="notice ask">
-      <p>{fillWith(useAdminMessages().unsaved.unfinished, { posts: linkTo(postsPath) })}</p>
+      <p>{fillWith(useAdminMessages().autosaves.unfinished, { posts: linkTo(postsPath) })}</p>
       <ul>
         {texts.map(({ postId, title, at }) => (
           <li>

@@ -345,8 +345,8 @@ export function BulkActionNotice({
         {failed === 0 ? null : formatPlural(locale, messages.failed, failed)}{' '}
         {isMore
           ? renamed?.cursor === undefined
-            ? messages.renameAgain
-            : messages.undoAgain
+            ? messages.renameIncomplete
+            : messages.undoIncomplete
           : null}
       </p>
       {undo.length === 0 && renamed === undefined ? null : (
@@ -366,13 +366,13 @@ export function BulkActionBar(props: {
 }): Child {
   const { view, ids, mayPublish } = props
   const locale = useLocale()
-  const { posts: messages, bar, moderation } = useAdminMessages()
+  const { posts: messages, editorBar, moderation } = useAdminMessages()
   const isDeleted = view.shelf === 'deleted'
   return (
     <fieldset class="bar">
-      <legend class="unseen">{moderation.several}</legend>
+      <legend class="unseen">{moderation.bulkActions}</legend>
       <input type="checkbox" id="every" name="every" value={ids.join(' ')} />
-      <label for="every">{formatPlural(locale, messages.every, ids.length)}</label>
+      <label for="every">{formatPlural(locale, messages.selectAll, ids.length)}</label>
       <div class="for-ticked">
         <span class="acts">
           {/* First, because Enter in the field presses the first button. */}
@@ -388,14 +388,16 @@ export function BulkActionBar(props: {
           <Button name="do" value="untag" label={messages.removeTag} />
         </span>
         <span class="acts">
-          {mayPublish ? <Button name="do" value="published" label={bar.acts.publish} /> : null}
+          {mayPublish ? (
+            <Button name="do" value="published" label={editorBar.actions.publish} />
+          ) : null}
           <Button
             name="do"
             value="draft"
-            label={isDeleted ? bar.acts.restore : bar.acts.unpublish}
+            label={isDeleted ? editorBar.actions.restore : editorBar.actions.unpublish}
           />
           {isDeleted ? null : (
-            <Button name="do" value="deleted" class="danger" label={bar.acts.delete} />
+            <Button name="do" value="deleted" class="danger" label={editorBar.actions.delete} />
           )}
         </span>
       </div>

@@ -13,24 +13,24 @@ interface Props {
 }
 
 export function LanguageField({ typed, errors }: Props): Child {
-  const { differences, editor } = useAdminMessages()
+  const { diff, editor } = useAdminMessages()
   return (
     <Select
       name="language"
-      label={differences.titles.language}
+      label={diff.titles.language}
       error={errors.get('language')}
-      of={[['', editor.commentsAsUsual], ...languageOptions(typed.language)]}
+      of={[['', editor.commentsDefault], ...languageOptions(typed.language)]}
       chosen={typed.language}
     />
   )
 }
 
 export function MathField({ typed }: Props): Child {
-  const { differences, math } = useAdminMessages()
+  const { diff, math } = useAdminMessages()
   return (
     <Select
       name="math"
-      label={differences.titles.math}
+      label={diff.titles.math}
       hint={math.hint}
       of={[
         ['', math.automatic],

@@ -182,7 +182,7 @@ function TitleField({ typed, errors, lang }: FormProps): Child {
 }
 
 function BodyField({ typed, errors, lang }: FormProps): Child {
-  const label = useAdminMessages().editor.text
+  const label = useAdminMessages().editor.content
   const labelProps = { name: 'body', label, error: errors.get('body') }
   return (
     <div class="body-field">
@@ -216,17 +216,17 @@ function ContentType(form: FormProps): Child {
   const messages = useAdminMessages().editor
   return (
     <fieldset class="kind">
-      <legend>{messages.kind}</legend>
+      <legend>{messages.type}</legend>
       <Choice value="post" label={messages.post} hint={messages.postHint} />
       <Choice value="page" label={messages.page} hint={messages.pageHint} />
       {kinds.map((kind) => (
         <>
-          <Choice value={kind.name} label={kind.schema.title} hint={messages.ownKindHint} />
+          <Choice value={kind.name} label={kind.schema.title} hint={messages.customTypeHint} />
           <CustomFields {...form} kind={kind} />
         </>
       ))}
       {isKnown ? null : (
-        <Choice value={typed.kind} label={typed.kind} hint={messages.lostKindHint} />
+        <Choice value={typed.kind} label={typed.kind} hint={messages.removedTypeHint} />
       )}
     </fieldset>
   )
@@ -250,7 +250,7 @@ export function EditorPage({ context, ...state }: EditorState & { context: Admin
   const messages = admin.editor
   /** The post settings, in display order. */
   const settingsFields: Readonly<Record<Exclude<FormFieldName, SeparateField>, Child>> = {
-    slug: <Field {...fieldProps('slug')} label={messages.address} hint={messages.addressHint} />,
+    slug: <Field {...fieldProps('slug')} label={messages.slug} hint={messages.slugHint} />,
     at: (
       <Field
         {...fieldProps('at')}
@@ -283,7 +283,7 @@ export function EditorPage({ context, ...state }: EditorState & { context: Admin
         name="comments"
         label={messages.comments}
         of={[
-          ['', messages.commentsAsUsual],
+          ['', messages.commentsDefault],
           ['closed', admin.settingsPage.closed],
         ]}
         chosen={typed.comments}
@@ -292,8 +292,8 @@ export function EditorPage({ context, ...state }: EditorState & { context: Admin
     ...mapCheckboxes((name) => (
       <Checkbox
         name={name}
-        label={admin.differences.titles[name]}
-        hint={messages.tickHints[name]}
+        label={admin.diff.titles[name]}
+        hint={messages.checkboxHints[name]}
         class="tick"
         value="yes"
         isOn={typed[name] !== ''}
@@ -334,7 +334,7 @@ export function EditorPage({ context, ...state }: EditorState & { context: Admin
               })}
             </p>
             {post?.status === 'published' && (
-              <Button name="store" value="yes" label={admin.workingCopy.store} />
+              <Button name="store" value="yes" label={admin.workingCopy.saveWithoutPublishing} />
             )}
             {state.others}
           </noscript>
@@ -344,10 +344,10 @@ export function EditorPage({ context, ...state }: EditorState & { context: Admin
           <BodyField {...form} />
         </div>
         <section id="settings" class="about" aria-labelledby="about-title">
-          <h2 id="about-title">{messages.about}</h2>
+          <h2 id="about-title">{messages.settings}</h2>
           {Object.values(settingsFields)}
           <details open={advancedFields.some((name) => typed[name] !== '' || errors.has(name))}>
-            <summary>{messages.rare}</summary>
+            <summary>{messages.relationsAndRedirects}</summary>
 
             {advancedFields.map((name) => (
               <TextArea

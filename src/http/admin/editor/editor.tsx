@@ -63,11 +63,11 @@ function renderEditor(context: AdminContext, state: EditorState, status = 200): 
   const { locale } = context
   const messages = locale.admin.editor
   return adminPage(context, {
-    title: post === undefined ? messages.write : fill(messages.edit, { title: post.title }),
+    title: post === undefined ? messages.newPost : fill(messages.edit, { title: post.title }),
     status,
     isFullWidth: true,
     script: context.web.assets.editorScript.path,
-    scriptMessages: ['uploading', 'writing'],
+    scriptMessages: ['uploading', 'editorScript'],
     children: <EditorPage {...state} context={context} />,
   })
 }
@@ -78,7 +78,9 @@ function Conflicts({ post }: { post: PostView }): Child {
   const locale = useLocale()
   const messages = useAdminMessages().editor
   const settle = (
-    <a href={conflictsPath(id)}>{formatPlural(locale, messages.settle, conflicts.length)}</a>
+    <a href={conflictsPath(id)}>
+      {formatPlural(locale, messages.resolveConflicts, conflicts.length)}
+    </a>
   )
   return (
     <div class="notice bad">
@@ -90,9 +92,9 @@ function Conflicts({ post }: { post: PostView }): Child {
 /** The welcome notice for the first post of a new blog. */
 function greeting({ web, c, signedIn, locale }: AdminContext): Child {
   if (c.req.query('new') !== 'first') return null
-  const { firstWords, firstWordsImport } = locale.admin.editor
+  const { welcome, welcomeWithImport } = locale.admin.editor
   const site = <strong>{web.layoutCache.cached().settings.title}</strong>
-  const message = hasRole(signedIn.role, 'admin') ? firstWordsImport : firstWords
+  const message = hasRole(signedIn.role, 'admin') ? welcomeWithImport : welcome
   return <Notice>{fillWith(message, { site, import: linkTo(importPath) })}</Notice>
 }
 
@@ -205,8 +207,8 @@ async function showRejectedForm(context: AdminFormContext, error: unknown): Prom
   const isRejected = error instanceof InvalidInputError && !(error instanceof ErasedPostError)
   if (!isOtherUser && !isRejected) throw error
   const why = isRejected
-    ? messages.refused
-    : fill(messages.otherWriter, { why: localiseReason(locale, error) })
+    ? messages.validationFailed
+    : fill(messages.userChanged, { why: localiseReason(locale, error) })
   const errors = isRejected ? toFieldErrors(error, locale) : new Map<string, string>()
   return showSubmittedForm(
     context,

@@ -69,17 +69,19 @@ export function NewPostList({
               </a>
             </h3>
             <p class="about">
-              {fillWith(admin.posts.newText, {
+              {fillWith(admin.posts.newAutosave, {
                 time: <SavedAt at={new Date(changedAtMs).toISOString()} />,
               })}{' '}
-              · <a href={changesPath(postId)}>{admin.unsaved.discard}</a>
+              · <a href={changesPath(postId)}>{admin.autosaves.discard}</a>
             </p>
           </li>
         ))}
       </ul>
       {page.next === null ? null : (
         <p>
-          <a href={`${postsPath}?new=${encodeURIComponent(page.next)}`}>{admin.posts.olderTexts}</a>
+          <a href={`${postsPath}?new=${encodeURIComponent(page.next)}`}>
+            {admin.posts.olderAutosaves}
+          </a>
         </p>
       )}
     </section>

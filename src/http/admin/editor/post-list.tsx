@@ -99,7 +99,7 @@ function AutosaveList({
       {view.find === '' ? <NewPostList context={context} page={newPosts} /> : null}
       {drafts.length === 0 || view.find !== '' ? null : (
         <section class="unsaved" aria-labelledby="unsaved-title">
-          <h2 id="unsaved-title">{messages.unsaved}</h2>
+          <h2 id="unsaved-title">{messages.autosaves}</h2>
           <ul class="posts">
             {drafts.map(({ postId, versions: [newest] }) =>
               newest === undefined ? null : (
@@ -110,9 +110,12 @@ function AutosaveList({
                     </a>
                   </h3>
                   <p class="about">
-                    {fillWith(newest.basedOn.length === 0 ? messages.newText : messages.changes, {
-                      time: <SavedAt at={newest.savedAt} />,
-                    })}
+                    {fillWith(
+                      newest.basedOn.length === 0 ? messages.newAutosave : messages.changes,
+                      {
+                        time: <SavedAt at={newest.savedAt} />,
+                      },
+                    )}
                   </p>
                 </li>
               ),
@@ -121,7 +124,7 @@ function AutosaveList({
           {next === null ? null : (
             <p>
               <a href={`${postsPath}?unsaved=${encodeURIComponent(next)}`}>
-                {messages.olderTexts} {context.locale.isRightToLeft ? '←' : '→'}
+                {messages.olderAutosaves} {context.locale.isRightToLeft ? '←' : '→'}
               </a>
             </p>
           )}
@@ -143,7 +146,7 @@ function Filter({ context, view, months }: PostListProps): Child {
   const { posts: messages, editor } = context.locale.admin
   const dates = useDates()
   const kinds = [
-    ['', messages.both],
+    ['', messages.postsAndPages],
     ['post', messages.onlyPosts],
     ['page', messages.onlyPages],
   ] as const
@@ -154,7 +157,7 @@ function Filter({ context, view, months }: PostListProps): Child {
       <input type="hidden" name="shelf" value={view.shelf} />
       <div class="find">
         <label for="find" class="unseen">
-          {messages.find}
+          {messages.searchLabel}
         </label>
         <input
           id="find"
@@ -163,7 +166,7 @@ function Filter({ context, view, months }: PostListProps): Child {
           value={view.find}
           placeholder={messages.search}
         />
-        <button type="submit">{messages.show}</button>
+        <button type="submit">{messages.apply}</button>
       </div>
       <details class="filters" open={hasFilters(view)}>
         <summary class="button">{messages.filter}</summary>
@@ -176,7 +179,7 @@ function Filter({ context, view, months }: PostListProps): Child {
             of={[['', ''], ...monthChoices]}
             chosen={view.month ?? ''}
           />
-          <Select name="kind" label={messages.kind} of={kinds} chosen={view.kind ?? ''} />
+          <Select name="kind" label={messages.type} of={kinds} chosen={view.kind ?? ''} />
         </div>
         {hasRole(context.signedIn.role, 'editor') ? (
           <label class="tick">
@@ -195,7 +198,7 @@ function PostDate({ post, ...props }: EntryProps): Child {
   const status = getDisplayStatus(post, props.context.web.clock.nowMs())
   const messages = useAdminMessages().posts
   if (status === 'scheduled' && post.publishedAt !== null) {
-    return <>{fillWith(messages.appears, { time: <SavedAt at={post.publishedAt} /> })}</>
+    return <>{fillWith(messages.scheduledFor, { time: <SavedAt at={post.publishedAt} /> })}</>
   }
   const dates = useDates()
   const time = dates.exactDate(post.publishedAt ?? '')
@@ -217,7 +220,7 @@ function Entry(props: EntryProps): Child {
   const isPublished = status === 'published'
   const copy = post.status === 'published' ? props.copies.get(post.id) : undefined
   const locale = useLocale()
-  const { posts: messages, bar, differences } = useAdminMessages()
+  const { posts: messages, editorBar, diff } = useAdminMessages()
   return (
     <li>
       {post.carries === undefined ? (
@@ -225,7 +228,7 @@ function Entry(props: EntryProps): Child {
           type="checkbox"
           name="post[]"
           value={post.id}
-          aria-label={fill(messages.tick, { title: post.title })}
+          aria-label={fill(messages.select, { title: post.title })}
         />
       ) : null}
       <h3>
@@ -233,7 +236,7 @@ function Entry(props: EntryProps): Child {
           {post.title}
         </a>{' '}
         {isPublished || status === view.shelf ? null : (
-          <span class={`shelf ${status}`}>{bar.shelves[status]}</span>
+          <span class={`shelf ${status}`}>{editorBar.statuses[status]}</span>
         )}{' '}
         {status === 'draft' && post.inReview === true ? (
           <span class="shelf scheduled">{messages.review}</span>
@@ -243,7 +246,7 @@ function Entry(props: EntryProps): Child {
           mapCheckboxes((name) =>
             post[name] === true ? (
               <>
-                <span class="shelf">{differences.titles[name]}</span>{' '}
+                <span class="shelf">{diff.titles[name]}</span>{' '}
               </>
             ) : null,
           ),
@@ -275,11 +278,11 @@ function Entry(props: EntryProps): Child {
         <a
           class="see button compact"
           href={isPublished ? postPath(post) : adminPreviewPath(post.id)}
-          aria-label={fill(isPublished ? messages.readPost : messages.previewPost, {
+          aria-label={fill(isPublished ? messages.viewAriaLabel : messages.previewAriaLabel, {
             title: post.title,
           })}
         >
-          {isPublished ? messages.read : messages.preview}
+          {isPublished ? messages.view : messages.preview}
         </a>
       )}
     </li>
@@ -293,8 +296,8 @@ function Notes({ page, isSettled }: PostListProps): Child {
   const messages = useAdminMessages().posts
   return (
     <>
-      {isSettled ? null : <Notice isNeutral>{messages.storeAway}</Notice>}
-      <UnreadableNotice ids={unread} message={messages.unread} placeholder="texts" />
+      {isSettled ? null : <Notice isNeutral>{messages.clusterDegraded}</Notice>}
+      <UnreadableNotice ids={unread} message={messages.loadFailed} placeholder="texts" />
       {next !== null && posts.length < limits.adminPagePosts ? (
         <p>
           {formatPlural(locale, messages.searched, searched, {
@@ -342,7 +345,7 @@ function PostList(props: PostListProps): Child {
 
       <AutosaveList {...props} />
       <Tabs
-        label={messages.shelves}
+        label={messages.statusFilter}
         tabs={lists.map((shelf) => {
           const found = shelf === 'all' ? undefined : counts.get(shelf)
           return {
@@ -382,7 +385,7 @@ function PostList(props: PostListProps): Child {
         next={
           page.next && [
             listPath({ ...view, cursor: page.next }),
-            find === '' ? messages.more : messages.further,
+            find === '' ? messages.more : messages.searchOlder,
           ]
         }
       />

@@ -65,15 +65,15 @@ export async function readOtherEditors(context: AdminContext, id: string): Promi
 export function PresenceNotice({ writers: { now, before } }: { writers: OtherEditors }): Child {
   if (now.length + before.length === 0) return <></>
   const locale = useLocale()
-  const { othersNow, othersBefore } = useAdminMessages().editor
+  const { othersEditing, othersHaveChanges } = useAdminMessages().editor
   const paragraph = (forms: PluralForms, names: readonly string[]): Child =>
     names.length === 0 ? null : (
       <p>{formatPlural(locale, forms, names.length, { names: locale.list(names) })}</p>
     )
   return (
     <div class="notice ask" role="status">
-      {paragraph(othersNow, now)}
-      {paragraph(othersBefore, before)}
+      {paragraph(othersEditing, now)}
+      {paragraph(othersHaveChanges, before)}
     </div>
   )
 }

@@ -20,7 +20,7 @@ import { renderCurrentDraft } from '../../queries/current-draft.ts'
 /** Marks the notice with the user's language, because the surrounding page uses the blog's. */
 function previewNotice(
   { web, locale }: AdminContext,
-  messageKey: 'previewSaved' | 'previewTyped',
+  messageKey: 'previewSaved' | 'previewUnsaved',
 ): Child {
   const message = locale.admin.editor[messageKey]
   const { lang, dir = 'ltr' } = documentLanguage(locale.language)
@@ -36,7 +36,7 @@ export async function showSaved(context: AdminContext): Promise<Response> {
   const { web, c } = context
   const post = await requireEditablePost(context)
   const { fields, rendered } = await renderCurrentDraft(web, post)
-  const notice = previewNotice(context, fields === post ? 'previewSaved' : 'previewTyped')
+  const notice = previewNotice(context, fields === post ? 'previewSaved' : 'previewUnsaved')
   return web.pages.once(c, await previewPage(web, fields, rendered, notice))
 }
 
@@ -56,6 +56,6 @@ export async function showForm(context: AdminFormContext): Promise<Response> {
     const html = renderToText(<PostText post={post} rendered={rendered} kinds={kinds} />, locale)
     return c.json({ html: withPunctuation(html, settings) })
   }
-  const notice = previewNotice(context, 'previewTyped')
+  const notice = previewNotice(context, 'previewUnsaved')
   return web.pages.once(c, await previewPage(web, post, rendered, notice))
 }

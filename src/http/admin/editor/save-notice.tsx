@@ -55,7 +55,7 @@ export async function describeSaves(
   const displayNameOf = await loadDisplayNames(context, recent)
   return recent.map(({ by, savedAt, fields }) => ({
     // The user may also be editing on another device.
-    who: by === signedIn.name ? locale.admin.saves.you : displayNameOf(by),
+    who: by === signedIn.name ? locale.admin.saveNotices.you : displayNameOf(by),
     savedAt,
     what: formatFieldList(locale, fields),
   }))
@@ -93,7 +93,7 @@ export const openSave = (sealed: string, secret: string): SaveOutcome | undefine
 function StatusMessage({ outcome, post, nowMs }: NoticeProps): Child {
   const status = getDisplayStatus(post, nowMs)
   const at = post.publishedAt
-  const messages = useAdminMessages().saves
+  const messages = useAdminMessages().saveNotices
   const dates = useDates()
   if (status === 'scheduled' && at !== null) {
     return <p>{fill(messages.scheduled, { time: dates.exactDate(at) })}</p>
@@ -121,10 +121,10 @@ interface NoticeProps {
 /** "Ana (the text, at 14:03) and Ben (…)". */
 function Savers({ cameIn }: Pick<SaveOutcome, 'cameIn'>): Child {
   const locale = useLocale()
-  const { somebody, saver, saverOnly } = useAdminMessages().saves
+  const { somebody, savedBy, savedByWithoutFields } = useAdminMessages().saveNotices
   if (cameIn.length === 0) return <>{somebody}</>
   const savers = cameIn.map(({ who, savedAt, what }) =>
-    fillWith(what === '' ? saverOnly : saver, {
+    fillWith(what === '' ? savedByWithoutFields : savedBy, {
       name: <strong>{who}</strong>,
       what,
       time: <SavedAt at={savedAt} />,
@@ -134,7 +134,7 @@ function Savers({ cameIn }: Pick<SaveOutcome, 'cameIn'>): Child {
 }
 
 function MergeMessage({ outcome, post }: NoticeProps): Child {
-  const messages = useAdminMessages().saves
+  const messages = useAdminMessages().saveNotices
   if (outcome.merge === 'none') return null
   if (outcome.merge === 'pending') return <p>{messages.pending}</p>
   return (
@@ -154,21 +154,21 @@ export function IncomingChangesNotice(props: {
   /** Whether the signed-in user made all of these saves. */
   isOwn: boolean
 }): Child {
-  const { cameIn, cameInConflict, mergedOwn } = useAdminMessages().saves
+  const { remoteSave, remoteSaveConflict, mergedOwn } = useAdminMessages().saveNotices
   if (props.isMerged && props.isOwn) return <Notice>{mergedOwn}</Notice>
   const savers = <Savers cameIn={props.cameIn} />
-  return <Notice>{fillWith(props.isMerged ? cameIn : cameInConflict, { savers })}</Notice>
+  return <Notice>{fillWith(props.isMerged ? remoteSave : remoteSaveConflict, { savers })}</Notice>
 }
 
 export function SaveNotice(props: NoticeProps): Child {
   const { outcome, post } = props
-  const { lostAddress } = useAdminMessages().saves
+  const { slugChanged } = useAdminMessages().saveNotices
   return (
     <div class={outcome.merge === 'conflict' ? 'notice bad' : 'notice'} role="status">
       <StatusMessage {...props} />
       <MergeMessage {...props} />
       {outcome.lostSlug === undefined ? null : (
-        <p>{fill(lostAddress, { wanted: outcome.lostSlug, address: post.slug })}</p>
+        <p>{fill(slugChanged, { wanted: outcome.lostSlug, address: post.slug })}</p>
       )}
     </div>
   )

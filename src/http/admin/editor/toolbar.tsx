@@ -26,7 +26,7 @@ import { renderToText } from '../../pages/layout.tsx'
 
 interface ToolbarAction {
   readonly action: SaveAction
-  readonly name: keyof AdminMessages['bar']['acts']
+  readonly name: keyof AdminMessages['editorBar']['actions']
   readonly variant?: 'strong' | 'danger'
 }
 
@@ -87,7 +87,7 @@ function listActions({ post, nowMs, mayPublish, isShared }: ToolbarProps) {
 }
 
 function ActionButton({ action, name, variant }: ToolbarAction): Child {
-  const { acts: names, withdrawHint } = useAdminMessages().bar
+  const { actions: names, withdrawHint } = useAdminMessages().editorBar
   return (
     <button type="submit" name="do" value={action} class={variant} id={`do-${action}`}>
       {names[name]} {name === 'withdraw' ? <small>{withdrawHint}</small> : null}
@@ -141,19 +141,19 @@ export function toolbarProps(
 function PostStatus({ post, nowMs, isInMenu: isOn }: ToolbarProps): Child {
   const status = shownStatus(post, nowMs)
   const at = post?.publishedAt
-  const { bar: messages, posts } = useAdminMessages()
+  const { editorBar: messages, posts } = useAdminMessages()
   return (
     <>
       <strong class={`shelf ${status}`}>
-        {isInReview(post) ? posts.review : messages.shelves[status]}
+        {isInReview(post) ? posts.review : messages.statuses[status]}
       </strong>
       {status === 'scheduled' && at != null ? (
-        <span> {fillWith(messages.from, { time: <SavedAt at={at} /> })}</span>
+        <span> {fillWith(messages.scheduledFor, { time: <SavedAt at={at} /> })}</span>
       ) : null}
       {status === 'published' && post !== undefined ? (
         <span>
           {' '}
-          · <a href={postPath(post)}>{messages.read}</a>
+          · <a href={postPath(post)}>{messages.viewPost}</a>
         </span>
       ) : null}
       {isOn === undefined || post === undefined ? null : (
@@ -170,7 +170,7 @@ function PostStatus({ post, nowMs, isInMenu: isOn }: ToolbarProps): Child {
 function Actions(props: ToolbarProps): Child {
   const { post, link, mayErase, hasDeliveryRecord } = props
   const { primary, overflow } = listActions(props)
-  const { bar: messages, delivery } = useAdminMessages()
+  const { editorBar: messages, delivery } = useAdminMessages()
   const dates = useDates()
   return (
     <>
@@ -190,7 +190,7 @@ function Actions(props: ToolbarProps): Child {
               <a href={link.path}>
                 {messages.previewLink}{' '}
                 <small>
-                  {fill(messages.previewLinkUntil, {
+                  {fill(messages.previewLinkExpires, {
                     time: dates.exactDate(new Date(link.untilMs).toISOString()),
                   })}
                 </small>
@@ -215,12 +215,19 @@ export function BottomAction(props: ToolbarProps): Child {
   const last = listActions(props).primary.at(-1)
   if (last === undefined) return null
   const { action, name } = last
-  return <Button name="do" value={action} id="do-last" label={useAdminMessages().bar.acts[name]} />
+  return (
+    <Button
+      name="do"
+      value={action}
+      id="do-last"
+      label={useAdminMessages().editorBar.actions[name]}
+    />
+  )
 }
 
 export function EditorToolbar(props: ToolbarProps & { readonly previewPath: string }): Child {
-  const messages = useAdminMessages().bar
-  const { about } = useAdminMessages().editor
+  const messages = useAdminMessages().editorBar
+  const { settings } = useAdminMessages().editor
   return (
     <div class="writing-bar">
       <p class="standing">
@@ -244,8 +251,8 @@ export function EditorToolbar(props: ToolbarProps & { readonly previewPath: stri
         <div id="acts">
           <Actions {...props} />{' '}
         </div>
-        <button type="button" id="settings-toggle" class="quiet" title={about}>
-          <span class="unseen">{about}</span>
+        <button type="button" id="settings-toggle" class="quiet" title={settings}>
+          <span class="unseen">{settings}</span>
           <svg viewBox="0 0 16 16" aria-hidden="true">
             <path d="M1.5 2.5h13v11h-13zM10 2.5v11" />
           </svg>

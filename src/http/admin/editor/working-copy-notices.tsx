@@ -28,14 +28,14 @@ export function describeUnpublished(locale: Locale, names: readonly string[]): s
 }
 
 function Offer({ postId, offer }: { postId: string; offer: SnapshotEntry }): Child {
-  const { workingCopy: messages, unsaved } = useAdminMessages()
+  const { workingCopy: messages, autosaves } = useAdminMessages()
   const isConflict = offer.reason === 'conflict'
   const time = <SavedAt at={new Date(offer.atMs).toISOString()} />
   return (
     <div class="notice ask" role="status">
-      <p>{fillWith(isConflict ? messages.overlap : messages.offered, { time })}</p>
+      <p>{fillWith(isConflict ? messages.overlap : messages.replaced, { time })}</p>
       <p class="acts">
-        <a href={changesPath(postId, offer.id)}>{unsaved.different}</a>
+        <a href={changesPath(postId, offer.id)}>{autosaves.viewChanges}</a>
         {isConflict ? null : (
           <Button name="restore" value={offer.id} label={messages.restoreMine} />
         )}
@@ -64,8 +64,8 @@ export async function readCopyNotices(
       <div class="notice unpublished-changes">
         <p>{describeUnpublished(locale, writers.map(displayNameOf))}</p>
         <p class="acts">
-          <a href={changesPath(postId)}>{locale.admin.unsaved.different}</a>
-          <Button name="discard" value="yes" label={locale.admin.unsaved.backToPublished} />
+          <a href={changesPath(postId)}>{locale.admin.autosaves.viewChanges}</a>
+          <Button name="discard" value="yes" label={locale.admin.autosaves.discardChanges} />
         </p>
       </div>,
     )

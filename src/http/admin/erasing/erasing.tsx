@@ -65,7 +65,7 @@ interface FormState {
 
 /** Accepts the confirmation word in the page's language or in English. */
 function isConfirmed(submitted: string, { admin, language }: AdminLocale): boolean {
-  const accepted = [admin.erasing.word, english.admin.erasing.word]
+  const accepted = [admin.erasing.confirmWord, english.admin.erasing.confirmWord]
   return accepted.includes(submitted.toLocaleLowerCase(language))
 }
 
@@ -92,7 +92,7 @@ function Running({ erasure }: { erasure: RunningErasure }): Child {
   const locale = useLocale()
   const messages = useAdminMessages().erasing
   const what = formatCounts(counts, locale)
-  if (hasFailed) return <Notice isBad>{fill(messages.endedEarly, { what })}</Notice>
+  if (hasFailed) return <Notice isBad>{fill(messages.interrupted, { what })}</Notice>
   return (
     <Notice isNeutral>
       {fill(messages.running, { what })}{' '}
@@ -113,7 +113,7 @@ function Confirm({
   const { kind, title, counts, accounts, postsLeft, isRepeated } = found
   const locale = useLocale()
   const messages = useAdminMessages().erasing
-  const { word } = messages
+  const { confirmWord } = messages
   const target = (
     <Hidden kind={kind} id={found.id} posts={found.withPosts === true ? 'yes' : undefined} />
   )
@@ -140,8 +140,8 @@ function Confirm({
         {target}
         <Field
           name="sure"
-          label={fill(messages.type, { word })}
-          error={isUnconfirmed ? fill(messages.notYet, { word }) : undefined}
+          label={fill(messages.confirmLabel, { word: confirmWord })}
+          error={isUnconfirmed ? fill(messages.notConfirmed, { word: confirmWord }) : undefined}
           isRequired
           isFirst
         />
@@ -161,8 +161,8 @@ function Records({ records }: { records: readonly ErasureRecord[] }): Child {
   if (records.length === 0) return null
   return (
     <>
-      <h2>{messages.soFar}</h2>
-      <p class="hint">{messages.soFarWhat}</p>
+      <h2>{messages.log}</h2>
+      <p class="hint">{messages.logHint}</p>
       <ul class="people">
         {records.map(({ at, by, kind, counts, isPending }) => (
           <li>
@@ -173,8 +173,8 @@ function Records({ records }: { records: readonly ErasureRecord[] }): Child {
         ))}
       </ul>
       <form method="post" action={erasingPath}>
-        <p class="hint">{messages.mayReturn}</p>
-        <Button name="do" value="again" label={messages.again} />
+        <p class="hint">{messages.mayReappear}</p>
+        <Button name="do" value="again" label={messages.checkAgain} />
       </form>
     </>
   )
@@ -203,15 +203,15 @@ async function show(context: AdminContext, outcome: FormState = {}): Promise<Res
       {isSettled && found?.isPartial !== true ? null : <p class="hint">{messages.outage}</p>}
       {found === undefined ? (
         <form method="post" action={erasingPath} class="narrow">
-          <p>{messages.what}</p>
+          <p>{messages.intro}</p>
           <Field
             name="who"
-            label={messages.who}
+            label={messages.target}
             value={outcome.submitted ?? ''}
             isRequired
             isFirst
           />
-          <Submit label={locale.admin.lists.find} does="find" />
+          <Submit label={locale.admin.lists.search} does="find" />
         </form>
       ) : (
         <Confirm found={found} isUnconfirmed={outcome.isUnconfirmed === true} />
@@ -250,22 +250,22 @@ export async function submit(context: AdminFormContext): Promise<Response> {
   const action = field('do')
   if (action === 'again') {
     const written = await web.blog.erasures.reapply()
-    const summary = formatPlural(locale, messages.cameBack, written)
-    return show(context, { notice: written === 0 ? messages.noneCameBack : summary })
+    const summary = formatPlural(locale, messages.reappeared, written)
+    return show(context, { notice: written === 0 ? messages.noneReappeared : summary })
   }
   if (action === 'find')
     return find(context, await resolveTarget(web.blog, field('who')), field('who'))
   const kind = field('kind')
-  if (!isKind(kind)) return show(context, { formError: messages.pageChanged })
+  if (!isKind(kind)) return show(context, { formError: messages.pageOutdated })
   const withPosts = action === 'with-posts' || field('posts') === 'yes'
   const target = { kind, id: field('id'), withPosts }
   const isSure = isConfirmed(field('sure'), locale)
   if (action !== 'erase' || !isSure) return find(context, target, '', action === 'erase')
   const found = await web.blog.erasures.preview(target)
   if (found?.accounts.includes(signedIn.name) === true)
-    return show(context, { formError: messages.own })
+    return show(context, { formError: messages.ownAccount })
   const started = await web.blog.erasures.begin(target, signedIn.name)
-  if (started === undefined) return show(context, { formError: messages.isGone })
+  if (started === undefined) return show(context, { formError: messages.noLongerExists })
   return c.redirect(`${erasingPath}?done=${started.record.id}`, 303)
 }
 
@@ -279,6 +279,6 @@ async function find(
   const found = target && (await context.web.blog.erasures.preview(target))
   if (found === undefined) return show(context, { formError: messages.notFound, submitted })
   if (found.accounts.includes(context.signedIn.name))
-    return show(context, { formError: messages.own })
+    return show(context, { formError: messages.ownAccount })
   return show(context, { found, isUnconfirmed })
 }

@@ -53,11 +53,11 @@ function Form({ encodings }: { readonly encodings: readonly string[] }): Child {
       data-bytes-max={String(limits.importFileBytesMax)}
     >
       <p class="hint" id="file-hint">
-        {messages.what}
+        {messages.intro}
       </p>
       {/* These fields precede the file, because the server needs them while the upload is still streaming. */}
       <label class="tick">
-        <input type="checkbox" name="fetch" value="yes" checked /> {messages.pictures}
+        <input type="checkbox" name="fetch" value="yes" checked /> {messages.downloadImages}
       </label>
       <Field name="old-site" type="url" label={messages.oldSite} hint={messages.oldSiteHint} />
       <div id="old-texts">
@@ -116,7 +116,7 @@ function State({ last }: { last: ImportState }): Child {
           }
         >
           <summary>{messages.report}</summary>
-          <pre tabindex={0} aria-label={fill(messages.reportOf, { file })}>
+          <pre tabindex={0} aria-label={fill(messages.reportTitle, { file })}>
             <InEnglish>{lines.join('\n')}</InEnglish>
           </pre>
         </details>
@@ -128,9 +128,9 @@ function State({ last }: { last: ImportState }): Child {
 /** Formats progress as `120 of 500 posts`. Must be called during rendering. */
 function formatProgress({ done, total, what }: NonNullable<ImportState['progress']>): string {
   const locale = useLocale()
-  const { amounts, amountsOf } = useAdminMessages().importing
+  const { amounts, amountsWithTotal } = useAdminMessages().importing
   const hasTotal = total > 0
-  const known: Readonly<Record<string, PluralForms>> = hasTotal ? amountsOf : amounts
+  const known: Readonly<Record<string, PluralForms>> = hasTotal ? amountsWithTotal : amounts
   const amount = known[what] ?? {
     other: hasTotal ? `{done} of {count} ${what}` : `{count} ${what}`,
   }
@@ -143,19 +143,19 @@ function ImportProgress({ last }: { last: ImportState }): Child {
   const messages = useAdminMessages().importing
   const fileLabel = <strong>{file}</strong>
   const heading =
-    dryRun === undefined ? (isUndo ? messages.undoing : messages.begins) : messages.looking
+    dryRun === undefined ? (isUndo ? messages.undoing : messages.starting) : messages.checking
   return (
     <>
       <p>
-        {progress === undefined || heading !== messages.begins
+        {progress === undefined || heading !== messages.starting
           ? fillWith(heading, { file: fileLabel })
-          : fillWith(messages.underWay, { file: fileLabel, amount: formatProgress(progress) })}
+          : fillWith(messages.progress, { file: fileLabel, amount: formatProgress(progress) })}
       </p>
       <progress
-        aria-label={fill(messages.barOf, { file })}
+        aria-label={fill(messages.progressAriaLabel, { file })}
         {...(isCounted ? { value: progress.done, max: progress.total } : {})}
       ></progress>
-      <p class="hint">{fillWith(messages.goesOn, { again: linkTo(importPath) })}</p>
+      <p class="hint">{fillWith(messages.continuesInBackground, { again: linkTo(importPath) })}</p>
     </>
   )
 }
@@ -167,14 +167,16 @@ function ImportOutcome({ last }: { last: ImportState }): Child {
   const fileLabel = <strong>{file}</strong>
   if (state === 'failed') {
     const message =
-      results.length === 0 || dryRun !== undefined ? messages.failed : messages.failedHalfway
+      results.length === 0 || dryRun !== undefined ? messages.failed : messages.partlyImported
     return <p>{fillWith(message, { file: fileLabel })}</p>
   }
 
   return (
     <>
       <p>
-        {fillWith(dryRun === undefined ? messages.done : messages.wouldBring, { file: fileLabel })}{' '}
+        {fillWith(dryRun === undefined ? messages.done : messages.importPreview, {
+          file: fileLabel,
+        })}{' '}
         {results.length === 0 ? null : <Counts results={results} />}
       </p>
       {dryRun === undefined ? (
@@ -202,10 +204,10 @@ function Counts({ results }: { results: readonly ImportResult[] }): Child {
   const messages = useAdminMessages().importing
   const others = [
     [messages.changed, sum('updated')],
-    [messages.asBefore, sum('unchanged')],
+    [messages.unchanged, sum('unchanged')],
     [messages.notImported, sum('failed')],
-    [messages.closed, sum('closed')],
-    [messages.missingPictures, sum('missingFiles')],
+    [messages.commentsClosed, sum('closed')],
+    [messages.missingImages, sum('missingFiles')],
     [messages.incomplete, sum('incomplete')],
   ] as const
   const parts = [
@@ -239,24 +241,24 @@ export async function show(
         {imports !== undefined ? (
           <Form encodings={last?.encodings ?? []} />
         ) : (
-          <p>{messages.impossible}</p>
+          <p>{messages.unavailable}</p>
         )}
         <div id="earlier-imports">
           <EarlierImports imports={earlier ?? []} />
         </div>
-        <h2>{messages.where}</h2>
+        <h2>{messages.sourcesTitle}</h2>
         <dl class="where">
           {sourceNames.map((name) => (
             <div>
-              <dt>{sources[name] ?? messages.anyOther}</dt>
+              <dt>{sources[name] ?? messages.otherPlatforms}</dt>
               <dd>{messages.sources[name]}</dd>
             </div>
           ))}
         </dl>
         {imports?.pack !== undefined ? (
           <form method="post" action={exportPath}>
-            <h2>{messages.take}</h2>
-            <p class="hint">{messages.takeWhat}</p>
+            <h2>{messages.exportTitle}</h2>
+            <p class="hint">{messages.exportHint}</p>
             <button type="submit">{messages.download}</button>
           </form>
         ) : null}

@@ -18,7 +18,7 @@ export function EarlierImports({ imports }: { imports: readonly LoggedImport[] }
   const messages = useAdminMessages().importing
   return (
     <form method="post" action={nextStepPath}>
-      <h2>{messages.earlier}</h2>
+      <h2>{messages.previousImports}</h2>
       {imports.map(({ id, name, sinceMs }) => (
         <p>
           <span id={`import-${id}`}>
@@ -52,9 +52,9 @@ export function UndoResult({ last }: { last: ImportState }): Child {
   if (last.undone === undefined) return <p>{fillWith(messages.undoFailed, { file })}</p>
   const { deleted, restored, kept, staying, comments, settings, subscribers } = last.undone
   const others = [
-    [messages.asBefore, restored],
+    [messages.unchanged, restored],
     [messages.commentsDeleted, comments],
-    [messages.settingsAsBefore, settings],
+    [messages.settingsRestored, settings],
     [messages.subscribersRemoved, subscribers],
   ] as const
   const parts = [
@@ -64,7 +64,7 @@ export function UndoResult({ last }: { last: ImportState }): Child {
   return (
     <>
       <p>
-        {fillWith(last.dryRun === undefined ? messages.undone : messages.wouldUndo, { file })}{' '}
+        {fillWith(last.dryRun === undefined ? messages.undone : messages.undoPreview, { file })}{' '}
         {parts.join(locale.comma) + locale.stop} {messages.undoHint}
       </p>
       {kept === 0 ? null : (

@@ -55,12 +55,12 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
           <Field
             {...fieldProps('title')}
             label={messages.title}
-            hint={hasOriginal ? messages.titleHintHome : messages.titleHint}
+            hint={hasOriginal ? messages.titleHintWithOriginal : messages.titleHint}
           />
           <TextArea
             {...fieldProps('summary')}
             label={messages.summary}
-            hint={hasOriginal ? messages.summaryHintHome : messages.summaryHint}
+            hint={hasOriginal ? messages.summaryHintWithOriginal : messages.summaryHint}
           />
           <Field {...fieldProps('tags')} label={messages.tags} hint={messages.tagsHint} />
           <p class="acts">
@@ -68,7 +68,7 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
             {post.status === 'published' ? (
               <Button class="danger" name="do" value="remove" label={messages.remove} />
             ) : (
-              <Button name="do" value="show" label={messages.showAgain} />
+              <Button name="do" value="show" label={messages.restore} />
             )}
           </p>
         </form>
@@ -84,12 +84,14 @@ function CrosspostStatus({ post, seen }: Record<'post' | 'seen', PostView>): Chi
     const site = post.carries?.site ?? ''
     return (
       <div class="notice bad">
-        <p>{post.status === 'published' ? fill(messages.notSeen, { site }) : messages.notShown}</p>
+        <p>{post.status === 'published' ? fill(messages.hidden, { site }) : messages.removed}</p>
       </div>
     )
   }
   return (
-    <p>{fillWith(messages.seen, { here: linkTo(postPath(post)), home: linkTo(seen.home.url) })}</p>
+    <p>
+      {fillWith(messages.published, { here: linkTo(postPath(post)), home: linkTo(seen.home.url) })}
+    </p>
   )
 }
 

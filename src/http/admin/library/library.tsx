@@ -101,9 +101,15 @@ function SearchForm(props: {
     <>
       <form class="find" role="search" action={postLibraryPath}>
         <label for="words" class="unseen">
-          {messages.words}
+          {messages.searchLabel}
         </label>
-        <input id="words" name="find" type="search" value={find} placeholder={messages.words} />
+        <input
+          id="words"
+          name="find"
+          type="search"
+          value={find}
+          placeholder={messages.searchLabel}
+        />
         {sites.length < 2 ? null : (
           <>
             <label for="site" class="unseen">
@@ -115,7 +121,7 @@ function SearchForm(props: {
             </select>
           </>
         )}
-        <button type="submit">{messages.show}</button>
+        <button type="submit">{messages.search}</button>
       </form>
       {site !== undefined || find !== undefined || sites.length <= listedSitesMax ? null : (
         <p class="hint">{formatPlural(locale, messages.firstSites, listedSitesMax)}</p>
@@ -153,15 +159,15 @@ function PostList({
             <ButtonForm
               action={postLibraryPath}
               fields={{ site: site.name, post: post.id, only: siteFilter ?? '' }}
-              aria-label={fill(messages.showHereWhich, { post: post.title })}
-              label={messages.showHere}
+              aria-label={fill(messages.crosspostAriaLabel, { post: post.title })}
+              label={messages.crosspost}
             />
           ) : (
             <a
               href={crosspostPath(crosspostId)}
-              aria-label={fill(messages.shownHereWhich, { post: post.title })}
+              aria-label={fill(messages.editCrosspostAriaLabel, { post: post.title })}
             >
-              {messages.shownHere}
+              {messages.editCrosspost}
             </a>
           )}
         </li>
@@ -207,14 +213,14 @@ export async function show(context: AdminContext): Promise<Response> {
     children: (
       <>
         <Notice>
-          {createdId && fillWith(messages.taken, { edit: linkTo(crosspostPath(createdId)) })}
+          {createdId && fillWith(messages.crossposted, { edit: linkTo(crosspostPath(createdId)) })}
         </Notice>
         <Notice isBad>{typeof found === 'string' ? found : undefined}</Notice>
         {allowed.length === 0 ? (
           <p class="empty">{noSites}</p>
         ) : (
           <>
-            <p>{messages.what}</p>
+            <p>{messages.intro}</p>
             <SearchForm sites={allowed} site={siteFilter} find={find} />
             {candidates.length === 0 ? (
               <p class="empty">{messages.none}</p>

@@ -76,7 +76,7 @@ export async function searchSites(
   const found: RemotePost[][] = []
   for (const site of sites) {
     const response = await library?.ask(site, `/api/search?${query}`)
-    if (response?.ok !== true) return fill(messages.notSearched, { url: site.url })
+    if (response?.ok !== true) return fill(messages.searchFailed, { url: site.url })
     const { posts } = foundSchema.parse(await response.json())
     const blog = await library?.open(site.name)
     const read = await mapConcurrent(posts, limits.storeConcurrency, async ({ id }) =>
@@ -107,7 +107,7 @@ export async function findByUrl(
   const blog = await openIfAllowed(context, site.name)
   if (blog === undefined) return noAccount(context, site)
   const post = await postAt(blog, decodeUri(slug))
-  if (post === undefined) return messages.notThere
+  if (post === undefined) return messages.postNotFound
   return post.carries === undefined ? toRemotePost(site, post) : findOriginal(context, post.carries)
 }
 
@@ -118,12 +118,12 @@ async function findOriginal(
 ): Promise<RemotePost | string> {
   const messages = context.locale.admin.library
   const site = otherSites(context).find((each) => each.name === name)
-  if (site === undefined) return messages.atHomeHere
+  if (site === undefined) return messages.originIsLocal
   const blog = await openIfAllowed(context, name)
   if (blog === undefined) return noAccount(context, site)
   const post = await blog.posts.read(id)
   const exists = post !== undefined && isListed(post, context.web.clock.nowMs())
-  return exists ? toRemotePost(site, post) : messages.notAtHome
+  return exists ? toRemotePost(site, post) : messages.originalUnpublished
 }
 
 async function postAt(blog: Blog, slug: string): Promise<PostView | undefined> {

@@ -66,20 +66,20 @@ export async function show(context: AdminContext, rejected: RejectedForm = {}): 
     children: (
       <>
         <Notice>{successMessage(context)}</Notice>
-        {errors.size === 0 ? null : <Notice isBad>{messages.refused}</Notice>}
+        {errors.size === 0 ? null : <Notice isBad>{messages.validationFailed}</Notice>}
         <p>
-          {fillWith(messages.who, {
+          {fillWith(messages.usernameAndRole, {
             name: <strong>{account.name}</strong>,
             role: <strong>{roles[signedIn.role]}</strong>,
           })}
         </p>
         <form method="post" action={accountPath}>
-          <h2>{messages.about}</h2>
+          <h2>{messages.profile}</h2>
           <Field {...fieldProps('displayName')} label={messages.displayName} autocomplete="name" />
           <Field
             {...fieldProps('email')}
             label={messages.email}
-            hint={getsCommentMail ? messages.emailHintTold : messages.emailHint}
+            hint={getsCommentMail ? messages.emailHintWithNotifications : messages.emailHint}
             type="email"
             autocomplete="email"
           />
@@ -95,7 +95,7 @@ export async function show(context: AdminContext, rejected: RejectedForm = {}): 
         </form>
         <form method="post" action={passwordPath}>
           <h2>{messages.password}</h2>
-          <p class="hint">{messages.passwordWhat}</p>
+          <p class="hint">{messages.passwordHint}</p>
           {/* For password managers. */}
           <input type="hidden" name="username" value={account.name} autocomplete="username" />
           <CurrentPassword {...fieldProps('old')} label={messages.oldPassword} />
@@ -120,14 +120,16 @@ function Session({ session, isCurrent }: { session: SessionView; isCurrent: bool
     <li>
       <p>
         {browser}
-        {isCurrent ? ` ${messages.thisOne}` : ''}{' '}
-        <small>{fill(messages.since, { start, seen: dates.exactDate(session.seenAt) })}</small>
+        {isCurrent ? ` ${messages.currentSession}` : ''}{' '}
+        <small>
+          {fill(messages.sessionTimes, { start, seen: dates.exactDate(session.seenAt) })}
+        </small>
       </p>
       {isCurrent ? null : (
         <ButtonForm
           action={sessionsPath}
           fields={{ end: session.id }}
-          aria-label={fill(messages.signOutOf, { browser, start })}
+          aria-label={fill(messages.signOutAriaLabel, { browser, start })}
           label={messages.signOut}
         />
       )}
@@ -147,7 +149,7 @@ function SessionList({
     <section aria-labelledby="sessions">
       <h2 id="sessions">{messages.sessions}</h2>
       {sessions === undefined ? (
-        <p>{messages.sessionsUnread}</p>
+        <p>{messages.sessionsLoadFailed}</p>
       ) : (
         <ul class="sessions">
           {sessions.map((session) => (
@@ -194,7 +196,7 @@ export async function changePassword(context: AdminFormContext): Promise<Respons
   if (failure !== undefined) return show(context, failure)
   try {
     const account = await authors.setPassword(signedIn.name, password, signedIn.name)
-    if (account === undefined) return await show(context, fieldError('old', messages.gone))
+    if (account === undefined) return await show(context, fieldError('old', messages.notFound))
     // Changing the password revokes all sessions, so start a new one for this browser.
     return await startSession(context, account, { next: `${accountPath}?done=password` })
   } catch (error) {
@@ -230,7 +232,7 @@ function PasskeyList(props: {
   return (
     <section aria-labelledby="passkeys">
       <h2 id="passkeys">{messages.title}</h2>
-      <p class="hint">{isOffered ? messages.what : messages.needsHttps}</p>
+      <p class="hint">{isOffered ? messages.intro : messages.needsHttps}</p>
       {passkeys.length === 0 ? null : (
         <ul class="sessions">
           {passkeys.map((passkey) => (
@@ -260,7 +262,7 @@ function PasskeyRow({ id, agent, addedAtMs, usedAtMs }: Passkey): Child {
   return (
     <li>
       <p>
-        {browser} <small>{fill(account.since, { start, seen })}</small>
+        {browser} <small>{fill(account.sessionTimes, { start, seen })}</small>
       </p>
       <ButtonForm
         action={passkeysPath}
@@ -292,7 +294,7 @@ export async function changePasskeys(context: AdminFormContext): Promise<Respons
     const isAdded =
       passkey !== undefined && (await passkeys.add(signedIn.name, { ...passkey, agent }))
     if (isAdded) return c.redirect(`${accountPath}?done=added`, 303)
-    return show(context, fieldError('confirm', messages.refused))
+    return show(context, fieldError('confirm', messages.rejected))
   }
   const failure = await checkCurrentPassword(context, 'confirm')
   // defence: passkey-requires-password
@@ -326,9 +328,9 @@ async function checkCurrentPassword(
   const attempt = { addressGroup: '', name: signedIn.name, device: `session ${signedIn.sessionId}` }
   const wait = logins.take(attempt)
   // defence: password-check-limit
-  if (wait > 0) return fieldError(field, formatPlural(locale, messages.wait, wait), 429)
+  if (wait > 0) return fieldError(field, formatPlural(locale, messages.rateLimited, wait), 429)
   const verified = await web.blog.authors.verify(signedIn.name, form.get(field) ?? '')
-  if (verified === undefined) return fieldError(field, messages.notYours)
+  if (verified === undefined) return fieldError(field, messages.wrongPassword)
   logins.recordSuccess(attempt)
   return undefined
 }

@@ -29,6 +29,6 @@ export function browserName(
   const browser = browsers.find(([pattern]) => pattern.test(agent))?.[1]
   const system = systems.find(([pattern]) => pattern.test(agent))?.[1]
   if (browser === undefined && system === undefined) return messages.unknownBrowser
-  if (browser === undefined) return fill(messages.someBrowserOn, { system: system ?? '' })
+  if (browser === undefined) return fill(messages.unknownBrowserOn, { system: system ?? '' })
   return system === undefined ? browser : fill(messages.browserOn, { browser, system })
 }

@@ -119,7 +119,7 @@ function loginPage(context: GuestContext, form: LoginForm): Promise<Response> {
           ) : web.sendLetter === undefined ? (
             <ManualResetHint web={web} />
           ) : (
-            <a href={forgottenPath}>{locale.admin.forgotten.link}</a>
+            <a href={forgottenPath}>{locale.admin.passwordReset.link}</a>
           )}
         </p>
       </div>
@@ -131,7 +131,7 @@ function loginPage(context: GuestContext, form: LoginForm): Promise<Response> {
 export function ManualResetHint({ web }: { web: AppContext }): Child {
   const site = web.isAdditionalSite ? ' --site SITE' : ''
   const command = <code>ringpost author password NAME{site}</code>
-  return <>{fillWith(useAdminMessages().login.forgotten, { command })}</>
+  return <>{fillWith(useAdminMessages().login.forgotPassword, { command })}</>
 }
 
 export async function showLogin(context: GuestContext): Promise<Response> {
@@ -200,7 +200,10 @@ async function describeFailure(
   const messages = locale.admin.login
   if (!isEmailLogin(submitted)) {
     const isInvalidName = identifier === '' && submitted.trim() !== ''
-    return { error: isInvalidName ? messages.noName : messages.wrong, status: 401 }
+    return {
+      error: isInvalidName ? messages.invalidUsername : messages.wrongCredentials,
+      status: 401,
+    }
   }
   // While nodes are down, the account may be missing from the index.
   return (await web.blog.health()).isSettled
@@ -218,7 +221,7 @@ async function signInByPasskey(
   try {
     const account = await verifyAssertion(web, credential)
     if (account === undefined) {
-      const error = locale.admin.passkeys.refused
+      const error = locale.admin.passkeys.rejected
       return await loginPage(context, { ...formState, error, status: 401 })
     }
     const device = knownDevice(context.c.req.raw.headers, account.name, web.config.secret)
@@ -236,8 +239,8 @@ function unavailablePage(
 ): Promise<Response> {
   const { web, c, locale } = context
   logFailure(web, c, cause)
-  const { away, emailUnavailable } = locale.admin.login
-  const error = isEmailLogin(formState.name ?? '') ? emailUnavailable : away
+  const { databaseUnavailable, emailUnavailable } = locale.admin.login
+  const error = isEmailLogin(formState.name ?? '') ? emailUnavailable : databaseUnavailable
   return loginPage(context, { ...formState, error, status: 503 })
 }
 
@@ -255,14 +258,14 @@ function getInsecureOrigin(c: Context<Env>): string | undefined {
 function httpsRequiredPage(context: GuestContext, here: string): Promise<Response> {
   const { web, locale } = context
   const there = web.links.absolute('/admin/login')
-  const { title, why, mend } = locale.admin.login.elsewhere
+  const { title, reason, hint } = locale.admin.login.wrongOrigin
   return barePage(context, {
     title,
     status: 403,
     children: (
       <>
-        <p>{fillWith(why, { here, there: <a href={there}>{there}</a> })}</p>
-        <p class="hint">{fillWith(mend, { setting: <code>RINGPOST_URL={here}</code> })}</p>
+        <p>{fillWith(reason, { here, there: <a href={there}>{there}</a> })}</p>
+        <p class="hint">{fillWith(hint, { setting: <code>RINGPOST_URL={here}</code> })}</p>
       </>
     ),
   })

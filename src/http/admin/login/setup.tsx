@@ -75,7 +75,7 @@ async function getLinkState(web: AppContext, token: string): Promise<Closed | 'o
 function closedPage(context: GuestContext, state: Closed): Promise<Response> {
   const messages = context.locale.admin.setup
   return barePage(context, {
-    title: messages.closed,
+    title: messages.invalidLink,
     status: statuses[state],
     headers: secretUrlHeaders,
     children: (
@@ -132,13 +132,13 @@ function setupPage(
     children: (
       <form class="narrow" method="post" action="/admin/setup">
         <Notice isBad>{notice}</Notice>
-        <p>{messages.what}</p>
+        <p>{messages.intro}</p>
         <Hidden token={values.token} zone={values.zone} />
         <Field
           isFirst={errors.size === 0}
           {...fieldProps('title')}
-          label={messages.blog}
-          hint={messages.blogHint}
+          label={messages.siteTitle}
+          hint={messages.siteTitleHint}
           isRequired
         />
         <Select
@@ -194,7 +194,7 @@ export async function submitSetup(context: GuestContext): Promise<Response> {
     }
     if (!isStoreOutage(error)) throw error
     logFailure(web, c, error)
-    const notice = locale.admin.setup.away
+    const notice = locale.admin.setup.databaseUnavailable
     return setupPage(context, values, { notice, status: 503 })
   }
 }

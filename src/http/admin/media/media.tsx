@@ -79,7 +79,7 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
         <SearchForm find={find} />
         <div id="library">
           {page.unread.length === 0 ? null : (
-            <Notice isBad>{formatPlural(locale, messages.unread, page.unread.length)}</Notice>
+            <Notice isBad>{formatPlural(locale, messages.loadFailed, page.unread.length)}</Notice>
           )}
           {page.files.length === 0 ? (
             <p class="empty">{find === '' ? noFiles : notFound}</p>
@@ -167,9 +167,9 @@ function SearchForm({ find }: { find: string }): Child {
   const { media: messages, lists } = useAdminMessages()
   return (
     <form class="find" method="get" action={path} role="search">
-      <label for="find">{messages.findByName}</label>
+      <label for="find">{messages.searchByName}</label>
       <input id="find" name="find" type="search" value={find} autocomplete="off" />
-      <button type="submit">{lists.find}</button>
+      <button type="submit">{lists.search}</button>
       {find === '' ? null : <a href={path}>{lists.showAll}</a>}
     </form>
   )
@@ -199,7 +199,7 @@ function FileCard({ file, names }: { file: MediaFile; names: DisplayNames }): Ch
       </a>
       <p class="facts">{details.join(locale.comma)}</p>
       <label for={id}>
-        {messages.forText}
+        {messages.embedCode}
         <span class="unseen">, {fill(messages.asMarkdown, { name })}</span>
       </label>
       <input
@@ -230,8 +230,8 @@ function toMarkdown(file: MediaFile, description: string): string {
 }
 
 function mediaTypeLabel(contentType: string, kinds: AdminMessages['media']['kinds']): string {
-  if (contentType.startsWith('video/')) return kinds.film
-  if (contentType.startsWith('audio/')) return kinds.sound
+  if (contentType.startsWith('video/')) return kinds.video
+  if (contentType.startsWith('audio/')) return kinds.audio
   return contentType === 'application/pdf' ? 'PDF' : kinds.file
 }
 

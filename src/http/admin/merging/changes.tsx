@@ -33,7 +33,7 @@ function Comparison(props: {
   readonly hint: string
 }): Child {
   const { copy, before, after } = props
-  const { sameText, from, to } = useAdminMessages().compare
+  const { sameContent, from, to } = useAdminMessages().compare
   return (
     <>
       <form method="post" action={editorPath(copy.postId)} class="bring-back">
@@ -45,7 +45,7 @@ function Comparison(props: {
       </form>
       <FieldDifferences before={before} after={after} />
       {before.body === after.body ? (
-        <p class="empty">{sameText}</p>
+        <p class="empty">{sameContent}</p>
       ) : (
         <TextDifferences before={before.body} after={after.body} view="one" names={[from, to]} />
       )}
@@ -55,7 +55,7 @@ function Comparison(props: {
 
 export async function showChanges(context: AdminContext): Promise<Response> {
   const { web, c, locale } = context
-  const { workingCopy: messages, history, bar, unsaved } = locale.admin
+  const { workingCopy: messages, history, editorBar, autosaves } = locale.admin
   const id = getPostId(context)
   const post = await readEditablePost(context)
   const copy = await readEditableCopy(context, post)
@@ -67,7 +67,7 @@ export async function showChanges(context: AdminContext): Promise<Response> {
         <>
           <p>
             <a href={editorPath(id)}>{history.back}</a> ·{' '}
-            <a href={historyPath(id)}>{bar.history}</a>
+            <a href={historyPath(id)}>{editorBar.history}</a>
           </p>
           {content}
         </>
@@ -81,7 +81,7 @@ export async function showChanges(context: AdminContext): Promise<Response> {
   const current = previewFields(web, copy.values, saved)
   if (snapshotId === undefined) {
     const displayNameOf = await loadDisplayNames(context, [{ by: '', with: copy.writers }])
-    const button = { name: 'discard', value: 'yes', label: unsaved.backToPublished }
+    const button = { name: 'discard', value: 'yes', label: autosaves.discardChanges }
     return render(
       describeUnpublished(locale, copy.writers.map(displayNameOf)),
       <Comparison

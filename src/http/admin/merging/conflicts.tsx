@@ -81,14 +81,14 @@ export async function show(
         </p>
         <ResolutionNotices {...props} />
         <OrphanedTexts {...props} />
-        {conflicts.length === 0 && settled === 0 ? <p class="empty">{messages.nothing}</p> : null}
+        {conflicts.length === 0 && settled === 0 ? <p class="empty">{messages.none}</p> : null}
         {conflicts.length === 0 ? null : (
           <form method="post" action={conflictsPath(post.id)}>
             <input type="hidden" name="was" value={post.revision} />
-            <p>{messages.what}</p>
+            <p>{messages.intro}</p>
             {conflicts.length <= conflictsMax ? null : (
               <p>
-                {formatPlural(locale, messages.firstOf, conflicts.length, {
+                {formatPlural(locale, messages.truncated, conflicts.length, {
                   shown: locale.number(conflictsMax),
                 })}
               </p>
@@ -160,17 +160,17 @@ function conflictHeading(
 ): string {
   const { field, hidden, shown } = conflict
   const admin = useAdminMessages()
-  const { deletedBy, changedBy, changedTwice, sameWords } = admin.conflicts
+  const { deletedBy, changedBy, changedTwice, samePassage } = admin.conflicts
   const people = { name: displayNameOf(hidden.by), other: displayNameOf(shown.by) }
   if (isDeletion(conflict)) return fill(deletedBy, people)
   return fill(hidden.by === shown.by ? changedTwice : changedBy, {
     ...people,
-    field: field === 'body' ? sameWords : conflictName(conflict, kind, admin),
+    field: field === 'body' ? samePassage : conflictName(conflict, kind, admin),
   })
 }
 
 function sideText({ field }: ConflictView, { text }: ConflictSide): string {
-  const statuses: Readonly<Record<string, string>> = useAdminMessages().differences.status
+  const statuses: Readonly<Record<string, string>> = useAdminMessages().diff.status
   if (field === 'status') return statuses[text] ?? text
   if (field === 'publishedAt') return text === '' ? '' : useDates().exactDate(text)
   return text
@@ -212,20 +212,25 @@ function listResolutions(
 ): readonly (readonly [Resolution, string])[] {
   const { hidden, shown } = conflict
   const messages = useAdminMessages().conflicts
-  const later = ['later', messages.later] as const
-  if (!isInPlace(conflict)) return [later, ['shown', messages.rightNow]]
+  const later = ['later', messages.decideLater] as const
+  if (!isInPlace(conflict)) return [later, ['shown', messages.keepAsIs]]
   const theirs = { name: displayNameOf(hidden.by) }
   const ours = { name: displayNameOf(shown.by) }
   if (isDeletion(conflict)) {
-    return [later, ['shown', messages.keepIt], ['hidden', fill(messages.deleteIt, theirs)]]
+    return [later, ['shown', messages.keepPost], ['hidden', fill(messages.deletePost, theirs)]]
   }
   const isSameAuthor = hidden.by === shown.by
   return [
     later,
-    ['shown', isSameAuthor ? messages.keepLater : fill(messages.keepOf, ours)],
+    ['shown', isSameAuthor ? messages.keepNewer : fill(messages.keepVersionBy, ours)],
     ...(hidden.isUnreadable
       ? []
-      : [['hidden', isSameAuthor ? messages.takeEarlier : fill(messages.takeOf, theirs)] as const]),
+      : [
+          [
+            'hidden',
+            isSameAuthor ? messages.useOlder : fill(messages.useVersionBy, theirs),
+          ] as const,
+        ]),
     ...(canKeepBoth(conflict) ? [['both', messages.keepBoth] as const] : []),
     ...(allowsCustomText(conflict) ? [['own', messages.writeNew] as const] : []),
   ]
@@ -290,8 +295,8 @@ function Sides({ post, conflict, displayNameOf }: ConflictProps): Child {
       <Context text={before} />
       <div class="sides">
         {base === null ? null : side(messages.before, base)}
-        {side(messages.kept, hidden)}
-        {side(messages.shown, shown)}
+        {side(messages.otherVersion, hidden)}
+        {side(messages.currentVersion, shown)}
       </div>
       <Context text={after} />
     </>
@@ -321,7 +326,7 @@ function Conflict(props: ConflictProps): Child {
         <Sides {...props} />
       )}
       <fieldset class="answers">
-        <legend>{messages.which}</legend>
+        <legend>{messages.chooseVersion}</legend>
         {listResolutions(conflict, displayNameOf).map(([resolution, label]) => (
           <p>
             <input
@@ -357,11 +362,11 @@ function ResolutionNotices({ post, conflicts, settled, choices }: ConflictPagePr
     <>
       {settled === 0 ? null : (
         <NoticeLine>
-          {formatPlural(locale, messages.settled, settled)}
-          {conflicts.length === 0 ? ` ${messages.nothingLeft}` : null}
+          {formatPlural(locale, messages.resolved, settled)}
+          {conflicts.length === 0 ? ` ${messages.allResolved}` : null}
         </NoticeLine>
       )}
-      <NoticeLine isBad>{hasUnapplied ? messages.left : undefined}</NoticeLine>
+      <NoticeLine isBad>{hasUnapplied ? messages.notApplied : undefined}</NoticeLine>
       <SyncNotice post={post} />
     </>
   )
@@ -378,8 +383,8 @@ function OrphanedTexts({ conflicts, choices, post }: ConflictPageProps): Child {
     <>
       {orphans.map(([id, { customText }]) => (
         <div class="notice bad" role="alert">
-          <p>{fillWith(messages.decided, { text: linkTo(editorPath(post.id)) })}</p>
-          <label for={customTextFieldName(id)}>{messages.yourWords}</label>
+          <p>{fillWith(messages.alreadyResolved, { text: linkTo(editorPath(post.id)) })}</p>
+          <label for={customTextFieldName(id)}>{messages.submittedText}</label>
           <textarea id={customTextFieldName(id)} readonly>
             {`\n${customText}`}
           </textarea>

@@ -147,10 +147,10 @@ const revisionAnchor = (revision: string): string => `r-${revision.slice(0, 12)}
 
 /** A short label such as "Ana’s revision from 14:05". */
 function revisionLabel({ by, savedAt }: RevisionSummary, displayNameOf: DisplayNames): string {
-  const { save, mergeOf } = useAdminMessages().history
+  const { revisionLabel: save, mergeLabel } = useAdminMessages().history
   const time = useDates().timeOfDay(Date.parse(savedAt))
   return by === systemActors.merge
-    ? fill(mergeOf, { time })
+    ? fill(mergeLabel, { time })
     : fill(save, { name: displayNameOf(by), time })
 }
 
@@ -161,20 +161,20 @@ function ChangeSummary({ revision, known }: Pick<RowProps, 'revision' | 'known'>
   const locale = useLocale()
   const admin = useAdminMessages()
   const messages = admin.history
-  const conflictNote = opened === 0 ? '' : formatPlural(locale, messages.clash, opened)
+  const conflictNote = opened === 0 ? '' : formatPlural(locale, messages.conflict, opened)
   if (by === systemActors.merge) return <p>{sentences(messages.merged, conflictNote)}</p>
   if (by === systemActors.slugs) {
     const before = known.get(parents[0] ?? '')?.slug
     return (
       <p>
         {before === undefined
-          ? fill(messages.lostAddress, { address: slug })
-          : fill(messages.lostAddressOf, { wanted: before, address: slug })}
+          ? fill(messages.slugChanged, { address: slug })
+          : fill(messages.slugChangedFrom, { wanted: before, address: slug })}
       </p>
     )
   }
   if (parents.length === 0) return <p>{messages.first}</p>
-  const resolvedNote = settled === 0 ? '' : formatPlural(locale, messages.settled, settled)
+  const resolvedNote = settled === 0 ? '' : formatPlural(locale, messages.resolved, settled)
   const fields = formatFieldList({ list: locale.list, admin }, [
     ...changed,
     ...(revision.isRelated ? (['relations'] as const) : []),
@@ -204,7 +204,7 @@ function BasedOn({ revision, revisions, at, known, displayNameOf }: RowProps): C
   const messages = useAdminMessages().history
   const bases = parents.map((id) => {
     const parent = known.get(id)
-    if (parent === undefined) return messages.olderOne
+    if (parent === undefined) return messages.olderRevision
     return (
       <a href={`#${revisionAnchor(id)}`} tabindex={isLinear ? -1 : undefined}>
         {revisionLabel(parent, displayNameOf)}
@@ -254,7 +254,7 @@ function Row(props: RowProps): Child {
           {isHead ? (
             <>
               {' '}
-              <span class="count">{messages.now}</span>
+              <span class="count">{messages.current}</span>
             </>
           ) : null}
         </h2>
@@ -266,14 +266,14 @@ function Row(props: RowProps): Child {
         <p class="links">
           {parent === undefined || isMerge(revision) ? null : (
             <a href={comparePath(post.id, parent, id)}>
-              {messages.whatChanged}
-              <span class="unseen"> {fill(messages.whatChangedIn, { save })}</span>
+              {messages.viewChanges}
+              <span class="unseen"> {fill(messages.viewChangesIn, { save })}</span>
             </a>
           )}
           {isHead ? null : (
             <a href={comparePath(post.id, 'now', id)}>
               {messages.restore}
-              <span class="unseen"> {fill(messages.restoreWhat, { save })}</span>
+              <span class="unseen"> {fill(messages.restoreHint, { save })}</span>
             </a>
           )}
         </p>
@@ -298,13 +298,13 @@ export function HistoryPage(props: HistoryPageProps): Child {
           <>
             {' · '}
             <a href={conflictsPath(post.id)}>
-              {formatPlural(locale, messages.toSettle, post.conflicts.length)}
+              {formatPlural(locale, messages.conflictsToResolve, post.conflicts.length)}
             </a>
           </>
         )}
       </p>
       <SyncNotice post={post} />
-      <NoticeLine>{isRestored ? messages.isBack : undefined}</NoticeLine>
+      <NoticeLine>{isRestored ? messages.restored : undefined}</NoticeLine>
       {revisions.length < 2 ? null : (
         <form id="compare" class="compare" action={comparePath(post.id, '', '').split('?')[0]}>
           <p>{fillWith(messages.choose, { compare })}</p>

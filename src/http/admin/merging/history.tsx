@@ -53,8 +53,8 @@ function AutosaveHistory({
   const messages = useAdminMessages().history
   return (
     <section id="typed" aria-labelledby="typed-title">
-      <h2 id="typed-title">{messages.typed}</h2>
-      <p>{messages.typedWhat}</p>
+      <h2 id="typed-title">{messages.autosaves}</h2>
+      <p>{messages.autosavesHint}</p>
       <ul class="typed">
         {texts.map((version) => (
           <li>
@@ -111,7 +111,7 @@ function RestoreForm({ post, restore }: { post: PostView; restore: string }): Ch
           {messages.restore}
         </button>
       </p>
-      <p class="hint">{messages.restoreWhat}</p>
+      <p class="hint">{messages.restoreHint}</p>
     </form>
   )
 }
@@ -235,15 +235,15 @@ export async function compare(context: AdminContext): Promise<Response> {
         ) : null}
         <FieldDifferences before={before.fields} after={after.fields} />
         {isTextSame ? (
-          <p class="empty">{isSame ? messages.same : messages.sameText}</p>
+          <p class="empty">{isSame ? messages.same : messages.sameContent}</p>
         ) : (
           <>
-            <h2>{messages.text}</h2>
+            <h2>{messages.content}</h2>
             <Tabs
-              label={messages.how}
+              label={messages.layout}
               tabs={[
-                { path: buildPath('one'), label: messages.one, isCurrent: view === 'one' },
-                { path: buildPath('two'), label: messages.two, isCurrent: view === 'two' },
+                { path: buildPath('one'), label: messages.inline, isCurrent: view === 'one' },
+                { path: buildPath('two'), label: messages.sideBySide, isCurrent: view === 'two' },
               ]}
             />
             <TextDifferences

@@ -177,14 +177,14 @@ function ModerationPage(props: ModerationPageProps): Child {
     <>
       {isInline ? null : <Outcome {...props} />}
       {accountError === undefined ? null : <SpamCheckError reason={accountError} />}
-      {isSettled ? null : <Notice isNeutral>{messages.unsettled}</Notice>}
+      {isSettled ? null : <Notice isNeutral>{messages.clusterDegraded}</Notice>}
       <Tabs
-        label={messages.lists}
+        label={messages.statusFilter}
         tabs={selectVisibleLists(statuses, view.status, { counts, isSettled }).map((status) => {
           const found = counts.get(status)
           return {
             path: viewPath({ status, find: view.find, cursor: undefined }),
-            label: messages.list[status],
+            label: messages.statuses[status],
             isCurrent: status === view.status,
             count: found && formatCount(found),
           }
@@ -263,7 +263,7 @@ function Outcome(
     if (context.c.req.query('nothing') === undefined) return null
     return (
       <div class="notice bad" role="alert" id={noticeId} tabindex={-1}>
-        <p>{messages.nothingTicked}</p>
+        <p>{messages.nothingSelected}</p>
       </div>
     )
   }
@@ -306,15 +306,15 @@ function SearchForm({ view }: { view: QueueView }): Child {
   return (
     <form class="find" role="search" action={queuePath}>
       <input type="hidden" name="status" value={view.status} />
-      <label for="find">{messages.findIn[view.status]}</label>
+      <label for="find">{messages.searchIn[view.status]}</label>
       <input
         id="find"
         type="search"
         name="find"
         value={view.find}
-        placeholder={messages.findWhat}
+        placeholder={messages.searchHint}
       />
-      <button type="submit">{lists.find}</button>
+      <button type="submit">{lists.search}</button>
       {view.find === '' ? null : (
         <a href={viewPath({ ...view, find: '', cursor: undefined })}>{lists.showAll}</a>
       )}
@@ -326,7 +326,7 @@ function SpamCheckError({ reason }: { reason: string }): Child {
   return (
     <div class="notice bad" role="status">
       <p>
-        {fillWith(useAdminMessages().moderation.refused, {
+        {fillWith(useAdminMessages().moderation.akismetRejected, {
           why: <InEnglish>{reason}</InEnglish>,
           page: <code>akismet.com/account</code>,
           command: <code>ringpost doctor</code>,
@@ -343,7 +343,7 @@ function QueueNotes({ view, page, isSettled }: ModerationPageProps): Child {
   const { moderation: messages } = useAdminMessages()
   return (
     <>
-      <UnreadableNotice ids={unread} message={messages.unread} placeholder="ids" />
+      <UnreadableNotice ids={unread} message={messages.loadFailed} placeholder="ids" />
       {view.find !== '' && next !== null ? (
         <p>
           {formatPlural(locale, messages.found, searched, { found: locale.number(found.length) })}
@@ -359,12 +359,12 @@ function QueueNotes({ view, page, isSettled }: ModerationPageProps): Child {
 function emptyListMessage({ status, find, cursor }: QueueView, isSettled: boolean): string {
   const { moderation: messages, lists } = useAdminMessages()
   if (find !== '') {
-    return fill(cursor === undefined ? messages.notFound : messages.notFoundFromHere, {
+    return fill(cursor === undefined ? messages.notFound : messages.noMoreResults, {
       words: find,
     })
   }
   if (cursor !== undefined) return lists.noOlder
-  return isSettled ? messages.empty[status] : messages.nothingNow
+  return isSettled ? messages.empty[status] : messages.nothingToShow
 }
 
 function BulkActionBar({
@@ -377,15 +377,15 @@ function BulkActionBar({
   const messages = useAdminMessages().moderation
   return (
     <fieldset class="bar">
-      <legend class="unseen">{messages.several}</legend>
+      <legend class="unseen">{messages.bulkActions}</legend>
       <input type="checkbox" id={every} name={every} value="yes" />
-      <label for={every}>{formatPlural(locale, messages.all, page.comments.length)}</label>
+      <label for={every}>{formatPlural(locale, messages.selectAll, page.comments.length)}</label>
       <span class="acts">
         {actions[view.status].map(({ to, act }) => (
           <Button
             name="all"
             value={to}
-            aria-label={fill(messages.toTicked, { action: messages.actions[act] })}
+            aria-label={fill(messages.applyToSelected, { action: messages.actions[act] })}
             label={messages.actions[act]}
           />
         ))}

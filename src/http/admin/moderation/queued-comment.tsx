@@ -59,7 +59,7 @@ export function QueueEntry(props: EntryProps): Child {
               name="pick[]"
               value={encodeSelection(comment)}
               checked={checkbox === 'set'}
-              aria-label={fill(messages.tick, { name })}
+              aria-label={fill(messages.select, { name })}
             />
           )}
           <h2 id={`${anchor}-head`} dir="auto">
@@ -85,7 +85,7 @@ export function QueueEntry(props: EntryProps): Child {
               name="one"
               value={`${to} ${encodeSelection(comment)}`}
               class={variant}
-              aria-label={fill(messages.toOne, { action: messages.actions[act], name })}
+              aria-label={fill(messages.applyToComment, { action: messages.actions[act], name })}
               label={messages.actions[act]}
             />
           ))}
@@ -94,7 +94,7 @@ export function QueueEntry(props: EntryProps): Child {
           {status !== 'pending' && hasRole(context.signedIn.role, 'admin') ? (
             <a
               href={erasePath('comment', comment.id)}
-              aria-label={fill(messages.toOne, { action: messages.erase, name })}
+              aria-label={fill(messages.applyToComment, { action: messages.erase, name })}
             >
               {messages.erase}
             </a>
@@ -107,7 +107,7 @@ export function QueueEntry(props: EntryProps): Child {
 
 function PostLink({ post }: { post: QueuedPost | undefined }): Child {
   const messages = useAdminMessages().moderation
-  if (post === undefined) return messages.unreadPost
+  if (post === undefined) return messages.unreadablePost
   if (post.status !== 'published') {
     const message = post.status === 'deleted' ? messages.deletedPost : messages.unpublishedPost
     return fill(message, { post: post.title })
@@ -162,7 +162,7 @@ function CommentBody({ comment }: { comment: QueuedComment }): Child {
             {excerptBody(body)}
           </p>
           <details>
-            <summary>{formatPlural(locale, messages.whole, body.length)}</summary>
+            <summary>{formatPlural(locale, messages.fullComment, body.length)}</summary>
             {text}
           </details>
         </>
@@ -231,8 +231,8 @@ const akismetLearnsMs = 864_000_000
 type Messages = AdminMessages['moderation']
 
 function moderatorName(by: string, names: DisplayNames, messages: Messages): string {
-  if (by === systemActors.check) return messages.byCheck
-  return by === systemActors.author ? messages.byAuthor : names(by)
+  if (by === systemActors.check) return messages.bySpamFilter
+  return by === systemActors.author ? messages.byCommenter : names(by)
 }
 
 /** Describes the last decision, if any. Like the functions below, it must be called during rendering. */
@@ -254,12 +254,12 @@ function describeSpamCheck({ check }: QueuedComment, hasSpamCheck: boolean): rea
   const { said, reason, would, isLogOnly, traps, isOfThisText } = check
   const { stamp } = traps
   const notes: string[] = []
-  if (!isOfThisText) notes.push(messages.ofOlderText)
+  if (!isOfThisText) notes.push(messages.earlierVersionResults)
   if (traps.honeypot) notes.push(messages.honeypot)
-  else if (said !== 'unknown') notes.push(messages.said[said])
-  else if (hasSpamCheck) notes.push(fill(messages.notJudged, { reason }))
-  if (stamp !== 'good' && stamp !== 'exempt') notes.push(messages.stamp[stamp])
-  if (isLogOnly) notes.push(messages.onlyLogged[would])
+  else if (said !== 'unknown') notes.push(messages.verdicts[said])
+  else if (hasSpamCheck) notes.push(fill(messages.notCheckedByAkismet, { reason }))
+  if (stamp !== 'good' && stamp !== 'exempt') notes.push(messages.timestamp[stamp])
+  if (isLogOnly) notes.push(messages.logOnly[would])
   return notes
 }
 
@@ -278,5 +278,5 @@ function describeLateReport(
   const decidedMs = isDecided ? Date.parse(decision.at) : nowMs
   if (decidedMs - check.atMs <= akismetLearnsMs) return undefined
   const messages = useAdminMessages().moderation
-  return isDecided ? messages.toldLate : messages.late
+  return isDecided ? messages.reportedLate : messages.tooOldToReport
 }

@@ -99,7 +99,7 @@ function TestSend({ context: { web, signedIn, locale } }: Props): Child {
       <Button name="step" value="test" label={messages.test} aria-describedby="test-hint" />
       <small id="test-hint">
         {email === ''
-          ? fillWith(messages.testNoAddress, { account })
+          ? fillWith(messages.testNoEmail, { account })
           : fill(messages.testTo, { email })}
       </small>
     </p>

@@ -98,7 +98,7 @@ function Neighbourhood({ graph, centre }: { graph: Graph; centre: GraphNode }): 
       width="100%"
       height={height}
       role="group"
-      aria-label={fill(useAdminMessages().relations.around, { post: centre.title })}
+      aria-label={fill(useAdminMessages().relations.graphAriaLabel, { post: centre.title })}
     >
       <g class="lines">
         {before.length === 0 ? null : <path d={`M${spinePx} ${first + 12}V${middle}`} />}
@@ -147,17 +147,17 @@ export async function showRelatedPosts(context: AdminContext): Promise<Response>
         <p>
           {mayWrite(signedIn, post) ? <a href={editorPath(post.id)}>{messages.back}</a> : null}
           {mayWrite(signedIn, post) && isPublished ? ' · ' : null}
-          {isPublished ? <a href={postPath(post)}>{messages.read}</a> : null}
+          {isPublished ? <a href={postPath(post)}>{messages.viewPost}</a> : null}
         </p>
         {graph.nodes.length === 1 ? (
           <p>{messages.none}</p>
         ) : (
           <>
-            <p class="hint">{messages.what}</p>
+            <p class="hint">{messages.intro}</p>
             <Neighbourhood graph={graph} centre={centre} />
           </>
         )}
-        {graph.unfinished.length === 0 ? null : <p class="hint">{messages.unfinished}</p>}
+        {graph.unfinished.length === 0 ? null : <p class="hint">{messages.incomplete}</p>}
       </>
     ),
   })

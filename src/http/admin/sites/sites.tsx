@@ -42,7 +42,7 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
         {isDone ? <Notice>{messages.removed}</Notice> : null}
         <Notice isBad>{outcome.formError}</Notice>
         {outcome.added === undefined ? null : <Added {...outcome.added} />}
-        <p>{messages.what}</p>
+        <p>{messages.intro}</p>
         {others.length === 0 ? <p class="empty">{messages.none}</p> : <List others={others} />}
         <form method="post" action={path} class="narrow">
           <h2>{messages.add}</h2>
@@ -54,12 +54,12 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
           />
           <Field
             {...fieldProps('url')}
-            label={messages.address}
+            label={messages.url}
             type="url"
-            hint={messages.addressHint}
+            hint={messages.urlHint}
             isRequired
           />
-          <Submit label={messages.addIt} does="add" />
+          <Submit label={messages.addButton} does="add" />
         </form>
       </>
     ),
@@ -93,7 +93,7 @@ function List({ others }: { others: readonly OtherSite[] }): Child {
               fields={{ name }}
               name="do"
               value="remove"
-              aria-label={fill(messages.removeWhich, { name })}
+              aria-label={fill(messages.removeAriaLabel, { name })}
               label={messages.remove}
             />
           </li>
@@ -110,7 +110,7 @@ export async function submit(context: AdminFormContext): Promise<Response> {
   const by = signedIn.name
   if (field('do') === 'remove') {
     if (!(await others.remove(field('name'), by))) {
-      return show(context, { formError: locale.admin.sites.gone })
+      return show(context, { formError: locale.admin.sites.notFound })
     }
     await web.sites?.refresh()
     return c.redirect(`${path}?done=remove`, 303)

@@ -31,7 +31,7 @@ export function ImportSummary({ result }: { result: SubscriberImport }): Child {
             })}
           </strong>{' '}
           {changed === undefined
-            ? `${messages.countsFromFiles} ${kind === 'import' ? messages.goesOn : ''}`
+            ? `${messages.countsFromFiles} ${kind === 'import' ? messages.importContinues : ''}`
             : fill(messages.imported, {
                 rows: locale.number(rows),
                 changed: locale.number(changed),
@@ -44,7 +44,7 @@ export function ImportSummary({ result }: { result: SubscriberImport }): Child {
       {files.some((file) => file.mayHideUnsubscribes) ? (
         <Notice isNeutral>{messages.listmonk}</Notice>
       ) : null}
-      <Problems {...skipped} title={formatPlural(locale, messages.unread, skipped.count)} />
+      <Problems {...skipped} title={formatPlural(locale, messages.rowsSkipped, skipped.count)} />
       <Problems {...undated} title={formatPlural(locale, messages.undated, undated.count)} />
     </>
   )

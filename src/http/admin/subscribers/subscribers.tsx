@@ -64,13 +64,13 @@ export async function show(
         {web.config.sendsMail === true ? (
           <Switch isOn={newsletter.isOn} />
         ) : (
-          <Notice isNeutral>{messages.noMail}</Notice>
+          <Notice isNeutral>{messages.emailNotConfigured}</Notice>
         )}
         <Deliveries posts={deliveries} action={path} />
         <form class="find" method="get" action={path} role="search">
-          <label for="find">{locale.messages.newsletter.address}</label>
+          <label for="find">{locale.messages.newsletter.email}</label>
           <input id="find" name="find" type="search" value={find} autocomplete="off" />
-          <button type="submit">{lists.find}</button>
+          <button type="submit">{lists.search}</button>
         </form>
         <Tabs
           label={menu.subscribers.label}
@@ -132,8 +132,8 @@ function LastFailure({ state, delivery, missed = [] }: Subscriber): Child {
   return (
     <small>
       {retries.length === 0 || !isFrequency(state)
-        ? admin.subscribers.refused
-        : fill(admin.subscribers.again, {
+        ? admin.subscribers.notDelivered
+        : fill(admin.subscribers.nextAttempt, {
             time: dates.exactDate(new Date(Math.min(...retries)).toISOString()),
           })}{' '}
       <InEnglish>{delivery.reply}</InEnglish>
@@ -170,7 +170,7 @@ function Row(subscriber: Subscriber): Child {
           <Button
             name={isRestorable ? 'restore' : 'leave'}
             value={reader}
-            label={isRestorable ? admin.subscribers.restore : publicMessages.newsletter.leave}
+            label={isRestorable ? admin.subscribers.restore : publicMessages.newsletter.unsubscribe}
             aria-describedby={`of-${reader}`}
           />
         </form>

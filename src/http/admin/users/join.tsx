@@ -28,18 +28,18 @@ export async function showJoin(context: GuestContext, path: LinkPath): Promise<R
 
 function invalidLinkPage(context: GuestContext, path: LinkPath): Promise<Response> {
   const { locale } = context
-  const { title, why, mend } = locale.admin.join.dead
+  const { title, reason, hint } = locale.admin.join.invalidLink
   return barePage(context, {
     title,
     status: 410,
     headers: secretUrlHeaders,
     children:
       path === resetPath ? (
-        <p>{fillWith(locale.admin.forgotten.dead, { again: linkTo(forgottenPath) })}</p>
+        <p>{fillWith(locale.admin.passwordReset.invalidLink, { again: linkTo(forgottenPath) })}</p>
       ) : (
         <>
-          <p>{fillWith(why, { signIn: linkTo('/admin/login') })}</p>
-          <p>{mend}</p>
+          <p>{fillWith(reason, { signIn: linkTo('/admin/login') })}</p>
+          <p>{hint}</p>
         </>
       ),
   })
@@ -55,16 +55,18 @@ interface JoinForm extends FormErrors {
 
 function joinPage(context: GuestContext, form: JoinForm): Promise<Response> {
   const { path, key, account, errors = new Map<string, string>(), notice, status = 200 } = form
-  const { join: messages, account: accountMessages, login, forgotten } = context.locale.admin
+  const { join: messages, account: accountMessages, login, passwordReset } = context.locale.admin
   return barePage(context, {
     title:
-      path === resetPath ? forgotten.title : fill(messages.title, { name: account.displayName }),
+      path === resetPath
+        ? passwordReset.title
+        : fill(messages.title, { name: account.displayName }),
     status,
     headers: secretUrlHeaders,
     children: (
       <form class="narrow" method="post" action={path}>
         <Notice isBad>{notice}</Notice>
-        <p>{fillWith(messages.what, { name: <strong>{account.name}</strong> })}</p>
+        <p>{fillWith(messages.intro, { name: <strong>{account.name}</strong> })}</p>
         <input type="hidden" name="key" value={key} />
         {/* For password managers. */}
         <input type="hidden" name="username" value={account.name} autocomplete="username" />
@@ -120,7 +122,7 @@ export async function join(context: GuestContext, path: LinkPath): Promise<Respo
     }
     if (!isStoreOutage(error)) throw error
     logFailure(web, c, error)
-    const notice = locale.admin.join.away
+    const notice = locale.admin.join.databaseUnavailable
     return joinPage(context, { ...formState, notice, status: 503 })
   }
 }

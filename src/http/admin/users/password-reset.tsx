@@ -78,10 +78,10 @@ async function sendResetLink(
 ): Promise<void> {
   // defence: reset-limit-per-account
   if (emailLimit.take(account.name) > 0) return
-  const messages = locale.admin.forgotten
+  const messages = locale.admin.passwordReset
   const blog = web.layoutCache.cached().settings.title
   const link = createResetUrl(web, account)
-  const text = `${fill(messages.letter, { name: account.name })}\n\n${link}\n\n${messages.notAsked}\n`
+  const text = `${fill(messages.emailBody, { name: account.name })}\n\n${link}\n\n${messages.notRequested}\n`
   const email = {
     id: `password.${shortHash(link)}`,
     blog,
@@ -94,7 +94,7 @@ async function sendResetLink(
 /** @param wait - seconds until this IP address may retry. */
 export function forgottenPage(context: GuestContext, wait = 0): Promise<Response> {
   const { web, c, locale } = context
-  const messages = locale.admin.forgotten
+  const messages = locale.admin.passwordReset
   const isSent = c.req.query('done') === 'sent'
   return barePage(context, {
     title: messages.title,

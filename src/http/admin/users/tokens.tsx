@@ -45,8 +45,8 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
         {isRevoked ? <Notice>{messages.revoked}</Notice> : null}
         <Notice isBad>{outcome.formError}</Notice>
         {outcome.created === undefined ? null : <TokenToCopy {...outcome.created} />}
-        <p>{messages.what}</p>
-        {isSettled ? null : <p class="hint">{messages.unsettled}</p>}
+        <p>{messages.intro}</p>
+        {isSettled ? null : <p class="hint">{messages.clusterDegraded}</p>}
         <TokenList tokens={tokens} action={path} />
         <NewToken {...outcome} secret={freshSecret(context)} />
       </>
@@ -56,7 +56,11 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
 
 export function TokenToCopy({ name, token }: { name: string; token: string }): Child {
   return (
-    <CopyableValue id="made" value={token} label={fill(useAdminMessages().tokens.made, { name })} />
+    <CopyableValue
+      id="made"
+      value={token}
+      label={fill(useAdminMessages().tokens.created, { name })}
+    />
   )
 }
 
@@ -71,10 +75,10 @@ export function TokenList({
   const messages = useAdminMessages().tokens
   const { comma, dates } = useLocale()
   const describeToken = ({ createdAt, usedAt, expiresAt }: TokenView): readonly string[] => {
-    const { made, unused, used, expires } = messages.facts
+    const { created, unused, lastUsed, expires } = messages.details
     return [
-      fill(made, { time: dates.exactDate(createdAt) }),
-      usedAt === null ? unused : fill(used, { time: dates.exactDate(usedAt) }),
+      fill(created, { time: dates.exactDate(createdAt) }),
+      usedAt === null ? unused : fill(lastUsed, { time: dates.exactDate(usedAt) }),
       ...(expiresAt === null ? [] : [fill(expires, { time: dates.exactDate(expiresAt) })]),
     ]
   }
@@ -93,7 +97,7 @@ export function TokenList({
             fields={{ id: token.id }}
             name="do"
             value="end"
-            aria-label={fill(messages.revokeWhich, {
+            aria-label={fill(messages.revokeAriaLabel, {
               name: token.app ?? token.name,
               time: dates.exactDate(token.createdAt),
             })}
@@ -137,12 +141,12 @@ function NewToken({
         label={messages.expires}
         of={(['never', 'month', 'year'] as const).map((lifetime) => [
           lifetimes[lifetime],
-          messages.lives[lifetime],
+          messages.lifetimes[lifetime],
         ])}
         chosen={submitted?.get('days')}
         error={errors.get('expiresAt')}
       />
-      <Submit label={messages.createIt} does="create" />
+      <Submit label={messages.createButton} does="create" />
     </form>
   )
 }
@@ -162,7 +166,7 @@ export async function submit(context: AdminFormContext): Promise<Response> {
     const isRevoked = await web.blog.tokens.revoke(field('id'))
     return isRevoked
       ? c.redirect(`${path}?done=end`, 303)
-      : show(context, { formError: messages.isGone })
+      : show(context, { formError: messages.notFound })
   }
   const days = Number(Object.values(lifetimes).find((lifetime) => lifetime === field('days')) ?? '')
   const secret = field('secret')
@@ -181,7 +185,7 @@ export async function submit(context: AdminFormContext): Promise<Response> {
     }
     const isReused = error instanceof OperationError && error.code === 'BLOG_KEY_REUSED'
     if (!isReused) throw error
-    return show(context, { formError: messages.sentBefore, submitted: form })
+    return show(context, { formError: messages.alreadySubmitted, submitted: form })
   }
 }
 

@@ -89,7 +89,7 @@ function InvitationLink({ to, address, here, isEmailed }: NonNullable<FormState[
       >
         {here === undefined ? null : (
           <p class="hint">
-            {fillWith(messages.elsewhere, {
+            {fillWith(messages.originMismatch, {
               here,
               there: new URL(address).origin,
               name,
@@ -116,17 +116,19 @@ function Person({
     <li>
       <h2>{displayName}</h2>
       <p class="facts">
-        {fillWith(messages.facts[state], {
+        {fillWith(messages.details[state], {
           name: <strong>{name}</strong>,
           role: role === 'none' ? role : roleNames[role],
           time: useDates().exactDate(createdAt),
         })}
       </p>
-      {setAside.length === 0 ? null : <p class="error">{fill(messages.setAside, { name })}</p>}
+      {setAside.length === 0 ? null : (
+        <p class="error">{fill(messages.usernameConflict, { name })}</p>
+      )}
       {isCurrentUser ? (
         <p>{fillWith(messages.isYou, { account: linkTo('/admin/account') })}</p>
       ) : role === 'none' ? (
-        <p class="hint">{messages.reopen}</p>
+        <p class="hint">{messages.reactivateHint}</p>
       ) : (
         <AccountActions account={account} role={role} />
       )}
@@ -152,7 +154,7 @@ function AccountActions({ account, role }: { account: AuthorView; role: Role }):
   return (
     <details>
       <summary class="button compact">
-        {messages.change}
+        {messages.manage}
         <span class="unseen"> {displayName}</span>
       </summary>
       <form method="post" action={path} class="acts">
@@ -164,9 +166,9 @@ function AccountActions({ account, role }: { account: AuthorView; role: Role }):
         <Button name="do" value="role" label={messages.changeRole} />
       </form>
       <div class="acts">
-        {button('link', hasPassword ? messages.newPassword : messages.newLink)}
-        {button('end', messages.endSessions)}
-        {button('close', messages.close, true)}
+        {button('link', hasPassword ? messages.createResetLink : messages.newLink)}
+        {button('end', messages.signOutEverywhere)}
+        {button('close', messages.deactivate, true)}
       </div>
     </details>
   )
@@ -181,7 +183,7 @@ function Invite({ errors = new Map(), submitted }: FormState): Child {
   return (
     <form method="post" action={path} class="narrow">
       <h2>{messages.title}</h2>
-      <p class="hint">{messages.what}</p>
+      <p class="hint">{messages.intro}</p>
       <Field
         {...fieldProps('name')}
         label={messages.name}
@@ -198,7 +200,7 @@ function Invite({ errors = new Map(), submitted }: FormState): Child {
         chosen={submitted?.role ?? 'author'}
         error={errors.get('role')}
       />
-      <Submit label={messages.do} does="invite" />
+      <Submit label={messages.submit} does="invite" />
     </form>
   )
 }
@@ -219,7 +221,7 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
         <Notice>{changed && successMessage(locale.admin, done, changed)}</Notice>
         <Notice isBad>{outcome.formError}</Notice>
         {outcome.link === undefined ? null : <InvitationLink {...outcome.link} />}
-        {isSettled ? null : <p class="hint">{locale.admin.accounts.unsettled}</p>}
+        {isSettled ? null : <p class="hint">{locale.admin.accounts.clusterDegraded}</p>}
         <ul class="people">
           {accounts.map((account) => (
             <Person account={account} isCurrentUser={account.name === signedIn.name} />
@@ -264,12 +266,12 @@ export async function submit(context: AdminFormContext): Promise<Response> {
   if (action === 'role' && isRole(role)) {
     // Closed accounts have no role form, so whoever submits one has not seen the account close.
     const changed = await authors.setRole(account.name, role, by, { reopen: false })
-    if (changed?.role === 'none') return show(context, { formError: messages.pageChanged })
+    if (changed?.role === 'none') return show(context, { formError: messages.pageOutdated })
   } else if (action === 'end') await sessions.revokeAll(account.name, by)
   else if (action === 'close') await authors.close(account.name, by)
   else
     return show(context, {
-      formError: action === 'role' ? messages.chooseRole : messages.pageChanged,
+      formError: action === 'role' ? messages.chooseRole : messages.pageOutdated,
     })
   return context.c.redirect(withQuery(path, { done: action, name: account.name }), 303)
 }

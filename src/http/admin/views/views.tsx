@@ -81,7 +81,11 @@ export async function viewsSection(context: AdminContext): Promise<JSX.Element |
         <h2 id="views">{messages.title}</h2>
         <Tabs label={messages.period} tabs={tabs} />
       </header>
-      {read.kind === 'done' ? <Report {...read.value} /> : <p class="hint">{messages.unread}</p>}
+      {read.kind === 'done' ? (
+        <Report {...read.value} />
+      ) : (
+        <p class="hint">{messages.loadFailed}</p>
+      )}
     </section>
   )
 }

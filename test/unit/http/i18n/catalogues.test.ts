@@ -12,7 +12,7 @@ import { groupBy } from '../../../../src/kernel/group-by.ts'
 
 const folder = new URL('../../../../src/http/locales/', import.meta.url)
 
-/** Flattens a catalogue to keys such as `frame.skip`. */
+/** Flattens a catalogue to keys such as `layout.skip`. */
 function flatten(words: object, path = ''): ReadonlyMap<string, string> {
   return new Map(
     Object.entries(words).flatMap(([name, message]: [string, unknown]) =>
