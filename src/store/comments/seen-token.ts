@@ -19,7 +19,7 @@ export function isStaleDecision(
   const [seenText, seenState = ''] = token.split('-')
   const [text, state = ''] = seenToken(value).split('-')
   if (seenText !== text) return true
-  // A different status is checked through `CommentPick.was`, so that Undo can reuse the token.
+  // A different status is checked through `CommentSelection.was`, so that Undo can reuse the token.
   return (
     status === 'approved' && isRetracted(value) && seenState[0] === state[0] && seenState !== state
   )

@@ -1,5 +1,5 @@
 /**
- * No field can inject executable content into a page, feed or API response. `test/browser/hostile.test.ts` checks the
+ * No field can inject executable content into a page, feed or API response. `test/browser/xss.test.ts` checks the
  * same blog in a real browser.
  */
 
