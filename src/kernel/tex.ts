@@ -23,7 +23,7 @@ const candidatePattern = [
   '\\$`(?<quoted>[^`\\n]+)`\\$',
   String.raw`(?<![\w$])\$(?<dollar>(?:[^$\x60\\]|\\[^]){1,1000})\$(?![\d$\{])`,
   String.raw`(?<p>\\{1,2})\((?<parens>${contentWithout('\\\\\\(')})\k<p>\)`,
-  String.raw`(?<b>\\{1,3})\[(?!\d+\w\w\])(?<brackets>${contentWithout('\\k<b>\\[(?!\\d+\\w\\w\\])')})\k<b>\]`,
+  String.raw`(?<b>\\{1,3})\[(?![-\d.]+[a-z]{2}\])(?<brackets>${contentWithout('\\k<b>\\[(?![-\\d.]+[a-z]{2}\\])')})\k<b>\]`,
   String.raw`(?<environment>\\{1,2}begin\{(?<name>${environments}(?:\\?\*)?)\}${contentWithout('begin\\{\\k<name>\\}')}\\end\{\k<name>\})`,
   String.raw`(?<reference>\\{1,2}(?:eq)?ref\{[\w:. -]{1,100}\})`,
   String.raw`(?<skipped>\\[\\$]|https?://[!-;=?-~]+|\]\([^\s()]*\)|<\w+ +[\w-]+=["'][^<>]*>)`,
@@ -58,7 +58,7 @@ function unescapeTex(source: string, hasEscapedDelimiters: boolean): string {
     .replaceAll('&amp;', '&')
   const hasPlainCommand = /\\[a-zA-Z]/.test(tex.replaceAll('\\\\', ''))
   const hasEscapes =
-    hasEscapedDelimiters || /\\\\[a-zA-Z]{2}|\\\\[{}%,]|\\{4}|\\[_*[<]|^\\[-+=]/m.test(tex)
+    hasEscapedDelimiters || /\\\\[a-zA-Z]{2}|\\\\[{}%,]|\\{4}|(?<!\\)\\[_*[<]|^\\[-+=]/m.test(tex)
   if (hasEscapes && !hasPlainCommand) return tex.replace(/\\([\\*[\]~_<#>+=|:.)\n-])/g, '$1')
   const repaired = tex.replace(/(?<!\\)\\(\*|_(?=[{\\]|\w\b))/g, '$1')
   return hasEscapedDelimiters ? repaired.replace(/\\(\\[{},;])|\\\\(\\\\)/g, '$1$2') : repaired

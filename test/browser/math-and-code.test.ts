@@ -50,6 +50,7 @@ test.skipIf(!hasBrowser)('math and highlighted code fit the page and are accessi
     const response = await page.goto(`${sample.url}/posts/sums`)
     expect(await findHtmlErrors((await response?.text()) ?? '')).toEqual([])
     expect(await page.locator('math').count()).toBe(6)
+    expect(await page.locator('mtext', { hasText: 'otherwise' }).isVisible()).toBe(true)
     for (const [width, colorScheme] of [
       [1280, 'light'],
       [1280, 'dark'],

@@ -87,6 +87,12 @@ export function toMathmlCore(mathml: string, rowNumbers: readonly string[]): str
   const numbers = rowNumbers.map(escapeHtml)
   return (
     applyTableAttributes(applyVariants(mathml))
+      // Pages drop the slash of self-closing tags, and an unclosed `<mspace>` would hide the rest of the formula.
+      .replace(/<(\w+)([^<>]*)\/>/g, '<$1$2></$1>')
+      // KaTeX lays out `\tag` as a table, which would shrink large operators.
+      .replace('<mtable width="100%">', '<mtable displaystyle="true">')
+      // Few fonts can stretch this character, so CSS draws overlines and underlines.
+      .replaceAll('<mo stretchy="true">‾', '<mo class="rule">‾')
       // The content security policy blocks inline styles.
       .replace(/ style="[^"]*"|<mtd class ="mtr-glue"><\/mtd>/g, '')
       .replace(
