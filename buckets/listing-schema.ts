@@ -27,7 +27,7 @@ export interface Entry<D> {
 }
 
 export interface SegmentRef {
-  /** Made from `from` (`segmentId`), so that two servers that split at the same key write the same object. */
+  /** Derived from `from` (`segmentId`), so that two servers that split at the same key write the same object. */
   readonly id: string
   /** Its first sort key. It ends where the next segment, or the directory, begins. */
   readonly from: string

@@ -32,7 +32,7 @@ export function sortTime(sort: string): number {
   return Number(sort.slice(0, 17)) - timeMsMax
 }
 
-/** Made from the first key of the segment, so that two servers that split at the same key write the same object. */
+/** Derived from the first key of the segment, so that two servers that split at the same key write the same object. */
 export function segmentId(from: string): string {
   return hashId(from).slice(0, 16)
 }

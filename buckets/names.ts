@@ -16,7 +16,10 @@ function isPathPart(text: string): boolean {
   return !notInSlug.test(text) && !/^\.|\.\.|\.$/.test(text)
 }
 
-/** Normalises an entered slug: `Winter Coast` → `winter-coast`. Valid slugs are unchanged. The result may be empty. */
+/**
+ * Normalises a slug entered by a user: `Winter Coast` → `winter-coast`. Valid slugs are unchanged. The result may be
+ * empty.
+ */
 export function slugKey(input: string): string {
   const line = oneLine(input).toLowerCase().normalize('NFC')
   return isPathPart(line) ? line : trimSeparators(withDashes(line))

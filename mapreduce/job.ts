@@ -57,7 +57,7 @@ export interface JobPhase {
 }
 
 export interface JobInput extends Location {
-  /** The key again: an Erlang map function gets nothing else for an object that is not found. */
+  /** Repeats the key, because an Erlang map function receives only this field for a missing object. */
   readonly keyData: string
 }
 

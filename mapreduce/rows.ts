@@ -196,7 +196,7 @@ export function commentRows(comment: CommentValue): readonly CommentRow[] {
     ],
     [heldThreadName(comment.postId), sort, comment.id, clock, version, isHeld ? 1 : 0],
   ]
-  // Its status never changed, so it was in no other thread from which it would have to be removed.
+  // A comment whose status never changed needs no tombstone in the other thread.
   const isUntouched = clock <= nextClock(comment.createdAtMs, [])
   return isUntouched ? rows.filter(([, , , , , present]) => present === 1) : rows
 }

@@ -106,8 +106,8 @@ export interface StoredPost {
 }
 
 /**
- * @returns undefined for a post that the store must read itself: with several heads, or a reference, other revisions are
- *   needed.
+ * @returns undefined for a post that the store must read itself, because several heads or a reference require other
+ * revisions.
  */
 export function readPost(bytes: Uint8Array): StoredPost | undefined {
   const post = readObject(bytes)

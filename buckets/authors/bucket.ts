@@ -23,7 +23,10 @@ import { mergePasskeys, passkeySetSchema } from './passkeys.ts'
 
 export type Role = 'admin' | 'editor' | 'author' | 'contributor'
 
-/** A contributor is stored as a closed account with a flag, so that versions without that role grant nothing. */
+/**
+ * A contributor is stored as a closed account with a flag, so that older releases, which lack that role, grant it no
+ * permissions.
+ */
 interface RoleWrite extends Register<Exclude<Role, 'contributor'> | 'none'> {
   readonly isContributor?: true
 }
@@ -44,6 +47,7 @@ export interface AuthorValue extends Credentials {
   readonly role: Retractable<RoleWrite>
   readonly displayName: Register<string>
   readonly url: Register<string>
+  /** Conflicting accounts with the same name, which the merge has disabled. */
   readonly rivals?: readonly DuplicateAccount[]
 }
 

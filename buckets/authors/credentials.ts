@@ -27,7 +27,7 @@ interface SeenCredentials {
 }
 
 interface PasswordWrite extends Register<string> {
-  /** The credentials that were valid at the time. Absent in writes of older servers. */
+  /** The credentials that were valid when the password was changed. Older servers omit this field. */
   readonly seen?: SeenCredentials
   /** Set by an administrator or the operator, so it does not depend on the previous password. */
   readonly isImposed?: true
@@ -120,8 +120,9 @@ export function passwordIds(account: Credentials): readonly string[] {
 }
 
 /**
- * The hashes that a password must all match. There are several after concurrent changes: a repeated request still works,
- * but of two different passwords neither does, because either may have come from somebody who stole the old one.
+ * Returns the account's password hashes, all of which a password must match. There are several after concurrent
+ * changes: if both set the same password, it works. If they set different passwords, neither works, because either may
+ * have come from somebody who stole the old one.
  */
 export function passwordHashes(account: Credentials): readonly string[] {
   return currentPasswords(account).map(({ write }) => write.value)
@@ -144,7 +145,10 @@ export function validPasskeys(account: Credentials): readonly Passkey[] {
   )
 }
 
-/** The latest valid address, or otherwise the one at the time of the password change; empty if concurrent changes disagree. */
+/**
+ * Returns the latest valid email address, or else the one recorded by the last password change. Empty if concurrent
+ * changes disagree.
+ */
 export function validEmail(account: Credentials): string {
   const previous = { value: account.password.seen?.email ?? '', passwordIds: [] }
   const candidates = [previous, ...readHeads<EmailWrite>(account.email).map(({ write }) => write)]

@@ -13,11 +13,14 @@ export interface Passkey {
   /** `User-Agent` of the browser that added it. */
   readonly agent: string
   readonly addedAtMs: number
-  /** When the last challenge it signed was issued, or 0 if it is unused. */
+  /** The issue time of the last challenge that the passkey signed, or 0 if it is unused. */
   readonly usedAtMs: number
   /** The authenticator's signature counter. Many authenticators leave it at 0. */
   readonly counter: number
-  /** Ids of the password writes it was added under (`credentials.ts`). Absent in writes of older servers. */
+  /**
+   * Ids of the password versions that were current when the passkey was added (`credentials.ts`). Older servers omit
+   * this field.
+   */
   readonly passwordIds?: readonly string[]
 }
 

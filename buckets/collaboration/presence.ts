@@ -1,5 +1,5 @@
 /**
- * Which windows have a post open in the editor, and where their carets are.
+ * Which browser windows have a post open in the editor, and where their carets are.
  *
  *     sites/<site>/together/<post id>/windows   PresenceValue
  *

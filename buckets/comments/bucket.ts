@@ -103,7 +103,7 @@ export function newComment(
 export function editText(value: CommentValue, text: CommentText): CommentValue {
   const edited = { ...value, text: { ...value.text, ...text } }
   if (!isRetracted(value)) return edited
-  // This edit has seen the retraction, which from now on covers the previous text only.
+  // This edit has seen the retraction, so the retraction now applies only to the previous text.
   return moderate(edited, { ...value.moderation, clock: text.clock }, 'edit')
 }
 
@@ -120,7 +120,7 @@ export function moderate(value: CommentValue, decision: Moderation, nonce = ''):
   }
 }
 
-/** Whether a server has deleted the comment as a second copy of another. No moderation list shows it. */
+/** Whether a server has deleted the comment as a duplicate of another. No moderation list shows it. */
 export function isDuplicate(value: CommentValue): boolean {
   return value.decisions?.by === systemActors.server && effectiveStatus(value) === 'deleted'
 }

@@ -2,8 +2,8 @@
  * Moderation decisions: deleting, marking as spam and unapproving win over every write that has not seen them. Pure.
  *
  * `decisions` is the register that is merged (`../retractable.ts`). `moderation` is its result for the current text, in
- * the exact form that MapReduce jobs and older servers read. If the two disagree, an older server has written since, and
- * `moderation` counts.
+ * the exact form that MapReduce jobs and older servers read. If the two disagree, an older server has written since,
+ * and `moderation` takes precedence.
  */
 
 import { systemActors } from '../../src/kernel/reserved-names.ts'
@@ -70,7 +70,7 @@ export function writeDecision(
   )
 }
 
-/** Whether a retraction covers every text of the comment. */
+/** Whether a retraction applies to every version of the comment's text. */
 export function isRetracted(value: CommentValue): boolean {
   return readRegister(value).judged === undefined
 }

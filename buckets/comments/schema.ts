@@ -131,9 +131,12 @@ export interface CommentValue {
   readonly account?: string
   /** The commenter asked to be emailed about replies. */
   readonly wantsAnswers?: true
-  /** Clock of its author's notification choice for this post when it was written, or 0. Only a later opt-out applies. */
+  /**
+   * The clock of the author's notification preference for this post at the time of writing, or 0. Only a later opt-out
+   * applies.
+   */
   readonly seenOptOut?: number
-  /** Ids of the erasures of its author that it was written after, and that therefore do not apply to it. */
+  /** Ids of the author's erasures that preceded this comment, and therefore do not apply to it. */
   readonly seenErasures?: readonly string[]
   /** When its notifications are due (ms), or null once they are sent. See `scheduleNotification`. */
   readonly tellAtMs?: number | null

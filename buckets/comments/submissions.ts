@@ -1,6 +1,6 @@
 /**
  * Merges repeated submissions of one comment. A server that does not find the comment stores a retry with its own time
- * and verdict. The first submission counts, and no submission overrides an edit or a later decision. Pure.
+ * and verdict. The first submission wins, and no submission overrides an edit or a later decision. Pure.
  */
 
 import { nextClock } from '../lattice.ts'
@@ -17,7 +17,10 @@ export function isAsSubmitted(value: CommentValue, part: Part): boolean {
   return value[part].clock <= nextClock(value.createdAtMs, [])
 }
 
-/** The copy whose part wins because the other's is only a submission; undefined if the parts must be merged. */
+/**
+ * Picks the version whose part wins: a changed part beats a submitted one, and an earlier submission beats a later one.
+ * Returns undefined if the parts must be merged.
+ */
 export function pickOverSubmission(
   a: CommentValue,
   b: CommentValue,

@@ -92,7 +92,7 @@ const draftSchema: z.ZodType<DraftValue> = z.looseObject({
   replaced: z.record(z.string(), clockSchema).exactOptional(),
 })
 
-/** Replaced versions that are stored with their parents, and further ones that are stored as fingerprints. */
+/** How many replaced versions are stored with their parents, and how many older ones as fingerprints only. */
 const ancestorsMax = 50
 const fingerprintsMax = 1_000
 
@@ -229,7 +229,7 @@ function addVersion(
   const isKnown = known.some(({ id }) => id === version.id)
   if (isKnown || before.replaced?.[fingerprint(version.id)] !== undefined) return before
   if (known.some(({ parents }) => parents.includes(version.id))) {
-    // It was replaced or discarded before it arrived, but it still replaces its own parents.
+    // The version was replaced or discarded before it arrived, but it still replaces its own parents.
     const isProven = (id: string): boolean => known.some(({ parents }) => parents.includes(id))
     if (version.parents.every(isProven)) return before
     return mergeDrafts(before, {

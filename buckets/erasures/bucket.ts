@@ -23,7 +23,7 @@ export interface ErasureValue {
   readonly kind: 'post' | 'comment' | 'person'
   /** E.g. `comments: 3`. */
   readonly counts: Readonly<Record<string, number>>
-  /** Random ids of erased accounts, to recognise one that an old disk brings back. */
+  /** Random ids of erased accounts, to recognise one that reappears from an old disk. */
   readonly accounts: readonly string[]
   /** Hashes of deleted files, for the same purpose. */
   readonly files: readonly string[]
@@ -55,7 +55,7 @@ const erasureSchema: z.ZodType<ErasureValue> = z.looseObject({
   fileReferences: z.array(z.string()).default([]),
 })
 
-/** Per list of files; both lists together take at most 670 kB. */
+/** The limit for each list of files. Both lists together take at most 670 kB. */
 const filesMax = 5_000
 
 /** Progress only grows. The remaining fields never change. */

@@ -12,7 +12,7 @@ import { mergeListings } from '../listing.ts'
 import { crosspostSchema, relationsSchema, type Crosspost, type PostKind } from '../post-fields.ts'
 import type { Relation } from '../relations.ts'
 
-/** What a listing shows of a post: no body. Times ISO 8601 UTC. */
+/** The fields of a post that a listing shows, without the body. Times are ISO 8601 UTC. */
 export interface PostRow {
   readonly slug: string
   readonly title: string
@@ -25,7 +25,7 @@ export interface PostRow {
   readonly updatedAt: string
   /** In the listing of a target (`in/…`): how the post is related to it. */
   readonly relations?: readonly Relation[]
-  /** The post of another site that this one shows. */
+  /** The source post on another site, if this is a crosspost. */
   readonly carries?: Crosspost
 }
 

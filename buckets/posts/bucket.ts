@@ -81,7 +81,9 @@ export function classifyRevision(
   return isAncestor ? 'ancestor' : undefined
 }
 
-/** Heads whose text only `before` has: they must be acknowledged in `revisions` before `after` is put. */
+/**
+ * Returns the heads whose content only `before` holds. They must be stored in `revisions` before `after` is written.
+ */
 export function droppedHeads(before: readonly PostValue[], after: PostValue): readonly Revision[] {
   const kept = new Set(after.heads.filter((head) => !isReference(head)).map((head) => head.id))
   const dropped = new Map<string, Revision>()
@@ -91,7 +93,11 @@ export function droppedHeads(before: readonly PostValue[], after: PostValue): re
   return [...dropped.values()]
 }
 
-/** Replaces the largest heads with references until it fits. @returns `referenced`: revisions to put first. */
+/**
+ * Replaces the largest heads with references until the post fits its size limit.
+ *
+ * @returns `referenced`: the revisions to store first.
+ */
 export function fitHeads(
   value: PostValue,
   bytesMax: number = limits.postBytesMax,

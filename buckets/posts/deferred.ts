@@ -1,9 +1,9 @@
 /**
  * Saves whose base revision is unreadable. Pure.
  *
- * Without its base P, nobody can tell what a save changes. So the request is stored in a provisional revision S, which
- * has no parents and replaces nothing. When P is readable, the request is replayed: X is the revision that the save would
- * have made, and M has the content of X.
+ * Without its base P, the changes of a save cannot be determined. So the request is stored in a provisional revision S,
+ * which has no parents and replaces nothing. When P is readable, the request is replayed: X is the revision that the
+ * save would have made, and M has the content of X.
  *
  *     P ◀── X ◀── M          D, a later save on the provisional content, is merged with M against S
  *           S ◀──┘
@@ -19,10 +19,12 @@ import { applyEdit, type Content } from './edit.ts'
 import { restrict } from './retractions.ts'
 import { makeRevision, type Edit, type Revision } from './schema.ts'
 
-/** Not empty, so that a client can send the response to its save back. */
+/** Must not be empty, so that a client can resubmit the post that its save returned. */
 const placeholderTitle = 'Untitled'
 
-/** Whether a save without any replica of the post may have left out the title or body. */
+/**
+ * Whether the title or body may be a placeholder, because the save omitted it and no replica of the post was reachable.
+ */
 export function hasPlaceholders({ title, body }: PostFields): boolean {
   return title === placeholderTitle || body === ''
 }
@@ -33,7 +35,7 @@ export type SaveDetails = Pick<
   'author' | 'clock' | 'savedAtMs' | 'together' | 'returnsTo'
 >
 
-/** The id of the deferred save that a revision is, or is based on. */
+/** Returns the revision's id if it is a deferred save, or else the id of the deferred save that it is based on. */
 export function findDeferredSave({
   id,
   parents,
@@ -71,7 +73,7 @@ export interface ReplayBase extends Content {
   readonly provisional?: string | undefined
 }
 
-/** @returns X and M: the same on every server. */
+/** @returns the revisions X and M in the diagram above, which are identical on every server. */
 export function replaySave(save: Revision, edit: Edit, base: ReplayBase): readonly Revision[] {
   const input =
     edit.input.body === undefined ? edit.input : { ...edit.input, body: save.fields.body }
@@ -93,7 +95,7 @@ export function replaySave(save: Revision, edit: Edit, base: ReplayBase): readon
 }
 
 /**
- * The base for a save that named none, or whose base is lost: an empty post. Whatever the save has sent conflicts with
+ * Returns an empty post as the base for a save whose base is unspecified or lost. Each submitted field conflicts with
  * the post if it differs, and the other fields count as unchanged.
  *
  * @param post - keeps its slug and date, which the save would otherwise derive again.

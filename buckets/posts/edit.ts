@@ -21,8 +21,8 @@ export function applyEdit(
   const isChanged = !isEqualFields(after, before) || conflicts.length < base.conflicts.length
   const { revisedAt: _imported, ...changedNow } = after
   const saved = input.revisedAt === undefined ? changedNow : after
-  // The same new content on the same base is a retry, and must make the same revision. A bare retraction can equal an
-  // earlier one that was reversed since, so each counts as new.
+  // The same new content on the same base is a retry, and must produce the same revision. A retraction without an edit
+  // may be identical to an earlier one that has since been reversed, so it always counts as new.
   const request = isEdited(before, after)
     ? [author, edit.base, { ...input, body: normaliseText(input.body ?? '') }]
     : edit.nonce
@@ -87,7 +87,7 @@ export function withPublication(fields: PostFields, nowMs: number): PostFields {
 function isEqualFields(a: PostFields, b: PostFields): boolean {
   const names = new Set([...Object.keys(a), ...Object.keys(b)]) as Set<keyof PostFields>
   return [...names].every((name) => {
-    // Lists are absent where they are empty.
+    // Empty lists are omitted from stored fields.
     const one = a[name] ?? []
     const other = b[name] ?? []
     if (typeof one !== 'object') return one === other

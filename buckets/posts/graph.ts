@@ -4,9 +4,9 @@
  *     r1 ◀── r2 ◀── r4 ◀── h1       nearest common ancestors of h1 and h2: r3 and r4 (criss-cross)
  *        ◀── r3 ◀── h2              stub: a revision that is named as a parent, but not known
  *
- * Invariant: a result without `stubs` is exact, although a post remembers only a part of its history. With
+ * Invariant: a result without `stubs` is exact, although a post stores only part of its history. With
  * stubs it may change when these are known. Parents have smaller clocks than their children, so the stubs
- * that may be the youngest are read first.
+ * that may be the newest are read first.
  *
  * Source: git's merge-base algorithm (commit-reach.c) for the idea of dominated candidates.
  */

@@ -36,7 +36,7 @@ export function mergeSides(base: Side, earlier: Side, later: Side): Side {
   const baseId = base.revisions.at(-1)?.id ?? null
   for (const name of fieldNames(base, earlier, later)) {
     const choice = chooseField(name, base, earlier, later)
-    // A field of a newer version that one side removed stays removed.
+    // If one side removed a field that a newer release introduced, the field stays removed.
     if (choice.value !== undefined) {
       const customName = customFieldName(name)
       if (customName === undefined) merged[name] = choice.value
@@ -76,7 +76,7 @@ function chooseField(name: string, base: Side, earlier: Side, later: Side): Choi
     const { [name]: earlierItems = [] } = earlier.fields
     const { [name]: laterItems = [] } = later.fields
     const set = mergeSets(before, earlierItems, laterItems)
-    // An empty list is stored as an absent field, as older versions have it.
+    // Omit an empty list, as older releases do.
     const value = name === 'tagNames' && set.length === 0 ? undefined : set
     return { value, shown: later, hidden: undefined }
   }
@@ -139,7 +139,8 @@ function createLocator({ fields: { body }, revisions }: Side): Locator {
 
 /**
  * A conflict refers to stored revisions, and a side that was merged from several has no stored body. So the conflict
- * names the revision that contains the hidden lines. If no single one does, each that differs from the base gets one.
+ * names the revision that contains the hidden lines. If no single revision does, each revision that differs from the
+ * base gets its own conflict.
  */
 function bodyConflicts(
   conflict: TextConflict,

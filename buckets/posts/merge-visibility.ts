@@ -12,11 +12,11 @@ interface HasFields {
 export interface Choice<Side> {
   readonly value: unknown
   readonly shown: Side
-  /** The side that loses its change; undefined where none does. */
+  /** The side whose change is lost, if any. */
   readonly hidden: Side | undefined
 }
 
-/** @returns undefined where no retraction decides the field: then it is merged like any other. */
+/** @returns undefined if no retraction applies to the field, which is then merged like any other. */
 export function chooseVisibility<Side extends HasFields>(
   name: string,
   base: RevisionFields,
@@ -97,7 +97,10 @@ function chooseDate<Side extends HasFields>(
   return { value, shown, hidden: isOverruled ? other : undefined }
 }
 
-/** The side that has the post published as unlisted, while the other has it unpublished: neither has listed it. */
+/**
+ * Returns the side that published the post as unlisted, if the other side is unpublished. In that case neither side has
+ * listed it.
+ */
 function publishedAsUnlisted<Side extends HasFields>(sides: readonly Side[]): Side | undefined {
   const [published, other] = sides.filter(({ fields }) => fields.status === 'published')
   return other === undefined && published?.fields.unlisted === true ? published : undefined

@@ -23,7 +23,7 @@ const retractions = [
 ] as const
 export type Retraction = (typeof retractions)[number]
 
-/** More concurrent tags are replaced by one, which counts as a new retraction. */
+/** Concurrent tags beyond this limit are replaced by a single tag, which counts as a new retraction. */
 const tagsMax = 16
 
 /** Whether the fields have the value that the retraction sets. */
@@ -37,11 +37,14 @@ function isInEffect(fields: Partial<Visibility>, retraction: Retraction): boolea
 /** Whether the values alone prove a retraction. First revisions, and those of older versions, have no tags. */
 function isEvident({ status, publishedAt }: Visibility, retraction: Retraction): boolean {
   if (retraction !== 'unpublished') return retraction !== 'postponed'
-  // People choose whole seconds, so a date with milliseconds was set by publishing.
+  // Users enter dates in whole seconds, so a date with milliseconds was set by the server on publication.
   return status === 'deleted' || (publishedAt !== null && Date.parse(publishedAt) % 1_000 !== 0)
 }
 
-/** Older versions copy tags even when they reverse a retraction, so tags count only together with the value. */
+/**
+ * Older versions copy tags even when they reverse a retraction, so a tag is valid only while the field has the
+ * retracted value.
+ */
 function readTags(fields: Visibility, retraction: Retraction): readonly string[] {
   if (!isInEffect(fields, retraction)) return []
   return fields.retractions?.[retraction] ?? (isEvident(fields, retraction) ? ['untagged'] : [])
@@ -75,7 +78,7 @@ function withTags(
 
 const makeTag = (seed: unknown): string => hashId(seed).slice(0, 16)
 
-/** The retractions that a request states, whether or not its base has these values already. */
+/** The retractions that a request explicitly sets, even if its base already has these values. */
 export function statedRetractions(
   input: Partial<PostFields>,
   nowMs: number,

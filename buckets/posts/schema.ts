@@ -59,15 +59,15 @@ export interface Edit {
   readonly resolves: readonly string[]
   /** Retractions that count as new even if the base has them already. */
   readonly retracts: readonly string[]
-  /** Random: distinguishes it from an equal request. */
+  /** A random value that distinguishes this request from an identical one. */
   readonly nonce: string
 }
 
-/** What merges need to know. It is stored among the fields, where older versions include it in the revision id. */
+/** Metadata for merges. It is stored among the fields, where older versions include it in the revision id. */
 interface MergeMetadata {
   /** The tags of each retraction that is in effect (`retractions.ts`). */
   readonly retractions?: Readonly<Record<string, readonly string[]>>
-  /** The request of a save whose base was unreadable (`deferred.ts`). Counts only in a revision without parents. */
+  /** The request of a save whose base was unreadable (`deferred.ts`). Valid only in a revision without parents. */
   readonly deferred?: Edit
   /** An ancestor was unpublished or deleted. */
   readonly wasUnpublished?: true
@@ -226,7 +226,7 @@ export function joinRevisions(a: Revision, b: Revision): Revision {
   })
 }
 
-/** The id, and the fields from which it is made. */
+/** The id and the fields that are hashed to compute it. */
 function pickHashedContent(revision: Revision): Omit<Revision, 'clock' | 'savedAtMs'> {
   const { schema, id, parents, fields, author, conflicts } = revision
   return { schema, id, parents, fields, author, conflicts }
@@ -280,6 +280,7 @@ export interface PostValue {
   /** The last 500, newest first by (clock, id). */
   readonly ancestors: readonly Lineage[]
   readonly slugs: readonly HeldSlug[]
+  /** Every listing that contains or once contained the post. */
   readonly places: readonly ListingMembership[]
   /** The clock of the erasure, if this value is a tombstone (`erasedPost`). */
   readonly erased?: number

@@ -38,7 +38,10 @@ export interface View {
   readonly fields: RevisionFields
   /** Ascending by id. */
   readonly conflicts: readonly OpenConflict[]
-  /** Ids of the heads whose text it holds, sorted; a pending view has one. Joined by `.` they are the post's `revision`. */
+  /**
+   * Ids of the heads that the view includes, sorted; a pending view has one. Joined by `.` they are the post's
+   * `revision`.
+   */
   readonly heads: readonly string[]
   /** Clock of the latest head, ms. */
   readonly clock: number
@@ -46,7 +49,7 @@ export interface View {
   readonly updatedAtMs: number
   /** A revision that the merge needs could not be read: only the latest readable head is shown. */
   readonly isPending: boolean
-  /** The deferred save whose provisional content a pending view shows. */
+  /** The id of the deferred save whose provisional content a pending view shows. */
   readonly provisional?: string
 }
 
@@ -200,7 +203,10 @@ class HeadMerger {
     return revision && findDeferredSave(revision)
   }
 
-  /** Puts each provisional revision after one that contains the replay of its deferred save; without one it waits. */
+  /**
+   * Sorts each provisional revision after a revision that contains the replay of its deferred save. Until one exists,
+   * the provisional revision is not merged.
+   */
   #order(ids: readonly string[]): Record<'ready' | 'waiting', readonly string[]> {
     const ready = ids.filter((id) => this.deferredSave(id) === undefined)
     for (;;) {

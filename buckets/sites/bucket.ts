@@ -49,6 +49,7 @@ export interface SiteValue {
   readonly tagline?: Register<string>
   readonly about?: Register<string>
   readonly colophon?: Register<string>
+  /** The links in the sidebar's tools block. */
   readonly stuff?: Register<readonly SiteLink[]>
   /** Further links in the navigation. */
   readonly menu?: Register<readonly SiteLink[]>
@@ -67,6 +68,7 @@ export interface SiteValue {
   readonly commentDays?: Register<number | null>
   readonly webmentions?: Register<'on' | 'off'>
   readonly views?: Register<'on' | 'off'>
+  /** The theme. */
   readonly look?: Register<ThemeSettings>
   /** Custom content types, merged independently by name. */
   readonly kinds?: readonly StoredContentType[]
@@ -198,7 +200,7 @@ export interface OtherSiteValue {
   readonly name: string
   /** Its public URL, written by each add and each removal. */
   readonly url: Retractable<Register<string> & { readonly isRemoval?: true }>
-  /** Adds up to this clock are removed. Older servers read and write only this. */
+  /** Additions with a clock up to this value count as removed. Older servers read and write only this field. */
   readonly removed?: number
 }
 

@@ -9,7 +9,7 @@ export interface MissedPost {
   readonly id: string
   /** The time of the first attempt, or of the last resend. */
   readonly sinceMs: number
-  /** Failures since then that concerned only this recipient. */
+  /** The number of recipient-specific failures since `sinceMs`. */
   readonly failures: number
   /** Null: no retry is scheduled. */
   readonly retryMs: number | null
@@ -44,7 +44,7 @@ export function mergeMissedPosts(
   return unionBy(a, b, ({ id }) => id, furthest)
 }
 
-/** The list as it is written. */
+/** Prunes the list before it is stored. */
 export function pruneMissedPosts(
   posts: readonly MissedPost[],
   nowMs: number,

@@ -44,9 +44,9 @@ export interface SendingState {
   readonly recent?: readonly { readonly endMs: number; readonly count: number }[]
 }
 
-/** Exists while nodes are down. */
+/** A delivery delay that is recorded while Riak nodes are down. */
 export interface NodeWait {
-  /** From then on, emails are sent regardless. */
+  /** After this time, emails are sent even if the nodes are still down. */
   readonly untilMs: number
   /** Whether emails are waiting now. */
   readonly isStalled: boolean

@@ -65,7 +65,7 @@ export interface Delivery {
 
 export interface SubscriberValue {
   readonly schema: 1
-  /** Empty in a write that did not find the value, and after an erasure. */
+  /** Empty after an erasure, or if the writer could not read the stored subscriber. */
   readonly email: string
   readonly createdMs?: number
   /** Absent until the owner confirms the address. */
@@ -74,6 +74,7 @@ export interface SubscriberValue {
   readonly toldMs: number
   /** When the subscribe form was recently submitted with this address, newest first. */
   readonly askedMs: readonly number[]
+  /** The latest double opt-in confirmation request. */
   readonly question?: Register<ConfirmationRequest>
   readonly delivery?: Register<Delivery>
   readonly missed?: readonly MissedPost[]
@@ -115,7 +116,9 @@ function latest<T>(
   return a && b ? later(a, b) : (a ?? b)
 }
 
-/** What an erasure leaves. The subscription stays so that an unsubscribe that has not seen the erasure still counts. */
+/**
+ * Removes personal data for an erasure. The subscription is retained, so that a concurrent unsubscribe still applies.
+ */
 export function withoutPersonalData({
   toldMs,
   subscription,
@@ -178,7 +181,7 @@ function mergeFields(a: SubscriberValue, b: SubscriberValue): SubscriberValue {
 
 /** Indexes subscribers by state, newest first. */
 export const subscriberField = 'subscriber_bin'
-/** The state under which a write is indexed that did not find the subscriber, and so has no email address. */
+/** The index state of a record that has no email address, because its writer could not read the stored subscriber. */
 export const partialState = 'partial'
 /** Indexes subscribers by pending email task and time. */
 export const emailTaskField = 'letter_bin'

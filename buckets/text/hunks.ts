@@ -137,7 +137,10 @@ function trimSpan({ base, side }: Texts, span: Span): Span {
   return { base: [baseFrom, baseTo], side: [sideFrom, sideTo] }
 }
 
-/** Positions of tokens that occur exactly once in both: the longest list that ascends in both. */
+/**
+ * Finds the tokens that occur exactly once in each list, and returns the positions of the longest sequence that has the
+ * same order in both.
+ */
 function findAnchors({ base, side }: Texts, span: Span): readonly (readonly [number, number])[] {
   const inBase = uniquePositions(base, span.base)
   const inSide = uniquePositions(side, span.side)
@@ -163,7 +166,10 @@ function uniquePositions(
   return at
 }
 
-/** Patience sorting: of pairs that ascend in the first number, the longest list that ascends in the second. */
+/**
+ * Uses patience sorting. Given pairs sorted by their first number, returns the longest subsequence whose second numbers
+ * also increase.
+ */
 function longestIncreasingSubsequence(
   pairs: readonly (readonly [number, number])[],
 ): readonly (readonly [number, number])[] {

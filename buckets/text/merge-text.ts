@@ -134,8 +134,7 @@ export function budgets(): Budgets {
 }
 
 /**
- * Compares two lists of tokens with the one that both were made from, and tells which regions one side
- * changed, and which both.
+ * Compares two lists of tokens with their common base, and reports which side changed each region.
  *
  * Pure; symmetric in its two sides.
  *
@@ -243,7 +242,7 @@ class Cursor {
     return [from + this.#shift, to + this.#shift]
   }
 
-  /** Passes all hunks that begin in the range or touch its end. @returns the range in the side. */
+  /** Consumes all hunks that begin in the range or touch its end. @returns the range in the side. */
   take([from, to]: Range): Range {
     const start = from + this.#shift
     for (; this.nextStart() <= to; this.#next++) {

@@ -27,7 +27,9 @@ export const accessSchema: z.ZodType<StoredAccess> = z.looseObject({
   clock: clockSchema,
 })
 
-/** For each post and use, so that polling a list does not evict the revision that is being edited. */
+/**
+ * The limit applies per post and type of use, so that polling a list does not evict the revision that is being edited.
+ */
 export const accessesPerUseMax = 4
 /** About 150 kB. */
 const accessesMax = 1_000

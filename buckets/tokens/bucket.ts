@@ -88,7 +88,7 @@ export function isErasedToken({ createdAtMs }: TokenValue): boolean {
 
 const scopeRank: Readonly<Record<Scope, number>> = { read: 0, write: 1, admin: 2 }
 
-/** Merges tokens: if either copy is erased or revoked, the token is; the smaller of two scopes wins. */
+/** Merges tokens. An erasure or revocation on either side wins, as does the narrower scope. */
 export function mergeTokens(a: TokenValue, b: TokenValue): TokenValue {
   if (isErasedToken(a) || isErasedToken(b)) return erasedToken
   const expiresAtMs = firstTime(a.expiresAtMs, b.expiresAtMs)

@@ -52,7 +52,7 @@ export interface Environment {
 
 const secrets = new Set(['SESSION_SECRET', 'AKISMET_KEY', 'RIAK_PASSWORD', 'SMTP_URL'])
 const secretCharsMin = 32
-/** Only these are checked for typing errors: other names may belong to other programs. */
+/** Only variables with these prefixes are checked for typos. Others may belong to other programs. */
 const ownPrefixes = /^(?:RINGPOST|RIAK|AKISMET)_/
 
 /** Angle brackets are rejected because they delimit the address in an email header. */

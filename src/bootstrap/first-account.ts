@@ -56,7 +56,7 @@ export async function createSetupLink(
   return { offer, path: `/admin/setup?token=${token}` }
 }
 
-/** @returns the offer and its token, which is shown to the operator and never stored. */
+/** @returns the setup link's state and its token, which is shown to the operator and never stored. */
 export function openSetup(options: {
   readonly clock: Clock
   readonly random: Random

@@ -163,7 +163,7 @@ function toLabConflict(conflict: ConflictView): LabConflict {
 const toSavedText = (posts: Blog['posts'], { post, merge }: SaveResult): Promise<LabText> =>
   toLabText(posts, post, merge)
 
-/** The collaborative editing demo uses a separate post, through the same API as the blog's editor. */
+/** The collaborative editing demo uses a separate post, accessed through the same API as the blog's editor. */
 const collaborationId = '01J0000000000000000000TYPE'
 const collaborationPost = {
   title: 'Together',

@@ -187,7 +187,7 @@ export const limits = {
   // HTTP requests
   /** JSON: a post whose characters are all escaped, with six bytes for each. */
   requestBytesMax: 6_291_456,
-  /** The comment form, percent-encoded (three bytes for each). */
+  /** The comment form, percent-encoded (up to three bytes per input byte). */
   formBytesMax: 131_072,
   /** The form of the settings, percent-encoded. */
   settingsFormBytesMax: 1_048_576,

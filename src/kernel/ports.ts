@@ -201,7 +201,7 @@ export interface Passwords {
   /** @returns the hash, salt and parameters as one string, for `verify`. */
   hash(password: string): Promise<string>
   /**
-   * @param encoded - the result of `hash`. For anything else the password is wrong, and the check takes as long.
+   * @param encoded - the result of `hash`. Any other value fails verification in the same amount of time.
    * @returns `isDated` if the hash was made with weaker parameters than `hash` uses now.
    */
   verify(

@@ -14,7 +14,7 @@ export function isMailboxMissing(reply: string): boolean {
   return /^5\.(?:1\.(?:[1236]|10)|2\.1)$/.test(enhancedCode(reply)) || unknownUser.test(reply)
 }
 
-/** Also a mailbox that is full or temporarily unavailable. */
+/** Also matches replies about a full or temporarily unavailable mailbox. */
 export function isAboutMailbox(reply: string): boolean {
   return isMailboxMissing(reply) || /^(?:[45]\.2\.2|4\.[12]\.[012])$/.test(enhancedCode(reply))
 }

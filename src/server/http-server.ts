@@ -21,7 +21,7 @@ import { CommandError } from '../terminal/command-error.ts'
 import { systemCode } from '../kernel/errors.ts'
 import { createRequestScheduler } from './request-scheduler.ts'
 
-/** After so many requests the connection is closed, so that a load balancer can choose another server. */
+/** After this many requests the connection is closed, so that a load balancer can choose another server. */
 const httpRequestsPerConnectionMax = 10_000
 export const httpHeaderBytesMax = 16_384
 /**

@@ -20,7 +20,7 @@ export interface PlanOptions extends Pick<Plan, 'lastWriteWins' | 'quorums'> {
   readonly stepCount?: number | undefined
 }
 
-/** Every plan has the other two. */
+/** Excludes the two workloads that every plan includes. */
 export const optionalWorkloads: readonly string[] = [...workloads.keys()].filter(
   (name) => name !== 'faults' && name !== 'maintenance',
 )

@@ -32,7 +32,7 @@ const drainMsMax = 20_000
 const requestMsMax = 120_000
 
 export class Scenario<W extends System> {
-  /** Violations during the steps, which no later state can make up for. */
+  /** Violations during the steps. They fail the run regardless of the final state. */
   readonly report: Report = new Report()
   readonly timeline: Timeline = new Timeline()
   readonly #world: W

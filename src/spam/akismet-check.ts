@@ -201,7 +201,9 @@ class Breaker {
   #isRejected = false
   #isProbing = false
 
-  /** @returns `well` if a call may be made. After the call, `succeeded`, `failed` or `refused` must be called. */
+  /**
+   * @returns `well` if a call may be made. After the call, `succeeded`, `failed` or `recordRejection` must be called.
+   */
   enter(nowMs: number): BreakerState {
     const state = this.state(nowMs)
     if (state !== 'well') return state

@@ -1,5 +1,6 @@
 /**
- * Decides the status of a new comment: by the form's traps first, then by the spam check (table in README.md).
+ * Decides the status of a new comment: by the form's honeypot and timestamp first, then by the spam check (table in
+ * README.md).
  *
  *     hidden field filled in ─▶ spam, Akismet is not asked
  *     discard ──▶ thrown away, counted      (an edit: spam)

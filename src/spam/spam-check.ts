@@ -43,7 +43,10 @@ export interface SpamCheck {
   check(submission: Submission): Promise<Verdict>
   report(kind: 'spam' | 'ham', submission: Submission): Promise<SpamReportResult>
   verifyKey(): Promise<KeyVerification>
-  /** What the last call showed. `away` and `refused` end after a pause, so that the service is tried again. */
+  /**
+   * The service's state as of the last call. `away` and `refused` end after a pause, so that the service is tried
+   * again.
+   */
   state(): CheckState
   /** Describes the account problem that makes the service reject calls, if there is one. */
   refusal?(): string | undefined

@@ -1,4 +1,7 @@
-/** The writes to one comment, and what follows for its final state. `index verify` checks that its thread lists it. */
+/**
+ * The writes to one comment, and the resulting constraints on its final state. `index verify` checks that its thread
+ * lists it.
+ */
 
 import type { Observer } from '../simulator/clients/observer.ts'
 import { History, type Write } from '../simulator/model/history.ts'

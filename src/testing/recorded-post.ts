@@ -1,6 +1,6 @@
 /**
- * The writes to one post, and what follows for its final state. The simulator's `PostModel` relies on marker words and
- * known bases; this model accepts whatever a test writes.
+ * The writes to one post, and the resulting constraints on its final state. The simulator's `PostModel` relies on
+ * marker words and known bases; this model accepts whatever a test writes.
  */
 
 import type { Observer } from '../simulator/clients/observer.ts'
@@ -110,7 +110,7 @@ export class RecordedPost {
     observer.requireSameEverywhere('page', this.name, page.replace(/<[^>]*>/g, ''))
   }
 
-  /** A saved word must remain, unless a save that can have seen it has fewer occurrences of it. */
+  /** A saved word must remain, unless a save that may have seen the word contains fewer occurrences of it. */
   #checkText({ report }: Observer, text: string): void {
     const present = countWords(text)
     const mayBeRemoved = (word: string): boolean =>
@@ -133,7 +133,7 @@ export class RecordedPost {
     }
   }
 
-  /** An unacknowledged write excuses a retraction without requiring it. */
+  /** After an unacknowledged write, a retraction is allowed but not required. */
   #allowRetractions(label: string, retracts: readonly Aspect[]): void {
     this.history.add(label, { retracts })
   }

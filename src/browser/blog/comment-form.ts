@@ -64,7 +64,9 @@ function persistDraft(form: CommentForm, key: string, identityFields: readonly F
   form.addEventListener('input', () => storeValues('sessionStorage', key, readValues(fields)))
 }
 
-/** Requests the anti-spam stamp when the reader starts writing. A failed request is retried on the next input. */
+/**
+ * Requests the form's signed timestamp when the reader starts writing. A failed request is retried on the next input.
+ */
 function fetchStampOnFirstUse(form: CommentForm, postPath: string): void {
   const { stamp, ticket } = form.elements
   let isRequested = false
@@ -85,7 +87,7 @@ function fetchStampOnFirstUse(form: CommentForm, postPath: string): void {
 function addRememberCheckbox(form: CommentForm, identityFields: readonly Field[]): void {
   let checkbox: HTMLInputElement | undefined
   form.addEventListener('focusin', (event) => {
-    // Inserting it during a click on a submit button would move the button away from the pointer.
+    // Inserting the checkbox during a click on a submit button would move the button away from the pointer.
     if (checkbox || (event.target as Field).type === 'submit') return
     checkbox = createElement('input', {
       type: 'checkbox',

@@ -22,10 +22,12 @@ function liveRegion(element: Element): (...content: Content) => void {
   }
 }
 
+/** `#kept` shows the save status. */
 const statusElement = requireElement('#kept', Element)
 const setStatus = liveRegion(statusElement)
 const setPresence = liveRegion(requireElement('#others', Element))
 
+/** `#trouble` is the error banner. */
 export const showError = liveRegion(requireElement('#trouble', Element))
 
 /** @param isAnnounced - false for routine autosaves, which would interrupt a screen reader at every pause. */

@@ -14,7 +14,7 @@ export interface Backup {
   readonly content: DocumentUpdate[] | LegacyBackup
 }
 
-/** Left by the editor of earlier versions. It becomes a private draft. */
+/** A backup written by the editor of an earlier release. It is uploaded as a private draft. */
 interface LegacyBackup {
   readonly typed: Fields
   readonly was: string

@@ -109,7 +109,7 @@ export function assessClocks(facts: readonly ClockFacts[]): Findings {
   })
 }
 
-/** The smallest offset that the error allows. */
+/** The smallest offset within the measurement error. */
 function leastOffsetMs({ offsetMs, errorMs }: ClockFacts): number {
   return Math.abs(offsetMs) - errorMs
 }
@@ -157,7 +157,7 @@ function formatOffset(offsetMs: number): string {
 const slowMs = 100
 const timesSlower = 5
 
-/** Finds a node through which the same puts take much longer than through the others. */
+/** Finds a node whose write latency is much higher than that of the other nodes. */
 export function assessWriteTimes(facts: readonly ClockFacts[]): Findings {
   const quickestMs = Math.min(...facts.map(({ tookMs }) => tookMs))
   return facts.flatMap(({ node, address, tookMs }) => {

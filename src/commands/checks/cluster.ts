@@ -307,7 +307,7 @@ function assessDownNodes(
   return findings
 }
 
-/** Whether a preflist failed because the node does not know such requests: Riak before 2.1. */
+/** Whether a preflist failed because the node does not support preflist requests (Riak before 2.1). */
 export function hasNoPreflists(error: StoreError): boolean {
   return error.code === 'BLOG_REFUSED_BY_RIAK'
 }

@@ -120,7 +120,7 @@ function readExpiryMs(certificate: string | undefined): number | undefined {
 }
 
 function assessFolder({ dataFolder }: Environment, folder: DataFolder | undefined): Findings {
-  // It is created at the first start, with the right mode.
+  // The folder is created with the correct mode on first startup.
   if (folder === undefined) return []
   const findings: Finding[] = []
   if ((folder.mode & 0o007) !== 0) {

@@ -171,7 +171,7 @@ export async function runChecks(
     const run = turn.then(async () =>
       withCheckName(check.name, await runWithTimeout(check, context)),
     )
-    // Its errors are thrown below.
+    // The check's errors are thrown below.
     turn = turn.then(() => waitAtMost(context.clock, checkStaggerMs, run, () => undefined))
     return run
   })

@@ -48,11 +48,11 @@ export interface BlogCommand extends StoreRequest {
 
 interface OpenRiak {
   readonly riak: RiakKv
-  /** `host:port` of each node that it talks to. */
+  /** The `host:port` of each Riak node in use. */
   readonly addresses: readonly string[]
   /** A description for messages, such as `the data folder /srv/blog/data`. */
   readonly where: string
-  /** Others may use it at the same time: a server on this machine, or other users of RIAK_NODES. */
+  /** Whether other processes may use the store concurrently: a local server, or other clients of RIAK_NODES. */
   readonly isShared: boolean
   /** Idempotent. */
   close(): Promise<void>

@@ -344,7 +344,7 @@ interface Rendered {
   readonly isCurrent: boolean
 }
 
-/** Whether none of these was changed since the rendering began. */
+/** Whether none of these dependencies has changed since the render began. */
 type IsUnchanged = (dependencies: readonly string[]) => boolean
 
 /** @param begin - called when the render leaves the queue. */

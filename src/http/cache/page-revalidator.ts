@@ -1,8 +1,8 @@
 /**
  * Removes retracted content from the page cache without waiting for a reader, so that an outage cannot bring it back.
  *
- * Each round polls the change feed, then renders the pages that the feed cannot vouch for: those that are invalidated,
- * restored from disk or incomplete, and those that were cached before or during a gap in the feed.
+ * Each round polls the change feed, then renders the pages that the feed cannot confirm as current: those that are
+ * invalidated, restored from disk or incomplete, and those that were cached before or during a gap in the feed.
  */
 
 import { recurring, type Recurring } from '../../kernel/async.ts'
@@ -14,7 +14,7 @@ import type { PageCacheEntry } from './segmented-lru.ts'
 const intervalMs = 15_000
 const pagesPerRound = 100
 const roundMsMax = 10_000
-/** Without the change feed, a page of this age is rendered again: in every second round. */
+/** Without the change feed, pages are re-rendered at this age, which means every second round. */
 const unverifiedMsMax = 25_000
 
 interface RevalidatorOptions {

@@ -86,7 +86,7 @@ export class PageSnapshots {
   readonly #options: PageSnapshotsOptions
   /** What the file holds, or will hold once it is written. */
   #snapshots = new Map<string, PageSnapshot>()
-  /** Pages that were in the file and are still cached: they return to it once they are rendered again. */
+  /** The keys of previously saved pages that are still cached. They are saved again after their next render. */
   #savedKeys: readonly string[] = []
   /** The fingerprint of the file's current content. */
   #written = ''
@@ -147,7 +147,10 @@ export class PageSnapshots {
     if (!this.#isStopped) await this.collect()
   }
 
-  /** Saves the most used pages. While a page is incomplete its last copy stays, unless that predates this process. */
+  /**
+   * Saves the most used pages. An incomplete page keeps its previous snapshot, unless an earlier process created that
+   * snapshot.
+   */
   async collect(): Promise<void> {
     const { cache } = this.#options
     const next = new Map<string, PageSnapshot>()

@@ -38,9 +38,9 @@ const stampPurpose = 'comment form opened on'
 const signedText = (postId: string, time: string): string => `${postId} at ${time}`
 
 /**
- * Creates a signed timestamp that shows how long the comment form was open. Personalised pages include it in the form.
- * On cached pages, the script fetches it when the form is first used. People take more than a few seconds, and a bot
- * that submits the cached form has no stamp.
+ * Creates a signed timestamp (the `stamp` field) that shows how long the comment form was open. Personalised pages
+ * include it in the form. On cached pages, the script fetches it when the form is first used. People take more than a
+ * few seconds, and a bot that submits the cached form has no stamp.
  *
  *     <ms since 1970, base 36>.<signature over it and the post's id>
  *
@@ -68,7 +68,7 @@ export function classifyStamp(
   return ageMs > commentStampMsMax ? 'old' : 'good'
 }
 
-/** Returns the stamp for a redisplayed form: the submitted one if it is still valid, otherwise a new one. */
+/** Returns the signed timestamp for a redisplayed form: the submitted one if it is still valid, otherwise a new one. */
 export function reuseOrCreateStamp(
   stamp: string,
   postId: string,

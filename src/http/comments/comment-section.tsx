@@ -55,7 +55,8 @@ export async function readThread(
     return await web.blog.comments.ofPost(post.id, { limit: limits.pageComments, cursor: after })
   } catch (error) {
     if (!isStoreOutage(error)) throw error
-    // For minutes after a node's return the store cannot prove that a post has no comments, and most have none.
+    // For minutes after a node recovers, the store cannot confirm that a post has no comments, and most posts have
+    // none.
     const isExpected = error instanceof StoreError && error.code === 'BLOG_UNSETTLED'
     web.log.write(isExpected ? 'debug' : 'warn', 'comments could not be read', {
       post: post.id,
@@ -216,7 +217,7 @@ function PersonalisedForm(props: {
   )
 }
 
-/** @param visit - undefined for the cached public page, whose form has no timestamp. */
+/** @param props.visitor - undefined for the cached public page, whose form has no timestamp. */
 export function CommentSection(props: {
   readonly web: AppContext
   readonly post: PostView

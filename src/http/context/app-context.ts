@@ -16,7 +16,7 @@ import type { Links } from '../urls/links.ts'
 import type { RenderMemo } from '../cache/render-memo.ts'
 import type { Related } from '../page-data/related-posts.ts'
 
-/** The one-time link by which a fresh blog gets its first account (`src/bootstrap/first-account.ts`). */
+/** The one-time setup link that creates a new blog's first account (`src/bootstrap/first-account.ts`). */
 export interface SetupOffer {
   isOpen(): boolean
   stateOf(token: string): 'open' | 'wrong' | 'used' | 'expired'
@@ -24,7 +24,7 @@ export interface SetupOffer {
   use<T>(create: () => Promise<T>): Promise<T | 'used'>
 }
 
-/** A signed-in commenter. */
+/** A signed-in user, as seen by public pages and the comment form. */
 export interface Writer {
   readonly name: string
   readonly displayName: string
@@ -46,7 +46,7 @@ export interface HttpConfig {
 export interface AppContext {
   /** The store, with crossposts resolved in slug lookups and listings (`../page-data/crossposts.ts`). */
   readonly blog: Blog
-  /** Posts of other sites that this one shows. */
+  /** Resolves posts that are crossposted from other sites. */
   readonly crossposts: Crossposts
   readonly clock: Clock
   readonly log: Log
@@ -63,7 +63,7 @@ export interface AppContext {
   readonly isAdditionalSite: boolean
   /** If absent, `/search` reports that search is unavailable. */
   readonly search?: Search
-  /** If absent, images are not resized. */
+  /** The image scaler. If absent, images are not resized. */
   readonly pictures?: ImageScaler
   /** If absent, remote images in pasted content are not downloaded. */
   readonly downloads?: Downloads
@@ -97,6 +97,7 @@ export interface AppContext {
 export interface ImportState {
   /** The names of the uploaded files. */
   readonly file: string
+  /** `arriving` means that the upload is in progress. */
   readonly state: 'arriving' | 'running' | 'done' | 'failed'
   /** For example, `120 of 500 posts`. `total` is 0 if unknown. */
   readonly progress?: { readonly done: number; readonly total: number; readonly what: string }
@@ -178,7 +179,7 @@ export interface Imports {
 // The sites hosted by one server, implemented in `src/server/sites`.
 
 export interface ServedSites {
-  /** The total number of sites, including the first, and the number currently loaded. */
+  /** `listed` is the total number of sites, including the primary one. `awake` is the number currently loaded. */
   counts(): { readonly listed: number; readonly awake: number }
   /** Reloads the site list immediately. Call it after changing the list. */
   refresh(): Promise<void>
@@ -216,13 +217,13 @@ export interface ReportedNode {
   readonly roundTripMs: number
   readonly reads: ResponseTimes | undefined
   readonly writes: ResponseTimes | undefined
-  /** Undefined if this server cannot access the node's `/stats`. */
+  /** The node's statistics. Undefined if this server cannot access its `/stats`. */
   readonly numbers: ReportedNodeStats | undefined
 }
 
 export interface ReportedFinding {
   readonly isWrong: boolean
-  /** A sentence without its full stop. */
+  /** The message: a sentence without a full stop. */
   readonly what: string
   /** The suggested fix, as a command if possible. */
   readonly advice: string | undefined

@@ -141,7 +141,10 @@ async function findEpisode(
 
 const mayHaveAudio = (post: PostView | undefined): boolean => /<audio\b/i.test(post?.body ?? '')
 
-/** The posts of the first page, then older ones with audio for as long as each batch has some: podcast apps need all episodes. */
+/**
+ * Reads the first page of posts, then older posts with audio until a batch has none, because podcast apps need all
+ * episodes.
+ */
 async function readFeedPosts(
   web: AppContext,
   name: AnyListing,

@@ -211,7 +211,7 @@ export function withLocale<T>(locale: Locale | undefined, render: () => T): T {
 
 /* Machine-readable dates use UTC. */
 
-/** RFC 822 as RSS wants it, e.g. `Tue, 26 Dec 2017 14:05:00 GMT`. */
+/** RFC 822 as RSS requires, e.g. `Tue, 26 Dec 2017 14:05:00 GMT`. */
 export function rssDate(iso: string): string {
   return new Date(iso).toUTCString()
 }
@@ -366,7 +366,7 @@ export function createDateFormatters(tag: string, zone: string): SiteDates {
         ? month(`2000-${number}`).replace(' 2000', '')
         : monthOfYear(`2000-${number}`),
     shortMonth: (number) => shortMonth(`2000-${number}`),
-    // A Hungarian year has its dot before a month only.
+    // In Hungarian, a year is followed by a dot only if a month comes next.
     year: /^hu\b/.test(tag) ? (number) => number : isoFormatter(year, 'UTC'),
   }
 }

@@ -49,7 +49,7 @@ function isAnimated(bytes: Uint8Array): boolean {
  * Wraps an image in a `<picture>` with its resized variants. Browsers without WebP load the original.
  *
  * @param tag - a sanitised `<img>` with a width.
- * @param path - the original's path. @param size - the original's dimensions.
+ * @param path - the original's path. The third argument holds the original's dimensions.
  */
 export function withSrcset(
   tag: string,

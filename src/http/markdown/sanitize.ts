@@ -1,5 +1,5 @@
 /**
- * Makes HTML safe: an allow-list of elements, attributes and URL schemes, applied to everything that marked makes, so
+ * Makes HTML safe: an allow-list of elements, attributes and URL schemes, applied to everything that marked renders, so
  * that nothing in a post, a comment or an import can run.
  *
  * In the same pass headings get consecutive levels below the page's own, ids are made unique, a heading's link to
@@ -81,7 +81,7 @@ function createOutline(): (level: number) => number {
 
 function createIds(): (preferred: string) => string {
   const taken = new Set<string>()
-  /** The last number tried: thousands of equal headings must not be counted from 1 each time. */
+  /** The last suffix used for each id, so that thousands of identical headings do not each restart the search at 1. */
   const lastSuffixes = new Map<string, number>()
   return (preferred) => {
     let n = lastSuffixes.get(preferred) ?? 0

@@ -23,7 +23,7 @@ export interface LayoutData {
   readonly settings: SiteSettings
   /** The locale for the site's language and time zone. */
   readonly locale: Locale
-  /** Links of the menu that readers can follow. */
+  /** The menu links whose targets are visible to readers. */
   readonly menu: SiteSettings['menu']
   /** The logo's dimensions, if known, to prevent layout shift. */
   readonly logoSize: ImageDimensions | undefined

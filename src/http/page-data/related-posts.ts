@@ -116,7 +116,7 @@ export function createRelated(deps: {
   // An erasure or a bulk change on another server is announced without post ids.
   blog.changes.onMany(() => cache.clear())
 
-  /** Reads all posts of a rare tag, and those of a frequent tag that were published before this post. */
+  /** For a rare tag, reads all its posts. For a frequent tag, reads those published before this post. */
   async function readTagCandidates(
     post: PostView,
     tag: string,
@@ -337,7 +337,7 @@ async function read(deps: Deps, post: PostView): Promise<PostRelations> {
   }
 }
 
-/** The post that a target names, and all its names. */
+/** Resolves a target to its post and to all the targets that identify that post. */
 async function resolveTarget({ blog }: Deps, target: string) {
   const slug = slugOfTarget(target)
   if (slug === undefined) return { names: [target] }

@@ -158,7 +158,7 @@ interface RenderedLayout {
   readonly style: ThemeStyle
 }
 
-/** Rendered once for all pages: sidebar and stylesheet are most of the HTML around a text. */
+/** Cached for all pages, because the sidebar and stylesheet make up most of the HTML around a post. */
 const renderedLayouts = new WeakMap<LayoutData, RenderedLayout>()
 
 function renderLayout(web: AppContext, layout: LayoutData): RenderedLayout {

@@ -103,7 +103,7 @@ class GraphWalk {
   readonly #nodes = new Map<string, GraphNode>()
   readonly #relations = new Map<string, GraphRelation>()
   readonly #unfinished = new Set<string>()
-  /** Posts that were read on the way. */
+  /** Posts that were read during the traversal. */
   readonly #posts = new Map<string, PostView>()
   #calls = 0
   #isOver = false

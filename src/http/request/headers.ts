@@ -25,8 +25,8 @@ export function matchesIfNoneMatch(header: string | undefined, tags: readonly st
 /**
  * `If-Match` of a save: `*`, or one strong tag that holds revision ids joined by `.`.
  *
- * Several tags would mean "any of these": no author's text is based on one of two unknown versions, so a list is
- * malformed here. A weak tag matches nothing (RFC 9110 §13.1.1).
+ * Several tags would mean "any of these", which does not identify the base of an edit, so a list is rejected as
+ * malformed. A weak tag matches nothing (RFC 9110 §13.1.1).
  *
  * @returns the ids, sorted and unique, or `*`: the post as it is now.
  * @throws WebError BLOG_IF_MATCH_REQUIRED, BLOG_BAD_IF_MATCH; OperationError BLOG_NOT_A_REVISION

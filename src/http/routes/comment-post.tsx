@@ -237,7 +237,7 @@ export async function receiveComment(
       { errors: new Map([['form', notStored(error, locale.messages)]]) },
       error,
     )
-  // A comment on a post that is not there does not count towards the limit.
+  // A comment on a post that does not exist does not count towards the limit.
   const postId = await findPost(submission).catch(fail)
   if (postId instanceof Response) return postId
   const { addressGroup } = submission.sender

@@ -22,9 +22,12 @@ import { contentHash, type ContentHash } from '../request/security.ts'
 
 /** The colour variables of `palette.css` and `style.css` that a preset overrides. */
 export interface Palette {
+  /** The page background. */
   readonly paper: string
   readonly raised: string
+  /** The text colour. */
   readonly ink: string
+  /** The colour of muted text. */
   readonly soft: string
   readonly line: string
   readonly link: string

@@ -1,5 +1,5 @@
 /**
- * Tells a problem of the sender from a problem of one recipient by the pattern of failures, not by their wording.
+ * Distinguishes sender problems from recipient problems by the pattern of failures, not by their wording.
  *
  *     a few failures, then an accepted email ─▶ isolated: they are about their recipients
  *     a run of failures ──────────────────────▶ paused: one probe every five minutes, until one is accepted
@@ -15,7 +15,7 @@ import { areSimilar } from '../smtp-replies.ts'
 import { failuresInRowMax, type Failure } from './deliver.ts'
 
 const acceptedPerConnection = 100
-/** Without a later accepted email, this many missing mailboxes in a row are not believed. */
+/** This many consecutive "mailbox does not exist" replies are not trusted unless a later email is accepted. */
 const suspiciousRun = 3
 
 export interface Attempt {
@@ -23,14 +23,14 @@ export interface Attempt {
   readonly announcedMs: number
   /** The last email to this recipient failed in isolation. */
   readonly hasFailedAlone: boolean
-  /** @param isConclusive - whether a reply that the mailbox does not exist can be believed. */
+  /** @param isConclusive - whether a reply that the mailbox does not exist can be trusted. */
   readonly onIsolated: (failure: Failure, isConclusive: boolean) => Promise<void>
 }
 
 type FailedAttempt = Attempt & { readonly failure: Failure }
 type BreakerState = Omit<SendingState, 'recent'>
 
-/** How much a failure says about the sender. Old lists have runs of dead mailboxes. */
+/** How strongly a failure indicates a sender problem. Old lists often contain consecutive invalid addresses. */
 function weigh({ failure, hasFailedAlone }: FailedAttempt): number {
   if (hasFailedAlone && (failure.isAboutMailbox || failure.kind === 'rejected')) return 0
   return failure.isAboutMailbox ? 0.5 : 1
@@ -49,7 +49,7 @@ export class CircuitBreaker {
   #pause: BreakerState['pause']
   #stalledMs: number
   #connections: number
-  /** Failures that no accepted email has followed, the earliest first. */
+  /** The failures since the last accepted email, oldest first. */
   #run: FailedAttempt[] = []
   #isOpen = false
   #inFlight = 0
@@ -84,7 +84,7 @@ export class CircuitBreaker {
     send: () => Promise<Failure | undefined>,
     record: (failure: Failure | undefined) => Promise<void>,
   ): Promise<void> {
-    // An email that was already in flight says nothing about a failure.
+    // The success of an email that was already in flight does not show that a failure was isolated.
     const lastFailure = this.#run.at(-1)
     this.#inFlight += 1
     const failure = await send()
@@ -96,12 +96,15 @@ export class CircuitBreaker {
     for (const each of isolated) await each.onIsolated(each.failure, true)
   }
 
-  /** Classifies the failures at the end of the round, which no accepted email can explain any more. */
+  /**
+   * Classifies the failures that remain at the end of the round, when no accepted email can show that they were
+   * isolated.
+   */
   async finish(): Promise<void> {
     if (this.#isOpen) return
     if (this.#accepted > 0 && !this.#hasFailed) this.#addConnection()
     const isShort = this.#run.length < suspiciousRun
-    // A short list never produces a full run.
+    // A short subscriber list never reaches the threshold for consecutive failures.
     const aboutSender = this.#run.filter(
       (each) => this.#accepted === 0 && each.announcedMs > 0 && weigh(each) > (isShort ? 0.5 : 0),
     )

@@ -36,7 +36,7 @@ export function createConfirmationMail(options: SubscriberMailOptions): MailWork
     async send(subscriber, deliver) {
       const { reader, email, question, askedMs } = subscriber
       if (question === undefined || (question.dueMs ?? Infinity) > clock.nowMs()) {
-        // Siblings have index entries of their own until their merge is written.
+        // Each sibling has its own index entries until the merged value is written.
         await subscribers.recordProgress(reader, {})
         return false
       }

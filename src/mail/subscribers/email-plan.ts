@@ -9,7 +9,7 @@ import type { MissedPost, Subscriber } from '../../store/blog/blog.ts'
 import type { DuePost } from './schedule.ts'
 
 export interface EmailPlan {
-  /** The posts to send, each as it is recorded if the email fails. May be empty. */
+  /** The posts to send, as the records to store if the email fails. May be empty. */
   readonly posts: readonly MissedPost[]
   /** Posts that are postponed or abandoned. */
   readonly skipped: readonly MissedPost[]

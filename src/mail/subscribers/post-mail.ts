@@ -25,7 +25,7 @@ export function createPostMail(options: SubscriberMailOptions): MailWorker {
   const isAnyWaiting = (schedule: Schedule, withinMs = 0): Promise<boolean> =>
     isAnyDue({ due: () => waitingReaders(subscribers, schedule, clock.nowMs() + withinMs) })
 
-  /** Each outage starts a wait, and so does each post that becomes due after it has ended. */
+  /** A new delay starts with each outage, and for each post that becomes due after the previous delay has ended. */
   const waitEndMs = (wait: NodeWait | undefined, dueMs: number): number =>
     wait === undefined || dueMs > wait.untilMs ? clock.nowMs() + nodeWaitMs : wait.untilMs
 
@@ -37,7 +37,7 @@ export function createPostMail(options: SubscriberMailOptions): MailWorker {
     await newsletter.saveStatus({ nodeWait: wait ?? null })
   }
 
-  /** A pause with nothing left to send ends, or stays as a notice if its post has expired. */
+  /** Ends a pause if nothing is left to send. If its post has expired, the pause is retained as a notice. */
   const endIdlePause = async ({ pause, ...rest }: SendingState, schedule: Schedule) => {
     if (pause === undefined || (await isAnyWaiting(schedule, limits.emailRetryPeriodMs))) return
     const isExpired = schedule.each.some((post) => post.isExpired && post.atMs === rest.stalledMs)

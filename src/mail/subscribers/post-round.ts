@@ -28,9 +28,9 @@ import {
   type Schedule,
 } from './schedule.ts'
 
-/** Posts and the lease are read again after this, so a withdrawal stops the delivery that soon. */
+/** The interval for rereading the posts and the lease, and thus the longest time until a withdrawal stops delivery. */
 const refreshMs = 1_000
-/** A longer wait for the sending rate ends the round. */
+/** The round ends if the rate limit requires a longer wait than this. */
 const rateSleepMsMax = 2_000
 const backoffMsMax = 6 * 3_600_000
 /** A mailbox that is reported missing this often, over more than a day, is dropped without further evidence. */
@@ -46,10 +46,12 @@ export class PostRound {
   readonly #schedules: PromiseCache<Schedule>
   readonly #posts: PromiseCache<PostView | undefined>
   readonly #templates: PromiseCache<(reader: string) => EmailMessage>
-  /** What this round has stored: while nodes are down, a read may not show it. By reader, and by `reader/post`. */
+  /**
+   * Progress stored in this round, which reads may miss while nodes are down. Keyed by reader, and by `reader/post`.
+   */
   readonly #watermarks = new Map<string, number>()
   readonly #missed = new Map<string, MissedPost>()
-  /** What has not been added to the delivery records yet, by post. */
+  /** Counts that have not been added to the delivery records yet, by post. */
   readonly #counts = new Map<string, DeliveryCounts>()
   #saved: SendingState
   #recent: NonNullable<SendingState['recent']>
@@ -86,7 +88,7 @@ export class PostRound {
           connections: () => this.#breaker.connections,
         },
       )
-      // Emails that a shutdown aborts say nothing about the provider.
+      // Emails aborted by a shutdown do not indicate a provider problem.
       if (!this.#round.isOver()) await this.#breaker.finish()
     } finally {
       await this.#saveState()
@@ -130,7 +132,7 @@ export class PostRound {
   #schedule(): Promise<Schedule> {
     const { newsletter } = this.#options.blog
     return this.#schedules.getOrLoad('', async () => {
-      // Two servers that took the lease concurrently find that out here.
+      // This detects that two servers acquired the lease concurrently.
       this.#hasLease &&= await newsletter.postWork.acquire()
       await this.#saveState()
       await this.#saveCounts()
@@ -146,7 +148,8 @@ export class PostRound {
     this.#schedules.clear()
     const schedule = await this.#schedule()
     const { pause } = this.#breaker.state
-    // Probes alternate: bad mailboxes fail every retry, and greylisting fails every first attempt.
+    // Probes alternate between retries and first attempts, because bad mailboxes fail every retry, and greylisting
+    // fails every first attempt.
     if (pause !== undefined && pause.probes % 2 === 1 && newestDueMs(schedule) <= pause.attemptMs) {
       yield* blog.subscribers.due('retry', clock.nowMs())
     }

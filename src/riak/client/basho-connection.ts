@@ -24,7 +24,7 @@ import Module, { createRequire } from 'node:module'
 
 const lookup = sharedLookup()
 
-/** The client's own class: the package has no types. */
+/** The connection class of basho-riak-client, which ships no types. */
 interface ClientConnection extends Connection {
   _connection: Socket | null
   _receiveData(data: Buffer): void

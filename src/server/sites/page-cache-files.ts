@@ -11,7 +11,8 @@ export const pageCopiesPath = (dataFolder: string, site: string): string =>
   join(dataFolder, 'pages', `${site}.json`)
 
 /**
- * Deletes the page copies of closed sites, because nothing revalidates them. They stay during an outage. Never throws.
+ * Deletes the page snapshots of closed sites, because nothing revalidates them. They stay during an outage. Never
+ * throws.
  */
 export async function discardPageCopies(
   sites: readonly OtherSite[],

@@ -42,7 +42,7 @@ export class RealSystem extends System<RealServer> {
       get nowMs() {
         return Math.round(performance.now())
       },
-      // After an abort, whatever sleeps is abandoned.
+      // Pending sleeps are abandoned after an abort.
       sleep: (ms) =>
         setTimeout(Math.max(0, ms), undefined, { signal }).catch(
           () => new Promise(() => undefined),

@@ -9,7 +9,7 @@ import { Client, type HeaderMap, type HttpResponse } from './client.ts'
 /** What the observers of one round of checks share. */
 export interface Round {
   readonly report: Report
-  /** Whether the time is over in which servers distrust "not found" and respond with 503 instead. */
+  /** Whether the cluster has settled. Until then, servers distrust "not found" and respond with 503. */
   readonly isSettled: boolean
   /** What the first server showed, by name. */
   readonly views: Map<string, string>

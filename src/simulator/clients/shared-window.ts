@@ -1,4 +1,4 @@
-/** An open editor without a browser: a document of Yjs, and the reports that the editor's script would send. */
+/** An open editor without a browser: a Yjs document, and the sync requests that the editor's script would send. */
 
 import * as Y from 'yjs'
 
@@ -29,7 +29,7 @@ export class SharedWindow {
   readonly #typed: Uint8Array[] = []
   #sent: Uint8Array | undefined
 
-  /** @param post - as it was when the shared text began. */
+  /** @param post - the post when the shared document was created. */
   constructor(account: string, post: PostView) {
     this.#account = account
     this.#post = post
@@ -39,7 +39,7 @@ export class SharedWindow {
     })
   }
 
-  /** Sends one report and applies the response. */
+  /** Sends one sync request and applies the response. */
   async exchange({ collaboration }: Blog): Promise<EditorSyncResult | undefined> {
     const meeting = await collaboration.sync(this.#post.id, this.report(), () => undefined)
     this.take(meeting?.shared)

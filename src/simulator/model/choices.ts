@@ -26,7 +26,7 @@ export class Choices {
     return item
   }
 
-  /** One of the last few items, so that steps meet on the same entity. */
+  /** One of the last few items, so that steps often target the same entity. */
   recent<T>(items: readonly T[]): T {
     return this.one(items.slice(-4))
   }

@@ -48,7 +48,10 @@ export class History<Aspect extends string> {
     return write
   }
 
-  /** Extends a server's clock by what clients carried across a partition, in the bases of writes that it covers. */
+  /**
+   * Extends a server's clock with the base revisions of the writes that it covers, which clients may have carried
+   * across a partition.
+   */
   withBases(clock: CausalClock): CausalClock {
     const extended = this.writes
       .filter((write) => write.isCoveredBy(clock))

@@ -16,10 +16,10 @@ export function findMarkers(text: string): readonly string[] {
 }
 
 interface Marker {
-  /** More than one if a revert brought it back. */
+  /** There are several if a revert restored the word. */
   readonly insertions: Write[]
   readonly removals: Write[]
-  /** An author has resolved a conflict that showed it, so it may be in the text or not. */
+  /** An author has resolved a conflict that contained the word, so the final text may or may not include it. */
   isResolved: boolean
 }
 

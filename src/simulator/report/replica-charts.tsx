@@ -8,7 +8,7 @@ import { Band, Chart, DataTable, Legend, type Lane, type TimeScale } from './cha
 
 const objectsMax = 4
 const laneHeight = 19
-/** Shorter states are a write on its way to the other replicas. */
+/** Shorter states are only writes that are still replicating. */
 const stateMsMin = 20
 
 /** A, B, … Z, AA, BB, … */

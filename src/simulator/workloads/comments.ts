@@ -39,7 +39,7 @@ interface CommentModel {
 /** A comment whose id a client has learned. */
 interface KnownComment extends CommentModel {
   readonly id: string
-  /** Its author's, if it came from the form. */
+  /** The commenter's cookies, if the comment was submitted through the form. */
   readonly cookies?: HeaderMap
 }
 

@@ -1,4 +1,4 @@
-/** What clients have seen of one post and written to it, and what follows for its final state. */
+/** What clients have seen of one post and written to it, and the resulting constraints on its final state. */
 
 import type { Actor } from '../clients/actor.ts'
 import { conflictsSchema, postSchema, type Post, type PostFields } from '../clients/api.ts'

@@ -88,7 +88,7 @@ export const readers: Workload<World> = defineWorkload(
         importList: onReader({}, (actor, write, { name }) =>
           actor.execute(write, ({ subscribers }) => subscribers.importOne(row(name))),
         ),
-        // What a server writes that was sending a post when the fault began.
+        // Simulates the write of a server that was sending a post when the fault began.
         recordDelivery: onReader({}, (actor, write, { key }) =>
           actor.execute(write, ({ subscribers }) =>
             subscribers.recordProgress(key, { delivery: { againMs: null, reply: '' } }),
@@ -100,7 +100,7 @@ export const readers: Workload<World> = defineWorkload(
             subscribers.recordProgress(key, { isDropped: true }),
           ),
         ),
-        // It may reverse a drop, but never an unsubscribe or an erasure.
+        // Restoring may reverse a drop, but never an unsubscribe or an erasure.
         restore: onReader({}, (actor, write, { key }) =>
           actor.send(write, {
             to: 'POST /admin/subscribers',

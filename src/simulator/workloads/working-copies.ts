@@ -75,7 +75,7 @@ class SharedPost {
   readonly tabs: Tab[] = []
   /** Marker words, by what has happened to them. */
   readonly typed = new Set<string>()
-  /** In a save or an API edit, acknowledged or not. */
+  /** Words included in a save or an API edit, whether or not it was acknowledged. */
   readonly submitted = new Set<string>()
   readonly savedByApi = new Set<string>()
   readonly discarded = new Set<string>()

@@ -201,7 +201,7 @@ export class ExportScan {
     if (others.found !== undefined) yield* this.#object('sites', otherSites, others)
   }
 
-  /** Working copies that hold anything but the saved post, each after its snapshots. */
+  /** Yields the working copies that differ from the saved post or have snapshots. Each follows its snapshots. */
   async *#workingCopies(): AsyncGenerator<ExportScanStep> {
     for await (const copy of this.#scan(copies, isCopyKey)) {
       // Riak may still list the key of an erased post's working copy.
@@ -210,7 +210,7 @@ export class ExportScan {
       if (value?.isChanged === false && value.snapshots.length === 0) continue
       const keys = value?.snapshots.map(({ id }) => snapshotKey(value.postId, id)) ?? []
       for await (const snapshot of this.#readAll(snapshots, keys)) {
-        // It may have been evicted since.
+        // The snapshot may have been evicted since.
         if (snapshot.found !== undefined || snapshot.failure !== undefined)
           yield* this.#object('sites', snapshots, snapshot)
       }
@@ -218,7 +218,10 @@ export class ExportScan {
     }
   }
 
-  /** Confirmed subscribers and tombstones of erased people. Pending emails are left out, so that a copy sends none. */
+  /**
+   * Confirmed subscribers and tombstones of erased people. Pending emails are left out, so that a restored blog does
+   * not send them.
+   */
   async *#subscribers(): AsyncGenerator<ExportScanStep> {
     const isSubscriber = (key: string): boolean => key.startsWith(`${subscribersPrefix}/`)
     for await (const { key, found, ...rest } of this.#scan(subscribers, isSubscriber)) {

@@ -84,6 +84,7 @@ export interface DraftSave {
    * content hash.
    */
   readonly id?: string
+  /** The working copy snapshot that the body is based on. */
   readonly mark?: string
 }
 

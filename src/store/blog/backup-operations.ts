@@ -55,6 +55,7 @@ export type ExportScanStep =
   /** `view` is the merged post, or undefined if it cannot be read. */
   | { readonly kind: 'post'; readonly id: string; readonly view: PostView | undefined }
   | { readonly kind: 'rest' }
+  /** One exported record. */
   | { readonly kind: 'copy'; readonly copy: ExportRecord }
   | { readonly kind: 'gap'; readonly gap: ExportGap }
 
@@ -79,12 +80,12 @@ export interface Backups {
   /**
    * Restores an object by merging it like a sibling, then updates its derived objects. Idempotent.
    *
-   * Restore a post's revisions before the post. For media, call `bringMedia`.
+   * Restore a post's revisions before the post. For media, call `restoreMedia`.
    *
    * @throws InvalidInputError if the record is unparsable or does not match its key; OperationError.
    */
   restore(record: ExportRecord, recordSteps?: RecordImportSteps): Promise<RestoreOutcome>
-  /** A dry run of `bring` or `bringMedia`. */
+  /** A dry run of `restore` or `restoreMedia`. */
   compare(record: ExportRecord): Promise<RestoreOutcome>
   /** Undoes all import steps except those for posts, skipping objects that have changed since. */
   undoRestore(steps: readonly ImportStep[], isDryRun: boolean): Promise<ImportUndoCounts>
@@ -95,7 +96,7 @@ export interface Backups {
   /** Start time of the last complete export on any machine, in epoch ms, if known. */
   exportedAtMs(): Promise<number | undefined>
   noteExport(begunMs: number): Promise<void>
-  /** Call after the last `bring`, so that all servers refresh their search indexes, sitemaps and pages. */
+  /** Call after the last `restore`, so that all servers refresh their search indexes, sitemaps and pages. */
   noteRestored(): Promise<void>
 }
 
@@ -104,7 +105,7 @@ export interface LoggedImport {
   readonly id: string
   /** Name of its file or folder. */
   readonly name: string
-  /** Its saves were made within this time, epoch ms. */
+  /** The time range of the import's saves, in epoch ms. */
   readonly sinceMs: number
   readonly untilMs: number
 }

@@ -211,6 +211,7 @@ export interface SiteSettings {
   /** HTTPS URL or local path of the image shown next to `about`. May be empty. */
   readonly aboutPicture: string
   readonly colophon: string
+  /** The links in the sidebar's tools block. */
   readonly stuff: readonly { readonly name: string; readonly url: string }[]
   /** Additional navigation links. */
   readonly menu: readonly { readonly name: string; readonly url: string }[]
@@ -238,6 +239,7 @@ export interface SiteSettings {
 
 /** A partial update. Omitted settings and content types are unchanged. */
 export type SettingsChange = Partial<Omit<SiteSettings, 'kinds'>> & {
+  /** Changes to custom content types. */
   readonly kinds?: readonly ContentTypeChange[]
 }
 

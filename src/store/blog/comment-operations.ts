@@ -231,6 +231,7 @@ export interface CommentSelection {
   readonly id: string
   /** Avoids a secondary index query, which needs more nodes to be up. */
   readonly postId?: string
+  /** The token that identifies the state that the moderator saw. */
   readonly seen?: string
   /** The status that the moderator saw: if somebody else has decided since, this decision is dropped. */
   readonly was?: CommentStatus
@@ -312,7 +313,7 @@ export interface MailedComment extends CommentView {
   readonly wantsAnswers: boolean
   /** Opaque id of the email address, for use in links. Empty if there is no email address. */
   readonly reader: string
-  /** The entry of `ReaderChoices.stopped` for its post when it was written, or 0. Absent on older comments. */
+  /** The post's entry in `ReaderChoices.stopped` when the comment was written, or 0. Absent on older comments. */
   readonly seenOptOut?: number | undefined
 }
 

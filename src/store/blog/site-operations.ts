@@ -73,7 +73,7 @@ export interface LocalState {
 }
 
 /**
- * Reports other servers' writes through `onChange` and `walk.onSeen`, within about a second while there is read
+ * Reports other servers' writes through `onChange` and `postScan.onSeen`, within about a second while there is read
  * traffic.
  */
 export interface ChangeFeed {

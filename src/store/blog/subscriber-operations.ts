@@ -42,11 +42,12 @@ export interface Subscriber {
   readonly toldMs: number
   /** When the subscription form was last submitted for this address, or 0. */
   readonly askedMs: number
+  /** The latest double opt-in confirmation request. */
   readonly question: ConfirmationRequest | undefined
   readonly delivery: Delivery
   readonly missed?: readonly MissedPost[]
   readonly importedMs?: number
-  /** `atMs` of a post that was rejected under an older server, which recorded no missed posts. */
+  /** `atMs` of a post whose email was rejected on an older server, which did not record missed posts. */
   readonly legacyRejectedMs?: number
   /** Dropped by this blog, as opposed to imported as undeliverable. */
   readonly isRestorable?: boolean
@@ -61,6 +62,7 @@ export interface SubscriberRow {
 
 /** The outcome of an email delivery attempt. */
 export interface DeliveryProgress {
+  /** The new delivery watermark. */
   readonly toldMs?: number
   readonly question?: ConfirmationRequest
   readonly delivery?: Delivery

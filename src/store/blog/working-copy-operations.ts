@@ -89,7 +89,7 @@ export interface WorkingCopies {
   merge(postId: string, account: string, edit: WorkingCopyEdit): Promise<void>
   /** Replaces the content, after taking a snapshot of it. */
   restore(postId: string, account: string, changes: FieldValues): Promise<void>
-  /** Reverts to the saved post. Changes that `version` lacks are offered to their authors. Idempotent. */
+  /** Reverts to the saved post. Changes that `version` lacks can be recovered by their authors. Idempotent. */
   discard(postId: string, version: string): Promise<void>
   /**
    * Call before saving a revision from a working copy.

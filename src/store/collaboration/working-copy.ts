@@ -183,7 +183,10 @@ export class WorkingCopy {
     return { ...(await this.unsavedWithout(values, () => false)), stamp }
   }
 
-  /** The text of the stored `values` without the unsaved input of erased accounts, and the accounts that it is unsaved for. */
+  /**
+   * Returns the text of the stored `values` without the unsaved input of erased accounts, and the accounts that still
+   * have unsaved changes.
+   */
   async unsavedWithout(
     values: readonly WorkingCopyValue[],
     isErased: (account: string) => boolean,
@@ -352,7 +355,10 @@ export class WorkingCopy {
     return (this.#older?.bytes ?? 0) + this.#summarise().update.length
   }
 
-  /** Editors leave a full document and continue with their own copy, which also suits a closed one. */
+  /**
+   * Editors leave a full document and continue with their own copy. A closed document is reported as full for the same
+   * effect.
+   */
   #isFull(): boolean {
     return this.#isClosed || this.#bytes() > workingCopyBytesMax
   }

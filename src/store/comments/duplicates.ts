@@ -56,7 +56,8 @@ export async function deleteIfDuplicate(
   if (!isUntouched(value) || value.id !== contentId(options.site, value)) return undefined
   const other = await findOriginal(options, value)
   if (other === undefined) return undefined
-  // The later copy is preferred only in states that survive its concurrent deletion as a duplicate by another server.
+  // The later duplicate is preferred only if its state would survive another server concurrently deleting it as a
+  // duplicate.
   const isOtherPreferred =
     other.createdAtMs < value.createdAtMs || isRetracted(other) || !isAsSubmitted(other, 'text')
   if (!isOtherPreferred) return undefined

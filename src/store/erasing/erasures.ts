@@ -25,7 +25,7 @@ import { noCounts, planErasure } from './preview.ts'
 import { reapplyErasures, scheduleErasures, type ErasureScheduler } from './resume-erasures.ts'
 
 export interface StoredErasures extends Erasures {
-  /** A throttled version of `again`. */
+  /** A throttled version of `Erasures.reapply`. */
   reapply(pace?: Pace): Promise<number>
   readonly scheduler: ErasureScheduler
 }

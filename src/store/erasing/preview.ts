@@ -25,7 +25,7 @@ import { findOrphanedFiles, collectFootprint } from './post-eraser.ts'
 
 export interface ErasurePlan {
   readonly preview: ErasurePreview
-  /** What the record needs to find the target again. */
+  /** The fields that the erasure record needs to find the target again. */
   readonly scope: Pick<ErasureValue, 'target' | 'identities' | 'accounts'>
 }
 

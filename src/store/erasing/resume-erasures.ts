@@ -103,7 +103,7 @@ async function resume(
     }
     written += attempt.written
   }
-  // A tombstone no longer says which slugs and listings its post had, so all of them are checked.
+  // A tombstone does not record which slugs and listings its post had, so all of them are checked.
   written += await purgeErasedData(options, pace)
   if (complete.length > 0 && (await isFullyReachable(options))) {
     written += await removeErasedFiles(options, complete, pace)

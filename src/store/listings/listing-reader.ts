@@ -163,7 +163,7 @@ export class ListingReader<D> {
       if (found?.value?.kind === 'segment') return [[ref.id, found.value] as const]
       // The directory names this segment, so it exists.
       if (found === undefined) await this.#cluster.assertAbsent(`segment ${key}`)
-      // It was damaged, or deleted by hand: the rest of the listing can still be shown.
+      // The segment is corrupt or was deleted manually. The rest of the listing can still be shown.
       this.#damaged.add(name)
       return []
     })

@@ -100,7 +100,8 @@ export class ListingWriter<D> {
     const renew: EntryUpdater<D> = (stored) => {
       if (stored === undefined) return entry
       const order = compareFreshness(stored, entry)
-      // A present entry wins a tie, so it must be overtaken: an older server may have listed an unlisted post.
+      // A live entry wins a tie, so the tombstone needs a later clock. An older server may have listed an unlisted
+      // post.
       const wouldLose = order > 0 || (order === 0 && stored.present && !entry.present)
       return wouldLose ? supersedeEntry(stored, entry, supersedes) : entry
     }
@@ -248,7 +249,9 @@ export class ListingWriter<D> {
   }
 }
 
-/** Every write sends the whole object: the pause grows with its time, so that a busy machine can keep up. */
+/**
+ * Every write sends the whole object. The pause grows with the write's duration, so that a busy machine can keep up.
+ */
 function pauseAfter(tookMs: number): number {
   return Math.min(Math.max(tookMs * pauseFactor, pauseMsMin), pauseMsMax)
 }

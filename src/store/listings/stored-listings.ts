@@ -3,9 +3,9 @@
  *
  *     read the directory ─▶ put segments ─▶ put the directory, or read it again ─▶ split what is too large
  *
- * An entry is put where the directory says. The directory is read or put afterwards, in case another server
- * has split the segment meanwhile (`buckets/listing-split.ts`). Segments that are too large are split, and
- * entries in the wrong segment are moved.
+ * An entry is written to the segment that the directory assigns it to. The directory is read or put afterwards, in case
+ * another server has split the segment meanwhile (`buckets/listing-split.ts`). Segments that are too large are split,
+ * and entries in the wrong segment are moved.
  *
  * A write may start from objects cached a few seconds ago. The put's causal context makes this safe: another server's
  * intervening write comes back as a sibling and is merged.

@@ -2,7 +2,7 @@
  * Emits other servers' writes as local change events.
  *
  * After a page or search request, the feed polls every 0.8 s for a minute. Each change goes to `onChange` and
- * `walk.onSeen`, and again after 5 s, when its listings have been written.
+ * `postScan.onSeen`, and again after 5 s, when its listings have been written.
  *
  * Without readers, only `poll` queries the store. After a failed poll, or while nodes are down and index queries may
  * miss changes, the feed is not current and pages are cached for only seconds.

@@ -215,7 +215,7 @@ function compareListing(
         id,
         detail: 'the source should not be listed here',
       })
-      // A later clock with the same version still matches (see `overtake`).
+      // A later clock with the same version still matches (see `supersedeEntry`).
     } else if (entry.version !== expectedEntries.version || entry.clock < expectedEntries.clock) {
       const detail = `stored version ${entry.version}, source version ${expectedEntries.version}`
       differences.push({ kind: 'stale', object, id, detail })

@@ -50,7 +50,7 @@ export interface SweeperOptions extends BackfillOptions {
   readonly jobs: IndexJobs
   /** Everything that changed before this stored time has been derived. */
   readonly watermark: Watermark
-  /** What another data centre wrote since then may still arrive, epoch ms. */
+  /** Writes made in another data centre since this time (epoch ms) may still arrive. */
   readonly lateSinceMs: () => number | undefined
 }
 

@@ -206,7 +206,7 @@ export class PostDeriver {
     return { merged: claimResult.merged, isWritten: isWritten || isOpened }
   }
 
-  /** A pending view lacks some changes, so a save derives nothing from it but its retractions. */
+  /** A pending view lacks some changes, so only its retractions are applied to derived data. */
   async #delist(merged: MergedPost): Promise<boolean> {
     const hiding = ['unpublished', 'unlisted', 'postponed'] as const
     if (!hiding.some((retraction) => isRetracted(merged.view.fields, retraction))) return false

@@ -3,9 +3,9 @@
  *
  *     save       adds a version and removes the window's earlier ones
  *     settle     removes versions that were saved or discarded
- *     putAside   moves versions to the autosave history
+ *     archive    moves versions to the autosave history
  *
- * Invariant: only versions that a window names are removed. A version that arrives after its removal stays removed.
+ * Invariant: only versions listed in the request are removed. A version that arrives after its removal stays removed.
  */
 
 import { ErasedPostError, ignoreStoreError } from '../../kernel/errors.ts'

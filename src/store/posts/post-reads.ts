@@ -85,7 +85,7 @@ export function openPostReads(options: PostReadsOptions): PostReads {
     async read(id, options) {
       const result = await readAsAuthor(id, options)
       if (result === undefined) return undefined
-      // Only authors name the revisions that they have seen.
+      // Only authors' requests include `seen` revisions.
       const post = options?.seen === undefined ? result.merged.post : result.merged.forAuthors
       if (post.isUnconfirmed === true || result.merged.isBlank) throw unsettled(`post ${id}`)
       return result.isSpreading ? { ...post, isSpreading: true } : post

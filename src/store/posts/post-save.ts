@@ -121,7 +121,7 @@ export async function planSave(
   return put(saved)
 }
 
-/** The provisional revision for a save of a post of which no replica is reachable. */
+/** Plans the provisional revision for a save while no replica of the post is reachable. */
 export function planUnseenSave(
   context: SaveContext,
   input: CheckedPost,
@@ -218,7 +218,7 @@ function toEdit(
   { nowMs, random }: SaveContext,
 ): Edit {
   const { mode, resolves = [], isForm = false, by } = options
-  // Imports and forms send values that nobody has touched, so only a change of these is a retraction.
+  // Imports and forms resubmit unchanged values, so for them only a changed value counts as a retraction.
   const stated = by === systemActors.importer ? [] : statedRetractions(input, nowMs)
   const retracts = stated.filter((retraction) => !(isForm && isFlag(retraction)))
   return { base, input, mode, resolves, retracts, nonce: random.bytes(8).join('.') }

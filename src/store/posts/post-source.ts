@@ -179,7 +179,7 @@ export class PostSource {
     return { merged: last, hadConcurrentWrite: true }
   }
 
-  /** Waits for copies to the history, which outlive their save if the put of the post fails first. */
+  /** Waits for pending writes to the revision history, which can outlast a save whose post write failed. */
   async idle(): Promise<void> {
     await Promise.all(this.#pendingCopies)
   }

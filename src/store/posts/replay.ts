@@ -19,8 +19,8 @@ import { ignoreStoreError } from '../../kernel/errors.ts'
 import type { History } from './history.ts'
 
 /**
- * The new revisions are stored immediately, as in a read repair, because responses name them. The post itself is put by
- * the next save or sweep.
+ * The new revisions are stored immediately, as in a read repair, because responses include their ids. The post itself
+ * is put by the next save or sweep.
  *
  * @returns the post with these revisions, and all that are needed to merge its heads.
  */
@@ -56,7 +56,9 @@ async function replay(
   return next
 }
 
-/** If the deferred save was lost with a disk, a head that is based on it stands for it, as a save without a base. */
+/**
+ * If a disk failure lost the deferred save, substitutes a head that is based on it, treated as a save without a base.
+ */
 async function substituteSave(
   history: History,
   value: PostValue,
@@ -88,7 +90,7 @@ async function readBase(
       if (descendant !== undefined) return { ...descendant, heads: edit.base }
     } else {
       const base = await history.viewAt(value, heads)
-      // Only an older version names provisional revisions together with others, and those never merge.
+      // Only older releases use a base that mixes provisional and other revisions, and such a base never merges.
       if (base !== undefined || !heads.some(findDeferredSave)) return base
     }
   }

@@ -307,7 +307,7 @@ class FailureGossip {
   }
 }
 
-/** What a server knows of the nodes behind it, their disks and the other data centres. */
+/** A server's view of the Riak nodes, their disks and the other data centres. */
 export interface OpenedRing {
   readonly ring: Ring
   readonly centres: DataCentres

@@ -17,7 +17,7 @@ import { Objects } from '../objects/read-merge-write.ts'
 import { findLostWrite, seenWritesSchema, type SeenWrites } from './lost-writes.ts'
 import type { StoredSite } from './sites.ts'
 
-/** Saves that wait for the next comparison with the store. Beyond this, a new one replaces the latest. */
+/** The maximum number of saves awaiting comparison with the store. Beyond this, a new save replaces the latest one. */
 const savesMax = 8
 
 interface LocalStateOptions extends StoreCore {

@@ -20,7 +20,7 @@ export function openSentMentions({ riak, site, objects, clock, random }: StoreCo
 
     async sinceMs() {
       const setting = (await objects.read(sites, settingsKey, 'expectAbsent'))?.value?.webmentions
-      // A clock is one ahead of the time of its write.
+      // A register's clock is 1 ms later than the time of its write.
       return setting?.value === 'on' ? setting.clock - 1 : undefined
     },
 

@@ -147,12 +147,12 @@ export function openSite(
     const mustWrite = (name: StoredSetting): boolean =>
       !isKnown() ||
       found?.value?.[name]?.clock !== last[name]?.clock ||
-      // Choosing a time zone is stored even if it is the default: then no import guesses another one.
+      // An explicit time zone is stored even if it is the default, so that no import infers a different one.
       (name === 'timeZone' && last.timeZone === undefined) ||
       // The other side of a partition may have reversed the retraction that is stored here.
       (!cluster.isSettled() && isRetraction(name, wanted[name])) ||
       canonicalJson(wanted[name]) !== canonicalJson(before[name])
-    // A guess must lose against any value that is unreachable now.
+    // An inferred value must lose to any stored value that is currently unreachable.
     const write = { nowMs: isGuess && !isKnown() ? 0 : clock.nowMs(), by, nonce: nonce() }
     const delta = buildDelta(wanted, mustWrite, last, write)
     return delta === undefined ? before : store(delta, found)

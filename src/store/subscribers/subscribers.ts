@@ -75,7 +75,7 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
   const isAbsent = async (): Promise<boolean> =>
     (await cluster.assertAbsent('a subscriber').then(() => true, ignoreUnsettled)) === true
 
-  /** A value without an email address only counts while the rest of it may be on a node that is down. */
+  /** A record without an email address is returned only while the full record may be on a node that is down. */
   const toSubscriberIfKnown = async (reader: string, value: SubscriberValue | undefined) =>
     value?.email === '' && (await isAbsent()) ? undefined : toSubscriber(reader, value)
 
@@ -207,7 +207,7 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
       { email, state, createdMs = clock.nowMs() },
       { note: recordSteps, isDryRun } = {},
     ) {
-      // The earliest clock: it cannot replace an unsubscribe, even one that is unreachable now.
+      // With clock 0, the import cannot replace an unsubscribe, even one that is currently unreachable.
       const subscription = { value: state, clock: 0, by: systemActors.importer }
       const buildDelta = (stored: SubscriberValue): ReturnType<Change> => {
         if (stored.subscription === undefined) {
@@ -292,7 +292,7 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
       ),
 
     async resend(post) {
-      // Reads every subscriber, because no index lists the rejections under older servers.
+      // Reads every subscriber, because no index lists the rejections that older servers recorded.
       const resendTo = (state: Subscription): Promise<number> =>
         updateAll(readersIn(subscriberField, termRange(state)), (reader) => resendOne(reader, post))
       return (await resendTo('each')) + (await resendTo('weekly'))

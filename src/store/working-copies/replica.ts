@@ -29,7 +29,7 @@ const bytesPerMs = 4_000
 
 export interface Operation<Result, Response> {
   readonly post: MergedPost | undefined
-  /** A `poll` changes nothing and tolerates slightly stale data. `typing` may wait for more of it. */
+  /** A `poll` changes nothing and tolerates slightly stale data. `typing` may be delayed to batch keystrokes. */
   readonly pace?: 'poll' | 'typing'
   readonly change: (state: CopyState) => Result | Promise<Result>
   /** Called once the change is stored. */

@@ -1,4 +1,6 @@
-/** Takes, lists and evicts the snapshots of one working copy. A snapshot is stored before the list that names it. */
+/**
+ * Takes, lists and evicts the snapshots of one working copy. A snapshot is stored before the list that references it.
+ */
 
 import { hashId } from '../../../buckets/canonical-json.ts'
 import {
@@ -22,7 +24,7 @@ export class SnapshotLog {
   readonly #core: StoreCore
   readonly #postId: string
   #entries: readonly SnapshotEntry[] = []
-  /** Snapshots that the stored list does not name yet. They outlive a failed round. */
+  /** Snapshots that are not in the stored list yet. They are retained after a failed round. */
   readonly #pending = new Map<string, { entry: SnapshotEntry; value: SnapshotValue }>()
   #evicted: readonly string[] = []
 
@@ -69,7 +71,10 @@ export class SnapshotLog {
     if (this.#core.clock.nowMs() - lastMs >= snapshotIntervalMs) this.take('periodic', content)
   }
 
-  /** Offers a superseded document to the accounts whose changes are in no final snapshot of its epoch. */
+  /**
+   * Takes a recovery snapshot of a superseded document, for the accounts whose changes are missing from its epoch's
+   * final snapshots.
+   */
   retire(document: CopyDocument): void {
     const known = this.#entries.flatMap(({ ends }) => {
       const version = parseVersion(ends)

@@ -1,4 +1,4 @@
-/** Implements `Blog.workingCopies`. Yjs is loaded when the first working copy is. */
+/** Implements `Blog.workingCopies`. Yjs is loaded together with the first working copy. */
 
 import {
   copies,

@@ -199,7 +199,9 @@ export function linkTo(path: string): (text: string) => Child {
 }
 
 /**
- * Lists the first few objects that could not be read. @param gap - the name of the message's placeholder for their ids.
+ * Lists the first few objects that could not be read.
+ *
+ * @param placeholder - the name of the message's placeholder for their ids.
  */
 export function UnreadableNotice({
   ids,

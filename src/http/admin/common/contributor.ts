@@ -26,8 +26,8 @@ export function restrictToDrafts(
       requireUnpublished(input)
       const post = await posts.read(id, { seen: [] }).catch(ignoreUnsettled)
       requireUnpublished(post)
-      // The post may be published on replicas that this server has not read. A stated status is a retraction, so the
-      // merge then yields a draft instead of publishing text that nobody has reviewed.
+      // The post may be published on replicas that this server has not read. An explicit draft status is a retraction,
+      // so the merge then yields a draft instead of publishing text that nobody has reviewed.
       return posts.save(id, { ...input, status: input.status ?? post?.status ?? 'draft' }, options)
     },
   }

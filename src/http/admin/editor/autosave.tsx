@@ -1,6 +1,6 @@
 /**
- * `POST /admin/posts/ID/typing`: stores a private draft, for tabs and browser backups of earlier releases. The response
- * contains any concurrent saves, merged with the submitted content.
+ * `POST /admin/posts/ID/typing`: stores a private draft, for tabs running an older release and for their browser
+ * backups. The response contains any concurrent saves, merged with the submitted content.
  */
 
 import { pickPostFields, type PostFields } from '../../../../buckets/post-fields.ts'
@@ -26,7 +26,7 @@ import { storeAutosave, readVersions } from './store-autosave.ts'
 import { readArchivedAutosaves, readAutosaves, AutosaveNotice } from './autosave-notices.tsx'
 import { toolbarProps, renderToolbarParts } from './toolbar.tsx'
 
-/** Saves that are searched for the names of authors whose changes were merged. */
+/** The number of recent revisions that are searched for the authors of merged changes. */
 const revisionsSearched = 10
 
 const toMergeSide = (id: string, fields: PostFields): Side => ({

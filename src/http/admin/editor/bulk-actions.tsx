@@ -46,7 +46,7 @@ interface Outcome {
   readonly status?: Change['status'] | undefined
   /** The action, if it did not set a status. */
   readonly action?: 'tagged' | 'untagged' | 'renamed' | 'undone'
-  /** Posts that were to be published, and wait for a future date. */
+  /** The number of posts that were scheduled instead of published, because their date is in the future. */
   readonly scheduled?: number
   /** The inverse change for each post. */
   readonly undo: readonly (readonly [id: string, change: Change])[]
@@ -77,12 +77,12 @@ function plan(post: PostView, change: Change): { input: PostInput; back: Change 
   const { tag = '', untag = '', ...publication } = change
   if (publication.status !== undefined) {
     if (publication.status === post.status) return undefined
-    // Publishing dates a post that has no date.
+    // Publishing sets the date if it is missing.
     const undated = post.publishedAt === null ? { publishedAt: null } : {}
     return { input: publication, back: { status: post.status, ...undated } }
   }
   const names = tagDisplayNames(post)
-  // The field suggests existing tags without quotes, also those with a comma.
+  // The field suggests existing tags without quotes, even if they contain a comma.
   const parse = (text: string): readonly string[] =>
     names.includes(text) ? [text] : parseTagList(text).slice(0, limits.tagsMax + 1)
   const unwanted = new Set(parse(untag).map(tagKey))
@@ -263,7 +263,9 @@ async function undoRename(context: AdminContext, renamed: Renamed): Promise<Outc
   return outcome
 }
 
-/** A redirect to itself cancels the old one. The other tag redirects only if no post has it any more. */
+/**
+ * Redirecting `from` to itself cancels the rename's redirect. `to` is redirected only if no post still has that tag.
+ */
 async function reverseRedirect(context: AdminContext, { from, to }: Renamed): Promise<void> {
   const { posts } = await findPosts(context, { ...readListView(() => undefined), tag: to })
   const redirects = new Map([[from, from]])
@@ -375,7 +377,7 @@ export function BulkActionBar(props: {
       <label for="every">{formatPlural(locale, messages.selectAll, ids.length)}</label>
       <div class="for-ticked">
         <span class="acts">
-          {/* First, because Enter in the field presses the first button. */}
+          {/* This comes first, because Enter in the field activates the form's first button. */}
           <input
             name="tag"
             type="text"

@@ -1,6 +1,6 @@
 /**
- * Decides who may save a post while none of its replicas is reachable. Editors may change every post. For authors the
- * post itself says whether it is theirs, so a signed cookie records the last posts for which that check succeeded.
+ * Decides who may save a post while none of its replicas is reachable. Editors may change every post. An author's
+ * ownership is stored in the post itself, so a signed cookie records the last posts for which that check succeeded.
  */
 
 import { getCookie, setCookie } from 'hono/cookie'
@@ -65,7 +65,7 @@ export async function readForSave(
   const id = getPostId(context)
   try {
     const post = await web.blog.posts.read(id, { seen: getSeenRevisions(c.req.raw.headers, id) })
-    // A post that was rebuilt from a later save does not say who created it.
+    // A post that was rebuilt from a later save does not record who created it.
     const isOwnerUnknown = post?.startedBy === undefined
     if (post !== undefined && !(isOwnerUnknown && hasAccess(context)))
       requirePostAccess(signedIn, post)

@@ -105,7 +105,7 @@ function postNotices({ web, c }: AdminContext, post: PostView): Child {
   return [saved ?? <Conflicts post={post} />, <SyncNotice post={post} />]
 }
 
-/** Copies the fields of the post `?like=`, except those that must be unique to it. Stores nothing. */
+/** Duplicates the post given in `?like=`, except for fields that must be unique. Stores nothing. */
 async function readDuplicatedFields({ web, c, signedIn }: AdminContext): Promise<PostInput> {
   const id = c.req.query('like')
   if (id === undefined) return {}
@@ -156,7 +156,10 @@ export async function show(context: AdminContext): Promise<Response> {
   return c.newResponse(response.body, response)
 }
 
-/** Removes the private drafts that an earlier release's tab has saved. If this fails, they are hidden as equal to the post. */
+/**
+ * Removes the autosaves of a tab running an older release after it saves. If this fails, they are hidden because they
+ * match the post.
+ */
 async function clearAutosaves(
   { web, form, signedIn, c }: AdminFormContext,
   id: string,

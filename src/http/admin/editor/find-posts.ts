@@ -189,7 +189,7 @@ export interface ListView {
   readonly author: string | undefined
   /** `yyyy-mm`. */
   readonly month: string | undefined
-  /** Restricts the list to posts that this user created or has the byline of. */
+  /** Restricts the list to posts that this user created or is credited for in the byline. */
   readonly isOwn: boolean
   readonly cursor: string | undefined
 }

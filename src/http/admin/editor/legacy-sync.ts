@@ -1,6 +1,6 @@
 /**
- * `POST /admin/posts/ID/together`: polled by tabs of an earlier release. They are told to leave their shared document,
- * as if it were full. They keep their text, autosave it as a private draft, and can still save it.
+ * `POST /admin/posts/ID/together`: polled by tabs running an older release. They are told to leave their shared
+ * document, as if it were full. They keep their text, autosave it as a private draft, and can still save it.
  */
 
 import type { AdminFormContext } from '../common/admin-page.tsx'

@@ -1,8 +1,8 @@
 /**
  * Shows who else has a post open. Nothing is locked.
  *
- * This is for the form without JavaScript, and for tabs of earlier releases. It knows the editors that sync with this
- * server, and the authors of private drafts.
+ * This is for the form without JavaScript, and for tabs running older releases. It covers the editors that sync with
+ * this server, and the authors of private drafts.
  */
 
 import type { Child } from 'hono/jsx'

@@ -35,7 +35,7 @@ import {
 
 /** A save proceeds without its working copy after this time, or after an error. */
 const lookupMsMax = 3_000
-/** A longer version is not stored, and its save is merged into the working copy by text. */
+/** A longer version string is not stored. The save is then merged into the working copy by comparing text. */
 const versionCharsMax = 48_000
 
 export const discardedError = (): WebError => new WebError('BLOG_DISCARDED', reason('discarded'))
@@ -77,7 +77,7 @@ async function prepare(context: AdminFormContext): Promise<PreparedSave> {
   const { web, form, signedIn } = context
   const shown = form.get('copy') ?? ''
   const unprepared = { isDiscarded: false, writers: [], resolves: [] }
-  // A tab of an earlier release names the state of its shared document instead.
+  // A tab running an older release sends the state of its shared document instead.
   if (shown === '' || shown.length > versionCharsMax)
     return { ...unprepared, version: readSnapshot(form) || undefined }
   const unsynced = form.has('synced') ? undefined : readFormValues(form)
@@ -109,7 +109,7 @@ export async function savePost(context: AdminFormContext): Promise<SaveResult | 
   const after = statusAfter(readSaveAction(form), web.clock.nowMs())
   const content = await buildInput(context, readFormValues(form), post)
   const { isDiscarded, version, writers, resolves } = await prepare(context)
-  // Unpublishing and deleting take effect even then, without the discarded text.
+  // Unpublishing and deleting still take effect after a discard, but the discarded text is not saved.
   const isRetraction =
     after.status === 'deleted' || (after.status === 'draft' && post?.status === 'published')
   if (isDiscarded && !isRetraction) throw discardedError()

@@ -36,7 +36,7 @@ export async function syncWorkingCopy(context: AdminFormContext): Promise<Respon
   const previous = form.get('shown') ?? ''
   const response: EditorSyncResponse = { state, others, shown: previous }
   if (state === undefined || copy === undefined) return c.json(response)
-  // The page of an unreachable post keeps its buttons, and that of an empty new post its notices.
+  // Send no page updates if the post is unreachable (keeping its buttons) or is new and empty (keeping its notices).
   if (
     post === undefined &&
     (copy.basedOn.length > 0 || (!copy.isChanged && copy.snapshots.length === 0))

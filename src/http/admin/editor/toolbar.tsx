@@ -35,7 +35,7 @@ const publish: ToolbarAction = { action: 'publish', name: 'publish', variant: 's
 const update: ToolbarAction = { action: 'keep', name: 'update', variant: 'strong' }
 const remove: ToolbarAction = { action: 'delete', name: 'delete', variant: 'danger' }
 
-/** Offered only where other sites may show the post. It stays deleted even after a concurrent edit. */
+/** Offered only if other sites may crosspost the post. A withdrawn post stays deleted even after a concurrent edit. */
 const withdraw: ToolbarAction = { action: 'withdraw', name: 'withdraw', variant: 'danger' }
 
 const unpublish: ToolbarAction = { action: 'draft', name: 'unpublish' }

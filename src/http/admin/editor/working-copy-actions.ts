@@ -69,7 +69,7 @@ async function storeForm(context: AdminFormContext, post: PostView | undefined):
   const { web, form, signedIn } = context
   if (form.has('synced') || !form.has('body')) return
   const [id, version] = [getPostId(context), form.get('copy')]
-  // The text in a tab of an earlier release is private.
+  // Text from a tab running an older release is private.
   if (version === null) {
     await storeAutosave(context, post, await readAutosaves(context, post))
     return
@@ -102,7 +102,7 @@ async function takePrivateDraft(
   const draft = [...active, ...(await readArchivedAutosaves(context))].find(
     ({ id }) => id === selected,
   )
-  // A repeated request finds it archived, under another id.
+  // If the request is repeated, the draft has already been archived under another id.
   if (draft === undefined) return
   const changes = toFormValues(draft.fields, getTimeZone(web))
   await workingCopies.merge(postId, signedIn.name, { changes, basedOn: draft.basedOn })

@@ -1,4 +1,4 @@
-/** The notices above the editor: unpublished changes, and text that is offered to the signed-in user alone. */
+/** The notices above the editor: unpublished changes, and text that only the signed-in user can recover. */
 
 import type { Child } from 'hono/jsx'
 

@@ -35,9 +35,9 @@ const knownDeviceMs = 31_536_000_000
 
 /**
  * This cookie marks a browser that signed in before, so that others' guesses cannot lock it out
- * (`login-limit.ts`). It gives no rights.
+ * (`login-limit.ts`). It grants no permissions.
  *
- *     <hash of the first session there, base64url>.<signature over it and the account's name>
+ *     <hash of this browser's first session token, base64url>.<signature over it and the account's name>
  */
 const deviceCookieName = 'ringpost_known'
 const devicePurpose = 'device of'

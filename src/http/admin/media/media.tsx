@@ -29,7 +29,10 @@ const mediaAddedShown = 20
 
 export const path = '/admin/media'
 
-/** Types that the browser's file dialog offers, as in `src/browser/admin/upload.ts`; the server looks at the bytes. */
+/**
+ * Types that the browser's file dialog offers, as in `src/browser/admin/upload.ts`; the server detects the type from
+ * the content.
+ */
 const accepted =
   'image/jpeg,image/png,image/gif,image/webp,image/avif,image/svg+xml,application/pdf,video/mp4,video/webm,audio/mpeg,audio/mp4,audio/ogg'
 

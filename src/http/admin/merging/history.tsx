@@ -100,7 +100,7 @@ function VersionLabel({ text, label }: { text: PostVersion; label: string }): Ch
   )
 }
 
-/** The button is shown only next to the differences that it would make. */
+/** The Restore button appears only beside a diff of what it would change. */
 function RestoreForm({ post, restore }: { post: PostView; restore: string }): Child {
   const messages = useAdminMessages().compare
   return (

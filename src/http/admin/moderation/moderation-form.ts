@@ -68,7 +68,7 @@ export function readDecision(form: URLSearchParams, view: QueueView): Decision {
     const [to = '', pick = ''] = one.split(' ')
     return { to: parseStatus(to), picks: parseSelections([pick], view) }
   }
-  // There is a bar above and one below the list, and each may have been used.
+  // The bulk action may come from the bar above the list or the one below it.
   const isWholePage = form.has('every-above') || form.has('every-below')
   const texts = isWholePage ? (form.get('shown') ?? '').match(/\S+/g) : form.getAll('pick[]')
   return { to: parseStatus(form.get('all') ?? ''), picks: parseSelections(texts ?? [], view) }

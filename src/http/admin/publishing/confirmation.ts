@@ -25,7 +25,7 @@ export async function confirmPublication(
   { version = 'form' }: { readonly version?: string } = {},
 ): Promise<Response | Pick<PostInput, 'webOnly'>> {
   const { c, field, signedIn, locale } = context
-  // The save itself is rejected.
+  // Contributors need no confirmation, because their attempt to publish is rejected.
   if (!hasRole(signedIn.role, 'author')) return {}
   const isTest = field('step') === 'test'
   const isOutdated = field('confirmed') !== '' && field('confirmed') !== version

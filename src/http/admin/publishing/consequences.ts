@@ -1,4 +1,4 @@
-/** Determines what a save would set in motion: emails to subscribers, and other people's changes going live. */
+/** Determines the side effects of a save: emails to subscribers, and other people's changes going live. */
 
 import {
   isListed,

@@ -30,7 +30,7 @@ interface Row {
   readonly description: string
 }
 
-/** Must be called during rendering. @param end - the end of each relation at which the neighbour is. */
+/** Must be called during rendering. @param end - whether the neighbour is the source or the target of each relation. */
 function buildRows(graph: Graph, centre: string, end: 'from' | 'to'): readonly Row[] {
   const { types: names, notWritten } = useAdminMessages().relations
   const messages: Readonly<Record<string, string>> = names

@@ -12,7 +12,7 @@ import { formatCount } from '../common/components.tsx'
 import { deliveryPath } from '../common/paths.ts'
 import { awaitOrDetach } from './background.ts'
 
-/** The newest posts are always listed; older ones if somebody has missed them. */
+/** This many recent posts are always listed. Older posts are listed only if a subscriber has missed them. */
 const newestListed = 5
 const postsScanned = 50
 

@@ -37,7 +37,7 @@ export type SubscriberImport =
   | (RowCounts & {
       readonly kind: 'preview' | 'import'
       readonly files: readonly SubscriberFile[]
-      /** Rows that changed something; undefined if not all were compared with the store in time. */
+      /** The number of rows that changed a subscriber. Undefined if the comparison with the store timed out. */
       readonly changed: number | undefined
     })
 

@@ -17,7 +17,7 @@ export class RecipientTally {
     this.#slots = new Float64Array(Math.ceil(1.5 * peopleMax) + 1)
   }
 
-  /** An exclusion outweighs every other row for the same person. */
+  /** An exclusion overrides every other row for the same person. */
   add(email: string, getsEmail: boolean): void {
     const slots = this.#slots
     const fingerprint = Number.parseInt(hashEmail(email).slice(0, 13), 16) + 1

@@ -264,7 +264,7 @@ export async function submit(context: AdminFormContext): Promise<Response> {
   const by = signedIn.name
   if (action === 'link') return show(context, { link: await issueLink(context, account) })
   if (action === 'role' && isRole(role)) {
-    // Closed accounts have no role form, so whoever submits one has not seen the account close.
+    // Deactivated accounts have no role form, so the submitter of one has not seen the deactivation.
     const changed = await authors.setRole(account.name, role, by, { reopen: false })
     if (changed?.role === 'none') return show(context, { formError: messages.pageOutdated })
   } else if (action === 'end') await sessions.revokeAll(account.name, by)

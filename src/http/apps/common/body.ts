@@ -8,7 +8,7 @@ import { WebError } from '../../request/problem.ts'
 import { throwTruncatedBody } from '../../request/read-body.ts'
 import { bearerToken, requireGrant, requireToken, uploadGrants } from './permissions.ts'
 
-/** The token of a body that is larger than a post's form must be within this many bytes of its start. */
+/** If a body exceeds the post form's size limit, its token must appear within this many bytes of the start. */
 const tokenWithinBytes = 16_384
 /** Some form encoders escape `_` and `-`. */
 const tokenPattern = /ringpost(?:_|%5f)(?:[\w-]|%5f|%2d){43,47}/gi
@@ -30,7 +30,7 @@ async function authenticate(web: AppContext, request: Request, body: Buffer): Pr
 }
 
 /**
- * Passes on an unauthenticated body only if it is as small as a comment form. If it is larger than a post's form, the token
+ * Accepts an unauthenticated body only up to the comment form's size limit. Above the post form's limit, the token
  * must allow uploads, and the bytes count towards the limit for all uploads while `act` runs.
  */
 export async function withBody<T>(

@@ -13,7 +13,7 @@ import { isEditable, listAccesses, type Access, type TokenContext } from '../com
 import { walkHistory } from '../common/history.ts'
 import { derivesFrom, findAddedTokens } from './text-evidence.ts'
 
-/** Revisions that are searched when the token's record may be incomplete. */
+/** The number of ancestors that are searched if the token's access record may be incomplete. */
 const ancestorsMax = 20
 const textNames = ['title', 'summary', 'body'] as const
 
@@ -104,7 +104,8 @@ export async function inferBase(
   }
   let older: readonly Candidate[] = []
   if (base === first && start > 0) {
-    // Another window of the app may hold an older text. Comparing with the parent tells that from reverting the save.
+    // Another window of the app may hold an older version. Comparing with the parent distinguishes that case from a
+    // deliberate revert.
     const [, parent = first] = await loadHistory(context, post, first, 2)
     older = candidates
       .slice(0, start)
@@ -146,7 +147,7 @@ async function dropsRecentEdit(
   const dropped = findAddedTokens(fields.body, normaliseText(change(fields).body ?? fields.body))
   if (dropped.size === 0) return false
   const history = await walkHistory(web.blog.posts, post.id, [revision], { limit: ancestorsMax })
-  // An earlier doubtful save has no parent to compare with, so it may have added anything.
+  // An earlier save with an uncertain base has no parent to compare with, so it may have added any text.
   const isOwnRoot = (saved?: RevisionView): boolean =>
     saved?.parents.length === 0 && saved.by === holder.name
   if ([...history.values()].some(isOwnRoot)) {

@@ -32,9 +32,9 @@ import {
 
 export interface AppEdit {
   readonly change: Change
-  /** The request holds the body, so its other values may be untouched fields of a form. */
+  /** True if the request includes the post body. Other fields may have been resubmitted unchanged. */
   readonly isForm: boolean
-  /** Its tags apply to the current post. Otherwise they are merged like the text. */
+  /** True if the request's tags apply to the current post. Otherwise they are merged like the text. */
   readonly hasExplicitTags: boolean
 }
 
@@ -59,7 +59,8 @@ async function planEdit(context: TokenContext, post: PostView, edit: AppEdit): P
   const onCurrent = checkPostInput(edit.change(post), 'change')
   const base = await inferBase(context, post, edit.change)
   const onBase = checkPostInput(edit.change(base.fields ?? post), 'change')
-  // A form's unchanged date must not overwrite a newer one. If it would release the post, it is checked like a status.
+  // A form's unchanged date must not overwrite a newer one. A date that would publish a scheduled post is checked as a
+  // status change.
   const releases =
     restricts(post, 'publishedAt', nowMs) && !restricts(onCurrent, 'publishedAt', nowMs)
   const setsDate = releases || 'publishedAt' in onBase
@@ -80,7 +81,10 @@ async function planEdit(context: TokenContext, post: PostView, edit: AppEdit): P
   return { base, text, state, changesText: alters(base.fields ?? post, text) }
 }
 
-/** Whether the app's form certainly shows the restrictions of the base, and not those of a revision with the same text. */
+/**
+ * Whether the app's form is known to show the base revision's visibility settings, rather than those of another
+ * revision with the same text.
+ */
 function isBaseSeen({ web, holder }: TokenContext, { access, fields, equivalents }: Base): boolean {
   if (
     access === undefined ||

@@ -20,7 +20,10 @@ function countShingles(text: string): Counts {
   return counts
 }
 
-/** The share of what `version` has beyond `other` that `edited` also has; undefined if there is nothing. */
+/**
+ * Of the shingles that `version` adds to `other`, returns the fraction that `edited` contains. Undefined if it adds
+ * none.
+ */
 function retainedShare(edited: Counts, version: Counts, other: Counts): number | undefined {
   let total = 0
   let retained = 0

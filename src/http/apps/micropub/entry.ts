@@ -85,7 +85,7 @@ export function toPostChanges(
   }
 }
 
-/** A post has only one value of these, so adding one replaces it. */
+/** These properties have a single value, so adding one replaces the existing value. */
 const singleValued = new Set([
   'name',
   'summary',

@@ -167,7 +167,7 @@ async function toEdit(
     hasExplicitTags: wasServed || !isForm || !('category' in replace),
     change(base) {
       const entry = toEntry(web, base)
-      // A stated status counts even if this server already has it: the post may be public elsewhere.
+      // An explicit status is saved even if it is unchanged on this server, because the post may be public elsewhere.
       const stated = ['post-status', 'visibility'].filter((name) => name in replace || name in add)
       return toPostChanges(web, applyUpdate(entry, { ...request, replace, add }), entry, stated)
     },
