@@ -45,7 +45,7 @@ import { openWorkspace } from './workspace.ts'
 const namesPerFileMax = 4
 /** How often to check for node outages. */
 const exportCheckMs = 5_000
-/** While a server runs, an export pauses after this much work, for as long as it took. */
+/** Inside a running server, an export alternates this much work with an equally long pause. */
 const workSliceMs = 50
 
 export interface ExportRequest {
@@ -275,7 +275,7 @@ async function writeJson(run: ExportRun): Promise<void> {
  *     media/boat-7v3m9g2qf8t4.jpg            where links in index.md lead
  *     records/posts/2014-03-07-notes.ndjson  the post with revisions, drafts and comments, for the import
  *     records/deleted/<id>.ndjson            deleted posts have no index.md
- *     blog.ndjson                            settings and what else belongs to no post
+ *     blog.ndjson                            settings and other site-wide records
  *
  * Invariants: publishable folders contain only Markdown, because records include commenters' addresses. Names are
  * unique even on case-insensitive file systems.

@@ -84,7 +84,7 @@ export type ReadManifest =
   | { readonly kind: 'manifest'; readonly manifest: Manifest }
   /** Not a Ringpost manifest. */
   | { readonly kind: 'other' }
-  /** The reason is for users. */
+  /** The manifest was rejected. `reason` is a user-facing message. */
   | { readonly kind: 'refused'; readonly reason: string }
 
 export function readManifest(text: string): ReadManifest {

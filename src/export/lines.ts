@@ -4,7 +4,7 @@ import { limits } from '../kernel/limits.ts'
 import { ArchiveError } from './archive.ts'
 import type { Sha256 } from '../kernel/ids.ts'
 
-/** The longest record: an object of the largest size in base64. */
+/** The maximum line length, enough for a maximum-size object in base64. */
 const exportLineCharsMax = 4_194_304
 
 const encoder = new TextEncoder()
@@ -28,7 +28,10 @@ export async function* encodeLines(
   if (chars > 0) yield encoder.encode(buffered.join(''))
 }
 
-/** Splits into lines, without their line feeds; the first has the number 1. @throws ArchiveError for a line that is too long, or not UTF-8. */
+/**
+ * Splits a stream into lines, numbered from 1, without their line feeds.
+ * @throws ArchiveError for a line that is too long, or not UTF-8.
+ */
 export async function* decodeLines(
   chunks: AsyncIterable<Uint8Array>,
 ): AsyncGenerator<{ number: number; text: string }> {

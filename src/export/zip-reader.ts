@@ -73,7 +73,7 @@ const unicodePath = 0x7075
 interface EntryPosition {
   readonly file: ZipEntry
   readonly fault: 'a link' | 'twice' | undefined
-  /** The fields needed for reading it. The rest of an entry may have up to 192 KiB, and is not kept. */
+  /** The fields needed to read the entry. The others can take up to 192 KiB, so they are discarded. */
   readonly fields: Partial<Entry>
 }
 

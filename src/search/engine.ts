@@ -74,7 +74,7 @@ export interface SearchProtocol {
     }
   }
   put: { request: { readonly posts: readonly SearchPost[] }; response: IndexState }
-  /** @returns ids of posts that the index does not have in this version. */
+  /** @returns the ids of posts whose given version is not indexed. */
   unknown: {
     request: { readonly changes: readonly { readonly id: string; readonly changedMs: number }[] }
     response: readonly string[]
@@ -249,7 +249,7 @@ function collectHighlightTerms(index: SearchIndex, { queryWords, phrases }: Plan
       words.set(index.vocabulary.word(term), number)
     }
   }
-  // A word that occurs twice in the query gets the same number.
+  // Repeated query words share one index.
   const canonicalIndex = (queryWord: number): number => {
     const term = queryWords[queryWord]?.alternatives[0]?.[0]?.[0]?.term
     return (term === undefined ? undefined : words.get(index.vocabulary.word(term))) ?? queryWord

@@ -295,7 +295,7 @@ export class SearchIndexer {
     await this.#save(thread)
   }
 
-  /** Reads those of the posts that the index does not have in this version. */
+  /** Reads the posts whose current version is not indexed yet. */
   async #readPage(
     thread: SearchThread,
     changes: readonly { readonly id: string; readonly changedMs: number }[],

@@ -33,10 +33,10 @@ export const searchInFlightMax = 6
 /** A thread that is unresponsive for this long is restarted. */
 export const searchHangTimeoutMs = 30_000
 
-/** `BLOG_UNAVAILABLE`: it is starting. `BLOG_OVERLOADED`, `BLOG_TIMEOUT`: it is busy. */
+/** The search thread is starting (`BLOG_UNAVAILABLE`) or busy (`BLOG_OVERLOADED`, `BLOG_TIMEOUT`). */
 export class SearchUnavailableError extends OperationError {}
 
-/** Heap of the search thread; 50,000 posts need some 60 MiB. */
+/** The heap limit of the search thread. 50,000 posts need about 60 MiB. */
 const searchThreadHeapMiB = 512
 const searchThreadStackMiB = 4
 

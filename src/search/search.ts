@@ -39,7 +39,7 @@ export interface Search {
   state(): SearchIndexerState
   /**
    * @param query - at most `searchQueryCharsMax` characters; only the first `searchWordsMax` words are used.
-   * @param at - there are no results beyond `searchResultsMax`.
+   * @param at - the page to return. There are no results beyond `searchResultsMax`.
    * @throws SearchUnavailableError `BLOG_UNAVAILABLE`, `BLOG_OVERLOADED`, `BLOG_TIMEOUT`; errors of the store.
    */
   find(

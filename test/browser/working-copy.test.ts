@@ -52,7 +52,7 @@ describe.skipIf(!hasBrowser)('the working copy', { timeout: 120_000 }, () => {
     return page
   }
 
-  test('never brings back or publishes discarded text when others open the post later', async () => {
+  test('never restores or publishes discarded text when others open the post later', async () => {
     const { id } = await createPublished()
     const [ann, ben] = await Promise.all([edit('ann', id), edit('ben', id)])
     await append(ann, ' A regrettable sentence.')
@@ -86,7 +86,7 @@ describe.skipIf(!hasBrowser)('the working copy', { timeout: 120_000 }, () => {
     await expectBody(ann, `${text} From the train.`)
   })
 
-  test('is what bulk Publish publishes for a draft', async () => {
+  test('is published when its draft is bulk-published', async () => {
     const { id } = await fixture.post({ title: 'Outline', body: 'Three points.' })
     const page = await edit('ann', id)
     await page.fill('#title', 'Essay')
@@ -152,7 +152,7 @@ describe.skipIf(!hasBrowser)('the working copy', { timeout: 120_000 }, () => {
     },
   )
 
-  test('keeps text that is typed during the confirmation unpublished', async () => {
+  test('does not publish text typed during the confirmation step', async () => {
     const { id } = await createPublished()
     const [ann, ben] = await Promise.all([edit('ann', id), edit('ben', id)])
     await append(ben, ' Seen.')

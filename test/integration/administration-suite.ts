@@ -48,7 +48,7 @@ function defineAccountTests(getFixture: () => TwoServers): void {
     expect(await one.authors.read('ana')).toMatchObject({ role: 'author' })
   })
 
-  test('concurrent accounts with the same name converge on one, and the other is set aside', async () => {
+  test('concurrent accounts with the same name converge on one, and the other is recorded as conflicting', async () => {
     const { one, two } = getFixture()
     synchronisePuts(getFixture(), 'authors')
     await Promise.allSettled([

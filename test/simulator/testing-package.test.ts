@@ -43,7 +43,7 @@ test('the docs show the first example', () => {
   )
 })
 
-test('it replaces no globals, and leaves no timer or listener after stop', () => {
+test('the testing package replaces no globals, and leaves no timer or listener after stop', () => {
   const script = `
     import assert from 'node:assert/strict'
     import { createHook } from 'node:async_hooks'
@@ -67,7 +67,7 @@ test('it replaces no globals, and leaves no timer or listener after stop', () =>
   expect(runNode('--input-type=module', '-e', script)).toBe('Timeout\n')
 })
 
-test('its types compile without @types packages', () => {
+test('the testing package’s types compile without @types packages', () => {
   const source = `
     import { startCluster } from 'ringpost/testing'
     const [, b] = (await startCluster()).servers

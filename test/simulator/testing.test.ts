@@ -100,7 +100,7 @@ describe('assertInvariants', () => {
   })
 })
 
-test('replicas shows fallbacks and divergence in a partition, and siblings after it', async () => {
+test('replicas() shows fallbacks and divergence in a partition, and siblings after it', async () => {
   const { cluster, a, b, post } = await setUp()
   await cluster.partition([a, 'n0'])
   await a.editPost(post, { title: 'A' })
@@ -206,7 +206,7 @@ test('stop rejects pending and later calls', async () => {
   await expect(cluster.heal()).rejects.toThrow(stopped)
 })
 
-test('openBlog works on startRiak with bucketTypes, and the error without them says so', async () => {
+test('openBlog works on startRiak with bucketTypes, and reports missing bucket types otherwise', async () => {
   async function createPost(options: Parameters<typeof startRiak>[0]) {
     const node = await startRiak(options)
     onTestFinished(() => node.stop())

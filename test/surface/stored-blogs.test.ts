@@ -134,7 +134,7 @@ async function expectAccounts(blog: Blog, folder: Folder): Promise<void> {
 
 describe('a data folder that an earlier version wrote', () => {
   test.each(Object.keys(drawnTokens) as Folder[])(
-    '%s is whole, and its listings agree',
+    '%s is intact and has consistent listings',
     async (folder) => {
       const blog = await openFolder(folder)
       await expectAccounts(blog, folder)
@@ -157,7 +157,7 @@ describe('a data folder that an earlier version wrote', () => {
 
 describe('an export that an earlier version wrote', () => {
   test.each(['export.zip', 'export-markdown.zip'])(
-    '%s makes the whole blog again, and once more writes nothing',
+    '%s restores the entire blog, and a second restore writes nothing',
     async (name) => {
       const { blog } = await newBlog()
       onTestFinished(() => blog.stop())

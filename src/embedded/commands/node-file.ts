@@ -56,7 +56,7 @@ export function riakFolder(dataFolder: string): string {
   return join(dataFolder, 'riak')
 }
 
-/** The node of `serve`, and node 1 of `riak start`. */
+/** The name of the node inside `serve`, and of the first node that `riak start` runs. */
 export const firstNode = 'dev1@127.0.0.1'
 
 /** `dev2@127.0.0.1` → `dev2`, the name of its folder. */

@@ -11,7 +11,7 @@ import type { NodeCommandContext } from './host.ts'
 
 export interface RiakStartOptions extends NodeCommandContext {
   readonly sync: boolean
-  /** `riak.javascript`. */
+  /** Whether JavaScript MapReduce phases are enabled (`riak.javascript`). */
   readonly javascript: boolean
   /** Node 1 listens on this port + 17 and + 18. If undefined, the ports come from the environment. */
   readonly basePort: number | undefined

@@ -23,7 +23,7 @@ export type Format = 'human' | 'csv' | 'json'
 export interface CliqueOptions {
   readonly format: Format
   readonly node: string | undefined
-  /** `--all`: every member. */
+  /** Whether `--all` was given, which targets every member. */
   readonly isAll: boolean
   /** The positional arguments. */
   readonly positionals: readonly string[]

@@ -7,7 +7,7 @@
  *     old     69 │ 1 │ 71 │ 1 │ length:32 │ 70, 1, [{actor, up}] │ length:32 │ 70, 1, [{actor, down}]
  *
  * Bucket types with `datatype=counter` have the typed form, buckets of the default type the old one (Riak 1.4).
- * Riak may store a term compressed, which is read as well; this node writes it plain, which Riak also reads.
+ * This node reads both compressed and uncompressed terms. It writes uncompressed ones, which Riak also reads.
  *
  * Source: basho/riak_kv src/riak_kv_crdt.erl, riak_kv_pncounter.erl, riak_kv_gcounter.erl;
  * basho/riak_dt src/riak_dt_pncounter.erl, riak_dt.erl.
@@ -94,7 +94,7 @@ function readSums(bytes: Buffer): PnCounter {
   return readEntries(bytes.subarray(2), 2)
 }
 
-/** @param arity - 2: actor and up; 3: actor, up and down. */
+/** @param arity - 2 for `{actor, up}` entries, or 3 for `{actor, up, down}`. */
 function readEntries(bytes: Buffer, arity: 2 | 3): PnCounter {
   const entries = expectList(readTerm(bytes)).map((entry) => {
     const [actor, up, down = 0] = expectTuple(entry, arity)

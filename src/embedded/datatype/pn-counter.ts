@@ -45,7 +45,7 @@ export function mergeCounters(a: PnCounter, b: PnCounter): PnCounter {
   return counterFrom([...a, ...b])
 }
 
-/** Takes entries in any order, and keeps the larger numbers of each actor. */
+/** Builds a counter from entries in any order, keeping the largest sums for each actor. */
 export function counterFrom(entries: readonly CounterEntry[]): PnCounter {
   return uniqueByActor(entries, larger)
 }

@@ -25,7 +25,7 @@ import { latin1, toBytes } from '../../kernel/bytes.ts'
 import { compareText } from '../../kernel/text.ts'
 import { printTerm } from '../terms/print-term.ts'
 
-/** Number of each actor's last event, ≥ 1. */
+/** Maps each actor to the counter of its latest event, which is at least 1. */
 export type VersionVector = ReadonlyMap<string, number>
 
 export const emptyVector: VersionVector = new Map()

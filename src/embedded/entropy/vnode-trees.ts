@@ -180,7 +180,7 @@ function fromBase64(text: string): HashTree {
 
 const segmentCount = 1_024
 
-/** One word for each segment. */
+/** One 32-bit hash per segment. */
 export type HashTree = Uint32Array
 
 export function emptyTree(): HashTree {
@@ -204,7 +204,7 @@ function scramble(word: number): number {
   return (mixed ^ (mixed >>> 16)) >>> 0
 }
 
-/** Equal for equal clocks, in any order of their entries; timestamps do not count. */
+/** Hashes a vector clock, ignoring timestamps and the order of its entries. */
 function hashClock(seed: number, clock: Vclock): number {
   let sum = 0
   for (const { actor, counter } of clock) {

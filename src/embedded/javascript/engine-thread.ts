@@ -17,7 +17,7 @@ import type { SandboxResult, SandboxCall } from './sandbox-pool.ts'
 
 /** Node.js heap limit of a worker, which holds a call's arguments and results. */
 const javascriptThreadHeapMiB = 256
-/** The stack of an engine's thread; QuickJS's own limit is smaller. */
+/** The stack size of a worker thread; QuickJS's own limit is smaller. */
 const javascriptThreadStackMiB = 32
 /** Grace period for an interrupted engine before its thread is terminated. */
 export const javascriptGraceMs = 250

@@ -258,7 +258,7 @@ function finish(task: Task, results: readonly JavascriptResult[]): void {
   task.settle = undefined
 }
 
-/** The results so far, and the error that ended them. */
+/** Returns the results produced so far, followed by the error if the call failed. */
 function parseThreadResult(
   { fn, argumentLists }: JavascriptCall,
   result: ThreadResult,

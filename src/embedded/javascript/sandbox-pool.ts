@@ -135,7 +135,7 @@ async function loadQuickjs(): Promise<QuickjsModule> {
     initial: wasmPagesInitial,
     maximum: javascriptMemoryBytesMax / wasmPageBytes,
   })
-  // Its types describe the CommonJS build, where `default` is nested once more.
+  // The package's types describe the CommonJS build, where `default` is nested once more.
   const release = quickjsRelease as unknown as QuickJSSyncVariant
   const variant = newVariant(release, { wasmMemory: memory })
   const load = await variant.importModuleLoader()
@@ -166,7 +166,7 @@ async function loadQuickjs(): Promise<QuickjsModule> {
  * Invariant: only the handles of the prelude and of the function outlive a call.
  */
 
-/** Heap of a JavaScript engine. */
+/** The heap limit of a JavaScript engine. */
 const javascriptHeapBytesMax = 134_217_728
 
 interface RunResult {
@@ -272,7 +272,7 @@ function toRunStatus(
 ): Omit<RunResult, 'lines'> {
   if (!result.error)
     return { succeeded: context.dump(local.manage(result.value)) === 1, reason: '' }
-  // Stopped, or too little memory for the prelude to report the error.
+  // The call was interrupted, or the prelude had too little memory to report the error.
   const message = local.manage(context.getProp(local.manage(result.error), 'message'))
   return { succeeded: false, reason: context.getString(message) || 'broken' }
 }

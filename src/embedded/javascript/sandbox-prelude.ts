@@ -15,7 +15,7 @@ import { limits } from '../../kernel/limits.ts'
 
 /** The largest result of a JavaScript call, as JSON. */
 export const javascriptResultBytesMax = 16_777_216
-/** Lines that a call may write to the log (`ejsLog`), and their length. */
+/** Limits on the number and length of lines that one call may log with `ejsLog`. */
 export const javascriptLogLinesMax = 100
 export const javascriptLogCharsMax = 1_000
 

@@ -147,7 +147,7 @@ function findMember(name: string, reports: readonly NodeReport[]) {
 function formatState({ name, state }: DiscoveredNode, reports: readonly NodeReport[]): string {
   if (reports.length === 0) return state
   const status = findMember(name, reports).member?.status ?? 'non-member'
-  // It has left, or has never joined.
+  // The node has left the cluster or never joined it.
   if (status === 'non-member' && state === 'down') return status
   return status === 'valid' || status === state ? state : `${state}, ${status}`
 }

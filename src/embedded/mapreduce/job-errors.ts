@@ -24,7 +24,7 @@ export type JobFailure =
   /** The inputs could not be sent. */
   | { readonly kind: 'inputs'; readonly reason: Term }
   | { readonly kind: 'timeout' }
-  /** Too many jobs, or too much memory held by them. */
+  /** Too many jobs are running, or they use too much memory. */
   | { readonly kind: 'overload' }
 
 export class JobFailedError extends Error {
@@ -45,7 +45,7 @@ export function invalidJob(part: 'inputs' | 'query', reason: Term): JobFailedErr
 /** Riak truncates printed terms to about this length. */
 const printedChars = 500
 
-/** As a binary, since it is sent in JSON. */
+/** Prints a term into a binary, so that it can be sent in JSON. */
 function printedBinary(term: Term): Term {
   return Buffer.from(prettyTerm(term, { limitChars: printedChars }), 'latin1')
 }

@@ -30,6 +30,7 @@ export interface JobBucket extends BucketId {
   readonly isVoid?: boolean
 }
 
+/** The source of a job's inputs. `of` is the bucket to list or query. */
 export type JobInputs =
   /** Each `{B,K}`, `{{B,K},KeyData}` or `{{{T,B},K},KeyData}`; never empty in JSON. */
   | { readonly kind: 'keys'; readonly list: readonly Term[] }
@@ -54,7 +55,7 @@ export type JobInputs =
   /** Riak Search, which has been removed from Riak. */
   | { readonly kind: 'search' }
 
-/** The function of a map or reduce phase. */
+/** The function of a map or reduce phase. `of` is its source code, or the object that stores it. */
 export type PhaseFunction =
   | { readonly kind: 'modfun'; readonly module: string; readonly function: string }
   /** Inline or stored Erlang source. Disallowed, as in Riak's default configuration. */

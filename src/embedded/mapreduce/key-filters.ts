@@ -101,7 +101,7 @@ const tokenize: FilterFactory =
   }
 
 const urldecode: Filter = (value) => {
-  // Up to a character that ends a parameter in a URL's query.
+  // Decoding stops at the first query parameter delimiter.
   const text = plainText(toCharlist(value))?.split(/[&;]/)[0]
   return text === undefined ? toCharlist(value) : codes(unquote(text))
 }
@@ -214,7 +214,7 @@ function compose(exprs: readonly Term[], pattern: CompilePattern): Filter {
   return (value) => chain.reduce((passed, filter) => filter(passed), value)
 }
 
-/** @param exprs - Riak's node checks the outermost names, its vnodes the rest. */
+/** @param exprs - in Riak, the node validates the top-level filter names and the vnodes validate the rest. */
 export function compileKeyFilters(exprs: readonly Term[], pattern: CompilePattern): KeyFilters {
   for (const expr of exprs) {
     const [name] = isList(expr) ? expr : []

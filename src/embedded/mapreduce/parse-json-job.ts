@@ -38,7 +38,7 @@ import { readJson } from './json-reader.ts'
 import type { TimeSlicer } from './flow.ts'
 import inputFormats from './input-formats.json' with { type: 'json' }
 
-/** Riak's default for a job. */
+/** Riak's default job timeout. */
 const mapReduceTimeoutMsDefault = 60_000
 
 /** Maximum request size. A list of 100,000 keys is about 5 MiB. */

@@ -1,6 +1,6 @@
 /**
  * A reduce phase: its function is called with a batch of inputs, then with its own output and the next
- * batch, and so on. At the end its output goes on.
+ * batch, and so on. The final output is passed downstream.
  *
  *     [1..20] ─▶ f ─▶ acc      acc ++ [21..40] ─▶ f ─▶ acc      …      rest ─▶ f ─▶ rows
  *

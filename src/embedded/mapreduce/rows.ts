@@ -108,7 +108,7 @@ export function asTexts(rows: Rows): readonly string[] {
   return rows.list.map((term) => termText(toNotFound(term)))
 }
 
-/** A pair that Riak's JSON cannot express becomes a list. */
+/** A pair that Riak's JSON encoder cannot express becomes a list. */
 function termText(term: Term): string {
   return isTuple(term) && structMembers(term) === undefined
     ? JSON.stringify(termToJson(term))

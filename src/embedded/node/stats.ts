@@ -1,7 +1,7 @@
 /**
  * The node's statistics, by Riak's names: totals, the last minute, and durations of requests.
  *
- * Only what is measured: Riak's other names are left out, not filled with zeros.
+ * Statistics that this node does not measure are omitted rather than reported as zero.
  *
  * Source: basho/riak_kv src/riak_kv_stat.erl (folsom "slide" histograms over 60 s).
  */

@@ -1,4 +1,4 @@
-/** Deletes what a stopped node stored, and keeps its ring and bucket types. */
+/** Deletes a stopped node's data, but keeps its ring and bucket types. */
 
 import type { Disk, DiskChange } from '../../kernel/ports.ts'
 import { rangeUnder } from '../objects/disk-keys.ts'

@@ -21,7 +21,7 @@ export interface Bkey extends BucketId {
   readonly key: Uint8Array
 }
 
-/** Ten times faster than an object spread. */
+/** Copies the fields explicitly, which is ten times faster than an object spread. */
 export function toBkey({ type, bucket }: BucketId, key: Uint8Array): Bkey {
   return { type, bucket, key }
 }
@@ -50,7 +50,7 @@ function writeEscaped(bytes: Uint8Array, into: Buffer, start: number): number {
   return offset
 }
 
-/** Kind, partition, the escaped strings, and the rest unchanged. */
+/** Concatenates the key kind, the partition, the escaped strings and an unescaped suffix. */
 function buildKey(
   kind: 'o' | 'i',
   partition: number,
@@ -157,7 +157,7 @@ export class KeyReader {
 }
 
 /**
- * An integer as bytes that ascend with its value: sign and length, then the magnitude.
+ * Encodes an integer so that byte order matches numeric order: sign and length, then the magnitude.
  *
  *     −256 → 7d feff   −1 → 7e fe   0 → 80   1 → 81 01   256 → 82 0100
  */

@@ -63,7 +63,7 @@ export const metaKeys = {
   security: (names: readonly string[]): Uint8Array =>
     Buffer.concat([securityPrefix, jsonBytes(names)]),
   allSecurity: (): DiskRange => rangeUnder(securityPrefix),
-  /** `undefined` for any other key. */
+  /** Returns undefined if this is not a security record key. */
   securityNames: (key: Uint8Array): readonly string[] | undefined => {
     if (!startsWith(key, securityPrefix)) return undefined
     const names: unknown = parseJsonBytes(key.subarray(securityPrefix.length))

@@ -54,7 +54,7 @@ export interface ObjectContent {
 
 export interface ObjectValue extends ObjectContent {
   readonly isTombstone: boolean
-  /** Base-62 MD5, made by the node at the put. */
+  /** A base-62 MD5 hash that the node generates for each put. */
   readonly vtag: string
   readonly lastModified: { readonly seconds: number; readonly micros: number }
   /** The write that this value came from (dvv); absent in buckets without dvv. */

@@ -206,8 +206,8 @@ function rawClock(bytes: Uint8Array): Term | undefined {
 /*
  * A raw deflate stream of literals only: one final block with the fixed Huffman code.
  *
- * Clocks are some forty bytes; a general deflater spends a hundred times longer on setting itself up than on them, and
- * would save a few zeros. Every inflater reads the result.
+ * A vector clock is about 40 bytes. A general-purpose compressor takes a hundred times longer to initialise than to
+ * compress one, and would save only a few zero bytes. Any inflater can read the result.
  *
  *     1 final · 01 fixed code │ literal 0–143: 8 bits from 00110000 │ 144–255: 9 bits from 110010000
  *                             │ end of block: 7 zero bits           │ codes are sent high bit first

@@ -150,7 +150,7 @@ export class Peers implements LinkOwner {
   readonly #listeners = new Listeners<[node: string, isUp: boolean]>()
   /** Called when the first link to a node opens, and when the last one closes. */
   readonly onChange: Listeners<[node: string, isUp: boolean]>['add'] = this.#listeners.add
-  /** Links that `callAt` has opened and whose handshake is not over. */
+  /** Links opened by `callAt` that have not completed their handshake. */
   readonly #expecting = new Map<PeerLink, (node: string | undefined) => void>()
 
   constructor(options: PeerOptions) {
@@ -181,7 +181,7 @@ export class Peers implements LinkOwner {
     return { host, port }
   }
 
-  /** The nodes to keep links with; links to others are closed. */
+  /** Sets the members to stay connected to, and disconnects removed members. */
   setMembers(nodes: ReadonlyMap<string, PeerAddress>): void {
     const before = this.#members
     this.#members = new Map([...nodes].filter(([node]) => node !== this.self))
@@ -269,7 +269,7 @@ export class Peers implements LinkOwner {
     return this.#callOnLink(link, to, service, request, timeoutMs)
   }
 
-  /** Calls a node by its address: one that is not a member yet. @throws PeerError */
+  /** Calls a node that is not a member yet, using its network address. @throws PeerError */
   async callAt<Request, Reply>(
     address: PeerAddress,
     service: Service<Request, Reply>,

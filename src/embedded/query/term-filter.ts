@@ -63,7 +63,7 @@ export function termFilter(text: string, clock: Clock): TermFilter {
     try {
       return runWithin(remainingMs, () => terms.map((term) => pattern.test(latin1(term))))
     } catch (error) {
-      // The time limit, or a pattern too large for the engine, which only shows when it runs.
+      // Matching timed out, or the pattern is too large, which the engine only detects at run time.
       throw new InvalidQueryError(`${message}: ${describeFailure(error)}`)
     } finally {
       spentMs += clock.monotonicMs() - startMs

@@ -44,7 +44,7 @@ export async function runDelete(
 ): Promise<'deleted' | 'notfound'> {
   const { r, w, pr, pw, dw, nVal, sloppyQuorum, timeoutMs = 0 } = options
   const rw = resolveQuorum('rw', options.rw, settings, resolveN(nVal, settings))
-  // A timeout of 0 means none for a delete.
+  // For a delete, a timeout of 0 is treated as unset.
   const shared = { timeoutMs: timeoutMs <= 0 ? undefined : timeoutMs, sloppyQuorum, nVal }
   let clock = vclock
   if (clock === undefined) {

@@ -137,7 +137,10 @@ export function resolveQuorum(
   throw new RiakError(`{${name}_val_violation,${value}}`)
 }
 
-/** How many replicas a request wants: N of the bucket, or fewer. @throws RiakError `{n_val_violation,N}` */
+/**
+ * Returns the number of replicas for a request, which is at most the bucket's N.
+ * @throws RiakError `{n_val_violation,N}`
+ */
 export function resolveN(requested: number | undefined, settings: BucketSettings): number {
   if (requested === undefined) return settings.nVal
   if (requested < 1 || requested > settings.nVal)

@@ -29,7 +29,7 @@ export type BucketPropsMap = ReadonlyMap<string, PropValue>
 /** A validation error for one property. */
 export interface PropError {
   readonly property: string
-  /** An atom of Riak (`not_integer`, `not_boolean`, `not_valid_quorum`) or a whole sentence. */
+  /** A Riak error atom (`not_integer`, `not_boolean`, `not_valid_quorum`) or a whole sentence. */
   readonly reason: string
 }
 
@@ -217,7 +217,7 @@ export function describePropError({ property, reason }: PropError): string {
 }
 
 /**
- * Modules of Erlang are not run here: a hook fails as on a Riak node that lacks its module.
+ * This node cannot run Erlang modules, so a hook fails as on a Riak node that lacks its module.
  *
  * Source: basho/riak_kv src/riak_kv_put_fsm.erl `invoke_hook/2`, `decode_precommit/2`.
  */

@@ -72,7 +72,7 @@ function failureReason(change: BucketTypeChange): string | undefined {
 /** The name is hashed and part of disk keys. */
 const nameBytesMax = 1_024
 
-/** The commands of `riak-admin bucket-type`; they return values, the console prints them. */
+/** Implements the `riak-admin bucket-type` commands. The console formats their results. */
 export class BucketTypes {
   private readonly metadata: ClusterMetadata
   private readonly claimant: () => string
@@ -117,7 +117,7 @@ export class BucketTypes {
     return props?.get('active') === true ? props : undefined
   }
 
-  /** Before the first activation Riak warns that there is no way back to 1.x. */
+  /** Before the first activation Riak warns that the cluster can no longer be downgraded to 1.x. */
   anyActivated(): boolean {
     return this.list().some(({ type, active }) => active && type !== 'default')
   }

@@ -44,7 +44,7 @@ export class Buckets {
   readonly types: BucketTypes
   private readonly metadata: ClusterMetadata
   private readonly overrides = new Map<string, BucketPropsMap>()
-  /** Resolved settings by type; by bucket where the bucket has properties of its own. */
+  /** Caches resolved settings per type, or per bucket if the bucket overrides any properties. */
   private readonly resolved = new Map<string, BucketSettings>()
   private readonly serially = limitConcurrency(1)
 

@@ -11,13 +11,13 @@
 export interface ClusterTimers {
   /** A node that sent nothing for this long is down (`net_ticktime`). */
   readonly tickMs: number
-  /** Longest wait between two attempts to reach a member; the first waits are shorter. */
+  /** The maximum backoff between attempts to reconnect to a member. */
   readonly redialMs: number
   /** Interval of gossip to a random member. */
   readonly gossipMs: number
-  /** How often the claimant looks at joins, leaves and finished transfers. */
+  /** How often the claimant processes joins, leaves and finished transfers. */
   readonly claimantTickMs: number
-  /** How often a node looks for data to hand over. */
+  /** How often a node checks for pending handoffs. */
   readonly handoffTickMs: number
   /** A fallback vnode starts hinted handoff after this long without a write (`vnode_inactivity_timeout`). */
   readonly vnodeInactivityMs: number

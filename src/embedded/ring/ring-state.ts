@@ -30,11 +30,11 @@ export interface Member {
   readonly status: MemberStatus
   readonly clock: RingClock
   readonly address: MemberAddress
-  /** Its rack or room (`cluster location`). */
+  /** The member's location, such as a rack or room (`cluster location`). */
   readonly place: string | undefined
 }
 
-/** One partition on its way to another owner. */
+/** An ownership transfer of one partition. */
 export interface Transfer {
   readonly partition: number
   readonly from: string
@@ -79,7 +79,7 @@ export function freshState(
   }
 }
 
-/** Names of members with one of these statuses, ascending; without a status: all but `invalid`. */
+/** Returns the sorted names of members with any of these statuses. The default is every status except `invalid`. */
 export function ringMembers(state: RingState, ...statuses: readonly MemberStatus[]): string[] {
   const wanted = (status: MemberStatus): boolean =>
     statuses.length === 0 ? status !== 'invalid' : statuses.includes(status)
@@ -159,7 +159,7 @@ export interface Reconciled {
   readonly change: 'none' | 'seen' | 'ring'
 }
 
-/** Merges the ring that another member sent into this node's. Both are of one cluster. */
+/** Merges the ring that another member sent into this node's. Both must belong to the same cluster. */
 export function reconcile(local: RingState, remote: RingState, self: string): Reconciled {
   assert(local.cluster === remote.cluster, 'rings of two clusters are never merged')
   const clock = mergeClocks(local.clock, remote.clock)

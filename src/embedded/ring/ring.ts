@@ -6,7 +6,7 @@
  *     size 8, members a b c:   0a 1b 2c 3a 4b 5c 6a 7b   (a closed circle of 2^160)
  *
  * Invariants: every partition has one owner, who is a member; the size is a power of two.
- * Not here: gossip, joins and transfers between nodes; who is up (handed to `preflist.ts`).
+ * Not here: gossip, joins and transfers between nodes; node liveness (passed to `preflist.ts`).
  *
  * Source: basho/riak_core src/riak_core_ring.erl.
  */

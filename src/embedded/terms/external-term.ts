@@ -20,7 +20,7 @@ export interface Atom {
 export interface Tuple {
   readonly tuple: readonly Term[]
 }
-/** A float, whatever its value: `1.0` is not `1`. */
+/** An Erlang float. It is wrapped to distinguish `1.0` from `1`. */
 export interface Float {
   readonly float: number
 }
@@ -69,7 +69,7 @@ export function tuple(...elements: readonly Term[]): Tuple {
   return { tuple: elements }
 }
 
-/** A text as an Erlang string: the list of its bytes. */
+/** Converts text to an Erlang string, which is a list of bytes. */
 export function chars(text: string): readonly number[] {
   return [...Buffer.from(text)]
 }

@@ -17,13 +17,16 @@ import {
   type Term,
 } from './external-term.ts'
 
-/** On one line. @example printTerm(tuple(atom('r_val_unsatisfied'), 2, 1)) // '{r_val_unsatisfied,2,1}' */
+/**
+ * Prints a term on one line.
+ * @example printTerm(tuple(atom('r_val_unsatisfied'), 2, 1)) // '{r_val_unsatisfied,2,1}'
+ */
 export function printTerm(term: Term): string {
   return oneLine(measureTerm(term))
 }
 
 export type MeasuredTerm = {
-  /** Characters on one line. */
+  /** The length in characters when printed on one line. */
   readonly length: number
   /** Whether a greater depth would show more. */
   readonly isTruncated: boolean
@@ -39,13 +42,13 @@ export interface Group {
   /** A tuple of more than one element whose first is an atom. */
   readonly isTagged: boolean
   readonly items: readonly MeasuredTerm[]
-  /** What follows them: the tail of an improper list, or `dots`. */
+  /** What follows the elements: the tail of an improper list, or `dots`. */
   readonly tail: MeasuredTerm | undefined
 }
 
 export const dots: MeasuredTerm = text('...', true)
 
-/** No limit, of characters or depth. */
+/** Disables the character or depth limit. */
 export const unlimited = -1
 
 /** Subtracts from a limit, preserving `unlimited`. */
@@ -97,7 +100,7 @@ function measure(term: Term, depth: number, limit: number, before?: MeasuredTerm
   }
   if (isTermMap(term)) {
     if (depth === 1 && term.map.length > 0) return text('#{...}', true)
-    // Maps are small where Riak prints any: they are shown whole, on one line.
+    // Riak only prints small maps, so they are shown in full on one line.
     return text(`#{${term.map.map((pair) => pair.map(printTerm).join(' => ')).join(',')}}`)
   }
   const [elements, tail] = isImproper(term) ? [term.head, term.tail] : [term]

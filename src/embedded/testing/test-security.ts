@@ -17,7 +17,7 @@ export interface SecurityOptions {
 }
 
 export interface UserOptions {
-  /** Without one the user signs in with `riak.certificate(name)`. */
+  /** If omitted, the user authenticates with `riak.certificate(name)`. */
   readonly password?: string
   /** Grants in `riak admin` syntax: `riak_kv.get,riak_kv.put on default shop`. Defaults to all permissions. */
   readonly grants?: readonly string[]

@@ -23,14 +23,14 @@ import type { Random, Disk, DiskChange } from '../../kernel/ports.ts'
 import { metaKeys, parseRecord } from '../objects/meta-keys.ts'
 
 const baseBytes = 8
-/** Riak's counter_lease. */
+/** The number of epochs in one lease (Riak's counter_lease). */
 const leaseSize = 10_000
 const epochMax = 0xffff_ffff
 
 /** The entry with the highest epoch that a vnode has in a clock. */
 export interface HighestActor {
   readonly actor: Uint8Array
-  /** 0 for the plain id. */
+  /** 0 for the base ID. */
   readonly epoch: number
   readonly counter: number
 }
@@ -137,7 +137,7 @@ export class VnodeActors {
     if (isLeased) for (const state of this.states.values()) state.lease += leaseSize
   }
 
-  /** The vnode's plain id, 8 bytes. */
+  /** The vnode's 8-byte base ID. */
   id(partition: number): Uint8Array {
     return this.state(partition).id
   }

@@ -30,7 +30,7 @@ import type {
   VnodeTransport,
 } from './vnode-transport.ts'
 
-/** Only a node that hangs takes longer to read. */
+/** Long enough that a read times out only if the remote node hangs. */
 const readTimeoutMs = 60_000
 /** Remote folds are paginated by entry count and size. The remote node keeps no state between pages. */
 const pageEntries = 1_000

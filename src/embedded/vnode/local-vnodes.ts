@@ -85,7 +85,7 @@ interface StoreStep {
 
 type Step =
   | StoreStep
-  /** The vnode has it already; nothing is written. */
+  /** The vnode already has this object; nothing is written. */
   | { readonly kind: 'keep'; readonly object: RiakObject }
   | { readonly kind: 'reject'; readonly reason: string }
 
@@ -307,7 +307,7 @@ export class LocalVnodes implements VnodeTransport {
     if (stored === undefined || hasAmnesia(base, stored.vclock, incoming.vclock)) {
       return actors.newEpoch(partition)
     }
-    // Its entry may have been pruned. Under the plain id it would count from 1 again, as Riak does, and a
+    // Its entry may have been pruned. Under the base ID it would count from 1 again, as Riak does, and a
     // replica that still has the long clock would drop the write as an old one.
     return highestActor(base, stored.vclock)?.actor ?? actors.newEpoch(partition)
   }

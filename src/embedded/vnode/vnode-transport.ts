@@ -69,7 +69,7 @@ export interface VnodeTransport {
     put: VnodePut,
     on: OnPutEvent,
   ): void
-  /** Removes the tombstone if its clock is unchanged, as the node's delete mode says. */
+  /** Reaps the tombstone according to the node's delete mode, unless its vector clock has changed. */
   reap(to: VnodeRef, at: Bkey, tombstone: RiakObject): void
 }
 

@@ -150,7 +150,7 @@ function graphmlRelation({ from, to, type, properties }: RelationItem): string {
   return `<edge ${ends}>${formatDataElements({ type, ...toColumns(properties) })}</edge>\n`
 }
 
-/** `properties`: all others, as JSON. */
+/** The `properties` column holds all remaining properties as JSON. */
 type Columns = Record<'place' | 'language' | 'note' | 'properties', string | number | undefined>
 
 function toColumns(properties: RelationItem['properties'] = {}): Columns {
@@ -194,7 +194,7 @@ export interface NodeItem {
   readonly id: string
   readonly kind: TargetKind
   readonly title: string
-  /** Only posts have it; ISO 8601 UTC. */
+  /** The publication time in ISO 8601 UTC. Set only for posts. */
   readonly publishedAt?: string
   /** The absolute URL of the node's page, if it has one. */
   readonly url?: string

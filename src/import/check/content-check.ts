@@ -137,7 +137,7 @@ function findLeftovers(
     .map((url) => decodeUri(url.slice(0, limits.urlCharsMax)))
   const found = [withoutMath, ...urls].flatMap((item) => item.match(leftoverSyntax) ?? [])
   if (found.length === 0) return []
-  // A post about templates escapes the tags that it means to show.
+  // A post about templates may display escaped tags on purpose.
   const key = (tag: string): string => splitWords(tag).join('')
   const escaped = new Set(
     text

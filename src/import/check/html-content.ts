@@ -1,4 +1,4 @@
-/** Lists what an HTML fragment shows. Both sides of the content check, source and rendered post, end up here. */
+/** Lists what an HTML fragment shows. The content check applies this to both the source and the rendered post. */
 
 import {
   blockNames,

@@ -72,7 +72,7 @@ export class RenderedPost {
     const label = splitWords(line)
     if (label.length >= phraseWordsMin && !wordPairs(label).some((pair) => known.has(pair)))
       return line
-    // Markup inside a word splits it on one side only.
+    // Markup inside a word may split it in the source but not in the rendered post, or vice versa.
     const missing = label.map((word) => !known.has(word) && this.#search(this.#letters, word) < 0)
     if (!missing.includes(true)) return ''
     const part = label.slice(missing.indexOf(true), missing.lastIndexOf(true) + 1)

@@ -73,14 +73,14 @@ function escapeCode(markdown: string): string {
       const code = markdown
         .slice(start, end)
         .replace(/^\s*(?:```|~~~)[^`\n]*\n|\{%-? *(?:end)?raw *-?%\}/g, '')
-      // Only its words are compared, so nothing in it can be mistaken for markup later.
+      // Reduce code to its words, so that its punctuation is not mistaken for markup later.
       const label = code.replace(/[!-/:-@[-`{-~]/g, ' ')
       return [start, end, `<code>${label}</code>`]
     }),
   )
 }
 
-/** Markup that is spelled with letters or digits. */
+/** Markdown syntax that contains letters or digits, and would otherwise count as text. */
 const markdownSyntax = new RegExp(
   [
     /^(?:import|export) [^\n]*/, // MDX

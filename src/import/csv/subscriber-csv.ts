@@ -1,9 +1,10 @@
 /**
- * Reads subscribers from the CSV files of newsletter services and spreadsheets, and writes them as Ghost reads them.
+ * Reads subscribers from the CSV files of newsletter services and spreadsheets, and writes Ghost's CSV format.
  *
  *     Ghost       email, subscribed_to_emails, created_at, deleted_at
  *     Substack    email, email_disabled, created_at
- *     Mailchimp   Email Address, OPTIN_TIME; files of their own with UNSUB_TIME, and with CLEAN_TIME
+ *     Mailchimp   Email Address, OPTIN_TIME; separate files for unsubscribed (UNSUB_TIME) and cleaned (CLEAN_TIME)
+ *                 contacts
  *
  * A file is parsed again for each pass, because its rows can take many times its size in memory.
  *
@@ -35,7 +36,7 @@ export interface ParsedRow {
 export interface SubscriberFile {
   readonly name: string
   readonly rowCount: number
-  /** What the file's name or title says about all its rows. */
+  /** The subscription status that the file's name or title implies for all its rows. */
   readonly status: Subscription
   readonly statusColumns: readonly string[]
   readonly ignoredColumns: readonly string[]

@@ -1,5 +1,5 @@
 /**
- * Decides which columns of a subscriber file say who gets email, by their names and by their values.
+ * Detects the subscription status columns of a subscriber file from their names and values.
  *
  * Invariant: a cell that may mean "no email" never subscribes anybody.
  */
@@ -98,7 +98,7 @@ export class ColumnProfile {
     return isBoolean && !unrelatedName.test(this.#name) && this.statusReader() === undefined
   }
 
-  /** @returns undefined if the column says nothing about who gets email. */
+  /** @returns undefined if the column does not indicate a subscription status. */
   statusReader(): StatusReader | undefined {
     const [name, kinds] = [this.#name, this.#kinds]
     if (unrelatedName.test(name)) return undefined

@@ -68,7 +68,7 @@ function parsePathDate(path: string): string | undefined {
   return [year, month, day].flatMap((part) => part?.padStart(2, '0') ?? []).join('-')
 }
 
-/** Allows one day more or less, as the old site may have had another time zone. */
+/** Allows a difference of one day, because the old site may have had another time zone. */
 function isWithin(publishedAt: string | null, days: string): boolean {
   if (publishedAt === null) return false
   const at = Date.parse(publishedAt)

@@ -57,7 +57,7 @@ function renderSection(
   }
 }
 
-/** Each marker opens some markups, has a text, and closes some open markups. */
+/** A Mobiledoc marker consists of the markups to open, its text, and the number of markups to close. */
 function renderMarkers(markers: readonly unknown[], document: JsonObject): string {
   const open: string[] = []
   let html = ''

@@ -130,7 +130,7 @@ function unwrap(node: HtmlNode, context: Context): readonly HtmlNode[] {
   return isWrapper ? node.children.flatMap((item) => unwrap(item, context)) : [node]
 }
 
-/** Two adjacent lists would become one: the second gets other markers. */
+/** Gives the second of two adjacent lists a different marker, so that Markdown does not merge them. */
 function separateLists(parts: readonly string[]): readonly string[] {
   const output: string[] = []
   for (const block of parts) {
@@ -375,7 +375,7 @@ function renderList(node: HtmlElement, context: Context): string {
   const output = items.flatMap((item) => {
     const isItem = isElement(item) && item.name === 'li'
     const inner = renderBlocks(isItem ? getChildren(item) : [item], context)
-    // Markers of nested empty items would be a thematic break.
+    // The markers of nested empty list items would be parsed as a thematic break.
     if (inner.length === 0 && !(isItem && isNumbered)) return []
     const mark = isNumbered ? `${number++}. ` : '- '
     const box = isItem && context.flavour === 'post' ? readCheckbox(item) : ''

@@ -166,7 +166,7 @@ export function hasOnlyImage(nodes: readonly HtmlNode[]): boolean {
   return only !== undefined && (only.name === 'img' || hasOnlyImage(only.children))
 }
 
-/** Only these are tags in a title: `Vec<T>` is text. */
+/** Only these elements are treated as HTML in a title, so that `Vec<T>` remains text. */
 const inlineTags =
   /<\/?(?:a|abbr|b|big|br|cite|code|del|em|font|i|ins|kbd|mark|q|s|small|span|strong|sub|sup|tt|u|wbr)(?:\s[^<>]{0,500})?\/?>/gi
 

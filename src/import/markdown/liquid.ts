@@ -2,8 +2,8 @@
  * Evaluates the Liquid of Jekyll and Eleventy posts with LiquidJS: variables, filters, assignments, conditions and loops.
  *
  * LiquidJS runs only the control tags. Everything else is an opaque fragment, so no `include` reads a file, and tags of
- * plugins reach `template-tags.ts`. So does a block that needs data which only the generator has, or exceeds a limit.
- * Code stays as written.
+ * plugins reach `template-tags.ts`. A block is also passed through if it exceeds a limit or needs data that only the
+ * generator has. Code stays as written.
  */
 
 import {
@@ -34,7 +34,7 @@ const stepsMax = 50_000
 const controlTag =
   /^(?:(?:end)?(?:if|unless|case|for|capture)|else|elsif|when|assign|cycle|break|continue)$/
 const codeTag = /^(?:raw|highlight|codeblock)$/
-/** These would differ between two imports, or loop outside the limit on steps. */
+/** Liquid features that are non-deterministic, or that can loop without counting towards the step limit. */
 const unsupported = /["'](?:now|today)["']|\|\s*(?:sample|\w+_exp)\b/
 /** Properties that the generator computes. They are unknown here, whereas other missing ones are nil. */
 const computed =

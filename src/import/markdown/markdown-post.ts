@@ -374,9 +374,9 @@ const obsidianComment: BlockTags = { opens: /%%/g, closes: /%%/g }
  *     {::comment} … {:/comment}            kramdown
  *     %% … %%                              Obsidian
  *
- * Runs in linear time. Within code they stay.
+ * Runs in linear time. Comments inside code are preserved.
  *
- * @param isVault - an Obsidian vault: only there `%%` marks a comment.
+ * @param isVault - whether this is an Obsidian vault, the only source in which `%%` marks a comment.
  */
 function stripTemplateComments(text: string, isVault: boolean): string {
   const all = isVault ? [...commentTags, obsidianComment] : commentTags

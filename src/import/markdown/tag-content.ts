@@ -88,7 +88,7 @@ function convertMediaTag(named: ReadonlyMap<string, string>, first = ''): string
   return isVideo.test(url) ? `<${url}>` : undefined
 }
 
-/** The file for a link; Jekyll's paths begin at the site's root. */
+/** Returns the file that a link tag refers to. Jekyll's paths are relative to the site root. */
 function fileTarget(name: string, path: string | undefined): string | undefined {
   if (path === undefined) return undefined
   const [file = '', fragment] = path.split('#', 2)

@@ -176,7 +176,7 @@ function replaceTags(text: string, notes: Note[], options: TemplateOptions): str
 
 const markdownSyntax = /^\s*(?:!?\[[^]*\]\(|<https?:|\*\*)/
 
-/** Markdown needs blank lines around it to be rendered within HTML, and no indentation, which would make it code. */
+/** Markdown inside HTML must be surrounded by blank lines, and must not be indented or it becomes a code block. */
 function asOwnBlock(markdown: string, text: string, end: number): [end: number, markdown: string] {
   const [spaces = '', closingTag] = /^\s*(?=(<\/div>)?)/.exec(text.slice(end, end + 200)) ?? []
   return [end + spaces.length, `\n\n${markdown.trim()}\n${closingTag === undefined ? '\n' : ''}`]

@@ -19,7 +19,7 @@ export async function openWriteFreely(path: string): Promise<ImportSource> {
   const drafts = asArray(data['posts']).map((post) => toMarkdownFile(asObject(post), 'draft'))
   const posts = asArray(data['collections']).flatMap((item) => {
     const { alias, posts: collectionPosts, public: isPublic } = asObject(item)
-    // A blog that is not public may be for its author alone.
+    // A blog that is not marked as public may be private.
     const status = isPublic === true ? 'published' : 'private'
     return asArray(collectionPosts).map((post) =>
       toMarkdownFile(asObject(post), status, `${asString(alias)}/`),

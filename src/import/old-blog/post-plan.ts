@@ -121,7 +121,7 @@ export class PostPlan {
 
 export type IdAndSlug = Pick<SourcePost, 'id' | 'slug'>
 
-/** Id and slug without regard to other posts. */
+/** Derives a post's id and slug without checking for collisions. */
 export function deriveIdAndSlug(post: OldPost): IdAndSlug {
   const url = getSourceKey(post)
   const id = derivedId('import', 'wxr', ...(url === '' ? getFallbackKey(post) : [url]))

@@ -22,8 +22,8 @@ export interface GallerySelection {
 export type FindImages = (choice: GallerySelection) => readonly OldImage[]
 
 /**
- * Their content is code. Source: the brushes of SyntaxHighlighter Evolved. CodeColorer puts its options and the language
- * into the name: `[ccnL_php]`.
+ * Shortcodes that enclose code. Source: the brushes of SyntaxHighlighter Evolved. CodeColorer puts its options and the
+ * language into the name: `[ccnL_php]`.
  */
 const codeNames =
   'crayon|codecolorer|cc[ielnstwbIELNSTWB]{0,8}(?:_[a-z\\d]{1,20})?|' +

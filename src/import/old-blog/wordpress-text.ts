@@ -99,7 +99,7 @@ function renderBackground(tag: string): string {
 
 function withFeatured(html: string, featured: OldImage | undefined): string {
   if (featured === undefined) return html
-  // The text may contain it in another size.
+  // The body may contain the same image in another size.
   const name = /([^/]+?)(?:-\d+x\d+)?\.\w+$/.exec(featured.url)?.[1]
   if (name !== undefined && html.includes(name)) return html
   return `<p>${imageTag(featured)}</p>\n${html}`

@@ -21,6 +21,7 @@ import { inlineHtml, footnoteStart, footnoteEnd, type References } from './rest-
 const restSyntax =
   /^\.\. (?:[\w:-]+::|_[^:\n]{1,200}:)(?: |$)|^__ \S|(?<!`)`[^`\n]{1,500}`__?(?![\w`])/m
 
+/** Whether the file is reStructuredText (reST). */
 export const isRest = (path: string, text: string): boolean =>
   /\.re?st$/i.test(path) || (/\.txt$/i.test(path) && restSyntax.test(text))
 

@@ -1,7 +1,7 @@
 /**
  * Runs an import: stores the posts, comments and files of a source.
  *
- *     ImportSource ──plan──▶ posts, one after another ──▶ (32 at once) files, post, comments ──▶ counts
+ *     ImportSource ──plan──▶ posts, one after another ──▶ (32 workers) files, post, comments ──▶ counts
  *                                                                      └─ 500 together ─▶ listings
  *
  * A run is idempotent and safe to interrupt: ids are derived from the source, so an existing post is never created
@@ -53,7 +53,7 @@ export interface ImportCounts {
 }
 
 export interface ImportReport extends ImportCounts {
-  /** Published posts whose date was taken from the path, or from the file's time. */
+  /** The numbers of published posts dated from their path, and from their file's modification time. */
   readonly datesFromPath: number
   readonly datesFromFile: number
   /** Images and other files that were stored. */
@@ -287,7 +287,7 @@ class Run {
     const { id, collidingTitle, outcome, isConflict } = await this.#target.savePost(post, fields)
     const comments = item.comments?.(id)
     if (comments !== undefined) await this.#importComments({ ...post, id }, comments)
-    // Counted after its comments: a post that fails there counts as failed only.
+    // Count the post after saving its comments, so that it is not counted twice if they fail.
     this.#tally.counts[outcome] += 1
     for (const note of await this.#check(item, resolved)) this.#tally.noted(post.origin, note)
     if (outcome === 'unchanged') return

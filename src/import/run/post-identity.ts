@@ -14,12 +14,12 @@ import { splitWords, wordPairs } from '../text/words.ts'
 
 /** The weight of one field that agrees or differs. Agreement that the shared key already implies counts half. */
 const vote = 2
-/** The same local time read in another time zone. */
+/** Dates this close may be the same local time interpreted in different time zones. */
 const sameDateMs = 15 * 3_600_000
-/** Unrelated bodies with fewer words often share half of them. */
+/** Below this word count, unrelated bodies often have half their words in common. */
 const shortBodyWords = 12
 
-/** @returns a negative number for unrelated posts; otherwise, the higher the more alike. */
+/** @returns a negative number for unrelated posts; otherwise a score that increases with similarity. */
 export function matchScore(post: SourcePost, stored: PostFields, isSameFolder: boolean): number {
   return (
     scoreTitle(post, stored) +
@@ -43,7 +43,7 @@ function scoreDate({ publishedAt, dateSource }: SourcePost, stored: PostFields):
   return dateSource === 'path' ? vote / 2 : vote
 }
 
-/** Comments do not count: an earlier import may have left markers and unconverted tags in them. */
+/** Ignores HTML comments, because an earlier import may have left markers and unconverted tags in them. */
 const visiblePairs = (body: string): ReadonlySet<string> =>
   new Set(wordPairs(splitWords(replaceEnclosed(body, /<!--/g, '-->', () => ' '))))
 

@@ -155,7 +155,7 @@ interface Plan {
 async function planUndo(blog: Blog, logged: LoggedImport, change: Change): Promise<Plan | 'done'> {
   const { id, latest, before, after, isNew } = change
   let ifMatch = after
-  // Most posts have the one revision of their import, and need no further read.
+  // Most posts have only the revision that the import created, and need no further read.
   if (change.isRestored || latest.id !== after[0] || before !== undefined) {
     const post = await blog.posts.read(id)
     if (post === undefined) return 'done'

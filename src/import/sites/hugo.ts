@@ -169,7 +169,7 @@ interface Mount extends ContentRoot {
   readonly isIn: (path: string) => boolean
 }
 
-/** The `[[module.mounts]]` below `content`. Where there is one, `content` itself is not read unless mounted. */
+/** The `[[module.mounts]]` below `content`. If any exist, `content` itself is read only if it is mounted too. */
 function contentMounts(module: MetadataTable | undefined): readonly Mount[] {
   return getList(module, 'mounts').flatMap((mount) => {
     const table = isTable(mount) ? mount : undefined

@@ -226,7 +226,7 @@ function isList(body: string): boolean {
   return body.trim() === '' || lists.test(body)
 }
 
-/** `defaults:` of the configuration: a longer path wins, then the later entry. */
+/** Applies the configuration's `defaults:`. The longest path wins, and ties go to the later entry. */
 function defaultsFor(path: string, type: string, config: MetadataTable): MetadataTable {
   const matching = getList(config, 'defaults').flatMap((item) => {
     if (!isTable(item)) return []

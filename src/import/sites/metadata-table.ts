@@ -17,7 +17,7 @@ type TableRow = ReadonlyMap<string, string>
 /** How many tables, and how many posts, are inspected to recognise such a folder. */
 const inspectedMax = 20
 const fileColumns = ['slug', 'file', 'filename', 'path', 'id']
-/** It shares its line with the first paragraph, which Markdown would then treat as HTML. */
+/** Buttondown's editor marker shares a line with the first paragraph, which Markdown would then treat as HTML. */
 const editorMarker = /^\s*<!-- buttondown-editor-mode: \w+ -->/
 
 const baseName = (path: string): string => stripExtension(path).replace(/^.*\//, '')

@@ -27,7 +27,7 @@ import { formatDestination } from '../html/escape-markdown.ts'
 import { tryParseJson } from '../../kernel/json.ts'
 
 export async function openGrav(folder: SiteFolder): Promise<Site | undefined> {
-  // The folder `user` alone is often kept in a repository.
+  // Many repositories contain only Grav's `user` folder.
   const found = folder.files.find(({ path }) =>
     /^(?:user\/)?pages\/\d\d\.[^/]+\/.*\.md$/.test(path),
   )

@@ -209,7 +209,8 @@ export function inferLanguages(paths: readonly string[]): ReadonlySet<string> {
 }
 
 /*
- * Zola: `content/`, its sections and languages. Transparent sections need nothing, as here one list shows all posts.
+ * Zola: `content/`, its sections and languages. Transparent sections need no special handling, because Ringpost shows
+ * all posts in one list.
  * Source: getzola.org/documentation/content (section, page, multilingual), getzola.org/documentation/templates/feeds.
  */
 

@@ -32,7 +32,7 @@ export interface ClassifiedFile {
   /** The front matter, merged with the site's defaults. */
   readonly metadata: MetadataTable
   readonly kind: PostKind
-  /** The path for reading name and date: without the generator's folders and a language suffix. */
+  /** The path from which the name and date are derived. It excludes the generator's folders and any language suffix. */
   readonly path: string
   /** Set if it is not the site's default language. */
   readonly language?: string | undefined
@@ -76,7 +76,7 @@ export interface Site {
   readonly readMetadata?: (text: string, path: string) => FrontMatter | undefined
   /** IANA name of the zone for times without one. */
   readonly zone?: string | undefined
-  /** The language of the posts that name none. */
+  /** The default language of posts. */
   readonly language?: string | undefined
   /** The default author. */
   readonly author?: string | undefined

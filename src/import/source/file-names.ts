@@ -107,7 +107,10 @@ export function classifyFiles(
   return { files: flagDuplicates(files), unsupported, dataFiles, images }
 }
 
-/** Two names that differ only in Unicode normalisation have the same post id. Git keeps both where a Mac wrote one. */
+/**
+ * Two names that differ only in Unicode normalisation have the same post id. A Git repository can contain both if one
+ * was created on macOS.
+ */
 function flagDuplicates(files: readonly SourceFile[]): readonly SourceFile[] {
   const known = new Map<string, string>()
   const problem = "another file's name differs only in Unicode normalisation: rename one of them"

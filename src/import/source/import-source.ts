@@ -151,7 +151,7 @@ export interface SourceListener {
 }
 
 export interface ImportPlan {
-  /** Number of posts, with those that have failed already. */
+  /** The number of posts, including those that have already failed. */
   readonly total: number
   /** The IANA name of the site's time zone, if known. */
   readonly timeZone?: string | undefined

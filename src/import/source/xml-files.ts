@@ -22,7 +22,7 @@ import type { XmlPart, XmlElement, XmlFormat, XmlTree } from './xml-records.ts'
 const compressionRatioMax = 200
 
 export interface XmlFile {
-  /** An estimate for packed files. */
+  /** The size in bytes, which is an estimate for compressed files. */
   readonly byteLength: number
   /**
    * @param damaged - called if the data is truncated or fails its checksum. @throws SourceError if nothing is readable.
@@ -109,7 +109,7 @@ const usualRatio = 6
 /** The beginning of a file is enough to recognise it. */
 export const beginningBytes = 65_536
 
-/** The first bytes of a file, fewer where it is shorter. */
+/** Reads up to `count` bytes from the start of a file. */
 export async function firstBytes(path: string, countMax: number = beginningBytes): Promise<Buffer> {
   const handle = await open(path, 'r')
   try {

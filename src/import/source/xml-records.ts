@@ -99,7 +99,7 @@ export class XmlReader {
     return this.#parts.splice(0)
   }
 
-  /** @param isDamaged - the file was packed, and its checksum is wrong. */
+  /** @param isDamaged - whether the file is compressed and failed its checksum. */
   end(isDamaged: boolean): readonly XmlPart<XmlTree>[] {
     this.#abortTree('the file ends in the middle of it')
     if (this.#hasBegun && !this.#hasEnded) this.#parts.push({ kind: 'fault', fault: 'truncated' })

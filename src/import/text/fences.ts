@@ -81,7 +81,7 @@ export interface BlockTags {
 }
 
 /**
- * Blocks without a closing tag stay. Runs in linear time.
+ * Replaces delimited blocks, leaving unclosed ones unchanged. Runs in linear time.
  *
  * @param code - ranges of code, sorted and not overlapping: tags that open in them are ignored.
  */

@@ -1,6 +1,6 @@
 /**
  * Finds the destinations of links, images, definitions and HTML tags in a Markdown text, outside code, in linear
- * time. Long `data:` URIs have been taken out before (`InlineFiles`).
+ * time. Long `data:` URIs have already been extracted (`InlineFiles`).
  */
 
 import { contentTypeFromName } from '../../../buckets/media/file-types.ts'

@@ -2,7 +2,7 @@
 
 /** What a user should know about a post: something was guessed, changed or skipped. */
 export interface Note {
-  /** Notes of one kind are counted together. In the plural: `titles shortened`. */
+  /** The label under which notes are counted, in the plural: `titles shortened`. */
   readonly kind: string
   /** Details about this post. */
   readonly text: string

@@ -23,10 +23,10 @@ export interface ByteLists {
   readonly blocks: Uint8Array[]
   /** Bytes in use; the next slice begins here. */
   used: number
-  /** For each list the addresses of its beginning and its end. */
+  /** The start and end address of each list. */
   readonly head: number[]
   readonly tail: number[]
-  /** For each list where its last slice ends, and the size of that. */
+  /** The end address and size of each list's last slice. */
   readonly end: number[]
   readonly size: number[]
 }

@@ -1,6 +1,6 @@
 /**
- * Counts the typing errors between two words: a missing, additional or wrong letter, or two neighbouring
- * letters swapped.
+ * Computes the edit distance between two words: the number of insertions, deletions, substitutions and adjacent
+ * transpositions.
  *
  * Source: Damerau 1964, Levenshtein 1966 (optimal string alignment).
  */
@@ -18,7 +18,7 @@ export function distanceWithin(max: number, a: string, b: string): number {
       const swapped = a[i] === b[j - 1] && a[i - 1] === b[j] ? (twoAbove[j - 1] ?? 0) + 1 : changed
       row.push(Math.min(changed, swapped, (above[j + 1] ?? 0) + 1, (row[j] ?? 0) + 1))
     }
-    // No later row has a smaller number.
+    // Stop early, because the minimum distance never decreases in later rows.
     if (row.every((distance) => distance > max)) return max + 1
     twoAbove = above
     above = row

@@ -1,13 +1,13 @@
 /**
- * Stores for each term (word) the documents (posts) that have it, and its positions ("places") in them.
+ * Posting lists: the documents (posts) that contain each term, and its positions (`places`) in them.
  *
- *     documents   (document - the one before) * 8 + fields │ times, if in the text │ …
- *     places      (place - the one before) * 2 + (1: more follow) │ …   0: none
+ *     documents   document delta * 8 + fields │ term frequency, if in the body │ …
+ *     places      position delta * 2 + (1: more follow) │ …   0: none
  *
  * There are two lists for each term. Only a search for phrases reads the second. Most documents take two or
  * three bytes, most positions one.
  *
- * Invariant: the documents of a term ascend, and so do the places in a document. Pure.
+ * Invariant: a term's documents, and its positions in each document, are in ascending order. Pure.
  * Not here: which documents are dead (`search-index.ts`), scores (`rank.ts`).
  */
 
@@ -21,6 +21,7 @@ export const inText = 4
 /** One term in one document. */
 export interface Posting {
   readonly fields: number
+  /** The term frequency in the body. */
   readonly times: number
   /** Word positions, starting at 1. */
   readonly places: readonly number[]
@@ -87,7 +88,7 @@ export class Cursor {
     return true
   }
 
-  /** Moves to a document, or past it. @returns whether it has the term. */
+  /** Advances to this document or the next one after it. @returns whether the requested document contains the term. */
   seek(document: number): boolean {
     while (this.document < document) if (!this.next()) return false
     return this.document === document

@@ -16,16 +16,16 @@ import { Vocabulary } from './vocabulary.ts'
 import { listTerms, tokens, type Token } from '../text/tokens.ts'
 import { createByteLists, measureByteLists } from './byte-lists.ts'
 
-/** If the index is larger, only titles and tags of further posts are added. */
+/** Once the index exceeds this size, only the titles and tags of further posts are indexed. */
 const searchIndexBytesMax = 402_653_184
-/** The index is cleaned up when this share of its entries is out of date. */
+/** The index is compacted when this percentage of its documents is dead. */
 const searchStalePercent = 25
 
 export interface SearchPost {
   readonly id: string
-  /** Equal versions have equal texts. */
+  /** Identifies the post's content: equal versions have the same text. */
   readonly version: number
-  /** Its `changed_int`, epoch ms. */
+  /** The post's modification time (`changed_int`), in epoch ms. */
   readonly changedMs: number
   /** The publication time. Undefined for a non-public post, whose content is not indexed. */
   readonly shownFromMs: number | undefined
@@ -171,7 +171,7 @@ export class SearchIndex {
 const positionsPerField = 131_072
 
 /**
- * Collects the words of one post: in which fields they are, how often, and at which positions.
+ * Collects the terms of one post, with their fields, frequencies and positions.
  *
  *     text   1 │ 2    │ 3    │ 4        title   131073 …        tags   262145 …
  *            I │ node │ js   │ again

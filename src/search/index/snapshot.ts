@@ -1,7 +1,7 @@
 /**
- * Converts the search index to bytes, to save it, and back.
+ * Serialises and deserialises snapshots of the search index.
  *
- *     "RPSEARCH" │ format │ CRC-32 of what follows │ the index and its facts, by `v8.serialize`
+ *     "RPSEARCH" │ format │ CRC-32 of what follows │ the index and its metadata, by `v8.serialize`
  *
  * The bytes are in shared memory, so that they need not be copied to the thread that writes the file.
  */
@@ -21,7 +21,7 @@ export interface SnapshotMetadata {
   readonly markMs: number
   /** Whether the initial build has finished. */
   readonly isWhole: boolean
-  /** The last cache reset before it was built, epoch ms. */
+  /** The last cache reset before the index was built, epoch ms. */
   readonly resetAtMs?: number | undefined
 }
 

@@ -1,16 +1,16 @@
 /**
  * The index's term dictionary, with exact, prefix and fuzzy lookup.
  *
- *     by beginning   re: receive, recent …      ri: ring …
+ *     by prefix      re: receive, recent …      ri: ring …
  *     by length      7: ceirv …  4: ginr …      which letters each word has, in 26 bits
  *
- * A typing error changes the length by one at most, adds at most one kind of letter and removes at most one. So
- * comparing the bits excludes most words: of 300,000 a few hundred are left to compare. Pure.
+ * One edit changes the length by at most one, sets at most one bit of the letter mask and clears at most one. Comparing
+ * masks therefore reduces 300,000 words to a few hundred candidates. Pure.
  */
 
 import { distanceWithin } from './edit-distance.ts'
 
-/** A word of the index that differs from a query word by `distance` typing errors. */
+/** An indexed word and its edit distance from a query word. */
 export interface FuzzyMatch {
   readonly term: number
   readonly word: string
@@ -37,7 +37,7 @@ export class Vocabulary {
     return this.words[term] ?? ''
   }
 
-  /** The number of a word, which is added if it is new. */
+  /** Returns a word's term number, adding the word if it is new. */
   number(word: string): number {
     const known = this.#terms.get(word)
     if (known !== undefined) return known
@@ -59,7 +59,11 @@ export class Vocabulary {
     return terms.filter((term) => this.word(term).startsWith(start) && this.word(term) !== start)
   }
 
-  /** Other words with at most `distanceMax` typing errors. @param word - without digits. @param distanceMax - 1 or 2. */
+  /**
+   * Finds other words within an edit distance of `distanceMax`.
+   * @param word - without digits.
+   * @param distanceMax - 1 or 2.
+   */
   near(word: string, distanceMax: number): readonly FuzzyMatch[] {
     const wanted = letterMask(word)
     const found: FuzzyMatch[] = []
@@ -94,7 +98,7 @@ function letterMask(word: string): number {
   return letters
 }
 
-/** False only if there are certainly more than `max` typing errors. */
+/** Returns false only if the letter masks prove that the edit distance exceeds `max`. */
 function mayBeNear(a: number, b: number, max: number): boolean {
   let lost = a & ~b
   let gained = b & ~a

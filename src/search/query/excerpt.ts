@@ -1,7 +1,7 @@
 /**
  * Builds an excerpt from the part of a text with the most query words, and highlights them.
  *
- *     passages ─▶ the first that may have every word, or else those with most ─▶ read it ─▶ choose a part of it
+ *     passages ─▶ the first that may match every word, or else the best partial matches ─▶ tokenise ─▶ pick a window
  *
  * Only a few passages are analysed, however long the text is. Pure.
  */
@@ -30,7 +30,7 @@ interface Match {
 function findMatches(text: string, query: PreparedQuery): readonly Match[] {
   const { words, phrases } = query
   const matches: Match[] = []
-  /** For each word of the text its match, if there is one; to find phrases. */
+  /** One entry per word of the text, undefined if it does not match. Used to find phrases. */
   const inOrder: (Match | undefined)[] = []
   // Phrases need all words, in their order.
   for (const token of phrases.length === 0 ? query.likelyTokens(text) : tokens(text)) {
@@ -126,7 +126,7 @@ function windowIn({ shown }: PreparedPassage, query: PreparedQuery): PassageWind
   return { ...shown, matches, ...chooseWindow(shown.text, matches) }
 }
 
-/** The beginning of the text. Reads more where there is much markup. */
+/** Returns the start of the text, reading further if much of it is markup. */
 function leadingWindow(markdown: string): PassageWindow {
   const enough = limits.searchExcerptChars * 1.5
   let chars: number = limits.searchPassageChars
@@ -142,11 +142,11 @@ function leadingWindow(markdown: string): PassageWindow {
 interface Window {
   readonly from: number
   readonly to: number
-  /** How many different words of the query it has. */
+  /** The number of distinct query words in the window. */
   readonly score: number
 }
 
-/** The first part of a text that has the most different words of the query. */
+/** Finds the earliest window with the most distinct query words. */
 function chooseWindow(text: string, matches: readonly Match[]): Window {
   const chars = limits.searchExcerptChars
   const [first] = matches

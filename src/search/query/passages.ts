@@ -1,7 +1,7 @@
 /**
- * Finds passages of a long text that may have the words of a query.
+ * Finds passages of a long text that may contain the query terms.
  *
- *     Markdown ─▶ passages of some 1,000 characters ─▶ those that contain the letters of the words
+ *     Markdown ─▶ passages of about 1,000 characters ─▶ those that contain the terms as substrings
  *
  * Tokenising is forty times slower than a substring search. This prefilter can give false positives, such as a match
  * inside a URL or another word, but no false negatives.
@@ -13,11 +13,11 @@ import { readableText } from '../text/readable-text.ts'
 import { isDense, tokens, type Token } from '../text/tokens.ts'
 import { groupBy } from '../../kernel/group-by.ts'
 
-/** The words of a query, to find and mark them in texts. */
+/** The query terms to find and highlight. */
 export interface HighlightTerms {
-  /** Words of the index that match, each with the number of its query word. */
+  /** The matching terms, each with the index of the query word that it matches. */
   readonly words: readonly (readonly [word: string, queryWord: number])[]
-  /** For each phrase in quotes the numbers of its words. */
+  /** The indexes of the query words in each quoted phrase. */
   readonly phrases: readonly (readonly number[])[]
 }
 
@@ -27,7 +27,7 @@ interface Passage {
   readonly to: number
 }
 
-/** A text whose passages are each prepared once, for all searches that find it. */
+/** A text split into passages, whose normalised forms are cached across searches. */
 export class PreparedText {
   readonly markdown: string
   readonly passages: readonly PreparedPassage[]
@@ -41,7 +41,7 @@ export class PreparedText {
 /** A passage and what is around it, without markup. */
 export interface ReadablePassage {
   readonly text: string
-  /** Whether there is text before that, and after it. */
+  /** Whether more text precedes the passage. `isCut` is set if more text follows it. */
   readonly hasTextBefore: boolean
   readonly isCut: boolean
 }
@@ -109,13 +109,13 @@ function withSurroundings(text: string, { from, to }: Passage): Passage {
 const punctuation = "[.'’_\\-*`~\\\\]"
 const punctuationRuns = new RegExp(`${punctuation}+`, 'g')
 
-/** The query, prepared once for all texts. It finds its words in a passage by their letters. */
+/** A query compiled once for all texts. It finds its terms in a passage by substring search. */
 export class PreparedQuery {
   readonly words: ReadonlyMap<string, number>
   readonly phrases: HighlightTerms['phrases']
-  /** How many words of the query there are. */
+  /** The number of query words. */
   readonly queryWords: number
-  /** A pattern for each query word or phrase, with the number of its words. */
+  /** A pattern for each query word or phrase, with its word count. */
   readonly #patterns: readonly (readonly [pattern: RegExp, queryWords: number])[]
 
   /** Matches any query word with optional punctuation, and any non-ASCII character, which must be folded first. */
@@ -165,7 +165,7 @@ export class PreparedQuery {
     return Math.min(count, this.queryWords)
   }
 
-  /** The words of a text that may match, and some others. Skipping the rest saves a quarter of a search. */
+  /** Yields the tokens that may match, including false positives. Skipping the rest cuts search time by 25%. */
   *likelyTokens(text: string): Generator<Token> {
     for (let to = 0; to < text.length; to += 1) {
       this.#hint.lastIndex = to

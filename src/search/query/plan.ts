@@ -1,11 +1,11 @@
 /**
- * Translates a query: for each of its words, the words of the index that match it.
+ * Expands each query word to the indexed terms that match it.
  *
- *     "recieve post"   recieve → receive (a typo)       post → post, posts, poster … (beginnings)
+ *     "recieve post"   recieve → receive (a typo)       post → post, posts, poster … (prefix matches)
  *     "node.js"        nodejs, or both of node and js
- *     "“event loop”"   these very words, side by side
+ *     "“event loop”"   this exact phrase
  *
- * Misspellings are looked for only if hardly any post has the word itself. Pure.
+ * Fuzzy matching is used only if very few posts contain the exact word. Pure.
  */
 
 import { fold, compareText } from '../../kernel/text.ts'
@@ -19,7 +19,7 @@ const searchTyposMax = 16
 /** Further words of a query are ignored. */
 export const searchWordsMax = 12
 
-/** A word of the index, and how well it matches (1: exactly). */
+/** An indexed term and its weight, which is 1 for an exact match. */
 export interface Choice {
   readonly term: number
   readonly weight: number
@@ -52,7 +52,7 @@ export interface QueryWord {
 
 const stemWeight = 0.8
 const prefixWeight = 0.75
-/** The weights of 0, 1 and 2 typing errors. */
+/** The weights for edit distances of 0, 1 and 2. */
 const typoWeights = [1, 0.5, 0.3] as const
 /** A word in this few posts may itself be a typo, so it still gets fuzzy matches. */
 const rareMax = 2
@@ -64,7 +64,7 @@ export function planQuery(index: SearchIndex, query: string): Plan {
   let before: Token | undefined
   let mayFollowLetter = false
   for (const token of tokens(query)) {
-    // The last letter of a script without spaces is in the pair before it, too.
+    // In scripts without spaces, the last character of a run is already part of the preceding bigram.
     const isTail = token.isDense && before?.isDense === true && before.end === token.end
     before = token
     if (isTail) {
@@ -151,7 +151,7 @@ function expandWord(
   return weights
 }
 
-/** Words that may have been meant, the likeliest first. */
+/** Returns spelling corrections, most likely first. */
 function findCorrections(index: SearchIndex, word: string): readonly FuzzyMatch[] {
   if (word.length < 4 || /\p{N}/u.test(word)) return []
   return index.vocabulary

@@ -199,7 +199,7 @@ function containsPhrase(
   steps: readonly Step[],
   positions: ReadonlyMap<number, Positions>,
 ): boolean {
-  /** Positions where the words so far end; undefined: before the first word. */
+  /** The end positions of the phrase matched so far. Undefined before the first word. */
   let ends: Positions | undefined
   for (const { mayFollowLetter, sequences } of steps) {
     const from: Positions | undefined = mayFollowLetter
@@ -216,7 +216,7 @@ function containsPhrase(
   return true
 }
 
-/** Those of the positions that directly follow one of `ends`. */
+/** Returns the positions that directly follow one of `ends`. */
 function findAdjacent(ends: Positions | undefined, positions: Positions): Positions {
   if (ends === undefined) return positions
   const found: number[] = []

@@ -1,12 +1,12 @@
 /**
- * Splits a text into the words that can be searched for, without upper case and accents (`fold`).
+ * Splits text into search terms, normalising case and accents (`fold`).
  *
  *     "Node.js"    node, js, nodejs        "$BIGCMS"   bigcms, $bigcms
  *     "v20.11.1"   20, 20.11.1             "C++"       c, c++
  *     "l'été"      l, ete, lete            "搜索引擎"   搜索, 索引, 引擎, 擎
  *     "הספר"       ספר, הספר               "والكتاب"   كتاب, والكتاب
  *
- * Scripts without spaces are split into overlapping pairs of letters. Pure.
+ * Scripts without spaces are split into overlapping bigrams. Pure.
  */
 
 import { fold } from '../../kernel/text.ts'
@@ -25,7 +25,7 @@ export interface Token {
   readonly joined: string | undefined
   /** The word with its leading or trailing symbol, e.g. `c++` or `$bigcms`. */
   readonly signed: string | undefined
-  /** A pair of letters, or the last letter, of a script without spaces. */
+  /** Whether this is a bigram, or the last character of a run, in a script written without spaces. */
   readonly isDense: boolean
 }
 

@@ -40,7 +40,7 @@ describe('app tokens', () => {
   test.each([
     [1, 4],
     [600, 1_000],
-  ])('accesses to %i posts are bounded at %i', (posts, length) => {
+  ])('the access log for %i posts is limited to %i entries', (posts, length) => {
     const accesses = Array.from({ length: 1_200 }, (_, at) => ({
       post: `${at % posts}`,
       revision: `${at}`,

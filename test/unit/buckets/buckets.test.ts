@@ -132,7 +132,7 @@ describe('parsing stored values', () => {
     expect(resolved).toMatchObject({ tombstones: 1, isUniform: false })
   })
 
-  test('equal siblings are uniform: there is nothing to write back', () => {
+  test('identical siblings need no write-back', () => {
     const value = slugs.encode({ schema: 1, claims: [{ postId: 'a', sinceMs: 1 }] })
     const sibling = { value, isTombstone: false }
     expect(resolveSiblings(slugs, [sibling, sibling]).isUniform).toBe(true)

@@ -35,12 +35,12 @@ test('a discarded autosave does not return through a delayed request', () => {
   expect(activeAutosaves(type(discarded, 2))).toEqual([])
 })
 
-test('a discard that overtakes its autosave also removes the version before that', () => {
+test('a discard that arrives before its autosave also removes the preceding version', () => {
   const early = retireVersions(identity, states[0], { versions: [id(2)], clock: 3, savedAtMs: 3 })
   expect(activeAutosaves(type(early, 2))).toEqual([])
 })
 
-test('discarding an autosave keeps that of another tab', () => {
+test('discarding an autosave keeps another tab’s autosave', () => {
   expect(activeAutosaves(mergeDrafts(discarded, otherTab))).toMatchObject([{ id: id(500) }])
 })
 

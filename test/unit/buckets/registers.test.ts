@@ -479,7 +479,7 @@ describe('media', () => {
   )
   mergeLaws(mergeMedia, values)
 
-  test('the same bytes uploaded under two names are one object with both', () => {
+  test('identical bytes uploaded under two names become one object with both names', () => {
     const value = (name: string): MediaValue => ({
       schema: 1,
       hash: '0'.repeat(64),

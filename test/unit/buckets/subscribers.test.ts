@@ -41,7 +41,7 @@ describe('subscribers', () => {
   )
   mergeLaws(mergeSubscribers, values)
 
-  test('unsubscribing wins over a choice with the same clock', () => {
+  test('unsubscribing wins over a subscription with the same clock', () => {
     const chose = (value: 'weekly' | 'left'): SubscriberValue => {
       const subscription = { value, clock: 1, by: '' }
       return { schema: 1, email: '', toldMs: 0, askedMs: [], subscription }

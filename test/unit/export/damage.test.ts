@@ -92,7 +92,7 @@ describe('an export', () => {
     expect(report.of.posts).toMatchObject({ created: 2, failed: 0 })
   })
 
-  test('without addresses omits them, and importing it keeps the stored ones', async () => {
+  test('can omit email and IP addresses, and importing it keeps the stored ones', async () => {
     await runTestExport(blog, destination, { addresses: false })
     expect(readFileSync(join(destination, 'blog.ndjson'), 'utf8')).not.toContain('r@example.org')
     const { report } = await runTestRestore(blog, destination)

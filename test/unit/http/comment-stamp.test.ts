@@ -13,7 +13,7 @@ const secret = 'a secret of tests'
 const classify = (stamp: string, atMs: number, postId = 'p'): string =>
   classifyStamp(stamp, postId, atMs, secret)
 
-describe('the comment form stamp', () => {
+describe('the comment form’s signed timestamp', () => {
   test.each([
     [0, 'young'],
     [commentStampMsMin - 1, 'young'],

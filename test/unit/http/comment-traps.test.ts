@@ -43,7 +43,7 @@ const fetchStamp = async (forTicket = ticket): Promise<Response> =>
   app.get(`${path}/stamp?ticket=${encodeURIComponent(forTicket)}`)
 
 describe('a comment that passes the spam check', () => {
-  test('is published if its stamp was fetched a few seconds earlier', async () => {
+  test('is published if its form timestamp was fetched a few seconds earlier', async () => {
     const stamp = await (await fetchStamp()).text()
     app.clock.advance(commentStampMsMin)
     const sent = await app.form(path, { ticket, ...typed, stamp })
@@ -87,7 +87,7 @@ describe('a comment that passes the spam check', () => {
     expect(await statuses()).toEqual(['pending'])
   })
 
-  test('is held for moderation if its stamp has expired', async () => {
+  test('is held for moderation if its form timestamp has expired', async () => {
     const stamp = await (await fetchStamp()).text()
     app.clock.advance(commentStampMsMax + 1)
     await app.form(path, { ticket, ...typed, stamp })
@@ -155,7 +155,7 @@ test('an edited comment is checked again and unpublished if it is spam', async (
   expect(await (await app.get('/posts/short')).text()).not.toContain('Buy now')
 })
 
-describe('the form stamp', () => {
+describe('the form timestamp', () => {
   test('is served with no-store', async () => {
     const response = await fetchStamp()
     expect([response.status, response.headers.get('cache-control')]).toEqual([200, 'no-store'])

@@ -30,7 +30,7 @@ async function change({ id, revision }: PostView, fields: PostInput): Promise<Po
 }
 
 test.each(['', 'excerpts', 'list'])(
-  'a pinned post is first on the home page (%s), marked and once; feeds keep their order',
+  'a pinned post appears once, labelled, at the top of the home page (%s); feeds keep their order',
   async (home) => {
     if (home !== '') await app.blog.changeSettings({ look: { home } }, 'ed')
     const old = await publish('Old')

@@ -111,7 +111,7 @@ describe('a form comment', () => {
     return comments
   }
 
-  test('is held without a stamp, even if Akismet accepts it', async () => {
+  test('is held without a form timestamp, even if Akismet accepts it', async () => {
     const sent = await send({})
     expect(sent.headers.get('location')).toContain('comment=held')
     expect(await stored()).toMatchObject([{ status: 'pending' }])

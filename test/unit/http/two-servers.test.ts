@@ -74,7 +74,7 @@ async function write(title: string, tags: readonly string[] = []): Promise<strin
   return post.id
 }
 
-describe('within 1.5 s of a write on another server, a busy page shows', () => {
+describe('within 1.5 s of a write on another server, a frequently requested page shows', () => {
   test('a new post, also on the page of its tag', async () => {
     await write('First', ['sea'])
     await readFor(12_000, '/')

@@ -96,7 +96,7 @@ test.each([
   )
 })
 
-test('the content check is quiet on a site that imports correctly', async () => {
+test('the content check reports nothing for a site that imports correctly', async () => {
   const body = [
     '# Pond',
     'Un*believ*able caf&eacute; :tada: H<sub>2</sub>O[^depth] [ref][label] 池の**蛙**。',

@@ -114,7 +114,7 @@ describe('bad mailboxes', () => {
 })
 
 describe('a newsletter delivery pause', () => {
-  test('for rejected posts does not delay the next post, and they arrive once they are accepted', async () => {
+  test('caused by rejected posts does not delay the next post, and the rejected posts are delivered later', async () => {
     await start(20, (_to, subject) => subject !== 'Tea' && rejected)
     for (const title of ['Soup', 'Tea']) {
       await lab.run(2)
@@ -167,7 +167,7 @@ describe('a newsletter delivery pause', () => {
     expect(recipients()).toEqual(lab.emails)
   })
 
-  test('for a node that is down is visible to other servers, also in the middle of a long delivery', async () => {
+  test('caused by a node outage is visible to other servers, even during a long delivery', async () => {
     await start(4, undefined, { count: 2, periodMs: hour })
     await lab.run(2)
     const down = vi.spyOn(lab.blog.newsletter, 'isUnsettled').mockReturnValue(true)

@@ -378,7 +378,7 @@ test('erasing a person removes their email preferences', async () => {
   expect((await blog.replyNotifications.choicesOf(reader)).wants).toBeUndefined()
 })
 
-test('`told` with a number schedules a retry for that time', async () => {
+test('markSent with a timestamp schedules a retry for that time', async () => {
   await comment({ email: ana, wantsAnswers: true })
   const key = await keyOfLatest()
   await blog.replyNotifications.markSent(key, clock.nowMs() + 1_000)

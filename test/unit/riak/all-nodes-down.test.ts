@@ -110,7 +110,7 @@ describe('Dispatcher with all nodes down', () => {
     w.dispatcher.stop()
   })
 
-  test('waits at most 500 ms for an unresponsive node, and rarely again', async () => {
+  test('waits at most 500 ms for an unresponsive node, and at most 1 s in total over 50 writes', async () => {
     const w = await setUp()
     await w.become('is silent', 'refuses')
     await w.pass(10_000)

@@ -11,7 +11,7 @@ function request(headers: Record<string, string> = { 'transfer-encoding': 'chunk
 }
 
 describe('readRequestBody', () => {
-  test('counts a body against the budget until its first release', async () => {
+  test('reserves memory for a body and releases it only once', async () => {
     const budget: BodyBudget = { heldBytes: 0 }
     const { stream, incoming } = request()
     const reading = readRequestBody(incoming, budget, bounds)

@@ -33,7 +33,7 @@ describe('scryptPasswords', () => {
     expect(await passwords.verify('password', encoded)).toMatchObject({ isRight: true })
   })
 
-  test('reports only hashes with a lower cost as dated', async () => {
+  test('reports only hashes with a lower cost as outdated', async () => {
     const stronger = scryptPasswords(seededRandom(2), { ...cheap, ln: 5 })
     const [weak, strong] = [await passwords.hash('secret'), await stronger.hash('secret')]
     expect(await stronger.verify('secret', weak)).toEqual({ isRight: true, isDated: true })

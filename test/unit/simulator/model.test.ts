@@ -31,7 +31,7 @@ describe("the simulator's retraction check", () => {
     expect(violations({}, [1, 1])).toEqual(['retraction'])
   })
 
-  test('allows a reversal that can have seen the retraction', () => {
+  test('allows a reversal that may have seen the retraction', () => {
     expect(violations({ restores: ['public'] }, [1, 1])).toEqual([])
   })
 

@@ -22,7 +22,7 @@ describe("the simulator's recording", () => {
     [[2, 1], [2], 'current'],
     [[2], [2, 1], 'stale'],
     [[3], [2, 1], 'diverged'],
-  ])('classifies the vector clock %j beside %j as %s', (clock, other, state) => {
+  ])('classifies the vector clock %j compared with %j as %s', (clock, other, state) => {
     expect(classifyReplica(replica(...clock), [replica(...other)])).toBe(state)
   })
 

@@ -59,7 +59,7 @@ describe('the spam classifier', () => {
     ['discard', 'good', 'discard'],
     ['unknown', 'good', 'pending'],
     ['unknown', 'exempt', 'pending'],
-  ])('maps the verdict %s with the form stamp %s to %s', async (kind, stamp, verdict) => {
+  ])('maps the verdict %s with the form timestamp %s to %s', async (kind, stamp, verdict) => {
     const { of } = setUp()
     const outcome: Verdict = kind === 'unknown' ? { kind, reason: 'Akismet is away' } : { kind }
     const result = await of(outcome, stamped(stamp))
@@ -122,7 +122,7 @@ describe('the spam classifier', () => {
     expect(heard).toEqual([])
   })
 
-  test('accepts a custom check without a refusal method', () => {
+  test('accepts a custom check that does not implement refusal()', () => {
     const { refusal, ...check } = scriptedCheck()
     expect(refusal).toBeDefined()
     const blog = { comments: { discard: () => undefined } }

@@ -140,7 +140,7 @@ test('a passkey can be removed through a server that has not received it yet', a
   expect(await passkeyIds(a)).toEqual([])
 })
 
-test('a role change queued behind a close does not reopen the account unless it may', async () => {
+test('a role change queued behind a deactivation does not reactivate the account if reopen is false', async () => {
   const { a } = await setUp(0)
   const [, changed] = await Promise.all([
     a.authors.close('ana', 'mo'),

@@ -118,18 +118,18 @@ describe('a thread damaged by an earlier version', () => {
     return { ...world, comment }
   }
 
-  test('shows a comment whose spare entry was removed, without any repair', async () => {
+  test('shows a comment whose duplicate entry was removed, without any repair', async () => {
     await (await withSpareEntry({ present: false })).expectThread(['Hello'])
   })
 
-  test('counts a comment with a spare entry once, before and after a rebuild', async () => {
+  test('counts a comment with a duplicate entry once, before and after a rebuild', async () => {
     const { a, expectThread } = await withSpareEntry({ present: true })
     await expectThread(['Hello'])
     await a.jobs.rebuild()
     await expectThread(['Hello'])
   })
 
-  test('does not show the spare entry of a deleted comment', async () => {
+  test('does not show the duplicate entry of a deleted comment', async () => {
     const { a, comment, expectThread } = await withSpareEntry({ present: true })
     await a.comments.moderate(comment.id, 'deleted', 'mo')
     await expectThread([])

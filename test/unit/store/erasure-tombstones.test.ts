@@ -26,7 +26,7 @@ async function openSide() {
   }
 }
 
-test('opting in after an erasure does not reverse an opt-out that the same erasure replaced elsewhere', async () => {
+test('an opt-in after an erasure loses to a concurrent opt-out that was erased on the other side', async () => {
   const [a, b] = [await openSide(), await openSide()]
   await a.erase()
   await a.answers.choose(reader, 'mail', undefined)

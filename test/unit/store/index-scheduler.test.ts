@@ -190,7 +190,7 @@ describe('the index scheduler', () => {
     expect(count()).toBe(1)
   })
 
-  test('runs on only one of several servers, and all report the same time', async () => {
+  test('runs on only one of several servers, and all report the same last-run time', async () => {
     const { clock, open } = await setUp()
     const servers = await Promise.all([open(), open(), open()])
     for (const { blog } of servers) blog.indexScheduler.start()

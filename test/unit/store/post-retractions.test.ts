@@ -55,7 +55,7 @@ describe.each([-60_001, 60_001])('with the second clock %i ms ahead', (skewMs) =
     expect(await healed()).toMatchObject({ status: 'draft', title: 'New', body, conflicts: [] })
   })
 
-  test('notes on an unpublish that this side has not received are shown to authors only', async () => {
+  test('an edit based on an unpublish that has not replicated yet is shown only to authors', async () => {
     const { a, post, heal, isolate, healed } = await setUp('published')
     await heal()
     const b = await isolate()
@@ -98,7 +98,7 @@ describe.each([-60_001, 60_001])('with the second clock %i ms ahead', (skewMs) =
     expect(await healed()).toMatchObject({ status: 'draft', title: 'Post', slug: 'post', body })
   })
 
-  test('text that a stale save overwrites in a post with two heads is in the conflict', async () => {
+  test('a stale save to a post with two heads records overwritten text as a conflict', async () => {
     const { a, b, post, heal } = await setUp('published')
     await heal()
     const [early, late] = skewMs > 0 ? [a, b] : [b, a]
@@ -110,7 +110,7 @@ describe.each([-60_001, 60_001])('with the second clock %i ms ahead', (skewMs) =
     expect(await late.posts.conflicts(post.id)).toMatchObject([{ hidden: { text: 'Precious.\n' } }])
   })
 
-  test('a stale edit of a deleted post makes a draft with a conflict', async () => {
+  test('a stale edit of a deleted post creates a draft with a conflict', async () => {
     const { a, post, healed } = await setUp('published')
     await save(a, await save(a, post, { status: 'draft', body: 'Notes' }), { status: 'deleted' })
     await save(a, post, { title: 'Stale' })
@@ -153,7 +153,7 @@ describe.each([-60_001, 60_001])('with the second clock %i ms ahead', (skewMs) =
     })
 
     test.each([true, false])(
-      'applies on a base that has it already (reversed first: %s)',
+      'takes effect even if the base revision already contains it (reversed first: %s)',
       async (isReversedFirst) => {
         const { a, b, post, heal, healed } = await setUp('published')
         const base = await save(a, post, retract)

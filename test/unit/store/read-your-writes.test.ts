@@ -53,7 +53,7 @@ test('an author reads their own save from a stale replica, marked isSpreading', 
   expect(now?.isSpreading).toBeUndefined()
 })
 
-test('a read ignores unknown revisions in seen', async () => {
+test('a read ignores unknown revisions in the `seen` option', async () => {
   const { writer } = await setUp()
   const { post } = await writer.posts.create({ title: 'One', body: 'old' }, { by: 'ana' })
   const seen = { seen: ['f'.repeat(64), 'nonsense'] }

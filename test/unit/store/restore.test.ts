@@ -51,18 +51,21 @@ beforeEach(async () => {
   await backup.ping()
 })
 
-test.each(['running', 'stopped'])('search follows a restore on a %s server', async (state) => {
-  await group.save(server.blog, id, { title: 'Zeppelins' })
-  await group.publish(server.blog, 'Trains')
-  expect(await server.count('zeppelins')).toBe(1)
-  if (state === 'stopped') await server.stop()
-  group.riak = backup
-  if (state === 'stopped') server = await start()
-  await group.runWorkers(state === 'stopped' ? 15_000 : settlingMs)
-  expect(await server.count('boats')).toBe(1)
-  expect(await server.count('zeppelins')).toBe(0)
-  expect(await server.count('trains')).toBe(0)
-})
+test.each(['running', 'stopped'])(
+  'search reflects a restored backup on a %s server',
+  async (state) => {
+    await group.save(server.blog, id, { title: 'Zeppelins' })
+    await group.publish(server.blog, 'Trains')
+    expect(await server.count('zeppelins')).toBe(1)
+    if (state === 'stopped') await server.stop()
+    group.riak = backup
+    if (state === 'stopped') server = await start()
+    await group.runWorkers(state === 'stopped' ? 15_000 : settlingMs)
+    expect(await server.count('boats')).toBe(1)
+    expect(await server.count('zeppelins')).toBe(0)
+    expect(await server.count('trains')).toBe(0)
+  },
+)
 
 test('a running server neither writes its newer settings back nor continues to show them', async () => {
   await rename(server.blog, 'Tuesday')

@@ -44,7 +44,7 @@ test('opting out of reply notifications wins over a concurrent opt-in with a lat
   expect([after.wants, after.stopped.size]).toEqual([true, 0])
 })
 
-test('an unsubscribe counts even if the subscription has not been replicated yet', async () => {
+test('an unsubscribe takes effect even if the subscription has not been replicated yet', async () => {
   const riak = memoryRiak()
   const { subscribers } = await blogOn(riak)
   const { other, heal } = await splitOff(riak)

@@ -172,7 +172,7 @@ describe('across a partition', () => {
     expect((await readSnapshots(left)).map(({ changes }) => changes['slug'])).toEqual(['a'])
   })
 
-  test('an outside edit that both sides merged appears once', async () => {
+  test('an external edit that both sides merged appears once', async () => {
     ann.body.insert(0, 'Ann\n\n')
     ben.body.insert(body.length, '\nBen')
     await editByApi(left, { body: body.replace('blue', 'grey') })
@@ -198,7 +198,7 @@ describe('across a partition', () => {
     expect(await save(ann, left)).toMatchObject({ body: `Ann Ben ${body}`, conflicts: [] })
   })
 
-  test('a discard wins over later typing that has not seen it, and repeating it changes nothing', async () => {
+  test('a discard wins over concurrent typing with a later clock, and repeating it changes nothing', async () => {
     ann.body.insert(0, 'Regret ')
     await heal()
     const { copy } = ann.capture()
@@ -216,8 +216,8 @@ describe('across a partition', () => {
   })
 })
 
-describe('an outside edit', () => {
-  test('is merged by text after everything was deleted and typed again', async () => {
+describe('an external edit', () => {
+  test('is merged by a text diff after everything was deleted and typed again', async () => {
     for (const text of ['', `${body}More`]) {
       ann.set('body', text)
       await ann.sync()

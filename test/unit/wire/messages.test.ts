@@ -18,7 +18,7 @@ const plain: Values = {
   numbers: fc.nat(0xffffffff),
 }
 
-describe('messages against bytes captured from a real Riak 3.2.3', () => {
+describe('messages against bytes captured from Riak 3.2.3', () => {
   test('a put encodes to the captured bytes', () => {
     const frame = encodeFrame('RpbPutReq', {
       bucket: bytes('raw'),

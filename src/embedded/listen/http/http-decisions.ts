@@ -58,7 +58,7 @@ export interface HttpResource {
   lastModified?(): number | undefined
   /** Returns the body of a GET response, and may set headers. */
   render(type: string, reply: Reply): HttpResponse['body'] | Promise<HttpResponse['body']>
-  /** Whether there are several values to choose from: 300. */
+  /** Whether the resource has several values (300 Multiple Choices). */
   isMultiple?(reply: Reply): boolean
   /** Whether this content type may be stored. */
   acceptsMediaType?(reply: Reply, mediaType: string): boolean
@@ -290,7 +290,7 @@ function badDigest(text: string): number {
   throw crashIn(['base64', 'decode_list', 5])
 }
 
-/** The strings in quotes, without the quotes; text between them is skipped. */
+/** Extracts the contents of each quoted string, skipping the text between them. */
 function quotedStrings(text: string): readonly string[] {
   return [...text.matchAll(/"((?:\\.|[^"\\])*)"?/gs)].map(([, inner = '']) =>
     inner.replace(/\\(.)/gs, '$1'),
@@ -312,7 +312,7 @@ const dates = [
   String.raw`[A-Z][a-z]{2} (?<month>[A-Z][a-z]{2}) (?<day>[ \d]\d) ${time} (?<year>\d{4})`,
 ].map((form) => new RegExp(`^${form}$`))
 
-/** Seconds since 1970 from any of HTTP's date formats. A year of two digits is in this century, as in OTP. */
+/** Parses any HTTP date format into Unix seconds. A two-digit year is read as 20xx, as in OTP. */
 function parseDate(text: string | undefined): number | undefined {
   const parts = dates.map((form) => form.exec(text ?? '')?.groups).find((found) => found)
   if (parts === undefined) return undefined

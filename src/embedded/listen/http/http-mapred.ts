@@ -164,7 +164,7 @@ function errorStruct(name: string): Term {
   return structFrom({ error: atom(name) })
 }
 
-/** The JSON of a job that failed while it ran, as a term. */
+/** Builds the term that is encoded as the JSON error when a running job fails. */
 function failureTerm(failure: JobFailure): Term | undefined {
   const { kind } = failure
   if (kind === 'phase') return failure.details
@@ -235,7 +235,7 @@ async function* encodeList(
   yield toBytes(text + writer.end() + after)
 }
 
-/** Yields the parts and the closing line, or the job's error as the last. */
+/** Yields each part, followed by the closing boundary or, if the job fails, its error. */
 async function* streamParts(run: JobRun, boundary: string): AsyncGenerator<Uint8Array, void> {
   try {
     for (let results = await run.next(); results !== undefined; results = await run.next()) {

@@ -2,7 +2,8 @@
  * Chooses the content type, charset and encoding by `Accept`, `Accept-Charset` and `Accept-Encoding`, as
  * WebMachine does.
  *
- * Pure. Among equal preferences the last one in the header wins (`Accept`), or the last one in order (the others).
+ * Pure. Among equal preferences the last one in the header wins (`Accept`), or the name that sorts last (other
+ * headers).
  *
  * Source: basho/webmachine src/webmachine_util.erl `choose_media_type/2`, `do_choose/5`.
  */

@@ -180,7 +180,7 @@ export class HttpObject implements HttpResource {
     return this.#selectedValue()?.vtag ?? computeObjectEtag(this.#object)
   }
 
-  /** A delete without a condition reads nothing. `If-Modified-Since` does not count as one: Riak crashes on it. */
+  /** An unconditional delete skips the read. `If-Modified-Since` does not make it conditional, and crashes Riak. */
   get #isUnread(): boolean {
     return this.#request.method === 'DELETE' && this.#object === undefined
   }

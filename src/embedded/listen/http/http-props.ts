@@ -88,7 +88,7 @@ interface PropsOwner {
   read(): BucketPropsMap
   write(props: BucketPropsMap): Promise<void>
   reset?(): Promise<void>
-  /** The atom for a type that cannot be changed. */
+  /** The error atom returned when the bucket type cannot be changed. */
   readonly errorAtom: string
 }
 

@@ -64,7 +64,7 @@ export function parseRequest(raw: HttpRequest): ParsedRequest {
  * A request's target: path and query as WebMachine's dispatcher sees them.
  *
  * Pure. Names are byte strings: each character of a string here stands for one byte (latin1).
- * Empty segments do not count, `+` is a space in the path as well, each name is decoded once.
+ * Empty segments are ignored, `+` means a space even in the path, and each name is decoded once.
  *
  * Source: basho/webmachine src/webmachine_dispatcher.erl; mochi/mochiweb src/mochiweb_util.erl
  * `unquote/1`, `parse_qs/1`, `quote_plus/1`.
@@ -73,7 +73,7 @@ export function parseRequest(raw: HttpRequest): ParsedRequest {
 interface Target {
   /** Segments, still encoded. */
   readonly segments: readonly string[]
-  /** The first value of each name. */
+  /** The first value of each query parameter. */
   readonly query: ReadonlyMap<string, string>
 }
 

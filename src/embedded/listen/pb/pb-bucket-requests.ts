@@ -63,7 +63,7 @@ async function collect(batches: Batches): Promise<readonly Uint8Array[]> {
   return all
 }
 
-/** One frame for each batch that is not empty, and a last one (`encode(undefined)`). */
+/** Streams one frame per non-empty batch, then a final frame (`encode(undefined)`). */
 function streamBatches(
   batches: Batches,
   encode: (batch: readonly Uint8Array[] | undefined) => Buffer,
@@ -141,8 +141,8 @@ function invalidProps(error: unknown): never {
 /*
  * Bucket properties: the protocol's `RpbBucketProps` ↔ the node's map.
  *
- * Protocol Buffers has no field for `node_confirms`, `sync_on_write` and `dvv_enabled`: as in Riak, they can be
- * neither read nor set by it.
+ * Protocol Buffers has no field for `node_confirms`, `sync_on_write` and `dvv_enabled`: as in Riak, its clients can
+ * neither read nor set them.
  *
  * Source: basho/riak_pb src/riak_pb_codec.erl `encode_bucket_props/1`, `decode_bucket_props/1`.
  */

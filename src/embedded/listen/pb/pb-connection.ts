@@ -38,7 +38,7 @@ export interface ConnectionOwner {
   readonly log: Log
   /** The delay before responding to a wrong password. */
   readonly authFailureDelayMs: number
-  /** `heldBytes` has changed by this much. */
+  /** Reports a change in the number of buffered request bytes (`heldBytes`). */
   onHeld(deltaBytes: number): void
   onClosed(connection: PbConnection): void
 }

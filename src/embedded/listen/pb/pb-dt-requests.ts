@@ -264,7 +264,7 @@ function encodeEntry(entry: MapEntry): Message<'MapEntry'> {
  * Source: basho/riak_kv src/riak_kv_pb_counter.erl.
  */
 
-/** A request may lack either. */
+/** A request may omit the bucket or the key. */
 type BucketAndKey = Pick<Message<'RpbCounterGetReq'>, 'bucket' | 'key'>
 
 export const counterGet: Handler = async (session, body) => {

@@ -24,7 +24,7 @@ import { jobPermissions, crashLine, formatJobTerm } from '../shared/job-requests
 import { decodeRequest, type Handler } from './pb-session.ts'
 import { latin1, noBytes } from '../../../kernel/bytes.ts'
 
-/** A message is sent when it has this size. */
+/** Results are buffered until a message reaches this size. */
 const messageBytes = 65_536
 /** The maximum number of rows per message in Erlang's external term format. */
 const termsPerMessage = 500

@@ -27,9 +27,9 @@ import { decodingCrash } from '../shared/crash-text.ts'
 /** Per-connection state. */
 export interface Session {
   readonly node: RiakNode
-  /** Stored and returned, without effect: vnodes choose the actors in clocks. */
+  /** The client ID is stored and returned but otherwise unused, because vnodes are the actors in vector clocks. */
   clientId: Uint8Array
-  /** Absent while security is off. @throws PermissionError if the user lacks one of them. */
+  /** Checks permissions. Absent while security is disabled. @throws PermissionError if the user lacks any. */
   demand?: (...permissions: readonly Permission[]) => void
 }
 

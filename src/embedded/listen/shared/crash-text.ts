@@ -97,12 +97,12 @@ function printCall([module, name, args]: CrashedCall, column: number): string {
   return `${call}${pad}${args.replaceAll('\n', pad)},${pad}[]}`
 }
 
-/** A function in Riak that has no clause for these arguments. */
+/** Creates the `function_clause` error that Riak raises when no clause matches these arguments. */
 export function functionClause(module: string, name: string, args: string): CrashError {
   return new CrashError('function_clause', [module, name, args])
 }
 
-/** A body that is not a valid message of its code. */
+/** Creates the error for a body that cannot be decoded as the message type its code specifies. */
 export function decodingCrash(recordName: string, body: Uint8Array): CrashError {
   const reason = [
     '{gpb_error,',
@@ -126,7 +126,7 @@ const fieldErrors = [
 ] as const
 
 /**
- * Errors of index fields: Riak's server crashes while it formats them.
+ * Emulates the crash that occurs when Riak formats an index field error.
  *
  * @param term - printed, e.g. `{unknown_field_type,<<"foo">>}`.
  * @returns undefined for any other error.

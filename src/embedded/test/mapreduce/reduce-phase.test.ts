@@ -182,7 +182,7 @@ describe('the functions of riak_kv_mapreduce on long lists', () => {
 })
 
 describe("Erlang's order of terms", () => {
-  test('numbers before atoms before tuples before lists before binaries', () => {
+  test('sorts numbers, atoms, tuples, lists and binaries in that order', () => {
     const terms: readonly Term[] = [
       1,
       { float: 1.5 },

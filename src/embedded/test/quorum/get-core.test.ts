@@ -167,7 +167,7 @@ describe('read quorum', () => {
     expect(evaluateRead(q, [same('new', 0), vnodeReply('new', 1)]).kind).toBe('result')
   })
 
-  test('the fail threshold is N − max(R, PR) + 1, with basic_quorum a majority at most', () => {
+  test('the fail threshold is N − max(R, PR) + 1, capped at a majority with basic_quorum', () => {
     expect(failThreshold(quorum({ r: 2 }))).toBe(2)
     expect(failThreshold(quorum({ r: 1, pr: 3 }))).toBe(1)
     expect(failThreshold(quorum({ r: 1, basicQuorum: true }))).toBe(2)
@@ -219,7 +219,7 @@ describe('read repair and reaping', () => {
     expect(action.object.values[0]?.vtag).toBe('t2')
   })
 
-  test('a replica with the same clock and one sibling less is repaired', () => {
+  test('a replica with the same clock but a missing sibling is repaired', () => {
     const both = { vclock: object(2).vclock, values: [...object(1).values, ...object(2).values] }
     const other = vnodeReply('new', 1)
     const action = finalAction(quorum(), [

@@ -204,7 +204,7 @@ describe('lost replicas and new epochs (20–24, kv679)', () => {
     const vnode = coordinator ?? { partition: 0, node: 'a' }
     const by = vnode.node
     const first = await cluster.put('k', 'a', undefined, { by, dw: 3 })
-    // Acknowledged by the coordinator, which then loses all it has; the others know the first alone.
+    // The coordinator acknowledges this write and is then wiped. The other replicas have only the first write.
     const lost = await cluster.put('k', 'lost', first, { by, w: 1, dw: 1 })
     await cluster.wipe(by)
     await cluster.putReplica(vnode, 'k', first)

@@ -124,7 +124,7 @@ describe('vnode amnesia detection', () => {
     ['the incoming counter is higher', [dot(base, 3)], [dot(base, 4)], true],
     ['the incoming epoch is higher', [dot(epoch(1), 9)], [dot(epoch(2), 1)], true],
     ['the incoming epoch is lower', [dot(epoch(2), 1)], [dot(epoch(1), 9)], false],
-  ])('hasAmnesia when %s', (_, stored, incoming, expected) => {
+  ])('hasAmnesia gives the expected result when %s', (_, stored, incoming, expected) => {
     expect(hasAmnesia(base, stored, incoming)).toBe(expected)
   })
 })

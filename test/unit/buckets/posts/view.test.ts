@@ -206,7 +206,7 @@ describe('a withdrawal concurrent with other saves', () => {
   })
 })
 
-test('a stale save is merged with what was saved since, against the revision it was based on', () => {
+test('a stale save is three-way merged with later saves, using its base revision', () => {
   const second = save([root], { body: 'ONE\ntwo\nthree\nfour\nfive\n' }, 2_000)
   const third = save([second], { body: 'ONE\nTWO\nthree\nfour\nfive\n' }, 3_000)
   const stale = save([root], { body: 'one\ntwo\nthree\nfour\nfive\nsix\n' }, 4_000)
@@ -234,7 +234,7 @@ describe('criss-cross: two servers merged two heads, and both merges were edited
   const right = save([ben, ana], { body: 'ONE\ntwo\nthree\nFOUR by Cleo\nFIVE\n' }, 5_000)
   const saved = byId(root, ana, ben, left, right)
 
-  test('the base is the merge of the two nearest ancestors: all edits are there, no conflict', () => {
+  test('uses the merge of the two nearest ancestors as the base, keeping all edits without a conflict', () => {
     const result = resolveView(post(root, ana, ben, left, right), saved)
     expect(result.fields.body).toBe('ONE\ntwo\nTHREE\nFOUR by Cleo\nFIVE\n')
     expect(result.conflicts).toEqual([])
@@ -259,7 +259,7 @@ describe('open conflicts', () => {
   const conflicted = resolveView(post(root, ana, ben), byId(root))
   const merge = mergeRevision(conflicted)
 
-  test('stay open in the merge that a server saves, and in an edit of it', () => {
+  test('stay open in an automatic merge revision and in edits based on it', () => {
     const edit = revisionOf({ ...merge.fields, body: 'more\n' }, [merge], {
       conflicts: merge.conflicts,
     })
@@ -412,7 +412,7 @@ describe('the view of any history', () => {
     )
   })
 
-  test('shows only heads, and as a merge revision supersedes all of them at once', () => {
+  test('shows only heads, and supersedes all of them when saved as a merge revision', () => {
     fc.assert(
       fc.property(histories(), ({ servers, saved }) => {
         const value = servers.reduce(mergePosts)

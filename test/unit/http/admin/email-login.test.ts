@@ -80,7 +80,7 @@ test('sign-in suggests the username if the accounts cannot be listed', async () 
   expect((await signIn('ana')).status).toBe(303)
 })
 
-test('an email address is not called incorrect while nodes are down', async () => {
+test('an email address is not reported as incorrect while nodes are down', async () => {
   const health = await app.blog.health()
   vi.spyOn(app.blog, 'health').mockResolvedValue({ ...health, isSettled: false })
   for (const name of [known, unknown]) expect((await signIn(name, 'wrong')).status).toBe(503)

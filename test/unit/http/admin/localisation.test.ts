@@ -16,7 +16,7 @@ async function signInPage(languages: string | undefined): Promise<string> {
   return (await app.get('/admin/login', headers)).text()
 }
 
-test('a browser that asks for German gets a German page', async () => {
+test('a browser that requests German gets a German page', async () => {
   const page = await signInPage('de-AT,de;q=0.9,en;q=0.8')
   expect(page).toContain('<html lang="de">')
   expect(page).toContain('<h1>Anmelden</h1>')

@@ -36,7 +36,7 @@ test('a post with a password is rejected instead of being published openly', asy
   ])
 })
 
-test('the update scope can edit and postpone a scheduled post, but not release or list it', async () => {
+test('the update scope can edit and postpone a scheduled post, but not publish it or turn off Unlisted', async () => {
   const limited = await appToken(server, await writerAt(server, blog, 'ann'), 'update')
   const fields = {
     title: 'Embargo',

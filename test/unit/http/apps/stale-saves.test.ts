@@ -140,7 +140,7 @@ describe("another author's edit", () => {
     await expectPost({ body: byApp(byAnn(original)) })
   })
 
-  test('survives when only the re-read is on record during a partition', async () => {
+  test('survives when only the second read was recorded during a partition', async () => {
     await readUnrecorded()
     await annSaves({ body: byAnn(original), status: 'draft' })
     await read()

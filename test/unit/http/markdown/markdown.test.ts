@@ -262,7 +262,7 @@ describe('renderPostMarkdown', () => {
   })
 
   test.each(['$BIGCMS', '$& and $1 and $$', "C:\\path\\n and 'quotes' “typographic” — dashes…"])(
-    'special characters come through untouched: %s',
+    'preserves special characters: %s',
     (text) => {
       const shown = renderPostMarkdown(`${text}\n\n    ${text}\n`)
         .replaceAll('&amp;', '&')

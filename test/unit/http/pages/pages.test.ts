@@ -236,7 +236,7 @@ describe('a post page', () => {
     }
   })
 
-  test('carries JSON-LD that the policy allows by its hash', async () => {
+  test('includes JSON-LD that the CSP allows by hash', async () => {
     const response = await app.get('/posts/everything')
     const html = await response.text()
     const json = /<script type="application\/ld\+json">([\s\S]*?)<\/script>/.exec(html)?.[1] ?? ''

@@ -70,7 +70,7 @@ test('a large body without a valid token is rejected before it is parsed', async
   }
 })
 
-test('a long post may quote a token and end with its own, percent-encoded', async () => {
+test('a long post that quotes a token is authenticated by the percent-encoded token after it', async () => {
   const body = `content=ringpost_${'a'.repeat(43)}${'+word'.repeat(30_000)}&access_token=${token.replaceAll('_', '%5F')}`
   expect((await post('/micropub', form, body)).status).toBe(201)
 })

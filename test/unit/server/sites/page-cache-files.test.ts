@@ -10,7 +10,7 @@ import { recordingLog } from '../../../support/open-blog.ts'
 test.each([
   ['deleted while the store is reachable', true, ['blog.json']],
   ['retained during an outage', false, ['blog.json', 'garden.json']],
-])('the page copies of a closed site are %s', async (_name, answers, remaining) => {
+])('the page snapshots of a closed site are %s', async (_name, answers, remaining) => {
   const dataFolder = await mkdtemp(join(tmpdir(), 'ringpost-pages-'))
   onTestFinished(() => rm(dataFolder, { recursive: true }))
   for (const site of ['blog', 'garden'])

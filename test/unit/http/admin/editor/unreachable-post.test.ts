@@ -48,7 +48,7 @@ test.each(['author', 'editor'] as const)(
   },
 )
 
-test('saving an unreachable public post twice with the first button does not unpublish it', async () => {
+test('saving an unreachable public post twice with the default button does not unpublish it', async () => {
   const { sides, id, path, form, ana } = await setUp('editor')
   const page = await (await ana.get((await ana.post(path, form)).headers.get('location')!)).text()
   const firstButton = /name="do" value="(\w+)"/.exec(page)![1]!

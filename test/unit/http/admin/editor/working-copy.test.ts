@@ -131,7 +131,7 @@ describe('Discard', () => {
     expect(await readPost()).toMatchObject({ body, status: 'draft' })
   })
 
-  test('offers concurrently typed text to its author alone', async () => {
+  test('lets only its author recover text typed during the discard', async () => {
     const bens = await openTab(ben)
     await submit({ ...(await append(ann, ' Regret')).capture(), discard: 'yes' })
     bens.body.insert(0, 'Offline. ')
@@ -212,7 +212,7 @@ describe('a new post', () => {
     expect(await show('/admin/posts', cho)).not.toContain('New drafts')
   })
 
-  test('is closed to other authors', async () => {
+  test('is inaccessible to other authors', async () => {
     const early = await openTab(cho)
     const { copy } = (await append(ann, 'Secret')).capture()
     await expect(early.sync()).rejects.toThrow('status 403')
@@ -247,7 +247,7 @@ describe('the form without JavaScript', () => {
   })
 })
 
-test('leftover shared text of an earlier release is offered once, to its author alone', async () => {
+test('unsaved collaborative edits from an earlier release are offered once, only to their author', async () => {
   const legacy = new SharedWindow('ben', await readPost())
   await legacy.exchange(app.blog)
   legacy.typeBehind('ends.', ' Leftover')
@@ -287,7 +287,7 @@ describe('the sync endpoint', () => {
     expect((await app.form(`${path}/sync`, { sync }, { ...ann, ...json })).status).toBe(status)
   })
 
-  test('credits an edit that its request does not declare', async () => {
+  test('attributes an edit to its sender even if editedBy is empty', async () => {
     const tab = await append(ben, '')
     tab.body.delete(0, 4)
     app.clock.advance(2_000)
@@ -299,7 +299,7 @@ describe('the sync endpoint', () => {
     expect(await show(path)).toContain('Unpublished changes by Ben')
   })
 
-  test('of an earlier release tells its tabs to continue on their own', async () => {
+  test('at the legacy URL tells tabs running an earlier release to stop syncing', async () => {
     const response = await app.form(`${path}/together`, {}, { ...ann, ...json })
     expect(await response.json()).toMatchObject({
       revision: (await readPost()).revision,

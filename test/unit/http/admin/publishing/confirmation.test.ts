@@ -104,7 +104,7 @@ describe('the publish step', () => {
     expect((await step.confirm()).status).toBe(303)
   })
 
-  test('appears when an unlisted post is listed', async () => {
+  test('appears when Unlisted is turned off', async () => {
     const id = await create({ status: 'published', unlisted: true })
     await (await publish(id, { do: 'keep', unlisted: '' })).confirm({ audience: 'web' })
     expect(await isEmailed(id)).toBe(false)
@@ -204,7 +204,7 @@ describe('web only', () => {
   })
 
   test.each([-60_000, 60_000])(
-    'wins over a concurrent choice of email (clock skew %i ms)',
+    'wins over a concurrent “Web and email” (clock skew %i ms)',
     async (skewMs) => {
       const { a, b, heal } = await partitionedBlogs(skewMs)
       const { id } = (await a.posts.create({ title: 'Bread', webOnly: true }, { by: 'ada' })).post

@@ -139,7 +139,7 @@ describe('a contributor', () => {
   })
 
   test.each([-60_000, 60_000])(
-    'wins over a concurrent promotion and loses to closing (clock skew %i ms)',
+    'wins over a concurrent promotion and loses to account deactivation (clock skew %i ms)',
     async (skewMs) => {
       const names = ['closed', 'promoted']
       for (const name of names) await blog.authors.add({ name, role: 'author' }, 'ada')
