@@ -29,7 +29,8 @@ export function applyPatches(text: Y.Text, patches: readonly Patch[]): void {
   text.applyDelta(
     patches.flatMap(([from, to, insert], at) => [
       { retain: from - (patches[at - 1]?.[1] ?? 0) },
-      { delete: to - from },
+      // Yjs throws on an empty deletion in a text that has never had content.
+      ...(to > from ? [{ delete: to - from }] : []),
       { insert },
     ]),
   )
