@@ -120,6 +120,8 @@ const tasks: Readonly<Record<string, (context: TaskContext) => Promise<void>>> =
   },
   async 'Approve a comment'({ page, fixture, press }) {
     await commentOn(fixture, 'Held')
+    // Expire the cached count.
+    fixture.advanceClock(60_000)
     await page.reload()
     await press(page.getByRole('link', { name: /^Comments awaiting/ }))
     await press(page.getByRole('button', { name: /^Approve: comment by Sanna/ }).first())
