@@ -100,7 +100,7 @@ export class Replica {
       const waiters = this.#waiters.splice(0)
       try {
         const responses = this.#canUseMemory(waiters) ? runAll(waiters) : this.#round(waiters)
-        for (const respond of await responses) respond?.()
+        for (const respond of await responses) respond()
       } catch (error) {
         this.#readAtMs = -Infinity
         for (const { fail } of waiters) fail(error)
@@ -188,8 +188,9 @@ export class Replica {
 }
 
 /** A request that fails does not affect the others. */
-async function runAll(waiters: readonly Waiter[]): Promise<readonly ((() => void) | void)[]> {
+async function runAll(waiters: readonly Waiter[]): Promise<readonly (() => void)[]> {
   const responses = []
-  for (const { run, fail } of waiters) responses.push(await run().catch(fail))
+  for (const { run, fail } of waiters)
+    responses.push(await run().catch((error: unknown) => () => fail(error)))
   return responses
 }

@@ -212,6 +212,16 @@ describe('a new post', () => {
     expect(await show('/admin/posts', cho)).not.toContain('New drafts')
   })
 
+  test('can be restored from the history after it was discarded', async () => {
+    await submit({ discard: 'yes', copy: (await append(cho, 'Hello')).capture().copy }, cho)
+    const revert = /snapshot=(\w+)">Discarded/.exec(await show(`${path}/history`, cho))![1]!
+    const html = await show(`${path}/changes?snapshot=${revert}`, cho)
+    await submit(sentForm(html, 'class="bring-back"', { button: ['revert', revert] }), cho)
+    await show(path, cho)
+    expect(app.logged).toEqual([])
+    expect((await openTab(cho)).capture()).toMatchObject({ body: 'Hello', author: 'Cho' })
+  })
+
   test('is inaccessible to other authors', async () => {
     const early = await openTab(cho)
     const { copy } = (await append(ann, 'Secret')).capture()
