@@ -5,7 +5,6 @@
  * only supplies the co-authors.
  */
 
-import { waitAtMost } from '../../../kernel/async.ts'
 import { OperationError } from '../../../kernel/errors.ts'
 import { reason } from '../../../kernel/faults.ts'
 import type {
@@ -17,8 +16,9 @@ import type {
 } from '../../../store/blog/blog.ts'
 import { validateCustomFields } from '../../content-types/validate-fields.ts'
 import { getTimeZone } from '../../queries/current-draft.ts'
-import { logFailure, requireFound, WebError } from '../../request/problem.ts'
+import { requireFound, WebError } from '../../request/problem.ts'
 import type { AdminContext, AdminFormContext } from '../common/admin-page.tsx'
+import { attempt } from '../common/best-effort.ts'
 import { getPostId, readEditableOrNewPost, readEditablePost } from '../common/post-access.ts'
 import { hasRole } from '../common/signed-in.ts'
 import { confirmPublication } from '../publishing/confirmation.ts'
@@ -33,19 +33,10 @@ import {
   type PostFormValues,
 } from './post-form.ts'
 
-/** A save proceeds without its working copy after this time, or after an error. */
-const lookupMsMax = 3_000
 /** A longer version string is not stored. The save is then merged into the working copy by comparing text. */
 const versionCharsMax = 48_000
 
 export const discardedError = (): WebError => new WebError('BLOG_DISCARDED', reason('discarded'))
-
-async function attempt<T>({ web, c }: AdminContext, work: Promise<T>): Promise<T | undefined> {
-  const result = await waitAtMost(web.clock, lookupMsMax, work, (error) =>
-    logFailure(web, c, error),
-  )
-  return result.kind === 'done' ? result.value : undefined
-}
 
 /** Builds the fields to save, limited to those that this user may change. @throws InvalidInputError */
 export async function buildInput(

@@ -7,16 +7,14 @@ import {
   pickPostFields,
   type PostFields,
 } from '../../../../buckets/post-fields.ts'
-import { mapConcurrent, waitAtMost } from '../../../kernel/async.ts'
+import { mapConcurrent } from '../../../kernel/async.ts'
 import { ignoreStoreError } from '../../../kernel/errors.ts'
 import { limits } from '../../../kernel/limits.ts'
 import type { EmailForecast, PostInput, PostView } from '../../../store/blog/blog.ts'
 import { checkPostInput } from '../../../store/blog/post-input.ts'
-import { logFailure } from '../../request/problem.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
+import { attempt } from '../common/best-effort.ts'
 
-/** An outage must not hold up publishing. */
-const lookupMsMax = 2_000
 /** The number of a draft's revisions that are searched for co-authors. */
 const revisionsSearched = 20
 
@@ -43,13 +41,6 @@ export interface Consequences {
 export function maySendEmail({ email, action }: Consequences): boolean {
   if (email.kind !== 'email') return email.kind === 'unknown'
   return action === 'schedule' || email.recipients.each + email.recipients.weekly > 0
-}
-
-async function lookUp<T>({ web, c }: AdminContext, work: Promise<T>): Promise<T | undefined> {
-  const result = await waitAtMost(web.clock, lookupMsMax, work, (error) =>
-    logFailure(web, c, error),
-  )
-  return result.kind === 'done' ? result.value : undefined
 }
 
 /** The saved revisions of a draft are unpublished too. Tokens and imports are not people, so they do not count. */
@@ -97,8 +88,8 @@ export async function findConsequences(
     })
   const listed = publications.filter(({ becomesListed }) => becomesListed).map(({ next }) => next)
   const [forecasts, names] = await Promise.all([
-    listed.length === 0 ? [] : lookUp(context, blog.newsletter.forecast(listed)),
-    lookUp(
+    listed.length === 0 ? [] : attempt(context, blog.newsletter.forecast(listed)),
+    attempt(
       context,
       mapConcurrent(publications, limits.storeConcurrency, ({ save }) => findOthers(context, save)),
     ),
