@@ -120,10 +120,10 @@ const tasks: Readonly<Record<string, (context: TaskContext) => Promise<void>>> =
   },
   async 'Approve a comment'({ page, fixture, press }) {
     await commentOn(fixture, 'Held')
-    // Expire the cached count.
-    fixture.advanceClock(60_000)
-    await page.reload()
-    await press(page.getByRole('link', { name: /^Comments awaiting/ }))
+    const alert = page.getByRole('link', { name: /^Comments awaiting/ })
+    // The count is cached for a few seconds.
+    await expect.poll(() => page.reload().then(() => alert.count()), { timeout: 30_000 }).toBe(1)
+    await press(alert)
     await press(page.getByRole('button', { name: /^Approve: comment by Sanna/ }).first())
     await page.getByText('Undo').waitFor()
   },
