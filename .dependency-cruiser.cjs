@@ -118,7 +118,7 @@ const folders = {
   'src/http/themes': ['files', 'request'],
   'src/http/content-types': [],
   'src/http/page-data': ['markdown', 'urls', 'i18n'],
-  'src/http/context': ['cache', 'files', 'markdown', 'page-data', 'urls'],
+  'src/http/context': ['request', 'cache', 'files', 'markdown', 'page-data', 'urls'],
   'src/http/queries': ['context', 'page-data', 'urls'],
   'src/http/views': ['cache', ...pageSupport],
   'src/http/comments': ['request', 'i18n', 'markdown', ...pageSupport],
