@@ -67,7 +67,7 @@ async function saveWithoutPublishing(session: Session): Promise<void> {
   let content: Fields | undefined
   session.enqueue(async () => {
     // Captured after any earlier save has finished, so that it is based on that revision.
-    content ??= { ...session.client.capture(), do: 'draft' }
+    content ??= { ...session.client.capture(), do: 'draft', ifDraft: 'yes' }
     if (session.client.isPending) await session.sync()
     return form.querySelector(saveDraftButton)
       ? submit(session, content)

@@ -17,6 +17,7 @@ import type {
 import { validateCustomFields } from '../../content-types/validate-fields.ts'
 import { getTimeZone } from '../../queries/current-draft.ts'
 import { requireFound, WebError } from '../../request/problem.ts'
+import { editorPath } from '../common/paths.ts'
 import type { AdminContext, AdminFormContext } from '../common/admin-page.tsx'
 import { attempt } from '../common/best-effort.ts'
 import { getPostId, readEditableOrNewPost, readEditablePost } from '../common/post-access.ts'
@@ -97,6 +98,9 @@ export async function savePost(context: AdminFormContext): Promise<SaveResult | 
   if (read?.isAbsent === true) throw new WebError('BLOG_GONE', reason('erased'))
   if (read === undefined) await requireOwnId(context)
   const post = read?.post
+  // Somebody has published the draft meanwhile, so a save would go live. The text stays in the working copy.
+  if (form.has('ifDraft') && post?.status === 'published')
+    return context.c.json({ next: editorPath(id) })
   const after = statusAfter(readSaveAction(form), web.clock.nowMs())
   const content = await buildInput(context, readFormValues(form), post)
   const { isDiscarded, version, writers, resolves } = await prepare(context)

@@ -104,6 +104,15 @@ describe('a published post', () => {
     expect(await show(path)).not.toContain('Unpublished changes')
   })
 
+  test('is not changed by Ctrl+S in a tab that still shows it as a draft', async () => {
+    await editByApi({ status: 'draft' })
+    const tab = await append(ann, ' Half a sen')
+    await editByApi({ status: 'published' })
+    await submit({ ...tab.capture(), do: 'draft', ifDraft: 'yes' })
+    expect(await readPost()).toMatchObject({ body, status: 'published' })
+    expect((await readForm()).get('body')).toContain('Half a sen')
+  })
+
   test('has no unpublished changes after an update that had no effect', async () => {
     const tab = await openTab(ann)
     tab.set('tags', ' , ')
