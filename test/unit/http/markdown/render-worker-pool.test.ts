@@ -21,6 +21,7 @@ let compiled: CompiledSources
 beforeAll(() => {
   compiled = compileSources([
     'src/http/markdown',
+    'src/http/markdown/math',
     'src/import/html',
     'src/import/text',
     'src/kernel',
