@@ -26,7 +26,7 @@ describe('ringpost settings', () => {
     const name = await runToEnd(['settings', 'set', 'titel', 'x'], env())
     expect([name.code, name.output]).toEqual([
       2,
-      expect.stringContaining('there are title, tagline'),
+      expect.stringContaining('available settings: title, tagline'),
     ])
     const year = await runToEnd(['settings', 'set', 'spamSince', 'long ago'], env())
     expect([year.code, year.output]).toEqual([2, expect.stringContaining('spamSince: a year from')])
