@@ -29,7 +29,10 @@ describe('ringpost settings', () => {
       expect.stringContaining('available settings: title, tagline'),
     ])
     const year = await runToEnd(['settings', 'set', 'spamSince', 'long ago'], env())
-    expect([year.code, year.output]).toEqual([2, expect.stringContaining('spamSince: a year from')])
+    expect([year.code, year.output]).toEqual([
+      2,
+      expect.stringContaining('spamSince: must be a year from'),
+    ])
     expect((await runToEnd(['settings', 'get', 'spamSince'], env())).stdout).toBe('\n')
   }, 120_000)
 })
