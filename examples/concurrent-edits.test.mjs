@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { startCluster } from 'ringpost/testing'
 
-test('edits on both sides of a partition are merged', async (t) => {
+await test('edits on both sides of a partition are merged', async (t) => {
   const cluster = await startCluster({ nodes: 3, servers: 2 })
   t.after(() => cluster.stop())
   const [a, b] = cluster.servers

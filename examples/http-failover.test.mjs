@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { startCluster } from 'ringpost/testing'
 
-test('an HTTP client retries on another server without creating a duplicate', async (t) => {
+await test('an HTTP client retries on another server without creating a duplicate', async (t) => {
   const cluster = await startCluster()
   t.after(() => cluster.stop())
   const [a, b] = cluster.servers

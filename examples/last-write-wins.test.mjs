@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { startCluster } from 'ringpost/testing'
 
-test('with allow_mult=false, Riak loses an edit and the checks report it', async (t) => {
+await test('with allow_mult=false, Riak loses an edit and the checks report it', async (t) => {
   const cluster = await startCluster({ lastWriteWins: true })
   t.after(() => cluster.stop())
   const [a, b] = cluster.servers

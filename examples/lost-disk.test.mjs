@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { startCluster } from 'ringpost/testing'
 
-test('a node that lost its disk gets its replicas back', async (t) => {
+await test('a node that lost its disk gets its replicas back', async (t) => {
   const cluster = await startCluster({ nodes: 5, servers: 1 })
   t.after(() => cluster.stop())
   const [server] = cluster.servers

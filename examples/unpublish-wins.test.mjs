@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { startCluster } from 'ringpost/testing'
 
-test('an unpublish wins over a concurrent edit with a later timestamp', async (t) => {
+await test('an unpublish wins over a concurrent edit with a later timestamp', async (t) => {
   const cluster = await startCluster()
   t.after(() => cluster.stop())
   const [a, b] = cluster.servers
