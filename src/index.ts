@@ -30,6 +30,7 @@ export {
 export type { Location } from './kernel/location.ts'
 export type { Clock, Random, Log } from './kernel/ports.ts'
 export type { RiakKv } from './riak/riak-kv.ts'
+// oxlint-disable-next-line typescript/no-deprecated -- `Dice` stays exported for existing programs.
 export type { Blog, Dice } from './deprecated.ts'
 
 type Port = 'clock' | 'random' | 'log' | 'passwords'
