@@ -9,6 +9,7 @@ import { Choices } from './model/choices.ts'
 import type { Plan, Step } from './model/plan.ts'
 import { faultGroups } from './workloads/faults.ts'
 import { workloads } from './workloads/registry.ts'
+import { smallestRingSize } from './world/ring-size.ts'
 
 /** Overrides for what the seed would choose. */
 export interface PlanOptions extends Pick<Plan, 'lastWriteWins' | 'quorums'> {
@@ -138,7 +139,7 @@ export function generatePlan(seed: number, options: PlanOptions = {}): Plan {
     seed,
     nodes,
     servers,
-    ringSize: Math.max(choose.one([8, 8, 16]), 2 ** Math.ceil(Math.log2(1.5 * nodes))),
+    ringSize: Math.max(choose.one([8, 8, 16]), smallestRingSize(nodes)),
     lastWriteWins,
     quorums,
     workloads: [...new Set([...(editsPosts ? ['posts'] : []), ...chosen, 'maintenance', 'faults'])],

@@ -7,6 +7,7 @@ import { convergenceMsMax, observe } from '../simulator/convergence.ts'
 import type { Violation } from '../simulator/model/report.ts'
 import { checkHomePage, verifyIndexes } from '../simulator/workloads/maintenance.ts'
 import { administrator, siteTitle } from '../simulator/workloads/workload.ts'
+import { smallestRingSize } from '../simulator/world/ring-size.ts'
 import { World } from '../simulator/world/world.ts'
 import { createFaults, describeFaults } from './faults.ts'
 import type { HttpListener } from './http-listener.ts'
@@ -132,7 +133,7 @@ export async function openCluster(options: ClusterOptions): Promise<TestCluster>
 function createWorld(options: ClusterOptions): World {
   const { data, error } = optionsSchema.safeParse(options)
   if (error) throw new TypeError(`invalid options for startCluster():\n${z.prettifyError(error)}`)
-  const ringSize = Math.max(8, 2 ** Math.ceil(Math.log2(1.5 * data.nodes)))
+  const ringSize = smallestRingSize(data.nodes)
   return new World({ ...data, ringSize }, (host) => ({
     write: (level, event, fields = {}) => options.log?.({ host, level, event, fields }),
   }))
