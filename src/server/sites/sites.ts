@@ -157,7 +157,7 @@ function textResponse(
 
 type Choice = OtherSite | 'first' | 'unknown'
 
-/** @param forwarded - `X-Forwarded-Host`. */
+/** Selects the site for a request from its `Host` and `X-Forwarded-Host` headers. */
 type HostRouter = (host: string | undefined, forwarded: string | undefined) => Choice
 
 /**

@@ -21,8 +21,8 @@ function countShingles(text: string): Counts {
 }
 
 /**
- * Of the shingles that `version` adds to `other`, returns the fraction that `edited` contains. Undefined if it adds
- * none.
+ * Finds the shingles that `version` adds to `other`, and returns the fraction of them that `edited` contains, or
+ * undefined if there are none.
  */
 function retainedShare(edited: Counts, version: Counts, other: Counts): number | undefined {
   let total = 0
