@@ -230,7 +230,7 @@ describe.skipIf(!hasBrowser)('live collaboration', { timeout: 120_000 }, () => {
       const [annPage, benPage] = await openBothEditors(long)
       await placeCaretAfter(annPage, 'Line 70.')
       await annPage.keyboard.press('ArrowLeft')
-      await annPage.waitForFunction('scrollY > 1000')
+      await annPage.waitForFunction(() => scrollY > 1000)
       if (focus === 'unfocused') await annPage.locator('#body').blur()
       const readTop = async () =>
         (await annPage.locator('#body').getByText('Line 70.').boundingBox())!.y

@@ -500,7 +500,9 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
       mimeType: 'image/png',
       buffer,
     })
-    await page.waitForFunction("document.querySelector('.md-image img')?.naturalWidth === 1")
+    await page.waitForFunction(
+      () => document.querySelector<HTMLImageElement>('.md-image img')?.naturalWidth === 1,
+    )
     expect(await readBody(page)).toMatch(/^!\[\]\(\/media\/\S+\)\n\nFirst/)
     await page.getByRole('button', { name: 'Remove' }).click()
     expect(await readBody(page)).toBe(text)

@@ -131,8 +131,10 @@ describe.skipIf(!hasBrowser)('page loading', () => {
       await page.goto(origin + path, { waitUntil: 'load' })
       // Scroll to the bottom to trigger lazy loading, which must not shift the content.
       await page.evaluate('window.scrollTo(0, document.body.scrollHeight)')
-      await page.waitForFunction(
-        'Array.from(document.images).every((image) => image.complete || !image.src.startsWith(location.origin))',
+      await page.waitForFunction(() =>
+        Array.from(document.images).every(
+          (image) => image.complete || !image.src.startsWith(location.origin),
+        ),
       )
       // A shift is reported after the frame that shows it.
       await page.evaluate(
