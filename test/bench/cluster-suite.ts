@@ -13,7 +13,8 @@ import { residentMib } from './memory.ts'
 import type { Context, Suite } from './suite.ts'
 import { freshFolder } from './program.ts'
 import { keyCount } from './riak-keys.ts'
-import { type Round, median, summarise } from './statistics.ts'
+import { type Round, median, pairRounds, summarise, throughput } from './statistics.ts'
+import { warmUpSeconds } from './measure.ts'
 import { type Worker, startWorker } from './worker.ts'
 
 const connections = 64
@@ -57,9 +58,8 @@ async function measureStart(context: Context): Promise<void> {
   const ms = seconds.map((one) => one * 1_000)
   context.addResult({
     name: 'cluster.start',
-    value: median(seconds),
+    ...pairRounds(seconds, startSecondsMax),
     unit: 's',
-    floor: startSecondsMax,
     p50: median(ms),
     p99: Math.max(...ms),
   })
@@ -100,21 +100,22 @@ async function measureLoad(context: Context): Promise<void> {
   for (const kind of kinds) {
     logProgress(`cluster.${kind}`)
     const { rounds, cpuMicros } = await measureRounds(context, load, kind, pids)
-    const { perSecond, p50, p99 } = summarise(rounds)
-    const value = { value: perSecond, unit: 'ops/s', floor: targets[kind], p50, p99 } as const
-    addResult({ name: `cluster.${kind}`, ...value, cpuMicros })
+    const { p50, p99 } = summarise(rounds)
+    const rates = pairRounds(rounds.map(throughput), targets[kind])
+    addResult({ name: `cluster.${kind}`, ...rates, unit: 'ops/s', p50, p99, cpuMicros })
   }
 }
 
 /** @returns the rounds and the CPU time per operation, summed over all nodes. */
 async function measureRounds(
-  { seconds, rounds: count, turn }: Context,
+  context: Context,
   load: Worker<ClusterLoad>,
   kind: 'get' | 'put',
   pids: readonly number[],
 ): Promise<{ readonly rounds: readonly Round[]; readonly cpuMicros: number }> {
   const totalCpuMs = (): number => pids.reduce((sum, pid) => sum + (cpuMs(pid) ?? Number.NaN), 0)
-  await load.call('round', { kind, seconds })
+  const { seconds, timedRounds: count, turn } = context
+  await load.call('round', { kind, seconds: warmUpSeconds(context) })
   const rounds: Round[] = []
   let spentMs = 0
   for (let round = 0; round < count; round++) {

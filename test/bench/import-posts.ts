@@ -6,7 +6,7 @@ import { cpuMs } from './machine.ts'
 import { watchMemory } from './memory.ts'
 import type { Context } from './suite.ts'
 import { startProgram } from './program.ts'
-import { median } from './statistics.ts'
+import { median, pairRounds } from './statistics.ts'
 
 export interface ImportOptions {
   readonly name: 'import.posts' | 'import.wordpress'
@@ -36,10 +36,12 @@ export async function measureImport(context: Context, options: ImportOptions): P
   context.logProgress(isMeasured ? name : 'pages: importing a blog')
   const data = join(options.folder, 'data-0')
   const imports: ImportStats[] = []
+  const floorMs: number[] = []
   const rounds = isMeasured ? context.rounds : 1
   for (let round = 0; round < rounds; round++) {
     await context.turn()
     imports.push(await importOnce(context, options, join(options.folder, `data-${round}`)))
+    if (isMeasured) floorMs.push(await copyOnce(data, join(options.folder, `floor-${round}`)))
   }
   if (!isMeasured) return data
   for (const { halfMib, peakMib } of imports) {
@@ -47,19 +49,17 @@ export async function measureImport(context: Context, options: ImportOptions): P
       `  peak memory: ${Math.round(halfMib)} MiB in the first half, ${Math.round(peakMib)} MiB overall`,
     )
   }
-  const floorMs: number[] = []
-  for (let round = 0; round < rounds; round++) {
-    floorMs.push(await copyOnce(data, join(options.folder, `floor-${round}`)))
-  }
   const perPost = imports.map(({ tookMs }) => tookMs / options.posts)
   const cpus = imports.flatMap((each) => each.cpuMs ?? [])
   context.addResult({
     name,
-    value: 1_000 / median(perPost),
+    ...pairRounds(
+      perPost.map((ms) => 1_000 / ms),
+      floorMs.map((ms) => (options.posts * 1_000) / ms),
+    ),
     unit: 'posts/s',
     p50: median(perPost),
     p99: Math.max(...perPost),
-    floor: (options.posts * 1_000) / median(floorMs),
     cpuMicros: cpus.length === 0 ? undefined : (median(cpus) * 1_000) / options.posts,
   })
   return data

@@ -4,7 +4,7 @@
  *     posts ─▶ ringpost import ─▶ data ─▶ ringpost serve ◀─ 64 connections: pages, feeds, searches, comments
  *                                             └ resident memory, sampled meanwhile
  *
- * `load.mix` is a closed loop that measures throughput. `load.peak` is an open loop at 2,500 requests per second that
+ * `load.mix` is a closed loop that measures throughput. `load.peak` is an open loop at 60% of that throughput that
  * measures latency and memory growth. Any status other than 200, 303 or 304 fails the suite, because cheap rejections
  * would inflate the result.
  */
@@ -21,18 +21,19 @@ import type { Context, Suite } from './suite.ts'
 import { type RunningServer, freshFolder, startProgram, startServe } from './program.ts'
 import { readSite } from './read-site.ts'
 import { recordWarmResponse } from './warm-response.ts'
-import { median, summarise } from './statistics.ts'
+import { type Round, median, pairRounds, summarise, throughput } from './statistics.ts'
 import { type Worker, startWorker } from './worker.ts'
 
 const weights: Weights = { home: 50, post: 30, tag: 10, feed: 6, search: 3, comment: 1 }
 const connections = 64
-/** Five times the mean of 40 million page views a day. */
-const peakPerSecond = 2_500
+/** A share of the measured capacity, because a fixed rate overloads a slow machine and idles a fast one. */
+const peakShare = 0.6
 /** Without `TEST_CORPUS`, about as many posts are generated. */
 const realPosts = corpusPath('nodejs-blog')
 const generatedPosts = 1_000
-const roundSeconds = 10
-const mixRounds = 3
+/** Long enough for a p99 that rests on dozens of requests. */
+const roundSeconds = 2
+const mixRounds = 9
 /** Long enough to warm up the JIT and request every page. */
 const warmUpSeconds = 10
 const browser = { 'accept-encoding': 'gzip, deflate, br, zstd', accept: 'text/html,*/*;q=0.8' }
@@ -62,8 +63,9 @@ export const loadSuite: Suite = {
     const fixture = await prepare(context, server)
     logProgress('load: warming up')
     assertServed(await fixture.load.call('round', { ...roundOptions(0), seconds: warmUpSeconds }))
-    if (wants('load.mix')) await measureMix(context, fixture)
-    if (wants('load.peak') || wants('load.memory')) await measurePeak(context, fixture)
+    await fixture.floor.call('round', roundOptions(0))
+    const capacity = await measureMix(context, fixture)
+    if (wants('load.peak') || wants('load.memory')) await measurePeak(context, fixture, capacity)
   },
 }
 
@@ -111,64 +113,89 @@ function roundOptions(round: number): MixOptions {
   return { weights, connections, seconds: roundSeconds, seed: 1 + round }
 }
 
-async function measureMix(context: Context, fixture: Fixture): Promise<void> {
-  const measured: MixRound[] = []
-  const micros: number[] = []
-  for (let round = 1; round <= mixRounds; round++) {
-    const { result, cpuMicros } = await measureRound(
-      context,
-      fixture,
-      'load.mix',
-      roundOptions(round),
-    )
-    measured.push(result)
-    micros.push(...cpuMicros)
+/** @returns the server's capacity in requests per second. */
+async function measureMix(context: Context, fixture: Fixture): Promise<number> {
+  const name = 'load.mix'
+  const rounds = Array.from({ length: mixRounds }, (_, round) => roundOptions(1 + round))
+  const { measured, floors, cpuMicros } = await alternate(context, fixture, name, rounds)
+  const { perSecond, p50, p99 } = summarise(measured)
+  if (context.wants(name)) {
+    const rates = pairRounds(measured.map(throughput), floors.map(throughput))
+    context.addResult({ name, ...rates, unit: 'requests/s', p50, p99, cpuMicros })
   }
-  const { perSecond, p50, p99 } = summarise(measured.map(({ all }) => all))
-  const floor = (await measureFloor(context, fixture, 'load.mix', {})).perSecond
-  const cpuMicros = micros.length === 0 ? undefined : median(micros)
-  context.addResult({
-    name: 'load.mix',
-    value: perSecond,
-    unit: 'requests/s',
-    p50,
-    p99,
-    floor,
-    cpuMicros,
-  })
+  return perSecond
 }
 
-async function measurePeak(context: Context, fixture: Fixture): Promise<void> {
-  const { loadSeconds, wants, addResult } = context
-  const rounds = Math.max(1, Math.round(loadSeconds / roundSeconds))
-  const measured: MixRound[] = []
-  const micros: number[] = []
+async function measurePeak(context: Context, fixture: Fixture, capacity: number): Promise<void> {
+  const { loadSeconds, wants, addResult, logProgress } = context
+  const name = 'load.peak'
+  const perSecond = Math.ceil(capacity * peakShare)
+  logProgress(
+    `${name}: ${perSecond}/s, ${peakShare * 100}% of the measured ${Math.round(capacity)}/s`,
+  )
+  const rounds = Array.from({ length: Math.ceil(loadSeconds / roundSeconds) }, (_, round) => ({
+    ...roundOptions(1 + mixRounds + round),
+    perSecond,
+  }))
   const memory = watchMemory(fixture.server.pid, loadSeconds < 120 ? 1_000 : 5_000)
-  for (let round = 1; round <= rounds; round++) {
-    const of = { ...roundOptions(mixRounds + round), perSecond: peakPerSecond }
-    const last = memory.samples().at(-1)
-    const { result, cpuMicros } = await measureRound(context, fixture, 'load.peak', of, last)
-    measured.push(result)
-    micros.push(...cpuMicros)
-  }
+  const { measured, floors, cpuMicros } = await alternate(
+    context,
+    fixture,
+    name,
+    rounds,
+    memory.samples,
+  )
   const samples = memory.stop()
-  if (wants('load.peak')) {
-    const { p50, p99 } = summarise(measured.map(({ all }) => all))
-    const floor = await measureFloor(context, fixture, 'load.peak', { perSecond: peakPerSecond })
-    const cpuMicros = micros.length === 0 ? undefined : median(micros)
-    addResult({ name: 'load.peak', value: p99, unit: 'ms', p50, p99, floor: floor.p99, cpuMicros })
+  if (wants(name)) {
+    const { p50, p99 } = summarise(measured)
+    const tail = (round: Round): number => round.p99
+    addResult({
+      name,
+      ...pairRounds(measured.map(tail), floors.map(tail)),
+      unit: 'ms',
+      p50,
+      p99,
+      cpuMicros,
+    })
   }
   if (wants('load.memory') && samples.length > 2) {
     const sizes = samples.map(({ mib }) => mib)
     addResult({
       name: 'load.memory',
-      value: memorySlope(samples),
+      // Per minute under load: the server is idle during the baseline's rounds.
+      value: memorySlope(samples) * (1 + floors.length / measured.length),
       unit: 'MiB/min',
       p50: median(sizes),
       p99: Math.max(...sizes),
       floor: 0,
     })
   }
+}
+
+/** Runs each round on the server and then, if the benchmark is selected, on the baseline. */
+async function alternate(
+  context: Context,
+  fixture: Fixture,
+  name: string,
+  rounds: readonly MixOptions[],
+  memory?: () => readonly MemorySample[],
+) {
+  const measured: Round[] = []
+  const floors: Round[] = []
+  const micros: number[] = []
+  for (const options of rounds) {
+    const { result, cpuMicros } = await measureRound(
+      context,
+      fixture,
+      name,
+      options,
+      memory?.().at(-1),
+    )
+    measured.push(result.all)
+    micros.push(...cpuMicros)
+    if (context.wants(name)) floors.push((await fixture.floor.call('round', options)).all)
+  }
+  return { measured, floors, cpuMicros: micros.length === 0 ? undefined : median(micros) }
 }
 
 async function measureRound(
@@ -215,22 +242,4 @@ function describeRound(
   const late = left === 0 ? '' : `, ${left} still queued at the end`
   const resident = memory === undefined ? '' : `, ${Math.round(memory.mib)} MiB`
   return `${rate}/s, p50/p99 ms ${all.p50.toFixed(1)}/${all.p99.toFixed(1)} (${byKind.join(', ')})${late}${resident}`
-}
-
-/** Sends the same requests to a bare Hono app. */
-async function measureFloor(
-  { logProgress, seconds, rounds }: Context,
-  { floor }: Fixture,
-  name: string,
-  pace: Pick<MixOptions, 'perSecond'>,
-): Promise<{ readonly perSecond: number; readonly p99: number }> {
-  const results: MixRound[] = []
-  for (let round = 0; round <= rounds; round++) {
-    const result = await floor.call('round', { ...roundOptions(round), ...pace, seconds })
-    // The first round is a warm-up.
-    if (round > 0) results.push(result)
-  }
-  const { perSecond, p99 } = summarise(results.map(({ all }) => all))
-  logProgress(`${name}: baseline ${Math.round(perSecond)}/s, p99 ms ${p99.toFixed(1)}`)
-  return { perSecond, p99 }
 }

@@ -54,6 +54,7 @@ interface Settings {
   readonly isJson: boolean
   readonly only: readonly string[]
   readonly seconds: number
+  readonly timedRounds: number
   readonly rounds: number
   readonly loadSeconds: number
   readonly posts: number | undefined
@@ -71,8 +72,8 @@ function readArguments(args: string[]): Settings {
     options: {
       json: { type: 'boolean', default: false },
       only: { type: 'string', multiple: true, default: [] },
-      seconds: { type: 'string', default: '1.5' },
-      rounds: { type: 'string', default: '3' },
+      seconds: { type: 'string', default: '0.25' },
+      rounds: { type: 'string' },
       minutes: { type: 'string', default: '0.5' },
       posts: { type: 'string' },
       keep: { type: 'string' },
@@ -91,7 +92,8 @@ function readArguments(args: string[]): Settings {
     isJson: values.json,
     only,
     seconds: parsePositive('--seconds', values.seconds),
-    rounds: Math.ceil(parsePositive('--rounds', values.rounds)),
+    timedRounds: Math.ceil(parsePositive('--rounds', values.rounds ?? '21')),
+    rounds: Math.ceil(parsePositive('--rounds', values.rounds ?? '3')),
     loadSeconds: 60 * parsePositive('--minutes', values.minutes),
     posts: sizes[0],
     sizes: sizes.toSorted((a, b) => a - b),

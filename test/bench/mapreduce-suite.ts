@@ -7,7 +7,7 @@ import { jobPostCount } from './job-posts.ts'
 import { cpuMs } from './machine.ts'
 import type { Suite } from './suite.ts'
 import { freshFolder, startNode } from './program.ts'
-import { median, percentile } from './statistics.ts'
+import { median, pairRounds, percentile } from './statistics.ts'
 import { startWorker } from './worker.ts'
 
 const cases = [
@@ -47,18 +47,17 @@ export const mapReduceSuite: Suite = {
         const run = await load.call('run', { language })
         const after = cpuMs(node.pid)
         if (before !== undefined && after !== undefined) micros.push((after - before) * 1_000)
-        runs.push(run.ms)
+        runs.push(run.ms / 1_000)
         pages.push(...run.pages)
-        floors.push(await floor.call('run', {}))
+        floors.push((await floor.call('run', {})) / 1_000)
       }
       const sorted = pages.toSorted((a, b) => a - b)
       addResult({
         name,
-        value: median(runs) / 1_000,
+        ...pairRounds(runs, floors),
         unit: 's',
         p50: percentile(sorted, 0.5),
         p99: percentile(sorted, 0.99),
-        floor: median(floors) / 1_000,
         cpuMicros: micros.length === 0 ? undefined : median(micros),
       })
     }

@@ -4,7 +4,7 @@ import { setTimeout as rest } from 'node:timers/promises'
 import { cpuMs } from './machine.ts'
 import type { Context } from './suite.ts'
 import type { Unit } from './report.ts'
-import { type Round, median, summarise } from './statistics.ts'
+import { type Round, median, pairRounds, summarise, throughput } from './statistics.ts'
 
 export interface Benchmark {
   readonly name: string
@@ -17,27 +17,27 @@ export interface Benchmark {
   readonly restMs?: number
 }
 
-/** The warm-up time for the JIT and caches, as a multiple of the round length. */
-const warmUpShare = 2
-const floorWarmUpShare = 0.5
+/** The warm-up for the JIT and caches takes half as long as the measurement. */
+export const warmUpSeconds = ({ seconds, timedRounds }: Context): number =>
+  (seconds * timedRounds) / 2
 /** The longest wait for background work, such as building the search index after startup. */
 const settleMsMax = 30_000
 const pollMs = 500
 const idleShare = 0.1
 
 export async function measureWithBaseline(context: Context, benchmark: Benchmark): Promise<void> {
-  const { seconds, rounds, turn, logProgress, addResult } = context
+  const { seconds, timedRounds, turn, logProgress, addResult } = context
   logProgress(benchmark.name)
   const { restMs = 0 } = benchmark
   await untilIdle(benchmark.pid)
   await turn()
-  await benchmark.program(seconds * warmUpShare)
-  await benchmark.floor(seconds * floorWarmUpShare)
+  await benchmark.program(warmUpSeconds(context))
+  await benchmark.floor(warmUpSeconds(context))
   await rest(restMs)
   const measured: Round[] = []
   const floors: Round[] = []
   const micros: number[] = []
-  for (let round = 0; round < rounds; round++) {
+  for (let round = 0; round < timedRounds; round++) {
     await turn()
     const before = cpuMs(benchmark.pid)
     const result = await benchmark.program(seconds)
@@ -50,16 +50,14 @@ export async function measureWithBaseline(context: Context, benchmark: Benchmark
     floors.push(await benchmark.floor(seconds))
     await rest(restMs)
   }
-  const { perSecond, p50, p99 } = summarise(measured)
-  const floor = summarise(floors).perSecond
+  const { p50, p99 } = summarise(measured)
   const cpuMicros = micros.length === 0 ? undefined : median(micros)
   addResult({
     name: benchmark.name,
-    value: perSecond,
+    ...pairRounds(measured.map(throughput), floors.map(throughput)),
     unit: benchmark.unit,
     p50,
     p99,
-    floor,
     cpuMicros,
   })
 }

@@ -2,7 +2,8 @@
 
 import type { MergeWork } from './merge-work.ts'
 import type { Suite } from './suite.ts'
-import { type Round, summarise } from './statistics.ts'
+import { warmUpSeconds } from './measure.ts'
+import { type Round, pairRounds, summarise } from './statistics.ts'
 import { startWorker } from './worker.ts'
 
 const name = 'store.merge'
@@ -10,21 +11,29 @@ const name = 'store.merge'
 export const mergeSuite: Suite = {
   names: [name],
 
-  async run({ cleanUp, turn, logProgress, addResult, seconds, rounds }) {
+  async run(context) {
+    const { cleanUp, turn, logProgress, addResult, seconds, timedRounds } = context
     const work = startWorker<MergeWork>('merge-work.ts')
     cleanUp(work.end)
     logProgress(name)
     await work.call('prepare', {})
-    await work.call('round', { seconds, isFloor: false })
-    await work.call('round', { seconds: seconds / 2, isFloor: true })
+    for (const isFloor of [false, true])
+      await work.call('round', { seconds: warmUpSeconds(context), isFloor })
     const measured: Round[] = []
     const floors: Round[] = []
-    for (let round = 0; round < rounds; round++) {
+    for (let round = 0; round < timedRounds; round++) {
       await turn()
       measured.push(await work.call('round', { seconds, isFloor: false }))
       floors.push(await work.call('round', { seconds: seconds / 2, isFloor: true }))
     }
     const { p50, p99 } = summarise(measured)
-    addResult({ name, value: p50, unit: 'ms', p50, p99, floor: summarise(floors).p50 })
+    const latency = (round: Round): number => round.p50
+    addResult({
+      name,
+      ...pairRounds(measured.map(latency), floors.map(latency)),
+      unit: 'ms',
+      p50,
+      p99,
+    })
   },
 }

@@ -16,7 +16,7 @@ import type { Context, Suite } from './suite.ts'
 import { type Peer, type PeerPost, assertInstalled, startPeer } from './peer.ts'
 import { freshFolder, startServe } from './program.ts'
 import { readSite } from './read-site.ts'
-import { type Round, median, summarise } from './statistics.ts'
+import { type Round, median, summarise, pairRounds, throughput } from './statistics.ts'
 import { type Worker, startWorker } from './worker.ts'
 
 const connections = 16
@@ -128,7 +128,8 @@ async function measureKind(
   const options = {
     weights: { ...zeroWeights, [kind]: 100 },
     connections: kind === 'search' ? searchers : connections,
-    seconds,
+    // WordPress completes too few requests in a short round.
+    seconds: Math.max(seconds, 1.5),
   }
   const measured = contenders.map(() => ({ rounds: [] as Round[], micros: [] as number[] }))
   for (let round = 0; round <= rounds; round++) {
@@ -145,13 +146,11 @@ async function measureKind(
       await rest(restMs)
     }
   }
-  const results = measured.map((each) => ({
-    ...summarise(each.rounds),
-    cpuMicros: median(each.micros),
-  }))
-  const floor = results[0]?.perSecond ?? 0
-  for (const [at, { perSecond, ...others }] of results.entries()) {
+  const floors = measured[0]!.rounds.map(throughput)
+  for (const [at, each] of measured.entries()) {
     const name = `peer.${kind}@${contenders[at]?.name ?? ''}`
-    addResult({ name, value: perSecond, unit: 'requests/s', floor, ...others })
+    const { p50, p99 } = summarise(each.rounds)
+    const rates = pairRounds(each.rounds.map(throughput), floors)
+    addResult({ name, ...rates, unit: 'requests/s', p50, p99, cpuMicros: median(each.micros) })
   }
 }

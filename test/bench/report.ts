@@ -1,5 +1,7 @@
 /** Formats results as a table or as JSON. */
 
+import { type Pair, percentile } from './statistics.ts'
+
 /** Units for which higher is better. For all others, lower is better. */
 const rates = new Set<Unit>(['ops/s', 'requests/s', 'posts/s', 'seeds/min'])
 
@@ -30,6 +32,8 @@ export interface Result {
 export interface TableResult extends Result {
   /** CPU time per operation, or undefined if the OS does not report it. */
   readonly cpuMicros?: number | undefined
+  /** The individual rounds. Absent for a single measurement. */
+  readonly pairs?: readonly Pair[]
 }
 
 /** A suite that failed. */
@@ -133,7 +137,14 @@ function computeSpeedup(
   return { speed, cpu: other.cpuMicros / own.cpuMicros }
 }
 
-const heading = ['name', 'value', 'unit', 'p50 ms', 'p99 ms', 'floor', 'ratio', 'CPU µs']
+/** The first and third quartile of the rounds' ratios. */
+function formatSpread({ pairs = [], unit }: TableResult): string {
+  if (pairs.length < 2) return '1 run'
+  const ratios = pairs.map((pair) => ratio({ ...pair, unit })).sort((a, b) => a - b)
+  return [0.25, 0.75].map((share) => percentile(ratios, share).toFixed(2)).join('–')
+}
+
+const heading = ['name', 'value', 'unit', 'p50 ms', 'p99 ms', 'floor', 'ratio', 'spread', 'CPU µs']
 
 /** @returns a table with text aligned left and numbers aligned right. */
 export function formatTable(results: readonly TableResult[]): string {
@@ -145,7 +156,7 @@ export function formatTable(results: readonly TableResult[]): string {
     formatNumber(result.p99),
     formatNumber(result.floor),
     // The baseline for memory growth is 0, so it has no ratio.
-    result.floor === 0 ? '' : ratio(result).toFixed(2),
+    ...(result.floor === 0 ? ['', ''] : [ratio(result).toFixed(2), formatSpread(result)]),
     result.cpuMicros === undefined ? '' : formatNumber(result.cpuMicros),
   ])
   return formatRows(heading, rows, new Set([0, 2]))

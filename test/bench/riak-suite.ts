@@ -39,7 +39,7 @@ export const riakSuite: Suite = {
         pid: node.pid,
         program: (seconds) => load.call('round', { kind, concurrency, seconds }),
         floor: (seconds) => floor.call('round', { kind, concurrency, seconds }),
-        restMs: kind === 'put' ? 500 : 0,
+        restMs: kind === 'put' ? (context.seconds * 1_000) / 3 : 0,
       })
     }
     await load.call('close', {})

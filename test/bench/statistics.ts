@@ -54,8 +54,32 @@ export function summariseRound(latencies: Float64Array, seconds: number): Round 
 /** Takes the median of each metric, so that one slow round has no effect. */
 export function summarise(rounds: readonly Round[]): Summary {
   return {
-    perSecond: median(rounds.map((round) => round.operations / round.seconds)),
+    perSecond: median(rounds.map(throughput)),
     p50: median(rounds.map((round) => round.p50)),
     p99: median(rounds.map((round) => round.p99)),
   }
+}
+
+/** Operations per second. */
+export const throughput = (round: Round): number => round.operations / round.seconds
+
+export interface Pair {
+  readonly value: number
+  readonly floor: number
+}
+
+/**
+ * Pairs each round with the baseline's round, and takes the median of each side.
+ *
+ * @param floors - one per round, or a fixed target.
+ */
+export function pairRounds(
+  values: readonly number[],
+  floors: readonly number[] | number,
+): Pair & { readonly pairs: readonly Pair[] } {
+  const pairs = values.map((value, round) => ({
+    value,
+    floor: typeof floors === 'number' ? floors : floors[round]!,
+  }))
+  return { value: median(values), floor: median(pairs.map(({ floor }) => floor)), pairs }
 }

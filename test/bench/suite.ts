@@ -3,8 +3,10 @@
 import type { TableResult } from './report.ts'
 
 export interface Context {
-  /** The length of one round. Each result is the median of `rounds` rounds. */
+  /** The length and number of the rounds that repeat one operation. */
   readonly seconds: number
+  readonly timedRounds: number
+  /** How often a whole job, such as an import, is run. */
   readonly rounds: number
   /** The duration of the load tests. */
   readonly loadSeconds: number

@@ -6,6 +6,7 @@ import {
   formatNumber,
   formatTable,
 } from '../../bench/report.ts'
+import { pairRounds } from '../../bench/statistics.ts'
 import type { TableResult } from '../../bench/report.ts'
 
 const gets: TableResult = {
@@ -65,10 +66,16 @@ describe('benchmark report', () => {
   test('formats a table with a heading and one aligned row per result', () => {
     const lines = formatTable([gets, merge]).split('\n')
     expect(lines).toEqual([
-      'name           value  unit   p50 ms  p99 ms   floor  ratio  CPU µs',
-      'riak.get.c64  12,346  ops/s    1.23      20  50,000   0.25    80.4',
-      'store.merge      0.5  ms        0.5       1     0.1   0.20',
+      'name           value  unit   p50 ms  p99 ms   floor  ratio  spread  CPU µs',
+      'riak.get.c64  12,346  ops/s    1.23      20  50,000   0.25   1 run    80.4',
+      'store.merge      0.5  ms        0.5       1     0.1   0.20   1 run',
     ])
+  })
+
+  test('shows the quartiles of the per-round ratios, which ignore an outlier and shared slowdowns', () => {
+    const rounds = pairRounds([50, 4, 60, 1, 70], [100, 10, 100, 100, 100])
+    expect(formatTable([{ ...gets, ...rounds }])).toContain('0.50  0.40–0.60')
+    expect(formatTable([{ ...merge, ...rounds }])).toContain('2.00  1.67–2.50')
   })
 })
 
