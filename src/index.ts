@@ -10,6 +10,7 @@ import {
   type DeprecatedConnectOptions,
 } from './deprecated.ts'
 import { createApp as appOf, type AppDeps, type BlogApp } from './http/app.tsx'
+import { checkConfig } from './http/context/check-config.ts'
 import { connectRiak as connect, type ConnectOptions } from './riak/client/connect-riak.ts'
 import type { RiakKv } from './riak/riak-kv.ts'
 import { cryptoRandom } from './runtime/crypto-random.ts'
@@ -37,7 +38,11 @@ type Port = 'clock' | 'random' | 'log' | 'passwords'
 type WithOptionalPorts<T> = Omit<T, Port> & Partial<Pick<T, Port & keyof T>>
 type ClientOptions = WithOptionalPorts<ConnectOptions> & DeprecatedConnectOptions
 type OpenOptions = WithOptionalPorts<BlogOptions> & DeprecatedBlogOptions
-type AppOptions = WithOptionalPorts<AppDeps> & DeprecatedAppOptions
+type AppConfig = Omit<AppDeps['config'], 'trustProxy'> &
+  Partial<Pick<AppDeps['config'], 'trustProxy'>>
+type AppOptions = WithOptionalPorts<Omit<AppDeps, 'config'>> & {
+  readonly config: AppConfig
+} & DeprecatedAppOptions
 
 /* oxlint-disable typescript/no-deprecated -- These functions translate the deprecated options. */
 const clock = systemClock()
@@ -64,7 +69,14 @@ export function openBlog({ dice, beside, ...options }: OpenOptions): Promise<Blo
   }).then(addDeprecatedNames)
 }
 
-/** @returns an app for any `fetch`-based server, designed for @hono/node-server. */
-export function createApp({ beside, ...deps }: AppOptions): BlogApp {
-  return appOf({ clock, log, firstApp: beside, ...deps })
+/**
+ * @returns an app for any `fetch`-based server, designed for @hono/node-server.
+ * @throws TypeError if `blog` or `config` is invalid.
+ */
+export function createApp(options: AppOptions): BlogApp {
+  if (options?.blog?.posts === undefined)
+    throw new TypeError('createApp: blog must be the result of `await openBlog({ riak, site })`')
+  const { beside, ...deps } = options
+  const config = checkConfig(deps.config, deps.log ?? log)
+  return appOf({ clock, log, firstApp: beside, ...deps, config })
 }
