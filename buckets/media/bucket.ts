@@ -10,8 +10,16 @@
 
 import { z } from 'zod'
 import { mediaType } from '../bucket-types.ts'
-import { clockSchema, hashSchema, jsonCodec, newestFirstTerm, type Bucket } from '../bucket.ts'
-import { largerJson, sortedUnique, withUnknown } from '../lattice.ts'
+import {
+  clockSchema,
+  hashSchema,
+  jsonCodec,
+  newestFirstTerm,
+  registerSchema,
+  type Bucket,
+} from '../bucket.ts'
+import { largerJson, sortedUnique, withUnknown, type Register } from '../lattice.ts'
+import { mergeRetractable, retractableSchema, type Retractable } from '../retractable.ts'
 import { sha256 } from '../../src/kernel/ids.ts'
 import { toShortHash } from './urls.ts'
 
@@ -34,7 +42,16 @@ export interface MediaValue {
   readonly pixels?: readonly [width: number, height: number] | undefined
   /** Paths on the site that it was imported from, without a slash at either end; sorted. */
   readonly formerly?: readonly string[] | undefined
+  /** A deletion wins over uploads that have not seen it. Absent if the file was never deleted. */
+  readonly deleted?: Retractable<Register<boolean>> | undefined
+  /** Hashed idempotency keys of its uploads, sorted, so that a late retry does not restore a deleted file. */
+  readonly uploadKeys?: readonly string[] | undefined
 }
+
+const uploadKeysMax = 64
+
+export const isDeletedFile = (value: MediaValue | undefined): boolean =>
+  value?.deleted?.value === true
 
 export interface MediaAdded {
   /** Epoch ms. */
@@ -55,6 +72,8 @@ const mediaSchema: z.ZodType<MediaValue> = z.looseObject({
   added: z.looseObject({ atMs: clockSchema, by: z.string() }).readonly().optional(),
   pixels: z.tuple([z.int().positive(), z.int().positive()]).readonly().optional(),
   formerly: z.array(z.string()).optional(),
+  deleted: retractableSchema(registerSchema(z.boolean())).optional(),
+  uploadKeys: z.array(z.string()).optional(),
 })
 
 /** Merges file metadata, keeping all names and the time of the first upload. */
@@ -67,6 +86,14 @@ export function mergeMedia(a: MediaValue, b: MediaValue): MediaValue {
   const shortName = [a.shortName, b.shortName].filter((name) => name !== undefined).sort()[0]
   const pixels = a.pixels && b.pixels ? largerJson(a.pixels, b.pixels) : (a.pixels ?? b.pixels)
   const formerly = sortedUnique([...(a.formerly ?? []), ...(b.formerly ?? [])])
+  const deleted =
+    a.deleted && b.deleted
+      ? mergeRetractable(a.deleted, b.deleted, ({ value }) => Number(value))
+      : (a.deleted ?? b.deleted)
+  const uploadKeys = sortedUnique([...(a.uploadKeys ?? []), ...(b.uploadKeys ?? [])]).slice(
+    0,
+    uploadKeysMax,
+  )
   return withUnknown(a, b, {
     schema: 1,
     hash: layout.hash,
@@ -79,6 +106,8 @@ export function mergeMedia(a: MediaValue, b: MediaValue): MediaValue {
     ...(added === undefined ? {} : { added }),
     ...(pixels === undefined ? {} : { pixels }),
     ...(formerly.length === 0 ? {} : { formerly }),
+    ...(deleted === undefined ? {} : { deleted }),
+    ...(uploadKeys.length === 0 ? {} : { uploadKeys }),
   })
 }
 

@@ -48,6 +48,7 @@ import * as kinds from './content-types/content-types.tsx'
 import * as crosspost from './library/crosspost-page.tsx'
 import * as library from './library/library.tsx'
 import * as account from './login/account.tsx'
+import { confirmFileDeletion, deleteFile } from './media/delete-file.tsx'
 import * as media from './media/media.tsx'
 import * as conflicts from './merging/conflicts.tsx'
 import * as moderation from './moderation/moderation.tsx'
@@ -123,6 +124,7 @@ export const adminRoutes: readonly AdminRoute[] = [
   },
   { path: crosspostPage, ...author, get: crosspost.show, post: crosspost.save },
   { path: media.path, ...anyRole, menu: 'media', get: media.show, upload: media.uploadFiles },
+  { path: media.deletePath, role: 'editor', get: confirmFileDeletion, post: deleteFile },
   {
     path: queuePath,
     role: 'editor',

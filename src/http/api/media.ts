@@ -1,12 +1,14 @@
-/** `/api/media`: uploads and lists files. */
+/** `/api/media`: uploads, lists and deletes files. */
 
 import { z } from 'zod'
 
 import { InvalidInputError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
-import { mediaPath } from '../../../buckets/media/urls.ts'
+import { isMediaId, mediaPath, parseMediaId } from '../../../buckets/media/urls.ts'
 import { toMediaJson, storeUpload } from '../files/uploads.ts'
-import { endpoint, paging, searchParam, type Endpoint } from './endpoint.ts'
+import { readFileUsage } from '../queries/file-usage.ts'
+import { requireFound } from '../request/problem.ts'
+import { endpoint, idempotencyKey, paging, searchParam, type Endpoint } from './endpoint.ts'
 import { defineResponse, nextSchema, timeSchema } from './schema-names.ts'
 
 const fileSchema = defineResponse('File', 'An uploaded file. Its content is immutable.', {
@@ -27,6 +29,29 @@ const filesSchema = defineResponse('Files', 'Uploaded files, newest first.', {
   unread: z.array(z.string()).describe('The hashes of files that are temporarily unavailable.'),
 })
 
+const usageSchema = defineResponse('FileUsage', 'Where a file is used.', {
+  posts: z.array(
+    z.object({
+      id: z.string(),
+      title: z.string(),
+      slug: z.string(),
+      status: z.enum(['draft', 'published', 'deleted']),
+    }),
+  ),
+  inSettings: z.boolean().describe('Whether a setting, such as the logo, uses it.'),
+  isReliable: z.boolean().describe('False if some posts may have been unavailable.'),
+  next: nextSchema,
+})
+
+/** The uploaded name is not accepted, because several files can have it. */
+function parseFileName(name: string): string {
+  const fileId = isMediaId(name) ? name : parseMediaId(`/media/${name}`)
+  return requireFound(
+    fileId,
+    'Use the file’s hash, or the name in its URL, such as boat-7v3m9g2qf8t4.jpg.',
+  )
+}
+
 export const mediaEndpoints: readonly Endpoint[] = [
   endpoint({
     id: 'listFiles',
@@ -44,12 +69,11 @@ export const mediaEndpoints: readonly Endpoint[] = [
       return { value: { media: files.map(toMediaJson), next, unread } }
     },
   }),
-  // The id is the hash of the bytes, so a repeated upload needs no Idempotency-Key.
   endpoint({
     id: 'uploadFile',
     at: 'POST /api/media',
     summary: 'Upload an image, video, audio file or PDF.',
-    details: `Send one file of at most ${limits.mediaBytesMax / 1_048_576} MB, either as multipart form data or as the raw body with its name in \`?name=\`. Uploading identical content returns the existing file.`,
+    details: `Send one file of at most ${limits.mediaBytesMax / 1_048_576} MB, either as multipart form data or as the raw body with its name in \`?name=\`. Uploading identical content returns the existing file. It restores a deleted one, unless the request repeats an \`Idempotency-Key\`.`,
     scope: 'write',
     headers: ['Idempotency-Key'],
     query: z.object({
@@ -67,9 +91,40 @@ export const mediaEndpoints: readonly Endpoint[] = [
           const message = 'must be one file: a part with a filename, or the body itself'
           throw new InvalidInputError([{ field: 'file', message }])
         }
-        const { file, isNew } = await storeUpload(web.blog.media, upload, caller.name)
+        const { file, isNew } = await storeUpload(
+          web.blog.media,
+          upload,
+          caller.name,
+          idempotencyKey(c.req.raw.headers),
+        )
         const headers = { location: web.links.absolute(mediaPath(file)) }
         return { value: toMediaJson(file), status: isNew ? 201 : 200, headers }
       }),
+  }),
+  endpoint({
+    id: 'readFileUsage',
+    at: 'GET /api/media/{name}/usage',
+    summary: 'List the posts that use a file.',
+    details:
+      'This scans all posts and their unpublished changes. On a large blog, follow `next` even if a page is empty.',
+    scope: 'read',
+    query: z.object({ cursor: paging(limits.apiLimitMax).cursor }),
+    response: usageSchema,
+    statuses: { 200: 'A page of posts. It also works after the file is deleted.' },
+    run: async ({ web, query, param }) => ({
+      value: await readFileUsage(web.blog, parseFileName(param('name')), query.cursor),
+    }),
+  }),
+  endpoint({
+    id: 'deleteFile',
+    at: 'DELETE /api/media/{name}',
+    summary: 'Delete a file.',
+    details: 'Its URLs return 404, even if posts still use it. Upload it again to restore it.',
+    scope: 'write',
+    statuses: { 204: 'The file is deleted.' },
+    async run({ web, caller, param }) {
+      requireFound(await web.blog.media.remove(parseFileName(param('name')), caller.name))
+      return new Response(null, { status: 204 })
+    },
   }),
 ]

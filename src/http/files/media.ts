@@ -11,6 +11,7 @@ import { ReadableStream } from 'node:stream/web'
 import type { Context, Hono } from 'hono'
 
 import { parseMediaId, shortNamePattern } from '../../../buckets/media/urls.ts'
+import { ignoreStoreError } from '../../kernel/errors.ts'
 import type { Log } from '../../kernel/ports.ts'
 import { isHash } from '../../kernel/ids.ts'
 import type { Media, OpenMedia } from '../../store/blog/blog.ts'
@@ -74,6 +75,14 @@ export const immutableHeaders = (tag: string): Readonly<Record<string, string>> 
   'cross-origin-resource-policy': 'cross-origin',
 })
 
+/** A cached file stays valid until it is deleted, and during an outage. @throws WebError BLOG_NOT_FOUND */
+export async function requireNotDeleted(
+  media: Pick<Media, 'open'>,
+  mediaId: string,
+): Promise<void> {
+  await media.open(mediaId).then(requireFound, ignoreStoreError)
+}
+
 export function routeMedia(
   app: Hono<Env>,
   web: { readonly blog: { readonly media: Pick<Media, 'open'> }; readonly log: Log },
@@ -83,8 +92,8 @@ export function routeMedia(
   /** @param name - the download file name. Defaults to the uploaded name. */
   const serve = async (c: Context<Env>, mediaId: string, name?: string): Promise<Response> => {
     const headers = { ...immutableHeaders(mediaEtag(mediaId)), 'accept-ranges': 'bytes' }
-    // No read is needed: the content never changes.
     if (matchesIfNoneMatch(c.req.header('if-none-match'), [mediaEtag(mediaId)])) {
+      await requireNotDeleted(web.blog.media, mediaId)
       return new Response(null, { status: 304, headers })
     }
     const file = requireFound(await web.blog.media.open(mediaId))

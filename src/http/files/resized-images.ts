@@ -15,7 +15,7 @@ import type { Env } from '../request/env.ts'
 import { matchesIfNoneMatch } from '../request/headers.ts'
 import { requireFound, WebError } from '../request/problem.ts'
 import { limitConcurrency } from '../../kernel/async.ts'
-import { immutableHeaders } from './media.ts'
+import { immutableHeaders, requireNotDeleted } from './media.ts'
 
 /** The maximum number of queued resizes. Further requests are redirected to the original. */
 export const resizeQueueMax = 64
@@ -88,6 +88,7 @@ export function routeResizedImages(app: Hono<Env>, web: Deps): void {
     const tag = `${mediaId}-w${width}${format ?? ''}`
     const headers = immutableHeaders(tag)
     if (matchesIfNoneMatch(c.req.header('if-none-match'), [tag])) {
+      await requireNotDeleted(web.blog.media, mediaId)
       return new Response(null, { status: 304, headers })
     }
     const bytes =

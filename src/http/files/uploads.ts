@@ -101,6 +101,7 @@ export async function storeUpload(
   media: Pick<Media, 'put'>,
   { name, bytes }: UploadedFile,
   by: string,
+  options: Pick<Parameters<Media['put']>[0], 'idempotencyKey'> = {},
 ): Promise<{ readonly file: MediaFile; readonly isNew: boolean }> {
   if (bytes.length === 0) throw new InvalidInputError([{ field: 'file', ...reason('fileEmpty') }])
   // defence: file-type-detection
@@ -115,6 +116,7 @@ export async function storeUpload(
     contentType,
     by,
     size,
+    ...options,
   })
 }
 

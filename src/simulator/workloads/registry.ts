@@ -6,6 +6,7 @@ import { comments } from './comments.ts'
 import { deliveries } from './deliveries.ts'
 import { faults } from './faults.ts'
 import { maintenance } from './maintenance.ts'
+import { media } from './media.ts'
 import { newPosts } from './new-posts.ts'
 import { posts } from './posts.ts'
 import { publishing } from './publishing.ts'
@@ -25,6 +26,7 @@ export const workloads: ReadonlyMap<string, Workload<World>> = new Map(
     writing,
     apps,
     site,
+    media,
     readers,
     deliveries,
     publishing,

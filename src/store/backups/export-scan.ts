@@ -18,7 +18,7 @@ import { copies, isCopyKey, snapshotKey, snapshots } from '../../../buckets/coll
 import { comments as commentBucket } from '../../../buckets/comments/bucket.ts'
 import type { CommentValue } from '../../../buckets/comments/schema.ts'
 import { drafts as draftBucket, type DraftValue } from '../../../buckets/drafts/bucket.ts'
-import { media as mediaBucket } from '../../../buckets/media/bucket.ts'
+import { isDeletedFile, media as mediaBucket } from '../../../buckets/media/bucket.ts'
 import { posts as postBucket } from '../../../buckets/posts/bucket.ts'
 import {
   revisions as revisionBucket,
@@ -102,7 +102,7 @@ export class ExportScan {
     yield* this.#workingCopies()
     if (request.addresses) yield* this.#subscribers()
     for await (const fetched of this.#scan(mediaBucket, isManifestKey)) {
-      yield* this.#object('media', mediaBucket, fetched)
+      if (!isDeletedFile(fetched.found?.value)) yield* this.#object('media', mediaBucket, fetched)
     }
     if (request.addresses) yield* this.#quarantine()
   }

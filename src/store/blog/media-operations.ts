@@ -38,10 +38,22 @@ export interface MediaInput {
   /** The uploader. */
   readonly by: string
   readonly size?: { readonly width: number; readonly height: number } | undefined
+  /** Identifies retries of one upload, which do not restore a file that was deleted in between. */
+  readonly idempotencyKey?: string | undefined
+}
+
+/** One page of the posts that use a file. */
+export interface MediaUsage {
+  /** Posts of any status that have the file's URL in their current version or working copy. */
+  readonly postIds: readonly string[]
+  /** Null once all posts have been checked. */
+  readonly next: string | null
+  /** False if some posts may have been unavailable. */
+  readonly isReliable: boolean
 }
 
 export interface Media {
-  /** The same bytes are stored once, with all names that they were uploaded with. */
+  /** The same bytes are stored once, with all their names. An upload restores a deleted file; an import does not. */
   put(input: MediaInput): Promise<{ readonly file: MediaFile; readonly isNew: boolean }>
   /**
    * Reads a file's metadata. Use `OpenMedia.bytes` for its content.
@@ -49,6 +61,10 @@ export interface Media {
    * @param fileId - here and below, the file's hash or the hash prefix in its short URL.
    */
   open(fileId: string): Promise<OpenMedia | undefined>
+  /** Marks a file as deleted, even if posts use it. Its bytes stay stored. @returns undefined for an unknown file. */
+  remove(fileId: string, by: string): Promise<MediaFile | undefined>
+  /** Scans posts for a few seconds. @throws OperationError `BLOG_BAD_REQUEST` if the cursor is invalid. */
+  usage(fileId: string, cursor?: string): Promise<MediaUsage>
   /** Adds redirects from the paths that the file had on the site it was imported from. */
   addRedirects(hash: string, formerPaths: readonly string[]): Promise<void>
   /** Finds a file by a former path, without leading or trailing slashes. A thumbnail path resolves to the original. */

@@ -14,35 +14,23 @@ import {
   snapshots,
 } from '../../../buckets/collaboration/copies.ts'
 import { drafts as draftBucket } from '../../../buckets/drafts/bucket.ts'
-import { toShortHash, findMediaUrls } from '../../../buckets/media/urls.ts'
+import { toShortHash } from '../../../buckets/media/urls.ts'
 import {
   media as mediaBucket,
   shortHashForPath,
   shortNameKey,
 } from '../../../buckets/media/bucket.ts'
-import type { PostFields } from '../../../buckets/post-fields.ts'
 import { posts as postBucket } from '../../../buckets/posts/bucket.ts'
-import { isReference, revisions as revisionBucket } from '../../../buckets/posts/schema.ts'
 import { mapConcurrent } from '../../kernel/async.ts'
 import { mapPaced, unpaced, type Pace } from '../../kernel/background-pace.ts'
 import { limits } from '../../kernel/limits.ts'
 import { pageKeys } from '../../riak/index-pages.ts'
+import { extractFileIds, readFileReferences } from '../media/file-usage.ts'
 import { resolveFileHash } from '../media/media.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { postOfKey } from '../objects/keys.ts'
 import { keysUnder, removeObjects } from '../objects/remove.ts'
 import type { IsErased } from './erased-entries.ts'
-
-const extractFileIds = (text: string): readonly string[] =>
-  findMediaUrls(text).map(({ mark }) => mark)
-
-/** Ids of the uploaded files whose URLs appear in a post. */
-export function referencedFiles({
-  body,
-  summary,
-}: Pick<PostFields, 'body' | 'summary'>): readonly string[] {
-  return extractFileIds(`${body}\n${summary}`)
-}
 
 /**
  * @param settings - the serialised site settings.
@@ -95,24 +83,6 @@ export async function readWorkingCopyFiles(
     },
   )
   return [...(copy?.files ?? []), ...older.flat()]
-}
-
-async function readFileReferences(
-  core: StoreCore,
-  type: string,
-  key: string,
-): Promise<readonly string[]> {
-  const { objects } = core
-  if (type === draftBucket.type) {
-    const found = await objects.readSource(draftBucket, key, 'edit')
-    return (found?.value?.heads ?? []).flatMap(({ fields }) => referencedFiles(fields))
-  }
-  const found = await objects.readSource(postBucket, key, 'edit')
-  const texts = await mapConcurrent(found?.value?.heads ?? [], 1, async (head) => {
-    if (!isReference(head)) return head.fields
-    return (await objects.readSource(revisionBucket, `${key}/${head.id}`, 'edit'))?.value?.fields
-  })
-  return texts.flatMap((fields) => (fields === undefined ? [] : referencedFiles(fields)))
 }
 
 /**

@@ -46,7 +46,8 @@ import type { ErasedPosts } from '../posts/erased-posts.ts'
 import type { PostWriter } from '../posts/post-writer.ts'
 import { removeFromListings, releaseSlugs, stripListing, type IsErased } from './erased-entries.ts'
 import type { Lookups } from './lookups.ts'
-import { readWorkingCopyFiles, referencedFiles, findUnreferencedFiles } from './orphaned-files.ts'
+import { referencedFiles } from '../media/file-usage.ts'
+import { readWorkingCopyFiles, findUnreferencedFiles } from './orphaned-files.ts'
 
 export interface PostEraserOptions extends StoreCore, Lists {
   readonly writer: PostWriter

@@ -5,6 +5,7 @@
  */
 
 import {
+  isDeletedFile,
   libraryField,
   libraryTerm,
   libraryPrefix,
@@ -42,7 +43,7 @@ export async function readLibrary(
       })
       if (typeof value === 'string') return value
       const matches = libraryTerm(value) === term && containsAll(value.names, terms)
-      return matches ? toFile(value) : 'nothing'
+      return matches && !isDeletedFile(value) ? toFile(value) : 'nothing'
     },
   })
   return { files: found, next, unread }

@@ -12,24 +12,29 @@
 
 import { toShortHash, isMediaId, buildShortName } from '../../../buckets/media/urls.ts'
 import {
+  isDeletedFile,
   media as mediaBucket,
   shortHashForPath,
   shortNameKey,
   shortNames,
   type MediaValue,
 } from '../../../buckets/media/bucket.ts'
+import { hashId } from '../../../buckets/canonical-json.ts'
+import { writeRetractable } from '../../../buckets/retractable.ts'
 import { mapConcurrent } from '../../kernel/async.ts'
 import { OperationError } from '../../kernel/errors.ts'
 import { Issues } from '../../kernel/input-issues.ts'
 import { createLruCache } from '../../kernel/promise-cache.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock } from '../../kernel/ports.ts'
+import { systemActors } from '../../kernel/reserved-names.ts'
 import type { Media, MediaFile, MediaInput } from '../blog/blog.ts'
 import { unsettled } from '../objects/cluster-state.ts'
 import type { StoreCore } from '../objects/core.ts'
 import type { Objects } from '../objects/read-merge-write.ts'
 import { removeObjects } from '../objects/remove.ts'
 import { isSiblingLimit } from '../objects/merged-object.ts'
+import { findUsage } from './file-usage.ts'
 import { readLibrary } from './media-library.ts'
 import { stripThumbnailSuffix } from '../../../buckets/media/file-types.ts'
 import { equalBytes } from '../../kernel/bytes.ts'
@@ -42,7 +47,10 @@ const shortIdCacheSize = 10_000
 
 const contentTypePattern = /^[\w.+-]+\/[\w.+-]+(?:\s*;\s*[\w-]+=[\w.+-]+)*$/
 
-type FileMetadata = Pick<MediaValue, 'contentType' | 'names' | 'added' | 'pixels'>
+type FileMetadata = Pick<
+  MediaValue,
+  'contentType' | 'names' | 'added' | 'pixels' | 'uploadKeys' | 'deleted'
+>
 
 interface Stored {
   readonly value: MediaValue
@@ -59,7 +67,7 @@ export interface StoredMedia extends Media {
 }
 
 export function openMedia(options: StoreCore): StoredMedia {
-  const { objects, cluster, clock } = options
+  const { objects, cluster, clock, random } = options
   const verified = createLruCache<true>(verifiedCacheSize)
   const hashes = createLruCache<string>(shortIdCacheSize)
 
@@ -81,18 +89,35 @@ export function openMedia(options: StoreCore): StoredMedia {
     return sibling.value
   }
 
-  const readValue = async (fileId: string): Promise<MediaValue | undefined> => {
+  /** Includes deleted files. */
+  const readManifest = async (
+    fileId: string,
+    use: 'page' | 'edit',
+  ): Promise<MediaValue | undefined> => {
     const hash = await findHash(fileId)
     if (hash === undefined) return undefined
-    const found = await objects.readSource(mediaBucket, hash, 'page')
+    const found = await objects.readSource(mediaBucket, hash, use)
     if (found === undefined) await cluster.assertAbsent(`media ${hash}`)
     return found?.value
   }
 
+  const readValue = async (fileId: string): Promise<MediaValue | undefined> => {
+    const value = await readManifest(fileId, 'page')
+    return isDeletedFile(value) ? undefined : value
+  }
+
+  /** Replaces only the deletions in `seen`. */
+  const writeDeleted = (seen: MediaValue | undefined, value: boolean, by: string) =>
+    writeRetractable(
+      seen?.deleted,
+      { value, clock: clock.nowMs(), by },
+      random.uint32().toString(36),
+    )
+
   /** @param shorten - called if the file has no short name yet. */
   const store = async (
     bytes: Uint8Array,
-    metadata: FileMetadata,
+    describe: (known: MediaValue | undefined) => FileMetadata,
     shorten: (hash: string) => Promise<string | undefined>,
   ): Promise<Stored> => {
     const hash = await hashIncrementally(bytes, clock)
@@ -110,7 +135,7 @@ export function openMedia(options: StoreCore): StoredMedia {
         return putChunk(objects, `${hash}/${chunk}`, part)
       })
     }
-    const { contentType, names, added, pixels } = metadata
+    const { contentType, names, added, pixels, uploadKeys, deleted } = describe(known)
     const shortName = known?.shortName ?? (await shorten(hash))
     const { value, isWritten } = await objects.mergeInto(mediaBucket, hash, {
       schema: 1,
@@ -123,8 +148,11 @@ export function openMedia(options: StoreCore): StoredMedia {
       ...(shortName === undefined ? {} : { shortName }),
       ...(added === undefined ? {} : { added }),
       ...(pixels === undefined ? {} : { pixels }),
+      ...(uploadKeys === undefined ? {} : { uploadKeys }),
+      ...(deleted === undefined ? {} : { deleted }),
     })
-    return { value, isNew: known === undefined, isWritten }
+    const isRestored = isDeletedFile(known) && !isDeletedFile(value)
+    return { value, isNew: known === undefined || isRestored, isWritten }
   }
 
   /** Adds redirects from a file's former paths. Idempotent. */
@@ -169,26 +197,50 @@ export function openMedia(options: StoreCore): StoredMedia {
   return {
     async put(input) {
       checkMedia(input)
-      const { name, contentType, by, size } = input
-      const metadata: FileMetadata = {
-        contentType,
-        names: [name],
-        added: { atMs: clock.nowMs(), by },
-        pixels: size && [size.width, size.height],
+      const { name, contentType, by, size, idempotencyKey } = input
+      const uploadKeys = idempotencyKey === undefined ? undefined : [hashId([by, idempotencyKey])]
+      const describe = (known: MediaValue | undefined): FileMetadata => {
+        const isRetry = uploadKeys?.some((key) => known?.uploadKeys?.includes(key)) === true
+        const restores = isDeletedFile(known) && !isRetry && by !== systemActors.importer
+        return {
+          contentType,
+          names: [name],
+          added: { atMs: clock.nowMs(), by },
+          pixels: size && [size.width, size.height],
+          uploadKeys,
+          deleted: restores ? writeDeleted(known, false, by) : undefined,
+        }
       }
-      const { value, isNew } = await store(input.bytes, metadata, (hash) =>
+      const { value, isNew } = await store(input.bytes, describe, (hash) =>
         claimShortName(options, { hash, name }),
       )
       return { file: toMediaFile(value), isNew }
     },
 
-    async restore(bytes, value) {
-      const stored = await store(bytes, value, async (hash) => {
-        const { shortName, names } = value
-        if (shortName === undefined) return undefined
-        const claimedName = await claimShortName(options, { hash, name: names[0] ?? '' })
-        return claimedName && shortName
+    async remove(fileId, by) {
+      const seen = await readManifest(fileId, 'edit')
+      if (seen === undefined) return undefined
+      // Written even if the file looks deleted: it may have been restored on an unreachable replica.
+      await objects.mergeInto(mediaBucket, seen.hash, {
+        ...seen,
+        deleted: writeDeleted(seen, true, by),
       })
+      return toMediaFile(seen)
+    },
+
+    usage: (fileId, cursor) => findUsage(options, fileId, cursor),
+
+    async restore(bytes, value) {
+      const stored = await store(
+        bytes,
+        () => value,
+        async (hash) => {
+          const { shortName, names } = value
+          if (shortName === undefined) return undefined
+          const claimedName = await claimShortName(options, { hash, name: names[0] ?? '' })
+          return claimedName && shortName
+        },
+      )
       await addRedirects(value.hash, value.formerly ?? [])
       return stored
     },
@@ -224,7 +276,7 @@ export function openMedia(options: StoreCore): StoredMedia {
     },
 
     async readResized(fileId, width, format) {
-      const hash = await findHash(fileId)
+      const hash = (await readValue(fileId))?.hash
       if (hash === undefined) return undefined
       const found = await objects.fetch(
         objects.at(mediaBucket.type, resizedKey(hash, width, format)),

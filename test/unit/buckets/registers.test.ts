@@ -26,6 +26,7 @@ import {
 } from '../../../buckets/drafts/bucket.ts'
 import { withUnknown, type Register } from '../../../buckets/lattice.ts'
 import { mergeMedia, type MediaValue } from '../../../buckets/media/bucket.ts'
+import { writeRetractable } from '../../../buckets/retractable.ts'
 import { defaultFields } from '../../../buckets/post-fields.ts'
 import {
   mergeQuarantine,
@@ -469,6 +470,10 @@ describe('media', () => {
       added: fc.record({ atMs: fc.nat(3), by: word }),
       pixels: fc.tuple(fc.integer({ min: 1, max: 2 }), fc.integer({ min: 1, max: 2 })),
       formerly: fc.array(word, { maxLength: 3 }),
+      uploadKeys: fc.array(word, { maxLength: 3 }),
+      deleted: fc
+        .tuple(fc.record({ value: fc.boolean(), clock: fc.nat(3), by: word }), word)
+        .map(([write, nonce]) => writeRetractable(undefined, write, nonce)),
     },
     {
       requiredKeys: [
@@ -478,6 +483,18 @@ describe('media', () => {
     },
   )
   mergeLaws(mergeMedia, values)
+
+  test('a deletion wins over a later upload that has not seen it', () => {
+    const file = fc.sample(values, { seed: 1, numRuns: 1 })[0]!
+    const write = (seen: MediaValue | undefined, value: boolean, clock: number): MediaValue => ({
+      ...file,
+      deleted: writeRetractable(seen?.deleted, { value, clock, by: 'ann' }, 'nonce'),
+    })
+    const first = write(undefined, true, 1)
+    const uploaded = write(first, false, 9)
+    expect(mergeMedia(first, uploaded).deleted?.value).toBe(false)
+    expect(mergeMedia(write(first, true, 2), uploaded).deleted?.value).toBe(true)
+  })
 
   test('identical bytes uploaded under two names become one object with both names', () => {
     const value = (name: string): MediaValue => ({

@@ -21,6 +21,7 @@ import { withQuery } from '../common/paths.ts'
 import { adminPage, type AdminContext, wantsJson } from '../common/admin-page.tsx'
 import { Pagination, Notice } from '../common/components.tsx'
 import { type DisplayNames, loadDisplayNames } from '../common/display-names.ts'
+import { hasRole } from '../common/signed-in.ts'
 
 /** Files on a page of the media library. */
 export const mediaPageFiles = 24
@@ -28,6 +29,7 @@ export const mediaPageFiles = 24
 const mediaAddedShown = 20
 
 export const path = '/admin/media'
+export const deletePath = '/admin/media/delete'
 
 /**
  * Types that the browser's file dialog offers, as in `src/browser/admin/upload.ts`; the server detects the type from
@@ -78,6 +80,7 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
       <>
         {added.length === 0 ? null : <UploadedFiles files={added} />}
         {rejected.length === 0 ? null : <RejectedFiles rejected={rejected} />}
+        {params.has('deleted') ? <Notice>{messages.deletion.done}</Notice> : null}
         <UploadForm />
         <SearchForm find={find} />
         <div id="library">
@@ -89,7 +92,11 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
           ) : (
             <ul class="files">
               {page.files.map((file) => (
-                <FileCard file={file} names={names} />
+                <FileCard
+                  file={file}
+                  names={names}
+                  mayDelete={hasRole(context.signedIn.role, 'editor')}
+                />
               ))}
             </ul>
           )}
@@ -178,7 +185,15 @@ function SearchForm({ find }: { find: string }): Child {
   )
 }
 
-function FileCard({ file, names }: { file: MediaFile; names: DisplayNames }): Child {
+function FileCard({
+  file,
+  names,
+  mayDelete,
+}: {
+  file: MediaFile
+  names: DisplayNames
+  mayDelete: boolean
+}): Child {
   const { hash, name, width, height, addedAt, by, contentType } = file
   const id = `markdown-${hash.slice(0, 12)}`
   const url = mediaPath(file)
@@ -212,6 +227,12 @@ function FileCard({ file, names }: { file: MediaFile; names: DisplayNames }): Ch
         value={toMarkdown(file, messages.description)}
         readonly={true}
       />
+      {mayDelete ? (
+        <a class="delete" href={withQuery(deletePath, { file: hash })}>
+          {messages.deletion.link}
+          <span class="unseen"> {name}</span>
+        </a>
+      ) : null}
     </li>
   )
 }
