@@ -18,8 +18,11 @@ import { postEndpoints } from './posts.ts'
 import { revisionEndpoints } from './revisions.ts'
 import { searchEndpoints } from './search.ts'
 import { siteEndpoints } from './site.ts'
+import { subscriberEndpoints } from './subscribers.ts'
+import { tagRenameEndpoint } from './tag-rename.ts'
 import { tagEndpoints } from './tags.ts'
 import { tokenEndpoints } from './tokens.ts'
+import { viewsEndpoint } from './views.ts'
 
 export function routeApi(
   app: Hono<Env>,
@@ -31,8 +34,9 @@ export function routeApi(
     'Revisions and conflicts': revisionEndpoints,
     Autosaves: draftEndpoints,
     Comments: commentEndpoints(comments),
-    'Tags and search': [...tagEndpoints, ...searchEndpoints, ...graphEndpoints],
+    'Tags and search': [...tagEndpoints, tagRenameEndpoint, ...searchEndpoints, ...graphEndpoints],
     Media: mediaEndpoints,
+    'Subscribers and views': [...subscriberEndpoints, viewsEndpoint],
     Site: siteEndpoints,
     Tokens: tokenEndpoints,
     Erasing: erasureEndpoints,

@@ -48,7 +48,7 @@ function Introduction({ document }: { readonly document: ApiDocument }): Child {
   return (
     <>
       <p>
-        The API offers everything that the editor does, as JSON over HTTP. Published content is
+        The API offers posts, comments, media and settings as JSON over HTTP. Published content is
         public. Everything else requires a token, which{' '}
         <code>npx ringpost token create --name me</code> prints once. This reference is also
         available as <a href="/api/openapi.json">openapi.json</a> (OpenAPI 3.1).

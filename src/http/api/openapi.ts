@@ -138,7 +138,7 @@ export function describeApi(
     info: {
       title: 'Ringpost',
       version: apiVersion,
-      description: 'The JSON API of a Ringpost blog. It offers everything that the editor does.',
+      description: 'The JSON API of a Ringpost blog.',
     },
     servers: [{ url: publicUrl }],
     tags: Object.keys(groups).map((name) => ({ name })),

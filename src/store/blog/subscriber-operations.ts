@@ -84,12 +84,19 @@ export interface Subscribers {
   /**
    * Imports a subscriber. A choice made on this blog wins; between two imports, the one that sends less email wins.
    * @returns whether anything changed.
+   * @throws InvalidInputError naming `email`, `state` or `createdMs`.
    */
   importOne(
     row: SubscriberRow,
     options?: { readonly note?: RecordImportSteps; readonly isDryRun?: boolean },
   ): Promise<boolean>
   count(state: SubscriberState): Promise<number>
+  /** Orders by state, then newest first. @throws OperationError `BLOG_BAD_REQUEST` if the cursor is invalid. */
+  page(request: {
+    readonly state?: SubscriberState
+    readonly limit: number
+    readonly cursor?: string
+  }): Promise<{ readonly subscribers: readonly Subscriber[]; readonly next: string | null }>
   /** The newest first. */
   list(state: SubscriberState, range?: { skip: number; limit: number }): AsyncIterable<Subscriber>
   /**

@@ -1,6 +1,6 @@
 /** Stores subscribers and finds those with an email due. Sending and scheduling are in `src/mail/subscribers`. */
 
-import { termRange, timeDigits } from '../../../buckets/bucket.ts'
+import { termRange, timeDigits, timeMsSchema } from '../../../buckets/bucket.ts'
 import { nextClock, timeMsMax, type Register } from '../../../buckets/lattice.ts'
 import { writeRetractable } from '../../../buckets/retractable.ts'
 import { pruneMissedPosts } from '../../../buckets/subscribers/missed-posts.ts'
@@ -21,11 +21,13 @@ import {
   type SubscriberValue,
   type Subscription,
 } from '../../../buckets/subscribers/subscriber.ts'
-import { prefetch, Listeners, retryWhileBusy } from '../../kernel/async.ts'
+import { mapConcurrent, prefetch, Listeners, retryWhileBusy } from '../../kernel/async.ts'
 import type { Pace } from '../../kernel/background-pace.ts'
 import { ignoreUnsettled } from '../../kernel/errors.ts'
+import { Issues } from '../../kernel/input-issues.ts'
 import { limits } from '../../kernel/limits.ts'
 import { systemActors } from '../../kernel/reserved-names.ts'
+import { isPlainEmailAddress } from '../../kernel/text.ts'
 import { pageIndex } from '../../riak/index-pages.ts'
 import type { RecordImportSteps } from '../blog/backup-operations.ts'
 import type {
@@ -38,6 +40,7 @@ import type {
 import type { StoreCore } from '../objects/core.ts'
 import { idOfKey } from '../objects/keys.ts'
 import { removeObjects } from '../objects/remove.ts'
+import { readIndexPage } from './subscriber-index.ts'
 
 /** The rate limit window for confirmation emails, and the retention of unconfirmed addresses. */
 const monthMs = 30 * 86_400_000
@@ -167,7 +170,11 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
       return toSubscriberIfKnown(reader, value)
     },
 
-    async requestConfirmation(email, frequency) {
+    async requestConfirmation(address, frequency) {
+      const issues = new Issues()
+      const email = checkEmail(issues, address)
+      issues.choice('frequency', frequency, ['each', 'weekly'])
+      issues.throwIfAny()
       const nowMs = clock.nowMs()
       const written = await change(hashEmail(email), 'create', (stored, register) => {
         const requestsWithin = (ms: number): number =>
@@ -204,9 +211,15 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
     },
 
     async importOne(
-      { email, state, createdMs = clock.nowMs() },
+      { email: address, state, createdMs = clock.nowMs() },
       { note: recordSteps, isDryRun } = {},
     ) {
+      const issues = new Issues()
+      const email = checkEmail(issues, address)
+      issues.choice('state', state, ['each', 'weekly', 'left', 'dropped'])
+      if (!timeMsSchema.safeParse(createdMs).success)
+        issues.add('createdMs', 'must be a time in epoch ms')
+      issues.throwIfAny()
       // With clock 0, the import cannot replace an unsubscribe, even one that is currently unreachable.
       const subscription = { value: state, clock: 0, by: systemActors.importer }
       const buildDelta = (stored: SubscriberValue): ReturnType<Change> => {
@@ -248,6 +261,17 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
       // The retry index does not name the post, so a retry of another post also counts.
       const retrying = [...missed].filter((reader) => retries.has(reader)).length
       return { each: each.size, weekly: weekly.size, retrying }
+    },
+
+    async page(request) {
+      const { entries, next } = await readIndexPage(core, request)
+      const found = await mapConcurrent(entries, limits.storeConcurrency, async ({ id, term }) => {
+        const subscriber = toSubscriber(id, await readValue(id))
+        return subscriber !== undefined && term.startsWith(`${subscriber.state}/`)
+          ? [subscriber]
+          : []
+      })
+      return { subscribers: found.flat(), next }
     },
 
     async *list(state, { skip, limit } = { skip: 0, limit: Infinity }) {
@@ -332,6 +356,13 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
       }
     },
   }
+}
+
+function checkEmail(issues: Issues, value: unknown): string {
+  const email = typeof value === 'string' ? value.trim() : ''
+  if (!isPlainEmailAddress(email))
+    issues.add('email', 'must be one email address, such as reader@example.org')
+  return email
 }
 
 async function collect(readers: AsyncIterable<string>): Promise<ReadonlySet<string>> {

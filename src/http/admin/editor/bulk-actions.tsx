@@ -23,13 +23,12 @@ import { confirmPublication } from '../publishing/confirmation.ts'
 import { findPosts, listPath, readListView, type ListView } from './find-posts.ts'
 import { parseTagList, formatTagList } from './post-form.ts'
 import { readDraftChanges } from '../../queries/current-draft.ts'
+import { planRetag, renameTag, retagPosts, type RetagResult } from '../../queries/retag.ts'
 import { checkPostInput } from '../../../store/blog/post-input.ts'
 import { buildInput } from './save-post.ts'
 
 /** The maximum number of posts on a page of the list. */
 const selectedMax = 2 * limits.adminPagePosts
-/** Proxies time out after a minute. Remaining posts are renamed when the user submits again. */
-const renameMsMax = 20_000
 /** The number of recent revisions that are searched for the tag rename. */
 const revisionsSearched = 5
 
@@ -81,20 +80,13 @@ function plan(post: PostView, change: Change): { input: PostInput; back: Change 
     const undated = post.publishedAt === null ? { publishedAt: null } : {}
     return { input: publication, back: { status: post.status, ...undated } }
   }
-  const names = tagDisplayNames(post)
   // The field suggests existing tags without quotes, even if they contain a comma.
   const parse = (text: string): readonly string[] =>
-    names.includes(text) ? [text] : parseTagList(text).slice(0, limits.tagsMax + 1)
-  const unwanted = new Set(parse(untag).map(tagKey))
-  const removed = names.filter((name) => unwanted.has(tagKey(name)))
-  const remaining = names.filter((name) => !removed.includes(name))
-  const remainingKeys = new Set(remaining.map(tagKey))
-  const added = parse(tag).filter((name) => !remainingKeys.has(tagKey(name)))
-  const back = { tag: formatTagList(removed), untag: formatTagList(added) }
-  if (back.tag === back.untag) return undefined
-  const tags = [...remaining, ...added]
-  // Feed readers would otherwise show every retagged post as updated.
-  return { input: { tags, tagNames: tags, revisedAt: post.updatedAt }, back }
+    tagDisplayNames(post).includes(text) ? [text] : parseTagList(text).slice(0, limits.tagsMax + 1)
+  const planned = planRetag(post, { add: parse(tag), remove: parse(untag) })
+  if (planned === undefined) return undefined
+  const { input, added, removed } = planned
+  return { input, back: { tag: formatTagList(removed), untag: formatTagList(added) } }
 }
 
 /** @returns undefined if the post is unavailable, or this user may not change it in bulk. */
@@ -193,44 +185,21 @@ async function publishEach(
   )
 }
 
-/** Changes the posts with a tag until the time limit. @returns the outcome, and a cursor if posts remain. */
-async function changeTagged(
-  context: AdminContext,
-  { tag, cursor }: Pick<ListView, 'tag' | 'cursor'>,
-  changeOf: (id: string) => Promise<Change | undefined>,
-) {
-  const { clock } = context.web
-  const untilMs = clock.monotonicMs() + renameMsMax
-  const tagged = { ...readListView(() => undefined), tag }
-  let changed = 0
-  let failed = 0
-  do {
-    const page = await findPosts(context, { ...tagged, cursor })
-    const changes = await mapConcurrent(page.posts, limits.storeConcurrency, async ({ id }) => {
-      const change = await changeOf(id)
-      return change === undefined ? [] : [[id, change] as const]
-    })
-    const done = await changeEach(context, changes.flat())
-    changed += done.changed
-    failed += done.failed + page.unread.length
-    cursor = page.next ?? undefined
-  } while (cursor !== undefined && clock.monotonicMs() < untilMs)
-  return { cursor, outcome: { changed, failed, undo: [], isMore: cursor !== undefined } }
+function toOutcome({ changed, failed, cursor }: RetagResult): Outcome {
+  return { changed, failed, undo: [], isMore: cursor !== undefined }
 }
 
-/** Renames a tag and redirects its old URL. Renaming to an existing tag merges the two. */
 async function rename(context: AdminFormContext, from: string, name: string): Promise<Outcome> {
-  const { blog, clock } = context.web
+  const { clock } = context.web
   await requireRole(context.web, context.c, 'editor')
   const to = tagKey(name)
   // A rename that took several requests is undone as a whole.
   const previous = verifyOutcome(context, context.form.get('begun') ?? '')?.renamed
   const sinceMs = previous?.from === from && previous.to === to ? previous.sinceMs : clock.nowMs()
-  const { outcome } = await changeTagged(context, { tag: from, cursor: undefined }, () =>
-    Promise.resolve({ untag: formatTagList([from]), tag: formatTagList([name]) }),
+  const outcome = toOutcome(
+    await renameTag(context.web, { tag: from, by: context.signedIn.name }, name),
   )
   if (outcome.changed === 0) return outcome
-  if (to !== from) await blog.addTagRedirects(new Map([[from, to]]), { replace: true })
   return { ...outcome, renamed: { from, to, sinceMs, untilMs: clock.nowMs() } }
 }
 
@@ -238,9 +207,9 @@ async function undoRename(context: AdminContext, renamed: Renamed): Promise<Outc
   await requireRole(context.web, context.c, 'editor')
   const { posts } = context.web.blog
   const { from, to, sinceMs, untilMs } = renamed
-  const { outcome, cursor } = await changeTagged(
-    context,
-    { tag: to, cursor: renamed.cursor },
+  const result = await retagPosts(
+    context.web,
+    { tag: to, by: context.signedIn.name, cursor: renamed.cursor },
     async (id) => {
       const { revisions = [] } = (await posts.revisions(id, { limit: revisionsSearched })) ?? {}
       const [parent] =
@@ -251,12 +220,11 @@ async function undoRename(context: AdminContext, renamed: Renamed): Promise<Outc
       const before = parent === undefined ? undefined : await posts.revision(id, parent)
       if (before?.tags.includes(from) !== true) return undefined
       const hadBoth = from !== to && before.tags.includes(to)
-      return {
-        tag: formatTagList([tagName(before, from)]),
-        ...(hadBoth ? {} : { untag: formatTagList([to]) }),
-      }
+      return { add: [tagName(before, from)], remove: hadBoth ? [] : [to] }
     },
   )
+  const { cursor } = result
+  const outcome = toOutcome(result)
   if (cursor !== undefined) return { ...outcome, renamed: { ...renamed, cursor } }
   if (from !== to && outcome.changed > 0)
     await reverseRedirect(context, renamed).catch(ignoreStoreError)

@@ -194,6 +194,20 @@ describe('successful responses match the OpenAPI document', () => {
     const query = '?name=dot.svg'
     expect((await call('uploadFile', { query, body: svg })).status).toBe(200)
     expect((await call('listFiles', { token: 'read' })).json.media).toHaveLength(1)
+    const params = { name: (await blog.media.page({ limit: 1 })).files[0]!.hash }
+    expect((await call('readFileUsage', { params, token: 'read' })).status).toBe(200)
+    expect((await call('deleteFile', { params, token: 'write' })).status).toBe(204)
+  })
+
+  test('subscribers, views and tag renaming', async () => {
+    const { id } = await callValid('addSubscriber', {
+      body: { email: 'reader@example.org', confirmed: true },
+    })
+    const params = { subscriber: id }
+    for (const operation of ['listSubscribers', 'readSubscriber', 'readViews'])
+      expect((await call(operation, { params })).status).toBe(200)
+    expect((await call('unsubscribe', { params })).status).toBe(204)
+    await callValid('renameTag', { params: { tag: 'old' }, body: { name: 'New' } })
   })
 
   test('settings', async () => {

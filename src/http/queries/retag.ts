@@ -1,0 +1,133 @@
+/** Changes the tags of many posts. Each post gets an ordinary save of its tags, which merges with concurrent edits. */
+
+import { tagDisplayNames, tagKey } from '../../../buckets/names.ts'
+import { mapConcurrent } from '../../kernel/async.ts'
+import { ignoreStoreError } from '../../kernel/errors.ts'
+import { limits } from '../../kernel/limits.ts'
+import type { Blog, PostInput, PostView } from '../../store/blog/blog.ts'
+import type { AppContext } from '../context/app-context.ts'
+
+/** Proxies time out after a minute, so a longer job continues in another request. */
+const requestMsMax = 20_000
+
+/** A tag's listing has only public posts, so the others are found through the admin post index. */
+const sources = [
+  { shelf: 'draft' },
+  { shelf: 'scheduled' },
+  { shelf: 'unlisted' },
+  { shelf: 'published', kind: 'page' },
+  'listing',
+] as const
+
+/** The index of a source, and the position within it. */
+export const retagCursorPattern: RegExp = new RegExp(`^([0-${sources.length - 1}]):(.*)$`)
+
+interface TagChange {
+  readonly add: readonly string[]
+  readonly remove: readonly string[]
+}
+
+interface RetagRequest {
+  /** The tag's key. */
+  readonly tag: string
+  readonly by: string
+  readonly cursor?: string | undefined
+}
+
+export interface RetagResult {
+  readonly changed: number
+  readonly failed: number
+  /** Where to continue, if the time limit was reached. */
+  readonly cursor: string | undefined
+}
+
+/** @returns undefined if nothing would change. */
+export function planRetag(
+  post: PostView,
+  { add, remove }: TagChange,
+): { input: PostInput; added: readonly string[]; removed: readonly string[] } | undefined {
+  const names = tagDisplayNames(post)
+  const unwanted = new Set(remove.map(tagKey))
+  const removed = names.filter((name) => unwanted.has(tagKey(name)))
+  const remaining = names.filter((name) => !removed.includes(name))
+  const remainingKeys = new Set(remaining.map(tagKey))
+  const added = add.filter((name) => !remainingKeys.has(tagKey(name)))
+  if (added.join('\n') === removed.join('\n')) return undefined
+  const tags = [...remaining, ...added]
+  // Feed readers would otherwise show every retagged post as updated.
+  return { input: { tags, tagNames: tags, revisedAt: post.updatedAt }, added, removed }
+}
+
+async function readCandidates(
+  blog: Blog,
+  source: (typeof sources)[number],
+  tag: string,
+  cursor: string | undefined,
+): Promise<{ ids: readonly string[]; next: string | null }> {
+  const paging = { limit: limits.adminPagePosts, cursor }
+  if (source === 'listing') {
+    const { entries, next } = await blog.listings.page({ kind: 'tag', tag }, paging)
+    return { ids: entries.map(({ id }) => id), next }
+  }
+  const { posts, next, unread } = await blog.adminPosts.page({ ...source, ...paging })
+  const tagged = posts.filter(({ tags }) => tags.includes(tag))
+  return { ids: [...tagged.map(({ id }) => id), ...unread], next }
+}
+
+/** Changes the posts that have a tag, except deleted ones, until the time limit. */
+export async function retagPosts(
+  { blog, clock }: AppContext,
+  { tag, by, cursor = '' }: RetagRequest,
+  changeOf: (id: string) => Promise<TagChange | undefined>,
+): Promise<RetagResult> {
+  async function retag(id: string): Promise<'changed' | 'failed' | 'skipped'> {
+    const post = await blog.posts.read(id)
+    if (post === undefined || post.status === 'deleted' || !post.tags.includes(tag))
+      return 'skipped'
+    // Crossposts are managed on their own page.
+    if (post.carries !== undefined) return 'failed'
+    const change = await changeOf(id)
+    const planned = change && planRetag(post, change)
+    if (planned === undefined) return 'skipped'
+    const ifMatch = post.revision.split('.')
+    const saved = await blog.posts.save(id, planned.input, {
+      ifMatch,
+      mode: 'change',
+      by,
+      isForm: true,
+    })
+    return saved === undefined ? 'failed' : 'changed'
+  }
+
+  const untilMs = clock.monotonicMs() + requestMsMax
+  const counts = { changed: 0, failed: 0 }
+  const [, first = '0', firstPosition = ''] = retagCursorPattern.exec(cursor) ?? []
+  let [index, position] = [Number(first), firstPosition]
+  for (let source = sources[index]; source !== undefined; source = sources[index]) {
+    const { ids, next } = await readCandidates(blog, source, tag, position || undefined)
+    await mapConcurrent(ids, limits.storeConcurrency, async (id) => {
+      const result = (await retag(id).catch(ignoreStoreError)) ?? 'failed'
+      if (result !== 'skipped') counts[result]++
+    })
+    position = next ?? ''
+    if (next === null) index++
+    else if (clock.monotonicMs() >= untilMs) return { ...counts, cursor: `${index}:${position}` }
+  }
+  return { ...counts, cursor: undefined }
+}
+
+/** Renames a tag and redirects its old URL. Renaming to an existing tag merges the two. */
+export async function renameTag(
+  web: AppContext,
+  request: RetagRequest,
+  name: string,
+): Promise<RetagResult> {
+  const [from, to] = [request.tag, tagKey(name)]
+  // The redirect is stored before the first save, because a retry may find no post left to rename.
+  let redirect: Promise<unknown> | undefined
+  return retagPosts(web, request, async () => {
+    if (to !== from)
+      await (redirect ??= web.blog.addTagRedirects(new Map([[from, to]]), { replace: true }))
+    return { remove: [from], add: [name] }
+  })
+}
