@@ -74,6 +74,7 @@ export function openBlog({ dice, beside, ...options }: OpenOptions): Promise<Blo
  * @throws TypeError if `blog` or `config` is invalid.
  */
 export function createApp(options: AppOptions): BlogApp {
+  // oxlint-disable-next-line typescript/no-unnecessary-condition -- JavaScript callers can pass anything.
   if (options?.blog?.posts === undefined)
     throw new TypeError('createApp: blog must be the result of `await openBlog({ riak, site })`')
   const { beside, ...deps } = options

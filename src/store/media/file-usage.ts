@@ -68,7 +68,7 @@ export async function findUsage(
   const shortHash = toShortHash(fileId)
   const untilMs = clock.monotonicMs() + scanMsMax
   const postIds = new Set<string>()
-  let isReliable = true
+  let unreadable = 0
   let next: string | null = cursor ?? '!'
   while (next !== null && postIds.size < matchesMax && clock.monotonicMs() < untilMs) {
     const { entries } = await riak.queryIndex({
@@ -84,10 +84,10 @@ export async function findUsage(
         if (await usesFile(core, key, shortHash)) postIds.add(key)
       } catch (error) {
         if (!isSingleObjectError(error)) throw error
-        isReliable = false
+        unreadable++
       }
     })
     next = entries[batchPosts]?.key ?? null
   }
-  return { postIds: [...postIds].sort(), next, isReliable: isReliable && cluster.isSettled() }
+  return { postIds: [...postIds].sort(), next, isReliable: unreadable === 0 && cluster.isSettled() }
 }

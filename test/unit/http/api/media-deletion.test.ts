@@ -17,7 +17,9 @@ async function upload(key: string): Promise<Response> {
 }
 
 beforeEach(async () => {
-  app = openTestApp()
+  app = openTestApp({
+    pictures: { canScale: () => Promise.resolve(true), scale: () => Promise.resolve(png) },
+  })
   file = (await (await upload('first')).json()) as typeof file
 })
 
