@@ -20,6 +20,7 @@ import type { MixLoad, MixOptions, MixRound, Weights } from './mix-load.ts'
 import type { Context, Suite } from './suite.ts'
 import { type RunningServer, freshFolder, startProgram, startServe } from './program.ts'
 import { readSite } from './read-site.ts'
+import { waitForIndex } from './search-index.ts'
 import { recordWarmResponse } from './warm-response.ts'
 import { type Round, median, pairRounds, summarise, throughput } from './statistics.ts'
 import { type Worker, startWorker } from './worker.ts'
@@ -90,6 +91,7 @@ async function prepare({ logProgress, cleanUp }: Context, server: RunningServer)
   const { url } = server
   logProgress('load: reading every post once')
   const site = await readSite(url)
+  await waitForIndex(`${url}/api/search?q=blog`)
   const load = startWorker<MixLoad>('mix-load.ts')
   cleanUp(load.end)
   await load.call('setSite', site)

@@ -5,7 +5,6 @@
  *                                         bare Hono app  ◀─ the same requests, one fixed response
  */
 
-import { setTimeout as rest } from 'node:timers/promises'
 import type { HonoFloor } from './hono-floor.ts'
 import type { HttpLoad } from './http-load.ts'
 import { importBlog } from './load-suite.ts'
@@ -13,6 +12,7 @@ import { measureWithBaseline } from './measure.ts'
 import type { Suite } from './suite.ts'
 import { freshFolder, startServe } from './program.ts'
 import { readWords } from './read-site.ts'
+import { waitForIndex } from './search-index.ts'
 import { recordWarmResponse } from './warm-response.ts'
 import { startWorker } from './worker.ts'
 
@@ -20,7 +20,6 @@ const name = 'search.query'
 /** The index handles one query at a time, so more connections would only measure queueing. */
 const connections = 4
 const headers = { accept: 'application/json' }
-const indexTimeoutMs = 120_000
 
 export const searchSuite: Suite = {
   names: [name],
@@ -52,16 +51,4 @@ export const searchSuite: Suite = {
       floor: (seconds) => load.call('round', { ...loadOptions, url: floorUrl, seconds }),
     })
   },
-}
-
-/** The search index is built in the background after startup. */
-async function waitForIndex(url: string): Promise<void> {
-  const endMs = performance.now() + indexTimeoutMs
-  while (performance.now() < endMs) {
-    const response = await fetch(url)
-    const { isWhole } = (await response.json()) as { isWhole?: boolean }
-    if (isWhole === true) return
-    await rest(200)
-  }
-  throw new Error(`the search index was not ready after ${indexTimeoutMs / 1_000} s`)
 }
