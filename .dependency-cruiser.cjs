@@ -91,6 +91,7 @@ const folders = {
   'src/store/subscribers': ['blog', 'objects', 'posts'],
   'src/store/comments': ['blog', 'objects', 'listings', 'posts'],
   'src/store/erasing': ['blog', 'objects', 'media', 'listings', 'accounts', 'posts', 'comments'],
+  'src/store/changes': ['blog', 'objects', 'ring', 'posts', 'comments'],
   'src/store/backups': ['blog', 'objects', 'media', 'site', 'posts', 'comments'],
   'src/store/maintenance': [
     'blog',

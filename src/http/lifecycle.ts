@@ -38,7 +38,9 @@ function createSnapshots(
     },
   })
   const changed = (): void => snapshots.changed()
-  blog.onChange(({ kind }) => snapshots.changed(kind === 'comment' ? 'later' : 'now'))
+  blog.onChange(({ kind }) => snapshots.changed(kind === 'comment' ? 'later' : 'now'), {
+    poll: false,
+  })
   blog.changes.onMany(changed)
   blog.erasures.onErased(changed)
   crossposts.onChange(changed)

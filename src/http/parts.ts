@@ -115,10 +115,13 @@ export function createParts(deps: SiteDeps, firstSite: AppParts | undefined): Ap
     cache.drop(listInvalidatedKeys(change), { keepAsFallback: change.kind !== 'post' })
   }
   const { library } = deps
-  deps.blog.onChange((change) => {
-    invalidate(change)
-    if (change.kind === 'post') library?.tell(deps.blog.site, change.id)
-  })
+  deps.blog.onChange(
+    (change) => {
+      invalidate(change)
+      if (change.kind === 'post') library?.tell(deps.blog.site, change.id)
+    },
+    { poll: false },
+  )
   crossposts.onChange(invalidate)
   changes.onMany(() => {
     layout.drop()

@@ -46,6 +46,8 @@ export type StoreErrorCode =
   | 'BLOG_INVALID_INPUT'
   /** An Idempotency-Key was reused for a different request. */
   | 'BLOG_KEY_REUSED'
+  /** A change feed cursor was issued before the blog was restored. */
+  | 'BLOG_CURSOR_EXPIRED'
 
 export interface StoreErrorOptions extends ErrorOptions {
   readonly node?: string | undefined

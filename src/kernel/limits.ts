@@ -197,6 +197,8 @@ export const limits = {
   uploadFormBytesMax: 65_536,
   /** The maximum API page size. */
   apiLimitMax: 100,
+  /** Entries in a page of the change feed. Each costs one small read. */
+  changesLimitMax: 1_000,
   /** The size of a page that links to a post here (Webmention). */
   mentionBytesMax: 2_097_152,
   /** The timeout for fetching a Webmention source. */

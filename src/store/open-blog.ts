@@ -18,6 +18,7 @@ import { openCommentQueue } from './comments/comment-queue.ts'
 import { CommentSource } from './comments/comment-source.ts'
 import { openThreads } from './comments/comment-threads.ts'
 import { openBackups } from './backups/backups.ts'
+import { openChangeLog } from './changes/change-log.ts'
 import { openComments } from './comments/comments.ts'
 import { PostDeriver } from './posts/deriver.ts'
 import { openAdminPostList } from './posts/admin-post-list.ts'
@@ -219,6 +220,16 @@ export function assembleBlog(options: BlogOptions): Blog {
     readSettings: () => settings.settings().catch(ignoreUnsettled),
   })
 
+  const changeLog = openChangeLog({
+    ...core,
+    posts: source,
+    history,
+    comments: commentSource,
+    centres,
+    onChange,
+    onPostSeen: searchListeners.add,
+  })
+
   const answers = openReplyNotifications({
     ...core,
     posts: source,
@@ -332,6 +343,7 @@ export function assembleBlog(options: BlogOptions): Blog {
     mentions: openSentMentions(core),
     otherSites: others,
     changes,
+    changeLog,
     localState: openLocalState({
       ...core,
       settings,
@@ -346,7 +358,7 @@ export function assembleBlog(options: BlogOptions): Blog {
     changeSettings: settings.changeSettings,
     tagRedirects: settings.tagRedirects,
     addTagRedirects: settings.addTagRedirects,
-    onChange,
+    onChange: (listener, { poll = true } = {}) => (poll ? changes.watch : onChange)(listener),
     async health() {
       const ping = riak.ping().then(() => true)
       const answers = (await ping.catch(ignoreStoreError)) === true
@@ -356,6 +368,7 @@ export function assembleBlog(options: BlogOptions): Blog {
     settle,
     async stop() {
       ring.stop()
+      changeLog.stop()
       await Promise.all([changes.stop(), blog.sweeper.stop(), indexScheduler.stop(), views.stop()])
       await together.stop()
       await workingCopies.stop()

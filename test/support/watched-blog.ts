@@ -247,9 +247,9 @@ export function openWatchedBlog(clock: Clock): WatchedBlog {
       await beforeOperation('spamReport')
       return blog.spam_report
     },
-    onChange(listener) {
+    onChange(listener, options) {
       listeners.add(listener)
-      const end = real.onChange(listener)
+      const end = real.onChange(listener, options)
       return () => {
         listeners.delete(listener)
         end()

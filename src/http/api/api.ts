@@ -6,6 +6,7 @@ import { etag } from 'hono/etag'
 import type { createCommentRateLimits } from '../request/sender.ts'
 import type { AppContext } from '../context/app-context.ts'
 import type { Env } from '../request/env.ts'
+import { changeEndpoints } from './changes.ts'
 import { commentEndpoints } from './comments.ts'
 import { docsPage } from './docs-page.tsx'
 import { draftEndpoints } from './drafts.ts'
@@ -35,6 +36,7 @@ export function routeApi(
     Autosaves: draftEndpoints,
     Comments: commentEndpoints(comments),
     'Tags and search': [...tagEndpoints, tagRenameEndpoint, ...searchEndpoints, ...graphEndpoints],
+    Changes: changeEndpoints,
     Media: mediaEndpoints,
     'Subscribers and views': [...subscriberEndpoints, viewsEndpoint],
     Site: siteEndpoints,

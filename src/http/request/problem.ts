@@ -61,6 +61,7 @@ export const problems: Readonly<Record<StoreErrorCode | WebErrorCode, ProblemTyp
   BLOG_NOT_A_REVISION: { status: 412, title: 'If-Match is not a revision of this post' },
   BLOG_INVALID_INPUT: { status: 422, title: 'Some fields are invalid' },
   BLOG_KEY_REUSED: { status: 422, title: 'This Idempotency-Key was used for another request' },
+  BLOG_CURSOR_EXPIRED: { status: 410, title: 'This cursor has expired' },
   ...webProblems,
 }
 

@@ -2,6 +2,7 @@
 
 import { accounts } from './accounts.ts'
 import { apps } from './apps.ts'
+import { changes } from './changes.ts'
 import { comments } from './comments.ts'
 import { deliveries } from './deliveries.ts'
 import { faults } from './faults.ts'
@@ -31,6 +32,7 @@ export const workloads: ReadonlyMap<string, Workload<World>> = new Map(
     deliveries,
     publishing,
     workingCopies,
+    changes,
     maintenance,
     faults,
   }),

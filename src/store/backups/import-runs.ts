@@ -14,7 +14,7 @@
 
 import type { ImportRuns } from '../blog/blog.ts'
 import type { PostDeriver } from '../posts/deriver.ts'
-import { Watermark } from '../objects/watermark.ts'
+import { importEndedKey, Watermark } from '../objects/watermark.ts'
 import { pageChanges } from '../../riak/index-pages.ts'
 import type { StoreCore } from '../objects/core.ts'
 
@@ -40,7 +40,7 @@ export function openImportRuns({
   readonly isAlone: boolean
 }): ImportRuns {
   const begun = new Watermark(objects, 'import/begun')
-  const ended = new Watermark(objects, 'import/ended')
+  const ended = new Watermark(objects, importEndedKey)
   const read = async (): Promise<{ readonly begunMs: number; readonly endedMs: number }> => {
     const [begunMs, endedMs] = await Promise.all([begun.read(), ended.read()])
     return { begunMs, endedMs }

@@ -20,6 +20,7 @@ import type {
 import type { IncomingSave, ConflictView, RevisionSummary, RevisionView } from './revision-views.ts'
 import type { Backups, ImportLog } from './backup-operations.ts'
 import type { AdminPostList, Drafts } from './authoring-operations.ts'
+import type { ChangeLog } from './change-operations.ts'
 import type { Erasures } from './erasure-operations.ts'
 import type { Media } from './media-operations.ts'
 import type { PostEntry, PostInput, PostView, Relations } from './post-view.ts'
@@ -30,6 +31,7 @@ import type { WorkingCopies } from './working-copy-operations.ts'
 import type { AuthorReadTuning, ReadTuning, WriteTuning } from './tuning.ts'
 
 export type * from './account-operations.ts'
+export type * from './change-operations.ts'
 export type * from './comment-operations.ts'
 export type * from './revision-views.ts'
 export type * from './backup-operations.ts'
@@ -473,9 +475,10 @@ export interface Blog {
     options?: { readonly replace?: boolean },
   ): Promise<void>
   readonly changes: ChangeFeed
+  readonly changeLog: ChangeLog
   readonly localState: LocalState
-  /** Subscribes to local writes and detected remote writes, for cache invalidation. */
-  onChange(listener: (change: StoreChange) => void): () => void
+  /** Subscribes to the writes of all servers. With `poll: false`, remote writes are reported only while pages are read. */
+  onChange(listener: (change: StoreChange) => void, options?: { poll?: boolean }): () => void
   /** Reports whether the store responds and whether "not found" results are reliable (`src/store/README.md`). */
   health(): Promise<BlogHealth>
   /** Resolves when all pending derived writes have finished or been deferred to the sweeper. */

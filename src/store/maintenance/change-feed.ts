@@ -4,7 +4,9 @@
  * After a page or search request, the feed polls every 0.8 s for a minute. Each change goes to `onChange` and
  * `postScan.onSeen`, and again after 5 s, when its listings have been written.
  *
- * Without readers, only `poll` queries the store. After a failed poll, or while nodes are down and index queries may
+ * It also polls while a `watch` listener is subscribed.
+ *
+ * Otherwise, only `poll` queries the store. After a failed poll, or while nodes are down and index queries may
  * miss changes, the feed is not current and pages are cached for only seconds.
  */
 
@@ -34,15 +36,19 @@ export interface ChangeFeedOptions extends StoreCore {
   readonly onOwnWrite: (listener: LocalWriteListener) => unknown
   readonly emit: (change: StoreChange) => void
   readonly onChange: Blog['onChange']
-  readonly onErased: (listener: () => void) => unknown
+  readonly onErased: (listener: (postId: string) => void) => unknown
   readonly notifySearch: (update: PostUpdate) => void
   /** Emits its own event if the settings changed. */
   readonly readSettings: () => Promise<unknown>
 }
 
-export function openChangeFeed(
-  options: ChangeFeedOptions,
-): ChangeFeed & Pick<Recurring, 'stop'> & { readonly invalidateAll: () => void } {
+interface OpenedChangeFeed extends ChangeFeed, Pick<Recurring, 'stop'> {
+  readonly invalidateAll: () => void
+  /** Polls until the listener is removed, and reports every post individually, even in bulk changes and erasures. */
+  readonly watch: (listener: (change: StoreChange) => void) => () => void
+}
+
+export function openChangeFeed(options: ChangeFeedOptions): OpenedChangeFeed {
   const { clock, cluster, log, source, emit, notifySearch, readSettings } = options
   const bulkListeners = new Listeners()
   const pollListeners = new Listeners()
@@ -68,11 +74,20 @@ export function openChangeFeed(
   options.onErased(allChanged)
   bulkListeners.add(allChanged)
 
+  const watchers = new Set<(change: StoreChange) => void>()
+  const notifyWatchers = (change: StoreChange): void => watchers.forEach((each) => each(change))
+  const notifyErased = (id: string): void =>
+    notifyWatchers({ kind: 'post', id, slugs: [], listings: [] })
+  options.onChange(notifyWatchers)
+  options.onErased(notifyErased)
+
   async function emitPostChange(id: string): Promise<void> {
     const merged = (await source.read(id, 'edit'))?.merged
     // A tombstone does not record which pages showed the post, so invalidate all of them.
-    if (merged === undefined) bulkListeners.emit()
-    else {
+    if (merged === undefined) {
+      bulkListeners.emit()
+      notifyErased(id)
+    } else {
       emit(postChange(merged))
       notifySearch(toPostUpdate(merged))
     }
@@ -89,7 +104,8 @@ export function openChangeFeed(
     const isBulk = posts.keys.length > individualEventsMax
     if (isBulk || restoredAtMs > (restoredMs ?? startedMs - 1)) bulkListeners.emit()
     restoredMs = Math.max(restoredMs ?? 0, restoredAtMs)
-    if (!isBulk) await mapConcurrent(posts.keys, limits.storeConcurrency, emitPostChange)
+    if (!isBulk || watchers.size > 0)
+      await mapConcurrent(posts.keys, limits.storeConcurrency, emitPostChange)
     for (const postId of new Set(comments.keys.map(postOfKey))) {
       emit({ kind: 'comment', postId })
     }
@@ -114,7 +130,7 @@ export function openChangeFeed(
     clock,
     () => pollIntervalMs,
     async () => {
-      if (clock.monotonicMs() <= activeUntilMs) await pollOnce()
+      if (watchers.size > 0 || clock.monotonicMs() <= activeUntilMs) await pollOnce()
     },
   )
 
@@ -161,6 +177,12 @@ export function openChangeFeed(
       const oldestMs = nowMs - (nowMs < currentUntilMs ? cacheTtlMs : limits.pageFreshMs)
       // Listings lag slightly behind a write, so reads just after it may be stale.
       return Math.max(oldestMs + 1, changedAtMs[kind] + limits.listingLagMs)
+    },
+
+    watch(listener) {
+      watchers.add(listener)
+      if (!isStopped) pollTask.start(0)
+      return () => watchers.delete(listener)
     },
 
     onMany: bulkListeners.add,

@@ -13,6 +13,8 @@ import type { Objects } from './read-merge-write.ts'
 
 /** Key of the last restore time. Restored posts keep their timestamps, so change queries miss them. */
 export const restoredAtKey = 'import/restored'
+/** Key of the time when the last completed import began (`../backups/import-runs.ts`). */
+export const importEndedKey = 'import/ended'
 /** Key of the time of the last cache reset (`../site/local-state.ts`). */
 export const cacheResetKey = 'cache/reset'
 
@@ -44,6 +46,12 @@ export class Watermarks {
       putEntries<Directory<CatalogRow>, CatalogRow>(emptyDirectory(), entries),
     )
   }
+}
+
+/** The highest of several single watermarks. @throws StoreError */
+export async function readLatest(objects: Objects, keys: readonly string[]): Promise<number> {
+  const times = await Promise.all(keys.map((key) => new Watermark(objects, key).read('merge')))
+  return Math.max(...times)
 }
 
 /** A single watermark in epoch ms. */

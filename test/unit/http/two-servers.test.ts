@@ -266,7 +266,7 @@ test('a local pending comment in flight is not reported as a remote change', asy
   const id = await write('First')
   await readFor(12_000, '/')
   const events: unknown[] = []
-  here.blog.onChange((change) => events.push(change))
+  here.blog.onChange((change) => events.push(change), { poll: false })
   let release = (): void => undefined
   putsHeld['threads'] = new Promise((resolve) => (release = resolve))
   const added = here.blog.comments.add(id, { author: 'Ada', body: 'Hm.' }, { verdict: 'pending' })

@@ -13,7 +13,7 @@ beforeEach(async () => {
   group = new ServerGroup()
   follower = await group.openBlog()
   events = []
-  follower.onChange((change) => events.push(change))
+  follower.onChange((change) => events.push(change), { poll: false })
 })
 
 async function follow(ms: number): Promise<readonly StoreChange[]> {

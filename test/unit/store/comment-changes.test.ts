@@ -10,7 +10,7 @@ test('a comment emits a change event when it is approved or removed, but not whe
   const blog = await blogOn(memoryRiak(clock), { clock })
   const { post } = await blog.posts.create({ title: 'A', status: 'published' }, { by: 'ann' })
   const events: StoreChange[] = []
-  const stop = blog.onChange((change) => events.push(change))
+  const stop = blog.onChange((change) => events.push(change), { poll: false })
   const commentEvent = { kind: 'comment', postId: post.id }
 
   const held = await blog.comments.add(

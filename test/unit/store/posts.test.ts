@@ -301,7 +301,7 @@ describe('post visibility', () => {
     const blog = await blogOn(memoryRiak())
     const post = await createPost(blog, { title: 'First', status: 'published', tags: ['a'] })
     const changes: StoreChange[] = []
-    const stop = blog.onChange((change) => changes.push(change))
+    const stop = blog.onChange((change) => changes.push(change), { poll: false })
     await blog.posts.save(
       post.id,
       { slug: 'second', tags: ['b'] },

@@ -34,7 +34,7 @@ describe('site settings', () => {
     const riak = memoryRiak()
     const [one, two] = [await blogOn(riak), await blogOn(riak)]
     const events: StoreChange[] = []
-    one.onChange((change) => events.push(change))
+    one.onChange((change) => events.push(change), { poll: false })
     const after = await one.changeSettings({ title: ' Ours ', spamSince: 2004 }, 'ann')
     expect(after).toMatchObject({ title: 'Ours', spamSince: 2004, tagline: 'a blog that stays up' })
     expect(await one.settings()).toEqual(after)
@@ -111,7 +111,7 @@ describe('site settings', () => {
     await blog.changeSettings({ title: 'Ours' }, 'ann')
     const puts = riak.counts()['put']
     let events = 0
-    blog.onChange(() => events++)
+    blog.onChange(() => events++, { poll: false })
     await blog.changeSettings({ title: 'Ours', stuff: [], spamSince: null }, 'bob')
     expect(riak.counts()['put']).toBe(puts)
     expect(events).toBe(0)

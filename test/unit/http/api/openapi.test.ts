@@ -118,6 +118,7 @@ describe('successful responses match the OpenAPI document', () => {
     const late = { ...post, body: 'one\nNo: second!\nthree\n' }
     const merged = await callValid('replacePost', { params, headers: etag, body: late })
     expect(merged.conflicts).toHaveLength(1)
+    await call('listChanges')
     await call('readDelivery', { params, token: 'read' })
     const { json } = await call('listConflicts', { params, token: 'read' })
     expect(json.conflicts[0]).toMatchObject({ hidden: { text: 'Two, I say.\n' }, at: [1, 2] })

@@ -1,0 +1,214 @@
+/**
+ * Moves the records of changed objects to the end of a feed.
+ *
+ *     put the records above the head, unconfirmed ─▶ head still below them? ─▶ raise the head ─▶ confirm the records
+ *
+ * Invariant: a record is confirmed only if every replica stored it, without siblings, before any cursor could pass it.
+ * A record that a race, crash or partition leaves unconfirmed is announced again.
+ */
+
+import { hashId } from '../../../buckets/canonical-json.ts'
+import { isPostSource, type FeedRecord } from '../../../buckets/changes/bucket.ts'
+import { nextClock } from '../../../buckets/lattice.ts'
+import { limitConcurrency, mapConcurrent, sleep, toBatches } from '../../kernel/async.ts'
+import { PaceStopped } from '../../kernel/background-pace.ts'
+import { isSingleObjectError } from '../../kernel/errors.ts'
+import { limits } from '../../kernel/limits.ts'
+import { keysUnder } from '../objects/remove.ts'
+import { parseSource, type StoredRecord } from './feed-store.ts'
+import { observe, type FeedContext, type Observation } from './observe.ts'
+
+/** Objects per sequence number. A new change waits for at most one batch of each background scan. */
+const batchSize = 100
+/** Attempts while other servers announce concurrently. The next deep scan picks up the rest. */
+const attemptsMax = 3
+
+/** Which objects to announce in addition to those that have changed. */
+export type Repeat = 'none' | 'unconfirmed' | 'visible'
+
+interface Update {
+  readonly source: string
+  readonly before: StoredRecord | undefined
+  readonly observed: Observation
+  /** False if only the bookkeeping changes, as after an edit of a draft in the public feed. */
+  readonly isAnnounced: boolean
+  readonly affectsComments: boolean
+}
+
+interface Written {
+  readonly record: FeedRecord
+  readonly stored: StoredRecord
+  readonly outcome: 'confirmable' | 'raced' | 'unreliable'
+}
+
+export class Announcer {
+  readonly #context: FeedContext
+  readonly #serially = limitConcurrency(1)
+  /** The last known value, for when the head is unreachable. */
+  #auditedMs = 0
+
+  constructor(context: FeedContext) {
+    this.#context = context
+  }
+
+  /** Compares objects with their records and announces the differences. @throws StoreError, PaceStopped */
+  async check(sources: readonly string[], repeat: Repeat = 'none'): Promise<void> {
+    const comments = sources.filter((source) => !isPostSource(source))
+    await this.#checkInBatches(sources.filter(isPostSource), repeat)
+    if (this.#context.audience === 'public') {
+      // A comment's visibility depends on the record of its post.
+      const posts = comments.map((source) => `posts/${parseSource(source).postId}`)
+      await this.#checkInBatches(posts, 'none')
+    }
+    await this.#checkInBatches(comments, repeat)
+  }
+
+  async #checkInBatches(sources: readonly string[], repeat: Repeat): Promise<void> {
+    const { clock } = this.#context
+    let pauseMs = 0
+    for (const batch of toBatches([...new Set(sources)], batchSize)) {
+      // Limit the duty cycle to 50% to keep pages fast.
+      if (pauseMs >= 1) await sleep(clock, pauseMs)
+      const startedMs = clock.monotonicMs()
+      await this.#checkBatch(batch, repeat, 1)
+      pauseMs = Math.min(clock.monotonicMs() - startedMs, limits.sweepPauseMsMax)
+    }
+  }
+
+  async #checkBatch(sources: readonly string[], repeat: Repeat, attempt: number): Promise<void> {
+    const written = await this.#serially(async () => {
+      if (this.#context.isStopped()) throw new PaceStopped()
+      const all = await this.#announce(sources, repeat)
+      const complete = all.filter(({ record }) => !record.state.affectsComments)
+      await mapConcurrent(complete, limits.storeConcurrency, (each) => this.#confirm(each))
+      return all
+    })
+    for (const post of written) {
+      if (!post.record.state.affectsComments || post.outcome === 'raced') continue
+      const keys = await keysUnder(this.#context, 'comments', parseSource(post.record.source).id)
+      const comments = keys.map((key) => `comments/${key}`)
+      await this.#checkInBatches(comments, 'visible')
+      if (await this.#context.store.verifyReliable()) await this.#confirm(post)
+    }
+    const raced = written.flatMap(({ record, outcome }) =>
+      outcome === 'raced' ? [record.source] : [],
+    )
+    if (raced.length > 0 && attempt < attemptsMax) {
+      await this.#checkBatch(raced, 'unconfirmed', attempt + 1)
+    }
+  }
+
+  async #announce(sources: readonly string[], repeat: Repeat): Promise<readonly Written[]> {
+    const { store, clock } = this.#context
+    const wasReliable = store.isReliable()
+    const planned = await mapConcurrent(sources, limits.storeConcurrency, (source) =>
+      this.#plan(source, repeat).catch((error: unknown) => {
+        if (!isSingleObjectError(error)) throw error
+      }),
+    )
+    const head = await store.readHead()
+    this.#auditedMs = head?.auditedMs ?? this.#auditedMs
+    // During a fault, the missing record of an old object is probably on an unreachable node.
+    const isDoubtful = ({ before, observed }: Update): boolean =>
+      !wasReliable &&
+      before === undefined &&
+      observed.sourceClock < this.#auditedMs - limits.sweepOverlapMs
+    const updates = planned.filter((each) => each !== undefined).filter((each) => !isDoubtful(each))
+    if (updates.length === 0) return []
+
+    const clocks = updates.map(({ before }) => before?.value?.state.clock ?? 0)
+    const sequence = nextClock(clock.nowMs(), [head?.sequence ?? 0, ...clocks])
+    const puts = await mapConcurrent(updates, limits.storeConcurrency, async (update) => {
+      const record = buildRecord(store.name, update, sequence)
+      // An index query reads a single replica, so a quorum is not enough.
+      const tuning = wasReliable ? ({ w: 'all', dw: 'all' } as const) : undefined
+      return { record, stored: await store.put(record, update.before, tuning) }
+    })
+    let isOvertaken = false
+    if (updates.some(({ isAnnounced }) => isAnnounced)) {
+      const latest = await store.readHead(wasReliable ? { r: 'all' } : undefined)
+      isOvertaken = (latest?.sequence ?? 0) >= sequence
+      await store.raiseHead({ sequence })
+    }
+    const outcome = wasReliable && (await store.verifyReliable()) ? 'confirmable' : 'unreliable'
+    return puts.map((put) => ({
+      ...put,
+      outcome: isOvertaken || !put.stored.isUniform ? 'raced' : outcome,
+    }))
+  }
+
+  async #plan(source: string, repeat: Repeat): Promise<Update | undefined> {
+    const { store, clock, audience, mayBeKnown } = this.#context
+    // The record is read first, so that a put never replaces a later observation than its own.
+    const before = await store.read(source)
+    const { state: previous, sequence = 0 } = before?.value ?? {}
+    const observed = await observe(this.#context, source, previous)
+    if (observed === undefined) return undefined
+
+    const isVisible = observed.version !== null
+    const isKnown = isVisible || sequence > 0 || (await mayBeKnown(source))
+    if (previous === undefined) {
+      return { source, before, observed, isAnnounced: isKnown, affectsComments: false }
+    }
+    const hasSiblings = before?.isUniform === false
+    const isDue = isVisible && (previous.dueMs ?? Infinity) <= clock.nowMs()
+    const isNew = observed.version !== previous.version || (isKnown && sequence === 0)
+    const isRepeated =
+      hasSiblings ||
+      isDue ||
+      (repeat === 'visible' && isVisible) ||
+      (repeat === 'unconfirmed' && !previous.isConfirmed)
+    const isOutdated =
+      observed.sourceClock !== previous.sourceClock || observed.dueMs !== previous.dueMs
+    if (!isNew && !isRepeated && !isOutdated) return undefined
+
+    const mayHaveToggled =
+      isVisible !== (previous.version !== null) ||
+      observed.wasHidden === true ||
+      hasSiblings ||
+      isDue
+    return {
+      source,
+      before,
+      observed,
+      isAnnounced: isKnown && (isNew || isRepeated || !previous.isConfirmed),
+      affectsComments:
+        audience === 'public' &&
+        isPostSource(source) &&
+        (mayHaveToggled || previous.affectsComments),
+    }
+  }
+
+  async #confirm({ record, stored, outcome }: Written): Promise<void> {
+    if (outcome !== 'confirmable') return
+    const state = { ...record.state, isConfirmed: true, affectsComments: false }
+    await this.#context.store.put({ ...record, state }, stored)
+  }
+}
+
+function buildRecord(feed: string, update: Update, sequence: number): FeedRecord {
+  const { source, observed, isAnnounced, affectsComments } = update
+  const { state: previous, sequence: previousSequence = 0 } = update.before?.value ?? {}
+  const { version, sourceClock, dueMs } = observed
+  const isRepeat = previous?.version === version
+  const isCreation = isRepeat
+    ? previous.createdSequence === previousSequence
+    : (previous?.version ?? null) === null
+  return {
+    schema: 1,
+    feed,
+    source,
+    sequence: isAnnounced ? sequence : previousSequence,
+    state: {
+      clock: sequence,
+      sourceClock,
+      version,
+      dueMs,
+      eventId: isRepeat ? previous.eventId : hashId([source, version, previous?.eventId ?? '']),
+      changedMs: isRepeat ? previous.changedMs : observed.changedMs,
+      createdSequence: isAnnounced && isCreation ? sequence : (previous?.createdSequence ?? 0),
+      affectsComments,
+      isConfirmed: false,
+    },
+  }
+}

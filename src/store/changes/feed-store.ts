@@ -1,0 +1,103 @@
+/** Reads, writes and queries the head and the records of one feed. */
+
+import {
+  feedField,
+  feedHeads,
+  feedRecords,
+  feedTerm,
+  type FeedHead,
+  type FeedIndex,
+  type FeedRecord,
+} from '../../../buckets/changes/bucket.ts'
+import { ignoreUnsettled } from '../../kernel/errors.ts'
+import type { ChangeAudience, ReadTuning, WriteTuning } from '../blog/blog.ts'
+import type { StoreCore } from '../objects/core.ts'
+import type { MergedObject } from '../objects/merged-object.ts'
+
+export type StoredRecord = MergedObject<FeedRecord>
+
+/** A position in an index. Without `source`, it follows all entries with this `order`. */
+export interface Position {
+  readonly order: number
+  readonly source?: string | undefined
+}
+
+export interface IndexEntry extends Position {
+  readonly source: string
+}
+
+export class FeedStore {
+  readonly name: string
+  readonly #core: StoreCore
+  readonly #key: string
+
+  constructor(core: StoreCore, audience: ChangeAudience, centre: string | undefined) {
+    this.#core = core
+    this.name = centre === undefined ? audience : `${audience}@${centre}`
+    this.#key = `changes/${this.name}`
+  }
+
+  /** Whether reads are current and index queries complete, according to the last ring probe. */
+  isReliable(): boolean {
+    return !this.#core.cluster.mayReadOldValues()
+  }
+
+  /** Like `isReliable`, but probes the ring first, in case a node has just failed. */
+  async verifyReliable(): Promise<boolean> {
+    const probe = this.#core.cluster.assertAbsent('a change').then(() => this.isReliable())
+    return (await probe.catch(ignoreUnsettled)) === true
+  }
+
+  async readHead(tuning?: ReadTuning): Promise<FeedHead | undefined> {
+    return (await this.#core.objects.read(feedHeads, this.#key, 'merge', tuning))?.value
+  }
+
+  async raiseHead(fields: Partial<FeedHead>): Promise<void> {
+    const delta: FeedHead = { schema: 1, sequence: 0, auditedMs: 0, importedMs: 0, ...fields }
+    await this.#core.objects.mergeInto(feedHeads, this.#key, delta)
+  }
+
+  read(source: string): Promise<StoredRecord | undefined> {
+    return this.#core.objects.read(feedRecords, `${this.#key}/${source}`, 'edit')
+  }
+
+  put(
+    record: FeedRecord,
+    before: StoredRecord | undefined,
+    tuning?: WriteTuning,
+  ): Promise<StoredRecord> {
+    const key = `${this.#key}/${record.source}`
+    return this.#core.objects.put(feedRecords, key, record, before, tuning)
+  }
+
+  /** Lists entries in ascending order, from `after` (exclusive) to `until` (inclusive). */
+  async query(
+    index: FeedIndex,
+    range: { readonly after: Position; readonly until: Position; readonly limit: number },
+  ): Promise<readonly IndexEntry[]> {
+    // `~` sorts after every source, and `!` before every character of an id.
+    const toBound = ({ order, source = '~' }: Position): string =>
+      `${feedTerm(this.name, index, order, source)}!`
+    const [from, to] = [toBound(range.after), toBound(range.until)]
+    if (from >= to) return []
+    const { entries } = await this.#core.riak.queryIndex({
+      type: feedRecords.type,
+      bucket: this.#core.site,
+      field: feedField,
+      from,
+      to,
+      returnTerms: true,
+      maxResults: range.limit,
+    })
+    return entries.map(({ key, term = '' }) => ({
+      order: Number.parseInt(term.slice(`${this.name}/${index}/`.length), 10),
+      source: key.slice(this.#key.length + 1),
+    }))
+  }
+}
+
+/** Splits `posts/<post>` or `comments/<post>/<comment>`. */
+export function parseSource(source: string): { readonly postId: string; readonly id: string } {
+  const [, postId = '', id = postId] = source.split('/')
+  return { postId, id }
+}

@@ -1,0 +1,104 @@
+/** Reads the page of a feed that follows a cursor. */
+
+import { hashId } from '../../../buckets/canonical-json.ts'
+import { isPostSource, type FeedRecord } from '../../../buckets/changes/bucket.ts'
+import { mapConcurrent } from '../../kernel/async.ts'
+import { OperationError, StoreError } from '../../kernel/errors.ts'
+import { limits } from '../../kernel/limits.ts'
+import type { ChangeEntry, ChangePage, ChangeRequest } from '../blog/blog.ts'
+import { cacheResetKey, readLatest, restoredAtKey } from '../objects/watermark.ts'
+import { encodeCursor, parseCursor, type Cursor } from './cursor.ts'
+import { parseSource, type FeedStore, type Position } from './feed-store.ts'
+import type { FeedContext } from './observe.ts'
+import type { Reconciler } from './reconciler.ts'
+
+export async function readPage(
+  context: FeedContext,
+  reconciler: Reconciler,
+  { since, limit }: ChangeRequest,
+): Promise<ChangePage> {
+  const { store } = context
+  const cursor = await resolveCursor(context, since === 'now' ? undefined : since)
+  // A client that is paging through a backlog does not need to wait for newer changes.
+  const progress = cursor.position.source === undefined ? await reconciler.catchUp() : 'skipped'
+  const wasReliable = store.isReliable()
+  const head = (await store.readHead())?.sequence ?? 0
+
+  let { position, rewindTo } = cursor
+  if (since === 'now') position = { order: head }
+  if (rewindTo !== null && wasReliable && progress === 'done') {
+    position = { order: rewindTo }
+    rewindTo = null
+  }
+  const range = { after: position, until: { order: head }, limit: limit + 1 }
+  const entries = await store.query('sequence', range)
+  if (entries.length === 0 && progress instanceof StoreError) throw progress
+  const sources = new Set(entries.slice(0, limit).map(({ source }) => source))
+  const stored = await mapConcurrent([...sources], limits.storeConcurrency, (source) =>
+    store.read(source),
+  )
+  const records = stored.flatMap((each) => each?.value ?? [])
+
+  const passed = lastPassedSequence(position)
+  const isAdvancing = head > passed
+  if (isAdvancing && !(wasReliable && (await store.verifyReliable()))) rewindTo ??= passed
+  const last = entries.length > limit ? entries[limit - 1] : undefined
+  return {
+    changes: records.map((record) => toEntry(record, passed)),
+    next: encodeCursor({
+      ...cursor,
+      rewindTo,
+      position: last ?? { order: Math.max(head, passed) },
+    }),
+    hasMore: last !== undefined || progress !== 'done',
+    isSettled: wasReliable && rewindTo === null,
+  }
+}
+
+function lastPassedSequence({ order, source }: Position): number {
+  return source === undefined ? order : Math.max(0, order - 1)
+}
+
+/** @throws OperationError `BLOG_CURSOR_EXPIRED`, `BLOG_BAD_REQUEST` */
+async function resolveCursor(
+  { store, objects, site, clock }: FeedContext,
+  since: string | undefined,
+): Promise<Cursor> {
+  const given = since === undefined ? undefined : parseCursor(since)
+  const storedMs = await readLatest(objects, [restoredAtKey, cacheResetKey])
+  if (given !== undefined && storedMs > given.restoredMs) throw cursorExpired()
+  // An earlier restore may be recorded on an unreachable node. It must not expire the cursor when that node returns.
+  const isCertain = storedMs === given?.restoredMs || (await store.verifyReliable())
+  const restoredMs = isCertain ? storedMs : (given?.restoredMs ?? Math.max(storedMs, clock.nowMs()))
+  const feed = hashId([site, store.name]).slice(0, 8)
+  if (given?.feed !== feed) return { feed, restoredMs, position: { order: 0 }, rewindTo: null }
+  if (await isBeyondHead(store, given.rewindTo ?? given.position.order)) throw cursorExpired()
+  return { ...given, restoredMs }
+}
+
+/** Detects a restore from a disk backup that no server has recorded yet. */
+async function isBeyondHead(store: FeedStore, sequence: number): Promise<boolean> {
+  if (!store.isReliable() || sequence <= ((await store.readHead())?.sequence ?? 0)) return false
+  const head = await store.readHead({ r: 'all' })
+  return sequence > (head?.sequence ?? 0) && store.verifyReliable()
+}
+
+function cursorExpired(): OperationError {
+  return new OperationError(
+    'BLOG_CURSOR_EXPIRED',
+    'The blog was restored after this cursor was issued. To resync, discard your copy and request the changes without since.',
+  )
+}
+
+function toEntry({ source, sequence, state }: FeedRecord, passedSequence: number): ChangeEntry {
+  const { version, createdSequence, eventId, changedMs } = state
+  const isCreated = createdSequence > passedSequence || createdSequence === sequence
+  const visibleAction = isCreated ? 'created' : 'updated'
+  return {
+    type: isPostSource(source) ? 'post' : 'comment',
+    ...parseSource(source),
+    action: version === null ? 'deleted' : visibleAction,
+    eventId,
+    changedMs,
+  }
+}

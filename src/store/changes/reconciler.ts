@@ -1,0 +1,162 @@
+/** Schedules the scans that keep one feed up to date. Reads of the feed trigger them, so an unused feed needs none. */
+
+import { throwLater, waitAtMost } from '../../kernel/async.ts'
+import { PaceStopped } from '../../kernel/background-pace.ts'
+import { logStoreError, StoreError } from '../../kernel/errors.ts'
+import { dayMs } from '../../kernel/time-zone.ts'
+import { importEndedKey, readLatest, restoredAtKey } from '../objects/watermark.ts'
+import type { FeedContext } from './observe.ts'
+import { Scanner } from './scanner.ts'
+
+/** How long a read waits for the scans. They continue in the background. */
+const catchUpWaitMs = 2_000
+/** The pause after a deep scan is this multiple of its duration, within the bounds below. */
+const deepScanPauseFactor = 20
+const deepScanPauseMsMin = 30_000
+const deepScanPauseMsMax = 300_000
+const auditRetryMs = 600_000
+/** A failed attempt counts as lag for this long. After that, nobody is waiting for the feed. */
+const lagExpiryMs = 300_000
+
+type Phase = 'degraded' | 'healing' | 'incomplete' | 'reliable'
+
+/** Resolves with the error if the scan fails. */
+type Scan = Promise<StoreError | undefined>
+
+export class Reconciler {
+  readonly #context: FeedContext
+  readonly #lateSinceMs: () => number | undefined
+  readonly #scanner: Scanner
+  #recentScan: Scan = Promise.resolve(undefined)
+  #isRecentScanQueued = false
+  #deepScan: Scan | undefined
+  /** This and all following times are monotonic. */
+  #lastDeepScan:
+    | { readonly phase: Phase; readonly endedMs: number; readonly pauseMs: number }
+    | undefined
+  /** When the last deep scan of a reliable cluster began. */
+  #reliableScanMs = -Infinity
+  #nextAuditMs = -Infinity
+  #behindSinceMs: number | undefined
+  #requestedMs = -Infinity
+
+  /** @param lateSinceMs - writes made in another data centre since this time may still arrive. */
+  constructor(context: FeedContext, lateSinceMs: () => number | undefined) {
+    this.#context = context
+    this.#lateSinceMs = lateSinceMs
+    this.#scanner = new Scanner(context)
+  }
+
+  hint(postId: string): void {
+    this.#scanner.hint(postId)
+  }
+
+  lagMs(): number {
+    const nowMs = this.#context.clock.monotonicMs()
+    return nowMs - this.#requestedMs > lagExpiryMs ? 0 : nowMs - (this.#behindSinceMs ?? nowMs)
+  }
+
+  /** Announces the writes that precede this call. @returns `running` if that takes too long. */
+  async catchUp(): Promise<'done' | 'running' | StoreError> {
+    const { clock } = this.#context
+    this.#behindSinceMs = clock.monotonicMs() - this.lagMs()
+    this.#requestedMs = clock.monotonicMs()
+    const scans = Promise.all([this.#scanDeepIfDue(), this.scanRecent()]).then(([deep, recent]) => {
+      const error = deep ?? recent
+      if (error === undefined) this.#behindSinceMs = undefined
+      return error ?? 'done'
+    })
+    const result = await waitAtMost(clock, catchUpWaitMs, scans, throwLater)
+    return result.kind === 'done' ? result.value : 'running'
+  }
+
+  /** A scan in progress may predate the caller's write, so concurrent callers share the next one. */
+  scanRecent(): Scan {
+    if (this.#isRecentScanQueued) return this.#recentScan
+    this.#isRecentScanQueued = true
+    this.#recentScan = this.#recentScan.then(() => {
+      this.#isRecentScanQueued = false
+      return this.#catchError(this.#scanner.scanRecent())
+    })
+    return this.#recentScan
+  }
+
+  /** Waits for the scan only if the last one is too old to rely on. */
+  async #scanDeepIfDue(): Scan {
+    const last = this.#lastDeepScan
+    const nowMs = this.#context.clock.monotonicMs()
+    const pausesElapsed =
+      last?.phase === this.#phase() ? (nowMs - last.endedMs) / last.pauseMs : Infinity
+    if (pausesElapsed < 1) return undefined
+    this.#deepScan ??= this.#catchError(this.#scanDeep()).finally(() => {
+      this.#deepScan = undefined
+    })
+    return pausesElapsed < 2 ? undefined : this.#deepScan
+  }
+
+  #phase(): Phase {
+    const { cluster, store } = this.#context
+    if (cluster.isSettled()) return store.isReliable() ? 'reliable' : 'incomplete'
+    return cluster.isHealing() ? 'healing' : 'degraded'
+  }
+
+  async #scanDeep(): Promise<void> {
+    const { clock } = this.#context
+    const [phase, startedMs] = [this.#phase(), clock.monotonicMs()]
+    // A node can lack data for days, so that phase repeats the records only once.
+    const shouldRepeat =
+      phase === 'incomplete' ? this.#lastDeepScan?.phase !== phase : phase !== 'degraded'
+    if (shouldRepeat) await this.#scanner.repeatUnconfirmed()
+    await this.#scanSources(phase === 'reliable')
+    const endedMs = clock.monotonicMs()
+    const pauseMs = Math.max(deepScanPauseMsMin, (endedMs - startedMs) * deepScanPauseFactor)
+    this.#lastDeepScan = { phase, endedMs, pauseMs: Math.min(pauseMs, deepScanPauseMsMax) }
+  }
+
+  async #scanSources(isReliable: boolean): Promise<void> {
+    const { clock, cluster, store, objects } = this.#context
+    const [startedMs, nowMs] = [clock.monotonicMs(), clock.nowMs()]
+    const { auditedMs = 0, importedMs: coveredMs = 0 } = (await store.readHead()) ?? {}
+    const importedMs = await readLatest(objects, [importEndedKey, restoredAtKey])
+    const faultAgeMs = cluster.failureAgeMs() ?? Infinity
+    const isAfterFault =
+      isReliable && faultAgeMs < Math.min(dayMs, startedMs - this.#reliableScanMs)
+    // Imported objects keep their original times.
+    const isComplete = isAfterFault || importedMs > coveredMs
+    await this.#scanner.scanDeep(isComplete ? 0 : Math.min(auditedMs, nowMs) - dayMs)
+    if (!isReliable) return
+
+    // A delayed write can merge into an object without changing its index entry.
+    const lateSinceMs = isAfterFault ? nowMs - faultAgeMs - dayMs : this.#lateSinceMs()
+    if (lateSinceMs !== undefined) await this.#scanner.audit(lateSinceMs)
+    this.#reliableScanMs = startedMs
+    await store.raiseHead({ importedMs, auditedMs: auditedMs === 0 ? nowMs : auditedMs })
+    if (auditedMs > 0 && Math.abs(nowMs - auditedMs) >= dayMs)
+      void this.#catchError(this.#auditAll())
+  }
+
+  async #auditAll(): Promise<void> {
+    const { clock, store } = this.#context
+    if (clock.monotonicMs() < this.#nextAuditMs) return
+    this.#nextAuditMs = clock.monotonicMs() + dayMs
+    const auditedMs = clock.nowMs()
+    try {
+      await this.#scanner.audit(0)
+      await store.raiseHead({ auditedMs })
+    } catch (error) {
+      this.#nextAuditMs = clock.monotonicMs() + auditRetryMs
+      throw error
+    }
+  }
+
+  async #catchError(scan: Promise<void>): Scan {
+    try {
+      await scan
+      return undefined
+    } catch (error) {
+      if (error instanceof PaceStopped) return undefined
+      logStoreError(this.#context.log, 'debug', 'a scan for the change feed failed', error)
+      return error instanceof StoreError ? error : undefined
+    }
+  }
+}

@@ -1,0 +1,280 @@
+/** The change feed on a healthy cluster. Partitions are covered in `test/simulator`. */
+
+import { beforeEach, describe, expect, test } from 'vitest'
+
+import { dayMs } from '../../../src/kernel/time-zone.ts'
+import type { Blog, ChangeAudience, ChangeEntry, PostInput } from '../../../src/store/blog/blog.ts'
+import { interceptRiak, lost, type Hooks } from '../../support/intercept-riak.ts'
+import { blogOn, memoryRiak } from '../../support/open-blog.ts'
+import { ServerGroup } from '../../support/server-group.ts'
+
+let group: ServerGroup
+let writer: Blog
+let reader: Blog
+let hooks: Hooks
+
+beforeEach(async () => {
+  group = new ServerGroup()
+  hooks = {}
+  writer = await group.openBlog()
+  reader = await blogOn(interceptRiak(group.riak, hooks), { clock: group.clock })
+})
+
+function follow(audience: ChangeAudience = 'public', limit = 100) {
+  const client = {
+    cursor: undefined as string | undefined,
+    entries: [] as ChangeEntry[],
+    /** Reads until it has caught up. @returns `<action> <id>` for each change. */
+    async sync(blog = reader): Promise<string[]> {
+      const start = client.entries.length
+      for (let hasMore = true; hasMore;) {
+        const page = await group.run(blog.changeLog.read({ audience, since: client.cursor, limit }))
+        expect(page.changes.length).toBeLessThanOrEqual(limit)
+        client.entries.push(...page.changes)
+        client.cursor = page.next
+        hasMore = page.hasMore
+      }
+      return client.entries.slice(start).map(({ action, id }) => `${action} ${id}`)
+    },
+  }
+  return client
+}
+
+async function create(input: PostInput = {}, blog = writer): Promise<string> {
+  const fields = { title: 'Boats', status: 'published', ...input } as const
+  // A date in whole seconds would count as scheduled.
+  if (group.clock.nowMs() % 5 === 0) group.clock.advance(1)
+  return (await group.run(blog.posts.create(fields, { by: 'ann' }))).post.id
+}
+
+async function comment(postId: string, verdict: 'approved' | 'pending'): Promise<string> {
+  const added = writer.comments.add(postId, { author: 'Ada', body: verdict }, { verdict })
+  return (await group.run(added))!.comment.id
+}
+
+const erase = (id: string) => group.run(writer.erasures.erase({ kind: 'post', id }, 'ann'))
+const inOneHour = '2026-11-23T13:00:00Z'
+
+describe('the change feed', () => {
+  test('pages through content that predates it, then stays quiet for a year', async () => {
+    const ids = [await create(), await create(), await create(), await create(), await create()]
+    group.clock.advance(30 * dayMs)
+    const client = follow('public', 2)
+    expect((await client.sync()).sort()).toEqual(ids.map((id) => `created ${id}`).sort())
+    const { cursor } = client
+    group.clock.advance(365 * dayMs)
+    expect([await client.sync(), await client.sync(writer), client.cursor]).toEqual([
+      [],
+      [],
+      cursor,
+    ])
+  })
+
+  test('skips existing content with since=now', async () => {
+    await create()
+    const client = Object.assign(follow(), { cursor: 'now' })
+    expect(await client.sync()).toEqual([])
+    const id = await create()
+    expect(await client.sync()).toEqual([`created ${id}`])
+  })
+
+  test('reveals private content only with a token, and does not move the public cursor for it', async () => {
+    const visible = await create()
+    const [anonymous, authenticated] = [follow(), follow('all')]
+    await anonymous.sync()
+    await authenticated.sync()
+    const { cursor } = anonymous
+    const [draft, unlisted] = [await create({ status: 'draft' }), await create({ unlisted: true })]
+    const ids = [draft, unlisted, await create({ publishedAt: inOneHour })]
+    ids.push(await comment(visible, 'pending'), await comment(unlisted, 'approved'))
+    expect((await authenticated.sync()).sort()).toEqual(ids.map((id) => `created ${id}`).sort())
+    expect(await anonymous.sync()).toEqual([])
+    await erase(draft)
+    expect(await authenticated.sync()).toEqual([`deleted ${draft}`])
+    expect([await anonymous.sync(writer), anonymous.cursor]).toEqual([[], cursor])
+    anonymous.cursor = authenticated.cursor
+    expect(await anonymous.sync()).toEqual([`created ${visible}`])
+  })
+
+  test.each<PostInput>([{ status: 'draft' }, { status: 'deleted' }, { unlisted: true }])(
+    'removes and restores a post together with its comments after %j',
+    async (retraction) => {
+      const id = await create()
+      const ids = [id, await comment(id, 'approved')]
+      const client = follow()
+      await client.sync()
+      await group.save(writer, id, { body: 'Edited.' })
+      expect(await client.sync()).toEqual([`updated ${id}`])
+      await group.save(writer, id, retraction)
+      expect(await client.sync()).toEqual(ids.map((each) => `deleted ${each}`))
+      await group.save(writer, id, { body: 'Private.' })
+      expect(await client.sync()).toEqual([])
+      await group.save(writer, id, { status: 'published', unlisted: false })
+      expect(await client.sync()).toEqual(ids.map((each) => `created ${each}`))
+      await erase(id)
+      expect(await client.sync()).toEqual(ids.map((each) => `deleted ${each}`))
+      expect(new Set(client.entries.map(({ eventId }) => eventId)).size).toBe(client.entries.length)
+    },
+  )
+
+  test('repeats the comments of a post that was hidden between two polls', async () => {
+    const id = await create()
+    const commentId = await comment(id, 'approved')
+    const client = follow()
+    await client.sync()
+    await group.save(writer, id, { status: 'draft' })
+    await group.save(writer, id, { status: 'published' })
+    expect(await client.sync()).toEqual([`updated ${id}`, `created ${commentId}`])
+  })
+
+  test('reports the removal of a post that was public only between two polls', async () => {
+    const client = follow()
+    await client.sync(writer)
+    const id = await create()
+    await erase(id)
+    expect(await client.sync(writer)).toEqual([`deleted ${id}`])
+  })
+
+  test('announces a post that became due while no server ran', async () => {
+    const id = await create({ publishedAt: inOneHour })
+    const client = follow()
+    expect(await client.sync()).toEqual([])
+    await group.run(Promise.all([reader.stop(), writer.stop()]))
+    group.clock.advance(3 * dayMs)
+    expect(await client.sync(await group.openBlog())).toEqual([`created ${id}`])
+  })
+
+  test('repeats a scheduled post with the same event id once a slow server can serve it', async () => {
+    const id = await create({ publishedAt: inOneHour })
+    const client = follow()
+    expect(await client.sync(await group.openBlog(dayMs))).toEqual([`created ${id}`])
+    expect(await client.sync()).toEqual([])
+    group.clock.advance(3_600_000)
+    expect(await client.sync()).toEqual([`created ${id}`])
+    expect(client.entries[1]?.eventId).toBe(client.entries[0]?.eventId)
+  })
+
+  test('accepts a fast server’s cursor on a slow server, and reports that server’s writes', async () => {
+    const [fast, slow] = [await group.openBlog(400 * dayMs), await group.openBlog(-400 * dayMs)]
+    await create({}, fast)
+    const client = follow()
+    await client.sync(fast)
+    const id = await create({}, slow)
+    expect(await client.sync(slow)).toEqual([`created ${id}`])
+  })
+
+  test('announces a record again if a cursor passed it while it was being written', async () => {
+    const client = follow()
+    await client.sync()
+    const id = await create()
+    await client.sync(writer)
+    await group.save(writer, id, { body: 'Edited.' })
+    // The other server's queries miss the edit, so only the delayed put can announce it.
+    const hideEdit: Hooks = {
+      lateQuery: ({ field }) =>
+        field === 'changed_int' ? { entries: [], continuation: undefined } : undefined,
+    }
+    const other = await blogOn(interceptRiak(group.riak, hideEdit), { clock: group.clock })
+    await client.sync(other)
+    hooks.beforePut = async () => {
+      hooks.beforePut = undefined
+      const overtaking = await create({ title: 'Other' }, other)
+      expect(await client.sync(other)).toEqual([`created ${overtaking}`])
+    }
+    await follow().sync()
+    expect(await client.sync(other)).toEqual([`updated ${id}`])
+  })
+
+  test.each([1, 2, 3, 4, 5, 6])(
+    'completes an announcement that crashed at put %i',
+    async (crashAt) => {
+      const id = await create()
+      const commentId = await comment(id, 'approved')
+      const client = follow()
+      await client.sync()
+      await group.save(writer, id, { status: 'draft' })
+      let puts = 0
+      hooks.beforePut = () => {
+        if (++puts >= crashAt) throw lost()
+      }
+      await group.run(
+        reader.changeLog.read({ audience: 'public', since: client.cursor, limit: 9 }).catch(String),
+      )
+      expect(puts).toBe(crashAt)
+      expect((await client.sync(writer)).sort()).toEqual(
+        [`deleted ${id}`, `deleted ${commentId}`].sort(),
+      )
+    },
+  )
+
+  test('fails instead of claiming to have caught up, and reports the lag', async () => {
+    const client = follow()
+    await client.sync(writer)
+    group.outage = 'queries'
+    await expect(client.sync(writer)).rejects.toMatchObject({ code: 'BLOG_UNAVAILABLE' })
+    group.clock.advance(60_000)
+    expect(writer.changeLog.lagMs()).toBeGreaterThanOrEqual(60_000)
+    group.outage = 'none'
+    await client.sync(writer)
+    expect(writer.changeLog.lagMs()).toBe(0)
+  })
+
+  test('reports a deletion to a client that has moved to another data centre', async () => {
+    const open = (centre: string) =>
+      blogOn(group.riak, { clock: group.clock, centre, isSingleNode: false })
+    const [north, south] = [await open('north'), await open('south')]
+    for (const blog of [north, south]) await group.run(blog.ring.start())
+    await group.advance(70_000, 5_000)
+    const id = await create()
+    const client = follow()
+    await client.sync(north)
+    await erase(id)
+    expect(await client.sync(south)).toEqual([`deleted ${id}`])
+  })
+
+  test.each<[string, () => Promise<unknown>]>([
+    ['a restored export', () => writer.backups.noteRestored()],
+    ['a cache reset', () => writer.localState.reset()],
+    ['a store that was rolled back', () => Promise.resolve((group.riak = memoryRiak(group.clock)))],
+  ])('responds with 410 to a cursor that predates %s', async (_name, restore) => {
+    await create()
+    const client = follow()
+    await client.sync()
+    await group.run(restore())
+    const { app } = await group.start()
+    const get = (query: string) => group.run(Promise.resolve(app.request(`/api/changes${query}`)))
+    const response = await get(`?since=${client.cursor}`)
+    expect([response.status, await response.text()]).toEqual([
+      410,
+      expect.stringContaining('resync'),
+    ])
+    const { next } = (await (await get('')).json()) as { next: string }
+    expect((await get(`?since=${next}`)).status).toBe(200)
+    expect((await get('?since=2026-01-01')).status).toBe(400)
+  })
+})
+
+test('onChange reports bulk writes and erasures of other servers, and polls only while subscribed', async () => {
+  const reported = new Set<string>()
+  const unsubscribe = reader.onChange((change) => change.kind === 'post' && reported.add(change.id))
+  await group.advance(90_000, 10_000)
+  const ids = await Promise.all(
+    Array.from(
+      { length: 51 },
+      async (_, n) => (await writer.posts.create({ title: `Post ${n}` }, { by: 'ann' })).post.id,
+    ),
+  )
+  await group.advance(8_000)
+  expect(reported).toEqual(new Set(ids))
+  reported.clear()
+  await erase(ids[0]!)
+  await group.advance(1_000)
+  expect([...reported]).toEqual([ids[0]])
+  unsubscribe()
+  let queries = 0
+  hooks.beforeQuery = () => {
+    queries++
+  }
+  await group.advance(3_000)
+  expect(queries).toBe(0)
+})
