@@ -125,7 +125,9 @@ const folders = {
   'src/http/comments': ['request', 'i18n', 'markdown', ...pageSupport],
   'src/http/pages': ['request', 'i18n', 'markdown', 'cache', ...pageSupport, 'comments'],
   'src/http/feeds': ['i18n', 'markdown', 'cache', ...pageSupport, 'comments', 'pages'],
+  'src/http/metrics': ['cache', 'context'],
   'src/http/routes': [
+    'metrics',
     'request',
     'i18n',
     'cache',
