@@ -82,7 +82,9 @@ export function createReportWorker(options: {
       } while (known !== announced && canSend())
       await purgeVisitors()
     } catch (error) {
-      logStoreError(log, 'warn', 'Akismet reports are delayed by a store error', error)
+      if (check.state() === 'unset')
+        logStoreError(log, 'debug', 'comment maintenance is delayed by a store error', error)
+      else logStoreError(log, 'warn', 'Akismet reports are delayed by a store error', error)
     }
   }
 
