@@ -4,6 +4,7 @@
  * The output is staged in a temporary folder and then moved into place, so a running server never misses a file.
  */
 import { spawnSync } from 'node:child_process'
+import { createHash } from 'node:crypto'
 import {
   cpSync,
   existsSync,
@@ -52,8 +53,20 @@ async function build() {
   compile(toolsRoot, hasDevDependencies ? [] : ['--noCheck', '--types', ''])
   copyStaticFiles()
   await bundleBrowserCode(esbuild)
+  writeBuildId()
   await bundleServer(esbuild)
   publish()
+}
+
+/** Hashes the compiled code and the lockfile. Unlike a commit ID, this covers local changes and needs no Git. */
+function writeBuildId() {
+  const hash = createHash('sha256')
+  for (const name of readdirSync(staging, { recursive: true }).sort()) {
+    if (/\.(?:js|json|css|erl)$/.test(name)) hash.update(readFileSync(join(staging, name)))
+  }
+  const lockfile = fromRoot('package-lock.json')
+  if (existsSync(lockfile)) hash.update(readFileSync(lockfile))
+  writeFileSync(join(staging, 'build-id'), `${hash.digest('hex').slice(0, 12)}\n`)
 }
 
 /** After `npm ci --omit=dev`, installs TypeScript and esbuild for this build only. */

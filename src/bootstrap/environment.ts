@@ -25,6 +25,10 @@ export interface Environment {
   readonly riakLogin: RiakLogin | undefined
   /** The command that runs `riak-admin` on a real cluster, e.g. `docker exec riak1 riak-admin`. */
   readonly riakAdmin: string | undefined
+  /** The HTTP port of all `riakNodes`, or one for each. */
+  readonly riakHttpPorts?: readonly number[] | undefined
+  /** A shell command whose output `/admin/cluster` shows as the pending transfers. */
+  readonly riakTransfersCommand?: string | undefined
   /** An absolute path. */
   readonly dataFolder: string
   readonly pbPort: number
@@ -87,6 +91,11 @@ const nodes = schemaFromParser('addresses such as riak1:8087,riak2:8087', (text)
   parseAddresses(trimmedParts(text, /[\s,]/)).map(formatAddress),
 )
 
+const ports = schemaFromParser('port numbers such as 8098 or 10018,10028', (text) => {
+  const schema = integerVariable(1, 65_535, 'a port number').array().min(1)
+  return schema.safeParse(trimmedParts(text, /[\s,]/)).data
+})
+
 /** Reads the file that the variable points to. */
 const pemFile = schemaFromParser('the path of a readable file in PEM format', (path) => {
   const text = readFileSync(path, 'utf8')
@@ -124,7 +133,9 @@ const variables = {
     .regex(/^[\w.:%-]+$/, 'a host name or an IP address')
     .default('127.0.0.1'),
   RIAK_NODES: nodes.optional(),
+  RIAK_HTTP_PORTS: ports.optional(),
   RIAK_ADMIN: z.string().optional(),
+  RIAK_TRANSFERS_COMMAND: z.string().optional(),
   RIAK_USER: z.string().optional(),
   RIAK_PASSWORD: z.string().optional(),
   RIAK_TLS: z.enum(['required', 'optional'], 'required or optional').default('required'),
@@ -195,6 +206,8 @@ export function readEnvironment(
     riakNodes: data.RIAK_NODES,
     riakLogin: readRiakLogin(data),
     riakAdmin: data.RIAK_ADMIN,
+    riakHttpPorts: readHttpPorts(data),
+    riakTransfersCommand: data.RIAK_TRANSFERS_COMMAND,
     dataFolder: resolve(data.RINGPOST_DATA),
     pbPort: data.RINGPOST_PB_PORT,
     riakHttpPort: data.RINGPOST_RIAK_HTTP_PORT,
@@ -243,6 +256,17 @@ function readRiakLogin(data: Variables): RiakLogin | undefined {
     ...(cert === undefined || key === undefined ? {} : { certificate: { cert, key } }),
     mayBePlain: data.RIAK_TLS === 'optional',
   }
+}
+
+/** @throws CommandError (2) if the ports cannot be matched to the nodes. */
+function readHttpPorts(data: Variables): readonly number[] | undefined {
+  const { RIAK_HTTP_PORTS: httpPorts, RIAK_NODES: addresses } = data
+  if (httpPorts === undefined || addresses === undefined) return undefined
+  if (httpPorts.length === 1 || httpPorts.length === addresses.length) return httpPorts
+  throw new CommandError(
+    `RIAK_HTTP_PORTS has ${httpPorts.length} entries and RIAK_NODES has ${addresses.length}: set one port for all nodes, or one for each`,
+    2,
+  )
 }
 
 /** @throws CommandError (2) if there is no sender address. */

@@ -4,6 +4,7 @@
  *     listen on PORT ─▶ embedded node (or RIAK_NODES) ─▶ blog ─▶ site list ─▶ primary site ─▶ all sites ─▶ maintenance
  */
 
+import { hostname } from 'node:os'
 import { join } from 'node:path'
 
 import type { Library, ServedSites } from '../http/app.tsx'
@@ -27,6 +28,7 @@ import { closeAll, openSite, createSiteOpener } from '../server/open-site.ts'
 import type { CommandRuntime } from './program-options.ts'
 import { startPageServer } from '../server/http-server.ts'
 import { loadSessionSecret } from '../bootstrap/session-secret.ts'
+import { readBuildId } from '../bootstrap/build-id.ts'
 import { tuneV8 } from '../bootstrap/tune-v8.ts'
 import { openLibrary } from '../server/sites/library.ts'
 import { discardPageCopies } from '../server/sites/page-cache-files.ts'
@@ -125,13 +127,24 @@ async function startServer(
     clock,
   })
   const server = { environment, machine, version, secret, library, requestCount, openBlog }
+  const build = readBuildId()
+  const identity = {
+    name: formatServerName(environment, httpServer.port),
+    version: `${version}+${build}`,
+  }
+  const cluster = createClusterReporter(store, {
+    httpPorts: node?.http === undefined ? environment.riakHttpPorts : [node.http.port],
+    transfersCommand: node === undefined ? environment.riakTransfersCommand : undefined,
+    server: identity,
+    serverFindings: findProblems,
+  })
   const site = openSite(server, {
     blog,
     environment,
     config: { publicUrl: url, trustProxy, secret, setup: setup?.offer },
     importFolder: 'import',
     search: startSearch(blog, environment, machine, requestCount),
-    more: { cluster: createClusterReporter(store, node?.http?.port, findProblems), sites: served },
+    more: { cluster, buildInfo: { version, build }, sites: served },
   })
   stops.unshift(() => site.close())
   if (site.spamCheck.state() !== 'unset') void warnIfKeyRejected(site.spamCheck, terminal)
@@ -150,6 +163,7 @@ async function startServer(
   stops.unshift(() => sites.close())
   await Promise.all([site.app.start(), sites.start()])
   if (shutdown.isRequested()) return
+  if (node === undefined) stops.unshift(blog.monitoring.servers.register(identity))
   httpServer.attach(sites)
   // The HTTP server now depends on everything else, so it must stop first.
   stops.unshift(() => httpServer.close())
@@ -159,6 +173,10 @@ async function startServer(
   for (const finding of await findProblems()) terminal.printStderr(formatFinding(finding))
   // Checks a cluster in the background; the embedded node needs no check.
   if (node === undefined) stops.unshift(startChecks(store, log, terminal.printStderr))
+}
+
+function formatServerName({ centre }: Environment, port: number): string {
+  return `${centre === undefined ? '' : `${centre}/`}${hostname()}:${port}`
 }
 
 /** Checks the key in the background, so that a wrong one is reported before the first comment. */

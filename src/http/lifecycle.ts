@@ -96,6 +96,7 @@ export function createLifecycle(
     start: async () => {
       if (deps.stateFile !== undefined) await localState.load(deps.stateFile)
       stateSync.start(0)
+      if (!parts.web.isAdditionalSite) parts.metrics.start()
       await snapshots?.start()
       revalidator.start()
     },

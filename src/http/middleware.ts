@@ -8,7 +8,7 @@ import { isRevalidation, type Env, type NodeBindings } from './request/env.ts'
 import { createMethodCheck } from './request/method-check.ts'
 import { WebError, problemResponse, logFailure } from './request/problem.ts'
 import { defaultSecurityHeaders } from './request/security.ts'
-import type { Metrics } from './routes/metrics.ts'
+import type { Metrics } from './metrics/metrics.ts'
 import { serveUnknown } from './routes/unmatched-urls.ts'
 
 const isApi = (c: Context<Env>): boolean => c.req.path === '/api' || c.req.path.startsWith('/api/')
@@ -32,6 +32,13 @@ export function queueUncachedRequests({ pages }: AppContext): MiddlewareHandler<
   }
 }
 
+/** Keeps health checks, uploads and the editor's polling out of the latency and error rate of pages. */
+function classifyRequest(c: Context<Env>): string {
+  if (isApi(c)) return 'api'
+  if (/^\/(?:healthz|readyz|metrics)$/.test(c.req.path)) return 'probe'
+  return /^\/admin(?:\/|$)/.test(c.req.path) ? 'admin' : 'page'
+}
+
 /** Records each request's status and duration in the metrics and the debug log. */
 export function recordRequests(
   { clock, log }: AppContext,
@@ -42,7 +49,7 @@ export function recordRequests(
     await next()
     if (isRevalidation(c.env)) return
     const durationMs = clock.monotonicMs() - startedMs
-    metrics.observe(isApi(c) ? 'api' : 'page', c.req.method, c.res.status, durationMs / 1_000)
+    metrics.observe(classifyRequest(c), c.req.method, c.res.status, durationMs / 1_000)
     log.write('debug', 'request completed', {
       method: c.req.method,
       // defence: queries-in-the-log

@@ -6,7 +6,7 @@ import { unsetCheck, type SpamCheck } from '../spam/spam-check.ts'
 import type { StoreChange } from '../store/blog/blog.ts'
 import { readSession } from './admin/common/signed-in.ts'
 import { createAdminBar } from './admin/admin-bar.ts'
-import { createPageCache, type CacheCounts, type PageCache } from './cache/page-cache.ts'
+import { createPageCache, type PageCache } from './cache/page-cache.ts'
 import { createPageServer } from './cache/serve-page.ts'
 import { openCrossposts, withCrossposts } from './page-data/crossposts.ts'
 import { createLayoutCache } from './page-data/layout-data.ts'
@@ -20,7 +20,7 @@ import { createRenderedPosts } from './markdown/rendered-posts.ts'
 import { renderOutageNotice } from './pages/error-pages.tsx'
 import { defaultSecurityHeaders } from './request/security.ts'
 import { createRateLimit } from './request/sender.ts'
-import { createMetrics, type Metrics } from './routes/metrics.ts'
+import { createMetrics, type Metrics } from './metrics/metrics.ts'
 import { viewCounter } from './views/count-views.ts'
 
 export interface SiteDeps extends Pick<
@@ -42,6 +42,8 @@ export interface SiteDeps extends Pick<
   readonly spam?: { readonly check: SpamCheck; readonly mode: 'act' | 'log' }
   /** The page snapshot file and the Ringpost version. If absent, cached pages are lost on restart. */
   readonly copies?: { readonly file: AtomicFile; readonly version: string }
+  /** The labels of `ringpost_build_info`. */
+  readonly buildInfo?: { readonly version: string; readonly build: string }
   /** The file for `blog.localState`. If absent, that state is lost on restart. */
   readonly stateFile?: AtomicFile
 }
@@ -133,12 +135,15 @@ export function createParts(deps: SiteDeps, firstSite: AppParts | undefined): Ap
     related.forget(postId)
     cache.clear()
   })
-  const counts = (): CacheCounts => cache.counts()
-  const metrics = firstSite?.metrics ?? createMetrics(counts, deps.blog, deps.search, deps.sites)
-  const stopCounting = firstSite?.metrics.addCacheCounts(counts)
+  const measured = {
+    cacheCounts: () => cache.counts(),
+    feedLagMs: () => deps.blog.changeLog.lagMs(),
+  }
+  const metrics = firstSite?.metrics ?? createMetrics(deps, measured)
+  const stopMeasuring = firstSite?.metrics.addSite(measured) ?? (() => metrics.stop())
   const detach = (): void => {
     crossposts.close()
-    stopCounting?.()
+    stopMeasuring()
   }
   const { spam, ...shared } = deps
   const links = createLinks(deps.config.publicUrl)

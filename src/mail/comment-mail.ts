@@ -54,17 +54,6 @@ export function createCommentMail(options: CommentMailOptions): MailWorker {
   const { blog, mailer, url, clock, log } = options
   const { replyNotifications, moderationEmailJob } = blog
 
-  const listCommentsSince = async (sinceMs: number): Promise<readonly QueuedComment[]> => {
-    const limit = mailCommentsMax
-    const [waiting, approved] = await Promise.all([
-      blog.comments.queue({ status: 'pending', limit, sinceMs }),
-      blog.comments.queue({ status: 'approved', limit, sinceMs }),
-    ])
-    // Skip comments that a signed-in user wrote or approved.
-    const unseen = approved.comments.filter(({ decision }) => decision.by === 'check')
-    return [...waiting.comments, ...unseen].filter(({ byAccount }) => byAccount !== true)
-  }
-
   /** @returns the moderator's new watermark. */
   const notifyModerator = async (
     email: string,
@@ -113,13 +102,9 @@ export function createCommentMail(options: CommentMailOptions): MailWorker {
       if ((await blog.health()).isSettled) await moderationEmailJob.done(untilMs)
       return
     }
-    const comments = await listCommentsSince(sinceMs)
+    const comments = await listCommentsSince(blog, sinceMs)
     if (writtenBetween(comments, sinceMs, untilMs).length === 0) return
-    // The address of a pending invitation may be mistyped.
-    const moderators = (await blog.authors.list()).filter(
-      ({ role, email, hasPassword }) =>
-        (role === 'admin' || role === 'editor') && email !== '' && hasPassword,
-    )
+    const moderators = await listModerators(blog)
     if (moderators.length === 0) return
     await withLease(moderationEmailJob, clock, async () => {
       // Another server may have sent the emails meanwhile.
@@ -158,4 +143,34 @@ function writtenBetween(
     const atMs = Date.parse(createdAt)
     return atMs > afterMs && atMs <= untilMs
   })
+}
+
+async function listCommentsSince(
+  blog: CommentMailOptions['blog'],
+  sinceMs: number,
+): Promise<readonly QueuedComment[]> {
+  const limit = mailCommentsMax
+  const [waiting, approved] = await Promise.all([
+    blog.comments.queue({ status: 'pending', limit, sinceMs }),
+    blog.comments.queue({ status: 'approved', limit, sinceMs }),
+  ])
+  // Skip comments that a signed-in user wrote or approved.
+  const unseen = approved.comments.filter(({ decision }) => decision.by === 'check')
+  return [...waiting.comments, ...unseen].filter(({ byAccount }) => byAccount !== true)
+}
+
+async function listModerators(blog: CommentMailOptions['blog']) {
+  // The email address of a pending invitation may be mistyped.
+  return (await blog.authors.list()).filter(
+    ({ role, email, hasPassword }) =>
+      (role === 'admin' || role === 'editor') && email !== '' && hasPassword,
+  )
+}
+
+/** Counts the comments that the next email to moderators will report. @throws StoreError */
+export async function countUnreportedComments(blog: CommentMailOptions['blog']): Promise<number> {
+  const sinceMs = await blog.moderationEmailJob.doneMs()
+  if (sinceMs === 0) return 0
+  const { length } = writtenBetween(await listCommentsSince(blog, sinceMs), sinceMs, Infinity)
+  return length > 0 && (await listModerators(blog)).length > 0 ? length : 0
 }

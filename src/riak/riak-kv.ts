@@ -5,6 +5,7 @@
  * happened. Missing objects are returned as `undefined`.
  */
 
+import type { StoreErrorCode } from '../kernel/errors.ts'
 import type { Location } from '../kernel/location.ts'
 import type { JsonValue } from '../kernel/json.ts'
 
@@ -258,6 +259,8 @@ export interface RiakKv {
   health(): RiakHealth
   /** Latencies per node. Absent if the backend has no addresses. */
   times?(): readonly NodeTimes[]
+  /** Subscribes to completed calls, for metrics. @returns the unsubscribe function. */
+  onCall?(listener: (call: CompletedCall) => void): () => void
   /** Requests sent so far, by kind. */
   counts(): Readonly<Record<string, number>>
   /** Idempotent; afterwards nothing keeps the process alive. */
@@ -299,6 +302,14 @@ export const callKinds = {
 } as const
 
 export type CallKind = keyof typeof callKinds
+
+export interface CompletedCall {
+  readonly kind: CallKind
+  /** Includes queueing and retries. */
+  readonly durationMs: number
+  /** Undefined if the call succeeded. */
+  readonly errorCode: StoreErrorCode | undefined
+}
 
 /** The counts before the first request. */
 export const noCalls = Object.fromEntries(

@@ -12,8 +12,8 @@ import {
   inviteFirstAdmin,
   type AppDeps,
   type AppWithParts,
-  type BlogApp,
   type Library,
+  type Metrics,
   type ServedSites,
 } from '../http/app.tsx'
 import { fileJournals } from '../runtime/journals.ts'
@@ -57,7 +57,7 @@ export interface SiteOptions {
   readonly importFolder: string
   readonly search: Search
   /** App dependencies that concern other sites and the cluster. */
-  readonly more?: Pick<AppDeps, 'cluster' | 'sites' | 'firstApp'>
+  readonly more?: Pick<AppDeps, 'cluster' | 'buildInfo' | 'sites' | 'firstApp'>
 }
 
 /** Closing it does not close the blog. */
@@ -74,7 +74,8 @@ export function openSite(
   const { clock, log, pictures, downloads } = machine
   const { publicUrl: url, secret } = config
   const spamCheck = openSpamCheck(environment, machine, url)
-  const sender = environment.mail && createTransactionalSender(environment.mail, clock)
+  const recordEmail: Metrics['recordEmail'] = (result) => app.parts.metrics.recordEmail(result)
+  const sender = environment.mail && createTransactionalSender(environment.mail, clock, recordEmail)
   const imports = startImports(environment, importFolder)
   const file = atomicFile(pageCopiesPath(environment.dataFolder, environment.site))
   blog.views.useJournals(fileJournals(join(environment.dataFolder, 'views', environment.site), log))
@@ -95,7 +96,8 @@ export function openSite(
     stateFile: openStateFile(environment.dataFolder, environment.site),
   })
   const { pages, rendered } = app.parts.web
-  const site = { blog, url, secret, spamCheck, rendered }
+  const { metrics } = app.parts
+  const site = { blog, metrics, url, secret, spamCheck, rendered }
   const workers = openWorkers(environment, machine, site)
   workers.start()
   return {
@@ -134,7 +136,7 @@ export async function closeAll(stops: readonly (() => unknown)[]): Promise<void>
 /** Opens and maintains a server's additional sites. */
 export function createSiteOpener(
   server: ServerParts,
-  firstApp: BlogApp,
+  firstApp: AppWithParts,
 ): SiteOpener & Pick<ServedSites, 'invite'> {
   const { machine, requestCount } = server
   const searches = new SearchPool(machine.clock)
@@ -158,7 +160,7 @@ export function createSiteOpener(
   }
   return {
     open,
-    maintain: (site, stop) => maintainSite(server, site, stop),
+    maintain: (site, stop) => maintainSite(server, firstApp.parts.metrics, site, stop),
     async invite(site, account, by) {
       const opened = await open(site)
       return inviteFirstAdmin(opened.app, account, by).finally(() => opened.close())
@@ -167,14 +169,26 @@ export function createSiteOpener(
 }
 
 /** Runs an inactive site's background work once. See `sites/maintenance-scheduler.ts`. */
-async function maintainSite(server: ServerParts, { name, url }: OtherSite, stop: AbortSignal) {
+async function maintainSite(
+  server: ServerParts,
+  metrics: Metrics,
+  { name, url }: OtherSite,
+  stop: AbortSignal,
+) {
   const { machine } = server
   const environment = { ...server.environment, site: name, url }
   const blog = await server.openBlog(environment)
   const secret = siteSecret(server.secret, name)
   const spamCheck = openSpamCheck(environment, machine, url)
   const rendered = createRenderedPosts({ ...machine, blog })
-  const workers = openWorkers(environment, machine, { blog, url, secret, spamCheck, rendered })
+  const workers = openWorkers(environment, machine, {
+    blog,
+    metrics,
+    url,
+    secret,
+    spamCheck,
+    rendered,
+  })
   const stopWorkers = (): void => void workers.stop()
   stop.addEventListener('abort', stopWorkers)
   try {

@@ -1,9 +1,16 @@
 /** A site's background workers for Akismet reports, email and webmentions. */
 
-import { type RenderedPosts, createSubscriberEmails, outwardLinks } from '../http/app.tsx'
+import {
+  type Metrics,
+  type RenderedPosts,
+  createSubscriberEmails,
+  outwardLinks,
+} from '../http/app.tsx'
 import { createReplyEmails } from '../http/comments/reply-emails.ts'
 import { sleep } from '../kernel/async.ts'
 import type { Clock } from '../kernel/ports.ts'
+import { emailBacklogCounters } from '../mail/backlog.ts'
+import { observeMailer } from '../mail/email-results.ts'
 import { createReplyMail } from '../mail/reply-mail.ts'
 import { createCommentMail } from '../mail/comment-mail.ts'
 import {
@@ -27,6 +34,7 @@ import { createAkismetCheck } from '../spam/akismet-check.ts'
 import { openAkismetCalls } from '../spam/akismet-calls.ts'
 import { createReportWorker } from '../spam/report-worker.ts'
 import { unsetCheck, type SpamCheck } from '../spam/spam-check.ts'
+import { createBacklogSampler } from './backlog-sampler.ts'
 
 export interface WorkerSite {
   readonly blog: Blog
@@ -37,6 +45,7 @@ export interface WorkerSite {
   readonly rendered: RenderedPosts
   /** It is stopped with the workers. */
   readonly spamCheck: SpamCheck
+  readonly metrics: Pick<Metrics, 'isScraped' | 'recordBacklog' | 'recordEmail'>
 }
 
 /** An active site calls `start`. Maintenance of an inactive site calls `once`. */
@@ -50,10 +59,17 @@ export function openWorkers(
   const { mail, centre, sendingCentre = centre } = environment
   // A lease cannot exclude a data centre to which it has not replicated yet.
   const isSender = centre === sendingCentre
+  const mentions = openMentions(machine, site)
+  // Every data centre counts, so that the backlog stays visible if the sending one is down.
+  const counters = {
+    ...(mail && emailBacklogCounters(blog, clock)),
+    ...(mentions && { webmention: () => countMentions(blog) }),
+  }
   const workers = [
     createReportWorker({ reports: blog.reports, check, clock, random, log }),
     ...(isSender && mail !== undefined ? openMail(mail, machine, site) : []),
-    isSender ? openMentions(machine, site) : undefined,
+    isSender ? mentions : undefined,
+    createBacklogSampler({ ...machine, site: blog.site, counters, metrics: site.metrics }),
   ].filter((worker) => worker !== undefined)
   let isStopped = false
   return {
@@ -69,6 +85,11 @@ export function openWorkers(
   }
 }
 
+async function countMentions({ mentions, monitoring }: Blog): Promise<number> {
+  const isEnabled = (await mentions.sinceMs()) !== undefined
+  return isEnabled ? monitoring.webmentionBacklog() : 0
+}
+
 function openMail(
   mail: MailAccount,
   { clock, random, log }: Machine,
@@ -76,12 +97,13 @@ function openMail(
 ): MailWorker[] {
   const { blog, url } = site
   const { replyNotifications } = blog
-  const shared = { mailer: openMailer(mail), clock, random, log }
+  const { recordEmail } = site.metrics
+  const shared = { mailer: observeMailer(openMailer(mail), recordEmail), clock, random, log }
   const templates = createSubscriberEmails(site)
   const bulk = {
     blog,
     templates,
-    openMailer: () => openBulkMailer(mail),
+    openMailer: () => observeMailer(openBulkMailer(mail), recordEmail),
     clock,
     random,
     log,
@@ -105,8 +127,9 @@ const retryDelaysMs = [60_000, 300_000]
 export function createTransactionalSender(
   account: MailAccount,
   clock: Clock,
+  recordEmail: Metrics['recordEmail'],
 ): { readonly send: Mailer['send']; stop(): void } {
-  const mailer = openMailer(account)
+  const mailer = observeMailer(openMailer(account), recordEmail)
   const controller = new AbortController()
   return {
     async send(email, to) {

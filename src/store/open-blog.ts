@@ -57,6 +57,7 @@ import { openCollaboration } from './collaboration/collaboration.ts'
 import { openWorkingCopies } from './working-copies/working-copies.ts'
 import { openChangeFeed } from './maintenance/change-feed.ts'
 import { openMaintenance } from './maintenance/maintenance.ts'
+import { openMonitoring } from './maintenance/monitoring.ts'
 import { openViews } from './views/views.ts'
 import type { LocalWriteListener, StoreCore } from './objects/core.ts'
 
@@ -340,6 +341,7 @@ export function assembleBlog(options: BlogOptions): Blog {
     newsletter,
     deliveries: openDeliveryRecords(core, newsletter, subscribers),
     ring,
+    monitoring: openMonitoring(core, ring),
     mentions: openSentMentions(core),
     otherSites: others,
     changes,

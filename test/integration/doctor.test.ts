@@ -443,7 +443,9 @@ describe('cluster report', () => {
   test('includes doctor findings about the server itself', async () => {
     const store = await open([await openClusterNode()])
     const full = { state: 'wrong', what: 'the disk has 0 MB left', advice: 'make room' } as const
-    const report = await createClusterReporter(store, undefined, () => Promise.resolve([full]))()
+    const report = await createClusterReporter(store, {
+      serverFindings: () => Promise.resolve([full]),
+    })()
     const { what, advice } = full
     expect(report.findings[0]).toEqual({ isWrong: true, what, advice })
   })
@@ -452,10 +454,16 @@ describe('cluster report', () => {
     const node = await openHttpNode()
     onTestFinished(() => node.close())
     const store = await open([`127.0.0.1:${node.pbPort}`])
-    const report = await createClusterReporter(store, node.httpPort)()
+    const report = await createClusterReporter(store, { httpPorts: [node.httpPort] })()
+    expect(report.members).toEqual([
+      { name: report.nodes[0]?.name, partitions: 64, isConnected: true },
+    ])
+    const two = await open([await openClusterNode(), `127.0.0.1:${node.pbPort}`])
+    const perNode = await createClusterReporter(two, { httpPorts: [node.pbPort, node.httpPort] })()
+    expect(perNode.members).toEqual(report.members)
     expect(report.nodes[0]?.numbers).toMatchObject({ readRepairs: 0 })
     const other = await open([await openClusterNode()])
-    const itsReport = await createClusterReporter(other, node.httpPort)()
+    const itsReport = await createClusterReporter(other, { httpPorts: [node.httpPort] })()
     expect(itsReport.nodes[0]).toMatchObject({ numbers: undefined })
   })
 })

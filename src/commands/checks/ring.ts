@@ -6,7 +6,11 @@ import type { RingState } from '../../store/blog/blog.ts'
 import { note, ok, wrong, formatNames, formatAge, type Findings } from './finding.ts'
 
 export async function checkSettled({ blog }: CheckContext): Promise<Findings> {
-  return assessSettled({ ...(await blog.health()), troubleAgeMs: blog.ring.state().troubleAgeMs })
+  return assessSettled({
+    ...(await blog.health()),
+    troubleAgeMs: blog.ring.state().troubleAgeMs,
+    isRebalancing: blog.monitoring.status().state === 'rebalancing',
+  })
 }
 
 export function checkDisks({ blog, isEmbedded }: CheckContext): Findings {
@@ -16,6 +20,7 @@ export function checkDisks({ blog, isEmbedded }: CheckContext): Findings {
 interface SettledFacts {
   readonly answers: boolean
   readonly isSettled: boolean
+  readonly isRebalancing?: boolean
   /** The time since any server saw a node fail or recover, if one has. */
   readonly troubleAgeMs?: number | undefined
 }
@@ -27,6 +32,10 @@ export function assessSettled(facts: SettledFacts): Findings {
   const { troubleAgeMs: ageMs } = facts
   const seen = ageMs === undefined ? '' : ` (last seen ${Math.round(ageMs / 1_000)} s ago)`
   const minutes = limits.unsettledMs / 60_000
+  if (facts.isRebalancing === true) {
+    const advice = `this clears automatically ${minutes} minutes after the last transfer`
+    return [note('partitions have changed owner: "not found" is not reliable yet', advice)]
+  }
   return [
     note(
       `the store is reachable, but a node is down or recovering${seen}: "not found" is not reliable yet`,

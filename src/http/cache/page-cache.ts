@@ -192,9 +192,7 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
 
   function getFallback(key: string): PageHit | undefined {
     const entry = entries.peek(key)
-    if (!entry) return undefined
-    stale += 1
-    return toStaleHit(entry)
+    return entry && countHit(toStaleHit(entry))
   }
 
   async function render(
@@ -218,10 +216,9 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
       })
     } catch (error) {
       const entry = entries.peek(key)
-      const found = isStoreOutage(error) ? getFallback(key) : undefined
-      if (!entry || !found) throw error
+      if (!entry || !isStoreOutage(error)) throw error
       entry.failedAtMs = clock.monotonicMs()
-      return { found, isCurrent: true }
+      return { found: toStaleHit(entry), isCurrent: true }
     }
   }
 
@@ -262,6 +259,12 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
     return { found, due: ageMs >= freshMs && aheadMs <= 0 && 'afterwards' }
   }
 
+  /** Counts a lookup that waited for a render. @param found - undefined if the render failed. */
+  function countRender(found: PageHit | undefined): void {
+    if (found?.isStale === true) stale += 1
+    else misses += 1
+  }
+
   function countHit(found: PageHit): PageHit {
     if (found.isStale) stale += 1
     else hits += 1
@@ -289,13 +292,17 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
           const refreshed = refresh(key, renderPage)
           if (lookup.found.isStale) {
             const retry = await waitAtMost(clock, retryWaitMs, refreshed, () => undefined)
-            if (retry.kind === 'done' && retry.value !== undefined) return retry.value
+            if (retry.kind === 'done' && retry.value !== undefined) {
+              countRender(retry.value)
+              return retry.value
+            }
           }
           return countHit(lookup.found)
         }
       }
-      misses += 1
-      return renderings.get(key, renderPage)
+      const rendered = renderings.get(key, renderPage)
+      rendered.then(countRender, () => countRender(undefined))
+      return rendered
     },
     revalidate: (key, renderPage) => renderings.get(key, renderPage),
     entries: () => entries.entries(),

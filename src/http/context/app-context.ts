@@ -5,6 +5,7 @@ import type { Clock, Downloads, Log, ImageScaler } from '../../kernel/ports.ts'
 import type { Search } from '../../search/search.ts'
 import type { SpamClassifier } from '../../spam/classifier.ts'
 import type { Blog, OtherSite } from '../../store/blog/blog.ts'
+import type { ListedServer, ServerIdentity } from '../../store/blog/monitoring-operations.ts'
 import type { PageServer } from '../cache/serve-page.ts'
 import type { Assets } from '../files/assets.ts'
 import type { Uploads } from '../files/uploads.ts'
@@ -229,12 +230,35 @@ export interface ReportedFinding {
   readonly advice: string | undefined
 }
 
+/** A ring member according to one node's `/stats`. It need not be in RIAK_NODES. */
+export interface ReportedMember {
+  readonly name: string
+  readonly partitions: number
+  readonly isConnected: boolean
+}
+
+export interface ReportedServers {
+  readonly own: ServerIdentity
+  /** Undefined if the list could not be read. */
+  readonly others: readonly ListedServer[] | undefined
+}
+
+export interface CommandOutput {
+  readonly text: string
+  readonly hasFailed: boolean
+}
+
 export interface ClusterReport {
   /** Whether the store is a single node embedded in this process. */
   readonly isEmbedded: boolean
   readonly nodes: readonly ReportedNode[]
   /** Each partition's owner in ring order, or undefined if unknown. Empty if the cluster does not expose ownership. */
   readonly owners: readonly (string | undefined)[]
+  /** Undefined if no node's `/stats` is accessible. */
+  readonly members?: readonly ReportedMember[] | undefined
+  /** The output of RIAK_TRANSFERS_COMMAND, if it is set. */
+  readonly transfers?: CommandOutput | undefined
+  readonly servers?: ReportedServers | undefined
   /** Problems first, then informational findings. */
   readonly findings: readonly ReportedFinding[]
   /** The command that runs riak-admin on this cluster. */

@@ -4,7 +4,7 @@ import type { Hono } from 'hono'
 
 import { acceptedEncodings, matchesIfNoneMatch } from '../request/headers.ts'
 import type { Asset } from '../files/assets.ts'
-import type { Metrics } from './metrics.ts'
+import type { Metrics } from '../metrics/metrics.ts'
 import { mediaPolicy } from '../request/security.ts'
 import type { AppContext } from '../context/app-context.ts'
 import type { BlogHealth } from '../../store/blog/blog.ts'

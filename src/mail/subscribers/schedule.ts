@@ -29,7 +29,7 @@ function weeklyMs(afterMs: number, zone: string): number {
 
 /** Leaves out posts that were withdrawn while they are due. */
 export async function readSchedule(
-  { blog, clock }: SubscriberMailOptions,
+  { blog, clock }: Pick<SubscriberMailOptions, 'blog' | 'clock'>,
   announced: readonly Announcement[],
 ): Promise<Schedule> {
   const schedule: Record<Frequency, DuePost[]> = { each: [], weekly: [] }

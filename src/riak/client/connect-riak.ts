@@ -189,6 +189,7 @@ function createClient(dispatcher: Dispatcher): kv.RiakKv {
     },
     health: () => dispatcher.health(),
     times: () => dispatcher.times(),
+    onCall: dispatcher.completedCalls.add,
     counts: () => ({ ...dispatcher.counts }),
     stop() {
       dispatcher.stop()

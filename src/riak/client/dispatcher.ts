@@ -19,11 +19,13 @@
  * Source: Dean, Barroso, "The Tail at Scale", CACM 56(2), 2013.
  */
 
+import { Listeners } from '../../kernel/async.ts'
 import { OperationError, type StoreError, type StoreErrorCode } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock, Log, Timer } from '../../kernel/ports.ts'
 import type { NodeAddress } from '../addresses.ts'
-import { callKinds, noCalls, type CallKind, type NodeTimes, type RiakHealth } from '../riak-kv.ts'
+import { callKinds, noCalls } from '../riak-kv.ts'
+import type { CallKind, CompletedCall, NodeTimes, RiakHealth } from '../riak-kv.ts'
 import { parseDiskFailure, toStoreError } from '../to-store-error.ts'
 import { withMembershipCheck } from './membership-check.ts'
 import { deadline, type ExchangeResult, type Exchange } from './connection.ts'
@@ -60,6 +62,7 @@ export class Dispatcher {
   readonly #hedging: HedgingPolicy
   /** Requests sent so far. */
   readonly counts: Record<CallKind, number> = { ...noCalls }
+  readonly completedCalls: Listeners<[CompletedCall]> = new Listeners()
   /** Waiting jobs, in FIFO order. */
   readonly #queue = new Set<Job>()
   /** Jobs to retry, which take priority. */
@@ -116,9 +119,15 @@ export class Dispatcher {
     return new Promise<T>((resolve, reject) => {
       this.#admit(call)
       const lifeMs = call.timeoutMs + riakGraceMs
-      const job = new Job(call, this.#clock.monotonicMs() + lifeMs, (result) => {
+      const startedMs = this.#clock.monotonicMs()
+      const job = new Job(call, startedMs + lifeMs, (result) => {
         if ('error' in result) reject(result.error)
         else resolve(result.value as T)
+        this.completedCalls.emit({
+          kind: call.kind,
+          durationMs: this.#clock.monotonicMs() - startedMs,
+          errorCode: 'error' in result ? result.error.code : undefined,
+        })
       })
       job.deadline = deadline(this.#clock, lifeMs, () => this.#expire(job))
       this.#enqueue(job, this.#queue)
@@ -138,7 +147,7 @@ export class Dispatcher {
     for (const pool of this.#pools) pool.stop()
   }
 
-  #admit({ bytes }: Call): void {
+  #admit({ kind, bytes }: Call): void {
     if (this.#isStopped) throw new OperationError('BLOG_UNAVAILABLE', 'the client was stopped')
     const waiting = this.#waiting
     if (
@@ -146,6 +155,7 @@ export class Dispatcher {
       (waiting > 0 && this.#waitingBytes + bytes > riakQueueBytesMax)
     ) {
       const message = `too many requests are waiting for a Riak connection: ${waiting}`
+      this.completedCalls.emit({ kind, durationMs: 0, errorCode: 'BLOG_OVERLOADED' })
       throw new OperationError('BLOG_OVERLOADED', message)
     }
   }

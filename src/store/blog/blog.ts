@@ -23,6 +23,7 @@ import type { AdminPostList, Drafts } from './authoring-operations.ts'
 import type { ChangeLog } from './change-operations.ts'
 import type { Erasures } from './erasure-operations.ts'
 import type { Media } from './media-operations.ts'
+import type { Monitoring, Ring } from './monitoring-operations.ts'
 import type { PostEntry, PostInput, PostView, Relations } from './post-view.ts'
 import type { OtherSites, Views, ChangeFeed, LocalState } from './site-operations.ts'
 import type { DeliveryRecords, Newsletter, Subscribers } from './subscriber-operations.ts'
@@ -38,6 +39,7 @@ export type * from './backup-operations.ts'
 export type * from './authoring-operations.ts'
 export type * from './erasure-operations.ts'
 export type * from './media-operations.ts'
+export type * from './monitoring-operations.ts'
 export type * from './post-view.ts'
 export type * from './site-operations.ts'
 export type * from './subscriber-operations.ts'
@@ -369,42 +371,6 @@ export interface SiblingState {
   readonly refused: number
 }
 
-/** Cluster state according to the ring probes. */
-export interface RingState {
-  /** Whether "not found" results are reliable (`src/store/README.md`). */
-  readonly isSettled: boolean
-  /** Nodes that own partitions, whether up or down. Absent before the first probe. */
-  readonly nodes?: readonly string[]
-  /** Number of primary replicas of the probe keys that are replaced by fallbacks. */
-  readonly fallbacks?: number
-  /** Time since any server last observed a node failure. Absent if none is known. */
-  readonly troubleAgeMs?: number
-  /** Nodes known to have lost data, for example after being restored from an old backup. */
-  readonly incompleteNodes?: readonly string[]
-  /** The name of this data centre (RINGPOST_CENTRE). */
-  readonly centre?: string
-  /** Known data centres that replicate with this one. */
-  readonly otherCentres?: readonly RemoteDataCentre[]
-  /** Remote writes since this time (epoch ms) may still arrive. Absent if replication is not lagging. */
-  readonly lateSinceMs?: number
-}
-
-export interface RemoteDataCentre {
-  readonly name: string
-  /** Time since the last update from that data centre. */
-  readonly ageMs: number
-  /** Whether replication from that data centre has stalled. */
-  readonly isSilent: boolean
-}
-
-/** Detects unreachable nodes, including those that this server does not connect to. */
-export interface Ring {
-  /** Idempotent. Resolves after the first probe or after 1.5 s. The store is unsettled until then. */
-  start(): Promise<void>
-  stop(): void
-  state(): RingState
-}
-
 export interface BlogHealth {
   readonly answers: boolean
   readonly isSettled: boolean
@@ -449,6 +415,7 @@ export interface Blog {
   readonly newsletter: Newsletter
   readonly deliveries: DeliveryRecords
   readonly ring: Ring
+  readonly monitoring: Monitoring
   readonly otherSites: OtherSites
   siblings(): SiblingState
   /** The approximate total of spam comments. @returns undefined if the counter is unavailable. */

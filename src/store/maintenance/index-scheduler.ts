@@ -128,7 +128,11 @@ export class NightlyIndexScheduler implements IndexScheduler {
       // Another server may have done it while we waited for the lease.
       this.#verifiedMs = await lease.doneMs()
       if (await this.#isDue()) await this.#verifyAndRepair(this.#renewing(pace))
-      else await lease.release()
+      else {
+        // The other server's result supersedes ours.
+        this.#last = {}
+        await lease.release()
+      }
     }
     // Done for this night, by this or another server.
     const now = clock.nowMs()

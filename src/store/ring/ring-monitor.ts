@@ -21,7 +21,7 @@ import { Watermark, Watermarks } from '../objects/watermark.ts'
 import { isRetryableError } from '../objects/quorums.ts'
 import { DataCentres } from './data-centres.ts'
 import { DiskCanaries } from './disk-canaries.ts'
-import { RingView } from './ring-view.ts'
+import { RingView, type OwnerChange } from './ring-view.ts'
 import type { ClusterState } from '../objects/cluster-state.ts'
 import type { StoreCore } from '../objects/core.ts'
 
@@ -29,6 +29,8 @@ import type { StoreCore } from '../objects/core.ts'
 export const ringWaitMs = 500
 /** How long startup waits for the first probe. */
 export const ringFirstWaitMs = 1_500
+/** How long an ownership change is reported. */
+const moveRetentionMs = 3_600_000
 
 export interface RingMonitorOptions extends Omit<StoreCore, 'objects' | 'queue'> {
   /** When any server last saw a node down. */
@@ -64,6 +66,8 @@ export class RingMonitor implements Ring {
   #probing: Promise<void> | undefined
   #isFirst = true
   #isNodeDown = false
+  /** The latest change of each partition, newest first, with its monotonic time. */
+  #moves: readonly (OwnerChange & { readonly atMs: number })[] = []
 
   constructor(options: RingMonitorOptions) {
     this.#options = options
@@ -86,7 +90,11 @@ export class RingMonitor implements Ring {
   }
 
   state(): RingState {
-    const { cluster, disks, centres } = this.#options
+    const { clock, cluster, disks, centres } = this.#options
+    const moves = this.#moves.map(({ atMs, ...move }) => ({
+      ...move,
+      ageMs: clock.monotonicMs() - atMs,
+    }))
     const age = cluster.failureAgeMs()
     const incompleteNodes = disks.incompleteNodes()
     const otherCentres = centres.others()
@@ -96,6 +104,7 @@ export class RingMonitor implements Ring {
       ...(this.#probedMs === -Infinity
         ? {}
         : { nodes: this.#view.nodes(), fallbacks: this.#view.fallbacks }),
+      ...(moves.length === 0 ? {} : { moves }),
       ...(age === undefined ? {} : { troubleAgeMs: age }),
       ...(incompleteNodes.length === 0 ? {} : { incompleteNodes }),
       ...(centres.own === undefined ? {} : { centre: centres.own }),
@@ -208,14 +217,25 @@ export class RingMonitor implements Ring {
     }
   }
 
+  #recordMoves(changes: readonly OwnerChange[]): void {
+    const nowMs = this.#options.clock.monotonicMs()
+    const latest = new Map(changes.map((change) => [change.partition, { ...change, atMs: nowMs }]))
+    const earlier = this.#moves.filter(
+      ({ partition, atMs }) => !latest.has(partition) && nowMs - atMs < moveRetentionMs,
+    )
+    this.#moves = [...latest.values(), ...earlier]
+  }
+
   #applyResults(results: readonly KeyProbe[]): void {
     const { cluster, log } = this.#options
-    let hasMoved = false
+    const changes: OwnerChange[] = []
     for (const { key, preflist, presence } of results) {
-      if (preflist !== undefined) hasMoved = this.#view.recordOwners(key, preflist) || hasMoved
+      if (preflist !== undefined) changes.push(...this.#view.recordOwners(key, preflist))
       if (presence === 'timeout') cluster.recordTimeout()
       else this.#view.recordPresence(key, presence)
     }
+    this.#recordMoves(changes)
+    const hasMoved = changes.length > 0
     if (hasMoved) log.write('info', 'partition ownership has changed', {})
     const isNodeDown = this.#view.fallbacks > 0
     if (isNodeDown || hasMoved) cluster.recordFailure()

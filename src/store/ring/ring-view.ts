@@ -18,6 +18,9 @@
 
 import { limits } from '../../kernel/limits.ts'
 import type { PreflistEntry } from '../../riak/riak-kv.ts'
+import type { PartitionMove } from '../blog/blog.ts'
+
+export type OwnerChange = Omit<PartitionMove, 'ageMs'>
 
 export class RingView {
   /** Partition → its owner. */
@@ -39,19 +42,19 @@ export class RingView {
     return [...keys].slice(0, limits.ringKeysMax)
   }
 
-  /** @returns whether a partition has a new owner, which may not have all its data yet. */
-  recordOwners(key: string, preflist: readonly PreflistEntry[]): boolean {
+  /** @returns the partitions with a new owner, which may not have all their data yet. */
+  recordOwners(key: string, preflist: readonly PreflistEntry[]): readonly OwnerChange[] {
     const partitions = preflist.map(({ partition }) => partition)
     this.#partitionsByKey.set(key, partitions)
-    let hasMoved = false
+    const changes: OwnerChange[] = []
     for (const { partition, node, isPrimary } of preflist) {
       // Fallbacks are not owners.
       if (!isPrimary) continue
       const owner = this.#owners.get(partition)
       this.#owners.set(partition, node)
-      hasMoved ||= owner !== undefined && owner !== node
+      if (owner !== undefined && owner !== node) changes.push({ partition, from: owner, to: node })
     }
-    return hasMoved
+    return changes
   }
 
   /** @param missing - how many of the key's primaries are down. */

@@ -38,6 +38,7 @@ test.each([
       secret: 'secret',
       rendered,
       spamCheck: unsetCheck,
+      metrics: { isScraped: () => false, recordBacklog: vi.fn(), recordEmail: vi.fn() },
     }
     await openWorkers(environment, machine, site).once()
     expect(queries.map(({ mock }) => mock.calls.length > 0)).toEqual(queries.map(() => polls))

@@ -8,7 +8,7 @@ function probe(view: RingView, ring: FakeRing, explored: number = limits.ringExp
   let hasMoved = false
   let isNodeDown = false
   for (const key of keys) {
-    hasMoved = view.recordOwners(key, ring.preflist(key)) || hasMoved
+    hasMoved = view.recordOwners(key, ring.preflist(key)).length > 0 || hasMoved
     const missing = ring.missing(key)
     view.recordPresence(key, missing)
     isNodeDown ||= missing > 0

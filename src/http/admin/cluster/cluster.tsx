@@ -11,6 +11,7 @@ import { type AdminMessages, fill, fillWith } from '../../i18n/messages.ts'
 import { adminPage, type AdminContext } from '../common/admin-page.tsx'
 import { Stats, InEnglish, Svg } from '../common/components.tsx'
 import { groupBy } from '../../../kernel/group-by.ts'
+import { OwnershipChanges, Servers } from './scale-out.tsx'
 
 interface RingShare {
   readonly node: string
@@ -103,16 +104,22 @@ export async function show(context: AdminContext): Promise<Response> {
   const command = (
     <code>ringpost export FILE.zip{web.isAdditionalSite ? ` --site ${web.blog.site}` : ''}</code>
   )
-  const isHealthy = answers && state.isSettled && report?.nodes.some(isUnreachable) !== true
+  const isRebalancing = web.blog.monitoring.status().state === 'rebalancing'
+  const isHealthy =
+    answers && (state.isSettled || isRebalancing) && report?.nodes.some(isUnreachable) !== true
   return adminPage(context, {
     title: menu.cluster.label,
     children: (
       <>
         <div class={isHealthy ? 'notice' : 'notice bad'} role={isHealthy ? 'status' : 'alert'}>
           <p>{answers ? messages.responding : messages.notResponding}</p>
-          <p>{describeRingState(locale, state, report)}</p>
+          <p>{isRebalancing ? messages.rebalancing : describeRingState(locale, state, report)}</p>
         </div>
         {report === undefined ? <p>{messages.statusUnavailable}</p> : <Report report={report} />}
+        {report?.isEmbedded === false ? (
+          <OwnershipChanges report={report} moves={state.moves ?? []} nowMs={web.clock.nowMs()} />
+        ) : null}
+        {report === undefined ? null : <Servers {...report} />}
         <h2>{messages.backup}</h2>
         <Stats figures={maintenanceStats} />
         <p class="hint">{fillWith(messages.maintenanceHint, { command })}</p>
@@ -142,7 +149,7 @@ function describeRingState(
 }
 
 function Report({ report }: { report: ClusterReport }): Child {
-  const { nodes, findings, admin, isEmbedded } = report
+  const { nodes, findings, isEmbedded } = report
   const messages = useAdminMessages().cluster
   return (
     <>
@@ -171,12 +178,7 @@ function Report({ report }: { report: ClusterReport }): Child {
       <p class="hint">{messages.latencyHint}</p>
       <h2>{messages.owners}</h2>
       <Ownership {...report} />
-      <p class="hint">
-        {isEmbedded ? messages.replicasOnOneDisk : messages.replicasOnRing}{' '}
-        {isEmbedded
-          ? null
-          : fillWith(messages.transfers, { command: <code>{admin} transfers</code> })}
-      </p>
+      <p class="hint">{isEmbedded ? messages.replicasOnOneDisk : messages.replicasOnRing}</p>
     </>
   )
 }

@@ -1,0 +1,31 @@
+/** Classifies the result of each attempt to send an email, for the metrics. */
+
+import { EmailDeferred, EmailRejected, MailboxMissing, type Mailer } from './mailer.ts'
+import { isAboutMailbox } from './smtp-replies.ts'
+
+/** `mailbox_error` concerns one recipient. `failed` may affect all email: the connection, the login or a quota. */
+export const emailResults = ['accepted', 'mailbox_error', 'failed'] as const
+export type EmailResult = (typeof emailResults)[number]
+
+function classifyFailure(error: unknown): EmailResult {
+  const isReply = error instanceof EmailRejected || error instanceof EmailDeferred
+  return error instanceof MailboxMissing || (isReply && isAboutMailbox(error.message))
+    ? 'mailbox_error'
+    : 'failed'
+}
+
+export function observeMailer<M extends Pick<Mailer, 'send'>>(
+  mailer: M,
+  onResult: (result: EmailResult) => void,
+): M {
+  const send: Mailer['send'] = async (email, to, signal) => {
+    try {
+      await mailer.send(email, to, signal)
+    } catch (error) {
+      if (signal?.aborted !== true) onResult(classifyFailure(error))
+      throw error
+    }
+    onResult('accepted')
+  }
+  return { ...mailer, send }
+}
