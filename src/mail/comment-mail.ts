@@ -10,13 +10,8 @@ import { limits } from '../kernel/limits.ts'
 import type { Blog, QueuedComment } from '../store/blog/blog.ts'
 import { composeModeratorEmail } from './moderator-email.ts'
 import { EmailDeferred, EmailRejected, type Mailer } from './mailer.ts'
-import {
-  createMailWorker,
-  withLease,
-  type MailWorker,
-  type Round,
-  type MailWorkerOptions,
-} from './mail-worker.ts'
+import { withLease, type BackgroundWorker, type Round, type WorkerPorts } from '../kernel/worker.ts'
+import { createMailWorker } from './mail-worker.ts'
 import { sendConcurrently } from './concurrent-send.ts'
 
 /** Notifications lag by this much, because other servers may still be storing earlier comments. */
@@ -26,7 +21,7 @@ export const moderatorEmailIntervalMs = 900_000
 /** The maximum number of comments of each status per email. */
 const mailCommentsMax = 20
 
-export interface CommentMailOptions extends MailWorkerOptions {
+export interface CommentMailOptions extends WorkerPorts {
   readonly blog: Pick<
     Blog,
     | 'replyNotifications'
@@ -50,7 +45,7 @@ interface CommentBatch {
   readonly comments: readonly QueuedComment[]
 }
 
-export function createCommentMail(options: CommentMailOptions): MailWorker {
+export function createCommentMail(options: CommentMailOptions): BackgroundWorker {
   const { blog, mailer, url, clock, log } = options
   const { replyNotifications, moderationEmailJob } = blog
 

@@ -20,13 +20,8 @@ import type {
 } from '../store/blog/blog.ts'
 import type { ReplyTemplates, EmailMessage } from './email-message.ts'
 import { EmailDeferred, EmailRejected, type Mailer } from './mailer.ts'
-import {
-  createMailWorker,
-  withLease,
-  type MailWorker,
-  type Round,
-  type MailWorkerOptions,
-} from './mail-worker.ts'
+import { withLease, type BackgroundWorker, type Round, type WorkerPorts } from '../kernel/worker.ts'
+import { createMailWorker } from './mail-worker.ts'
 import { sendConcurrently } from './concurrent-send.ts'
 import { isAboutMailbox } from './smtp-replies.ts'
 
@@ -36,7 +31,7 @@ const trackedRecipientsMax = 2_000
 export const replyEmailsPerHour = 10
 export const replyRateWindowMs = 3_600_000
 
-export interface ReplyMailOptions extends MailWorkerOptions {
+export interface ReplyMailOptions extends WorkerPorts {
   readonly notifications: ReplyNotifications
   readonly templates: ReplyTemplates
   readonly mailer: Mailer
@@ -66,7 +61,7 @@ export function shouldNotify(
   return wants === true && !isRemoved && !isOwn && stoppedMs <= seenOptOut
 }
 
-export function createReplyMail(options: ReplyMailOptions): MailWorker {
+export function createReplyMail(options: ReplyMailOptions): BackgroundWorker {
   const { notifications, templates, mailer, clock, log } = options
   /** Emails per recipient in the last hour. This only prevents floods, so it is not persisted. */
   const recentCounts = createLruCache<{ readonly sinceMs: number; count: number }>(

@@ -5,7 +5,7 @@ import { jittered, recurring } from '../kernel/async.ts'
 import { logStoreError } from '../kernel/errors.ts'
 import type { Machine } from '../bootstrap/machine.ts'
 import type { BacklogCounters } from '../mail/backlog.ts'
-import type { MailWorker } from '../mail/mail-worker.ts'
+import type { BackgroundWorker } from '../kernel/worker.ts'
 
 const sampleIntervalMs = 60_000
 
@@ -16,7 +16,7 @@ interface BacklogSamplerOptions extends Pick<Machine, 'clock' | 'random' | 'log'
 }
 
 /** It is independent of the senders, which may be blocked or backing off just when the count matters. */
-export function createBacklogSampler(options: BacklogSamplerOptions): MailWorker {
+export function createBacklogSampler(options: BacklogSamplerOptions): BackgroundWorker {
   const { site, counters, metrics, clock, random, log } = options
   let isStopped = false
   const sample = async (): Promise<void> => {

@@ -20,7 +20,7 @@ import {
   type MailAccount,
   type Mailer,
 } from '../mail/mailer.ts'
-import type { MailWorker } from '../mail/mail-worker.ts'
+import type { BackgroundWorker } from '../kernel/worker.ts'
 import { createPostMail } from '../mail/subscribers/post-mail.ts'
 import { createConfirmationMail } from '../mail/subscribers/confirmation-mail.ts'
 import type { Blog } from '../store/blog/blog.ts'
@@ -53,7 +53,7 @@ export function openWorkers(
   environment: Environment,
   machine: Machine,
   site: WorkerSite,
-): MailWorker {
+): BackgroundWorker {
   const { clock, random, log } = machine
   const { blog, spamCheck: check } = site
   const { mail, centre, sendingCentre = centre } = environment
@@ -94,7 +94,7 @@ function openMail(
   mail: MailAccount,
   { clock, random, log }: Machine,
   site: WorkerSite,
-): MailWorker[] {
+): BackgroundWorker[] {
   const { blog, url } = site
   const { replyNotifications } = blog
   const { recordEmail } = site.metrics
@@ -155,7 +155,7 @@ const privateName = /^[^.]*$|\.(?:localhost|local|internal|lan|home\.arpa|test|e
 export function openMentions(
   machine: Pick<Machine, 'clock' | 'random' | 'log' | 'downloads'>,
   { blog, url, rendered }: Pick<WorkerSite, 'blog' | 'url' | 'rendered'>,
-): MailWorker | undefined {
+): BackgroundWorker | undefined {
   const host = new URL(url).hostname.replace(/^\[|[\].]$/g, '')
   if (isIP(host) === 0 ? privateName.test(host) : !isPublicAddress(host)) return undefined
   const { clock, random, log, downloads: web } = machine

@@ -13,8 +13,13 @@ import { systemActors } from '../../kernel/reserved-names.ts'
 import type { FetchFailure, PublicWeb } from '../../kernel/ports.ts'
 import { sha256 } from '../../kernel/ids.ts'
 import { unique } from '../../kernel/text.ts'
-import { createMailWorker, withLease, type MailWorker } from '../mail-worker.ts'
-import type { Round, MailWorkerOptions } from '../mail-worker.ts'
+import {
+  withLease,
+  type BackgroundWorker,
+  type Round,
+  type WorkerPorts,
+} from '../../kernel/worker.ts'
+import { createMailWorker } from '../mail-worker.ts'
 import type { Blog, MentionProgress, PostView } from '../../store/blog/blog.ts'
 
 /** The maximum number of targets per post. As many removed links may also be pending. */
@@ -26,7 +31,7 @@ const overlapMs = 120_000
 /** The first scan goes back only this far, because older posts may come from a backup. */
 const initialLookbackMs = 600_000
 
-export interface MentionOptions extends MailWorkerOptions {
+export interface MentionOptions extends WorkerPorts {
   readonly blog: Pick<Blog, 'mentions' | 'postScan' | 'health' | 'ring'>
   readonly web: PublicWeb
   /** Whether readers can open the post at this time. */
@@ -45,7 +50,7 @@ function withDue(progress: MentionProgress, dueMs: number | undefined): MentionP
   return { source, version, links, waiting, tries, ...(dueMs === undefined ? {} : { dueMs }) }
 }
 
-export function createMentionSender(options: MentionOptions): MailWorker {
+export function createMentionSender(options: MentionOptions): BackgroundWorker {
   const { blog, web, isPublic, findLinks, clock, log } = options
   const { mentions } = blog
 

@@ -1,7 +1,8 @@
 /** Sends subscription confirmation emails (double opt-in). */
 
 import { limits } from '../../kernel/limits.ts'
-import { createMailWorker, withLease, type MailWorker, type Round } from '../mail-worker.ts'
+import { withLease, type BackgroundWorker, type Round } from '../../kernel/worker.ts'
+import { createMailWorker } from '../mail-worker.ts'
 import { connectionsMax } from '../concurrent-send.ts'
 import {
   deliverAll,
@@ -15,7 +16,7 @@ import {
 /** How often expired unconfirmed addresses are purged. */
 const purgeIntervalMs = 3_600_000
 
-export function createConfirmationMail(options: SubscriberMailOptions): MailWorker {
+export function createConfirmationMail(options: SubscriberMailOptions): BackgroundWorker {
   const { blog, templates, clock } = options
   const { subscribers } = blog
   let purgedAtMs = -Infinity

@@ -10,7 +10,7 @@ import {
   type BulkMailer,
   type MailRate,
 } from '../mailer.ts'
-import type { Round, MailWorkerOptions } from '../mail-worker.ts'
+import type { Round, WorkerPorts } from '../../kernel/worker.ts'
 import { sendConcurrently } from '../concurrent-send.ts'
 import { isAboutMailbox } from '../smtp-replies.ts'
 
@@ -20,7 +20,7 @@ export const failuresInRowMax = 5
 /** SMTP replies are truncated to this length for storage. */
 const replyCharsMax = 300
 
-export interface SubscriberMailOptions extends MailWorkerOptions {
+export interface SubscriberMailOptions extends WorkerPorts {
   readonly blog: Pick<Blog, 'subscribers' | 'newsletter' | 'deliveries' | 'settings'>
   readonly templates: SubscriberTemplates
   /** Called for each round that has something to send. */

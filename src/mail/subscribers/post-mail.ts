@@ -9,7 +9,8 @@
 import { StoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { NodeWait, SendingState } from '../../store/blog/blog.ts'
-import { createMailWorker, withLease, type MailWorker, type Round } from '../mail-worker.ts'
+import { withLease, type BackgroundWorker, type Round } from '../../kernel/worker.ts'
+import { createMailWorker } from '../mail-worker.ts'
 import { maySend } from './circuit-breaker.ts'
 import { isAnyDue, type SubscriberMailOptions } from './deliver.ts'
 import { PostRound } from './post-round.ts'
@@ -18,7 +19,7 @@ import { newestDueMs, readSchedule, waitingReaders, type Schedule } from './sche
 /** While nodes are down, emails wait this long: a server on the other side of a partition would send them too. */
 const nodeWaitMs = 3_600_000
 
-export function createPostMail(options: SubscriberMailOptions): MailWorker {
+export function createPostMail(options: SubscriberMailOptions): BackgroundWorker {
   const { blog, clock, log } = options
   const { subscribers, newsletter } = blog
 

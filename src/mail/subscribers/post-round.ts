@@ -15,7 +15,7 @@ import type {
   Subscriber,
 } from '../../store/blog/blog.ts'
 import type { EmailMessage } from '../email-message.ts'
-import type { Round } from '../mail-worker.ts'
+import { backoffMs, type Round } from '../../kernel/worker.ts'
 import { CircuitBreaker } from './circuit-breaker.ts'
 import { deliverAll, type Deliver, type Failure, type SubscriberMailOptions } from './deliver.ts'
 import { planEmail, type EmailPlan } from './email-plan.ts'
@@ -260,8 +260,8 @@ export class PostRound {
     const failures = Math.max(...plan.posts.map((post) => post.failures)) + 1
     const isDropped = failure.isMailboxMissing && (isConclusive || failures >= missingReportsMax)
     const longestMs = failure.kind === 'unavailable' ? limits.mailBackoffMsMax : backoffMsMax
-    const backoffMs = Math.min(limits.mailRetryMs * 2 ** (failures - 1), longestMs)
-    const retryMs = isDropped ? null : this.#options.clock.nowMs() + backoffMs
+    const delayMs = backoffMs({ firstMs: limits.mailRetryMs, maxMs: longestMs }, failures)
+    const retryMs = isDropped ? null : this.#options.clock.nowMs() + delayMs
     const missed = plan.posts.map((post) => ({ ...post, failures, retryMs }))
     await this.#saveProgress(reader, { missed, isDropped })
   }

@@ -20,13 +20,19 @@ export class Lease implements LeasedJob {
   /** An id of this server. */
   readonly #holder: string
   readonly #key: string
+  readonly #takeoverMs: number
+  /** The last renewal by another server, and when this server first read it, in monotonic ms. */
+  #observed: { readonly clock: number; readonly atMs: number } | undefined
 
   constructor(options: {
     readonly objects: Objects
     readonly clock: Clock
     readonly holder: string
     readonly key: string
+    /** Takes over early after observing no renewal for this long. Unlike a short expiry, this tolerates clock skew. */
+    readonly takeoverMs?: number
   }) {
+    this.#takeoverMs = options.takeoverMs ?? Infinity
     this.#objects = options.objects
     this.#clock = options.clock
     this.#holder = options.holder
@@ -39,7 +45,7 @@ export class Lease implements LeasedJob {
 
   async acquire(): Promise<boolean> {
     const held = (await this.#entries()).get('lease')
-    if (this.#isHeldByOther(held)) return false
+    if (held !== undefined && this.#isHeldByOther(held) && !this.#isAbandoned(held)) return false
     const stored = await this.#put('lease', this.#clock.nowMs() + limits.leaseMs, held)
     return stored.get('lease')?.version === this.#holder
   }
@@ -61,6 +67,12 @@ export class Lease implements LeasedJob {
   #isHeldByOther(held: Entry<CatalogRow> | undefined): boolean {
     const remainingMs = storedTime(held) - this.#clock.nowMs()
     return held?.version !== this.#holder && remainingMs > 0 && remainingMs <= 2 * limits.leaseMs
+  }
+
+  #isAbandoned({ clock }: Entry<CatalogRow>): boolean {
+    const nowMs = this.#clock.monotonicMs()
+    if (this.#observed?.clock !== clock) this.#observed = { clock, atMs: nowMs }
+    return nowMs - this.#observed.atMs >= this.#takeoverMs
   }
 
   async #entries(): Promise<ReadonlyMap<string, Entry<CatalogRow>>> {

@@ -4,7 +4,7 @@ import { limits } from '../../../src/kernel/limits.ts'
 import type { EmailMessage } from '../../../src/mail/email-message.ts'
 import { createCommentMail, moderatorEmailIntervalMs } from '../../../src/mail/comment-mail.ts'
 import { EmailDeferred, EmailRejected } from '../../../src/mail/mailer.ts'
-import type { MailWorker } from '../../../src/mail/mail-worker.ts'
+import type { BackgroundWorker } from '../../../src/kernel/worker.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
@@ -21,14 +21,14 @@ const password = 'a good long password'
 let clock: VirtualClock
 let riak: MemoryRiakKv
 let blog: Blog
-let mail: MailWorker
+let mail: BackgroundWorker
 let sent: Sent[]
 let isDown: boolean
 /** The SMTP error to return for each recipient. */
 const failures = new Map<string, Error>()
 let postId: string
 
-const createWorker = (target: Blog): MailWorker =>
+const createWorker = (target: Blog): BackgroundWorker =>
   createCommentMail({
     blog: target,
     mailer: {
@@ -54,7 +54,7 @@ async function comment(body: string, verdict: 'pending' | 'approved' = 'pending'
   return added!.comment.id
 }
 
-async function pollAfter(ms: number, by: MailWorker = mail): Promise<void> {
+async function pollAfter(ms: number, by: BackgroundWorker = mail): Promise<void> {
   clock.advance(ms)
   await by.once()
 }

@@ -10,7 +10,7 @@ import {
 } from '../../../src/mail/reply-mail.ts'
 import type { EmailMessage } from '../../../src/mail/email-message.ts'
 import { EmailDeferred, EmailRejected, smtpReplyTimeoutMs } from '../../../src/mail/mailer.ts'
-import { mailStopMs, type MailWorker } from '../../../src/mail/mail-worker.ts'
+import { stopGraceMs, type BackgroundWorker } from '../../../src/kernel/worker.ts'
 import type { Blog, ReaderChoice } from '../../../src/store/blog/blog.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
@@ -29,7 +29,7 @@ interface Sent extends EmailMessage {
 let clock: VirtualClock
 let riak: MemoryRiakKv
 let blog: Blog
-let mail: MailWorker
+let mail: BackgroundWorker
 let sent: Sent[]
 let isDown: boolean
 let isHanging: boolean
@@ -40,7 +40,7 @@ const failures = new Map<string, Error>()
 let tries: number
 let postId: string
 
-const createWorker = (target: Blog): MailWorker =>
+const createWorker = (target: Blog): BackgroundWorker =>
   createReplyMail({
     notifications: target.replyNotifications,
     templates: createReplyEmails({ blog: target, url: 'https://blog.example', secret }),
@@ -91,7 +91,7 @@ async function comment(options: CommentOptions = {}): Promise<string> {
 }
 
 /** Advances one poll interval and returns the emails sent. */
-async function nextMails(by: MailWorker = mail): Promise<readonly Sent[]> {
+async function nextMails(by: BackgroundWorker = mail): Promise<readonly Sent[]> {
   sent = []
   clock.advance(limits.mailPollMs)
   await by.once()
@@ -292,7 +292,7 @@ describe('reply email delivery', () => {
     const sending = nextMails()
     await vi.waitFor(() => expect(tries).toBe(1))
     const stopping = mail.stop()
-    clock.advance(mailStopMs)
+    clock.advance(stopGraceMs)
     await Promise.all([sending, stopping])
     isHanging = false
     clock.advance(limits.mailRetryMs)

@@ -6,7 +6,7 @@ import { createSubscriberEmails } from '../../../src/http/subscribers/emails.ts'
 import { limits } from '../../../src/kernel/limits.ts'
 import type { EmailMessage } from '../../../src/mail/email-message.ts'
 import { MailboxMissing, EmailDeferred, EmailRejected } from '../../../src/mail/mailer.ts'
-import type { MailWorker } from '../../../src/mail/mail-worker.ts'
+import type { BackgroundWorker } from '../../../src/kernel/worker.ts'
 import type { SubscriberMailOptions } from '../../../src/mail/subscribers/deliver.ts'
 import { createPostMail } from '../../../src/mail/subscribers/post-mail.ts'
 import { createConfirmationMail } from '../../../src/mail/subscribers/confirmation-mail.ts'
@@ -52,7 +52,7 @@ function optionsFor(target: Blog): SubscriberMailOptions {
 }
 
 /** Advances the clock, runs a round and returns `to: subject` for each email. */
-async function pollAfter(ms: number, mail: MailWorker = createPostMail(optionsFor(blog))) {
+async function pollAfter(ms: number, mail: BackgroundWorker = createPostMail(optionsFor(blog))) {
   accepted = []
   clock.advance(ms)
   await mail.once()
