@@ -18,6 +18,7 @@ const mayImport = {
   'src/spam': ['src/kernel', 'src/store', 'buckets'],
   'src/search': ['src/kernel', 'src/store', 'buckets'],
   'src/mail': ['src/kernel', 'src/store'],
+  'src/webhooks': ['src/kernel', 'src/store', 'buckets'],
   // The editor reuses the importer to convert pasted HTML and to escape formulas. This layer also renders the emails
   // that `src/mail` sends to readers.
   'src/http': [
@@ -29,6 +30,7 @@ const mayImport = {
     'src/search',
     'src/import',
     'src/mail',
+    'src/webhooks',
     'buckets',
   ],
   // The exporter defines the archive format, and the importer depends on that definition.
@@ -42,7 +44,15 @@ const mayImport = {
   ],
   'src/server': [
     ...['src/kernel', 'src/runtime', 'src/terminal', 'src/store', 'src/search', 'src/spam'],
-    ...['src/mail', 'src/http', 'src/export', 'src/import', 'src/bootstrap', 'buckets'],
+    ...[
+      'src/mail',
+      'src/webhooks',
+      'src/http',
+      'src/export',
+      'src/import',
+      'src/bootstrap',
+      'buckets',
+    ],
   ],
   'src/commands': [
     'src/bundler',
@@ -67,7 +77,7 @@ const mayImport = {
   // The simulator assembles servers and nodes with its own port implementations. Only `simulate`, `chaos` and `ringpost/testing` load it.
   'src/simulator': [
     ...['src/kernel', 'src/runtime', 'src/riak', 'src/store', 'src/search', 'src/spam'],
-    ...['src/mail', 'src/http', 'src/embedded', 'src/bootstrap', 'src/server'],
+    ...['src/mail', 'src/webhooks', 'src/http', 'src/embedded', 'src/bootstrap', 'src/server'],
     ...['src/commands', 'src/terminal', 'src/sync', 'buckets'],
   ],
   // `ringpost/testing`. No other layer imports it.
@@ -92,6 +102,7 @@ const folders = {
   'src/store/comments': ['blog', 'objects', 'listings', 'posts'],
   'src/store/erasing': ['blog', 'objects', 'media', 'listings', 'accounts', 'posts', 'comments'],
   'src/store/changes': ['blog', 'objects', 'ring', 'posts', 'comments'],
+  'src/store/webhooks': ['blog', 'objects', 'ring'],
   'src/store/backups': ['blog', 'objects', 'media', 'site', 'posts', 'comments'],
   'src/store/maintenance': [
     'blog',
@@ -163,6 +174,7 @@ const folders = {
   'src/http/admin/media': ['common'],
   'src/http/admin/moderation': ['common'],
   'src/http/admin/views': ['common'],
+  'src/http/admin/webhooks': ['common'],
   'src/http/admin/passkeys': ['common'],
   'src/http/admin/login': ['common', 'passkeys'],
   'src/http/admin/users': ['common', 'login'],
@@ -285,6 +297,7 @@ const packageOwners = {
   pino: '^src/runtime/',
   sharp: '^src/runtime/',
   'akismet-api': '^src/spam/',
+  standardwebhooks: '^src/webhooks/',
   '@zxcvbn-ts/(?:core|language-common|language-en)': '^src/runtime/',
   yauzl: '^src/export/',
   yazl: '^src/export/',

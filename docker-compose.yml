@@ -147,6 +147,8 @@ services:
       # Without a key every comment waits for a moderator (http://127.0.0.1:3000/admin/comments).
       AKISMET_KEY: ${AKISMET_KEY:-}
       AKISMET_MODE: ${AKISMET_MODE:-act}
+      # Private hosts that may receive webhooks.
+      RINGPOST_WEBHOOK_HOSTS: ${RINGPOST_WEBHOOK_HOSTS:-}
       # Email notifications to moderators about new comments.
       SMTP_URL: ${SMTP_URL:-}
       MAIL_FROM: ${MAIL_FROM:-}

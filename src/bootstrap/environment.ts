@@ -8,6 +8,7 @@ import { StoreError, systemCode } from '../kernel/errors.ts'
 import type { LogLevel } from '../kernel/ports.ts'
 import { siteNamePattern, defaultSiteName } from '../kernel/site-names.ts'
 import { tryDecodeUri, decodeUri, isEmailAddress, parseUrl, trimmedParts } from '../kernel/text.ts'
+import { parseWebhookHosts } from '../runtime/webhook-client.ts'
 import { parseAddresses, formatAddress } from '../riak/addresses.ts'
 import type { MailAccount, MailRate } from '../mail/mailer.ts'
 import type { RiakLogin } from '../riak/riak-kv.ts'
@@ -37,8 +38,10 @@ export interface Environment {
   readonly site: string
   /** The name of this data centre, if the cluster replicates with others. */
   readonly centre: string | undefined
-  /** The only data centre that sends email and webmentions. If undefined, all of them send. */
+  /** The only data centre that sends email, webmentions and webhooks. If undefined, all of them send. */
   readonly sendingCentre?: string | undefined
+  /** Private hosts that webhooks may be sent to, each with an optional port. */
+  readonly webhookHosts?: readonly string[] | undefined
   /** The public URL without a trailing slash. Defaults to one built from HOST and PORT. */
   readonly url: string | undefined
   /** Number of proxies whose `X-Forwarded-For` is trusted. */
@@ -147,6 +150,10 @@ const variables = {
   RINGPOST_CENTRE: siteName.optional(),
   RINGPOST_SENDING_CENTRE: siteName.optional(),
   RINGPOST_URL: origin.optional(),
+  RINGPOST_WEBHOOK_HOSTS: schemaFromParser(
+    'a comma-separated list of hosts with optional ports, such as builder.internal,127.0.0.1:9000',
+    parseWebhookHosts,
+  ).optional(),
   TRUST_PROXY: integerVariable(0, 32, 'a number of proxies from 0 to 32').default(0),
   AKISMET_KEY: z.string().optional(),
   AKISMET_URL: z
@@ -214,6 +221,7 @@ export function readEnvironment(
     site: data.RINGPOST_SITE,
     centre: data.RINGPOST_CENTRE,
     sendingCentre: data.RINGPOST_SENDING_CENTRE,
+    webhookHosts: data.RINGPOST_WEBHOOK_HOSTS,
     url: data.RINGPOST_URL,
     trustProxy: data.TRUST_PROXY,
     akismetKey: data.AKISMET_KEY,

@@ -33,6 +33,7 @@ export interface SiteDeps extends Pick<
   | 'search'
   | 'pictures'
   | 'downloads'
+  | 'webhookClient'
   | 'sendLetter'
   | 'imports'
   | 'sites'

@@ -72,6 +72,12 @@ export const faults = {
   siteAddress: 'must be a URL without a path, such as {example}',
   siteTaken: 'the site "{name}" already uses {host}',
   sitesMost: 'a server can host at most {count} sites',
+
+  privateHost:
+    '{host} is a private address; to allow it, add it to RINGPOST_WEBHOOK_HOSTS on the server',
+  urlCredentials: 'must not contain a username or password',
+  webhookEvents: 'select at least one event',
+  webhookLimit: 'a site can have at most {count} webhooks',
   firstSite: '"{name}" is the primary site of this server; set its URL with RINGPOST_URL',
   firstSiteAt: 'the primary site already uses {host}',
   hostWithoutName: 'the primary site is served at {host}; give this site its own hostname',

@@ -267,6 +267,19 @@ export interface PublicWeb extends Downloads {
   ): Promise<FetchFailure | undefined>
 }
 
+export interface PostContent {
+  readonly headers: Readonly<Record<string, string>>
+  readonly body: string
+}
+
+/** Posts to the public internet, and to private hosts that the operator allows. */
+export interface WebhookClient {
+  /** Whether the host is private and not allowed. False if it cannot be resolved. Opens no connection. */
+  isBlocked(url: URL): Promise<boolean>
+  /** Does not follow redirects or read the response body. @returns the HTTP status, if there was a response. */
+  post(url: string, content: PostContent, signal?: AbortSignal): Promise<number | FetchFailure>
+}
+
 export interface Network {
   /** @throws OperationError `BLOG_UNAVAILABLE` if the address is in use; the message names it. */
   listen(

@@ -18,7 +18,7 @@ import { brotliDecompress, inflateRaw, unzip } from 'node:zlib'
 
 import { systemCode } from '../kernel/errors.ts'
 import { limits } from '../kernel/limits.ts'
-import type { FetchOptions, FetchFailure, PublicWeb } from '../kernel/ports.ts'
+import type { FetchOptions, FetchFailure, PostContent, PublicWeb } from '../kernel/ports.ts'
 import { parseUrl } from '../kernel/text.ts'
 import { ipBytes } from '../kernel/ip-bytes.ts'
 
@@ -52,27 +52,59 @@ class DownloadError extends Error {
 
 interface RequestOptions extends DownloadOptions {
   /** Sent with POST, including after a redirect. */
-  readonly form?: URLSearchParams
+  readonly content?: PostContent
 }
 
 export function publicDownloads(options: DownloadOptions = {}): PublicWeb {
-  const exchange = async (url: string, bytesMax: number, all: RequestOptions) => {
-    const timeout = AbortSignal.timeout(all.wholeMs ?? fetchMs)
-    const signal = all.signal === undefined ? timeout : AbortSignal.any([timeout, all.signal])
-    try {
-      return await fetchWithRedirects(url, bytesMax, signal, all)
-    } catch (error) {
-      // This reference keeps `timeout` alive. Node.js 20 garbage-collects a signal that only `AbortSignal.any` refers
-      // to.
-      return toFetchFailure(error, timeout.aborted ? timeout : signal)
-    }
-  }
+  const exchange = (url: string, bytesMax: number, all: RequestOptions) =>
+    withTimeout(all, (signal) => fetchWithRedirects(url, bytesMax, signal, all))
   return {
     get: (url, bytesMax, overrides) => exchange(url, bytesMax, { ...options, ...overrides }),
     async post(url, form, overrides) {
-      const outcome = await exchange(url, 0, { ...options, ...overrides, form })
+      const headers = { 'Content-Type': 'application/x-www-form-urlencoded' }
+      const content = { headers, body: form.toString() }
+      const outcome = await exchange(url, 0, { ...options, ...overrides, content })
       return outcome instanceof Uint8Array ? undefined : outcome
     },
+  }
+}
+
+/** @returns the HTTP status, if there was a response. */
+export function postWithoutRedirects(
+  href: string,
+  content: PostContent,
+  options: DownloadOptions,
+): Promise<number | FetchFailure> {
+  return withTimeout(options, async (signal) => {
+    const url = allowedUrl(href, undefined, options)
+    const response = await sendRequest(url, signal, { ...options, content })
+    response.destroy()
+    return response.statusCode ?? 0
+  })
+}
+
+/** Whether the guard would reject a connection now. False if the DNS lookup fails. */
+export async function isPrivateHost(url: URL, options: DownloadOptions): Promise<boolean> {
+  const { resolve = resolveHost, isAllowed = isPublicAddress } = options
+  const host = bareHost(url)
+  const found = isIP(host) === 0 ? await resolve(host).catch(() => []) : [{ address: host }]
+  return found.some(({ address }) => !isAllowed(address))
+}
+
+const resolveHost = (host: string): Promise<readonly Address[]> => lookup(host, { all: true })
+const bareHost = (url: URL): string => url.hostname.replace(/^\[|\]$/g, '')
+
+async function withTimeout<T>(
+  options: DownloadOptions,
+  request: (signal: AbortSignal) => Promise<T>,
+): Promise<T | FetchFailure> {
+  const timeout = AbortSignal.timeout(options.wholeMs ?? fetchMs)
+  const signal = options.signal === undefined ? timeout : AbortSignal.any([timeout, options.signal])
+  try {
+    return await request(signal)
+  } catch (error) {
+    // This reference keeps `timeout` alive. Node.js 20 garbage-collects a signal that only `AbortSignal.any` refers to.
+    return toFetchFailure(error, timeout.aborted ? timeout : signal)
   }
 }
 
@@ -107,7 +139,7 @@ async function fetchWithRedirects(
     const response = await sendRequest(url, signal, options)
     const status = response.statusCode ?? 0
     const { location } = response.headers
-    if (options.form !== undefined && ((status >= 200 && status < 300) || status === 303)) {
+    if (options.content !== undefined && ((status >= 200 && status < 300) || status === 303)) {
       response.destroy()
       return new Uint8Array()
     }
@@ -138,7 +170,7 @@ function allowedUrl(href: string, base: URL | undefined, options: DownloadOption
   if (url.username !== '' || url.password !== '')
     throw new DownloadError('the URL contains credentials')
   // IP literals bypass the DNS lookup, so check them here. `URL` has normalised forms such as `0x7f.1`.
-  const host = url.hostname.replace(/^\[|\]$/g, '')
+  const host = bareHost(url)
   if (isIP(host) !== 0) assertAllowed(host, options)
   return url
 }
@@ -148,7 +180,7 @@ function assertAllowed(address: string, { isAllowed = isPublicAddress }: Downloa
 }
 
 function createGuardedLookup(options: DownloadOptions): LookupFunction {
-  const resolve = options.resolve ?? ((host: string) => lookup(host, { all: true }))
+  const resolve = options.resolve ?? resolveHost
   const checked = async (host: string): Promise<[Address, ...Address[]]> => {
     const [first, ...others] = await resolve(host)
     if (first === undefined) throw new DownloadError('the host has no IP address')
@@ -169,10 +201,10 @@ function sendRequest(
   signal: AbortSignal,
   options: RequestOptions,
 ): Promise<IncomingMessage> {
-  const { form, idleTimeoutMs = fetchIdleMs } = options
+  const { content, idleTimeoutMs = fetchIdleMs } = options
   return new Promise((resolve, reject) => {
     const request = (url.protocol === 'https:' ? httpsRequest : httpRequest)(url, {
-      method: form === undefined ? 'GET' : 'POST',
+      method: content === undefined ? 'GET' : 'POST',
       agent: false,
       lookup: createGuardedLookup(options),
       signal,
@@ -181,7 +213,7 @@ function sendRequest(
         Accept: options.accept ?? '*/*',
         'Accept-Encoding': 'identity',
         'User-Agent': options.agent ?? 'ringpost-import',
-        ...(form && { 'Content-Type': 'application/x-www-form-urlencoded' }),
+        ...content?.headers,
       },
     })
     request.on('timeout', () => {
@@ -189,7 +221,7 @@ function sendRequest(
     })
     request.on('error', reject)
     request.on('response', resolve)
-    request.end(form?.toString())
+    request.end(content?.body)
   })
 }
 

@@ -18,6 +18,7 @@ import {
 } from '../http/app.tsx'
 import { fileJournals } from '../runtime/journals.ts'
 import { atomicFile } from '../runtime/atomic-file.ts'
+import { createWebhookClient } from '../runtime/webhook-client.ts'
 import type { Search } from '../search/search.ts'
 import { limits } from '../kernel/limits.ts'
 import type { Blog, OtherSite } from '../store/blog/blog.ts'
@@ -87,6 +88,7 @@ export function openSite(
     search,
     pictures,
     downloads,
+    webhookClient: createWebhookClient(environment.webhookHosts),
     imports,
     ...(sender && { sendLetter: sender.send }),
     library,

@@ -1,4 +1,4 @@
-/** A site's background workers for Akismet reports, email and webmentions. */
+/** A site's background workers for Akismet reports, email, webmentions and webhooks. */
 
 import {
   type Metrics,
@@ -30,6 +30,8 @@ import { isIP } from 'node:net'
 import { isPublic } from '../../buckets/post-fields.ts'
 import { createMentionSender } from '../mail/mentions/sender.ts'
 import { isPublicAddress } from '../runtime/public-downloads.ts'
+import { createWebhookClient } from '../runtime/webhook-client.ts'
+import { createWebhookDispatcher } from '../webhooks/dispatcher.ts'
 import { createAkismetCheck } from '../spam/akismet-check.ts'
 import { openAkismetCalls } from '../spam/akismet-calls.ts'
 import { createReportWorker } from '../spam/report-worker.ts'
@@ -60,15 +62,18 @@ export function openWorkers(
   // A lease cannot exclude a data centre to which it has not replicated yet.
   const isSender = centre === sendingCentre
   const mentions = openMentions(machine, site)
+  const client = createWebhookClient(environment.webhookHosts)
   // Every data centre counts, so that the backlog stays visible if the sending one is down.
   const counters = {
     ...(mail && emailBacklogCounters(blog, clock)),
     ...(mentions && { webmention: () => countMentions(blog) }),
+    webhook: () => blog.webhooks.backlog(),
   }
   const workers = [
     createReportWorker({ reports: blog.reports, check, clock, random, log }),
     ...(isSender && mail !== undefined ? openMail(mail, machine, site) : []),
     isSender ? mentions : undefined,
+    isSender ? createWebhookDispatcher({ blog, client, clock, random, log }) : undefined,
     createBacklogSampler({ ...machine, site: blog.site, counters, metrics: site.metrics }),
   ].filter((worker) => worker !== undefined)
   let isStopped = false

@@ -59,6 +59,7 @@ import { openChangeFeed } from './maintenance/change-feed.ts'
 import { openMaintenance } from './maintenance/maintenance.ts'
 import { openMonitoring } from './maintenance/monitoring.ts'
 import { openViews } from './views/views.ts'
+import { openWebhooks } from './webhooks/webhooks.ts'
 import type { LocalWriteListener, StoreCore } from './objects/core.ts'
 
 export interface BlogOptions {
@@ -346,6 +347,7 @@ export function assembleBlog(options: BlogOptions): Blog {
     otherSites: others,
     changes,
     changeLog,
+    webhooks: openWebhooks(core, centres, changeLog),
     localState: openLocalState({
       ...core,
       settings,

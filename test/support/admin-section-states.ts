@@ -10,6 +10,7 @@ import type {
   ReportedNode,
 } from '../../src/http/context/app-context.ts'
 import { greekSettings } from './admin-states.ts'
+import { createFakeReceiver } from './fake-receiver.ts'
 import { memoryRiak } from './open-blog.ts'
 import { sentForm } from './sent-form.ts'
 import { severalSites, signIn } from './several-sites.ts'
@@ -37,6 +38,7 @@ export async function renderAdminSections(language: string): Promise<ReadonlyMap
   const app = openTestApp({
     cluster: () => Promise.resolve(report),
     imports: { last: () => last, begin: () => Promise.resolve() },
+    webhookClient: createFakeReceiver(),
   })
   app.blog.site_settings = { ...app.blog.site_settings, ...greekSettings, language: 'el' }
   for (const name of ['ann', 'bob']) app.blog.addAccount(name, name === 'ann' ? 'admin' : 'author')
@@ -70,6 +72,7 @@ export async function renderAdminSections(language: string): Promise<ReadonlyMap
   await readComments(client)
   await readPeople(client)
   await readTokens(client)
+  await readWebhooks(client)
   await readErasing(client)
   await readSettings(client)
   await readMedia(client)
@@ -174,6 +177,17 @@ async function readTokens({ visit: look, send }: AdminClient): Promise<void> {
   const id = /name="id" value="([^"]+)"/.exec(page)?.[1] ?? ''
   await send(path, { do: 'end', id })
   await send(path, { do: 'end', id: 'ω' })
+}
+
+async function readWebhooks({ visit, send }: AdminClient): Promise<void> {
+  const path = '/admin/webhooks'
+  const fields = { do: 'create', url: 'https://192.0.2.1/1', 'events[]': 'post.created' }
+  await send(path, { do: 'create', url: '' })
+  const id = /name="id" value="([^"]+)"/.exec(await send(path, fields))?.[1] ?? ''
+  await send(path, { ...fields, includePrivate: 'on' })
+  await visit(`${path}?id=${id}`)
+  await send(path, { do: 'test', id })
+  await send(path, { do: 'delete', id })
 }
 
 async function readErasing({ visit: look, send }: AdminClient): Promise<void> {

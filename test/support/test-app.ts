@@ -52,6 +52,7 @@ export function openTestApp(
     cluster?: NonNullable<AppDeps['cluster']>
     pictures?: NonNullable<AppDeps['pictures']>
     downloads?: NonNullable<AppDeps['downloads']>
+    webhookClient?: NonNullable<AppDeps['webhookClient']>
     imports?: NonNullable<AppDeps['imports']>
     /** By default, events are only recorded in `logged`. */
     log?: Log
@@ -87,6 +88,7 @@ export function openTestApp(
     ...(options.copies === undefined ? {} : { copies: options.copies }),
     ...(options.pictures === undefined ? {} : { pictures: options.pictures }),
     ...(options.downloads === undefined ? {} : { downloads: options.downloads }),
+    ...(options.webhookClient === undefined ? {} : { webhookClient: options.webhookClient }),
     ...(options.cluster === undefined ? {} : { cluster: options.cluster }),
     ...(options.imports === undefined ? {} : { imports: options.imports }),
   })

@@ -57,6 +57,7 @@ import * as tokens from './users/tokens.tsx'
 import * as settings from './settings.tsx'
 import * as sites from './sites/sites.tsx'
 import * as subscribers from './subscribers/subscribers.tsx'
+import * as webhooks from './webhooks/webhooks.tsx'
 
 /** The role is checked before `get`, `post` or `upload` is called. */
 export interface AdminRoute {
@@ -167,6 +168,7 @@ export const adminRoutes: readonly AdminRoute[] = [
     upload: subscribers.uploadFiles,
   },
   { path: tokens.path, ...tab('tokens'), get: tokens.show, post: tokens.submit },
+  { path: webhooks.path, ...tab('webhooks'), get: webhooks.show, post: webhooks.submit },
   { path: erasingPath, ...tab('erasing'), get: erasing.open, post: erasing.submit },
   { path: sites.path, ...tab('sites'), isFirstOnly: true, get: sites.show, post: sites.submit },
   { path: '/admin/cluster', ...tab('cluster'), get: cluster.show },

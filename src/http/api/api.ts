@@ -23,6 +23,7 @@ import { subscriberEndpoints } from './subscribers.ts'
 import { tagRenameEndpoint } from './tag-rename.ts'
 import { tagEndpoints } from './tags.ts'
 import { tokenEndpoints } from './tokens.ts'
+import { webhookEndpoints } from './webhooks.ts'
 import { viewsEndpoint } from './views.ts'
 
 export function routeApi(
@@ -41,6 +42,7 @@ export function routeApi(
     'Subscribers and views': [...subscriberEndpoints, viewsEndpoint],
     Site: siteEndpoints,
     Tokens: tokenEndpoints,
+    Webhooks: webhookEndpoints,
     Erasing: erasureEndpoints,
   }
   routeEndpoints(app, web, Object.values(groups).flat())

@@ -1,7 +1,7 @@
 /** The services and configuration that all of an app's routes share. */
 
 import type { ImportCounts } from '../../import/run/import-run.ts'
-import type { Clock, Downloads, Log, ImageScaler } from '../../kernel/ports.ts'
+import type { Clock, Downloads, Log, ImageScaler, WebhookClient } from '../../kernel/ports.ts'
 import type { Search } from '../../search/search.ts'
 import type { SpamClassifier } from '../../spam/classifier.ts'
 import type { Blog, OtherSite } from '../../store/blog/blog.ts'
@@ -68,6 +68,8 @@ export interface AppContext {
   readonly pictures?: ImageScaler
   /** If absent, remote images in pasted content are not downloaded. */
   readonly downloads?: Downloads
+  /** If absent, webhooks cannot be created or tested. */
+  readonly webhookClient?: WebhookClient
   /** Sends a transactional email immediately. Absent if email is not configured. */
   readonly sendLetter?: (
     email: Readonly<Record<'id' | 'blog' | 'subject' | 'text', string>> & {

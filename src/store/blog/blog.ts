@@ -21,6 +21,7 @@ import type { IncomingSave, ConflictView, RevisionSummary, RevisionView } from '
 import type { Backups, ImportLog } from './backup-operations.ts'
 import type { AdminPostList, Drafts } from './authoring-operations.ts'
 import type { ChangeLog } from './change-operations.ts'
+import type { Webhooks } from './webhook-operations.ts'
 import type { Erasures } from './erasure-operations.ts'
 import type { Media } from './media-operations.ts'
 import type { Monitoring, Ring } from './monitoring-operations.ts'
@@ -33,6 +34,7 @@ import type { AuthorReadTuning, ReadTuning, WriteTuning } from './tuning.ts'
 
 export type * from './account-operations.ts'
 export type * from './change-operations.ts'
+export type * from './webhook-operations.ts'
 export type * from './comment-operations.ts'
 export type * from './revision-views.ts'
 export type * from './backup-operations.ts'
@@ -443,6 +445,7 @@ export interface Blog {
   ): Promise<void>
   readonly changes: ChangeFeed
   readonly changeLog: ChangeLog
+  readonly webhooks: Webhooks
   readonly localState: LocalState
   /** Subscribes to the writes of all servers. With `poll: false`, remote writes are reported only while pages are read. */
   onChange(listener: (change: StoreChange) => void, options?: { poll?: boolean }): () => void

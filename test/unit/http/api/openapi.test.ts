@@ -7,6 +7,7 @@ import { createApp, type BlogApp } from '../../../../src/http/app.tsx'
 import type { Search } from '../../../../src/search/search.ts'
 import type { Blog } from '../../../../src/store/blog/blog.ts'
 import { createApiValidator, type ApiValidator } from '../../../support/api-validator.ts'
+import { createFakeReceiver } from '../../../support/fake-receiver.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../../support/open-blog.ts'
 import { searchOn } from '../../../support/open-search.ts'
 import { until } from '../../../support/program.ts'
@@ -27,7 +28,7 @@ beforeAll(async () => {
   search = searchOn(blog, { log })
   search.start()
   const config = { publicUrl: 'https://blog.example', trustProxy: 0, secret: 'a secret of tests' }
-  app = createApp({ blog, clock, log, config, search })
+  app = createApp({ blog, clock, log, config, search, webhookClient: createFakeReceiver() })
   for (const scope of ['read', 'write', 'admin'] as const) {
     tokens[scope] = (await blog.tokens.create({ name: `${scope} program`, scope })).token
   }
@@ -222,6 +223,19 @@ describe('successful responses match the OpenAPI document', () => {
     expect(rejected.status).toBe(422)
     expect(rejected.json).toMatchObject({ errors: [{ field: 'tagLine' }, { field: 'colour' }] })
     expect((await call('readSettings', { token: 'none' })).json).toEqual(settings)
+  })
+
+  test('webhooks and their deliveries', async () => {
+    const { id } = await callValid('createWebhook', { body: { url: 'https://receiver.example/' } })
+    for (const operation of [
+      'listWebhooks',
+      'readWebhook',
+      'testWebhook',
+      'listWebhookDeliveries',
+    ]) {
+      expect((await call(operation, { params: { id } })).status).toBe(200)
+    }
+    expect((await call('deleteWebhook', { params: { id } })).status).toBe(204)
   })
 
   test('tokens: idempotent creation, listing without secrets, and revocation', async () => {

@@ -1,0 +1,157 @@
+/**
+ * Webhooks and their delivery state. Events hold ids, but no content.
+ *
+ *     sites/<site>/webhooks                          WebhookRegistry
+ *     sites/<site>/webhooks/<id>/outbox[/<centre>]   Outbox
+ *     sites/<site>/webhooks/<id>/tests               DeliveryLog
+ */
+
+import { z } from 'zod'
+
+import { siteType } from '../bucket-types.ts'
+import { clockSchema, jsonCodec, type Bucket } from '../bucket.ts'
+import { largerJson, later, unionBy, withUnknown } from '../lattice.ts'
+
+/** Immutable. */
+export interface StoredWebhook {
+  readonly id: string
+  readonly url: string
+  readonly events: readonly string[]
+  readonly includePrivate: boolean
+  readonly secret: string
+  readonly createdMs: number
+}
+
+/** A two-phase set: a deleted id never returns, whatever the clocks say. */
+export interface WebhookRegistry {
+  readonly schema: 1
+  readonly webhooks: readonly StoredWebhook[]
+  readonly deleted: readonly { readonly id: string; readonly clock: number }[]
+}
+
+export interface WebhookEvent {
+  /** The `webhook-id` header. */
+  readonly id: string
+  readonly type: string
+  readonly timestampMs: number
+  readonly data: Readonly<Record<string, string>>
+}
+
+export interface PendingEvent extends WebhookEvent {
+  readonly attempts: number
+  readonly dueMs: number
+}
+
+export interface DeliveryAttempt {
+  /** The id of the event. */
+  readonly id: string
+  readonly type: string
+  readonly atMs: number
+  /** Counted from 1. */
+  readonly attempt: number
+  readonly durationMs: number
+  /** Null if there was no response. */
+  readonly status: number | null
+  /** Null if the receiver accepted the event. */
+  readonly error: string | null
+}
+
+export interface DeliveryLog {
+  readonly schema: 1
+  readonly clock: number
+  /** Newest first. */
+  readonly recent: readonly DeliveryAttempt[]
+}
+
+/**
+ * Invariant: each change before the cursor is delivered, pending, superseded or covered by a resync. This holds for every
+ * version, so last-write-wins can repeat an event but never loses one.
+ */
+export interface Outbox extends DeliveryLog {
+  readonly cursor: string
+  readonly pending: readonly PendingEvent[]
+  /** Until the feed has first caught up, it may announce old content, which is skipped. 0 afterwards. */
+  readonly skipBeforeMs: number
+  /** Whether changes were skipped, and no `site.resync` event has been queued since. */
+  readonly needsResync: boolean
+  /** The ids of the latest created posts and comments, to recognise repeated announcements. */
+  readonly creations: readonly string[]
+}
+
+const registrySchema: z.ZodType<WebhookRegistry> = z.looseObject({
+  schema: z.literal(1),
+  webhooks: z.array(
+    z.looseObject({
+      id: z.string(),
+      url: z.string(),
+      events: z.array(z.string()),
+      includePrivate: z.boolean(),
+      secret: z.string(),
+      createdMs: clockSchema,
+    }),
+  ),
+  deleted: z.array(z.looseObject({ id: z.string(), clock: clockSchema })),
+})
+
+const logSchema = z.looseObject({
+  schema: z.literal(1),
+  clock: clockSchema,
+  recent: z.array(
+    z.looseObject({
+      id: z.string(),
+      type: z.string(),
+      atMs: clockSchema,
+      attempt: z.int().min(1),
+      durationMs: z.int().min(0),
+      status: z.int().nullable(),
+      error: z.string().nullable(),
+    }),
+  ),
+})
+
+const outboxSchema: z.ZodType<Outbox> = logSchema.extend({
+  cursor: z.string(),
+  pending: z.array(
+    z.looseObject({
+      id: z.string(),
+      type: z.string(),
+      timestampMs: clockSchema,
+      data: z.record(z.string(), z.string()),
+      attempts: z.int().min(0),
+      dueMs: clockSchema,
+    }),
+  ),
+  skipBeforeMs: clockSchema,
+  needsResync: z.boolean(),
+  creations: z.array(z.string()),
+})
+
+export const webhookRegistry: Bucket<WebhookRegistry> = {
+  ...siteType,
+  ...jsonCodec('webhooks', registrySchema),
+  merge(a, b) {
+    const deleted = unionBy(a.deleted, b.deleted, ({ id }) => id, later)
+    const deletedIds = new Set(deleted.map(({ id }) => id))
+    const all = unionBy(a.webhooks, b.webhooks, ({ id }) => id, largerJson)
+    const webhooks = all.filter(({ id }) => !deletedIds.has(id))
+    return withUnknown(a, b, { schema: 1, webhooks, deleted })
+  },
+  tombstone: 'nothing',
+  indexes: () => [],
+}
+
+export const webhookOutboxes: Bucket<Outbox> = {
+  ...siteType,
+  ...jsonCodec('webhook outbox', outboxSchema),
+  merge: (a, b) => later(a, b),
+  tombstone: 'deletion',
+  indexes: () => [],
+}
+
+export const webhookTests: Bucket<DeliveryLog> = {
+  ...siteType,
+  ...jsonCodec<DeliveryLog>('webhook tests', logSchema),
+  merge: (a, b) => later(a, b),
+  tombstone: 'deletion',
+  indexes: () => [],
+}

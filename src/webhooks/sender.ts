@@ -1,0 +1,112 @@
+/** The worker of one webhook. Events are stored before they are sent, so a retry after a crash has the same id. */
+
+import type { DeliveryAttempt, Outbox, StoredWebhook } from '../../buckets/webhooks/bucket.ts'
+import { ignoreStoreError, StoreError } from '../kernel/errors.ts'
+import type { WebhookClient } from '../kernel/ports.ts'
+import {
+  backoffMs,
+  createWorker,
+  type BackgroundWorker,
+  type Backoff,
+  type Round,
+  type WorkerPorts,
+} from '../kernel/worker.ts'
+import type { Blog, OpenOutbox } from '../store/blog/blog.ts'
+import { countFreeSlots, enqueue, findDue, recordAttempt, restart } from './outbox.ts'
+
+const defaultPollMs = 1_000
+export const storeBackoff: Backoff = { firstMs: 1_000, maxMs: 15_000 }
+/** The pause between requests to a receiver that is down or overloaded. */
+const receiverBackoff: Backoff = { firstMs: 1_000, maxMs: 60_000 }
+const unavailableStatuses: ReadonlySet<number | null> = new Set([null, 429, 502, 503, 504])
+/** Outcomes are stored after sending for this long. A crash repeats the unrecorded events. */
+const batchMs = 1_000
+const pageSize = 100
+
+export interface SenderOptions extends WorkerPorts {
+  readonly blog: Pick<Blog, 'webhooks' | 'changeLog'>
+  readonly client: WebhookClient
+  /** How often each webhook reads the feed. */
+  readonly feedPollMs?: number
+}
+
+export function createSender(
+  options: SenderOptions,
+  webhook: StoredWebhook,
+  holdsLease: () => boolean,
+): BackgroundWorker {
+  const { blog, clock, log, feedPollMs = defaultPollMs } = options
+  const { dispatch } = blog.webhooks
+  const audience = webhook.includePrivate ? 'all' : 'public'
+  const breaker = { failures: 0, openUntilMs: -Infinity }
+
+  const exists = async (): Promise<boolean> =>
+    (await dispatch.targets()).some(({ id }) => id === webhook.id)
+  const mayContinue = (round: Round): boolean => !round.isOver() && holdsLease()
+
+  /** @returns whether the feed has more changes. */
+  async function readFeed(outbox: OpenOutbox): Promise<boolean> {
+    const limit = Math.min(pageSize, countFreeSlots(outbox.value))
+    if (limit === 0) return false
+    try {
+      const page = await blog.changeLog.read({ audience, since: outbox.value.cursor, limit })
+      await outbox.save(enqueue(outbox.value, webhook, page, clock.nowMs()))
+      return page.hasMore
+    } catch (error) {
+      if (!(error instanceof StoreError) || error.code !== 'BLOG_CURSOR_EXPIRED') throw error
+      await outbox.save(restart(outbox.value, clock.nowMs()))
+      return true
+    }
+  }
+
+  function observeAttempt({ id, status, error, attempt }: DeliveryAttempt): void {
+    breaker.failures = unavailableStatuses.has(status) ? breaker.failures + 1 : 0
+    if (breaker.failures > 0) {
+      breaker.openUntilMs = clock.monotonicMs() + backoffMs(receiverBackoff, breaker.failures)
+    }
+    if (error === null) return
+    // The URL is not logged, because it often contains a token.
+    const fields = { webhook: webhook.id, delivery: id, attempt, error }
+    log.write(attempt === 1 ? 'warn' : 'debug', 'a webhook delivery failed', fields)
+  }
+
+  async function sendBatch(before: Outbox, round: Round): Promise<Outbox> {
+    const endMs = clock.monotonicMs() + batchMs
+    let outbox = before
+    while (clock.monotonicMs() < endMs && clock.monotonicMs() >= breaker.openUntilMs) {
+      const event = findDue(outbox, clock.nowMs())
+      if (event === undefined) break
+      const { sendEvent } = await import('./send-event.ts')
+      if (!(await exists()) || !mayContinue(round)) break
+      const attempt = await sendEvent(options, webhook, event, round.signal)
+      if (round.signal.aborted) break
+      observeAttempt(attempt)
+      outbox = recordAttempt(outbox, attempt, clock.nowMs())
+    }
+    return outbox
+  }
+
+  async function deliver(round: Round): Promise<void> {
+    let hasWork = true
+    while (hasWork && mayContinue(round) && (await exists())) {
+      const outbox = await dispatch.openOutbox(webhook.id)
+      // Queued events are sent even if the feed is unavailable.
+      const feedRead = readFeed(outbox)
+      hasWork = (await feedRead.catch(ignoreStoreError)) === true
+      const next = await sendBatch(outbox.value, round)
+      if (next !== outbox.value && (await exists())) {
+        await outbox.save(next)
+        hasWork = true
+      }
+      // Rethrows the feed's error, so that the worker backs off.
+      if (!hasWork) await feedRead
+    }
+  }
+
+  const schedule = { firstPollMs: 0, pollMs: () => feedPollMs, backoff: storeBackoff }
+  return createWorker(
+    { ...options, ...schedule },
+    'sending webhooks failed and will be retried',
+    deliver,
+  )
+}
