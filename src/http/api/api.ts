@@ -1,13 +1,14 @@
 /** Registers all API endpoints, grouped as in the documentation. */
 
 import type { Hono } from 'hono'
-import { etag } from 'hono/etag'
 
 import type { createCommentRateLimits } from '../request/sender.ts'
+import { PageBody } from '../cache/cached-page.ts'
 import type { AppContext } from '../context/app-context.ts'
 import type { Env } from '../request/env.ts'
 import { changeEndpoints } from './changes.ts'
 import { commentEndpoints } from './comments.ts'
+import { allowCrossOrigin, corsHeaders } from './cors.ts'
 import { docsPage } from './docs-page.tsx'
 import { draftEndpoints } from './drafts.ts'
 import { routeEndpoints } from './endpoint.ts'
@@ -18,6 +19,7 @@ import { describeApi, type ApiDocument } from './openapi.ts'
 import { postEndpoints } from './posts.ts'
 import { revisionEndpoints } from './revisions.ts'
 import { searchEndpoints } from './search.ts'
+import { sendJson } from './send-json.ts'
 import { siteEndpoints } from './site.ts'
 import { subscriberEndpoints } from './subscribers.ts'
 import { tagRenameEndpoint } from './tag-rename.ts'
@@ -45,13 +47,19 @@ export function routeApi(
     Webhooks: webhookEndpoints,
     Erasing: erasureEndpoints,
   }
+  app.use('/api/*', allowCrossOrigin())
   routeEndpoints(app, web, Object.values(groups).flat())
 
   let document: ApiDocument | undefined
   /** Built lazily, because it takes longer than the rest of startup. */
   const getDocument = (): ApiDocument => (document ??= describeApi(groups, web.links))
-  app.get('/api/openapi.json', etag(), (c) =>
-    c.json(getDocument(), 200, { 'cache-control': 'public, max-age=300' }),
+  let json: PageBody | undefined
+  app.get('/api/openapi.json', (c) =>
+    sendJson(c, (json ??= new PageBody(JSON.stringify(getDocument()))), 200, {
+      'cache-control': 'public, max-age=300',
+      vary: 'accept-encoding',
+      ...corsHeaders,
+    }),
   )
   app.get('/api', (c) => c.redirect('/api/docs', 302))
   app.get('/api/docs', (c) => docsPage(web, c, getDocument()))

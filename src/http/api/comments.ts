@@ -46,6 +46,11 @@ const newCommentSchema = defineRequest('NewComment', 'The fields of a new commen
     .nullable()
     .describe('The id of the comment that this one replies to.')
     .exactOptional(),
+  [honeypotName]: z
+    .unknown()
+    .meta({ type: 'string' })
+    .describe('The value of a hidden honeypot field, if your form has one.')
+    .exactOptional(),
 })
 
 const decisionSchema = defineRequest('Decision', 'A moderation decision.', {
@@ -151,15 +156,14 @@ function fakePendingComment(
   return { ...buildCommentPreview({ author, url, body }, clock), id, postId, parent, email }
 }
 
-function isHoneypotFilled(body: Readonly<Record<string, unknown>>): boolean {
-  const trap = body[honeypotName]
-  return trap !== undefined && trap !== null && trap !== ''
-}
-
-type AddRequest = ApiRequest<{ readonly w?: string; readonly dw?: string }, CommentInput, 'none'>
+type AddRequest = ApiRequest<
+  Parameters<typeof writeTuning>[0],
+  z.infer<typeof newCommentSchema>,
+  'none'
+>
 
 async function addComment(
-  { web, c, caller, query, id, sent, body }: AddRequest,
+  { web, c, caller, query, id, body }: AddRequest,
   rateLimit: RateLimit,
 ): Promise<Reply<CommentJson>> {
   const { blog, config } = web
@@ -173,8 +177,7 @@ async function addComment(
   }
   const options = { ...writeTuning(query), ...idempotencyKey(c.req.raw.headers), postIsKnown: true }
   const bytesMax = isTrusted ? limits.requestBytesMax : limits.formBytesMax
-  const input = await body(bytesMax)
-  const trap = isHoneypotFilled(await sent(bytesMax))
+  const { [honeypotName]: honeypot, ...input } = await body(bytesMax)
   const add = async (): Promise<CommentView | undefined> => {
     const postId = id()
     const post = await readCommentablePost(web, postId, caller !== undefined)
@@ -185,7 +188,7 @@ async function addComment(
           ...sender,
           postId,
           permalink: web.links.absolute(post === undefined ? '/' : postPath(post)),
-          traps: { honeypot: trap, stamp: 'exempt' },
+          traps: { honeypot: (honeypot ?? '') !== '', stamp: 'exempt' },
         })
     if (verdict === 'discard') return fakePendingComment(web, postId, input)
     const added = await blog.comments.add(postId, input, { ...options, ...checked, verdict })

@@ -20,6 +20,9 @@ import type { AppContext } from '../context/app-context.ts'
 import type { Env } from '../request/env.ts'
 import { requireFound, WebError, type WebErrorCode } from '../request/problem.ts'
 import { readJsonObject } from '../request/read-body.ts'
+import { corsHeaders } from './cors.ts'
+import { IgnoredInput, listFieldNames, rejectMisnamedBody } from './ignored-input.ts'
+import { sendJson } from './send-json.ts'
 
 export type ErrorCode = StoreErrorCode | WebErrorCode
 
@@ -61,9 +64,7 @@ export interface ApiRequest<Q, B, S> {
   readonly param: (name: string) => string
   /** Returns the id in the path. @throws WebError BLOG_NOT_FOUND if it is malformed. */
   readonly id: () => string
-  /** Returns the unvalidated JSON body, reading it at most once. @throws WebError */
-  readonly sent: (bytesMax?: number) => Promise<Readonly<Record<string, unknown>>>
-  /** Returns the validated body. @throws WebError, or InvalidInputError listing each invalid field. */
+  /** Reads and validates the body. Call it once, before any write. @throws WebError, InvalidInputError */
   readonly body: (bytesMax?: number) => Promise<B>
 }
 
@@ -96,6 +97,7 @@ export function endpoint<S extends Scope | 'none', Q = object, B = never, A = ne
     run,
     ...metadata
   } = definition
+  const parameterNames = listFieldNames(query)
   return {
     ...metadata,
     query,
@@ -105,26 +107,31 @@ export function endpoint<S extends Scope | 'none', Q = object, B = never, A = ne
       const { scope } = definition
       const authenticated = await authenticate(web.blog, c.req.raw.headers)
       const caller = scope === 'none' ? authenticated : requireScope(authenticated, scope)
-      let sent: Promise<Readonly<Record<string, unknown>>> | undefined
+      const ignored = new IgnoredInput(c.req.header('prefer'))
+      const parameters = readParameters(c.req.url)
+      ignored.checkParameters(
+        parameters.map(([name]) => name),
+        parameterNames,
+      )
       const request = {
         web,
         c,
         caller: caller as ApiRequest<Q, B, S>['caller'],
-        query: parseQuery(query, c.req.url),
+        query: parseQuery(query, parameters),
         param: (name: string) => c.req.param(name) ?? '',
         id: () => requireFound(/^[0-9A-Za-z_-]{1,64}$/.exec(request.param('id'))?.[0]),
-        sent: (bytesMax: number = limits.requestBytesMax) => (sent ??= readJsonObject(c, bytesMax)),
-        body: async (bytesMax?: number) => {
-          if (body === undefined) throw new TypeError(`${definition.id} defines no request body`)
-          return validateBody(body, await request.sent(bytesMax))
-        },
+        body: async (bytesMax: number = limits.requestBytesMax) =>
+          parseBody(definition, await readJsonObject(c, bytesMax), ignored),
+      }
+      if (body === undefined && !definition.takesFile && !definition.at.startsWith('GET')) {
+        // The operation needs no body, so a missing or malformed one is not an error.
+        ignored.checkFields(await readJsonObject(c, limits.formBytesMax).catch(() => ({})), {})
       }
       const reply = await run(request)
-      if (reply instanceof Response) return reply
+      if (reply instanceof Response) return ignored.report(reply)
       const { value, status = 200 } = reply
-      const json = { 'content-type': 'application/json' }
-      const headers = { ...json, ...cacheHeaders(caller), ...reply.headers }
-      return new Response(JSON.stringify(value), { status, headers })
+      const headers = { ...cacheHeaders(caller), ...reply.headers }
+      return ignored.report(await sendJson(c, JSON.stringify(value), status, headers))
     },
   }
 }
@@ -140,14 +147,32 @@ export function routeEndpoints(
   }
 }
 
-/** If a parameter is repeated, its first value is used. @throws WebError BLOG_BAD_PARAMETER */
-function parseQuery<T>(schema: z.ZodType<T>, url: string): T {
+function readParameters(url: string): readonly [string, string][] {
   const at = url.indexOf('?')
-  const params = at === -1 ? [] : [...new URLSearchParams(url.slice(at + 1))]
-  const result = schema.safeParse(Object.fromEntries(params.reverse()))
+  return at === -1 ? [] : [...new URLSearchParams(url.slice(at + 1))]
+}
+
+/** If a parameter is repeated, its first value is used. @throws WebError BLOG_BAD_PARAMETER */
+function parseQuery<T>(schema: z.ZodType<T>, parameters: readonly [string, string][]): T {
+  const result = schema.safeParse(Object.fromEntries(parameters.toReversed()))
   if (result.success) return result.data
   const messages = result.error.issues.map(({ message }) => message)
   throw new WebError('BLOG_BAD_PARAMETER', [...new Set(messages)].join(' '))
+}
+
+/** @throws InvalidInputError */
+function parseBody<Q, B, A, S>(
+  { id, body, response, headers = [] }: Definition<Q, B, A, S>,
+  sent: Readonly<Record<string, unknown>>,
+  ignored: IgnoredInput,
+): B {
+  if (body === undefined) throw new TypeError(`${id} defines no request body`)
+  if (listFieldNames(body).includes('body')) rejectMisnamedBody(sent)
+  const parsed = validateBody(body, sent)
+  // A client may save a resource as it read it, including the read-only fields.
+  const isRoundTrip = headers.includes('If-Match') && ('id' in sent || 'revision' in sent)
+  ignored.checkFields(sent, parsed, isRoundTrip ? listFieldNames(response) : [])
+  return parsed
 }
 
 /** @throws InvalidInputError naming each field. */
@@ -172,9 +197,9 @@ function validateBody<T>(schema: z.ZodType<T>, value: unknown): T {
 export function cacheHeaders(caller: Caller | undefined): Record<string, string> {
   return {
     'cache-control': caller ? 'private, no-store' : 'public, max-age=0, must-revalidate',
-    vary: 'authorization',
+    vary: 'authorization, accept-encoding, prefer',
     // Allowing cross-origin reads is safe: the data is public, and the API ignores cookies.
-    ...(caller ? {} : { 'access-control-allow-origin': '*' }),
+    ...(caller ? {} : corsHeaders),
   }
 }
 
@@ -282,24 +307,31 @@ function quorum(name: string, description: string): QuorumParameter {
     .exactOptional()
 }
 
-export const readQuorumParams: { readonly r: QuorumParameter } = {
+export const readQuorumParams: Readonly<Record<'r' | 'pr', QuorumParameter>> = {
   r: quorum('r', 'The number of replicas that must respond'),
+  pr: quorum('pr', 'The number of primary replicas that must respond'),
 }
 
-export const writeQuorumParams: { readonly w: QuorumParameter; readonly dw: QuorumParameter } = {
+export const writeQuorumParams: Readonly<Record<keyof WriteTuning, QuorumParameter>> = {
   w: quorum('w', 'The number of replicas that must acknowledge the write'),
   dw: quorum('dw', 'The number of replicas that must write it to disk'),
+  pw: quorum('pw', 'The number of primary replicas that must acknowledge the write'),
 }
 
-export function readTuning({ r }: { readonly r?: string | undefined }): ReadTuning {
-  return r === undefined ? {} : { r: toQuorum(r) }
+type QuorumQuery<Name extends string> = { readonly [Key in Name]?: string | undefined }
+
+export function readTuning({ r, pr }: QuorumQuery<'r' | 'pr'>): ReadTuning {
+  return {
+    ...(r === undefined ? {} : { r: toQuorum(r) }),
+    ...(pr === undefined ? {} : { pr: toQuorum(pr) }),
+  }
 }
 
-export function writeTuning(params: { readonly w?: string; readonly dw?: string }): WriteTuning {
-  const { w, dw } = params
+export function writeTuning({ w, dw, pw }: QuorumQuery<keyof WriteTuning>): WriteTuning {
   return {
     ...(w === undefined ? {} : { w: toQuorum(w) }),
     ...(dw === undefined ? {} : { dw: toQuorum(dw) }),
+    ...(pw === undefined ? {} : { pw: toQuorum(pw) }),
   }
 }
 

@@ -1,12 +1,11 @@
 /**
- * Parses `If-None-Match`, `If-Match`, `Accept-Encoding` and `Accept-Language` (RFC 9110 §8.8, §12.5.3, §12.5.4, §13.1).
+ * Parses conditional, content negotiation and `Prefer` headers (RFC 9110 §8.8, §12.5.3, §12.5.4, §13.1; RFC 7240).
  *
  * Hono's `etag` middleware would hash every response, including cached pages, and does not support `If-Match`.
  */
 
 import { parseAccept } from 'hono/utils/accept'
 
-import { OperationError } from '../../kernel/errors.ts'
 import { languageTag } from '../../kernel/languages.ts'
 import { WebError } from './problem.ts'
 
@@ -22,14 +21,18 @@ export function matchesIfNoneMatch(header: string | undefined, tags: readonly st
   })
 }
 
+const revisionTag = /^(?:W\/)?"([\w-]+(?:\.[\w-]+)*)"$/
+const bareRevision = /^([0-9a-f]{64}(?:\.[0-9a-f]{64})*)$/
+
 /**
- * `If-Match` of a save: `*`, or one strong tag that holds revision ids joined by `.`.
+ * `If-Match` of a save: `*`, or revision ids joined by `.`, with or without quotes.
  *
  * Several tags would mean "any of these", which does not identify the base of an edit, so a list is rejected as
- * malformed. A weak tag matches nothing (RFC 9110 §13.1.1).
+ * malformed. Contrary to RFC 9110 §13.1.1, a weak tag is accepted: nginx adds `W/` when it compresses a response, and
+ * the tag still identifies the revision exactly.
  *
  * @returns the ids, sorted and unique, or `*`: the post as it is now.
- * @throws WebError BLOG_IF_MATCH_REQUIRED, BLOG_BAD_IF_MATCH; OperationError BLOG_NOT_A_REVISION
+ * @throws WebError BLOG_IF_MATCH_REQUIRED, BLOG_BAD_IF_MATCH
  */
 export function readIfMatch(header: string | undefined): readonly string[] | '*' {
   if (header === undefined) {
@@ -40,15 +43,25 @@ export function readIfMatch(header: string | undefined): readonly string[] | '*'
   }
   const value = header.trim()
   if (value === '*') return '*'
-  if (/^W\/"[^"]*"$/.test(value)) {
-    throw new OperationError(
-      'BLOG_NOT_A_REVISION',
-      'A weak tag never matches. Send the "revision" of the post in quotes, without W/: a proxy may have added that.',
-    )
-  }
-  const ids = /^"([0-9A-Za-z_-]+(?:\.[0-9A-Za-z_-]+)*)"$/.exec(value)?.[1]?.split('.')
+  const ids = (revisionTag.exec(value) ?? bareRevision.exec(value))?.[1]?.split('.')
   if (!ids || value.length > 8_192) throw new WebError('BLOG_BAD_IF_MATCH')
   return [...new Set(ids)].sort()
+}
+
+/** The elements of a comma-separated header. A quoted string may contain commas. */
+const listElements = /(?:[^,"]|"(?:[^"\\]|\\.?)*"?)+/g
+
+/**
+ * The value of a preference in `Prefer` (RFC 7240 §2). Names are case-insensitive, values are case-sensitive, and only
+ * the first occurrence counts.
+ */
+export function readPreference(header: string | undefined, name: string): string | undefined {
+  for (const element of header?.match(listElements) ?? []) {
+    const [, key, quotedValue, token] =
+      /^([^\s=;]+)(?:\s*=\s*(?:"((?:[^"\\]|\\.)*)"|([^\s;]*)))?/.exec(element.trim()) ?? []
+    if (key?.toLowerCase() === name) return quotedValue?.replaceAll(/\\(.)/g, '$1') ?? token ?? ''
+  }
+  return undefined
 }
 
 export type Encoding = 'br' | 'gzip' | 'identity'

@@ -5,6 +5,7 @@ import type { Quorum } from '../../riak/riak-kv.ts'
 /** Quorums from the query string. The defaults are in `objects/quorums.ts`. */
 export interface ReadTuning {
   readonly r?: Quorum
+  readonly pr?: Quorum
   /** Monotonic time from `changes.unchangedSinceMs`. Values read since then are served from the cache. */
   readonly unchangedSinceMs?: number
 }
@@ -16,4 +17,5 @@ export interface AuthorReadTuning extends ReadTuning {
 export interface WriteTuning {
   readonly w?: Quorum
   readonly dw?: Quorum
+  readonly pw?: Quorum
 }

@@ -1,8 +1,8 @@
 /**
  * The quorums and timeouts for each type of read and write.
  *
- * `pr` and `pw` are never used. They fail requests while primaries are down, when the store must stay available, and
- * they do not prove absence either (measured on Riak 3.2.3).
+ * `pr` and `pw` are used only if the caller sets them. They fail requests while primaries are down, when the store must
+ * stay available, and they do not prove absence either (measured on Riak 3.2.3).
  */
 
 import { OperationError, StoreError, type StoreErrorCode } from '../../kernel/errors.ts'
@@ -117,22 +117,40 @@ const writePlan: readonly PutOptions[] = [
   { w: 1, dw: 1, timeoutMs: lastWriteTimeoutMs },
 ]
 
-/** An explicit `?r=` gives a single attempt with that quorum, which fails if it is not met. */
-export function planRead(purpose: ReadPurpose, tuning: ReadTuning | undefined): ReadPlan {
+export function hasReadQuorum(tuning: ReadTuning | undefined): boolean {
+  return (tuning?.r ?? tuning?.pr) !== undefined
+}
+
+/**
+ * Whether the caller set a write quorum. Such a write is sent even if its value is already stored, because that value
+ * may come from an earlier attempt that did not meet the quorum.
+ */
+export function hasWriteQuorum(tuning: WriteTuning | undefined): boolean {
+  return (tuning?.w ?? tuning?.dw ?? tuning?.pw) !== undefined
+}
+
+/** An explicit `r` or `pr` gives a single attempt with that quorum, which fails if it is not met. */
+export function planRead(purpose: ReadPurpose, tuning: ReadTuning = {}): ReadPlan {
   const plan = readPlans[purpose]
-  if (tuning?.r === undefined) return plan
+  if (!hasReadQuorum(tuning)) return plan
+  const { r = 'quorum', pr } = tuning
   const { notFoundOk } = plan.first
-  const first = { r: tuning.r, ...(notFoundOk === undefined ? {} : { notFoundOk }) }
+  const first = {
+    r,
+    ...(pr === undefined ? {} : { pr }),
+    ...(notFoundOk === undefined ? {} : { notFoundOk }),
+  }
   return { first, mayMiss: true }
 }
 
 /**
- * The attempts for a write, in order. An explicit `?w=` or `?dw=` gives a single attempt, which fails with an
+ * The attempts for a write, in order. An explicit `w`, `dw` or `pw` gives a single attempt, which fails with an
  * indefinite outcome if the quorum is not met.
  */
-export function planWrite(tuning: WriteTuning | undefined): readonly PutOptions[] {
-  if (tuning?.w === undefined && tuning?.dw === undefined) return writePlan
-  return [{ w: tuning.w ?? 'quorum', ...(tuning.dw === undefined ? {} : { dw: tuning.dw }) }]
+export function planWrite(tuning: WriteTuning = {}): readonly PutOptions[] {
+  if (!hasWriteQuorum(tuning)) return writePlan
+  const { w = 'quorum', dw, pw } = tuning
+  return [{ w, ...(dw === undefined ? {} : { dw }), ...(pw === undefined ? {} : { pw }) }]
 }
 
 /** Caps the timeout while a vnode is unresponsive. Healthy ones respond within milliseconds. */

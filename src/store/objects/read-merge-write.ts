@@ -40,6 +40,7 @@ import {
   isTimeoutOrUnmetQuorum,
   isRetryableError,
   avoidFailedNode,
+  hasReadQuorum,
   planRead,
   planWrite,
   type ReadPurpose,
@@ -111,7 +112,8 @@ export class Objects {
     tuning?: ReadTuning,
   ): Promise<MergedObject<T> | undefined> {
     const known = this.#parsed.get(bucket, key)
-    if (known && known.readAtMs >= (tuning?.unchangedSinceMs ?? Infinity)) return known.found
+    const unchangedSinceMs = hasReadQuorum(tuning) ? undefined : tuning?.unchangedSinceMs
+    if (known && known.readAtMs >= (unchangedSinceMs ?? Infinity)) return known.found
     const readAtMs = this.#clock.monotonicMs()
     const isPage = purpose === 'page'
     const plan = isPage && this.#cluster.mayReadOldValues() ? 'unsettledPage' : purpose

@@ -32,7 +32,6 @@ describe('If-Match', () => {
     [undefined, 'BLOG_IF_MATCH_REQUIRED'],
     ['""', 'BLOG_BAD_IF_MATCH'],
     ['a', 'BLOG_BAD_IF_MATCH'],
-    ['W/"a"', 'BLOG_NOT_A_REVISION'],
     ['"a", "b"', 'BLOG_BAD_IF_MATCH'],
     ['"a..b"', 'BLOG_BAD_IF_MATCH'],
     ['"a b"', 'BLOG_BAD_IF_MATCH'],

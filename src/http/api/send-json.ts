@@ -1,0 +1,35 @@
+/** Sends JSON with compression and conditional GET support. */
+
+import type { Context } from 'hono'
+
+import { PageBody } from '../cache/cached-page.ts'
+import type { Env } from '../request/env.ts'
+import { matchesIfNoneMatch } from '../request/headers.ts'
+
+/**
+ * A successful GET gets a weak ETag from the hash of its body, unless `headers` has one. An ETag is the same in every
+ * content encoding, because clients compare a post's ETag with its `revision`.
+ *
+ * @param json - pass a `PageBody` to hash and compress a cached response only once.
+ * @param headers - must have a `vary` that includes `accept-encoding`.
+ */
+export async function sendJson(
+  { req }: Context<Env>,
+  json: string | PageBody,
+  status: number,
+  headers: Readonly<Record<string, string>>,
+): Promise<Response> {
+  const body = typeof json === 'string' ? new PageBody(json, true) : json
+  const all = { ...headers }
+  if (status === 200 && /^(?:GET|HEAD)$/.test(req.method) && all['etag'] === undefined) {
+    all['etag'] = `W/"${body.tag}"`
+    if (matchesIfNoneMatch(req.header('if-none-match'), [body.tag])) {
+      return new Response(null, { status: 304, headers: all })
+    }
+  }
+  const { encoding, bytes } = await body.encoded(req.header('accept-encoding'))
+  all['content-type'] = 'application/json'
+  all['content-length'] = String(bytes.length)
+  if (encoding !== 'identity') all['content-encoding'] = encoding
+  return new Response(bytes as Buffer<ArrayBuffer>, { status, headers: all })
+}
