@@ -72,7 +72,7 @@ async function buildReport(
     examineStore(store, 'quick', (finding) => findings.push(finding)),
     findPartitionOwners(store.riak, store.site),
     server && listServers(store, server),
-    transfersCommand === undefined ? undefined : runTransfersCommand(transfersCommand),
+    transfersCommand === undefined ? undefined : runTransfersCommand(transfersCommand, store.clock),
   ])
   const stats = await Promise.all(
     nodes.map(async (node) => {
