@@ -118,9 +118,9 @@ export function OwnershipChanges(props: {
     <>
       <h2>{messages.title}</h2>
       <Members members={report.members ?? []} />
-      <h3>{messages.pending}</h3>
+      <h2>{messages.pending}</h2>
       <PendingTransfers {...report} />
-      <h3>{messages.completed}</h3>
+      <h2>{messages.completed}</h2>
       <p>{fill(messages.moved, { total: number(moves.length) })}</p>
       {moves.length === 0 ? null : (
         <Table
