@@ -171,3 +171,23 @@ describe('the Akismet report worker', () => {
     })
   })
 })
+
+test.each([
+  ['well', 1],
+  ['unset', 0],
+] as const)(
+  'with a spam check that is %s, a store outage logs %i Akismet warnings',
+  async (state, count) => {
+    const log = recordingLog()
+    check.is = state
+    riak.setHealth(0, 1)
+    await createReportWorker({
+      reports: blog.reports,
+      check,
+      clock,
+      random: seededRandom(1),
+      log,
+    }).once()
+    expect(log.lines.filter(({ event }) => event.includes('Akismet'))).toHaveLength(count)
+  },
+)

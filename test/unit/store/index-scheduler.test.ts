@@ -146,6 +146,10 @@ describe('the index scheduler', () => {
         await advance(clock, 24 * hourMs)
         const atMs = await servers[0]!.blog.indexScheduler.verifiedAtMs()
         days.push(new Date(atMs!).toISOString().slice(8, 10))
+        // Only the server that ran the latest verification reports a result.
+        expect(
+          servers.flatMap(({ blog }) => blog.indexScheduler.state().differences ?? []),
+        ).toEqual([0])
       }
       expect(days).toEqual(['24', '25', '26', '27'])
     }

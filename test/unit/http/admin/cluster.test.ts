@@ -80,3 +80,50 @@ test('the cluster page shows the last backup and repair counts', async () => {
   expect(html).toContain('<dt>Last backup</dt><dd>never</dd>')
   expect(html).toMatch(/<dt>Siblings merged<\/dt><dd>\d+<\/dd>/)
 })
+
+test('the cluster page shows uneven ownership and the escaped output of the transfers command', async () => {
+  const render = (counts: readonly number[], hasFailed: boolean) => {
+    const members = counts.map((partitions, at) => ({
+      name: `n${at}`,
+      partitions,
+      isConnected: at > 0,
+    }))
+    return page(() =>
+      Promise.resolve({ ...report, members, transfers: { text: 'n0 <b>', hasFailed } }),
+    )
+  }
+  const joining = await render([32, 32, 0], false)
+  expect(joining).toContain('are unevenly distributed')
+  expect(joining).toContain('n2</th><td>0</td><td>21–22</td>')
+  expect(joining).toContain('n0<strong class="error"> disconnected')
+  expect(joining).toContain('n0 &lt;b&gt;')
+  const joined = await render([22, 21, 21], true)
+  expect(joined).toContain('are evenly distributed')
+  expect(joined).toContain('failed or timed out')
+  expect(await page(() => Promise.resolve(report))).toMatch(
+    /RIAK_HTTP_PORTS.*RIAK_TRANSFERS_COMMAND/s,
+  )
+})
+
+test('the cluster page presents an ownership change as a transfer, not as a failure', async () => {
+  const app = openTestApp({ cluster: () => Promise.resolve({ ...report, nodes: [up] }) })
+  const moves = [{ partition: 7, from: 'n1', to: 'n4', ageMs: 1_000 }]
+  app.blog.ring.state = () => ({ isSettled: false, troubleAgeMs: 1_000, moves })
+  app.blog.addAccount('ann', 'admin')
+  const html = await (await app.get('/admin/cluster', await app.blog.signIn('ann'))).text()
+  expect(html).toContain('Partitions have recently moved')
+  expect(html).toContain('7</th><td>n1</td><td>n4</td>')
+  expect(html).not.toContain('notice bad')
+})
+
+test.each([false, true])(
+  'the cluster page compares the versions of running servers (overdue: %s)',
+  async (isOverdue) => {
+    const others = [{ name: 'web2:3000', version: '0.1.0+b', seenAtMs: 0, isOverdue }]
+    const servers = { own: { name: 'web1:3000', version: '0.1.0+a' }, others }
+    const html = await page(() => Promise.resolve({ ...report, servers }))
+    expect(html).toMatch(/web1:3000.*0\.1\.0\+a.*web2:3000.*0\.1\.0\+b.*Older versions/s)
+    expect(html.includes('different versions')).toBe(!isOverdue)
+    expect(html.includes('not reporting')).toBe(isOverdue)
+  },
+)
