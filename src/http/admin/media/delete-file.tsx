@@ -18,7 +18,9 @@ const unknownUsage: FileUsage = { posts: [], inSettings: false, isReliable: fals
 export async function confirmFileDeletion(context: AdminContext): Promise<Response> {
   const { web, c, locale } = context
   const messages = locale.admin.media.deletion
-  const file = requireFound(await web.blog.media.open(c.req.query('file') ?? ''))
+  const file = await web.blog.media.open(c.req.query('file') ?? '')
+  // The Back button leads here after a deletion.
+  if (file === undefined) return c.redirect(libraryPath, 303)
   const cursor = c.req.query('cursor')
   // Index queries can fail during a partition, which must not prevent a deletion.
   const usage = await readFileUsage(web.blog, file.hash, cursor).catch((error: unknown) => {
