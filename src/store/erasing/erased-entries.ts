@@ -11,10 +11,10 @@
 
 import { catalogs, postListings } from '../../../buckets/indexes/bucket.ts'
 import type { Bucket } from '../../../buckets/bucket.ts'
-import type { Directory, Entry, Listing } from '../../../buckets/listing-schema.ts'
+import type { Entry, Listing } from '../../../buckets/listing-schema.ts'
 import { countPresent, withSegmentCount, segmentKey } from '../../../buckets/listing.ts'
 import { slugs as slugBucket } from '../../../buckets/slugs/bucket.ts'
-import { mapConcurrent } from '../../kernel/async.ts'
+import { mapConcurrent, prefetch } from '../../kernel/async.ts'
 import { ignoreStoreError, ignoreUnsettled } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { tagCatalog } from '../listings/listings.ts'
@@ -40,12 +40,16 @@ export async function stripListing<D>(
 ): Promise<{ written: number; isEmpty: boolean; keys: readonly string[] }> {
   const { objects, clock } = core
   const segments = await findSegments(core, bucket, name)
-  const read = await mapConcurrent([name, ...segments], limits.storeConcurrency, async (key) => {
+  const keys: string[] = []
+  let isEmpty = true
+  const read = async (key: string) => {
     const found = await objects.read(bucket, key, 'edit')
-    return { key, found, value: found?.value }
-  })
-  const counts = new Map<string, Listing<D>>()
-  const strip = (value: Listing<D>): Listing<D> => {
+    // A deleted object is found as a tombstone until all replicas have the deletion.
+    if (found !== undefined && found.siblings !== found.tombstones) keys.push(key)
+    isEmpty &&= (found?.value?.entries ?? []).every(({ id }) => isErased(id))
+    return { key, found }
+  }
+  const strip = <L extends Listing<D>>(value: L): L => {
     const entries = value.entries.map((entry) =>
       isErased(entry.id) && (entry.data !== null || entry.version !== '')
         ? toTombstone(entry, clock.nowMs())
@@ -64,26 +68,22 @@ export async function stripListing<D>(
     await objects.putUnion(bucket, key, next, found)
     written += 1
   }
-  for (const { key, found, value } of read.slice(1)) {
-    if (found === undefined || value?.kind !== 'segment') continue
-    const next = strip(value)
-    counts.set(value.from, next)
+  const { found: stored } = await read(name)
+  let directory = stored?.value?.kind === 'directory' ? strip(stored.value) : undefined
+  // Segments are streamed, because this runs on every listing before each nightly verification.
+  for await (const { key, found } of prefetch(segments, limits.storeConcurrency, read)) {
+    if (found?.value?.kind !== 'segment') continue
+    const next = strip(found.value)
     await put(key, next, found)
+    directory &&= withSegmentCount(
+      directory,
+      next.from,
+      countPresent(directory, next),
+      clock.nowMs(),
+    )
   }
-  const [directory] = read
-  if (directory?.found !== undefined && directory.value?.kind === 'directory') {
-    let next = strip(directory.value) as Directory<D>
-    for (const [from, segment] of counts) {
-      next = withSegmentCount(next, from, countPresent(next, segment), clock.nowMs())
-    }
-    await put(name, next, directory.found)
-  }
-  const entries = read.flatMap(({ value }) => value?.entries ?? [])
-  // A deleted object is found as a tombstone until all replicas have the deletion.
-  const keys = read.flatMap(({ key, found }) =>
-    found === undefined || found.siblings === found.tombstones ? [] : [key],
-  )
-  return { written, isEmpty: entries.every(({ id }) => isErased(id)), keys }
+  if (stored !== undefined && directory !== undefined) await put(name, directory, stored)
+  return { written, isEmpty, keys }
 }
 
 /** Keys of the segments in the directory and, if the index is available, of those that an interrupted split left behind. */
