@@ -113,9 +113,14 @@ export function segmentFor(directory: Directory<unknown>, sort: string): Segment
   if (sort >= directory.floor) return undefined
   const { segments } = directory
   // The first segment also has everything below its `from`.
-  let segment = segments[0]
-  for (const ref of segments) if (ref.from <= sort) segment = ref
-  return segment
+  let low = 0
+  let high = segments.length - 1
+  while (low < high) {
+    const middle = (low + high + 1) >>> 1
+    if ((segments[middle]?.from ?? '') <= sort) low = middle
+    else high = middle - 1
+  }
+  return segments[low]
 }
 
 /**

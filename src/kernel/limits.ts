@@ -52,6 +52,8 @@ export const limits = {
   // Sweeps, which periodically recheck recently changed objects
   /** Keys on a page of an index query, and in a MapReduce job. */
   sweepPageKeys: 1_000,
+  /** Posts or comments that `index verify` and `rebuild` compare at a time, about 10 MB. */
+  indexRangeKeys: 5_000,
   /** Cache of sources whose listings are up to date, so that unchanged ones are not read every minute. */
   sweepRemembered: 100_000,
   /** Sources that are processed together; each listing is written once for all of them. */

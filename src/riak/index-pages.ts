@@ -2,6 +2,7 @@
 
 import type { IndexPage, IndexQuery, RiakKv } from './riak-kv.ts'
 import { pacedPages, unpaced, type Pace } from '../kernel/background-pace.ts'
+import { ChecksumTable, checksum } from '../kernel/checksum-table.ts'
 import { limits } from '../kernel/limits.ts'
 
 export function pageKeys(
@@ -47,6 +48,45 @@ export async function* pageEntries(
   } while (continuation !== undefined)
 }
 
+export interface KeyRange {
+  readonly keys: readonly string[]
+  /** The inclusive upper bound. The final range has none. */
+  readonly last: string | undefined
+  /** Whether a key is within the bounds, even if it was not listed. */
+  readonly includes: (key: string) => boolean
+}
+
+/**
+ * Splits the key space into consecutive ranges of at most `keysMax` wanted keys. Always yields at least one range.
+ *
+ * @param pages - in ascending order, as Riak returns the pages of `$bucket` and equality queries.
+ */
+export async function* groupIntoRanges(
+  pages: AsyncIterable<readonly string[]>,
+  keysMax: number,
+  isWanted: (key: string) => boolean = () => true,
+): AsyncGenerator<KeyRange> {
+  let keys: string[] = []
+  let previous = ''
+  for await (const page of pages) {
+    for (const key of page) {
+      const last = keys.at(-1)
+      if (key === last || !isWanted(key)) continue
+      if (last !== undefined && keys.length >= keysMax) {
+        const start = previous
+        yield { keys, last, includes: (other) => other > start && other <= last }
+        previous = last
+        keys = []
+      }
+      keys.push(key)
+    }
+  }
+  yield { keys, last: undefined, includes: (other) => other > previous }
+}
+
+/** How many keys `unindexedKeys` compares with the index at a time, about 2 MB. */
+const comparedKeysMax = 20_000
+
 /**
  * Finds keys that have none of these index entries, as written by older versions. @param options.isWanted - filters
  * keys.
@@ -61,16 +101,34 @@ export async function unindexedKeys(
   options: { readonly isWanted?: (key: string) => boolean; readonly pace?: Pace } = {},
 ): Promise<readonly string[]> {
   const { isWanted = () => true, pace = unpaced } = options
-  const unindexed = new Set<string>()
-  // Read the keys before the index, so that objects written in between are not reported.
-  for await (const keys of pacedPages(pace, pageKeys(riak, target))) {
-    for (const key of keys) if (isWanted(key)) unindexed.add(key)
-  }
-  if (unindexed.size === 0) return []
-  for (const entry of entries) {
-    for await (const keys of pacedPages(pace, pageIndex(riak, { ...target, ...entry }))) {
-      for (const key of keys) unindexed.delete(key)
+  const listRanges = (filter: typeof isWanted): AsyncGenerator<KeyRange> =>
+    groupIntoRanges(pacedPages(pace, pageKeys(riak, target)), comparedKeysMax, filter)
+  const scanIndex = async (visit: (key: string) => void): Promise<void> => {
+    for (const entry of entries) {
+      for await (const keys of pacedPages(pace, pageIndex(riak, { ...target, ...entry }))) {
+        keys.forEach(visit)
+      }
     }
   }
-  return [...unindexed]
+  // Keys are read before the index, so that objects written in between are not reported.
+  const dropIndexed = async (keys: readonly string[]): Promise<readonly string[]> => {
+    const remaining = new Set(keys)
+    if (remaining.size > 0) await scanIndex((key) => remaining.delete(key))
+    return [...remaining]
+  }
+
+  // In a large bucket, checksums first rule out the keys that have exactly one index entry.
+  let sums: ChecksumTable | undefined
+  for await (const { keys, last } of listRanges(isWanted)) {
+    if (sums === undefined && last === undefined) return dropIndexed(keys)
+    sums ??= new ChecksumTable()
+    for (const key of keys) sums.add(key, checksum(key))
+  }
+  await scanIndex((key) => sums?.add(key, -checksum(key)))
+  if (sums?.hasSuspects() !== true) return []
+  const unindexed: (readonly string[])[] = []
+  for await (const { keys } of listRanges((key) => isWanted(key) && sums.isSuspect(key))) {
+    unindexed.push(await dropIndexed(keys))
+  }
+  return unindexed.flat()
 }

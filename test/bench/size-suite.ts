@@ -16,7 +16,7 @@ import { measureWithBaseline } from './measure.ts'
 import { watchMemory } from './memory.ts'
 import { createToken } from './pages-suite.ts'
 import type { Context, Suite } from './suite.ts'
-import { type RunningServer, freshFolder, startProgram, startServe } from './program.ts'
+import { type RunningServer, freshFolder, startNode, startProgram, startServe } from './program.ts'
 import type { Unit } from './report.ts'
 import { sizeId, sizeSlug, sizeTag, sizeWord } from './size-posts.ts'
 import { median, percentile } from './statistics.ts'
@@ -38,7 +38,7 @@ interface Blog {
   readonly report: (name: string, value: number, unit: Unit, p99?: number) => void
 }
 
-const commandBenchmarks = ['size.verify', 'size.rebuild']
+const commandBenchmarks = ['size.verify', 'size.rebuild', 'size.heap.verify', 'size.heap.rebuild']
 const serverBenchmarks = [
   ...['size.start', 'size.search.ready', 'size.memory', 'size.page.cached'],
   ...['size.home', 'size.post', 'size.tag', 'size.search', 'size.save'],
@@ -70,6 +70,7 @@ export const sizeSuite: Suite = {
       }
       context.logProgress(`size: ${posts} posts`)
       await measureCommands(context, blog)
+      await measureHeap(context, blog)
       if (!serverBenchmarks.some(context.wants)) continue
       const server = await measureStart(context, blog)
       smallest ??= server
@@ -111,6 +112,20 @@ async function measureCommands(context: Context, { data, report }: Blog): Promis
     const peak = Math.max(0, ...memory.samples().map(({ mib }) => mib))
     context.logProgress(`  index ${subcommand}: peak ${Math.round(peak)} MiB`)
     report(`size.${subcommand}`, (performance.now() - beganMs) / 1_000, 's')
+  }
+}
+
+/** The node runs in its own process, so that only the command's heap counts. */
+async function measureHeap(context: Context, { data, report }: Blog): Promise<void> {
+  const probe = new URL('heap-probe.js', import.meta.url).href
+  const env = { RINGPOST_DATA: data, NODE_OPTIONS: `--expose-gc --import ${probe}` }
+  for (const subcommand of ['verify', 'rebuild']) {
+    if (!context.wants(`size.heap.${subcommand}`)) continue
+    const node = await startNode(data)
+    const running = startProgram({ args: ['index', subcommand], env })
+    await running.done().finally(node.stop)
+    const [, bytes] = await running.waitForOutput(/^peak heap (\d+)$/m)
+    report(`size.heap.${subcommand}`, Number(bytes) / 2 ** 20, 'MiB')
   }
 }
 

@@ -19,7 +19,7 @@ import { countInlineEntries } from '../../../buckets/listing-pages.ts'
 import type { Directory, Entry, Listing, SegmentRef } from '../../../buckets/listing-schema.ts'
 import { covers, sortTime } from '../../../buckets/listing.ts'
 import { tagName } from '../../../buckets/names.ts'
-import { ignoreStoreError } from '../../kernel/errors.ts'
+import { StoreError, ignoreStoreError } from '../../kernel/errors.ts'
 import type { Clock } from '../../kernel/ports.ts'
 import type { ListingReader } from './listing-reader.ts'
 import type { ListingWriter, WriteMode, ListingAccess } from './listing-writer.ts'
@@ -96,14 +96,31 @@ export class CatalogCounts {
     return found.flat()
   }
 
-  /** Like `recount`, but uses entries that were already read. */
-  async set(name: string, entries: readonly Entry<PostRow>[]): Promise<boolean> {
+  /** Like `recount`, but does not trust the segment counts in the directory. */
+  async recountAllSegments(name: string): Promise<boolean> {
     const at = locateInCatalog(name)
     if (at === undefined) return false
+    return (await this.#storeCount(at, await this.countAllSegments(name, at), 'fresh')).isWritten
+  }
+
+  /** An unreadable listing counts as empty. */
+  async countAllSegments(name: string, at: CatalogLocation): Promise<CatalogRow> {
     const when = { month: at.month, nowMs: this.#clock.nowMs() }
-    const moments = conditionalDates(entries.map(toMoment), when)
-    const row = { count: entries.length, moments, ...pickTagName(at, entries, when.nowMs) }
-    return (await this.#storeCount(at, row, 'fresh')).isWritten
+    const dates: DateCount[] = []
+    let count = 0
+    let spelling: Pick<CatalogRow, 'name'> | undefined
+    try {
+      for await (const part of this.#listings.scan(name)) {
+        count += part.count
+        const live = part.entries.filter(({ present }) => present)
+        dates.push(...conditionalDates(live.map(toMoment), when))
+        // The first part is the directory, which has the newest entries.
+        spelling ??= pickTagName(at, live, when.nowMs)
+      }
+    } catch (error) {
+      if (!(error instanceof StoreError) || error.code !== 'BLOG_UNREADABLE_VALUE') throw error
+    }
+    return { count, moments: conditionalDates(dates, when), ...spelling }
   }
 
   #storeCount(

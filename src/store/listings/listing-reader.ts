@@ -14,7 +14,13 @@ import {
   latestLiveEntries,
 } from '../../../buckets/listing-pages.ts'
 import type { Page, PageRequest } from '../../../buckets/listing-pages.ts'
-import type { Directory, Entry, Listing, Segment } from '../../../buckets/listing-schema.ts'
+import type {
+  Directory,
+  Entry,
+  Listing,
+  Segment,
+  SegmentRef,
+} from '../../../buckets/listing-schema.ts'
 import {
   countPresent,
   emptyDirectory,
@@ -22,7 +28,7 @@ import {
   sortTime,
   findMisplacedEntries,
 } from '../../../buckets/listing.ts'
-import { mapConcurrent } from '../../kernel/async.ts'
+import { mapConcurrent, prefetch } from '../../kernel/async.ts'
 import { isId } from '../../kernel/ids.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { ReadTuning } from '../blog/blog.ts'
@@ -32,19 +38,24 @@ import { assertReadable, type MergedObject } from '../objects/merged-object.ts'
 import type { ReadPurpose } from '../objects/quorums.ts'
 import type { Objects } from '../objects/read-merge-write.ts'
 
-export interface ListingHealth {
-  /** False if the directory or a segment is missing or corrupt. */
-  readonly isIntact: boolean
-  /** The entry ids of each directory or segment that has siblings. The next write resolves them. */
-  readonly split: readonly (readonly string[])[]
-  /** First sort keys of the objects with a wrong count or with misplaced entries. Their next write repairs them. */
-  readonly inconsistent: readonly string[]
+/** The directory or one segment of a listing. */
+export interface ListingPart<D> {
+  /** `damaged` means missing or corrupt. The next write resolves `siblings`. */
+  readonly state: 'intact' | 'siblings' | 'damaged'
+  /** Includes tombstones and misplaced entries. */
+  readonly entries: readonly Entry<D>[]
+  /** The number of live entries that belong here. */
+  readonly count: number
+  /** Its first sort key, if it has a wrong count or misplaced entries. The next write there repairs it. */
+  readonly inconsistentAt: string | undefined
 }
 
 interface Health {
-  isIntact: boolean
-  readonly split: (readonly string[])[]
+  state: ListingPart<unknown>['state']
 }
+
+/** Segments that a scan reads concurrently. Kept low, because several scans run at a time. */
+const scanConcurrency = 2
 
 export class ListingReader<D> {
   readonly #bucket: Bucket<Listing<D>>
@@ -111,41 +122,30 @@ export class ListingReader<D> {
 
   /** All present entries, with as many reads as it takes. */
   async all(name: string, purpose: ReadPurpose): Promise<readonly Entry<D>[]> {
-    return latestLiveEntries(await this.rawEntries(name, purpose))
-  }
-
-  /** All stored entries, including tombstones and superseded versions. */
-  async rawEntries(name: string, purpose: ReadPurpose): Promise<readonly Entry<D>[]> {
     const directory = await this.directory(name, purpose)
     const segments = await this.segments(name, directory.segments, purpose)
-    return [directory, ...segments.values()].flatMap((object) => object.entries)
+    return latestLiveEntries([directory, ...segments.values()].flatMap(({ entries }) => entries))
   }
 
-  /** Like `rawEntries`, but reports damage and omits the entries' data, which may total gigabytes. */
-  async inspect(
-    name: string,
-    purpose: ReadPurpose,
-  ): Promise<ListingHealth & { entries: readonly Entry<null>[] }> {
-    const health = newHealth()
-    const directory = await this.directory(name, purpose, undefined, health)
-    const inconsistent =
-      findMisplacedEntries(directory, directory).length > 0 ? [directory.floor] : []
-    const read = await mapConcurrent(directory.segments, limits.storeConcurrency, async (ref) => {
-      const [segment] = (await this.segments(name, [ref], purpose, undefined, health)).values()
-      if (segment === undefined) return undefined
-      const isMiscounted = countPresent(directory, segment) !== ref.count
-      if (isMiscounted || findMisplacedEntries(directory, segment).length > 0)
-        inconsistent.push(ref.from)
-      return segment.entries.map(withoutData)
-    })
-    const readable = read.filter((entries) => entries !== undefined)
-    const isIntact = health.isIntact && readable.length === read.length
-    return {
-      ...health,
-      isIntact,
-      inconsistent,
-      entries: [directory.entries.map(withoutData), ...readable].flat(),
+  /** Streams the directory and then each segment from a quorum, because a whole listing may take gigabytes. */
+  async *scan(name: string): AsyncGenerator<ListingPart<D>> {
+    const directoryHealth = newHealth()
+    const directory = await this.directory(name, 'edit', undefined, directoryHealth)
+    const describe = (value: Listing<D>, { state }: Health, ref?: SegmentRef): ListingPart<D> => {
+      const count = countPresent(directory, value)
+      const isConsistent =
+        count === (ref?.count ?? count) && findMisplacedEntries(directory, value).length === 0
+      const inconsistentAt = isConsistent ? undefined : (ref?.from ?? directory.floor)
+      return { state, entries: value.entries, count, inconsistentAt }
     }
+    yield describe(directory, directoryHealth)
+    yield* prefetch(directory.segments, scanConcurrency, async (ref): Promise<ListingPart<D>> => {
+      const health = newHealth()
+      const [segment] = (await this.segments(name, [ref], 'edit', undefined, health)).values()
+      return segment === undefined
+        ? { state: 'damaged', entries: [], count: 0, inconsistentAt: undefined }
+        : describe(segment, health, ref)
+    })
   }
 
   /** Segments of a listing by their ids, without missing or damaged ones. */
@@ -171,19 +171,15 @@ export class ListingReader<D> {
   }
 }
 
-function withoutData({ id, sort, clock, version, present }: Entry<unknown>): Entry<null> {
-  return { id, sort, clock, version, present, data: null }
-}
-
 function newHealth(): Health {
-  return { isIntact: true, split: [] }
+  return { state: 'intact' }
 }
 
 function recordHealth(health: Health, found: MergedObject<Listing<unknown>>): void {
   const isDamaged = found.unreadable.length > 0 || found.tombstones > 0
-  const ids = (found.value?.entries ?? []).map(({ id }) => id)
-  if (isDamaged || (!found.isUniform && ids.length === 0)) health.isIntact = false
-  else if (!found.isUniform) health.split.push(ids)
+  const isEmpty = (found.value?.entries.length ?? 0) === 0
+  if (isDamaged || (!found.isUniform && isEmpty)) health.state = 'damaged'
+  else if (!found.isUniform) health.state = 'siblings'
 }
 
 /** @param boundarySegments - the segments that `below` falls within. */

@@ -1,19 +1,19 @@
 /**
- * Computes the expected contents of listings, threads and slugs from every post and comment. Uses the same functions as
+ * Computes the expected contents of listings, threads and slugs from a range of posts or comments. Uses the same functions as
  * the write path, in MapReduce jobs if the cluster supports them.
- *
- * All rows are held in memory: some 800 bytes for a post in four listings.
  */
 
 import { comments as commentBucket } from '../../../buckets/comments/bucket.ts'
+import type { IndexProgress } from '../../../buckets/indexes/jobs.ts'
 import { entryKey } from '../../../buckets/listing.ts'
 import { posts as postBucket } from '../../../buckets/posts/bucket.ts'
 import type { Claim } from '../../../buckets/slugs/bucket.ts'
 import { commentRows, postRows, type CommentRow, type PostRow } from '../../../mapreduce/rows.ts'
+import { toBatches } from '../../kernel/async.ts'
 import { mapPaced, unpaced, type Pace } from '../../kernel/background-pace.ts'
 import { isSingleObjectError } from '../../kernel/errors.ts'
+import { limits } from '../../kernel/limits.ts'
 import { formatLocation } from '../../kernel/location.ts'
-import { pageKeys } from '../../riak/index-pages.ts'
 import type { IndexDifference } from '../blog/blog.ts'
 import type { CommentSource } from '../comments/comment-source.ts'
 import { currentMemberships, isTargetListing, relationsByListing } from '../listings/relations.ts'
@@ -44,7 +44,6 @@ export interface Expectations {
   readonly unresolved: Set<string>
   /** Posts and comments that cannot be read. */
   readonly unreadable: IndexDifference[]
-  posts: number
 }
 
 export interface SourceReader extends StoreCore {
@@ -61,35 +60,49 @@ export function emptyExpectations(): Expectations {
     last: undefined,
     unresolved: new Set(),
     unreadable: [],
-    posts: 0,
   }
 }
 
-/**
- * Processes pages of keys with MapReduce, falling back to individual reads.
- *
- * @param visit - receives the keys that no job resolved, before they are read.
- */
+/** The settings and progress of one verification or rebuild. */
+export interface IndexRun {
+  readonly pace: Pace
+  /** Updated in place. */
+  readonly progress: IndexProgress
+  /** Receives the number of posts and comments processed so far. */
+  readonly onProgress: ((done: number) => void) | undefined
+  /** Receives the keys that no job resolved, before they are read. */
+  readonly onUnresolved?: (type: SourceType, keys: readonly string[]) => Promise<void>
+  /** Treats a listing that is not found but may exist as damaged, instead of throwing. */
+  readonly mayBeUnsettled?: true
+}
+
+export function createIndexRun(
+  pace: Pace = unpaced,
+  onProgress?: IndexRun['onProgress'],
+): IndexRun {
+  const counters = { keysMapped: 0, keysRead: 0, listingsRead: 0, differences: 0, repairs: 0 }
+  return { pace, onProgress, progress: { phase: 'posts', ...counters } }
+}
+
+/** Processes the keys with MapReduce, falling back to individual reads. */
 export async function collectExpectations(
   reader: SourceReader,
-  progress: (done: number) => void,
-  pace: Pace = unpaced,
-  visit?: (type: SourceType, keys: readonly string[]) => Promise<void>,
+  type: SourceType,
+  keys: readonly string[],
+  { pace, progress, onProgress, onUnresolved }: IndexRun,
 ): Promise<Expectations> {
   const expected = emptyExpectations()
-  let done = 0
-  for (const type of ['posts', 'comments'] as const) {
-    for await (const keys of pageKeys(reader.riak, { type, bucket: reader.site })) {
-      if (type === 'posts') expected.posts += keys.length
-      const unread = await pace(() => expectPage(reader, expected, type, keys))
-      done += keys.length - unread.length
-      if (unread.length < keys.length) progress(done)
-      if (unread.length > 0) await visit?.(type, unread)
-      await mapPaced(pace, unread, async (key) => {
-        await expectSource(reader, expected, type, key)
-        progress(++done)
-      })
-    }
+  const report = (): void => onProgress?.(progress.keysMapped + progress.keysRead)
+  for (const page of toBatches(keys, limits.sweepPageKeys)) {
+    const unread = await pace(() => expectPage(reader, expected, type, page))
+    progress.keysMapped += page.length - unread.length
+    if (unread.length < page.length) report()
+    if (unread.length > 0) await onUnresolved?.(type, unread)
+    await mapPaced(pace, unread, async (key) => {
+      await expectSource(reader, expected, type, key)
+      progress.keysRead++
+      report()
+    })
   }
   return expected
 }
@@ -126,11 +139,7 @@ export function expectSource(
   return type === 'posts' ? expectPost(reader, expected, key) : expectComment(reader, expected, key)
 }
 
-export async function expectPost(
-  reader: SourceReader,
-  expected: Expectations,
-  id: string,
-): Promise<void> {
+async function expectPost(reader: SourceReader, expected: Expectations, id: string): Promise<void> {
   const read = await unlessUnreadable(reader, expected, postBucket.type, id, () =>
     reader.source.read(id, 'edit'),
   )
@@ -147,7 +156,7 @@ export async function expectPost(
   for (const row of claimRows(read.merged)) expectClaim(expected, row)
 }
 
-export async function expectComment(
+async function expectComment(
   reader: SourceReader,
   expected: Expectations,
   key: string,

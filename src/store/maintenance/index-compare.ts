@@ -4,51 +4,92 @@ import { postListings } from '../../../buckets/indexes/bucket.ts'
 import { latestLiveEntries } from '../../../buckets/listing-pages.ts'
 import type { Entry } from '../../../buckets/listing-schema.ts'
 import { newestByKey } from '../../../buckets/listing.ts'
-import { slugs as slugBucket, type Claim } from '../../../buckets/slugs/bucket.ts'
-import { threads as threadBucket, filledField } from '../../../buckets/threads/bucket.ts'
-import { toBatches } from '../../kernel/async.ts'
+import { laterOpenClaims, slugs as slugBucket, type Claim } from '../../../buckets/slugs/bucket.ts'
+import { threads as threadBucket } from '../../../buckets/threads/bucket.ts'
 import { mapPaced, type Pace } from '../../kernel/background-pace.ts'
 import { StoreError } from '../../kernel/errors.ts'
-import { limits } from '../../kernel/limits.ts'
 import { formatLocation } from '../../kernel/location.ts'
 import type { IndexDifference } from '../blog/blog.ts'
-import type { ListingHealth } from '../listings/listing-reader.ts'
-import { monthCatalog, tagCatalog, isPostListing } from '../listings/listings.ts'
+import { monthCatalog, tagCatalog } from '../listings/listings.ts'
 import { claimOfRow, type Slugs } from '../posts/slugs.ts'
-import type { Expectations, ExpectedEntry, SourceReader } from './expectations.ts'
+import type { Expectations, ExpectedEntry, IndexRun, SourceReader } from './expectations.ts'
 import { slugJob } from './row-jobs.ts'
 import { groupBy } from '../../kernel/group-by.ts'
-import { pageIndex, pageKeys } from '../../riak/index-pages.ts'
+import { postOfKey } from '../objects/keys.ts'
 import { locateInCatalog } from '../listings/catalog-counts.ts'
 import type { Lists } from '../listings/lists.ts'
 import type { Rederiver } from './rederiver.ts'
 
-export interface ListingInspection extends ListingHealth {
+/** The entries of one listing or thread that belong to a range of sources. */
+interface ListingSlice {
   readonly kind: 'listings' | 'threads'
   readonly name: string
+  readonly includes: (sourceKey: string) => boolean
+}
+
+interface ListingHealth {
+  /** False if the directory or a segment is missing or corrupt. */
+  readonly isIntact: boolean
+  /** The entry ids of each directory or segment that has siblings. */
+  readonly split: readonly (readonly string[])[]
+  /** First sort keys of the objects with a wrong count or with misplaced entries. */
+  readonly inconsistent: readonly string[]
+}
+
+export interface ListingInspection extends ListingSlice, ListingHealth {
   readonly differences: readonly IndexDifference[]
-  /** How many entries are present. */
-  readonly count: number
   /** Keys of orphaned entries, which have no matching source. */
   readonly extras: ReadonlySet<string>
 }
 
-/** @param mode.mayBeUnsettled - treats a listing that is not found but may exist as damaged, instead of throwing. */
+/** The key of the post or comment from which an entry is derived. */
+export function toSourceKey({ kind, name }: Omit<ListingSlice, 'includes'>, id: string): string {
+  return kind === 'listings' ? id : `${postOfKey(name)}/${id}`
+}
+
+/** Scans a whole listing, but retains only the slice's entries, without their data. */
+export async function readSlice(
+  options: IndexJobsOptions,
+  slice: ListingSlice,
+): Promise<ListingHealth & { readonly entries: readonly Entry<null>[] }> {
+  const entries: Entry<null>[] = []
+  const split: string[][] = []
+  const inconsistent: string[] = []
+  let isIntact = true
+  for await (const part of options[slice.kind].reader.scan(slice.name)) {
+    const included = part.entries.filter(({ id }) => slice.includes(toSourceKey(slice, id)))
+    for (const entry of included) entries.push({ ...entry, data: null })
+    if (part.state === 'damaged') isIntact = false
+    if (part.state === 'siblings') split.push(included.map(({ id }) => id))
+    if (part.inconsistentAt !== undefined) inconsistent.push(part.inconsistentAt)
+  }
+  return { entries, isIntact, split, inconsistent }
+}
+
+/** @returns the listings that need a repair. */
 export async function inspectListings(
   options: IndexJobsOptions,
   expected: Expectations,
-  selection: { readonly kind: 'listings' | 'threads'; readonly names: readonly string[] },
-  mode: { readonly pace: Pace; readonly mayBeUnsettled: boolean },
+  { pace, mayBeUnsettled }: IndexRun,
+  { names, ...slice }: Omit<ListingSlice, 'name'> & { readonly names: ReadonlySet<string> },
 ): Promise<readonly ListingInspection[]> {
-  return mapPaced(mode.pace, selection.names, (name) =>
-    inspectListing(options, expected, { kind: selection.kind, name }, mode.mayBeUnsettled),
-  )
+  const inspections = await mapPaced(pace, [...names].sort(), async (name) => {
+    const found = await inspectListing(
+      options,
+      expected,
+      { ...slice, name },
+      mayBeUnsettled === true,
+    )
+    const isHealthy = found.isIntact && found.differences.length + found.split.length === 0
+    return isHealthy ? undefined : found
+  })
+  return inspections.filter((inspection) => inspection !== undefined)
 }
 
 async function inspectListing(
   options: IndexJobsOptions,
   expected: Expectations,
-  at: { readonly kind: 'listings' | 'threads'; readonly name: string },
+  at: ListingSlice,
   mayBeUnsettled: boolean,
 ): Promise<ListingInspection> {
   const type = at.kind === 'listings' ? postListings.type : threadBucket.type
@@ -57,14 +98,13 @@ async function inspectListing(
   const isUnresolved = (id: string): boolean => expected.unresolved.has(id)
   const damaged = {
     ...at,
-    count: 0,
     extras: new Set<string>(),
     isIntact: false,
     split: [],
     inconsistent: [],
   }
   try {
-    const { entries, ...health } = await options[at.kind].reader.inspect(at.name, 'edit')
+    const { entries, ...health } = await readSlice(options, at)
     const stored = newestByKey(entries)
     const visible = new Set(latestLiveEntries(entries).map(({ id }) => id))
     const differences = [
@@ -75,7 +115,7 @@ async function inspectListing(
       differences.push({ kind: 'stale', object, id: '', detail })
     }
     const extras = findOrphans(stored, expectedEntries, isUnresolved)
-    return { ...at, ...health, differences, extras, count: visible.size }
+    return { ...at, ...health, differences, extras }
   } catch (error) {
     if (!(error instanceof StoreError)) throw error
     if (mayBeUnsettled && error.code === 'BLOG_UNSETTLED') return { ...damaged, differences: [] }
@@ -95,37 +135,35 @@ function findOrphans(
   return extras
 }
 
-/** @param mode - `rows` uses MapReduce if possible, and `reading` reads each slug from a quorum. */
-export async function claimDifferences(
-  options: IndexJobsOptions,
-  expected: Expectations,
-  mode: 'rows' | 'reading',
-  pace: Pace,
-): Promise<readonly IndexDifference[]> {
-  const found: IndexDifference[] = []
-  for (const page of toBatches([...expected.claims], limits.sweepPageKeys)) {
-    found.push(...(await claimPage(options, new Map(page), mode, pace)))
-  }
-  return found
+export interface ClaimInspection {
+  readonly differences: readonly IndexDifference[]
+  /** Ids of the posts that claim a slug with several open claims. */
+  readonly contested: readonly string[]
 }
 
-async function claimPage(
+/** @param mode - `rows` uses MapReduce if possible, and `reading` reads each slug from a quorum. */
+export async function inspectClaims(
   { site, slugs, rowJobs }: IndexJobsOptions,
-  page: ReadonlyMap<string, readonly Claim[]>,
+  { claims }: Expectations,
   mode: 'rows' | 'reading',
   pace: Pace,
-): Promise<readonly IndexDifference[]> {
-  const found: IndexDifference[] = []
+): Promise<ClaimInspection> {
+  const differences: IndexDifference[] = []
+  const contested: string[] = []
   const compare = (key: string, stored: readonly Claim[]): void => {
     const object = formatLocation({ type: slugBucket.type, bucket: site, key })
-    found.push(...compareClaims(object, page.get(key) ?? [], stored))
+    const expected = claims.get(key) ?? []
+    differences.push(...compareClaims(object, expected, stored))
+    // The other post may be in another range. If its claim is not stored, that range finds a difference.
+    if (laterOpenClaims({ schema: 1, claims: stored }).length > 0)
+      contested.push(...expected.map(({ postId }) => postId))
   }
-  let unread: readonly string[] = [...page.keys()]
+  let unread: readonly string[] = [...claims.keys()]
   if (mode === 'rows') {
     const result = await pace(() => rowJobs.page(slugJob, unread))
     const byKey = groupBy(result.rows.map(claimOfRow), ({ key }) => key)
     const isUnread = new Set(result.unread)
-    for (const key of page.keys()) {
+    for (const key of claims.keys()) {
       if (!isUnread.has(key)) compare(key, byKey.get(key)?.map(({ claim }) => claim) ?? [])
     }
     unread = result.unread
@@ -133,21 +171,22 @@ async function claimPage(
   await mapPaced(pace, unread, async (key) => {
     compare(key, (await slugs.readFresh(key))?.claims ?? [])
   })
-  return found
+  return { differences, contested }
 }
 
-/**
- * @param counts - the entry count of each listing read. @param onlyIds - the tags and months to compare; all by
- *   default.
- */
+/** The listing that a catalog difference refers to. For an unreadable catalog, the prefix of all its listings. */
+export function toCountedListing({ object, id }: IndexDifference): string {
+  return `${object.endsWith(tagCatalog) ? 'tag' : 'month'}/${id}`
+}
+
+/** @param counts - the entry count of each listing. */
 export async function catalogDifferences(
   options: IndexJobsOptions,
   counts: ReadonlyMap<string, number>,
-  onlyIds?: ReadonlySet<string>,
 ): Promise<readonly IndexDifference[]> {
   return [
-    ...(await inspectCatalog(options, tagCatalog, counts, onlyIds)),
-    ...(await inspectCatalog(options, monthCatalog, counts, onlyIds)),
+    ...(await inspectCatalog(options, tagCatalog, counts)),
+    ...(await inspectCatalog(options, monthCatalog, counts)),
   ]
 }
 
@@ -155,7 +194,6 @@ async function inspectCatalog(
   { site, catalogs }: IndexJobsOptions,
   catalog: string,
   listingCounts: ReadonlyMap<string, number>,
-  onlyIds: ReadonlySet<string> | undefined,
 ): Promise<readonly IndexDifference[]> {
   const object = formatLocation({ type: postListings.type, bucket: site, key: catalog })
   const counts = new Map<string, number>()
@@ -166,8 +204,7 @@ async function inspectCatalog(
   try {
     const stored = await catalogs.reader.all(catalog, 'edit')
     const ids = [...counts.keys(), ...stored.map((entry) => entry.id)]
-    const selected = onlyIds === undefined ? ids : ids.filter((id) => onlyIds.has(id))
-    return compareCatalog(object, selected, counts, stored)
+    return compareCatalog(object, ids, counts, stored)
   } catch (error) {
     return [unreadable(object, error)]
   }
@@ -277,26 +314,6 @@ export interface IndexJobsOptions extends SourceReader, Omit<Lists, 'lost'> {
   readonly rederiver: Rederiver
   /** Whether missing data may still be replicating from another data centre. */
   readonly mayBeElsewhere: () => Promise<boolean>
-}
-
-export interface DerivedNames {
-  readonly listings: readonly string[]
-  readonly threads: readonly string[]
-}
-
-/** Names of all listings of posts, and of all threads that have entries or should have some. */
-export async function derivedNames(
-  { riak, site }: Pick<IndexJobsOptions, 'riak' | 'site'>,
-  expected: Pick<Expectations, 'listings' | 'threads'>,
-): Promise<DerivedNames> {
-  const listings = new Set(expected.listings.keys())
-  for await (const keys of pageKeys(riak, { type: postListings.type, bucket: site })) {
-    for (const key of keys) if (isPostListing(key)) listings.add(key)
-  }
-  const threads = new Set(expected.threads.keys())
-  const filled = { type: threadBucket.type, bucket: site, field: filledField, equals: '1' }
-  for await (const keys of pageIndex(riak, filled)) {
-    for (const key of keys) threads.add(key)
-  }
-  return { listings: [...listings].sort(), threads: [...threads].sort() }
+  /** How many posts or comments are compared at a time. */
+  readonly rangeKeys: number
 }

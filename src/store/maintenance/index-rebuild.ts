@@ -8,109 +8,103 @@
 import { commentClock } from '../../../buckets/comments/bucket.ts'
 import type { Entry } from '../../../buckets/listing-schema.ts'
 import { compareFreshness, entryKey, newestByKey } from '../../../buckets/listing.ts'
-import { laterOpenClaims } from '../../../buckets/slugs/bucket.ts'
 import { toBatches, mapConcurrent } from '../../kernel/async.ts'
-import { unpaced, type Pace } from '../../kernel/background-pace.ts'
+import { mapPaced, type Pace } from '../../kernel/background-pace.ts'
 import { StoreError, ignoreStoreError } from '../../kernel/errors.ts'
 import { groupBy } from '../../kernel/group-by.ts'
 import { limits } from '../../kernel/limits.ts'
-import type { IndexDifference } from '../blog/blog.ts'
+import { compareText } from '../../kernel/text.ts'
 import { locateInCatalog } from '../listings/catalog-counts.ts'
-import { tagCatalog } from '../listings/listings.ts'
 import { backfillLibraryIndex } from '../media/media-library.ts'
 import { postOfKey } from '../objects/keys.ts'
-import { collectExpectations, expectSource, emptyExpectations } from './expectations.ts'
-import type { Expectations } from './expectations.ts'
-import {
-  catalogDifferences,
-  claimDifferences,
-  inspectListings,
-  derivedNames,
-  type IndexJobsOptions,
-  type DerivedNames,
-} from './index-compare.ts'
-import type { ListingInspection } from './index-compare.ts'
+import { expectSource, emptyExpectations, type IndexRun } from './expectations.ts'
+import { checksumPosts } from './index-checksums.ts'
+import { catalogDifferences, readSlice, toCountedListing, toSourceKey } from './index-compare.ts'
+import type { IndexJobsOptions, ListingInspection } from './index-compare.ts'
+import { compareCommentRanges, comparePostRanges, type RangeComparison } from './index-ranges.ts'
 import type { SourceType } from './rederiver.ts'
 import { unindexedSources } from './unindexed.ts'
 
 export async function rebuildIndexes(
   options: IndexJobsOptions,
-  progress: (done: number) => void,
-  pace: Pace = unpaced,
+  baseRun: IndexRun,
 ): Promise<{ readonly posts: number; readonly written: number }> {
-  let written = 0
+  const { pace, progress } = baseRun
   const rederive = async (type: SourceType, keys: readonly string[]): Promise<void> => {
     for (const batch of toBatches(keys, limits.sweepBatch)) {
       const results = await pace(() => options.rederiver.run(type, batch))
-      written += results.filter(({ isWritten }) => isWritten === true).length
+      progress.repairs += results.filter(({ isWritten }) => isWritten === true).length
     }
   }
-  const expected = await collectExpectations(options, progress, pace, rederive)
-  const names = await pace(() => derivedNames(options, expected))
+  /** Tags and months that were counted before their repair. */
+  const repaired = new Set<string>()
+  const repair = async (comparison: RangeComparison): Promise<void> => {
+    await rederive(comparison.type, findSuspectSources(comparison))
+    for (const inspection of comparison.inspections) {
+      progress.repairs += await repairListing(options, inspection, pace)
+      if (locateInCatalog(inspection.name) !== undefined) repaired.add(inspection.name)
+    }
+  }
+
   // Rebuild a missing listing even while nodes are down.
-  const mode = { pace, mayBeUnsettled: true }
-  const inspect = (kind: keyof DerivedNames) =>
-    inspectListings(options, expected, { kind, names: names[kind] }, mode)
-  const listings = await inspect('listings')
-  const threads = await inspect('threads')
-  const claims = await claimDifferences(options, expected, 'rows', pace)
-  const suspects = findSuspectSources(expected, [...listings, ...threads], claims)
+  const run: IndexRun = { ...baseRun, onUnresolved: rederive, mayBeUnsettled: true }
+  const sums = await checksumPosts(options, run)
+  await comparePostRanges(options, sums, run, repair)
+  await compareCommentRanges(options, run, repair)
+  progress.phase = 'catalogs'
   for (const type of ['posts', 'comments'] as const) {
-    const unindexed = await unindexedSources(options, type, pace)
-    await rederive(type, [...new Set([...suspects[type], ...unindexed])])
+    await rederive(type, await unindexedSources(options, type, pace))
   }
-  for (const inspection of [...listings, ...threads]) {
-    if (inspection.extras.size > 0) written += await pace(() => removeOrphans(options, inspection))
-    if (inspection.differences.length > 0)
-      written += await pace(() => raiseOutranked(options, inspection))
-    for (const sort of inspection.inconsistent) {
-      // A write without changes still recounts the segment and moves its misplaced entries.
-      const { writer } = options[inspection.kind]
-      const touch = () => writer.renew(inspection.name, { id: '', sort }, () => undefined, 'fresh')
-      if ((await pace(touch)).isWritten) written++
-    }
-  }
-  written += await pace(() => recount(options, listings))
-  written += await backfillLibraryIndex(options, pace)
-  return { posts: expected.posts, written }
+  const miscounted = await pace(() => findMiscounted(options, sums.counts))
+  progress.repairs += await recount(options, new Set([...repaired, ...miscounted]), pace)
+  progress.repairs += await backfillLibraryIndex(options, pace)
+  return { posts: sums.postCount, written: progress.repairs }
 }
 
-/** The sources of all differences, and all sources of damaged listings. */
-function findSuspectSources(
-  expected: Expectations,
-  inspections: readonly ListingInspection[],
-  claims: readonly IndexDifference[],
-): { readonly posts: ReadonlySet<string>; readonly comments: ReadonlySet<string> } {
-  const posts = new Set<string>()
-  const comments = new Set<string>()
-  for (const { kind, name, differences, isIntact, split } of inspections) {
-    const expectedEntries = expected[kind].get(name)
-    const known = new Set([...(expectedEntries?.values() ?? [])].map(({ id }) => id))
+/** The keys of the sources of all differences, and of all sources of damaged listings. */
+function findSuspectSources({ expected, inspections, claims }: RangeComparison): readonly string[] {
+  const keys = new Set<string>()
+  for (const inspection of inspections) {
+    const { kind, name, differences, isIntact, split } = inspection
+    // In date order, so that a batch writes to few segments.
+    const entries = [...(expected[kind].get(name) ?? [])].sort(([a], [b]) => compareText(a, b))
+    const known = new Set(entries.map(([, { id }]) => id))
     // Writing one entry of an object with siblings is enough to merge them.
     const representatives = split.map((ids) => ids.find((id) => known.has(id)))
-    const differing = [...differences.map(({ id }) => id), ...representatives]
-    for (const id of isIntact ? differing : known) {
-      if (id === undefined || !known.has(id)) continue
-      if (kind === 'listings') posts.add(id)
-      else comments.add(`${postOfKey(name)}/${id}`)
-    }
+    const differing = new Set([...differences.map(({ id }) => id), ...representatives])
+    for (const id of known)
+      if (!isIntact || differing.has(id)) keys.add(toSourceKey(inspection, id))
   }
-  for (const { id } of claims) posts.add(id)
-  for (const slugClaims of expected.claims.values()) {
-    // If two posts claim the same slug, rederiving them gives the loser a new one.
-    const losingClaims = laterOpenClaims({ schema: 1, claims: slugClaims })
-    if (losingClaims.length > 0) for (const { postId } of slugClaims) posts.add(postId)
+  // If two posts claim the same slug, rederiving them gives the loser a new one.
+  return [...new Set([...keys, ...claims.differences.map(({ id }) => id), ...claims.contested])]
+}
+
+/** Repairs what rederiving the sources cannot. @returns the number of writes. */
+async function repairListing(
+  options: IndexJobsOptions,
+  inspection: ListingInspection,
+  pace: Pace,
+): Promise<number> {
+  const { kind, name, extras, differences, inconsistent } = inspection
+  let written = 0
+  if (extras.size > 0) written += await pace(() => removeOrphans(options, inspection))
+  if (differences.length > 0) written += await pace(() => raiseOutranked(options, inspection))
+  for (const sort of inconsistent) {
+    // A write without changes still recounts the segment and moves its misplaced entries.
+    const touch = () => options[kind].writer.renew(name, { id: '', sort }, () => undefined, 'fresh')
+    if ((await pace(touch)).isWritten) written++
   }
-  return { posts, comments }
+  return written
 }
 
 /** Removes entries without a matching source, such as those of erased or corrupt posts. */
 async function removeOrphans(
   options: IndexJobsOptions,
-  { kind, name, extras }: ListingInspection,
+  inspection: ListingInspection,
 ): Promise<number> {
-  const { reader, writer } = options[kind]
-  const stored = await unlessUnreadable<Entry<unknown>>(() => reader.rawEntries(name, 'edit'))
+  const { kind, name, extras } = inspection
+  const { writer } = options[kind]
+  const stored = await unlessUnreadable(async () => (await readSlice(options, inspection)).entries)
   const suspects = [...newestByKey(stored)].filter(
     ([key, { present }]) => present && extras.has(key),
   )
@@ -139,10 +133,11 @@ async function removeOrphans(
 /** Raises the clock of listed entries above the tombstones under their other sort keys, which can hide them. */
 async function raiseOutranked(
   options: IndexJobsOptions,
-  { kind, name }: ListingInspection,
+  inspection: ListingInspection,
 ): Promise<number> {
-  const { reader, writer } = options[kind]
-  const stored = await reader.inspect(name, 'edit').catch(ignoreStoreError)
+  const { kind, name } = inspection
+  const { writer } = options[kind]
+  const stored = await readSlice(options, inspection).catch(ignoreStoreError)
   const byId = groupBy([...newestByKey(stored?.entries ?? []).values()], ({ id }) => id)
   const outranked = [...byId.values()].flatMap((entries) => {
     const newest = entries.reduce((a, b) => (compareFreshness(a, b) < 0 ? b : a))
@@ -206,26 +201,14 @@ async function isAhead(
 
 /** Corrects the counts of tags and months. */
 async function recount(
-  options: IndexJobsOptions,
-  inspections: readonly ListingInspection[],
+  { counts }: IndexJobsOptions,
+  names: ReadonlySet<string>,
+  pace: Pace,
 ): Promise<number> {
-  const { listings, counts } = options
-  const known = new Map(inspections.map(({ name, count }) => [name, count]))
-  // These were counted before the repair, so their counts may have changed.
-  const suspects = inspections.filter(
-    ({ isIntact, differences }) => !isIntact || differences.length > 0,
-  )
-  const miscounted = await findMiscounted(options, known)
-  let written = 0
-  for (const name of new Set([...suspects.map(({ name }) => name), ...miscounted])) {
-    if (locateInCatalog(name) === undefined) continue
-    const entries = await unlessUnreadable(() => listings.reader.all(name, 'edit'))
-    if (await counts.set(name, entries)) written++
-  }
-  for (const name of await unlessUnreadable(() => counts.findLegacyCounts())) {
-    if (await counts.recount(name)) written++
-  }
-  return written
+  const corrected = await mapPaced(pace, [...names], (name) => counts.recountAllSegments(name))
+  const legacy = await pace(() => unlessUnreadable(() => counts.findLegacyCounts()))
+  const upgraded = await mapPaced(pace, legacy, (name) => counts.recount(name))
+  return [...corrected, ...upgraded].filter(Boolean).length
 }
 
 /** Names of the listings with a wrong catalog count, or all of them if the catalog is unreadable. */
@@ -234,11 +217,11 @@ async function findMiscounted(
   counts: ReadonlyMap<string, number>,
 ): Promise<readonly string[]> {
   const differences = await catalogDifferences(options, counts)
-  return differences.flatMap(({ kind, object, id }) => {
-    const prefix = object.endsWith(tagCatalog) ? 'tag/' : 'month/'
-    return kind === 'unreadable'
-      ? [...counts.keys()].filter((name) => name.startsWith(prefix))
-      : [prefix + id]
+  return differences.flatMap((difference) => {
+    const listing = toCountedListing(difference)
+    return difference.kind === 'unreadable'
+      ? [...counts.keys()].filter((name) => name.startsWith(listing))
+      : [listing]
   })
 }
 

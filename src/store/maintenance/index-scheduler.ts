@@ -43,7 +43,11 @@ export const verifyRetryMs = 600_000
 
 export interface IndexSchedulerOptions extends StoreCore {
   readonly lease: LeasedJob
-  readonly verify: (pace: Pace) => Promise<readonly IndexDifference[]>
+  /** @returns the number of differences, and the first `returnedMax` of them. */
+  readonly verify: (
+    pace: Pace,
+    returnedMax: number,
+  ) => Promise<{ readonly count: number; readonly first: readonly IndexDifference[] }>
   /** @returns how many derived objects were written. */
   readonly heal: (pace: Pace) => Promise<number>
 }
@@ -159,20 +163,18 @@ export class NightlyIndexScheduler implements IndexScheduler {
   async #verifyAndRepair(pace: Pace): Promise<void> {
     const { clock, log, lease, cluster, verify, heal } = this.#options
     const startedMs = clock.monotonicMs()
-    const differences = await verify(pace)
+    const { count, first } = await verify(pace, loggedDifferencesMax)
     // Nodes went down during the run, and may hold whatever seems to be missing.
     if (!cluster.isSettled()) return lease.release()
-    if (differences.length > 0) {
+    if (count > 0) {
       log.write('warn', 'listings differ from their sources; repairing', {
-        count: differences.length,
-        first: differences
-          .slice(0, loggedDifferencesMax)
-          .map(({ kind, object, id }) => [kind, object, id]),
+        count,
+        first: first.map(({ kind, object, id }) => [kind, object, id]),
       })
     }
-    const healed = differences.length === 0 ? 0 : await heal(pace)
+    const healed = count === 0 ? 0 : await heal(pace)
     const tookMs = Math.round(clock.monotonicMs() - startedMs)
-    this.#last = { tookMs, differences: differences.length, healed }
+    this.#last = { tookMs, differences: count, healed }
     this.#verifiedMs = clock.nowMs()
     this.#recoveredMs = undefined
     log.write('info', 'the listings were verified', { ...this.#last })

@@ -3,151 +3,152 @@
  * because MapReduce sees only one replica and a derived write may be in progress.
  */
 
-import { postListings } from '../../../buckets/indexes/bucket.ts'
-import { threads as threadBucket } from '../../../buckets/threads/bucket.ts'
-import { formatLocation } from '../../kernel/location.ts'
+import { sleep } from '../../kernel/async.ts'
+import { mapPaced } from '../../kernel/background-pace.ts'
 import type { IndexDifference } from '../blog/blog.ts'
-import { collectExpectations, expectSource, emptyExpectations } from './expectations.ts'
-import type { ExpectedEntry, Expectations } from './expectations.ts'
+import { locateInCatalog } from '../listings/catalog-counts.ts'
+import { libraryDifferences } from '../media/media-library.ts'
+import { emptyExpectations, expectSource, type IndexRun } from './expectations.ts'
+import { checksumPosts } from './index-checksums.ts'
 import {
   catalogDifferences,
-  claimDifferences,
+  inspectClaims,
   inspectListings,
-  derivedNames,
+  toSourceKey,
+  toCountedListing,
   type IndexJobsOptions,
-  type DerivedNames,
 } from './index-compare.ts'
-import { libraryDifferences } from '../media/media-library.ts'
-import { mapPaced, unpaced, type Pace } from '../../kernel/background-pace.ts'
-import { sleep } from '../../kernel/async.ts'
-import { pageKeys } from '../../riak/index-pages.ts'
+import { compareCommentRanges, comparePostRanges, type RangeComparison } from './index-ranges.ts'
+import type { SourceType } from './rederiver.ts'
 import { unindexedDifferences } from './unindexed.ts'
-import { idOfKey } from '../objects/keys.ts'
-import { locateInCatalog } from '../listings/catalog-counts.ts'
 
 const rechecksMax = 3
 export const recheckDelayMs = 500
 
+type Differences = readonly IndexDifference[]
+type Recheck = (differences: Differences) => Promise<Differences>
+
+/**
+ * @param returnedMax - how many differences to return. `run.progress.differences` counts all of them.
+ */
 export async function verifyIndexes(
   options: IndexJobsOptions,
-  progress: (done: number) => void,
-  pace: Pace = unpaced,
-): Promise<readonly IndexDifference[]> {
-  await pace(() => options.settle())
-  const expected = await collectExpectations(options, progress, pace)
-  const names = await pace(() => derivedNames(options, expected))
-  let differences = await findDifferences(options, expected, names, { how: 'rows', pace })
-  // A difference caused by an in-flight write disappears on a recheck.
-  for (let attempt = 0; attempt < rechecksMax && differences.length > 0; attempt++) {
-    await pace(() => sleep(options.clock, recheckDelayMs))
-    differences = await confirm(options, expected, differences, pace)
-  }
-  return differences
-}
-
-interface ComparisonOptions {
-  readonly how: 'rows' | 'reading'
-  readonly pace: Pace
-  /** The tags and months to compare with the catalogs; all by default. */
-  readonly onlyIds?: ReadonlySet<string>
-}
-
-async function findDifferences(
-  options: IndexJobsOptions,
-  expected: Expectations,
-  names: DerivedNames,
-  { how, pace, onlyIds }: ComparisonOptions,
-): Promise<readonly IndexDifference[]> {
-  const found: IndexDifference[] = [...expected.unreadable]
-  const counts = new Map<string, number>()
-  for (const kind of ['listings', 'threads'] as const) {
-    const selection = { kind, names: names[kind] }
-    const inspections = await inspectListings(options, expected, selection, {
-      pace,
-      mayBeUnsettled: false,
-    })
-    for (const inspection of inspections) {
-      found.push(...inspection.differences)
-      if (kind === 'listings') counts.set(inspection.name, inspection.count)
+  run: IndexRun,
+  returnedMax: number = Infinity,
+): Promise<Differences> {
+  const { pace, progress } = run
+  const confirmed: IndexDifference[] = []
+  /** Objects that are damaged as a whole, which every range finds again. */
+  const damagedObjects = new Set<string>()
+  const queue = createRecheckQueue(options, run, (difference) => {
+    if (difference.id === '') {
+      if (damagedObjects.has(difference.object)) return
+      damagedObjects.add(difference.object)
     }
+    if (++progress.differences <= returnedMax) confirmed.push(difference)
+  })
+  const recheck: Record<SourceType, Recheck> = {
+    posts: (found) => recheckSources(options, run, 'posts', found),
+    comments: (found) => recheckSources(options, run, 'comments', found),
   }
-  found.push(...(await claimDifferences(options, expected, how, pace)))
-  found.push(...(await pace(() => catalogDifferences(options, counts, onlyIds))))
-  found.push(...(await unindexedDifferences(options, pace)))
-  found.push(...(await libraryDifferences(options, pace)))
-  return found
+  const visit = (comparison: RangeComparison): Promise<void> =>
+    queue.add(listDifferences(comparison), recheck[comparison.type])
+  const findUnindexed = async (): Promise<Differences> => [
+    ...(await unindexedDifferences(options, pace)),
+    ...(await libraryDifferences(options, pace)),
+  ]
+
+  await pace(() => options.settle())
+  const sums = await checksumPosts(options, run)
+  await comparePostRanges(options, sums, run, visit)
+  await compareCommentRanges(options, run, visit)
+  progress.phase = 'catalogs'
+  const miscounted = await pace(() => catalogDifferences(options, sums.counts))
+  await queue.add(miscounted, (found) => recheckCounts(options, run, found))
+  await queue.add(await findUnindexed(), findUnindexed)
+  await queue.flush()
+  return confirmed
 }
 
-/** Reads sources and listings of these differences again. @returns those that remain. */
-async function confirm(
+function listDifferences({ expected, inspections, claims }: RangeComparison): Differences {
+  const found = [...inspections, claims].flatMap(({ differences }) => differences)
+  return [...expected.unreadable, ...found]
+}
+
+/** Collects about one range's worth of differences, so that they share the delays between rechecks. */
+function createRecheckQueue(
+  { clock, rangeKeys }: IndexJobsOptions,
+  { pace }: IndexRun,
+  onConfirmed: (difference: IndexDifference) => void,
+): { add(differences: Differences, recheck: Recheck): Promise<void>; flush(): Promise<void> } {
+  let pending: { differences: Differences; readonly recheck: Recheck }[] = []
+  const identify = ({ object, id }: IndexDifference): string => `${object}\n${id}`
+
+  async function flush(): Promise<void> {
+    // A difference caused by an in-flight write disappears on a recheck.
+    for (let attempt = 0; attempt < rechecksMax && pending.length > 0; attempt++) {
+      await pace(() => sleep(clock, recheckDelayMs))
+      for (const group of pending) {
+        const before = new Set(group.differences.map(identify))
+        const after = await group.recheck(group.differences)
+        group.differences = after.filter((difference) => before.has(identify(difference)))
+      }
+      pending = pending.filter(({ differences }) => differences.length > 0)
+    }
+    for (const { differences } of pending.splice(0)) differences.forEach(onConfirmed)
+  }
+
+  return {
+    flush,
+    async add(differences, recheck) {
+      if (differences.length > 0) pending.push({ differences, recheck })
+      const count = pending.reduce((sum, group) => sum + group.differences.length, 0)
+      if (count >= rangeKeys) await flush()
+    },
+  }
+}
+
+/** Reads the sources, listings and slugs of these differences from a quorum, and compares them again. */
+async function recheckSources(
   options: IndexJobsOptions,
-  first: Expectations,
-  differences: readonly IndexDifference[],
-  pace: Pace,
-): Promise<readonly IndexDifference[]> {
-  const { site } = options
-  const ids = new Set(differences.map(({ id }) => id))
-  const reread = emptyExpectations()
-  await readSources(options, reread, ids, pace)
-  // The key listing misses a source if the responding vnode lacks it.
-  const unexplained = differences.filter(({ kind }) => kind === 'extra')
-  await mapPaced(pace, unexplained, async ({ object, id }) => {
-    const [type, , postId = ''] = object.split('/')
-    if (type === threadBucket.type)
-      await expectSource(options, reread, 'comments', `${postId}/${id}`)
-    else await expectSource(options, reread, 'posts', id)
-  })
+  run: IndexRun,
+  type: SourceType,
+  differences: Differences,
+): Promise<Differences> {
+  const kind = type === 'posts' ? 'listings' : 'threads'
+  const names = new Set<string>()
+  const keys = new Set<string>()
+  for (const { object, id } of differences) {
+    const [objectType, , ...path] = object.split('/')
+    const key = path.join('/')
+    if (objectType === 'indexes' || objectType === 'threads') names.add(key)
+    if (objectType === type) keys.add(key)
+    else if (id !== '') keys.add(toSourceKey({ kind, name: key }, id))
+  }
+  const expected = emptyExpectations()
+  await mapPaced(run.pace, [...keys], (key) => expectSource(options, expected, type, key))
   // While nodes are down or recovering, a source that is not found may still exist.
   if (!options.cluster.isSettled()) {
-    const expectedEntries = [...reread.listings.values(), ...reread.threads.values()]
-    const explained = new Set(
-      expectedEntries.flatMap((entries) => [...entries.values()].map((entry) => entry.id)),
-    )
-    for (const { id } of unexplained) if (!explained.has(id)) reread.unresolved.add(id)
+    const entries = [...expected[kind].values()].flatMap((listing) => [...listing.values()])
+    const found = new Set(entries.map(({ id }) => id))
+    for (const { id } of differences) if (!found.has(id)) expected.unresolved.add(id)
   }
-  // Reuse the first pass for everything else.
-  for (const kind of ['listings', 'threads'] as const) {
-    for (const [name, entries] of first[kind]) {
-      const merged = reread[kind].get(name) ?? new Map<string, ExpectedEntry>()
-      for (const [key, entry] of entries) if (!ids.has(entry.id)) merged.set(key, entry)
-      reread[kind].set(name, merged)
-    }
-  }
-  const objects = new Set(differences.map(({ object }) => object))
-  const names = await pace(() => derivedNames(options, reread))
-  const isSuspect = (type: string, name: string): boolean =>
-    objects.has(formatLocation({ type, bucket: site, key: name }))
-  // For a wrong count, the counted listing is read again as well.
-  const isCounted = (name: string): boolean => {
-    const at = locateInCatalog(name)
-    return at !== undefined && ids.has(at.id)
-  }
-  const suspects: DerivedNames = {
-    listings: names.listings.filter(
-      (name) => isSuspect(postListings.type, name) || isCounted(name),
-    ),
-    threads: names.threads.filter((name) => isSuspect(threadBucket.type, name)),
-  }
-  const remaining = await findDifferences(options, reread, suspects, {
-    how: 'reading',
-    pace,
-    onlyIds: ids,
-  })
-  const before = new Set(differences.map(({ object, id }) => `${object}\n${id}`))
-  return remaining.filter(({ object, id }) => before.has(`${object}\n${id}`))
+  const includes = (key: string): boolean => keys.has(key)
+  const inspections = await inspectListings(options, expected, run, { kind, names, includes })
+  const claims = await inspectClaims(options, expected, 'reading', run.pace)
+  return listDifferences({ type, expected, inspections, claims })
 }
 
-async function readSources(
+/** Counts the listings of these catalog entries again. */
+async function recheckCounts(
   options: IndexJobsOptions,
-  into: Expectations,
-  ids: ReadonlySet<string>,
-  pace: Pace,
-): Promise<void> {
-  const { riak, site } = options
-  for (const type of ['posts', 'comments'] as const) {
-    for await (const page of pageKeys(riak, { type, bucket: site })) {
-      const keys = page.filter((key) => ids.has(idOfKey(key)))
-      await mapPaced(pace, keys, (key) => expectSource(options, into, type, key))
-    }
-  }
+  { pace }: IndexRun,
+  differences: Differences,
+): Promise<Differences> {
+  const counts = new Map<string, number>()
+  await mapPaced(pace, differences.map(toCountedListing), async (name) => {
+    const at = locateInCatalog(name)
+    if (at !== undefined) counts.set(name, (await options.counts.countAllSegments(name, at)).count)
+  })
+  return pace(() => catalogDifferences(options, counts))
 }

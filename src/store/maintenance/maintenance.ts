@@ -13,8 +13,10 @@
 
 import type { LRUCache } from 'lru-cache'
 
-import type { Pace } from '../../kernel/background-pace.ts'
+import { latestJobKey } from '../../../buckets/indexes/jobs.ts'
+import { unpaced, type Pace } from '../../kernel/background-pace.ts'
 import { freshId } from '../../kernel/ids.ts'
+import { limits } from '../../kernel/limits.ts'
 import type { IndexJobs, IndexScheduler, LeasedJob, Sweeper } from '../blog/blog.ts'
 import type { CommentDeriver } from '../comments/comment-deriver.ts'
 import type { CommentSource } from '../comments/comment-source.ts'
@@ -26,6 +28,8 @@ import type { PostDeriver } from '../posts/deriver.ts'
 import type { PostSource } from '../posts/post-source.ts'
 import type { Slugs } from '../posts/slugs.ts'
 import type { DataCentres } from '../ring/data-centres.ts'
+import { openBackgroundJobs } from './background-jobs.ts'
+import { createIndexRun } from './expectations.ts'
 import type { IndexJobsOptions } from './index-compare.ts'
 import { NightlyIndexScheduler } from './index-scheduler.ts'
 import { openRederiver } from './rederiver.ts'
@@ -50,6 +54,7 @@ export interface MaintenanceOptions extends StoreCore, Lists {
 
 export interface Maintenance {
   readonly jobs: IndexJobs
+  readonly backgroundJobs: ReturnType<typeof openBackgroundJobs>
   readonly sweeper: Sweeper
   readonly indexScheduler: IndexScheduler
   readonly moderationEmailJob: LeasedJob
@@ -64,12 +69,18 @@ export function openMaintenance(options: MaintenanceOptions): Maintenance {
     rowJobs: new RowJobs(options),
     rederiver,
     mayBeElsewhere: () => centres.isReplicated(),
+    rangeKeys: limits.indexRangeKeys,
   }
-  const ignoreProgress = (): void => undefined
   const jobs: IndexJobs = {
-    rebuild: (progress = ignoreProgress) => rebuildIndexes(indexes, progress),
-    verify: (progress = ignoreProgress) => verifyIndexes(indexes, progress),
+    rebuild: (progress) => rebuildIndexes(indexes, createIndexRun(unpaced, progress)),
+    verify: (progress) => verifyIndexes(indexes, createIndexRun(unpaced, progress)),
   }
+  const backgroundJobs = openBackgroundJobs({
+    ...options,
+    key: centres.localKey(latestJobKey),
+    execute: (type, run) =>
+      type === 'verify' ? verifyIndexes(indexes, run, 0) : rebuildIndexes(indexes, run),
+  })
   const sweeper = openSweeper({
     ...options,
     rederiver,
@@ -82,16 +93,25 @@ export function openMaintenance(options: MaintenanceOptions): Maintenance {
     ...options,
     // The key is versioned: a run by an older server, which checks less, must not postpone this version's first run.
     lease: new Lease({ objects, clock, holder, key: centres.localKey('keeper/lease-2') }),
-    async verify(pace) {
+    async verify(pace, returnedMax) {
       const written = await options.eraseAgain(pace)
       if (written > 0) log.write('warn', 'erased data reappeared and was erased again', { written })
       await options.reconcileSubscribers(pace)
-      return verifyIndexes(indexes, ignoreProgress, pace)
+      const run = createIndexRun(pace)
+      const first = await verifyIndexes(indexes, run, returnedMax)
+      return { count: run.progress.differences, first }
     },
-    heal: async (pace) => (await rebuildIndexes(indexes, ignoreProgress, pace)).written,
+    heal: async (pace) => (await rebuildIndexes(indexes, createIndexRun(pace))).written,
   })
   // The leases span all data centres, which share the same moderators and readers.
   const moderationEmailJob = new Lease({ objects, clock, holder, key: 'mail/lease' })
   const answering = new Lease({ objects, clock, holder, key: 'mail/answers' })
-  return { jobs, sweeper, indexScheduler: scheduler, moderationEmailJob, replyLease: answering }
+  return {
+    jobs,
+    backgroundJobs,
+    sweeper,
+    indexScheduler: scheduler,
+    moderationEmailJob,
+    replyLease: answering,
+  }
 }

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 
 import {
   collectExpectations,
+  createIndexRun,
   type SourceReader,
 } from '../../../src/store/maintenance/expectations.ts'
 import { sortKey } from '../../../buckets/listing.ts'
@@ -22,15 +23,11 @@ test('collectExpectations shares one entry object across all listings of a post'
   const rows = JSON.parse(JSON.stringify(names.map((name) => buildRow(name, 'v1')))) as PostRow[]
   const reader = {
     site: 'blog',
-    riak: {
-      queryIndex: ({ type }: { readonly type: string }) =>
-        Promise.resolve({ entries: type === 'posts' ? [{ key: 'p1' }] : [] }),
-    },
     rowJobs: {
       page: () => Promise.resolve({ rows: [...rows, buildRow('tag/c', 'v2')], unread: [] }),
     },
   } as unknown as SourceReader
-  const { listings } = await collectExpectations(reader, () => undefined)
+  const { listings } = await collectExpectations(reader, 'posts', ['p1'], createIndexRun())
   const entries = names.flatMap((name) => [...(listings.get(name)?.values() ?? [])])
   expect(entries).toHaveLength(4)
   expect(new Set(entries).size).toBe(1)

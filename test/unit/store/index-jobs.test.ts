@@ -1,9 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import type { JsonValue } from '../../../src/kernel/json.ts'
+import { limits } from '../../../src/kernel/limits.ts'
 import type { IndexPage, IndexQuery } from '../../../src/riak/riak-kv.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { recheckDelayMs } from '../../../src/store/maintenance/index-verify.ts'
+import { useIndexRanges } from '../../support/index-ranges.ts'
 import { interceptRiak, lost } from '../../support/intercept-riak.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { patientClock } from '../../support/patient-clock.ts'
@@ -54,9 +56,11 @@ async function damage(riak: MemoryRiakKv, key: string, text: string | undefined)
 }
 
 describe.each([
-  ['with MapReduce', 'registered'],
-  ['with direct reads', 'none'],
-] as const)('index verify and rebuild, %s', (_how, modules) => {
+  ['with MapReduce', 'registered', limits.indexRangeKeys],
+  ['with direct reads in ranges of five', 'none', 5],
+] as const)('index verify and rebuild, %s', (_how, modules, rangeKeys) => {
+  useIndexRanges(rangeKeys)
+
   test('verify ignores a post and a comment that the key listing misses', async () => {
     const { riak } = await setUp(modules)
     const known = new Map<string, IndexPage>()
