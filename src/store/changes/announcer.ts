@@ -14,6 +14,7 @@ import { limitConcurrency, mapConcurrent, sleep, toBatches } from '../../kernel/
 import { PaceStopped } from '../../kernel/background-pace.ts'
 import { isSingleObjectError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
+import { isRetryableError } from '../objects/quorums.ts'
 import { keysUnder } from '../objects/remove.ts'
 import { parseSource, type StoredRecord } from './feed-store.ts'
 import { observe, type FeedContext, type Observation } from './observe.ts'
@@ -22,6 +23,8 @@ import { observe, type FeedContext, type Observation } from './observe.ts'
 const batchSize = 100
 /** Attempts while other servers announce concurrently. The next deep scan picks up the rest. */
 const attemptsMax = 3
+/** An index query reads a single primary, so neither a quorum nor a fallback is enough. */
+const allReplicas = { r: 'all', pr: 'all', w: 'all', dw: 'all', pw: 'all' } as const
 
 /** Which objects to announce in addition to those that have changed. */
 export type Repeat = 'none' | 'unconfirmed' | 'visible'
@@ -118,19 +121,30 @@ export class Announcer {
 
     const clocks = updates.map(({ before }) => before?.value?.state.clock ?? 0)
     const sequence = nextClock(clock.nowMs(), [head?.sequence ?? 0, ...clocks])
+    const replicas = { haveAllResponded: wasReliable }
+    const preferAllReplicas = async <T>(
+      send: (tuning?: typeof allReplicas) => Promise<T>,
+    ): Promise<T> => {
+      if (!replicas.haveAllResponded) return send()
+      return send(allReplicas).catch((error: unknown) => {
+        if (!isRetryableError(error)) throw error
+        replicas.haveAllResponded = false
+        return send()
+      })
+    }
     const puts = await mapConcurrent(updates, limits.storeConcurrency, async (update) => {
       const record = buildRecord(store.name, update, sequence)
-      // An index query reads a single replica, so a quorum is not enough.
-      const tuning = wasReliable ? ({ w: 'all', dw: 'all' } as const) : undefined
-      return { record, stored: await store.put(record, update.before, tuning) }
+      const stored = await preferAllReplicas((tuning) => store.put(record, update.before, tuning))
+      return { record, stored }
     })
     let isOvertaken = false
     if (updates.some(({ isAnnounced }) => isAnnounced)) {
-      const latest = await store.readHead(wasReliable ? { r: 'all' } : undefined)
+      const latest = await preferAllReplicas((tuning) => store.readHead(tuning))
       isOvertaken = (latest?.sequence ?? 0) >= sequence
       await store.raiseHead({ sequence })
     }
-    const outcome = wasReliable && (await store.verifyReliable()) ? 'confirmable' : 'unreliable'
+    const outcome =
+      replicas.haveAllResponded && (await store.verifyReliable()) ? 'confirmable' : 'unreliable'
     return puts.map((put) => ({
       ...put,
       outcome: isOvertaken || !put.stored.isUniform ? 'raced' : outcome,

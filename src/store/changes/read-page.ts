@@ -79,7 +79,7 @@ async function resolveCursor(
 /** Detects a restore from a disk backup that no server has recorded yet. */
 async function isBeyondHead(store: FeedStore, sequence: number): Promise<boolean> {
   if (!store.isReliable() || sequence <= ((await store.readHead())?.sequence ?? 0)) return false
-  const head = await store.readHead({ r: 'all' })
+  const head = await store.readHead({ r: 'all', pr: 'all' })
   return sequence > (head?.sequence ?? 0) && store.verifyReliable()
 }
 

@@ -107,6 +107,7 @@ export class Reconciler {
     const shouldRepeat =
       phase === 'incomplete' ? this.#lastDeepScan?.phase !== phase : phase !== 'degraded'
     if (shouldRepeat) await this.#scanner.repeatUnconfirmed()
+    else await this.#scanner.releaseInterrupted()
     await this.#scanSources(phase === 'reliable')
     const endedMs = clock.monotonicMs()
     const pauseMs = Math.max(deepScanPauseMsMin, (endedMs - startedMs) * deepScanPauseFactor)

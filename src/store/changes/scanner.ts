@@ -88,6 +88,15 @@ export class Scanner {
     }
   }
 
+  /** Raises the head over records whose writer failed before it could. */
+  async releaseInterrupted(): Promise<void> {
+    const { store } = this.#context
+    const after = { order: (await store.readHead())?.sequence ?? 0 }
+    const range = { after, until: { order: timeMsMax }, limit: limits.sweepPageKeys }
+    const last = (await store.query('sequence', range)).at(-1)
+    if (last !== undefined) await store.raiseHead({ sequence: last.order })
+  }
+
   async #fitsOnePage(type: SourceType): Promise<boolean> {
     const first = await this.#pageSources(type, 0).next()
     return first.done === true || first.value.length < limits.sweepPageKeys

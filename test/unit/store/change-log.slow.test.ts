@@ -70,6 +70,47 @@ describe('the change feed', () => {
     ])
   })
 
+  test('finds old timestamps in a large blog after an import, and otherwise in the daily audit', async () => {
+    const id = await create()
+    const add = async (blog: Blog, body: string) =>
+      (await blog.comments.add(id, { author: 'Ada', body }, { verdict: 'approved' }))!.comment.id
+    for (let batch = 0; batch < 21; batch++)
+      await group.run(
+        Promise.all(Array.from({ length: 50 }, (_, n) => add(writer, `${batch}.${n}`))),
+      )
+    group.clock.advance(60_000)
+    const client = follow('all', 1_000)
+    expect(await client.sync()).toHaveLength(1_051)
+
+    const past = await group.openBlog(-30 * dayMs)
+    await writer.importRuns.begin()
+    const imported = await group.run(add(past, 'Imported'))
+    await group.run(writer.importRuns.end())
+    group.clock.advance(600_000)
+    expect(await client.sync()).toEqual([`created ${imported}`])
+
+    const late = await group.run(add(past, 'Late'))
+    group.clock.advance(dayMs)
+    await expect.poll(() => client.sync(), { timeout: 60_000 }).toEqual([`created ${late}`])
+  })
+
+  test('costs four reads and three index queries when nothing has changed', async () => {
+    await comment(await create(), 'approved')
+    const client = follow()
+    await client.sync()
+    const requests = { gets: 0, queries: 0, puts: 0 }
+    const count = (name: keyof typeof requests) => () => {
+      requests[name]++
+    }
+    Object.assign(hooks, {
+      beforeGet: count('gets'),
+      beforeQuery: count('queries'),
+      beforePut: count('puts'),
+    })
+    await client.sync()
+    expect(requests).toEqual({ gets: 4, queries: 3, puts: 0 })
+  })
+
   test('skips existing content with since=now', async () => {
     await create()
     const client = Object.assign(follow(), { cursor: 'now' })
