@@ -50,9 +50,7 @@ export interface ListingPart<D> {
   readonly inconsistentAt: string | undefined
 }
 
-interface Health {
-  state: ListingPart<unknown>['state']
-}
+type Found<D> = MergedObject<Listing<D>> | undefined
 
 /** Segments that a scan reads concurrently. Kept low, because several scans run at a time. */
 const scanConcurrency = 2
@@ -76,15 +74,13 @@ export class ListingReader<D> {
     this.#damaged = options.lost
   }
 
-  /** @param health - collects any damage found. @throws OperationError `BLOG_UNSETTLED`, `BLOG_UNREADABLE_VALUE` */
-  async directory(
-    name: string,
-    purpose: ReadPurpose,
-    tuning?: ReadTuning,
-    health: Health = newHealth(),
-  ): Promise<Directory<D>> {
+  /** @throws OperationError `BLOG_UNSETTLED`, `BLOG_UNREADABLE_VALUE` */
+  async directory(name: string, purpose: ReadPurpose, tuning?: ReadTuning): Promise<Directory<D>> {
     const found = await this.#objects.read(this.#bucket, name, purpose, tuning)
-    if (found !== undefined) recordHealth(health, found)
+    return this.#toDirectory(name, found, purpose)
+  }
+
+  async #toDirectory(name: string, found: Found<D>, purpose: ReadPurpose): Promise<Directory<D>> {
     if (found === undefined && purpose !== 'expectAbsent') {
       await this.#cluster.assertAbsent(`the listing ${name}`)
     }
@@ -129,22 +125,22 @@ export class ListingReader<D> {
 
   /** Streams the directory and then each segment from a quorum, because a whole listing may take gigabytes. */
   async *scan(name: string): AsyncGenerator<ListingPart<D>> {
-    const directoryHealth = newHealth()
-    const directory = await this.directory(name, 'edit', undefined, directoryHealth)
-    const describe = (value: Listing<D>, { state }: Health, ref?: SegmentRef): ListingPart<D> => {
+    const stored = await this.#objects.readUncached(this.#bucket, name)
+    const directory = await this.#toDirectory(name, stored, 'edit')
+    const describe = (value: Listing<D>, found: Found<D>, ref?: SegmentRef): ListingPart<D> => {
       const count = countPresent(directory, value)
       const isConsistent =
         count === (ref?.count ?? count) && findMisplacedEntries(directory, value).length === 0
       const inconsistentAt = isConsistent ? undefined : (ref?.from ?? directory.floor)
-      return { state, entries: value.entries, count, inconsistentAt }
+      return { state: classifyPart(found), entries: value.entries, count, inconsistentAt }
     }
-    yield describe(directory, directoryHealth)
+    yield describe(directory, stored)
     yield* prefetch(directory.segments, scanConcurrency, async (ref): Promise<ListingPart<D>> => {
-      const health = newHealth()
-      const [segment] = (await this.segments(name, [ref], 'edit', undefined, health)).values()
+      const found = await this.#objects.readUncached(this.#bucket, segmentKey(name, ref.id))
+      const segment = await this.#toSegment(name, ref, found)
       return segment === undefined
         ? { state: 'damaged', entries: [], count: 0, inconsistentAt: undefined }
-        : describe(segment, health, ref)
+        : describe(segment, found, ref)
     })
   }
 
@@ -154,32 +150,35 @@ export class ListingReader<D> {
     refs: Directory<D>['segments'],
     purpose: ReadPurpose,
     tuning?: ReadTuning,
-    health: Health = newHealth(),
   ): Promise<ReadonlyMap<string, Segment<D>>> {
     const read = await mapConcurrent(refs, limits.storeConcurrency, async (ref) => {
       const key = segmentKey(name, ref.id)
       const found = await this.#objects.read(this.#bucket, key, purpose, tuning)
-      if (found !== undefined) recordHealth(health, found)
-      if (found?.value?.kind === 'segment') return [[ref.id, found.value] as const]
-      // The directory names this segment, so it exists.
-      if (found === undefined) await this.#cluster.assertAbsent(`segment ${key}`)
-      // The segment is corrupt or was deleted manually. The rest of the listing can still be shown.
-      this.#damaged.add(name)
-      return []
+      const segment = await this.#toSegment(name, ref, found)
+      return segment === undefined ? [] : [[ref.id, segment] as const]
     })
     return new Map(read.flat())
   }
+
+  async #toSegment(
+    name: string,
+    ref: SegmentRef,
+    found: Found<D>,
+  ): Promise<Segment<D> | undefined> {
+    if (found?.value?.kind === 'segment') return found.value
+    // The directory names this segment, so it exists.
+    if (found === undefined) await this.#cluster.assertAbsent(`segment ${segmentKey(name, ref.id)}`)
+    // The segment is corrupt or was deleted manually. The rest of the listing can still be shown.
+    this.#damaged.add(name)
+    return undefined
+  }
 }
 
-function newHealth(): Health {
-  return { state: 'intact' }
-}
-
-function recordHealth(health: Health, found: MergedObject<Listing<unknown>>): void {
-  const isDamaged = found.unreadable.length > 0 || found.tombstones > 0
-  const isEmpty = (found.value?.entries.length ?? 0) === 0
-  if (isDamaged || (!found.isUniform && isEmpty)) health.state = 'damaged'
-  else if (!found.isUniform) health.state = 'siblings'
+function classifyPart(found: Found<unknown>): ListingPart<unknown>['state'] {
+  if (found === undefined) return 'intact'
+  if (found.unreadable.length > 0 || found.tombstones > 0) return 'damaged'
+  if (found.isUniform) return 'intact'
+  return (found.value?.entries.length ?? 0) === 0 ? 'damaged' : 'siblings'
 }
 
 /** @param boundarySegments - the segments that `below` falls within. */

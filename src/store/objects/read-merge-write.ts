@@ -133,6 +133,12 @@ export class Objects {
     return found
   }
 
+  /** A quorum read that bypasses the parsed value cache, so that a scan does not evict the values that pages use. */
+  async readUncached<T>(bucket: Bucket<T>, key: string): Promise<MergedObject<T> | undefined> {
+    const fetched = await this.fetch(this.at(bucket.type, key), 'edit')
+    return fetched === undefined ? undefined : this.#resolve(bucket, key, fetched)
+  }
+
   /** Like `read`, but throws if the value is unparsable. @throws OperationError `BLOG_UNREADABLE_VALUE` */
   async readSource<T>(
     bucket: Bucket<T>,
