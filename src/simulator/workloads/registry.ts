@@ -13,6 +13,7 @@ import { posts } from './posts.ts'
 import { publishing } from './publishing.ts'
 import { readers } from './readers.ts'
 import { site } from './site.ts'
+import { webhooks } from './webhooks.ts'
 import type { World } from '../world/world.ts'
 import type { Workload } from './workload.ts'
 import { workingCopies } from './working-copies.ts'
@@ -33,6 +34,7 @@ export const workloads: ReadonlyMap<string, Workload<World>> = new Map(
     publishing,
     workingCopies,
     changes,
+    webhooks,
     maintenance,
     faults,
   }),

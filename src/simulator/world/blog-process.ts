@@ -6,6 +6,7 @@ import '../../mail/mentions/send-webmention.ts'
 import '../../store/collaboration/erase-writers.ts'
 import '../../store/collaboration/working-copy.ts'
 import '../../store/working-copies/replica.ts'
+import '../../webhooks/send-event.ts'
 
 import { openMentions } from '../../server/site-workers.ts'
 import { getClusterRequirements } from '../../commands/store/open-store.ts'
@@ -21,6 +22,7 @@ import { openSearch } from '../../search/search.ts'
 import { createReportWorker } from '../../spam/report-worker.ts'
 import type { Blog } from '../../store/blog/blog.ts'
 import { openBlog } from '../../store/open-blog.ts'
+import { createWebhookDispatcher } from '../../webhooks/dispatcher.ts'
 import { cheapPasswords } from './cheap-passwords.ts'
 import type { ExternalServices } from './external-services.ts'
 import type { Process } from './host.ts'
@@ -77,6 +79,7 @@ export async function startBlogProcess(ports: BlogPorts): Promise<BlogProcess> {
     spam: { check: services.spamCheck, mode: 'act' },
     copies: { file: file('pages'), version: 'simulator' },
     stateFile: file('state'),
+    webhookClient: services.webhookClient(clock),
   })
   await app.start()
   startWorkers(ports, { blog, app })
@@ -104,6 +107,12 @@ function startWorkers(
     createConfirmationMail(bulk),
     createPostMail(bulk),
     openMentions({ ...shared, downloads: services.web(clock) }, source),
+    // Polling the feed each second would dominate the CPU time of a run.
+    createWebhookDispatcher({
+      ...shared,
+      client: services.webhookClient(clock),
+      feedPollMs: 5_000,
+    }),
   ]
   for (const worker of workers) worker?.start()
 }

@@ -1,7 +1,7 @@
-/** What a blog server talks to besides Riak: the SMTP server, Akismet, and sites that receive webmentions. */
+/** What a blog server talks to besides Riak: the SMTP server, Akismet, and sites that receive webmentions or webhooks. */
 
 import { sleep } from '../../kernel/async.ts'
-import type { Clock, PublicWeb } from '../../kernel/ports.ts'
+import type { Clock, PostContent, PublicWeb, WebhookClient } from '../../kernel/ports.ts'
 import type { EmailMessage } from '../../mail/email-message.ts'
 import { MailboxMissing, EmailRejected, type BulkMailer, type Mailer } from '../../mail/mailer.ts'
 import { unsetCheck, type SpamCheck } from '../../spam/spam-check.ts'
@@ -13,6 +13,8 @@ export class ExternalServices {
   readonly emails: (EmailMessage & { readonly to: string; readonly atMs: number })[] = []
   /** The target URL of each webmention. */
   readonly webmentions: string[] = []
+  /** Handlers by URL, which return a status. Other URLs are unreachable. */
+  readonly webhookReceivers: Map<string, (content: PostContent) => Promise<number>> = new Map()
   /** Recipients that the SMTP server reports as unknown. */
   readonly missingMailboxes: Set<string> = new Set()
   /** The SMTP server rejects every email until then, in scheduler time. */
@@ -37,6 +39,17 @@ export class ExternalServices {
       },
       verify: () => Promise.resolve(),
       close: () => undefined,
+    }
+  }
+
+  webhookClient(clock: Clock): WebhookClient {
+    return {
+      isBlocked: () => Promise.resolve(false),
+      post: async (url, content) => {
+        const status = await this.webhookReceivers.get(url)?.(content)
+        await sleep(clock, responseMs)
+        return status ?? { reason: 'the connection was refused', isUnreachable: true }
+      },
     }
   }
 

@@ -1,0 +1,224 @@
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
+
+// Loading it lazily would take real time while the virtual clock advances.
+import '../../../src/webhooks/send-event.ts'
+import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
+import type { Blog } from '../../../src/store/blog/blog.ts'
+import { createWebhookDispatcher } from '../../../src/webhooks/dispatcher.ts'
+import { createFakeReceiver, type FakeReceiver } from '../../support/fake-receiver.ts'
+import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
+import { ServerGroup } from '../../support/server-group.ts'
+import { splitOff } from '../../support/split-blog.ts'
+
+const url = 'https://receiver.example/hook?token=hidden'
+const hourMs = 3_600_000
+let group: ServerGroup
+let blog: Blog
+let receiver: FakeReceiver
+let log: ReturnType<typeof recordingLog>
+
+beforeEach(async () => {
+  group = new ServerGroup()
+  blog = await group.openBlog()
+  receiver = createFakeReceiver()
+  log = recordingLog()
+})
+
+const openDispatcher = () =>
+  createWebhookDispatcher({
+    blog,
+    client: receiver,
+    clock: group.clock,
+    random: seededRandom(1),
+    log,
+  })
+const addWebhook = (input = {}) => group.run(blog.webhooks.create({ url, ...input }))
+
+function start(): void {
+  const dispatcher = openDispatcher()
+  dispatcher.start()
+  onTestFinished(() => group.run(dispatcher.stop()))
+}
+
+function publish(): Promise<string> {
+  // A date in whole seconds would count as scheduled.
+  if (group.clock.nowMs() % 5 === 0) group.clock.advance(1)
+  return group.publish(blog, 'Boats')
+}
+
+/** Runs a new dispatcher once, as after a restart. @returns `<type> <id>` for each request. */
+async function deliver(afterMs = 0): Promise<string[]> {
+  const before = receiver.received.length
+  group.clock.advance(afterMs)
+  await group.run(openDispatcher().once())
+  return receiver.received
+    .slice(before)
+    .map(({ type, data }) => `${type} ${data['id'] ?? ''}`.trim())
+}
+
+async function waitForRequests(count: number): Promise<void> {
+  while (receiver.received.length < count) await group.advance(100)
+}
+
+test('a new webhook receives later public changes, but no history or drafts', async () => {
+  const old = await publish()
+  await addWebhook()
+  await group.run(blog.posts.create({ title: 'Draft', status: 'draft' }, { by: 'ann' }))
+  expect(await deliver()).toEqual([])
+  const id = await publish()
+  expect(await deliver()).toEqual([`post.created ${id}`])
+  await group.save(blog, id, { body: 'Edited' })
+  expect(await deliver()).toEqual([`post.updated ${id}`])
+  await group.save(blog, old, { status: 'draft' })
+  expect(await deliver()).toEqual([`post.deleted ${old}`])
+})
+
+test('a webhook can select event types and include private content', async () => {
+  await addWebhook({ events: ['comment.created'], includePrivate: true })
+  const added = await group.run(
+    blog.comments.add(await publish(), { author: 'Ada', body: 'Hi' }, { verdict: 'pending' }),
+  )
+  expect(await deliver()).toEqual([`comment.created ${added!.comment.id}`])
+})
+
+test('an event that is always rejected keeps its id, blocks nothing, and is replaced with a resync', async () => {
+  await addWebhook()
+  const rejected = await publish()
+  receiver.respond = ({ data }) => (data['id'] === rejected ? 400 : 200)
+  await deliver()
+  const id = await publish()
+  expect((await deliver(hourMs))[0]).toBe(`post.created ${id}`)
+  expect(await group.run(blog.webhooks.backlog())).toBe(1)
+  for (let hour = 0; hour < 90; hour++) await deliver(hourMs)
+  const attempts = receiver.received.filter(({ data }) => data['id'] === rejected)
+  expect([attempts.length, new Set(attempts.map((each) => each.id)).size]).toEqual([84, 1])
+  expect(receiver.received.at(-1)?.type).toBe('site.resync')
+  expect(await group.run(blog.webhooks.backlog())).toBe(0)
+  expect(JSON.stringify(log.lines)).not.toMatch(/whsec_|hidden/)
+})
+
+test('changes beyond the queue limit survive a long receiver outage', async () => {
+  await addWebhook()
+  const postId = await publish()
+  const comments = Array.from({ length: 220 }, (_, n) =>
+    blog.comments.add(postId, { author: 'Ada', body: `No. ${n}` }, { verdict: 'approved' }),
+  )
+  await group.run(Promise.all(comments))
+  receiver.respond = () => 503
+  expect((await deliver()).length).toBeLessThan(10)
+  expect(await group.run(blog.webhooks.backlog())).toBe(200)
+  receiver.respond = () => 200
+  expect(new Set(await deliver(1_000 * hourMs)).size).toBe(221)
+})
+
+test('queued events are retried while the feed is unavailable', async () => {
+  await addWebhook()
+  const id = await publish()
+  receiver.respond = () => 500
+  await deliver()
+  group.outage = 'queries'
+  receiver.respond = () => 200
+  expect(await deliver(hourMs)).toEqual([`post.created ${id}`])
+})
+
+test('a failed deletion event is not retried after the post is published again', async () => {
+  const id = await publish()
+  await addWebhook()
+  await group.save(blog, id, { status: 'draft' })
+  receiver.respond = () => 500
+  await deliver()
+  await group.save(blog, id, { status: 'published' })
+  receiver.respond = () => 200
+  expect(await deliver(hourMs)).toEqual([`post.created ${id}`])
+})
+
+test('a scheduled post is created once, and each repeat by the feed has a new id', async () => {
+  await addWebhook()
+  const input = {
+    title: 'Later',
+    status: 'published',
+    publishedAt: '2026-11-23T13:00:00Z',
+  } as const
+  await group.run(blog.posts.create(input, { by: 'ann' }))
+  expect(await deliver()).toEqual([])
+  for (const afterMs of [hourMs, hourMs / 2, hourMs]) await deliver(afterMs)
+  const { received } = receiver
+  expect(received.map(({ type }) => type)).toEqual(['post.created', 'post.updated', 'post.updated'])
+  expect(new Set(received.map(({ id }) => id)).size).toBe(3)
+  expect(new Set(received.map(({ data }) => data['eventId'])).size).toBe(1)
+})
+
+test.each(['a restore', 'a data centre failover'])(
+  '%s causes one resync instead of a replay',
+  async (cause) => {
+    await addWebhook()
+    await publish()
+    if (cause === 'a restore') await group.run(blog.localState.reset())
+    else blog = await blogOn(group.riak, { clock: group.clock, centre: 'south' })
+    expect(await deliver()).toEqual(['site.resync'])
+    const id = await publish()
+    expect(await deliver()).toEqual([`post.created ${id}`])
+  },
+)
+
+test('deleting a webhook stops the batch in progress', async () => {
+  const { id } = await addWebhook()
+  await Promise.all([publish(), publish()])
+  const other = await group.openBlog()
+  receiver.respond = () => other.webhooks.delete(id).then(() => 500)
+  expect(await deliver()).toHaveLength(1)
+  expect(await deliver(hourMs)).toEqual([])
+})
+
+test('a deletion wins over a later creation that has not seen it', async () => {
+  const riak = memoryRiak()
+  const { webhooks } = await blogOn(riak)
+  const { other, heal } = await splitOff(riak)
+  await webhooks.delete((await webhooks.create({ url }, 'seed')).id)
+  await other.webhooks.create({ url }, 'seed')
+  const { id } = await other.webhooks.create({ url })
+  await heal()
+  expect(await (await blogOn(riak)).webhooks.list()).toMatchObject([{ id }])
+})
+
+test('a receiver that hangs does not delay another', async () => {
+  await addWebhook({ url: 'https://slow.example/' })
+  await addWebhook()
+  let release: (status: number) => void
+  const hanging = new Promise<number>((resolve) => (release = resolve))
+  receiver.respond = (event) => (event.url === url ? 200 : hanging)
+  start()
+  await publish()
+  await waitForRequests(2)
+  const id = await publish()
+  await waitForRequests(3)
+  expect(receiver.received[2]).toMatchObject({ url, data: { id } })
+  release!(200)
+})
+
+test('the lease is taken over only when renewals stop, despite clock skew', async () => {
+  const { lease } = blog.webhooks.dispatch
+  const other = (await group.openBlog(300_000)).webhooks.dispatch.lease
+  for (let round = 0; round < 4; round++) {
+    expect([await group.run(lease.acquire()), await group.run(other.acquire())]).toEqual([
+      true,
+      false,
+    ])
+    group.clock.advance(5_000)
+  }
+  group.clock.advance(5_000)
+  expect([await group.run(other.acquire()), await group.run(lease.acquire())]).toEqual([
+    true,
+    false,
+  ])
+})
+
+test('a blog without webhooks makes about one request a minute', async () => {
+  const [get, put] = [vi.spyOn(group.riak, 'get'), vi.spyOn(group.riak, 'put')]
+  const readFeed = vi.spyOn(blog.changeLog, 'read')
+  start()
+  await group.advance(600_000, 5_000)
+  expect(get).toHaveBeenCalled()
+  expect(get.mock.calls.length).toBeLessThanOrEqual(14)
+  expect([put.mock.calls, readFeed.mock.calls]).toEqual([[], []])
+})
