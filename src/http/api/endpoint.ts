@@ -162,12 +162,15 @@ function parseQuery<T>(schema: z.ZodType<T>, parameters: readonly [string, strin
 
 /** @throws InvalidInputError */
 function parseBody<Q, B, A, S>(
-  { id, body, response, headers = [] }: Definition<Q, B, A, S>,
+  { id, at, body, response, headers = [] }: Definition<Q, B, A, S>,
   sent: Readonly<Record<string, unknown>>,
   ignored: IgnoredInput,
 ): B {
   if (body === undefined) throw new TypeError(`${id} defines no request body`)
-  if (listFieldNames(body).includes('body')) rejectMisnamedBody(sent)
+  const fields = listFieldNames(body)
+  // A PATCH of other fields leaves the stored body intact.
+  const keepsBody = at.startsWith('PATCH') && fields.some((name) => name in sent)
+  if (fields.includes('body') && !keepsBody) rejectMisnamedBody(sent)
   const parsed = validateBody(body, sent)
   // A client may save a resource as it read it, including the read-only fields.
   const isRoundTrip = headers.includes('If-Match') && ('id' in sent || 'revision' in sent)

@@ -27,7 +27,9 @@ export async function sendJson(
       return new Response(null, { status: 304, headers: all })
     }
   }
-  const { encoding, bytes } = await body.encoded(req.header('accept-encoding'))
+  // The response to a POST may hold a new secret next to user input, which compression could leak (BREACH).
+  const accepted = req.method === 'POST' ? undefined : req.header('accept-encoding')
+  const { encoding, bytes } = await body.encoded(accepted)
   all['content-type'] = 'application/json'
   all['content-length'] = String(bytes.length)
   if (encoding !== 'identity') all['content-encoding'] = encoding

@@ -14,16 +14,16 @@ async function createPost(app: TestApp): Promise<string> {
 
 describe('a body under another platform’s field name', () => {
   test.each([
-    ['content', { title: 'New', content: { raw: 'New' } }],
-    ['html', { title: 'New', html: '<p>New</p>' }],
-    ['lexical', { title: 'New', lexical: '{}' }],
-    ['mobiledoc', { title: 'New', mobiledoc: '{}' }],
+    ['content', { content: { raw: 'New' } }],
+    ['html', { html: '<p>New</p>' }],
+    ['lexical', { lexical: '{}' }],
+    ['mobiledoc', { mobiledoc: '{}' }],
     ['posts', { posts: [{ title: 'New', html: '<p>New</p>' }] }],
   ])('%s is rejected by POST, PUT and PATCH', async (name, fields) => {
     const app = openTestApp()
     const path = await createPost(app)
     for (const method of ['POST', 'PUT', 'PATCH']) {
-      const sent = { ...fields, status: 'published' }
+      const sent = method === 'PATCH' ? fields : { ...fields, title: 'New', status: 'published' }
       const url = method === 'POST' ? '/api/posts' : path
       const response = await app.send(method, url, sent, { headers: anyRevision })
       expect(await response.json()).toMatchObject({
@@ -32,6 +32,18 @@ describe('a body under another platform’s field name', () => {
       })
     }
     expect(await (await app.get('/api/posts')).json()).toMatchObject({ posts: [input] })
+  })
+
+  test('is only reported if a PATCH changes other fields', async () => {
+    const app = openTestApp()
+    const response = await app.send(
+      'PATCH',
+      await createPost(app),
+      { title: 'New', html: 'x' },
+      { headers: anyRevision },
+    )
+    expect(response.headers.get('ringpost-ignored')).toBe('html')
+    expect(await response.json()).toMatchObject({ title: 'New', body: input.body })
   })
 })
 

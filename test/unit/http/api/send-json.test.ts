@@ -59,6 +59,12 @@ test.each(['/api/posts', '/api/tags', '/api/tags/a'])(
   },
 )
 
+test('does not compress the response to a POST, which may hold a secret', async () => {
+  const headers = { 'accept-encoding': 'gzip' }
+  const response = await openTestApp().send('POST', '/api/posts', input, { headers })
+  expect([response.status, response.headers.get('content-encoding')]).toEqual([201, null])
+})
+
 test('compresses and revalidates the OpenAPI document', async () => {
   const app = openTestApp()
   const { headers } = await app.get('/api/openapi.json', { 'accept-encoding': 'gzip' })
