@@ -18,6 +18,7 @@ import {
   type Register,
 } from '../lattice.ts'
 import { mergeRetractable, retractableSchema, type Retractable } from '../retractable.ts'
+import { buildOriginsField, storedOriginsSchema, type StoredOrigins } from './comment-origins.ts'
 import {
   mergeContentTypes,
   storedContentTypesSchema,
@@ -66,6 +67,7 @@ export interface SiteValue {
   readonly comments?: Register<'open' | 'closed'>
   /** How many days after publication comments stay open, or null for no limit. */
   readonly commentDays?: Register<number | null>
+  readonly commentOrigins?: StoredOrigins
   readonly webmentions?: Register<'on' | 'off'>
   readonly views?: Register<'on' | 'off'>
   /** The theme. */
@@ -86,7 +88,7 @@ const links = registerSchema<readonly SiteLink[]>(z.array(linkSchema))
 /** Settings that are replaced as a whole. */
 export type StoredSetting = Exclude<
   keyof SiteValue,
-  'schema' | 'isPartial' | 'kinds' | 'tagAddresses'
+  'schema' | 'isPartial' | 'kinds' | 'tagAddresses' | 'commentOrigins'
 >
 
 const settings = {
@@ -115,6 +117,7 @@ export const siteSchema: z.ZodType<SiteValue> = z.looseObject({
   isPartial: z.literal(true).exactOptional(),
   ...settings,
   kinds: storedContentTypesSchema.exactOptional(),
+  commentOrigins: storedOriginsSchema.exactOptional(),
   tagAddresses: z
     .array(z.looseObject({ at: z.string(), tag: z.string(), clock: clockSchema.exactOptional() }))
     .exactOptional(),
@@ -166,6 +169,7 @@ export function mergeSites(a: SiteValue, b: SiteValue): SiteValue {
     schema: 1,
     ...Object.fromEntries(merged),
     ...(kinds.length === 0 ? {} : { kinds }),
+    ...buildOriginsField(a.commentOrigins?.entries, b.commentOrigins?.entries),
     ...(tagAddresses.length === 0 ? {} : { tagAddresses }),
   })
   return markPartial(value, a.isPartial === true && b.isPartial === true)

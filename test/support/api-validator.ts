@@ -51,9 +51,9 @@ export function createApiValidator(document: ApiDocument): ApiValidator {
     validateResponse(operationId, response, body) {
       const described = operations.get(operationId)?.responses[String(response.status)]
       if (described === undefined) return [`${operationId} describes no ${response.status}`]
-      const errors = Object.keys(described.headers ?? {})
-        .filter((name) => !response.headers.has(name))
-        .map((name) => `${operationId} ${response.status} lacks ${name}`)
+      const errors = Object.entries(described.headers ?? {})
+        .filter(([name, { required }]) => required === true && !response.headers.has(name))
+        .map(([name]) => `${operationId} ${response.status} lacks ${name}`)
       const [content] = Object.entries(described.content ?? {})
       if (content === undefined)
         return body === '' ? errors : [...errors, 'undocumented response body']

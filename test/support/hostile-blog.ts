@@ -23,6 +23,7 @@ const buildSettings = (payload: string): WatchedBlog['site_settings'] => ({
   spamBefore: 1,
   comments: 'open',
   commentDays: null,
+  commentOrigins: [],
   webmentions: 'off',
   views: 'on',
   look: {

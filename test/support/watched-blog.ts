@@ -90,6 +90,7 @@ const exampleSettings: SiteSettings = {
   spamBefore: 0,
   comments: 'open',
   commentDays: null,
+  commentOrigins: [],
   webmentions: 'off',
   views: 'on',
   look: {},

@@ -9,6 +9,7 @@ import { languageOptions } from '../../kernel/languages.ts'
 import { listTimeZones } from '../../kernel/time-zone.ts'
 import type { SiteSettings } from '../../store/blog/blog.ts'
 import {
+  parseOrigins,
   parseSetting,
   settingNames as allNames,
   formatSetting,
@@ -42,6 +43,7 @@ const rows: Readonly<Partial<Record<SettingName, number>>> = {
   stuff: 6,
   menu: 3,
   colophon: 3,
+  commentOrigins: 3,
 }
 
 /** Hash of a field's text. Browsers send CR LF at line ends. */
@@ -53,6 +55,8 @@ interface SettingsState {
   readonly values: ReadonlyMap<SettingName, string>
   /** Hashes of the fields as they were first shown. */
   readonly hashes: ReadonlyMap<SettingName, string>
+  /** The comment origins as they were first shown. Each is added or removed separately. */
+  readonly seenOrigins: readonly string[]
   readonly errors?: FieldErrors
   readonly isSaved?: boolean
 }
@@ -88,6 +92,7 @@ function renderSettings(context: AdminContext, state: SettingsState): Promise<Re
         ) : null}
         {hasErrors ? <Notice isBad>{messages.validationFailed}</Notice> : null}
         <form method="post" action={path}>
+          <input type="hidden" name="seenOrigins" value={state.seenOrigins.join(' ')} />
           {settingNames.map((name) => {
             const field = { ...settings[name], ...fieldProps(name) }
             const choices = choicesFor[name]?.(field.value)
@@ -125,6 +130,7 @@ export async function show(context: AdminContext): Promise<Response> {
   return renderSettings(context, {
     values,
     hashes,
+    seenOrigins: settings.commentOrigins,
     isSaved: context.c.req.query('done') === 'saved',
   })
 }
@@ -141,13 +147,15 @@ export async function save(context: AdminFormContext): Promise<Response> {
     (all, [name, text]) => ({ ...all, ...parseSetting(name, text) }),
     {},
   )
+  const seenOrigins = parseOrigins(form.get('seenOrigins') ?? '')
   try {
-    await web.blog.changeSettings(change, signedIn.name)
+    await web.blog.changeSettings(change, signedIn.name, { seenOrigins })
     return c.redirect(`${path}?done=saved`, 303)
   } catch (error) {
     return renderSettings(context, {
       values: new Map(submitted),
       hashes,
+      seenOrigins,
       errors: toFieldErrors(error, context.locale),
     })
   }

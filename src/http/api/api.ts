@@ -47,7 +47,7 @@ export function routeApi(
     Webhooks: webhookEndpoints,
     Erasing: erasureEndpoints,
   }
-  app.use('/api/*', allowCrossOrigin())
+  app.use('/api/*', allowCrossOrigin(web))
   routeEndpoints(app, web, Object.values(groups).flat())
 
   let document: ApiDocument | undefined

@@ -14,6 +14,7 @@ import type { AppContext } from '../context/app-context.ts'
 import { renderCommentMarkdown } from '../markdown/markdown.ts'
 import { WebError, describeError, requireFound, isStoreOutage } from '../request/problem.ts'
 import { identifySender, type RateLimit } from '../request/sender.ts'
+import { requireCommentOrigin } from './cors.ts'
 import {
   endpoint,
   hasScope,
@@ -168,6 +169,7 @@ async function addComment(
 ): Promise<Reply<CommentJson>> {
   const { blog, config } = web
   const isTrusted = hasScope(caller, 'write')
+  if (!caller) await requireCommentOrigin(web, c.req.raw.headers)
   const sender = identifySender(c, config.trustProxy)
   if (!isTrusted) {
     const wait = rateLimit.take(sender.addressGroup)
@@ -227,10 +229,15 @@ export const commentEndpoints = (rateLimit: RateLimit): readonly Endpoint[] => [
     statuses: { 200: 'A page of comments.' },
     errorCodes: ['BLOG_GONE'],
     async run({ web, caller, query, id }) {
-      const { r, ...at } = query
-      const { id: postId } = await readVisible(web, id(), caller, readTuning({ r }))
+      const { r, pr, ...at } = query
+      const tuning = readTuning({ r, pr })
+      const { id: postId } = await readVisible(web, id(), caller, tuning)
       const all = caller === undefined ? false : 'found'
-      const { comments, next, isWhole } = await web.blog.comments.ofPost(postId, { ...at, all })
+      const { comments, next, isWhole } = await web.blog.comments.ofPost(postId, {
+        ...at,
+        ...tuning,
+        all,
+      })
       const isModerator = hasScope(caller, 'write')
       const value = { comments: comments.map((each) => serializeComment(each, isModerator)), next }
       return { value: isWhole === undefined ? value : { ...value, isWhole } }
@@ -241,7 +248,7 @@ export const commentEndpoints = (rateLimit: RateLimit): readonly Endpoint[] => [
     at: 'POST /api/posts/{id}/comments',
     summary: 'Comment on a post.',
     details:
-      'With the `write` scope, the comment is approved immediately. Otherwise it is checked for spam and held for moderation if the check is inconclusive, and each IP address is limited to a few comments a minute.',
+      'With the `write` scope, the comment is approved immediately. Otherwise it is checked for spam and held for moderation if the check is inconclusive, and each IP address is limited to a few comments a minute. A page on another origin must be listed in the `commentOrigins` setting.',
     scope: 'none',
     headers: ['Idempotency-Key'],
     query: z.object(writeQuorumParams),
@@ -249,7 +256,7 @@ export const commentEndpoints = (rateLimit: RateLimit): readonly Endpoint[] => [
     response: commentSchema,
     statuses: { 201: 'The comment was published.', 202: 'The comment is awaiting moderation.' },
     responseHeaders: ['Location'],
-    errorCodes: ['BLOG_GONE', 'BLOG_COMMENTS_CLOSED', 'BLOG_TOO_MANY_REQUESTS'],
+    errorCodes: ['BLOG_GONE', 'BLOG_COMMENTS_CLOSED', 'BLOG_CROSS_SITE', 'BLOG_TOO_MANY_REQUESTS'],
     run: (request) => addComment(request, rateLimit),
   }),
   endpoint({
@@ -282,16 +289,17 @@ export const commentEndpoints = (rateLimit: RateLimit): readonly Endpoint[] => [
     at: 'GET /api/comments/{id}',
     summary: 'Get a comment.',
     scope: 'none',
-    query: postIdQuery,
+    query: postIdQuery.extend(readQuorumParams),
     response: commentSchema,
     statuses: { 200: 'The comment.' },
     errorCodes: ['BLOG_GONE'],
     async run({ web, caller, query, id }) {
-      const comment = requireFound(await web.blog.comments.read(id(), query.postId))
+      const tuning = readTuning(query)
+      const comment = requireFound(await web.blog.comments.read(id(), query.postId, tuning))
       if (!caller) {
         if (comment.status === 'deleted') throw new WebError('BLOG_GONE')
         if (comment.status !== 'approved') throw new WebError('BLOG_NOT_FOUND')
-        const post = await web.blog.posts.read(comment.postId)
+        const post = await web.blog.posts.read(comment.postId, tuning)
         if (!post || !isPublic(post, web.clock.nowMs())) throw new WebError('BLOG_NOT_FOUND')
       }
       return { value: serializeComment(comment, hasScope(caller, 'write')) }
@@ -302,13 +310,15 @@ export const commentEndpoints = (rateLimit: RateLimit): readonly Endpoint[] => [
     at: 'PATCH /api/comments/{id}',
     summary: 'Approve a comment, mark it as spam or delete it.',
     scope: 'write',
-    query: postIdQuery,
+    query: postIdQuery.extend(writeQuorumParams),
     body: decisionSchema,
     response: commentSchema,
     statuses: { 200: 'The updated comment.' },
     async run({ web, caller, query, id, body }) {
       const { status } = await body(limits.formBytesMax)
-      const comment = await web.blog.comments.moderate(id(), status, caller.name, query)
+      const { w, dw, pw, ...selection } = query
+      const options = { ...selection, ...writeTuning({ w, dw, pw }) }
+      const comment = await web.blog.comments.moderate(id(), status, caller.name, options)
       return { value: serializeComment(requireFound(comment), true) }
     },
   }),

@@ -1,12 +1,16 @@
 /**
- * Cross-origin access to the API. Any page may read public content and errors. No page may send a token or cookies.
+ * Cross-origin access to the API. Any page may read public content and errors, and pages on the origins in the
+ * `commentOrigins` setting may submit comments. No page may send a token or cookies.
  *
  * Source: fetch.spec.whatwg.org, "CORS protocol".
  */
 
 import type { MiddlewareHandler } from 'hono'
 
+import type { AppContext } from '../context/app-context.ts'
 import type { Env } from '../request/env.ts'
+import { WebError } from '../request/problem.ts'
+import { checkSameSite } from '../request/security.ts'
 
 /** Browsers do not accept `*` for a request with cookies. */
 export const corsHeaders: Readonly<Record<string, string>> = {
@@ -16,6 +20,27 @@ export const corsHeaders: Readonly<Record<string, string>> = {
 }
 
 const preflightCacheSeconds = 600
+const commentsPath = /^\/api\/posts\/[^/]+\/comments$/
+
+async function isCommentOrigin({ layoutCache }: AppContext, origin: string): Promise<boolean> {
+  const { commentOrigins } = await layoutCache.settings()
+  // A server that has never read the settings accepts all comments, and holds them for moderation.
+  return commentOrigins.includes(origin) || !layoutCache.hasSettings()
+}
+
+/** Browsers cache preflights, so the request itself is checked too. @throws WebError BLOG_CROSS_SITE */
+export async function requireCommentOrigin(web: AppContext, headers: Headers): Promise<void> {
+  const origin = headers.get('origin')
+  if (origin === null || (await isCommentOrigin(web, origin))) return
+  try {
+    checkSameSite(headers, web.links.origin)
+  } catch {
+    throw new WebError(
+      'BLOG_CROSS_SITE',
+      'This blog does not accept comments from this origin. An administrator can add it to the commentOrigins setting.',
+    )
+  }
+}
 
 function allowPreflight(origin: string, methods: string): Response {
   const headers = {
@@ -30,11 +55,16 @@ function allowPreflight(origin: string, methods: string): Response {
 }
 
 /** Handles preflights, and adds the CORS headers to errors. Other responses get them from `cacheHeaders`. */
-export function allowCrossOrigin(): MiddlewareHandler<Env> {
+export function allowCrossOrigin(web: AppContext): MiddlewareHandler<Env> {
   return async (c, next) => {
     if (c.req.method === 'OPTIONS') {
       const method = c.req.header('access-control-request-method')
       if (method === 'GET' || method === 'HEAD') return allowPreflight('*', 'GET, HEAD')
+      const origin = c.req.header('origin')
+      const isComment = method === 'POST' && commentsPath.test(c.req.path)
+      if (isComment && origin !== undefined && (await isCommentOrigin(web, origin))) {
+        return allowPreflight(origin, 'POST')
+      }
     }
     await next()
     if (c.res.status >= 400) {

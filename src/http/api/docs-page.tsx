@@ -79,6 +79,11 @@ curl -X PATCH ${url}/api/posts/ID \\
           <code>cursor</code> of the following request. It is null on the last page.
         </li>
         <li>
+          <strong>Unknown parameters and fields</strong> are listed in the{' '}
+          <code>Ringpost-Ignored</code> response header. Send <code>Prefer: handling=strict</code>{' '}
+          to have them rejected.
+        </li>
+        <li>
           <strong>Errors</strong> are <a href={`#${bodyId('Problem')}`}>problem details</a> with a
           stable <code>code</code> and advice on how to fix the request.
         </li>
@@ -118,8 +123,10 @@ function Group({ name, document }: { readonly name: string; readonly document: A
 function Operation(props: { path: string; method: string; operation: OperationDocument }): Child {
   const { path, method, operation } = props
   const { operationId, summary, description, security, requestBody } = operation
-  // Path parameters can be seen in the path.
-  const parameters = (operation.parameters ?? []).filter((each) => each.in !== 'path')
+  // Path parameters can be seen in the path, and the introduction describes `Prefer`.
+  const parameters = (operation.parameters ?? []).filter(
+    (each) => each.in !== 'path' && each.name !== 'Prefer',
+  )
   const [scope] = security.at(-1)?.['token'] ?? []
   return (
     <section class="operation" id={operationId}>
@@ -262,17 +269,14 @@ function hasFields(schema: unknown): schema is JsonSchema {
 }
 
 function describeType(schema: JsonSchema): readonly TypePart[] {
-  const { $ref, anyOf, enum: values, type, items, prefixItems, format } = schema
+  const { $ref, anyOf, enum: values, type, items, format } = schema
   if (typeof $ref === 'string') return [{ body: $ref.split('/').at(-1) ?? '' }]
   if (Array.isArray(anyOf))
     return joinAlternatives((anyOf as readonly JsonSchema[]).map(describeType))
   if (Array.isArray(values)) return [values.join(' | ')]
   if (Array.isArray(type))
     return joinAlternatives(type.map((each) => describeType({ ...schema, type: each })))
-  if (type === 'array') {
-    if (Array.isArray(prefixItems)) return [`${prefixItems.length} numbers`]
-    return ['array of ', ...describeType((items ?? {}) as JsonSchema)]
-  }
+  if (type === 'array') return ['array of ', ...describeType((items ?? {}) as JsonSchema)]
   if (format === 'date-time' && type === 'string') return ['date-time']
   return [typeLabels[String(type)] ?? 'anything', ...describeConstraints(schema)]
 }

@@ -7,7 +7,17 @@ import { limits } from '../../kernel/limits.ts'
 import type { DraftView } from '../../store/blog/blog.ts'
 import { requireFound, WebError } from '../request/problem.ts'
 import type { AppContext } from '../context/app-context.ts'
-import { hasScope, endpoint, paging, type Caller, type Endpoint } from './endpoint.ts'
+import {
+  hasScope,
+  endpoint,
+  paging,
+  readQuorumParams,
+  readTuning,
+  writeQuorumParams,
+  writeTuning,
+  type Caller,
+  type Endpoint,
+} from './endpoint.ts'
 import { savedFields, autosaveFields } from './post-schemas.ts'
 import { defineResponse, idSchema, nextSchema, defineRequest, timeSchema } from './schema-names.ts'
 
@@ -90,11 +100,6 @@ async function listVersionIds(
   return draft?.versions.map((version) => version.id) ?? []
 }
 
-const commonOptions = {
-  scope: 'write',
-  query: z.object(authorQuery),
-} as const
-
 export const draftEndpoints: readonly Endpoint[] = [
   endpoint({
     id: 'listDrafts',
@@ -115,24 +120,30 @@ export const draftEndpoints: readonly Endpoint[] = [
     },
   }),
   endpoint({
-    ...commonOptions,
     id: 'readDraft',
     at: 'GET /api/posts/{id}/draft',
     summary: 'Get an author’s autosave of a post.',
+    scope: 'write',
+    query: z.object({ ...authorQuery, ...readQuorumParams }),
     response: draftSchema,
     statuses: { 200: 'The autosave.' },
     async run({ web, caller, query, id }) {
-      const found = await web.blog.drafts.read(id(), resolveAuthor(caller, query.author))
+      const found = await web.blog.drafts.read(
+        id(),
+        resolveAuthor(caller, query.author),
+        readTuning(query),
+      )
       return { value: withEditableFields(requireFound(found, 'This post has no autosave.')) }
     },
   }),
   endpoint({
-    ...commonOptions,
     id: 'keepDraft',
     at: 'PUT /api/posts/{id}/draft',
     summary: 'Autosave a post.',
     details:
       'Autosaves are never public, and a delayed request never overwrites a newer one. The post need not exist yet: generate a ULID for it.',
+    scope: 'write',
+    query: z.object({ ...authorQuery, ...writeQuorumParams }),
     body: autosaveSchema,
     response: draftSchema,
     statuses: { 200: 'All current autosave versions.' },
@@ -145,17 +156,23 @@ export const draftEndpoints: readonly Endpoint[] = [
       // This fails while the post is unreadable, because omitted fields would otherwise be stored as empty.
       const post = await web.blog.posts.read(id)
       const basedOn = input.basedOn ?? post?.revision.split('.') ?? []
-      const draft = await web.blog.drafts.save(id, author, { ...input, replaces, basedOn })
+      const draft = await web.blog.drafts.save(
+        id,
+        author,
+        { ...input, replaces, basedOn },
+        writeTuning(query),
+      )
       return { value: withEditableFields(draft) }
     },
   }),
   endpoint({
-    ...commonOptions,
     id: 'settleDraft',
     at: 'DELETE /api/posts/{id}/draft',
     summary: 'Delete autosaves after saving or discarding them.',
+    scope: 'write',
     query: z.object({
       ...authorQuery,
+      ...writeQuorumParams,
       versions: z
         .string()
         .regex(/^[0-9a-f]{64}(?:\.[0-9a-f]{64})*$/, {
@@ -169,7 +186,7 @@ export const draftEndpoints: readonly Endpoint[] = [
       const id = getId()
       const author = resolveAuthor(caller, query.author)
       const versions = query.versions?.split('.') ?? (await listVersionIds(web, id, author))
-      await web.blog.drafts.settle(id, author, versions)
+      await web.blog.drafts.settle(id, author, versions, writeTuning(query))
       return new Response(null, { status: 204, headers: { 'cache-control': 'no-store' } })
     },
   }),

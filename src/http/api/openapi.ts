@@ -78,11 +78,11 @@ const problemSchema = defineResponse(
   },
 )
 
-const requestHeaders: Readonly<Record<RequestHeader, Omit<Parameter, 'name' | 'in'>>> = {
+const requestHeaders: Readonly<Record<RequestHeader | 'Prefer', Omit<Parameter, 'name' | 'in'>>> = {
   'If-Match': {
     required: true,
     description:
-      'The `ETag` of the revision that was edited, or `*` for the current one. An edit of an older revision is merged, not rejected.',
+      'The `revision` or `ETag` of the post that was edited, or `*` for the current one. An edit of an older revision is merged, not rejected.',
     schema: { type: 'string' },
   },
   'If-None-Match': {
@@ -96,16 +96,29 @@ const requestHeaders: Readonly<Record<RequestHeader, Omit<Parameter, 'name' | 'i
       'A unique string of your choice. It makes the request safe to retry, including after a 503.',
     schema: { type: 'string', minLength: 1, maxLength: idempotencyKeyCharsMax },
   },
+  Prefer: {
+    required: false,
+    description: '`handling=strict` rejects unknown parameters and fields.',
+    schema: { type: 'string' },
+  },
 }
 
 const responseHeaderSchemas: Readonly<Record<ResponseHeader, JsonSchema>> = {
-  ETag: { description: 'The revision, in quotes.', schema: { type: 'string' } },
+  ETag: {
+    description: 'For a post, its revision in quotes. Otherwise a hash of the body.',
+    schema: { type: 'string' },
+  },
   Location: { description: 'The URL of the resource.', schema: { type: 'string', format: 'uri' } },
   'Ringpost-Merge': {
     description:
       '`none`: there was no concurrent save. `clean`: the edits were merged. `conflict`: the edits overlap. `pending`: a revision is unavailable and will be merged later.',
     schema: { type: 'string', enum: ['none', 'clean', 'conflict', 'pending'] },
   },
+}
+
+const ignoredHeader: JsonSchema = {
+  description: 'The percent-encoded names of any ignored parameters and fields.',
+  schema: { type: 'string' },
 }
 
 /** Errors that every request may get. */
@@ -130,7 +143,7 @@ export function describeApi(
     for (const endpoint of endpoints) {
       const [method = '', path = ''] = endpoint.at.split(' ')
       const methods = (paths[path] ??= {})
-      methods[method.toLowerCase()] = describeEndpoint(endpoint, group)
+      methods[method.toLowerCase()] = describeEndpoint(withConditionalGet(endpoint), group)
     }
   }
   return {
@@ -160,6 +173,19 @@ export function describeApi(
   }
 }
 
+/** Adds the ETag support that `sendJson` gives every GET. */
+function withConditionalGet(endpoint: Endpoint): Endpoint {
+  const { at, response, statuses, headers = [], responseHeaders = [] } = endpoint
+  if (!at.startsWith('GET') || response === undefined || headers.includes('If-None-Match'))
+    return endpoint
+  return {
+    ...endpoint,
+    headers: [...headers, 'If-None-Match'],
+    statuses: { ...statuses, 304: 'The response still matches `If-None-Match`.' },
+    responseHeaders: [...responseHeaders, 'ETag'],
+  }
+}
+
 function describeEndpoint(endpoint: Endpoint, group: string): OperationDocument {
   const { id, at, summary, details, scope, headers = [], body } = endpoint
   const parameters: readonly Parameter[] = [
@@ -167,7 +193,9 @@ function describeEndpoint(endpoint: Endpoint, group: string): OperationDocument 
       return { name, in: 'path', required: true, schema: { type: 'string' } } as const
     }),
     ...queryParameters(endpoint.query),
-    ...headers.map((name) => ({ name, in: 'header', ...requestHeaders[name] }) as const),
+    ...[...headers, 'Prefer' as const].map(
+      (name) => ({ name, in: 'header', ...requestHeaders[name] }) as const,
+    ),
   ]
   const content = endpoint.takesFile === true ? fileContent : jsonContent(body, requestSchemas)
   return {
@@ -176,7 +204,7 @@ function describeEndpoint(endpoint: Endpoint, group: string): OperationDocument 
     summary,
     ...(details === undefined ? {} : { description: details }),
     security: scope === 'none' ? [{}, { token: [] }] : [{ token: [scope] }],
-    ...(parameters.length === 0 ? {} : { parameters }),
+    parameters,
     ...(content === undefined ? {} : { requestBody: { required: true, content } }),
     responses: describeResponses(endpoint),
   }
@@ -201,18 +229,20 @@ function describeResponses(endpoint: Endpoint): Readonly<Record<string, Response
       ? undefined
       : jsonContent(response, responseSchemas)
     const headers = Object.fromEntries(
-      responseHeaders.map((name) => [name, responseHeaderSchemas[name]]),
+      responseHeaders.map((name) => [name, { ...responseHeaderSchemas[name], required: true }]),
     )
     responses[status] = {
       description,
-      ...(responseHeaders.length === 0 ? {} : { headers }),
+      headers: { ...headers, 'Ringpost-Ignored': ignoredHeader },
       ...(content === undefined ? {} : { content }),
     }
   }
   const problem = jsonContent(problemSchema, responseSchemas, 'application/problem+json')
   for (const [status, codes] of groupErrorsByStatus(endpoint)) {
     const description = codes.map((code) => `\`${code}\`: ${problems[code].title}.`).join(' ')
-    const retry = { 'Retry-After': { description: 'Seconds.', schema: { type: 'integer' } } }
+    const retry = {
+      'Retry-After': { description: 'Seconds.', required: true, schema: { type: 'integer' } },
+    }
     responses[status] = {
       description,
       ...(status === 503 || status === 429 ? { headers: retry } : {}),
@@ -298,4 +328,11 @@ function simplifySchema({
   if (jsonSchema.maximum === Number.MAX_SAFE_INTEGER) delete jsonSchema.maximum
   if (jsonSchema.minimum === Number.MIN_SAFE_INTEGER) delete jsonSchema.minimum
   if (jsonSchema.additionalProperties === false) delete jsonSchema.additionalProperties
+  // All tuples are pairs of integers. Describe them as arrays, because openapi-fetch widens tuple types.
+  const [item] = jsonSchema.prefixItems ?? []
+  if (item !== undefined) {
+    const length = jsonSchema.prefixItems?.length
+    Object.assign(jsonSchema, { items: item, minItems: length, maxItems: length })
+    delete jsonSchema.prefixItems
+  }
 }

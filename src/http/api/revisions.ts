@@ -1,4 +1,4 @@
-/** Revisions and open conflicts of a post. */
+/** Revisions, open conflicts and siblings of a post. */
 
 import { z } from 'zod'
 
@@ -10,8 +10,14 @@ import {
 } from '../../../buckets/post-fields.ts'
 import { limits } from '../../kernel/limits.ts'
 import { requireFound } from '../request/problem.ts'
-import { endpoint, paging, type Endpoint } from './endpoint.ts'
-import { conflictPart, conflictSchema, savedFields } from './post-schemas.ts'
+import { endpoint, paging, readQuorumParams, readTuning, type Endpoint } from './endpoint.ts'
+import {
+  conflictPart,
+  conflictSchema,
+  postSchema,
+  savedFields,
+  serializePost,
+} from './post-schemas.ts'
 import { defineResponse, idSchema, nextSchema, timeSchema } from './schema-names.ts'
 
 const by = z
@@ -87,17 +93,39 @@ const conflictsSchema = defineResponse('Conflicts', 'Open conflicts with their t
   ),
 })
 
+const siblingsSchema = defineResponse('Siblings', 'A post as Riak stores it.', {
+  vclock: z.string().describe('The vector clock in base64, as in Riak’s `X-Riak-Vclock` header.'),
+  siblings: z.array(
+    z.object({
+      vtag: z.string().describe('Riak’s identifier for this sibling.'),
+      lastModified: timeSchema,
+      byteLength: z.int().min(0),
+      isTombstone: z.boolean(),
+      value: z
+        .record(z.string(), z.unknown())
+        .nullable()
+        .describe(
+          'The stored JSON. Null for a tombstone, an unreadable value, or once the siblings exceed 8 MiB in total.',
+        ),
+      error: z.string().describe('Why the value is unreadable.').exactOptional(),
+    }),
+  ),
+  merged: postSchema.nullable().describe('Null if no revision is readable.'),
+})
+
 export const revisionEndpoints: readonly Endpoint[] = [
   endpoint({
     id: 'listRevisions',
     at: 'GET /api/posts/{id}/revisions',
     summary: 'List the revisions of a post.',
     scope: 'read',
-    query: z.object(paging(limits.apiLimitMax)),
+    query: z.object({ ...paging(limits.apiLimitMax), ...readQuorumParams }),
     response: revisionsSchema,
     statuses: { 200: 'A page of revisions.' },
-    run: async ({ web, query, id }) => ({
-      value: requireFound(await web.blog.posts.revisions(id(), query)),
+    run: async ({ web, query: { r, pr, ...page }, id }) => ({
+      value: requireFound(
+        await web.blog.posts.revisions(id(), { ...page, ...readTuning({ r, pr }) }),
+      ),
     }),
   }),
   endpoint({
@@ -121,10 +149,28 @@ export const revisionEndpoints: readonly Endpoint[] = [
     details:
       'To resolve a conflict, send the final text to `PATCH /api/posts/{id}` with the conflict’s id in `resolves`. If you send no text, the shown version is kept.',
     scope: 'read',
+    query: z.object(readQuorumParams),
     response: conflictsSchema,
     statuses: { 200: 'All unresolved conflicts. The list may be empty.' },
-    run: async ({ web, id }) => ({
-      value: { conflicts: requireFound(await web.blog.posts.conflicts(id())) },
+    run: async ({ web, query, id }) => ({
+      value: { conflicts: requireFound(await web.blog.posts.conflicts(id(), readTuning(query))) },
     }),
+  }),
+  endpoint({
+    id: 'listSiblings',
+    at: 'GET /api/posts/{id}/siblings',
+    summary: 'Get a post’s vector clock, its siblings as stored in Riak, and their merge.',
+    details:
+      'The next save or background sweep replaces several siblings with one value that holds all their `heads`.',
+    scope: 'write',
+    query: z.object(readQuorumParams),
+    response: siblingsSchema,
+    statuses: { 200: 'The result of one read.' },
+    async run({ web, query, id }) {
+      const { merged, ...stored } = requireFound(
+        await web.blog.posts.siblings(id(), readTuning(query)),
+      )
+      return { value: { ...stored, merged: merged && (await serializePost(web, merged)) } }
+    },
   }),
 ]

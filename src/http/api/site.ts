@@ -6,7 +6,14 @@ import { contentTypeSchema } from '../../../buckets/sites/content-types.ts'
 import { themeSettingsSchema } from '../../../buckets/sites/theme.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { SettingsChange, SiteSettings } from '../../store/blog/blog.ts'
-import { endpoint, type Endpoint } from './endpoint.ts'
+import {
+  endpoint,
+  readQuorumParams,
+  readTuning,
+  writeQuorumParams,
+  writeTuning,
+  type Endpoint,
+} from './endpoint.ts'
 import { defineResponse, optional, defineStrictRequest } from './schema-names.ts'
 
 const links = z.array(z.object({ name: z.string(), url: z.string() }))
@@ -30,6 +37,9 @@ const fields = {
     .int()
     .nullable()
     .describe('The number of days for which a new post accepts comments, or null for no limit.'),
+  commentOrigins: z
+    .array(z.string())
+    .describe('Other origins whose pages may submit comments, such as `https://www.example.com`.'),
   views: z.enum(['on', 'off']).describe('`off`: views are not counted.'),
   webmentions: z
     .enum(['on', 'off'])
@@ -62,21 +72,23 @@ export const siteEndpoints: readonly Endpoint[] = [
     at: 'GET /api/settings',
     summary: 'Get the site settings.',
     scope: 'none',
+    query: z.object(readQuorumParams),
     response: settingsSchema,
     statuses: { 200: 'All settings.' },
-    run: async ({ web }) => ({ value: await web.blog.settings() }),
+    run: async ({ web, query }) => ({ value: await web.blog.settings(readTuning(query)) }),
   }),
   endpoint({
     id: 'changeSettings',
     at: 'PATCH /api/settings',
     summary: 'Update the site settings.',
     scope: 'admin',
+    query: z.object(writeQuorumParams),
     body: changeSchema,
     response: settingsSchema,
     statuses: { 200: 'All settings, after the update.' },
-    async run({ web, caller, body }) {
+    async run({ web, caller, query, body }) {
       const change = await body(limits.settingsFormBytesMax)
-      return { value: await web.blog.changeSettings(change, caller.name) }
+      return { value: await web.blog.changeSettings(change, caller.name, writeTuning(query)) }
     },
   }),
 ]

@@ -8,7 +8,13 @@ import { limits } from '../../kernel/limits.ts'
 import type { Scope, TokenInput } from '../../store/blog/blog.ts'
 import { WebError } from '../request/problem.ts'
 import type { AppContext } from '../context/app-context.ts'
-import { endpoint, idempotencyKey, type Endpoint } from './endpoint.ts'
+import {
+  endpoint,
+  idempotencyKey,
+  writeQuorumParams,
+  writeTuning,
+  type Endpoint,
+} from './endpoint.ts'
 import { defineResponse, defineRequest, timeSchema } from './schema-names.ts'
 
 const scope: z.ZodType<Scope> = z
@@ -80,17 +86,21 @@ export const tokenEndpoints: readonly Endpoint[] = [
     summary: 'Create a token.',
     scope: 'admin',
     headers: ['Idempotency-Key'],
+    query: z.object(writeQuorumParams),
     body: newTokenSchema,
     response: createdTokenSchema,
     statuses: { 201: 'The new token, including its secret, which is not shown again.' },
     responseHeaders: ['Location'],
     errorCodes: ['BLOG_KEY_REUSED'],
-    async run({ web, c, caller, body }) {
+    async run({ web, c, caller, query, body }) {
       const secret = deriveSecret(web, caller.name, c.req.raw.headers)
-      const created = await web.blog.tokens.create({
-        ...(await body(limits.formBytesMax)),
-        ...secret,
-      })
+      const created = await web.blog.tokens.create(
+        {
+          ...(await body(limits.formBytesMax)),
+          ...secret,
+        },
+        writeTuning(query),
+      )
       const location = web.links.absolute(`/api/tokens/${created.id}`)
       return { value: created, status: 201, headers: { location } }
     },
@@ -101,9 +111,11 @@ export const tokenEndpoints: readonly Endpoint[] = [
     summary: 'Revoke a token permanently.',
     details: 'The revocation reaches other servers within seconds.',
     scope: 'admin',
+    query: z.object(writeQuorumParams),
     statuses: { 204: 'The token was revoked.' },
-    async run({ web, param }) {
-      if (!(await web.blog.tokens.revoke(param('id')))) throw new WebError('BLOG_NOT_FOUND')
+    async run({ web, param, query }) {
+      if (!(await web.blog.tokens.revoke(param('id'), writeTuning(query))))
+        throw new WebError('BLOG_NOT_FOUND')
       return new Response(null, { status: 204, headers: { 'cache-control': 'no-store' } })
     },
   }),

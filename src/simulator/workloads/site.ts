@@ -10,6 +10,8 @@ const weights = {
   changeTagline: 2,
   closeComments: 1,
   openComments: 2,
+  allowOrigin: 2,
+  removeOrigin: 1,
   addSite: 2,
   removeSite: 1,
   redirectTag: 1,
@@ -18,7 +20,12 @@ const weights = {
   readSettings: 2,
 }
 
-const settingsSchema = z.object({ title: z.string(), tagline: z.string(), comments: z.string() })
+const settingsSchema = z.object({
+  title: z.string(),
+  tagline: z.string(),
+  comments: z.string(),
+  commentOrigins: z.array(z.string()),
+})
 const uploadSchema = z.object({ url: z.string() })
 const acknowledged = (writes: ReadonlyMap<string, Write>): string[] =>
   [...writes].filter(([, write]) => write.isAcknowledged).map(([word]) => word)
@@ -27,6 +34,10 @@ export const site: Workload = defineWorkload(weights, async ({ client, token, se
   const other = { name: 'other', history: new History<'other site is served'>() }
   await client.store(({ otherSites }) =>
     otherSites.add({ name: other.name, url: 'https://other.example.org' }, administrator),
+  )
+  const origin = { name: 'https://www.example.org', history: new History<'origin may comment'>() }
+  await client.store((blog) =>
+    blog.changeSettings({ commentOrigins: [origin.name] }, administrator),
   )
   const taglines = new Map<string, Write>()
   const redirects = new Map<string, Write>()
@@ -56,6 +67,22 @@ export const site: Workload = defineWorkload(weights, async ({ client, token, se
         changeSettings(actor, settings.add(actor.label, { restores: ['site accepts comments'] }), {
           comments: 'open',
         }),
+      allowOrigin: (actor) =>
+        actor.execute(
+          origin.history.add(actor.label, { restores: ['origin may comment'] }),
+          (blog) =>
+            blog.changeSettings({ commentOrigins: [origin.name] }, administrator, {
+              seenOrigins: [],
+            }),
+        ),
+      removeOrigin: (actor) =>
+        actor.execute(
+          origin.history.add(actor.label, { retracts: ['origin may comment'] }),
+          (blog) =>
+            blog.changeSettings({ commentOrigins: [] }, administrator, {
+              seenOrigins: [origin.name],
+            }),
+        ),
       addSite: (actor) =>
         actor.execute(
           other.history.add(actor.label, { restores: ['other site is served'] }),
@@ -108,7 +135,7 @@ export const site: Workload = defineWorkload(weights, async ({ client, token, se
       const { report } = observer
       const response = await observer.get('/api/settings')
       observer.requireSameEverywhere('settings', 'the site', response.text)
-      const { title, tagline, comments } = response.parse(settingsSchema)
+      const { title, tagline, comments, commentOrigins } = response.parse(settingsSchema)
       const hasTagline = acknowledged(taglines).length === 0 || taglines.has(tagline)
       report.require(
         title === siteTitle && hasTagline,
@@ -121,6 +148,7 @@ export const site: Workload = defineWorkload(weights, async ({ client, token, se
         'site accepts comments',
         comments === 'open',
       )
+      report.requireAspect(origin, 'origin may comment', commentOrigins.includes(origin.name))
       report.requireAspect(
         other,
         'other site is served',

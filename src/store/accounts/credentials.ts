@@ -10,7 +10,9 @@ import { StoreError } from '../../kernel/errors.ts'
 import { createLruCache } from '../../kernel/promise-cache.ts'
 import type { Clock, Random } from '../../kernel/ports.ts'
 import { sha256 } from '../../kernel/ids.ts'
+import type { WriteTuning } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
+import { hasWriteQuorum } from '../objects/quorums.ts'
 import type { MergedObject } from '../objects/merged-object.ts'
 
 /** Minimum interval between writes of the last-use time. */
@@ -38,14 +40,16 @@ export function revokeCredential(
   kind: TokenValue['kind'],
   id: string,
   isOwner: (value: TokenValue) => boolean = () => true,
+  tuning?: WriteTuning,
 ): Promise<boolean> {
   const { objects, queue, clock } = core
   return queue.run(`tokens/${id}`, async () => {
     const found = await readCredential(core, kind, id)
     const value = found?.value
     if (value?.kind !== kind || !isOwner(value)) return false
-    if (value.revokedAtMs !== undefined) return true
-    await objects.putUnion(tokenBucket, id, { ...value, revokedAtMs: clock.nowMs() }, found)
+    if (value.revokedAtMs !== undefined && !hasWriteQuorum(tuning)) return true
+    const { revokedAtMs = clock.nowMs() } = value
+    await objects.putUnion(tokenBucket, id, { ...value, revokedAtMs }, found, tuning)
     return true
   })
 }

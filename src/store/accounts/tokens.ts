@@ -37,14 +37,14 @@ export function openTokens(options: AppsOptions): Tokens {
   const cache = new IdentityCache<Identity>(clock)
 
   return {
-    async create(input) {
+    async create(input, tuning) {
       const { secret } = input
       const value = buildToken(input, clock.nowMs())
       const token = prefix + (secret ?? generateSecret(random))
       const id = secretHash(token)
       const before = secret === undefined ? undefined : await objects.read(tokenBucket, id, 'edit')
       if (before?.value !== undefined) assertSameRequest(before.value, value)
-      const stored = await objects.putUnion(tokenBucket, id, before?.value ?? value, before)
+      const stored = await objects.putUnion(tokenBucket, id, before?.value ?? value, before, tuning)
       cache.delete(id)
       return { ...toTokenView(id, stored.value), token }
     },
@@ -67,9 +67,9 @@ export function openTokens(options: AppsOptions): Tokens {
       return cache.get(id, () => identify(options, id))
     },
 
-    async revoke(id) {
+    async revoke(id, tuning) {
       if (!isHash(id)) return false
-      const isRevoked = await revokeCredential(options, 'token', id)
+      const isRevoked = await revokeCredential(options, 'token', id, undefined, tuning)
       cache.delete(id)
       return isRevoked
     },

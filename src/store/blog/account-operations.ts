@@ -2,6 +2,7 @@
 
 import type { Passkey } from '../../../buckets/authors/passkeys.ts'
 import type { RevisionAccess } from '../../../buckets/tokens/accesses.ts'
+import type { WriteTuning } from './tuning.ts'
 
 export type Scope = 'read' | 'write' | 'admin'
 
@@ -35,13 +36,13 @@ export interface Tokens {
    * @returns the token, which cannot be retrieved later because only its hash is stored.
    * @throws InvalidInputError; OperationError `BLOG_KEY_REUSED` if the secret belongs to another token.
    */
-  create(input: TokenInput): Promise<TokenView & { readonly token: string }>
+  create(input: TokenInput, options?: WriteTuning): Promise<TokenView & { readonly token: string }>
   /** Valid tokens, newest first. */
   list(): Promise<readonly TokenView[]>
   /** `admin` includes `write`, which includes `read`. */
   authenticate(token: string): Promise<{ readonly name: string; readonly scope: Scope } | undefined>
   /** Revokes the token. Other servers notice within seconds. @returns false if it does not exist. */
-  revoke(id: string): Promise<boolean>
+  revoke(id: string, options?: WriteTuning): Promise<boolean>
 }
 
 export type Role = 'admin' | 'editor' | 'author' | 'contributor'

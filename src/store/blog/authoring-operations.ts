@@ -4,6 +4,7 @@ import type { PostStatusFilter } from '../../../buckets/posts/bucket.ts'
 import type { PostKind, PostFields } from '../../../buckets/posts/schema.ts'
 import type { BoundedCount } from './comment-operations.ts'
 import type { PostView, PostInput } from './post-view.ts'
+import type { ReadTuning, WriteTuning } from './tuning.ts'
 
 export type { PostStatusFilter } from '../../../buckets/posts/bucket.ts'
 
@@ -94,16 +95,21 @@ export interface Drafts {
    * Accepts incomplete input, such as a missing title. @param author - an account or token name. @throws
    * InvalidInputError
    */
-  save(postId: string, author: string, save: DraftSave): Promise<DraftView>
+  save(postId: string, author: string, save: DraftSave, options?: WriteTuning): Promise<DraftView>
   /** @returns undefined if there is no autosave. */
-  read(postId: string, author: string): Promise<DraftView | undefined>
+  read(postId: string, author: string, options?: ReadTuning): Promise<DraftView | undefined>
   /** Lists an author's autosaves, newest first. */
   listByAuthor(
     author: string,
     page: { readonly limit: number; readonly cursor?: string | undefined },
   ): Promise<{ readonly drafts: readonly DraftView[]; readonly next: string | null }>
   /** Removes versions that were saved or discarded. Later versions are unaffected. */
-  settle(postId: string, author: string, versions: readonly string[]): Promise<void>
+  settle(
+    postId: string,
+    author: string,
+    versions: readonly string[],
+    options?: WriteTuning,
+  ): Promise<void>
   /** Moves versions to the autosave history, where they no longer count as unsaved changes. */
   archive(postId: string, author: string, versions: readonly string[]): Promise<void>
   /** The autosave history, newest first. It is bounded by count and size, and drops the oldest. */

@@ -17,7 +17,13 @@ import type {
   LeasedJob,
   SentMentions,
 } from './comment-operations.ts'
-import type { IncomingSave, ConflictView, RevisionSummary, RevisionView } from './revision-views.ts'
+import type {
+  IncomingSave,
+  ConflictView,
+  PostSiblings,
+  RevisionSummary,
+  RevisionView,
+} from './revision-views.ts'
 import type { Backups, ImportLog } from './backup-operations.ts'
 import type { AdminPostList, Drafts } from './authoring-operations.ts'
 import type { ChangeLog } from './change-operations.ts'
@@ -141,7 +147,7 @@ export interface Posts {
   findOwnerId(address: PostLocator): Promise<string | undefined>
   revisions(
     id: string,
-    page: {
+    page: ReadTuning & {
       readonly limit: number
       readonly cursor?: string | undefined
       readonly seen?: readonly string[]
@@ -154,6 +160,8 @@ export interface Posts {
   revisionAt(id: string, revision: string): Promise<RevisionView | undefined>
   /** Lists open conflicts with both sides' content. @returns undefined if the post does not exist. */
   conflicts(id: string, options?: AuthorReadTuning): Promise<readonly ConflictView[] | undefined>
+  /** Reads the stored siblings and their merge. @returns undefined if the post does not exist or was erased. */
+  siblings(id: string, options?: ReadTuning): Promise<PostSiblings | undefined>
 }
 
 export type ListingName =
@@ -233,6 +241,8 @@ export interface SiteSettings {
   readonly comments: 'open' | 'closed'
   /** Days after publication until comments close, or null for no limit. */
   readonly commentDays: number | null
+  /** Other origins whose pages may submit comments through the API, sorted. */
+  readonly commentOrigins: readonly string[]
   /** Whether to send webmentions to pages that new posts link to. */
   readonly webmentions: 'on' | 'off'
   /** Whether to count page views. */
@@ -267,15 +277,18 @@ export const emptySettings: SiteSettings = {
   spamBefore: 0,
   comments: 'open',
   commentDays: null,
+  commentOrigins: [],
   webmentions: 'off',
   views: 'on',
   look: {},
   kinds: [],
 }
 
-export interface SettingsOptions {
+export interface SettingsOptions extends WriteTuning {
   /** The values were inferred by an import, and do not overwrite fields that are already set. */
   readonly isGuess?: boolean
+  /** The `commentOrigins` that the user edited. If set, only the differences are saved. */
+  readonly seenOrigins?: readonly string[]
 }
 
 /** A derived object that does not match its source. */
@@ -423,7 +436,7 @@ export interface Blog {
   /** The approximate total of spam comments. @returns undefined if the counter is unavailable. */
   spamReport(): Promise<{ readonly killed: number } | undefined>
   /** @throws OperationError `BLOG_UNSETTLED` if this server has never seen them and "not found" is unreliable. */
-  settings(): Promise<SiteSettings>
+  settings(options?: ReadTuning): Promise<SiteSettings>
   /**
    * Writes the fields that differ from the stored settings. Fields merge independently, so concurrent changes to
    * different fields are all preserved.

@@ -119,12 +119,12 @@ export interface Comments {
     id: string,
     status: CommentStatus,
     by: string,
-    options?: Omit<CommentSelection, 'id'>,
+    options?: Omit<CommentSelection, 'id'> & WriteTuning,
   ): Promise<CommentView | undefined>
   /** Finds a comment by idempotency key. */
   withKey(postId: string, idempotencyKey: string): Promise<CommentView | undefined>
   /** @param postId - avoids a secondary index query, which needs more nodes to be up. */
-  read(id: string, postId?: string): Promise<CommentView | undefined>
+  read(id: string, postId?: string, options?: ReadTuning): Promise<CommentView | undefined>
   /**
    * Comments of a post, oldest first by default; only approved ones, unless `all`.
    *
@@ -135,7 +135,7 @@ export interface Comments {
    */
   ofPost(
     postId: string,
-    page: {
+    page: ReadTuning & {
       readonly limit: number
       readonly cursor?: string | undefined
       readonly all?: boolean | 'found'

@@ -3,6 +3,7 @@
 import type { DataValue } from '../../../buckets/post-fields.ts'
 import type { ConflictField } from '../../../buckets/posts/changed-fields.ts'
 import type { OpenConflict, PostFieldName, PostFields } from '../../../buckets/posts/schema.ts'
+import type { PostView } from './post-view.ts'
 
 export interface RevisionSummary {
   readonly id: string
@@ -75,4 +76,25 @@ export interface IncomingSave {
   readonly savedAt: string
   /** The changed fields. Empty if they are temporarily unavailable. */
   readonly fields: readonly PostFieldName[]
+}
+
+/** One of the concurrent values that Riak stores for a post. */
+export interface SiblingView {
+  readonly vtag: string
+  /** ISO 8601 UTC, by the clock of the Riak node. */
+  readonly lastModified: string
+  readonly byteLength: number
+  readonly isTombstone: boolean
+  /** The stored JSON. Null for a tombstone, an unreadable value, or once the siblings exceed 8 MiB in total. */
+  readonly value: Readonly<Record<string, unknown>> | null
+  /** Why the value is unreadable. */
+  readonly error?: string
+}
+
+export interface PostSiblings {
+  /** Base64, as in Riak's `X-Riak-Vclock` header. */
+  readonly vclock: string
+  readonly siblings: readonly SiblingView[]
+  /** Null if no revision is readable. */
+  readonly merged: PostView | null
 }

@@ -3,6 +3,7 @@
  *
  *     stuff, menu             one link per line: the name, then the URL
  *     spamSince, commentDays  a number, or empty
+ *     commentOrigins          one origin per line
  *     look                    the JSON of a theme file
  *     all others              plain text
  */
@@ -20,6 +21,8 @@ const parseOptionalInteger = (text: string): number | null =>
 const parseLinks = (text: string): SiteSettings['stuff'] =>
   trimmedParts(text, /\r\n?|\n/).map(parseLink)
 
+export const parseOrigins = (text: string): readonly string[] => trimmedParts(text, /[\s,]/)
+
 /** The parser for each setting, in form order. */
 const parsers: { readonly [Name in SettingName]: (text: string) => SiteSettings[Name] } = {
   title: verbatim,
@@ -34,6 +37,7 @@ const parsers: { readonly [Name in SettingName]: (text: string) => SiteSettings[
   // `checkSettings` rejects other values.
   comments: (text) => text.trim().toLowerCase() as SiteSettings['comments'],
   commentDays: parseOptionalInteger,
+  commentOrigins: parseOrigins,
   webmentions: (text) => text.trim().toLowerCase() as SiteSettings['webmentions'],
   views: (text) => text.trim().toLowerCase() as SiteSettings['views'],
   spamSince: parseOptionalInteger,
@@ -52,6 +56,7 @@ export function formatSetting(settings: SiteSettings, name: SettingName): string
   if (name === 'stuff' || name === 'menu') {
     return settings[name].map((link) => `${link.name} ${link.url}`).join('\n')
   }
+  if (name === 'commentOrigins') return settings[name].join('\n')
   if (name === 'look') {
     return Object.keys(settings.look).length === 0 ? '' : JSON.stringify(settings.look, null, 2)
   }

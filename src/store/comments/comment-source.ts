@@ -12,9 +12,9 @@ import { ignoreStoreError } from '../../kernel/errors.ts'
 import { createLruCache } from '../../kernel/promise-cache.ts'
 import { limits } from '../../kernel/limits.ts'
 import { isId } from '../../kernel/ids.ts'
-import type { CommentView, WriteTuning } from '../blog/blog.ts'
+import type { CommentView, ReadTuning, WriteTuning } from '../blog/blog.ts'
 import type { LocalWriteListener, StoreCore } from '../objects/core.ts'
-import type { ReadPurpose } from '../objects/quorums.ts'
+import { hasWriteQuorum, type ReadPurpose } from '../objects/quorums.ts'
 import { isAlreadyStored, type MergedObject } from '../objects/merged-object.ts'
 
 /** Lookup attempts while nodes may lack index entries. Each query may reach any of the 3 replicas. */
@@ -74,8 +74,12 @@ export class CommentSource {
   }
 
   /** @throws OperationError `BLOG_UNREADABLE_VALUE` */
-  async read(key: string, purpose: ReadPurpose): Promise<CommentValue | undefined> {
-    return (await this.#read(key, purpose))?.value
+  async read(
+    key: string,
+    purpose: ReadPurpose,
+    tuning?: ReadTuning,
+  ): Promise<CommentValue | undefined> {
+    return (await this.#read(key, purpose, tuning))?.value
   }
 
   /** Whether a quorum finds a readable comment. */
@@ -84,16 +88,24 @@ export class CommentSource {
   }
 
   /** @throws OperationError `BLOG_UNSETTLED` if the comment was not found but may exist. */
-  async readById(id: string, postId?: string): Promise<CommentValue | undefined> {
-    const value = await this.#readInPost(postId, id)
+  async readById(
+    id: string,
+    postId?: string,
+    tuning?: ReadTuning,
+  ): Promise<CommentValue | undefined> {
+    const value = await this.#readInPost(postId, id, tuning)
     if (value !== undefined) return value
     const key = await this.findKey(id)
-    return key === undefined ? undefined : (await this.#find(key))?.value
+    return key === undefined ? undefined : (await this.#find(key, tuning))?.value
   }
 
-  async #readInPost(postId: string | undefined, id: string): Promise<CommentValue | undefined> {
+  async #readInPost(
+    postId: string | undefined,
+    id: string,
+    tuning?: ReadTuning,
+  ): Promise<CommentValue | undefined> {
     if (postId === undefined || !isId(postId)) return undefined
-    return this.read(`${postId}/${id}`, 'edit').catch(ignoreStoreError)
+    return this.read(`${postId}/${id}`, 'edit', tuning).catch(ignoreStoreError)
   }
 
   /**
@@ -111,8 +123,16 @@ export class CommentSource {
         ? []
         : await Promise.all([this.#read(key, 'expectAbsent'), findEarlier?.()])
       const stored = earlier ?? found?.value
-      if (stored !== undefined) return { value: stored, isWritten: false }
-      return this.#put(key, await initial, found, tuning)
+      if (stored === undefined) return this.#put(key, await initial, found, tuning)
+      if (hasWriteQuorum(tuning)) {
+        await this.#put(
+          `${stored.postId}/${stored.id}`,
+          stored,
+          earlier ? undefined : found,
+          tuning,
+        )
+      }
+      return { value: stored, isWritten: false }
     })
   }
 
@@ -135,26 +155,31 @@ export class CommentSource {
   update(
     key: string,
     transform: (value: CommentValue, nowMs: number) => CommentValue,
+    tuning?: WriteTuning,
   ): Promise<WrittenComment | undefined> {
     return this.#core.queue.run(`comments/${key}`, async () => {
       const found = await this.#find(key)
       if (found?.value === undefined) return undefined
       // An erased comment stays as it is.
       const next = withoutErased(transform(found.value, this.#core.clock.nowMs()))
-      if (isAlreadyStored(commentBucket, next, found))
+      if (isAlreadyStored(commentBucket, next, found) && !hasWriteQuorum(tuning))
         return { value: found.value, isWritten: false }
-      return this.#put(key, next, found, undefined)
+      return this.#put(key, next, found, tuning)
     })
   }
 
-  async #find(key: string): Promise<MergedObject<CommentValue> | undefined> {
-    const found = await this.#read(key, 'edit')
+  async #find(key: string, tuning?: ReadTuning): Promise<MergedObject<CommentValue> | undefined> {
+    const found = await this.#read(key, 'edit', tuning)
     if (found === undefined) await this.#core.cluster.assertAbsent(`comment ${key}`)
     return found
   }
 
-  async #read(key: string, purpose: ReadPurpose): Promise<MergedObject<CommentValue> | undefined> {
-    const found = await this.#core.objects.readSource(commentBucket, key, purpose)
+  async #read(
+    key: string,
+    purpose: ReadPurpose,
+    tuning?: ReadTuning,
+  ): Promise<MergedObject<CommentValue> | undefined> {
+    const found = await this.#core.objects.readSource(commentBucket, key, purpose, tuning)
     // Comments are usually moderated just after being read, so caching the key saves an index query.
     if (found?.value !== undefined) this.#keys.set(found.value.id, key)
     return found

@@ -24,11 +24,15 @@ export function openThreads(reader: ListingReader<ThreadRow>): Pick<Comments, 'o
     listing: string,
     request: Request,
   ): Promise<ThreadPage> => {
-    const { page } = await reader.page(listing, {
-      order: request.order === 'newest first' ? 'descending' : 'ascending',
-      limit: request.limit,
-      cursor: request.cursor,
-    })
+    const { page } = await reader.page(
+      listing,
+      {
+        order: request.order === 'newest first' ? 'descending' : 'ascending',
+        limit: request.limit,
+        cursor: request.cursor,
+      },
+      request,
+    )
     const comments = page.entries.flatMap((entry) => entryToComments(postId, entry))
     return { comments, next: page.next, total: page.total }
   }

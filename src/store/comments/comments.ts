@@ -32,6 +32,7 @@ import type {
   CommentView,
   Comments,
   StoreChange,
+  WriteTuning,
 } from '../blog/blog.ts'
 import { checkCommentBody, checkCommentInput, type CheckedComment } from '../blog/comment-input.ts'
 import type { StoreCore } from '../objects/core.ts'
@@ -98,15 +99,20 @@ export function openComments(options: CommentsOptions): Comments {
   const store = async (
     { id, postId }: Pick<CommentSelection, 'id' | 'postId'>,
     transform: (value: CommentValue, nowMs: number) => CommentValue,
+    tuning?: WriteTuning,
   ) => {
     if (!isId(id)) return undefined
     const key = await source.findKey(id, postId)
     if (key === undefined) return undefined
     let before: CommentValue | undefined
-    const written = await source.update(key, (value, nowMs) => {
-      before = value
-      return transform(value, nowMs)
-    })
+    const written = await source.update(
+      key,
+      (value, nowMs) => {
+        before = value
+        return transform(value, nowMs)
+      },
+      tuning,
+    )
     if (written === undefined || before === undefined) return undefined
     if (written.isWritten) announce(options, before, written.value)
     return { comment: toCommentView(written.value), following: updateThread(written) }
@@ -118,8 +124,8 @@ export function openComments(options: CommentsOptions): Comments {
     return stored?.comment
   }
 
-  const read: Comments['read'] = async (id, postId) => {
-    const value = isId(id) ? await source.readById(id, postId) : undefined
+  const read: Comments['read'] = async (id, postId, tuning) => {
+    const value = isId(id) ? await source.readById(id, postId, tuning) : undefined
     return value === undefined || value.erased !== undefined ? undefined : toCommentView(value)
   }
 
@@ -153,7 +159,7 @@ export function openComments(options: CommentsOptions): Comments {
     discard: () => options.counter.add(1),
 
     moderate: (id, status, by, selection = {}) =>
-      change({ ...selection, id }, decideAs(status, by, selection, options)),
+      change({ ...selection, id }, decideAs(status, by, selection, options), selection),
 
     async moderateMany(selections, status, by) {
       const following: Promise<void>[] = []

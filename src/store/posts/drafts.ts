@@ -29,11 +29,19 @@ import { mapConcurrent } from '../../kernel/async.ts'
 import { Issues } from '../../kernel/input-issues.ts'
 import { limits } from '../../kernel/limits.ts'
 import { isHash, isId } from '../../kernel/ids.ts'
-import type { DraftSave, DraftVersion, DraftView, Drafts } from '../blog/blog.ts'
+import type {
+  DraftSave,
+  DraftVersion,
+  DraftView,
+  Drafts,
+  ReadTuning,
+  WriteTuning,
+} from '../blog/blog.ts'
 import { checkAutosave } from '../blog/post-input.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { paginateByIndex } from '../objects/index-pagination.ts'
 import { isAlreadyStored } from '../objects/merged-object.ts'
+import { hasWriteQuorum } from '../objects/quorums.ts'
 
 /** Maximum number of earlier, unacknowledged autosaves that a request may name. */
 const versionsNamedMax = 100
@@ -54,6 +62,7 @@ export function openDrafts(options: StoreCore & { readonly source: PostSource })
     postId: string,
     author: string,
     transform: (before: DraftValue | undefined, now: WriteTime) => DraftValue,
+    tuning?: WriteTuning,
   ): Promise<DraftValue> => {
     const key = `${postId}/${author}`
     return queue.run(`drafts/${key}`, async () => {
@@ -61,23 +70,23 @@ export function openDrafts(options: StoreCore & { readonly source: PostSource })
       const savedAtMs = clock.nowMs()
       const clocks = found?.value?.heads.map((head) => head.clock) ?? []
       const next = transform(found?.value, { savedAtMs, clock: nextClock(savedAtMs, clocks) })
-      if (found !== undefined && isAlreadyStored(draftBucket, next, found)) return next
-      return (await objects.putUnion(draftBucket, key, next, found)).value
+      if (found && isAlreadyStored(draftBucket, next, found) && !hasWriteQuorum(tuning)) return next
+      return (await objects.putUnion(draftBucket, key, next, found, tuning)).value
     })
   }
 
-  const readValue = async (key: string): Promise<DraftValue | undefined> => {
-    const found = await objects.readSource(draftBucket, key, 'edit')
+  const readValue = async (key: string, tuning?: ReadTuning): Promise<DraftValue | undefined> => {
+    const found = await objects.readSource(draftBucket, key, 'edit', tuning)
     if (found === undefined) await cluster.assertAbsent(`draft ${key}`)
     return found?.value
   }
-  const read = async (key: string): Promise<DraftView | undefined> => {
-    const value = await readValue(key)
+  const read = async (key: string, tuning?: ReadTuning): Promise<DraftView | undefined> => {
+    const value = await readValue(key, tuning)
     return value && toDraftView(value)
   }
 
   return {
-    async save(postId, author, save) {
+    async save(postId, author, save, tuning) {
       const checked = checkSave(postId, save)
       // Store the autosave even if the post cannot be read.
       const post = await options.source.read(postId, 'page').catch(ignoreStoreError)
@@ -85,13 +94,17 @@ export function openDrafts(options: StoreCore & { readonly source: PostSource })
       const fields = { ...withoutMetadata(post?.merged?.view.fields ?? defaultFields), ...checked }
       const { id, basedOn, replaces, keeps = [], mark } = save
       const owner = { postId, author }
-      const value = await write(postId, author, (before, now) =>
-        autosave(owner, before, { id, fields, basedOn, replaces, keeps, mark, ...now }),
+      const value = await write(
+        postId,
+        author,
+        (before, now) =>
+          autosave(owner, before, { id, fields, basedOn, replaces, keeps, mark, ...now }),
+        tuning,
       )
       return toDraftView(value) ?? { ...owner, versions: [] }
     },
 
-    read: (postId, author) => read(`${postId}/${author}`),
+    read: (postId, author, tuning) => read(`${postId}/${author}`, tuning),
 
     async listByAuthor(author, { limit, cursor }) {
       const { found, next } = await paginateByIndex({
@@ -107,11 +120,14 @@ export function openDrafts(options: StoreCore & { readonly source: PostSource })
       return { drafts: found, next }
     },
 
-    async settle(postId, author, versions) {
+    async settle(postId, author, versions, tuning) {
       checkVersions(versions)
-      if (versions.length === 0) return
-      await write(postId, author, (before, now) =>
-        retireVersions({ postId, author }, before, { versions, ...now }),
+      if (versions.length === 0 && !(hasWriteQuorum(tuning) && isId(postId))) return
+      await write(
+        postId,
+        author,
+        (before, now) => retireVersions({ postId, author }, before, { versions, ...now }),
+        tuning,
       )
     },
 
@@ -138,7 +154,7 @@ export function openDrafts(options: StoreCore & { readonly source: PostSource })
       })
       const keys = new Set(entries.map(({ key }) => key))
       keys.delete(`${postId}/${author}`)
-      const drafts = await mapConcurrent([...keys], limits.storeConcurrency, read)
+      const drafts = await mapConcurrent([...keys], limits.storeConcurrency, (key) => read(key))
       return drafts
         .flatMap((draft) => {
           const [newest] = draft?.versions ?? []

@@ -20,6 +20,7 @@ import type { StoreCore } from '../objects/core.ts'
 import { readConflictViews, toRevisionView } from './conflict-views.ts'
 import { listRevisions, type History } from './history.ts'
 import { type PostAbsence, isErased, type PostSource, type MergedPost } from './post-source.ts'
+import { readSiblings } from './siblings.ts'
 import { chooseOwner, type Slugs } from './slugs.ts'
 
 export interface PostReadsOptions extends StoreCore {
@@ -39,6 +40,7 @@ type PostReads = Pick<
   | 'revision'
   | 'revisionAt'
   | 'conflicts'
+  | 'siblings'
 >
 
 export function openPostReads(options: PostReadsOptions): PostReads {
@@ -102,8 +104,7 @@ export function openPostReads(options: PostReadsOptions): PostReads {
     byAlias: (path) => resolveSlug(options, aliasKey(aliasPath(path)), undefined, undefined),
 
     async revisions(id, page) {
-      const { seen = [] } = page
-      const result = await readAsAuthor(id, { seen })
+      const result = await readAsAuthor(id, page)
       return result && listRevisions({ history, cluster }, result.merged.value, page)
     },
 
@@ -116,6 +117,8 @@ export function openPostReads(options: PostReadsOptions): PostReads {
       const found = await findRevision(id, revision)
       return found && toRevisionView(found)
     },
+
+    siblings: (id, tuning) => readSiblings(options, id, tuning),
 
     async conflicts(id, options) {
       const result = await readAsAuthor(id, options)

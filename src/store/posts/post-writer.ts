@@ -25,6 +25,7 @@ import { systemActors } from '../../kernel/reserved-names.ts'
 import type { Clock } from '../../kernel/ports.ts'
 import { isHash } from '../../kernel/ids.ts'
 import type { MergeOutcome, RecordImportSteps, WriteTuning } from '../blog/blog.ts'
+import { hasWriteQuorum } from '../objects/quorums.ts'
 import type { KeyedQueue } from '../../kernel/async.ts'
 import { unsettled } from '../objects/cluster-state.ts'
 import { isIndexed, isSame, type MergedObject } from '../objects/merged-object.ts'
@@ -92,7 +93,7 @@ export class PostWriter {
       const current = read?.merged ?? (await this.#rebuild(id, options.knownRevisions ?? []))
       if (current === undefined) return undefined
       const planned = await plan(current, this.#clock.nowMs())
-      if (planned.kind === 'nothing') return unchanged(current)
+      if (planned.kind === 'nothing') return this.#confirm(current, read?.found, options.tuning)
       return this.#put(id, planned, read?.found, options.tuning)
     })
   }
@@ -120,7 +121,7 @@ export class PostWriter {
       if (isErased(read)) throw new ErasedPostError(id)
       if (read?.merged !== undefined) {
         await options.assertRetry(read.merged, revision)
-        return unchanged(read.merged)
+        return this.#confirm(read.merged, read.found, options.tuning)
       }
       await options.beforeNew?.()
       const next = this.#source.begin(id, revision)
@@ -216,6 +217,17 @@ export class PostWriter {
       const next = this.#source.complete(merged)
       return this.#put(id, { kind: 'put', next, fresh: [], merge: 'none' }, found, undefined)
     })
+  }
+
+  /** Handles a save that changes nothing. The post is written again only to meet an explicit quorum. */
+  async #confirm(
+    current: MergedPost,
+    found: MergedObject<PostValue> | undefined,
+    tuning: WriteTuning | undefined,
+  ): Promise<PostWriteResult> {
+    if (!hasWriteQuorum(tuning)) return unchanged(current)
+    const next = this.#source.complete(current)
+    return this.#put(next.value.id, { kind: 'put', next, fresh: [], merge: 'none' }, found, tuning)
   }
 
   async #put(

@@ -71,5 +71,6 @@ function listClocks(value: SiteValue | undefined): ReadonlyMap<string, number> {
     ...(value?.kinds ?? []).map(
       ({ name, schema }) => [`the content type "${name}"`, schema.clock] as const,
     ),
+    ['the setting "commentOrigins"', Number(value?.commentOrigins?.clock ?? 0)],
   ])
 }

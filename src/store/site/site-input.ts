@@ -12,7 +12,7 @@ import { reason } from '../../kernel/faults.ts'
 import { checkLanguage } from '../../kernel/languages.ts'
 import { limits } from '../../kernel/limits.ts'
 import { zoneName } from '../../kernel/time-zone.ts'
-import { normaliseLocalPath, normaliseUrlOrPath } from '../../kernel/text.ts'
+import { normaliseLocalPath, normaliseUrlOrPath, parseUrl } from '../../kernel/text.ts'
 import type { SettingsChange, SiteSettings } from '../blog/blog.ts'
 import { Issues } from '../../kernel/input-issues.ts'
 import {
@@ -28,6 +28,7 @@ const siteLineCharsMax = 200
 const siteTextBytesMax = 16_384
 const siteLinksMax = 200
 const menuLinksMax = 12
+const commentOriginsMax = 20
 /** A hundred years. */
 const commentDaysMax = 36_500
 
@@ -59,6 +60,7 @@ const buildChecks = (thisYear: number): Checks => ({
   comments: (issues, value) => issues.choice('comments', value, ['open', 'closed']),
   commentDays: (issues, value) =>
     value === null ? null : checkCount(issues, 'commentDays', value, 1, commentDaysMax),
+  commentOrigins: checkOrigins,
   views: (issues, value) => issues.choice('views', value, ['on', 'off']),
   webmentions: (issues, value) => issues.choice('webmentions', value, ['on', 'off']),
   look: checkTheme,
@@ -76,6 +78,16 @@ export function checkSettings(change: SettingsChange, nowMs: number): SettingsCh
   )
   issues.throwIfAny()
   return Object.fromEntries(checked)
+}
+
+/** @returns the origins as browsers send them in the `Origin` header. */
+function checkOrigins(issues: Issues, value: unknown): readonly string[] {
+  return issues.list('commentOrigins', value, commentOriginsMax).flatMap((item) => {
+    const url = parseUrl(issues.line('commentOrigins', item, line))
+    if (url && /^https?:[^*]+$/.test(url.href) && url.href === `${url.origin}/`) return [url.origin]
+    issues.add('commentOrigins', reason('siteAddress', { example: 'https://www.example.com' }))
+    return []
+  })
 }
 
 function checkImage(issues: Issues, value: unknown): string {

@@ -17,6 +17,12 @@ import {
   storedSettings,
 } from '../../../buckets/sites/bucket.ts'
 import type { SiteValue, StoredSetting } from '../../../buckets/sites/bucket.ts'
+import {
+  buildOriginsField,
+  findOrigin,
+  listAllowedOrigins,
+  type StoredOrigin,
+} from '../../../buckets/sites/comment-origins.ts'
 import type { SettingsStep } from '../../../buckets/imports/bucket.ts'
 import {
   activeContentTypes,
@@ -32,16 +38,20 @@ import { defaultSiteName } from '../../kernel/site-names.ts'
 import { emptySettings, defaultColophon, defaultTagline, defaultSiteTitle } from '../blog/blog.ts'
 import type {
   Blog,
+  ReadTuning,
   RecordImportSteps,
   SettingsChange,
   SettingsOptions,
   SiteSettings,
   StoreChange,
+  WriteTuning,
 } from '../blog/blog.ts'
+import { planOriginWrites } from './comment-origins.ts'
 import { checkSettings } from './site-input.ts'
 import { unsettled } from '../objects/cluster-state.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { isAlreadyStored, type MergedObject } from '../objects/merged-object.ts'
+import { hasWriteQuorum } from '../objects/quorums.ts'
 
 export const settingsKey = 'settings'
 
@@ -118,10 +128,13 @@ export function openSite(
     return mergeIntoCache(markPartial(found?.value ?? unknownSettings, isPartial))
   }
 
-  const read = async (): Promise<SiteSettings> => {
-    let settings = await cacheReadResult(await objects.read(sites, settingsKey, 'expectAbsent'))
+  const read = async (tuning?: ReadTuning): Promise<SiteSettings> => {
+    let settings = await cacheReadResult(
+      await objects.read(sites, settingsKey, 'expectAbsent', tuning),
+    )
     // That read stops after two empty replicas; the third may have the value.
-    if (!isKnown()) settings = await cacheReadResult(await objects.read(sites, settingsKey, 'edit'))
+    if (!isKnown())
+      settings = await cacheReadResult(await objects.read(sites, settingsKey, 'edit', tuning))
     if (!isKnown()) throw unsettled('the settings object')
     return settings
   }
@@ -130,16 +143,17 @@ export function openSite(
   const store = async (
     delta: SiteValue,
     found: MergedObject<SiteValue> | undefined,
+    tuning?: WriteTuning,
   ): Promise<SiteSettings> => {
     const isPartial = !isComplete(found) && !(await isAbsenceProven())
     const next = markPartial(mergeSites(found?.value ?? unknownSettings, delta), isPartial)
-    return mergeIntoCache((await objects.putUnion(sites, settingsKey, next, found)).value)
+    return mergeIntoCache((await objects.putUnion(sites, settingsKey, next, found, tuning)).value)
   }
 
   const change = async (
     requested: SettingsChange,
     by: string,
-    { isGuess = false }: SettingsOptions,
+    { isGuess = false, seenOrigins, ...tuning }: SettingsOptions,
   ): Promise<SiteSettings> => {
     const found = await objects.readSource(sites, settingsKey, 'edit')
     const before = await cacheReadResult(found)
@@ -154,8 +168,13 @@ export function openSite(
       canonicalJson(wanted[name]) !== canonicalJson(before[name])
     // An inferred value must lose to any stored value that is currently unreachable.
     const write = { nowMs: isGuess && !isKnown() ? 0 : clock.nowMs(), by, nonce: nonce() }
-    const delta = buildDelta(wanted, mustWrite, last, write)
-    return delta === undefined ? before : store(delta, found)
+    const { commentOrigins } = wanted
+    // Without the current list, the origins to remove are unknown.
+    if (commentOrigins && !seenOrigins && !isKnown()) throw unsettled('the settings object')
+    const origins =
+      commentOrigins && planOriginWrites(commentOrigins, seenOrigins, last.commentOrigins, write)
+    const delta = { ...buildDelta(wanted, mustWrite, last, write), ...buildOriginsField(origins) }
+    return registerCount(delta) > 0 || hasWriteQuorum(tuning) ? store(delta, found, tuning) : before
   }
 
   const restore = (imported: SiteValue, recordSteps?: RecordImportSteps): Promise<boolean> =>
@@ -241,7 +260,7 @@ export function mergeSettings(known: SiteValue, imported: SiteValue, nowMs: numb
 
 type Setting = Register<unknown>
 
-/** The stored form of a write that replaces `seen`. @param name - null for a content type. */
+/** The stored form of a write that replaces `seen`. @param name - null for a content type or origin. */
 function supersede(
   name: StoredSetting | null,
   seen: Setting | undefined,
@@ -252,8 +271,8 @@ function supersede(
 }
 
 /**
- * Maps each setting and content type in `value`, paired with its counterpart in `other`. `name` is null for a content
- * type.
+ * Maps each setting, content type and comment origin in `value`, paired with its counterpart in `other`. `name` is null
+ * for a content type or origin.
  */
 function mapRegisters(
   value: SiteValue,
@@ -272,11 +291,22 @@ function mapRegisters(
     const mapped = map(schema, other.kinds?.find((kind) => kind.name === name)?.schema, null)
     return mapped === undefined ? [] : [{ name, schema: mapped as StoredContentType['schema'] }]
   })
-  return { schema: 1, ...Object.fromEntries(settings), ...(kinds.length === 0 ? {} : { kinds }) }
+  const origins = (value.commentOrigins?.entries ?? []).flatMap(({ origin, allowed }) => {
+    const mapped = map(allowed, findOrigin(other.commentOrigins, origin), null)
+    return mapped === undefined ? [] : [{ origin, allowed: mapped as StoredOrigin['allowed'] }]
+  })
+  return {
+    schema: 1,
+    ...Object.fromEntries(settings),
+    ...(kinds.length === 0 ? {} : { kinds }),
+    ...buildOriginsField(origins),
+  }
 }
 
 const registerCount = (value: SiteValue): number =>
-  storedSettings.filter((name) => name in value).length + (value.kinds?.length ?? 0)
+  storedSettings.filter((name) => name in value).length +
+  (value.kinds?.length ?? 0) +
+  (value.commentOrigins?.entries.length ?? 0)
 
 /** Omits unset fields. */
 function toSettings(value: SiteValue): Partial<SiteSettings> {
@@ -284,7 +314,11 @@ function toSettings(value: SiteValue): Partial<SiteSettings> {
     const register = value[name]
     return register === undefined ? [] : [[name, register.value] as const]
   })
-  return { ...Object.fromEntries(stored), kinds: activeContentTypes(value.kinds ?? []) }
+  return {
+    ...Object.fromEntries(stored),
+    kinds: activeContentTypes(value.kinds ?? []),
+    commentOrigins: listAllowedOrigins(value.commentOrigins),
+  }
 }
 
 /** Filters a change to unset fields. Values guessed during setup count as unset. */
@@ -297,7 +331,7 @@ function onlyUnset(wanted: SettingsChange, value: SiteValue): SettingsChange {
 
 function namesIn(wanted: SettingsChange): readonly StoredSetting[] {
   const names = Object.keys(wanted) as (keyof SettingsChange)[]
-  return names.filter((name) => name !== 'kinds')
+  return names.filter((name) => name !== 'kinds' && name !== 'commentOrigins')
 }
 
 interface Write {
@@ -306,16 +340,15 @@ interface Write {
   readonly nonce: string
 }
 
-/** Builds the registers for the changed settings. @returns undefined if nothing changed. */
+/** Builds the registers for the changed settings. */
 function buildDelta(
   wanted: SettingsChange,
   mustWrite: (name: StoredSetting) => boolean,
   value: SiteValue,
   write: Write,
-): SiteValue | undefined {
+): SiteValue {
   const names = namesIn(wanted).filter(mustWrite)
   const kinds = changedContentTypes(wanted.kinds ?? [], value.kinds ?? [], write)
-  if (names.length + kinds.length === 0) return undefined
   const registers = names.map((name) => {
     const clock = nextClock(write.nowMs, [value[name]?.clock ?? 0])
     const register = { value: wanted[name], clock, by: write.by }

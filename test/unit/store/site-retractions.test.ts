@@ -3,8 +3,10 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
+import { largerJson } from '../../../buckets/lattice.ts'
 import { writeRetractable } from '../../../buckets/retractable.ts'
-import { mergeSites, type SiteValue } from '../../../buckets/sites/bucket.ts'
+import { mergeSites, siteSchema, type SiteValue } from '../../../buckets/sites/bucket.ts'
+import { buildOriginsField } from '../../../buckets/sites/comment-origins.ts'
 import type { Blog, SettingsChange } from '../../../src/store/blog/blog.ts'
 import { mergeLaws } from '../../support/laws.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
@@ -38,12 +40,40 @@ test.each<[SettingsChange, SettingsChange]>([
   [{ commentDays: 7 }, { commentDays: null }],
   [{ webmentions: 'off' }, { webmentions: 'on' }],
   [{ views: 'off' }, { views: 'on' }],
+  [{ commentOrigins: [] }, { commentOrigins: ['https://a.example'] }],
   [{ about: '' }, { about: 'I live in Bonn.' }],
   [{ aboutPicture: '' }, { aboutPicture: '/me.png' }],
 ])('%j wins over a concurrent %j, and can then be reversed', async (strict, lenient) => {
   const blog = await diverge('settings', set(lenient), set(strict), set(strict, lenient))
   expect(await blog.settings()).toMatchObject(strict)
   expect(await blog.changeSettings(lenient, 'ann')).toMatchObject(lenient)
+})
+
+describe('comment origins', () => {
+  const [a, b, c] = ['https://a.example', 'https://b.example', 'https://c.example']
+
+  test('concurrent removals and additions of different origins all apply', async () => {
+    const blog = await diverge(
+      'settings',
+      set({ commentOrigins: [a, b] }),
+      set({ commentOrigins: [b] }),
+      set({ commentOrigins: [a, c] }),
+    )
+    expect((await blog.settings()).commentOrigins).toEqual([c])
+  })
+
+  test('an older server, which keeps the larger JSON, prefers a removal to the list before it', async () => {
+    const riak = memoryRiak()
+    const blog = await blogOn(riak)
+    const save = async (commentOrigins: string[], by: string) => {
+      await blog.changeSettings({ commentOrigins }, by)
+      const { siblings } = (await riak.get({ type: 'sites', bucket: 'blog', key: 'settings' }))!
+      return siteSchema.parse(JSON.parse(Buffer.from(siblings[0]!.value).toString()))
+        .commentOrigins!
+    }
+    const [before, after] = [await save([a], 'zoe'), await save([], 'ann')]
+    expect(largerJson(before, after).entries).toMatchObject([{ allowed: { value: null } }])
+  })
 })
 
 test('a deleted content type stays deleted after a concurrent edit', async () => {
@@ -86,8 +116,19 @@ describe('settings with retractions', () => {
     .map(([first, rest]) =>
       rest.reduce((seen, [next, nonce]) => writeRetractable(seen, next, nonce), first),
     )
+  const entry = fc.record({
+    origin: fc.constantFrom('https://a.example', 'https://b.example'),
+    allowed: fc
+      .tuple(write, fc.uuid())
+      .map(([{ value, ...rest }, nonce]) =>
+        writeRetractable(undefined, { ...rest, value: value !== null || null }, nonce),
+      ),
+  })
+  const commentOrigins = fc
+    .tuple(entry, entry)
+    .map(([a, b]) => buildOriginsField([a], [b]).commentOrigins!)
   const values: fc.Arbitrary<SiteValue> = fc.record(
-    { schema: fc.constant(1), commentDays, isPartial: fc.constant(true) },
+    { schema: fc.constant(1), commentDays, commentOrigins, isPartial: fc.constant(true) },
     { requiredKeys: ['schema'] },
   )
   mergeLaws(mergeSites, values)

@@ -162,6 +162,7 @@ describe('settings as text', () => {
     spamBefore: 123_456,
     comments: 'closed',
     commentDays: 30,
+    commentOrigins: ['https://www.example.org'],
     webmentions: 'on',
     views: 'off',
     look: { preset: 'letter', accent: '#123456', blocks: [{ id: 'tags', isHidden: true }] },

@@ -83,6 +83,9 @@ async function call(
   const json = (text === '' ? '' : JSON.parse(text)) as Json
   expect(api.validateResponse(id, response, json), `${id} ${text.slice(0, 500)}`).toEqual([])
   covered.add(`${id} ${response.status}`)
+  if (method === 'GET' && response.status === 200 && !('if-none-match' in headers)) {
+    await call(id, { ...sent, headers: { ...headers, 'if-none-match': '*' } })
+  }
   return { status: response.status, json }
 }
 
@@ -254,6 +257,14 @@ describe('successful responses match the OpenAPI document', () => {
     expect((await call('endToken', { params })).status).toBe(204)
     expect((await call('listPosts', guest)).status).toBe(401)
     expect((await call('endToken', { params: { id: 'nobody' } })).status).toBe(404)
+  })
+
+  test('siblings', async () => {
+    const { id } = await callValid('createPost', { body: { title: 'Stored' } })
+    expect((await call('listSiblings', { params: { id } })).json).toMatchObject({
+      siblings: [{ value: { id } }],
+      merged: { id },
+    })
   })
 
   test('erasures: preview, execution, and records without erased data', async () => {
