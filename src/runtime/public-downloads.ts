@@ -221,6 +221,8 @@ function sendRequest(
     })
     request.on('error', reject)
     request.on('response', resolve)
+    // After a 101 response, Node.js emits neither of these events.
+    request.on('close', () => reject(new Error('the connection was closed')))
     request.end(content?.body)
   })
 }

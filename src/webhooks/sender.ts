@@ -13,6 +13,7 @@ import {
 } from '../kernel/worker.ts'
 import type { Blog, OpenOutbox } from '../store/blog/blog.ts'
 import { countFreeSlots, enqueue, findDue, recordAttempt, restart } from './outbox.ts'
+import { sendEvent } from './send-event.ts'
 
 const defaultPollMs = 1_000
 export const storeBackoff: Backoff = { firstMs: 1_000, maxMs: 15_000 }
@@ -76,7 +77,6 @@ export function createSender(
     while (clock.monotonicMs() < endMs && clock.monotonicMs() >= breaker.openUntilMs) {
       const event = findDue(outbox, clock.nowMs())
       if (event === undefined) break
-      const { sendEvent } = await import('./send-event.ts')
       if (!(await exists()) || !mayContinue(round)) break
       const attempt = await sendEvent(options, webhook, event, round.signal)
       if (round.signal.aborted) break

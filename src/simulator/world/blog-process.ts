@@ -6,7 +6,6 @@ import '../../mail/mentions/send-webmention.ts'
 import '../../store/collaboration/erase-writers.ts'
 import '../../store/collaboration/working-copy.ts'
 import '../../store/working-copies/replica.ts'
-import '../../webhooks/send-event.ts'
 
 import { openMentions } from '../../server/site-workers.ts'
 import { getClusterRequirements } from '../../commands/store/open-store.ts'

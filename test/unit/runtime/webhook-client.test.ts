@@ -11,6 +11,10 @@ let paths: string[]
 let port: number
 const server = createServer((request, response) => {
   if (request.url === '/hang') return
+  if (request.url === '/upgrade') {
+    response.writeHead(101, { connection: 'upgrade', upgrade: 'websocket' }).end()
+    return
+  }
   paths.push(request.url!)
   response.writeHead(request.url === '/redirect' ? 307 : 204, { location: '/target' }).end()
 })
@@ -63,6 +67,13 @@ test('times out if the receiver does not respond', async () => {
   const client = createWebhookClient(['127.0.0.1'], { resolve, wholeMs: 20 })
   expect(await client.post(`http://127.0.0.1:${port}/hang`, content)).toMatchObject({
     reason: 'the request timed out',
+  })
+})
+
+test('fails instead of hanging if the receiver switches protocols', async () => {
+  const client = createWebhookClient(['127.0.0.1'], { resolve })
+  expect(await client.post(`http://127.0.0.1:${port}/upgrade`, content)).toMatchObject({
+    isUnreachable: true,
   })
 })
 

@@ -1,7 +1,5 @@
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 
-// Loading it lazily would take real time while the virtual clock advances.
-import '../../../src/webhooks/send-event.ts'
 import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { createWebhookDispatcher } from '../../../src/webhooks/dispatcher.ts'

@@ -9,6 +9,7 @@ import { derivedId } from '../../../kernel/ids.ts'
 import type { WebhookClient } from '../../../kernel/ports.ts'
 import { parseUrl } from '../../../kernel/text.ts'
 import type { CreatedWebhook, WebhookInput } from '../../../store/blog/blog.ts'
+import { sendEvent } from '../../../webhooks/send-event.ts'
 import type { AppContext } from '../../context/app-context.ts'
 import { requireFound } from '../../request/problem.ts'
 
@@ -54,7 +55,6 @@ export async function sendTestEvent(web: AppContext, id: string): Promise<Delive
     data: {},
     attempts: 0,
   }
-  const { sendEvent } = await import('../../../webhooks/send-event.ts')
   const attempt = await sendEvent({ client: requireClient(web), clock }, target, event)
   await webhooks.dispatch.recordTest(id, attempt).catch(ignoreStoreError)
   return attempt

@@ -198,15 +198,17 @@ function NewWebhook({ errors, submitted, formId }: FormState & { formId: string 
           </p>
         )}
         {webhookEventTypes.map((type) => (
-          <label>
-            <input
-              type="checkbox"
-              name="events[]"
-              value={type}
-              checked={submitted?.getAll('events[]').includes(type) ?? true}
-            />{' '}
-            <code>{type}</code>
-          </label>
+          <p>
+            <label>
+              <input
+                type="checkbox"
+                name="events[]"
+                value={type}
+                checked={submitted?.getAll('events[]').includes(type) ?? true}
+              />{' '}
+              <code>{type}</code>
+            </label>
+          </p>
         ))}
       </fieldset>
       <Checkbox
