@@ -5,7 +5,8 @@ import { z } from 'zod'
 import { History } from '../model/history.ts'
 import { defineWorkload, type Workload } from './workload.ts'
 
-const weights = { deleteFile: 1, uploadFileAgain: 1, retryFirstUpload: 1 }
+const weights = { deleteFile: 2, uploadFileAgain: 1, retryFirstUpload: 1 }
+const fileCount = 12
 
 const fileSchema = z.object({ hash: z.string(), url: z.string() })
 
@@ -23,20 +24,28 @@ export const media: Workload = defineWorkload(weights, async ({ client, token })
     file: contentOf(name),
   })
   const files: UploadedFile[] = []
-  for (const name of ['map.pdf', 'menu.pdf', 'plan.pdf']) {
+  for (let index = 0; index < fileCount; index++) {
+    const name = `file-${index}.pdf`
     const response = await client.request(upload(name, 'first'))
     files.push({ name, ...response.parse(fileSchema), history: new History() })
   }
+  // Each file is uploaded again only once, because a later upload would excuse an undone deletion.
+  const remaining = [...files]
 
   return {
     operations: {
       async deleteFile(actor) {
-        const { hash, history } = actor.choose.one(files)
+        const [file] = remaining
+        if (file === undefined) return
+        const { hash, history } = file
         const write = history.add(actor.label, { retracts: ['file is served'] })
         await actor.send(write, { to: `DELETE /api/media/${hash}`, headers: token })
       },
       async uploadFileAgain(actor) {
-        const { name, history } = actor.choose.one(files)
+        const [file] = remaining
+        if (file?.history.mayBeRetracted('file is served') !== true) return
+        remaining.shift()
+        const { name, history } = file
         const write = history.add(actor.label, { restores: ['file is served'] })
         await actor.send(write, upload(name, actor.word))
       },
