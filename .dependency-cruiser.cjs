@@ -36,6 +36,8 @@ const mayImport = {
   // The exporter defines the archive format, and the importer depends on that definition.
   'src/export': ['src/kernel', 'src/store', 'buckets'],
   'src/import': ['src/kernel', 'src/store', 'src/export', 'buckets'],
+  // A migration copies raw objects, so it uses the Riak interface directly.
+  'src/migrate': ['src/kernel', 'src/riak', 'src/store', 'buckets'],
   // The embedded node is independent of the blog and can be packaged separately.
   'src/embedded': ['src/kernel', 'src/wire', 'src/runtime', 'src/terminal'],
   'src/bootstrap': [
@@ -69,6 +71,7 @@ const mayImport = {
     'src/http',
     'src/export',
     'src/import',
+    'src/migrate',
     'src/embedded',
     'buckets',
     'mapreduce',
