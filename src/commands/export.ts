@@ -9,6 +9,7 @@ import { limits } from '../kernel/limits.ts'
 import { CommandError } from '../terminal/command-error.ts'
 import { publicUrl } from '../bootstrap/environment.ts'
 import { isAlive } from '../terminal/processes.ts'
+import { exportOmissions } from './export-omissions.ts'
 import { openStore, type OpenStore, type StoreRequest } from './store/open-store.ts'
 import type { Terminal } from '../terminal/terminal.ts'
 import { showProgress } from '../terminal/progress.ts'
@@ -98,6 +99,7 @@ function toCommandError(destination: string, error: unknown): unknown {
 
 function printSummary(destination: string, manifest: Manifest, terminal: Terminal): void {
   const { posts, revisions, comments, media } = manifest.counts
+  terminal.printStderr(exportOmissions)
   terminal.print(
     `exported ${pluralise(posts, 'post')}, ${pluralise(revisions, 'older revision')}, ` +
       `${pluralise(comments, 'comment')}, ${pluralise(media, 'file')} of media`,

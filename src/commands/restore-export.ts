@@ -10,6 +10,7 @@ import {
 } from '../import/restore/restore-run.ts'
 import { limits } from '../kernel/limits.ts'
 import { CommandError } from '../terminal/command-error.ts'
+import { exportOmissions } from './export-omissions.ts'
 import { openStore, type StoreRequest } from './store/open-store.ts'
 import { formatImportCounts, showProgress } from '../terminal/progress.ts'
 import type { Terminal } from '../terminal/terminal.ts'
@@ -46,6 +47,7 @@ export async function importRingpostExport(
     }
 
     const { report, stopped, where } = await restoreArchive(archive, request, run)
+    terminal.printStderr(exportOmissions)
     printReport(report, terminal)
     const isDamaged = reportDamage(path, report, terminal)
     if (run.isDryRun) terminal.printStderr('nothing was written: this was a dry run')
