@@ -12,6 +12,7 @@ import {
   type Host,
   type NodeOptions,
 } from '../embedded/index.ts'
+import { exportOmissions } from './export-omissions.ts'
 import type { ExportFlags } from './export.ts'
 import { addChaos, addSimulate } from './fault-testing.ts'
 import { readEnvironment } from '../bootstrap/environment.ts'
@@ -40,6 +41,7 @@ export function createProgram(terminal: Terminal, version: string): Command {
   addImport(program, terminal)
   addImports(program, terminal)
   addExport(program, terminal, version)
+  addMigrate(program, terminal)
   addIndex(program, terminal)
   addCache(program, terminal)
   addToken(program, terminal)
@@ -172,15 +174,34 @@ function addExport(program: Command, terminal: Terminal, version: string): void 
 }
 
 const exportHelp = `
-Restore with \`ringpost import PATH\`. An empty store gets an identical blog;
+Restore with \`ringpost import PATH\`. An empty store gets identical pages;
 an existing blog is merged with the export and loses nothing.
 
-Not exported: accounts, passwords, sessions, tokens, and commenter IP addresses
-that moderation no longer needs. The export is not a point-in-time snapshot:
-writes made while it runs may be missing.
+${exportOmissions}
+
+Commenter IP addresses are exported only while moderation needs them. The export
+is not a point-in-time snapshot: writes made while it runs may be missing.
 
 Exit code 1 means that the export was written but lacks the listed objects.
 To verify an export, run \`sha256sum -c SHA256SUMS\` in its folder.`
+
+function addMigrate(program: Command, terminal: Terminal): void {
+  const { onStore } = createActions(terminal, () => import('./migrate.ts'))
+  program
+    .command('migrate')
+    .description('copy all sites with all their data to a Riak cluster, and verify the result')
+    .requiredOption('--to <nodes>', 'the target’s nodes, such as riak1:8087,riak2:8087')
+    .addHelpText('after', migrateHelp)
+    .action(onStore((commands) => commands.runMigrate))
+}
+
+const migrateHelp = `
+The source is the data folder, or RIAK_NODES if it is set. It is never changed.
+You can interrupt and repeat the command while the old server runs. Then stop
+that server and run the command once more, until it prints "Verified".
+
+If the target has security enabled, set TARGET_RIAK_USER, TARGET_RIAK_TLS_CA and
+either TARGET_RIAK_PASSWORD or TARGET_RIAK_TLS_CERT and TARGET_RIAK_TLS_KEY.`
 
 function addIndex(program: Command, terminal: Terminal): void {
   const index = program.command('index').description('verify or rebuild the post listings')

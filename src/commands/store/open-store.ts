@@ -46,7 +46,7 @@ export interface BlogCommand extends StoreRequest {
   readonly blog: Blog
 }
 
-interface OpenRiak {
+export interface OpenRiak {
   readonly riak: RiakKv
   /** The `host:port` of each Riak node in use. */
   readonly addresses: readonly string[]
@@ -132,7 +132,7 @@ export async function openBlogOn(
   return blog
 }
 
-async function openRiak(request: StoreRequest): Promise<OpenRiak> {
+export async function openRiak(request: StoreRequest): Promise<OpenRiak> {
   const { environment, machine, mayStartDown = false } = request
   const { riakNodes: addresses, riakLogin: login, site } = environment
   if (addresses === undefined)

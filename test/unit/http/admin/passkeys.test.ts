@@ -1,10 +1,17 @@
-import { createHash, generateKeyPairSync, sign } from 'node:crypto'
-
-import { isoCBOR } from '@simplewebauthn/server/helpers'
 import fc from 'fast-check'
 import { beforeEach, describe, expect, test } from 'vitest'
 
 import { mergeAuthors, type AuthorValue } from '../../../../buckets/authors/bucket.ts'
+import {
+  encoded,
+  newKeys,
+  credentialId,
+  flags,
+  creation,
+  challengeIn,
+  signChallenge,
+  type AssertionOptions,
+} from '../../../support/authenticator.ts'
 import { findHtmlErrors } from '../../../support/validate-html.ts'
 import { mergeLaws } from '../../../support/laws.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
@@ -53,68 +60,10 @@ describe('merging an account’s passkeys', () => {
 
 const sameOrigin = { 'sec-fetch-site': 'same-origin' }
 const path = '/admin/account/passkeys'
-const sha256 = (bytes: string | Buffer): Buffer => createHash('sha256').update(bytes).digest()
-const encoded = (bytes: string | Uint8Array): string => Buffer.from(bytes).toString('base64url')
-const newKeys = () => generateKeyPairSync('ec', { namedCurve: 'P-256' })
 
-// An authenticator with one key (W3C Web Authentication §6.1), which does not count its signatures.
-const keys = newKeys()
-const id = 'sixteen bytes id'
-const flags = { present: 0x01, verified: 0x04, hasKey: 0x40 }
-const authenticatorData = (bits: number): Buffer =>
-  Buffer.concat([sha256('blog.example'), Buffer.from([bits, 0, 0, 0, 0])])
-const clientData = (type: string, challenge: string, origin = 'https://blog.example'): string =>
-  JSON.stringify({ type, challenge, origin })
-
-function creation(challenge: string): string {
-  const { x = '', y = '' } = keys.publicKey.export({ format: 'jwk' })
-  const cose = new Map<number, number | Uint8Array>([
-    [1, 2],
-    [3, -7],
-    [-1, 1],
-  ])
-  cose.set(-2, Buffer.from(x, 'base64url')).set(-3, Buffer.from(y, 'base64url'))
-  const authData = Buffer.concat([
-    authenticatorData(flags.present | flags.verified | flags.hasKey),
-    Buffer.alloc(17),
-    Buffer.from([id.length]),
-    Buffer.from(id),
-    isoCBOR.encode(cose),
-  ])
-  const attestation = new Map(
-    Object.entries({ fmt: 'none', attStmt: new Map<string, string>(), authData }),
-  )
-  const response = {
-    clientDataJSON: encoded(clientData('webauthn.create', challenge)),
-    attestationObject: encoded(isoCBOR.encode(attestation)),
-  }
-  return JSON.stringify({ id: encoded(id), response })
-}
-
-async function assertion({
-  key = keys.privateKey,
-  origin = 'https://blog.example',
-  bits = flags.present | flags.verified,
-  name = 'ana',
-} = {}): Promise<string> {
+async function assertion(options?: AssertionOptions): Promise<string> {
   app.clock.advance(1)
-  const client = clientData(
-    'webauthn.get',
-    await challengeIn(await app.get('/admin/login')),
-    origin,
-  )
-  const data = authenticatorData(bits)
-  const response = {
-    clientDataJSON: encoded(client),
-    authenticatorData: encoded(data),
-    signature: encoded(sign('sha256', Buffer.concat([data, sha256(client)]), key)),
-    userHandle: encoded(name),
-  }
-  return JSON.stringify({ id: encoded(id), response })
-}
-
-async function challengeIn(page: Response): Promise<string> {
-  return /challenge&quot;:&quot;([\w-]+)/.exec(await page.text())?.[1] ?? ''
+  return signChallenge(await challengeIn(await app.get('/admin/login')), options)
 }
 
 let app: TestApp
@@ -140,7 +89,7 @@ test('a passkey can be added, listed, used to sign in and permanently removed', 
   expect(await add()).toBe(303)
   const html = await (await app.get('/admin/account', session)).text()
   expect(await findHtmlErrors(html)).toEqual([])
-  expect(html).toContain(`name="remove" value="${encoded(id)}"`)
+  expect(html).toContain(`name="remove" value="${encoded(credentialId)}"`)
   const response = await app.form(
     '/admin/login',
     { credential: await assertion(), next: '/admin/posts' },
@@ -149,7 +98,7 @@ test('a passkey can be added, listed, used to sign in and permanently removed', 
   expect(response.headers.get('location')).toBe('/admin/posts')
   const cookie = response.headers.getSetCookie()[0]?.split(';')[0] ?? ''
   expect((await app.get('/admin', { cookie })).status).toBe(200)
-  expect(await send({ remove: encoded(id) })).toBe(303)
+  expect(await send({ remove: encoded(credentialId) })).toBe(303)
   expect(await signIn(await assertion())).toBe(401)
   expect(await add()).toBe(422)
 })

@@ -1,0 +1,147 @@
+/** Checks that a target is empty or was migrated from this source. Blogs have no id, so the evidence is their data. */
+
+import { authors } from '../../buckets/authors/bucket.ts'
+import { bucketTypes } from '../../buckets/bucket-types.ts'
+import { resolveSiblings } from '../../buckets/bucket.ts'
+import { erasures, erasuresPrefix } from '../../buckets/erasures/bucket.ts'
+import { ancestorsMax, classifyRevision, posts } from '../../buckets/posts/bucket.ts'
+import { sites, storedSettings } from '../../buckets/sites/bucket.ts'
+import { equalBytes } from '../kernel/bytes.ts'
+import { formatLocation, type Location } from '../kernel/location.ts'
+import type { Clock } from '../kernel/ports.ts'
+import type { Sibling } from '../riak/riak-kv.ts'
+import { MigrationError } from './errors.ts'
+import { isDeletedOnlyByErasure, isPermanent, isUserData, mergeValues } from './key-rules.ts'
+import { listKeys, readObject, type RiakReader } from './raw-objects.ts'
+import { siteStateLocation } from './target.ts'
+
+interface Stores {
+  readonly source: RiakReader
+  readonly target: RiakReader
+  readonly clock: Clock
+}
+
+async function findUserData(
+  riak: RiakReader,
+  bucket: string,
+  clock: Clock,
+): Promise<Location | undefined> {
+  for (const { type } of bucketTypes) {
+    for await (const key of listKeys(riak, { type, bucket }, clock)) {
+      const at = { type, bucket, key }
+      if (isUserData(at) && (await readObject(riak, at)).siblings.length > 0) return at
+    }
+  }
+  // A server stores empty settings when it first starts.
+  const at = { type: sites.type, bucket, key: 'settings' }
+  const { value } = resolveSiblings(sites, (await readObject(riak, at)).siblings)
+  return storedSettings.some((name) => value?.[name] !== undefined) ? at : undefined
+}
+
+/** Only reads, because the target may turn out to be the source. @throws MigrationError */
+export async function checkStores(stores: Stores, siteNames: readonly string[]): Promise<void> {
+  const { source, target, clock } = stores
+  let hasData = false
+  for (const site of siteNames) {
+    const sample = await findUserData(source, site, clock)
+    if (sample === undefined) continue
+    hasData = true
+    await assertSeparate(stores, sample)
+  }
+  if (!hasData) {
+    throw new MigrationError(
+      'empty-source',
+      'the source has no posts, accounts or settings. RINGPOST_DATA, RINGPOST_SITE and RIAK_NODES must be set as for the old server',
+    )
+  }
+  for (const site of siteNames) {
+    const existing = await findUserData(target, site, clock)
+    if (existing === undefined) continue
+    if ((await readObject(target, siteStateLocation(site))).siblings.length > 0) continue
+    throw new MigrationError(
+      'different-blog',
+      `the target holds a different blog: its site "${site}" has data that no migration wrote, such as ${formatLocation(existing)}. ` +
+        'Migrate to a cluster without that site, or combine the blogs with export and import',
+    )
+  }
+}
+
+/** Each put gets a unique vtag. The source is read twice in case the object changes in between. */
+async function assertSeparate({ source, target }: Stores, at: Location): Promise<void> {
+  const readVersions = async (riak: RiakReader) =>
+    (await readObject(riak, at)).siblings.map(
+      ({ vtag, lastModifiedMs }) => `${vtag} ${lastModifiedMs}`,
+    )
+  const before = await readVersions(source)
+  const inTarget = await readVersions(target)
+  if (![...before, ...(await readVersions(source))].some((version) => inTarget.includes(version)))
+    return
+  throw new MigrationError(
+    'same-store',
+    'the source and the target are the same store, or replicas of it. --to must name the new cluster, and RIAK_NODES must be set only if the old server uses it',
+  )
+}
+
+async function hasErasures(riak: RiakReader, bucket: string): Promise<boolean> {
+  const range = { field: '$key', from: `${erasuresPrefix}/`, to: `${erasuresPrefix}0` }
+  const page = await riak.queryIndex({ type: erasures.type, bucket, ...range, maxResults: 1 })
+  return page.entries.length > 0
+}
+
+export interface Versions {
+  readonly current: readonly Sibling[]
+  /** The target's unmodified copies from an earlier pass. */
+  readonly copied: readonly Sibling[]
+  /** When the source had last modified the object at that pass, if known. */
+  readonly copiedModifiedMs: number | undefined
+}
+
+/**
+ * Checks that a changed object can have evolved from the version that was copied. Otherwise, another blog or an old
+ * backup would overwrite the target.
+ *
+ * @throws MigrationError
+ */
+export async function assertSameHistory(
+  source: RiakReader,
+  at: Location,
+  versions: Versions,
+): Promise<void> {
+  const isAbsent = versions.current.length === 0
+  const isImpossible = isAbsent
+    ? isPermanent(at)
+    : lacksRevisions(at, versions) || hasRegressed(at, versions)
+  const requiresErasure = isAbsent ? isDeletedOnlyByErasure(at) : isOtherAccount(at, versions)
+  if (!isImpossible && (!requiresErasure || (await hasErasures(source, at.bucket)))) return
+  throw new MigrationError(
+    'different-blog',
+    `the target holds a different blog, or a newer copy of this one: the source lacks the version of ${formatLocation(at)} that an earlier pass copied. ` +
+      'Use the source of that pass, or migrate to an empty cluster',
+  )
+}
+
+function lacksRevisions(at: Location, { current, copied }: Versions): boolean {
+  const post = at.type === posts.type ? resolveSiblings(posts, current).value : undefined
+  if (post === undefined || post.erased !== undefined || post.ancestors.length >= ancestorsMax)
+    return false
+  const heads = resolveSiblings(posts, copied).value?.heads ?? []
+  return heads.some(({ id }) => classifyRevision(post, id) === undefined)
+}
+
+function isOtherAccount(at: Location, { current, copied }: Versions): boolean {
+  if (at.type !== authors.type) return false
+  const account = resolveSiblings(authors, current).value
+  const id = resolveSiblings(authors, copied).value?.id
+  if (account === undefined || id === undefined) return false
+  return ![account, ...(account.rivals ?? [])].some((known) => known.id === id)
+}
+
+/** Requires both an earlier timestamp and less content, because clocks can be set back and values can be pruned. */
+function hasRegressed(at: Location, { current, copied, copiedModifiedMs = 0 }: Versions): boolean {
+  if (current.some(({ lastModifiedMs }) => lastModifiedMs >= copiedModifiedMs)) return false
+  const [now, before, both] = [current, copied, [...current, ...copied]].map(
+    (siblings) => mergeValues(at, siblings)?.value,
+  )
+  if (now === undefined || before === undefined || both === undefined) return false
+  return equalBytes(both, before) && !equalBytes(both, now)
+}
