@@ -99,6 +99,7 @@ const folders = {
   'src/store/views': ['blog', 'objects'],
   'src/store/site': ['blog', 'objects'],
   'src/store/posts': ['blog', 'objects', 'listings'],
+  'src/store/queries': ['blog', 'objects', 'listings', 'posts'],
   'src/store/collaboration': ['blog', 'objects', 'posts'],
   'src/store/working-copies': ['blog', 'objects', 'posts', 'collaboration'],
   'src/store/subscribers': ['blog', 'objects', 'posts'],

@@ -36,6 +36,7 @@ import {
   type PostValue,
   type RevisionReference,
 } from './schema.ts'
+import { contentIndexField, contentIndexTerms } from './content-index.ts'
 import { isReservedName } from '../../src/kernel/reserved-names.ts'
 
 /** The number of ancestors stored in a post. Older ones are found by reading `revisions`. */
@@ -238,7 +239,7 @@ export function postClock({ heads }: PostValue): number {
   return Math.max(...heads.map((head) => head.clock))
 }
 
-/** Secondary indexes: `changed_int` (`postClock`) for the sweeper, and `desk_bin` for the admin post list. */
+/** Secondary indexes: `changed_int` (`postClock`) for the sweeper, `desk_bin` for the admin post list, and `content_bin`. */
 export const posts: Bucket<PostValue> = {
   ...postType,
   // Merging a value with itself restores its order, whoever wrote it.
@@ -252,6 +253,7 @@ export const posts: Bucket<PostValue> = {
   indexes: (value) => [
     { field: 'changed_int', value: String(postClock(value)) },
     ...adminListTerms(value).map((term) => ({ field: adminListField, value: term })),
+    ...contentIndexTerms(value).map((term) => ({ field: contentIndexField, value: term })),
   ],
 }
 

@@ -21,6 +21,8 @@ import { openBackups } from './backups/backups.ts'
 import { openChangeLog } from './changes/change-log.ts'
 import { openComments } from './comments/comments.ts'
 import { PostDeriver } from './posts/deriver.ts'
+import { ContentBackfill } from './queries/content-backfill.ts'
+import { openPostQueries } from './queries/post-queries.ts'
 import { openAdminPostList } from './posts/admin-post-list.ts'
 import { openDrafts } from './posts/drafts.ts'
 import { openErasures } from './erasing/erasures.ts'
@@ -252,6 +254,8 @@ export function assembleBlog(options: BlogOptions): Blog {
     skipAnnouncement: (post) => newsletter.skipAnnouncement(post),
   })
   const pages = openListings({ reader: listings.reader, catalogs: catalogs.reader, clock })
+  const backfill = new ContentBackfill({ ...core, writer })
+  const queries = openPostQueries({ ...core, ...listings, source, history, slugs, backfill })
   const newsletter = openNewsletter({
     ...core,
     listings: pages,
@@ -274,7 +278,7 @@ export function assembleBlog(options: BlogOptions): Blog {
     posts,
     adminPosts: desk,
     drafts,
-    listings: pages,
+    listings: { ...pages, ...queries },
     relations: openRelations({ reader: listings.reader, clock, posts }),
     comments: openComments({
       ...core,
@@ -329,10 +333,11 @@ export function assembleBlog(options: BlogOptions): Blog {
       ...sweeper,
       start() {
         sweeper.start()
+        backfill.start()
         erasures.scheduler.start()
       },
       async stop() {
-        await Promise.all([sweeper.stop(), erasures.scheduler.stop()])
+        await Promise.all([sweeper.stop(), backfill.stop(), erasures.scheduler.stop()])
       },
     },
     indexScheduler,

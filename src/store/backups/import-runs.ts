@@ -14,7 +14,7 @@
 
 import type { ImportRuns } from '../blog/blog.ts'
 import type { PostDeriver } from '../posts/deriver.ts'
-import { importEndedKey, Watermark } from '../objects/watermark.ts'
+import { contentIndexedKey, importEndedKey, Watermark } from '../objects/watermark.ts'
 import { pageChanges } from '../../riak/index-pages.ts'
 import type { StoreCore } from '../objects/core.ts'
 
@@ -46,7 +46,9 @@ export function openImportRuns({
     return { begunMs, endedMs }
   }
   const fullyDerived = new Watermark(objects, fullyDerivedKey)
-  const backfilled = new Watermark(objects, listingBackfillKey)
+  const backfills = [listingBackfillKey, contentIndexedKey].map(
+    (key) => new Watermark(objects, key),
+  )
   let wasFullyDerived = false
   let wasEmpty = false
   const hasChangedSince = async (sinceMs: number): Promise<boolean> => {
@@ -75,7 +77,7 @@ export function openImportRuns({
       await deriver.idle()
       await flushListings()
       if (wasFullyDerived) await fullyDerived.raise(clock.nowMs())
-      if (wasEmpty) await backfilled.raise(clock.nowMs())
+      if (wasEmpty) await Promise.all(backfills.map((each) => each.raise(clock.nowMs())))
       const { begunMs, endedMs } = await read()
       if (begunMs > endedMs) await ended.raise(begunMs)
     },

@@ -32,6 +32,7 @@ import type { Erasures } from './erasure-operations.ts'
 import type { Media } from './media-operations.ts'
 import type { Monitoring, Ring } from './monitoring-operations.ts'
 import type { PostEntry, PostInput, PostView, Relations } from './post-view.ts'
+import type { PostQueries } from './query-operations.ts'
 import type { OtherSites, Views, ChangeFeed, LocalState } from './site-operations.ts'
 import type { DeliveryRecords, Newsletter, Subscribers } from './subscriber-operations.ts'
 import type { Collaboration } from './collaboration-operations.ts'
@@ -49,6 +50,7 @@ export type * from './erasure-operations.ts'
 export type * from './media-operations.ts'
 export type * from './monitoring-operations.ts'
 export type * from './post-view.ts'
+export type * from './query-operations.ts'
 export type * from './site-operations.ts'
 export type * from './subscriber-operations.ts'
 export type * from './collaboration-operations.ts'
@@ -398,7 +400,7 @@ export interface Blog {
   readonly posts: Posts
   readonly adminPosts: AdminPostList
   readonly drafts: Drafts
-  readonly listings: Listings
+  readonly listings: Listings & PostQueries
   readonly relations: Relations
   readonly comments: Comments
   readonly reports: SpamReports

@@ -139,7 +139,7 @@ function byTag(a: { readonly tag: string }, b: { readonly tag: string }): number
   return compareText(a.tag, b.tag)
 }
 
-function toPostEntry(entry: Entry<PostRow>): readonly PostEntry[] {
+export function toPostEntry(entry: Entry<PostRow>): readonly PostEntry[] {
   if (entry.data === null) return []
   return [{ ...entry.data, id: entry.id, revision: entry.version }]
 }

@@ -39,6 +39,10 @@ export interface IndexPageQuery<T> {
   readonly prefix: string
   /** Start after this term. */
   readonly from?: string | undefined
+  /** Stop after this term. */
+  readonly to?: string | undefined
+  /** Return a short page after reading about this many objects. */
+  readonly searchedMax?: number | undefined
   /** Stop at objects older than this. Requires a newest-first index. */
   readonly sinceMs?: number | undefined
   readonly limit: number
@@ -64,12 +68,12 @@ export interface IndexedPage<T> {
  * @throws OperationError `BLOG_BAD_REQUEST` for a cursor outside the prefix.
  */
 export async function paginateByIndex<T>(query: IndexPageQuery<T>): Promise<IndexedPage<T>> {
-  const { clock, prefix, limit, cursor } = query
+  const { clock, prefix, limit, cursor, from, searchedMax = limits.queueSearchedMax } = query
   if (cursor !== undefined && !isTermWithPrefix(prefix, cursor)) throw unknownCursor(cursor)
   const untilMs = clock.monotonicMs() + limits.queueSearchMs
   const found = new Map<string, T>()
   const unread: string[] = []
-  let at = cursor ?? query.from
+  let at = cursor === undefined || cursor < (from ?? '') ? from : cursor
   let searched = 0
   const page = (next: string | null): IndexedPage<T> => {
     return { found: [...found.values()], next, searched, unread }
@@ -88,7 +92,7 @@ export async function paginateByIndex<T>(query: IndexPageQuery<T>): Promise<Inde
       if (found.size === limit) return page(index + 1 === positions.length ? null : at)
     }
     if (positions.length <= batch) return page(null)
-    const isOverBudget = searched >= limits.queueSearchedMax || clock.monotonicMs() >= untilMs
+    const isOverBudget = searched >= searchedMax || clock.monotonicMs() >= untilMs
     if (isOverBudget) return page(at ?? null)
   }
 }
@@ -110,13 +114,15 @@ export async function readIndexedObject<T>(
 }
 
 async function positionsAfter(
-  { riak, index, prefix, sinceMs }: IndexPageQuery<unknown>,
+  { riak, index, prefix, sinceMs, to }: IndexPageQuery<unknown>,
   after: string | undefined,
   countMax: number,
 ): Promise<readonly IndexPosition[]> {
+  if (to !== undefined && after !== undefined && after >= to) return []
   const { entries } = await riak.queryIndex({
     ...index,
     ...termRange(prefix, after),
+    ...(to === undefined ? {} : { to }),
     ...(sinceMs === undefined ? {} : { to: rangeEndSince(prefix, sinceMs) }),
     returnTerms: true,
     maxResults: countMax,

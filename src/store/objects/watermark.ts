@@ -15,6 +15,8 @@ import type { Objects } from './read-merge-write.ts'
 export const restoredAtKey = 'import/restored'
 /** Key of the time when the last completed import began (`../backups/import-runs.ts`). */
 export const importEndedKey = 'import/ended'
+/** Key of the time up to which all saved posts are in the content index. */
+export const contentIndexedKey = 'sweep/content-index'
 /** Key of the time of the last cache reset (`../site/local-state.ts`). */
 export const cacheResetKey = 'cache/reset'
 

@@ -111,7 +111,7 @@ async function readEntry(
   return matches ? toAdminEntry(post, read.merged) : 'nothing'
 }
 
-function matchesFilter(shelf: PostStatusFilter, post: PostView, nowMs: number): boolean {
+export function matchesFilter(shelf: PostStatusFilter, post: PostView, nowMs: number): boolean {
   if (shelf === 'conflict') return post.conflicts.length > 0
   if (shelf === 'review') return post.status === 'draft' && post.inReview === true
   if (shelf === 'unlisted') return post.unlisted === true && isPublic(post, nowMs)
@@ -120,7 +120,7 @@ function matchesFilter(shelf: PostStatusFilter, post: PostView, nowMs: number): 
 }
 
 /** Whether an earlier page included the post, which can have several index entries after a save or with siblings. */
-function wasOnEarlierPage(
+export function wasOnEarlierPage(
   { found }: ReadPost,
   { shelf, by, cursor }: AdminPostQuery,
   term: string,
@@ -146,7 +146,7 @@ function withoutBody(post: PostView): Omit<PostView, 'body' | 'aliases'> {
   return shown
 }
 
-function matchesSearch(post: PostView, terms: readonly string[]): boolean {
+export function matchesSearch(post: PostView, terms: readonly string[]): boolean {
   const { id, title, slug, summary, author, body } = post
   return containsAll([id, title, slug, summary, ...tagDisplayNames(post), author, body], terms)
 }

@@ -131,8 +131,8 @@ export function openPostReads(options: PostReadsOptions): PostReads {
 const aliasClaimsMax = 8
 
 /** Finds the current or most recent owner of a slug or alias. */
-async function findOwner(
-  { slugs, cluster, source }: PostReadsOptions,
+export async function findOwner(
+  { slugs, cluster, source }: Pick<PostReadsOptions, 'slugs' | 'cluster' | 'source'>,
   key: string,
   tuning: ReadTuning | undefined,
 ): Promise<Pick<Claim, 'postId'> | undefined> {

@@ -1,0 +1,55 @@
+/** `Blog` operations for filtered lists of posts. */
+
+import type { PostKind } from '../../../buckets/post-fields.ts'
+import type { PostStatusFilter } from '../../../buckets/posts/bucket.ts'
+import type { DateOrder } from '../../../buckets/posts/content-index.ts'
+import type { PostEntry, PostView } from './post-view.ts'
+import type { ReadTuning } from './tuning.ts'
+
+/** A post must match every filter that is set. */
+export interface PostQuery {
+  /** Without a status, only public posts match, and unlisted ones only by `slug`. */
+  readonly status?: PostStatusFilter | undefined
+  /** A current or former slug. */
+  readonly slug?: string | undefined
+  /** A tag's name or key. */
+  readonly tag?: string | undefined
+  /** One name in the byline, or its key. */
+  readonly author?: string | undefined
+  /** Defaults to `post`, unless `slug` or `status` is set. */
+  readonly kind?: PostKind | undefined
+  readonly type?: string | undefined
+  /** The inclusive start and exclusive end of the publication date, in epoch ms. */
+  readonly fromMs?: number | undefined
+  readonly beforeMs?: number | undefined
+  /** Applies without `status`. Defaults to `newest`. */
+  readonly order?: DateOrder | undefined
+  /** These two apply with `status`, as in `AdminPostQuery`. */
+  readonly find?: string | undefined
+  readonly by?: string | undefined
+  readonly limit: number
+  readonly cursor?: string | undefined
+}
+
+export interface PostQueryPage {
+  /** Complete posts if the query had to read them, otherwise listing entries. */
+  readonly posts: readonly (PostView | PostEntry)[]
+  /** Null at the end. A page may be short or empty before the end. */
+  readonly next: string | null
+  /** Ids of temporarily unavailable posts. */
+  readonly unread: readonly string[]
+  /** Posts may be missing, because an index is recovering or concurrent edits could not be checked. */
+  readonly isIncomplete: boolean
+  /** When a scheduled post may next change this page, in epoch ms. */
+  readonly expiresAtMs: number
+}
+
+export interface PostQueries {
+  /**
+   * Reads one page with a bounded number of requests. Following `next` returns each post once, even if a save changes
+   * its position meanwhile.
+   *
+   * @throws OperationError `BLOG_BAD_REQUEST` for an invalid cursor; `BLOG_UNSETTLED` if an empty result is unreliable.
+   */
+  query(query: PostQuery, tuning?: ReadTuning): Promise<PostQueryPage>
+}

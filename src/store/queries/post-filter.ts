@@ -1,0 +1,39 @@
+/** Checks posts against a query. Indexes only supply candidates. */
+
+import { authorKey, authorKeys, tagKey } from '../../../buckets/names.ts'
+import { isListed, isPublic } from '../../../buckets/post-fields.ts'
+import { writerKey } from '../../../buckets/posts/bucket.ts'
+import { parseSearchTerms } from '../../kernel/text.ts'
+import type { PostEntry, PostQuery, PostView } from '../blog/blog.ts'
+import { matchesFilter, matchesSearch } from '../posts/admin-post-list.ts'
+
+export const toAuthorKey = (name: string): string => authorKey(name.normalize('NFC'))
+
+/** NaN for a draft without a date, which is in no date range. */
+export const getPublishedMs = (post: PostEntry | PostView): number =>
+  Date.parse(post.publishedAt ?? '')
+
+/** Checks the filters for which a listing entry has the fields. */
+export function matchesEntry(query: PostQuery, post: PostEntry | PostView): boolean {
+  const { tag, author, kind, fromMs, beforeMs } = query
+  return (
+    (tag === undefined || post.tags.includes(tagKey(tag))) &&
+    (author === undefined || authorKeys(post.author).includes(toAuthorKey(author))) &&
+    (kind === undefined || post.kind === kind) &&
+    (fromMs === undefined || getPublishedMs(post) >= fromMs) &&
+    (beforeMs === undefined || getPublishedMs(post) < beforeMs)
+  )
+}
+
+export function matchesPost(query: PostQuery, post: PostView, nowMs: number): boolean {
+  const { status, slug, type, by, find = '' } = query
+  if (!matchesEntry(query, post) || (type !== undefined && post.type !== type)) return false
+  // A client that knows the slug of an unlisted post knows its URL.
+  if (status === undefined) return (slug === undefined ? isListed : isPublic)(post, nowMs)
+  const writers = [post.startedBy ?? '', post.author].map(writerKey)
+  return (
+    matchesFilter(status, post, nowMs) &&
+    (by === undefined || writers.includes(writerKey(by))) &&
+    matchesSearch(post, parseSearchTerms(find))
+  )
+}

@@ -1,0 +1,56 @@
+/** Chooses the index that serves a query. Its other filters are checked on the posts that the index yields. */
+
+import { isSlug } from '../../../buckets/names.ts'
+import type { PostQueries, PostQueryPage, PostView } from '../blog/blog.ts'
+import { unsettled } from '../objects/cluster-state.ts'
+import { unknownCursor } from '../objects/keys.ts'
+import { findOwner } from '../posts/post-reads.ts'
+import type { Slugs } from '../posts/slugs.ts'
+import type { ContentBackfill } from './content-backfill.ts'
+import { matchesPost } from './post-filter.ts'
+import { scanContentIndex, scanListing, scanStatusIndex, type QueryContext } from './scans.ts'
+import { readStablePage } from './stable-paging.ts'
+
+interface PostQueryOptions extends Omit<QueryContext, 'query' | 'tuning'> {
+  readonly slugs: Slugs
+  readonly backfill: ContentBackfill
+}
+
+export function openPostQueries(options: PostQueryOptions): PostQueries {
+  return {
+    async query(query, tuning) {
+      const { slug, status, type, kind = 'post' } = query
+      const context = { ...options, query, tuning }
+      if (slug !== undefined) return queryBySlug(context, slug)
+      if (status !== undefined) return readStablePage(context, scanStatusIndex(context, status))
+      const ofKind = { ...context, query: { ...query, kind } }
+      if (kind === 'post' && type === undefined) return readStablePage(ofKind, scanListing(ofKind))
+      const isComplete = await options.backfill.waitUntilUsable()
+      const page = await readStablePage(ofKind, scanContentIndex(ofKind))
+      return isComplete ? page : { ...page, isIncomplete: true }
+    },
+  }
+}
+
+type SlugContext = PostQueryOptions & QueryContext
+
+async function queryBySlug(context: SlugContext, slug: string): Promise<PostQueryPage> {
+  const { query, clock } = context
+  if (query.cursor !== undefined) throw unknownCursor(query.cursor)
+  const post = await readBySlug(context, slug.normalize('NFC').toLowerCase())
+  const posts = post && matchesPost(query, post, clock.nowMs()) ? [post] : []
+  const expiresAtMs = posts.length === 0 ? clock.nowMs() : Infinity
+  return { posts, next: null, unread: [], isIncomplete: false, expiresAtMs }
+}
+
+async function readBySlug(context: SlugContext, slug: string): Promise<PostView | undefined> {
+  const { source, tuning } = context
+  const owner = isSlug(slug) ? await findOwner(context, slug, tuning) : undefined
+  if (owner === undefined) return undefined
+  const read = await source.read(owner.postId, 'edit', tuning)
+  // The claim proves that the post exists, so its replicas must be unreachable.
+  if (read === undefined || read.merged?.post.isUnconfirmed === true) {
+    throw unsettled(`the slug ${slug}`)
+  }
+  return read.merged?.post
+}

@@ -1,0 +1,189 @@
+/** The three ordered sources of a query: a listing, the content index and the status index. */
+
+import { newestFirstTerm, oldestFirstTerm } from '../../../buckets/bucket.ts'
+import type { PostRow } from '../../../buckets/indexes/bucket.ts'
+import { sortKey } from '../../../buckets/listing.ts'
+import {
+  adminListField,
+  posts as postBucket,
+  scheduledFrom,
+  statusIndexPrefix,
+} from '../../../buckets/posts/bucket.ts'
+import {
+  contentIndexField,
+  contentIndexPrefix,
+  contentIndexTerm,
+} from '../../../buckets/posts/content-index.ts'
+import { compareText } from '../../kernel/text.ts'
+import type { AnyListing, PostEntry, PostQuery, PostQueryPage } from '../blog/blog.ts'
+import type { PostStatusFilter, PostView, ReadTuning } from '../blog/blog.ts'
+import { assertCursor, type ListingReader } from '../listings/listing-reader.ts'
+import { listingKey, toPostEntry } from '../listings/listings.ts'
+import { unsettled } from '../objects/cluster-state.ts'
+import type { StoreCore } from '../objects/core.ts'
+import { paginateByIndex, readIndexedObject } from '../objects/index-pagination.ts'
+import type { IndexPageQuery } from '../objects/index-pagination.ts'
+import { wasOnEarlierPage } from '../posts/admin-post-list.ts'
+import type { History } from '../posts/history.ts'
+import type { PostSource, ReadPost } from '../posts/post-source.ts'
+import { getPublishedMs, matchesEntry, matchesPost, toAuthorKey } from './post-filter.ts'
+
+export interface QueryContext extends StoreCore {
+  readonly source: PostSource
+  readonly history: History
+  readonly reader: ListingReader<PostRow>
+  readonly query: PostQuery
+  readonly tuning: ReadTuning | undefined
+}
+
+export interface Row {
+  /** The cursor that continues after this post. */
+  readonly position: string
+  readonly post: PostEntry | PostView
+}
+
+export interface ScanPage extends Omit<PostQueryPage, 'posts'> {
+  readonly rows: readonly Row[]
+}
+
+export interface Scan {
+  readonly read: (after: string | undefined) => Promise<ScanPage>
+  readonly locate: (post: PostView) => string
+  /** Negative if position `a` comes first. */
+  readonly compare: (a: string, b: string) => number
+}
+
+/** A page of an index scan ends early after reading about this many posts. */
+const scannedPostsMax = 128
+
+function chooseListing({ tag, author }: PostQuery): AnyListing {
+  if (tag !== undefined) return { kind: 'tag', tag }
+  return author === undefined ? { kind: 'all' } : { kind: 'author', author: toAuthorKey(author) }
+}
+
+export function scanListing({ reader, clock, query, tuning }: QueryContext): Scan {
+  const { limit, fromMs, beforeMs = Infinity } = query
+  const isAscending = query.order === 'oldest'
+  const isFiltered = query.tag !== undefined && query.author !== undefined
+  // An ascending cursor is inclusive, so it needs a suffix. The reader's own suffix, NUL, is awkward in a URL.
+  const suffix = isAscending ? '_' : ''
+  const locate = (post: Row['post']): string => sortKey(getPublishedMs(post), post.id) + suffix
+  return {
+    locate,
+    compare: (a, b) => (isAscending ? compareText(a, b) : compareText(b, a)),
+    async read(cursor) {
+      assertCursor(isAscending ? cursor?.replace(/_$/, '') : cursor)
+      const request = {
+        order: isAscending ? 'ascending' : 'descending',
+        // The reader still stops after three segments.
+        limit: isFiltered ? Infinity : limit,
+        from: fromMs === undefined ? undefined : sortKey(fromMs, ''),
+        below: sortKey(Math.min(clock.nowMs() + 1, beforeMs), ''),
+        cursor,
+      } as const
+      const key = listingKey(chooseListing(query))
+      const { page, nextShowingMs = Infinity } = await reader.page(key, request, tuning)
+      const posts = page.entries.flatMap(toPostEntry).filter((post) => matchesEntry(query, post))
+      return {
+        rows: posts.map((post) => ({ position: locate(post), post })),
+        next: page.next?.replace('\u0000', suffix) ?? null,
+        unread: [],
+        isIncomplete: false,
+        expiresAtMs: nextShowingMs < beforeMs ? nextShowingMs : Infinity,
+      }
+    },
+  }
+}
+
+export function scanContentIndex(context: QueryContext): Scan {
+  const { kind = 'post', type = '', order = 'newest', fromMs, beforeMs = Infinity } = context.query
+  const range = { kind, type, order }
+  const locate = (post: PostView): string => contentIndexTerm(range, getPublishedMs(post), post.id)
+  const lastMs = Math.min(context.clock.nowMs(), beforeMs - 1)
+  const [startMs, endMs] = order === 'newest' ? [lastMs, fromMs] : [fromMs, lastMs]
+  // These bounds sort before and after every id.
+  const from = startMs === undefined ? undefined : contentIndexTerm(range, startMs, '')
+  const to = endMs === undefined ? undefined : contentIndexTerm(range, endMs, '~')
+  return {
+    locate,
+    compare: compareText,
+    read: (cursor) =>
+      readIndexPage(context, {
+        field: contentIndexField,
+        prefix: contentIndexPrefix(range),
+        from,
+        to,
+        cursor,
+        searchedMax: scannedPostsMax,
+        isCurrent: (term, post) => term === locate(post),
+      }),
+  }
+}
+
+export function scanStatusIndex(context: QueryContext, status: PostStatusFilter): Scan {
+  const { by, find, kind, limit } = context.query
+  const prefix = statusIndexPrefix(status, by)
+  return {
+    locate: (post) =>
+      status === 'scheduled'
+        ? oldestFirstTerm(prefix, getPublishedMs(post), post.id)
+        : newestFirstTerm(prefix, Date.parse(post.savedAt), post.id),
+    compare: compareText,
+    read: (cursor) =>
+      readIndexPage(context, {
+        field: adminListField,
+        prefix,
+        from: status === 'scheduled' ? scheduledFrom(context.clock.nowMs(), by) : undefined,
+        cursor,
+        // `find` and `kind` search as far as they do in the admin post list.
+        searchedMax: (find ?? kind) === undefined ? scannedPostsMax : undefined,
+        isCurrent: (term, _post, read) =>
+          !wasOnEarlierPage(read, { shelf: status, by, limit, cursor }, term),
+      }),
+  }
+}
+
+type IndexRange = Pick<IndexPageQuery<Row>, 'prefix' | 'from' | 'to' | 'cursor' | 'searchedMax'> & {
+  readonly field: string
+  /** Whether the post belongs at this term. Siblings give it several. */
+  readonly isCurrent: (term: string, post: PostView, read: ReadPost) => boolean
+}
+
+async function readIndexPage(
+  { riak, site, clock, cluster, source, query, tuning }: QueryContext,
+  { field, isCurrent, ...range }: IndexRange,
+): Promise<ScanPage> {
+  const { status, tag, author, kind, type, fromMs, beforeMs, find, limit } = query
+  const unindexed = status === undefined ? [] : [kind, type, fromMs, beforeMs, find]
+  const nowMs = clock.nowMs()
+  const { found, next, unread } = await paginateByIndex<Row>({
+    ...range,
+    riak,
+    clock,
+    index: { type: postBucket.type, bucket: site, field },
+    limit,
+    isSearch: [tag, author, ...unindexed].some((filter) => filter !== undefined),
+    async read({ key, term }) {
+      const read = await readIndexedObject(cluster, () => source.read(key, 'edit', tuning))
+      if (typeof read === 'string') return read
+      const post = read.merged?.post
+      if (post?.isUnconfirmed === true) return 'unread'
+      if (post === undefined || !matchesPost(query, post, nowMs)) return 'nothing'
+      return isCurrent(term, post, read) ? { position: term, post } : 'nothing'
+    },
+  })
+  // An index query reads one replica, which may have missed writes. Authors still get their lists, marked incomplete.
+  if (status === undefined && found.length === 0 && next === null) {
+    if (unread.length > 0) throw unsettled('a matching post')
+    await cluster.assertAbsent('a matching post')
+  }
+  return {
+    rows: found,
+    next,
+    // An unreadable post may not be public, so public queries do not name it.
+    unread: status === undefined ? [] : unread,
+    isIncomplete: unread.length > 0 || !cluster.isSettled(),
+    // The scan does not see scheduled posts, and one may be due at any whole second.
+    expiresAtMs: (Math.floor(nowMs / 1_000) + 1) * 1_000,
+  }
+}
