@@ -21,6 +21,9 @@ import { tagDisplayNames, type Tagged } from '../../../buckets/names.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { DeliveryRecord, PostInput, PostView, PostEntry } from '../../store/blog/blog.ts'
 import type { AppContext } from '../context/app-context.ts'
+import { resolveRelativeUrls } from '../markdown/html-fragments.ts'
+import { findCoverUrl } from '../pages/covers.ts'
+import { postPath } from '../urls/links.ts'
 import {
   defineResponse,
   idSchema,
@@ -99,6 +102,9 @@ const writable = {
   ),
   status: status.describe('A `published` post with a future date stays hidden until that date.'),
   kind,
+  author: text(limits.authorCharsMax).describe(
+    'The byline. A new post defaults to the token’s name.',
+  ),
   publishedAt: z.iso
     .datetime({ offset: true, error: 'must be an ISO 8601 date and time with an offset, or null' })
     .nullable()
@@ -107,12 +113,12 @@ const writable = {
   relations,
   ...contentTypeFields,
   ...flags,
-} satisfies { readonly [Name in Exclude<keyof EditableFields, 'author' | 'aliases'>]: z.ZodType }
+} satisfies { readonly [Name in Exclude<keyof EditableFields, 'aliases'>]: z.ZodType }
 
 const { title, body, ...others } = writable
 const optionalFields = optional(others)
 
-export type PostRequestBody = Omit<PostInput, 'author' | 'aliases'>
+export type PostRequestBody = Omit<PostInput, 'aliases'>
 export type SaveRequestBody = PostRequestBody & { readonly resolves?: readonly string[] }
 
 export const newPostSchema: z.ZodType<PostRequestBody> = defineRequest(
@@ -128,7 +134,7 @@ export const newPostSchema: z.ZodType<PostRequestBody> = defineRequest(
 
 export const fullPostSchema: z.ZodType<SaveRequestBody> = defineRequest(
   'WholePost',
-  'A complete post. Omitted fields are reset to their defaults, except `slug`, `publishedAt`, `relations`, `language` and boolean flags.',
+  'A complete post. Omitted fields are reset to their defaults, except `slug`, `author`, `publishedAt`, `relations`, `language` and boolean flags.',
   { title, body, ...optionalFields, webOnly, resolves },
 )
 
@@ -146,11 +152,16 @@ export const autosaveFields: z.ZodType<PostRequestBody> = z.object(changes)
 export interface PostEntryJson extends Required<Omit<PostEntry, 'carries' | 'publishedAt'>> {
   readonly status: PostFields['status']
   readonly publishedAt: string | null
+  readonly url: string
+  readonly unlisted: boolean
 }
 
 export interface PostJson extends PostEntryJson, Omit<Required<EditableFields>, 'aliases'> {
   readonly webOnly?: boolean
   readonly html: string
+  readonly excerpt: string
+  readonly cover: string | null
+  readonly commentCount?: number
   readonly conflicts: readonly OpenConflict[]
 }
 
@@ -210,6 +221,8 @@ export const savedFields: {
 export const entryFields: { readonly [K in keyof PostEntryJson]: z.ZodType<PostEntryJson[K]> } = {
   id: idSchema,
   slug: z.string(),
+  url: z.string().describe('The absolute URL of the post’s page, once it is public.'),
+  unlisted: flags.unlisted,
   title: z.string(),
   summary: z.string(),
   ...tagFields,
@@ -225,24 +238,42 @@ export const entryFields: { readonly [K in keyof PostEntryJson]: z.ZodType<PostE
 
 const { aliases: _aliases, ...postFields } = savedFields
 
+const postJsonFields = {
+  ...postFields,
+  ...entryFields,
+  webOnly,
+  body: z.string().describe('Markdown.'),
+  html: z.string().describe('The body as sanitised HTML.'),
+  excerpt: z
+    .string()
+    .describe('Plain text of about 200 characters at most, from the summary or else the body.'),
+  cover: z.string().nullable().describe('The absolute URL of the first image, if there is one.'),
+  commentCount: z
+    .int()
+    .min(0)
+    .describe('The number of approved comments. Request it with `include=commentCount`.')
+    .exactOptional(),
+  conflicts: z.array(conflictSchema).describe('Unresolved conflicts.'),
+}
+
+export const postJsonFieldNames: readonly string[] = Object.keys(postJsonFields)
+
 export const postSchema: z.ZodType<PostJson> = defineResponse(
   'Post',
   'The current state of a post, with all concurrent saves merged.',
-  {
-    ...postFields,
-    ...entryFields,
-    webOnly,
-    body: z.string().describe('Markdown.'),
-    html: z.string().describe('The body as sanitised HTML.'),
-    conflicts: z.array(conflictSchema).describe('Unresolved conflicts.'),
-  },
+  postJsonFields,
 )
 
-export const entrySchema: z.ZodType<PostEntryJson> = defineResponse(
+const entrySchema = defineResponse(
   'PostEntry',
-  'A post without its body.',
-  entryFields,
+  'A post in `view=summary`. The optional fields are present only if `include` names them.',
+  { ...optional(postJsonFields), ...entryFields },
 )
+
+/** Declares no properties, because generated clients would then type every field of every list as optional. */
+const selectionSchema = z.object({}).meta({
+  description: 'With `fields`: `id` and the selected fields of `Post`.',
+})
 
 export const deliverySchema: z.ZodType<DeliveryRecord> = defineResponse(
   'Delivery',
@@ -255,47 +286,68 @@ export const deliverySchema: z.ZodType<DeliveryRecord> = defineResponse(
 )
 
 export interface PostPageJson {
-  readonly posts: readonly (PostJson | PostEntryJson)[]
+  readonly posts: readonly Partial<PostJson>[]
   readonly next: string | null
   readonly unread?: readonly string[]
+  readonly incomplete?: boolean
 }
 
-/** The full schema comes first, because Zod uses the first that matches. */
-export const postListSchema: z.ZodType<readonly (PostJson | PostEntryJson)[]> = z.array(
-  z.union([postSchema, entrySchema]),
+export const postPageFields: {
+  readonly posts: z.ZodType<PostPageJson['posts']>
+  readonly next: typeof nextSchema
+  readonly unread: z.ZodExactOptional<z.ZodArray<z.ZodString>>
+  readonly incomplete: z.ZodExactOptional<z.ZodBoolean>
+} = {
+  posts: z.array(z.union([postSchema, entrySchema, selectionSchema])),
+  next: nextSchema,
+  unread: z
+    .array(z.string())
+    .describe('The ids of posts that are temporarily unavailable.')
+    .exactOptional(),
+  incomplete: z
+    .boolean()
+    .describe(
+      'True if posts may be missing, because nodes are recovering or too many posts were saved during paging.',
+    )
+    .exactOptional(),
+}
+
+export const postsSchema: z.ZodType<PostPageJson> = defineResponse(
+  'Posts',
+  'A page of posts.',
+  postPageFields,
 )
 
-export const unreadSchema: z.ZodExactOptional<z.ZodArray<z.ZodString>> = z
-  .array(z.string())
-  .describe('The ids of posts that are temporarily unavailable.')
-  .exactOptional()
-
-export const postsSchema: z.ZodType<PostPageJson> = defineResponse('Posts', 'A page of posts.', {
-  posts: postListSchema,
-  next: nextSchema,
-  unread: unreadSchema,
-})
-
-export async function serializePost(web: AppContext, post: PostView): Promise<PostJson> {
-  const { html } = await web.rendered.render(post)
+export async function serializePost(
+  web: AppContext,
+  post: PostView,
+  urls: 'relative' | 'absolute' = 'relative',
+): Promise<PostJson> {
+  const rendered = await web.rendered.render(post)
+  const entry = serializeEntry(web, post)
   const { aliases: _aliases, ...fields } = pickEditableFields(post)
   return {
     ...fields,
-    ...serializeEntry(post),
+    ...entry,
     ...(post.webOnly && { webOnly: true }),
-    html,
+    html: urls === 'absolute' ? resolveRelativeUrls(rendered.html, entry.url) : rendered.html,
+    excerpt: rendered.description,
+    cover: findCoverUrl(rendered, entry.url) ?? null,
     conflicts: post.conflicts,
   }
 }
 
 /** An entry of a listing. Without a status it is published. */
-type Listed = Omit<PostEntryJson, 'status' | 'tagNames'> &
-  Tagged & { readonly status?: PostFields['status'] }
+type Listed = Omit<PostEntryJson, 'status' | 'tagNames' | 'url' | 'unlisted'> &
+  Tagged &
+  Partial<Pick<PostFields, 'status' | 'unlisted'>>
 
-export function serializeEntry(post: Listed): PostEntryJson {
+export function serializeEntry({ links }: AppContext, post: Listed): PostEntryJson {
   return {
     id: post.id,
     slug: post.slug,
+    url: links.absolute(postPath(post)),
+    unlisted: post.unlisted === true,
     title: post.title,
     summary: post.summary,
     tags: post.tags,

@@ -2,12 +2,10 @@
 
 import { z } from 'zod'
 
-import { isListed, isPublic } from '../../../buckets/post-fields.ts'
+import { isPublic } from '../../../buckets/post-fields.ts'
 import { OperationError, StoreError } from '../../kernel/errors.ts'
-import { limits } from '../../kernel/limits.ts'
-import type { ListingName, PostInput, PostView, SaveResult } from '../../store/blog/blog.ts'
+import type { PostInput, PostView, SaveResult } from '../../store/blog/blog.ts'
 import { validateCustomFields } from '../content-types/validate-fields.ts'
-import { readEntries } from '../queries/read-entries.ts'
 import type { AppContext } from '../context/app-context.ts'
 import { matchesIfNoneMatch, readIfMatch } from '../request/headers.ts'
 import { requireFound, WebError } from '../request/problem.ts'
@@ -16,16 +14,15 @@ import {
   requireScope,
   endpoint,
   idempotencyKey,
-  paging,
   readTuning,
-  readQuorumParams,
   writeTuning,
   writeQuorumParams,
 } from './endpoint.ts'
-import type { ApiRequest, Caller, Endpoint, Reply, Paging } from './endpoint.ts'
+import type { ApiRequest, Caller, Endpoint, Reply } from './endpoint.ts'
+import { listPosts } from './post-list.ts'
+import { postListQuery, postReadQuery, splitFieldNames } from './post-query.ts'
 import {
   deliverySchema,
-  serializeEntry,
   newPostSchema,
   postChangeSchema,
   postSchema,
@@ -33,12 +30,8 @@ import {
   postsSchema,
   fullPostSchema,
   type PostJson,
-  type PostPageJson,
   type SaveRequestBody,
 } from './post-schemas.ts'
-
-/** A page of full posts ends early once their bodies exceed this length. */
-const apiListingCharsMax = 8_388_608
 
 /** @throws WebError 404 or 410. Without a token, drafts and scheduled posts are reported as not found. */
 export async function readVisible(
@@ -68,108 +61,6 @@ async function replySaved(
   if (status === 200) return { value, headers }
   const location = web.links.absolute(`/api/posts/${post.id}`)
   return { value, status, headers: { ...headers, location } }
-}
-
-export const listingQuery: ReturnType<typeof paging> &
-  typeof readQuorumParams & { readonly view: z.ZodType<'whole' | 'summary'> } = {
-  ...paging(limits.apiLimitMax),
-  ...readQuorumParams,
-  view: z
-    .enum(['whole', 'summary'], { error: 'view must be whole or summary.' })
-    .describe('`summary` omits the bodies and is much faster.')
-    .default('whole'),
-}
-
-export interface ListingQuery extends Paging {
-  readonly r?: string
-  readonly view: 'whole' | 'summary'
-}
-
-export async function listPosts(
-  web: AppContext,
-  name: ListingName,
-  { view, r, ...pagination }: ListingQuery,
-): Promise<PostPageJson> {
-  const tuning = readTuning({ r })
-  const page = await web.blog.listings.page(name, pagination, tuning)
-  if (view === 'summary') return { posts: page.entries.map(serializeEntry), next: page.next }
-  const read = await readEntries(web, page.entries, tuning)
-  const shown = read.posts.map((post) =>
-    post && isListed(post, web.clock.nowMs()) ? post : undefined,
-  )
-  const result = await serializeFullPosts(web, shown, page.next, (limit) =>
-    web.blog.listings.page(name, { ...pagination, limit }, tuning),
-  )
-  return read.unread.length === 0 ? result : { ...result, unread: read.unread }
-}
-
-/**
- * Serialises a page of full posts. If the response would be too large, the page ends early and its cursor resumes
- * there.
- *
- * @param readPage - reads the same page with a smaller limit.
- */
-async function serializeFullPosts(
-  web: AppContext,
-  read: readonly (PostView | undefined)[],
-  next: string | null,
-  readPage: (limit: number) => Promise<{ readonly next: string | null }>,
-): Promise<PostPageJson> {
-  const posts: PostJson[] = []
-  let chars = 0
-  let consumed = 0
-  for (const post of read) {
-    if (chars > apiListingCharsMax) break
-    consumed += 1
-    if (!post) continue
-    chars += post.body.length
-    posts.push(await serializePost(web, post))
-  }
-  return { posts, next: consumed === read.length ? next : (await readPage(consumed)).next }
-}
-
-const statusFilters = ['draft', 'scheduled', 'published', 'deleted', 'conflict'] as const
-
-const postListQuery = z.object({
-  ...listingQuery,
-  status: z
-    .enum(statusFilters, { error: `status must be one of ${statusFilters.join(', ')}.` })
-    .describe(
-      'Requires a token. Lists posts with this status, most recently saved first. `scheduled`: published with a future date; ' +
-        '`conflict`: any post with an unresolved conflict.',
-    )
-    .exactOptional(),
-  kind: z
-    .enum(['post', 'page'], { error: 'kind must be post or page.' })
-    .describe('With `status`: only posts or only pages.')
-    .exactOptional(),
-  find: z
-    .string()
-    .max(limits.queueFindCharsMax, {
-      error: `find: at most ${limits.queueFindCharsMax} characters.`,
-    })
-    .describe('With `status`: search terms that must all occur in the post.')
-    .exactOptional(),
-  by: z
-    .string()
-    .describe('With `status`: only posts that this account created or that have its byline.')
-    .exactOptional(),
-})
-
-type PostListQuery = z.infer<typeof postListQuery>
-
-/** Lists posts of any status, for authenticated clients. */
-async function listByStatus(web: AppContext, query: PostListQuery): Promise<PostPageJson> {
-  const { status: shelf = 'draft', view, r, ...request } = query
-  const page = await web.blog.adminPosts.page({ shelf, ...request })
-  const { next, unread } = page
-  if (view === 'summary') return { posts: page.posts.map(serializeEntry), next, unread }
-  const tuning = readTuning({ r })
-  const read = await Promise.all(page.posts.map(({ id }) => web.blog.posts.read(id, tuning)))
-  const result = await serializeFullPosts(web, read, next, (limit) =>
-    web.blog.adminPosts.page({ shelf, ...request, limit }),
-  )
-  return { ...result, unread }
 }
 
 type SaveRequest = ApiRequest<
@@ -243,24 +134,23 @@ export const postEndpoints: readonly Endpoint[] = [
   endpoint({
     id: 'listPosts',
     at: 'GET /api/posts',
-    summary: 'List published posts, newest first, or filter by `status`.',
+    summary: 'List and filter posts.',
+    details:
+      'Without `status`, it lists public posts, newest first, and a token makes no difference. A post must match every filter.',
     scope: 'none',
     query: postListQuery,
     response: postsSchema,
     statuses: { 200: 'A page of posts. It may be shorter than `limit`; continue with `next`.' },
-    async run({ web, caller, query }) {
-      if (query.status === undefined) {
-        return { value: await listPosts(web, { kind: 'all' }, query) }
-      }
-      requireScope(caller, 'read')
-      return { value: await listByStatus(web, query) }
+    async run({ web, c, caller, query }) {
+      if (query.status !== undefined) requireScope(caller, 'read')
+      return { value: await listPosts(web, c, query) }
     },
   }),
   endpoint({
     id: 'createPost',
     at: 'POST /api/posts',
     summary: 'Create a post.',
-    details: 'The post is a draft unless `status` is `published`. Its byline is the token’s name.',
+    details: 'The post is a draft unless `status` is `published`.',
     scope: 'write',
     headers: ['Idempotency-Key'],
     query: z.object(writeQuorumParams),
@@ -275,7 +165,7 @@ export const postEndpoints: readonly Endpoint[] = [
       const options = { ...writeTuning(query), ...idempotencyKey(c.req.raw.headers) }
       const input = await withValidatedData(web, await body())
       const saved = await web.blog.posts.create(
-        { ...input, author: caller.name },
+        { author: caller.name, ...input },
         { ...options, by: caller.name },
       )
       return replySaved(web, saved, 201)
@@ -285,21 +175,28 @@ export const postEndpoints: readonly Endpoint[] = [
     id: 'readPost',
     at: 'GET /api/posts/{id}',
     summary: 'Get a post.',
-    details: 'Unpublished posts require a token.',
+    details:
+      'Unpublished posts require a token. With `include=commentCount`, the `ETag` is not the revision: use `revision` for `If-Match`.',
     scope: 'none',
     headers: ['If-None-Match'],
-    query: z.object(readQuorumParams),
+    query: postReadQuery,
     response: postSchema,
     statuses: { 200: 'The post.', 304: 'The post still matches `If-None-Match`.' },
     responseHeaders: ['ETag'],
     errorCodes: ['BLOG_GONE'],
     async run({ web, c, caller, query, id }) {
       const post = await readVisible(web, id(), caller, readTuning(query))
+      if (splitFieldNames(query.include).includes('commentCount')) {
+        const counts = await web.blog.comments.counts([post.id], readTuning(query))
+        const value = await serializePost(web, post, query.urls)
+        // Comments do not change the revision, so this response gets the default ETag, a hash of its body.
+        return { value: { ...value, commentCount: counts.get(post.id) ?? 0 } }
+      }
       const etag = `"${post.revision}"`
       if (matchesIfNoneMatch(c.req.header('if-none-match'), [post.revision])) {
         return new Response(null, { status: 304, headers: { etag, ...cacheHeaders(caller) } })
       }
-      return { value: await serializePost(web, post), headers: { etag } }
+      return { value: await serializePost(web, post, query.urls), headers: { etag } }
     },
   }),
   endpoint({

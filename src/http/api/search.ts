@@ -6,6 +6,7 @@ import { limits } from '../../kernel/limits.ts'
 import type { Piece } from '../../search/query/excerpt.ts'
 import type { SearchResult } from '../../search/search.ts'
 import { escapeHtml } from '../../kernel/text.ts'
+import type { AppContext } from '../context/app-context.ts'
 import { requireSearch } from '../pages/search.tsx'
 import { WebError } from '../request/problem.ts'
 import { normaliseSearchTerms } from '../cache/page-key.ts'
@@ -43,12 +44,12 @@ function parseCursor(cursor: string): number {
 }
 
 /** The snippet is escaped HTML with the matches in `<mark>`. */
-function serializeResult({
-  post,
-  text,
-}: SearchResult): PostEntryJson & { readonly snippet: string } {
+function serializeResult(
+  web: AppContext,
+  { post, text }: SearchResult,
+): PostEntryJson & { readonly snippet: string } {
   const publishedAt = post.publishedAt ?? post.updatedAt
-  return { ...serializeEntry({ ...post, publishedAt }), snippet: text.map(pieceHtml).join('') }
+  return { ...serializeEntry(web, { ...post, publishedAt }), snippet: text.map(pieceHtml).join('') }
 }
 
 function pieceHtml({ text, isMatch }: Piece): string {
@@ -81,7 +82,7 @@ export const searchEndpoints: readonly Endpoint[] = [
       const nextOffset = offset + limit
       const next =
         nextOffset < Math.min(total, limits.searchResultsMax) ? `found-${String(nextOffset)}` : null
-      const posts = results.map(serializeResult)
+      const posts = results.map((result) => serializeResult(web, result))
       return { value: { posts, next, total, isLoose, meant, isWhole: state.isWhole } }
     },
   }),

@@ -4,9 +4,10 @@ import { z } from 'zod'
 
 import { parseTagSegment } from '../urls/links.ts'
 import { endpoint, type Endpoint } from './endpoint.ts'
-import { postListSchema, unreadSchema } from './post-schemas.ts'
-import { listingQuery, listPosts } from './posts.ts'
-import { defineResponse, nextSchema } from './schema-names.ts'
+import { postPageFields } from './post-schemas.ts'
+import { listPosts } from './post-list.ts'
+import { taggedPostsQuery } from './post-query.ts'
+import { defineResponse } from './schema-names.ts'
 
 const tagsSchema = defineResponse('Tags', 'All tags, with their post counts.', {
   tags: z.array(
@@ -23,9 +24,7 @@ const tagSchema = defineResponse('TaggedPosts', 'A page of posts with one tag.',
     .string()
     .nullable()
     .describe('The tag’s key, or null if the requested name is not a valid tag.'),
-  posts: postListSchema,
-  next: nextSchema,
-  unread: unreadSchema,
+  ...postPageFields,
 })
 
 export const tagEndpoints: readonly Endpoint[] = [
@@ -44,13 +43,13 @@ export const tagEndpoints: readonly Endpoint[] = [
     summary: 'List published posts with a tag, newest first.',
     details: 'The tag is normalised, so `Eventual Consistency` matches `eventual-consistency`.',
     scope: 'none',
-    query: z.object(listingQuery),
+    query: taggedPostsQuery,
     response: tagSchema,
     statuses: { 200: 'A page of posts, which is empty for an unknown tag.' },
-    async run({ web, query, param }) {
+    async run({ web, c, query, param }) {
       const tag = parseTagSegment(param('tag'))
       if (tag === undefined) return { value: { tag: null, posts: [], next: null } }
-      return { value: { tag, ...(await listPosts(web, { kind: 'tag', tag }, query)) } }
+      return { value: { tag, ...(await listPosts(web, c, { ...query, tag })) } }
     },
   }),
 ]

@@ -54,8 +54,8 @@ export function rebase(html: string, base: string): string {
   return mapUrls(bare, (value) => (value.startsWith('#') ? base + value : resolved(base, value)))
 }
 
-/** Resolves a crosspost's relative URLs, except fragments. @param url - the original post's URL. */
-export function resolveAgainstOriginal(html: string, url: string): string {
+/** Resolves relative URLs, except fragments. @param url - the post's URL. */
+export function resolveRelativeUrls(html: string, url: string): string {
   return mapUrls(html, (value) => (value.startsWith('#') ? value : resolved(url, value)))
 }
 

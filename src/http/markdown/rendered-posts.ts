@@ -13,7 +13,7 @@ import { InvalidInputError } from '../../kernel/errors.ts'
 import type { Clock, Log, ImageScaler } from '../../kernel/ports.ts'
 import type { Media, PostView } from '../../store/blog/blog.ts'
 import { escapeHtml } from '../../kernel/text.ts'
-import { resolveAgainstOriginal, excerpt, leadText, plainText } from './html-fragments.ts'
+import { resolveRelativeUrls, excerpt, leadText, plainText } from './html-fragments.ts'
 import { isHeavy, isHeavyPost, renderPostMarkdown } from './markdown.ts'
 import { createImageSizer } from './image-sizes.ts'
 import { runTask, type HtmlTask } from './render-tasks.ts'
@@ -90,7 +90,7 @@ export function createRenderedPosts(
     const output = await renderSafely(post)
     const body = output ?? `<pre tabindex="0"><code>${escapeHtml(post.body)}</code></pre>`
     const { html, isComplete } = await imageSizer.put(
-      post.home ? resolveAgainstOriginal(body, post.home.url) : body,
+      post.home ? resolveRelativeUrls(body, post.home.url) : body,
     )
     const summary = post.summary.trim() !== '' ? post.summary : leadText(html)
     const rendered = {

@@ -1,8 +1,10 @@
 /** Loads the bodies and cover images of listing entries. */
 
 import { isListed } from '../../../buckets/post-fields.ts'
+import { parseUrl, unescapeHtml } from '../../kernel/text.ts'
 import type { PostEntry, PostView } from '../../store/blog/blog.ts'
 import type { AppContext } from '../context/app-context.ts'
+import { withPortableImages } from '../markdown/image-srcset.ts'
 import type { RenderedPost } from '../markdown/rendered-posts.ts'
 import { isStoreOutage } from '../request/problem.ts'
 
@@ -30,6 +32,13 @@ export async function readPost(web: AppContext, entry: PostEntry): Promise<ReadP
 }
 
 export const imageElementPattern: RegExp = /<picture[ >].*?<\/picture>|<img [^>]*>/s
+
+/** Returns the absolute URL of a post's first image. */
+export function findCoverUrl({ html }: RenderedPost, postUrl: string): string | undefined {
+  const source = /<img (?:[^>]*? )?src="([^"]+)"/.exec(withPortableImages(html))?.[1]
+  if (source === undefined || source.startsWith('data:')) return undefined
+  return parseUrl(unescapeHtml(source), postUrl)?.href
+}
 
 /** Returns the HTML of a post's first image. @param width - its display width on large screens, in px. */
 export function findCoverImage(rendered: RenderedPost, width: number): string {
