@@ -8,6 +8,7 @@ import { mkdirSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { isComparisonChild, measureInTurn, takeTurn, sendResults } from './against.ts'
+import { apiSuite } from './api-suite.ts'
 import { clusterSuite } from './cluster-suite.ts'
 import { mapReduceSuite } from './mapreduce-suite.ts'
 import { loadSuite } from './load-suite.ts'
@@ -37,6 +38,7 @@ const suites: readonly Suite[] = [
   riakSuite,
   mergeSuite,
   pagesSuite,
+  apiSuite,
   wordpressSuite,
   mapReduceSuite,
   searchSuite,

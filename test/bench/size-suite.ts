@@ -82,7 +82,7 @@ export const sizeSuite: Suite = {
 }
 
 /** Reuses or generates a store with the given number of posts. */
-async function prepareStore(
+export async function prepareStore(
   { keep, cleanUp, logProgress }: Context,
   posts: number,
 ): Promise<string> {
@@ -139,17 +139,20 @@ async function measureStart(context: Context, { data, report }: Blog): Promise<R
   const memory = watchMemory(server.pid, 500)
   await fetchText(`${server.url}/`)
   report('size.start', seconds(), 's')
-  // Poll with a rare word, so that the query does not slow down indexing.
-  const searchUrl = `${server.url}/api/search?q=${sizeWord(30_000)}`
-  while (!(await fetchText(searchUrl)).includes('"isWhole":true')) {
-    if (seconds() > indexTimeoutMs / 1_000)
-      throw new Error('timed out waiting for the search index')
-    await rest(200)
-  }
+  await waitForSearchIndex(server)
   report('size.search.ready', seconds(), 's')
   const sizes = memory.stop().map(({ mib }) => mib)
   report('size.memory', sizes.at(-1) ?? 0, 'MiB', Math.max(...sizes))
   return server
+}
+
+export async function waitForSearchIndex({ url }: RunningServer): Promise<void> {
+  const deadlineMs = performance.now() + indexTimeoutMs
+  // Poll with a rare word, so that the query does not slow down indexing.
+  while (!(await fetchText(`${url}/api/search?q=${sizeWord(30_000)}`)).includes('"isWhole":true')) {
+    if (performance.now() > deadlineMs) throw new Error('timed out waiting for the search index')
+    await rest(200)
+  }
 }
 
 async function fetchText(endpoint: string, init?: RequestInit): Promise<string> {
