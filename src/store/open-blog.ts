@@ -199,19 +199,20 @@ export function assembleBlog(options: BlogOptions): Blog {
       centres.lateSinceMs() !== undefined || centres.others().some(({ isSilent }) => isSilent),
   })
 
-  const { jobs, sweeper, indexScheduler, moderationEmailJob, replyLease } = openMaintenance({
-    ...core,
-    ...lists,
-    source,
-    commentSource,
-    slugs,
-    derivers: { posts: deriver, comments: commentDeriver },
-    derived,
-    centres,
-    settle,
-    eraseAgain: (pace) => erasures.reapply(pace),
-    reconcileSubscribers: (pace) => subscribers.reconcile(pace),
-  })
+  const { jobs, backgroundJobs, sweeper, indexScheduler, moderationEmailJob, replyLease } =
+    openMaintenance({
+      ...core,
+      ...lists,
+      source,
+      commentSource,
+      slugs,
+      derivers: { posts: deriver, comments: commentDeriver },
+      derived,
+      centres,
+      settle,
+      eraseAgain: (pace) => erasures.reapply(pace),
+      reconcileSubscribers: (pace) => subscribers.reconcile(pace),
+    })
 
   const changes = openChangeFeed({
     ...core,
@@ -329,6 +330,7 @@ export function assembleBlog(options: BlogOptions): Blog {
     importLog: openImportLog(core, catalogs),
     importRuns: openImportRuns({ ...core, deriver, flushListings, isAlone }),
     jobs,
+    backgroundJobs,
     sweeper: {
       ...sweeper,
       start() {
@@ -378,7 +380,13 @@ export function assembleBlog(options: BlogOptions): Blog {
     async stop() {
       ring.stop()
       changeLog.stop()
-      await Promise.all([changes.stop(), blog.sweeper.stop(), indexScheduler.stop(), views.stop()])
+      await Promise.all([
+        changes.stop(),
+        blog.sweeper.stop(),
+        indexScheduler.stop(),
+        backgroundJobs.stop(),
+        views.stop(),
+      ])
       await together.stop()
       await workingCopies.stop()
       await settle()

@@ -36,6 +36,7 @@ import { nextStepPath } from './importing/undoing.tsx'
 import * as appearance from './appearance/appearance.tsx'
 import * as apps from './apps/apps.tsx'
 import * as cluster from './cluster/cluster.tsx'
+import { startIndexJob } from './cluster/index-jobs.tsx'
 import * as editor from './editor/editor.tsx'
 import * as inMenu from './editor/in-menu.tsx'
 import * as others from './editor/presence.tsx'
@@ -171,7 +172,7 @@ export const adminRoutes: readonly AdminRoute[] = [
   { path: webhooks.path, ...tab('webhooks'), get: webhooks.show, post: webhooks.submit },
   { path: erasingPath, ...tab('erasing'), get: erasing.open, post: erasing.submit },
   { path: sites.path, ...tab('sites'), isFirstOnly: true, get: sites.show, post: sites.submit },
-  { path: '/admin/cluster', ...tab('cluster'), get: cluster.show },
+  { path: '/admin/cluster', ...tab('cluster'), get: cluster.show, post: startIndexJob },
   { path: accountPath, ...anyRole, menu: 'account', get: account.show, post: account.saveProfile },
   { path: account.passwordPath, ...anyRole, post: account.changePassword },
   { path: account.passkeysPath, ...anyRole, post: account.changePasskeys },

@@ -14,6 +14,7 @@ import { draftEndpoints } from './drafts.ts'
 import { routeEndpoints } from './endpoint.ts'
 import { erasureEndpoints } from './erasures.ts'
 import { graphEndpoints } from './graph.ts'
+import { indexJobEndpoints } from './index-jobs.ts'
 import { mediaEndpoints } from './media.ts'
 import { describeApi, type ApiDocument } from './openapi.ts'
 import { postEndpoints } from './posts.ts'
@@ -46,6 +47,7 @@ export function routeApi(
     Tokens: tokenEndpoints,
     Webhooks: webhookEndpoints,
     Erasing: erasureEndpoints,
+    Indexes: indexJobEndpoints,
   }
   app.use('/api/*', allowCrossOrigin(web))
   routeEndpoints(app, web, Object.values(groups).flat())

@@ -38,6 +38,7 @@ const webProblems = {
   BLOG_ROLE_TOO_LOW: { status: 403, title: 'Your role does not allow this' },
   BLOG_DISCARDED: { status: 409, title: 'These changes were discarded' },
   BLOG_OTHER_WRITER: { status: 409, title: 'A different user is now signed in' },
+  BLOG_JOB_RUNNING: { status: 409, title: 'An index job is already running' },
   BLOG_TOO_MANY_REQUESTS: { status: 429, title: 'Too many requests' },
   BLOG_CROSS_SITE: { status: 403, title: 'This form was sent from another site' },
   BLOG_INTERNAL: { status: 500, title: 'Something went wrong on our side' },

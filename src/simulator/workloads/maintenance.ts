@@ -2,6 +2,7 @@
 
 import { z } from 'zod'
 
+import { jobTypes } from '../../../buckets/indexes/jobs.ts'
 import type { Blog, ExportRecord } from '../../store/blog/blog.ts'
 import { createPost, listingSchema, postSchema, type Post, type PostEntry } from '../clients/api.ts'
 import type { HeaderMap } from '../clients/client.ts'
@@ -10,7 +11,7 @@ import { Write } from '../model/history.ts'
 import { mergeClocks } from '../world/causality.ts'
 import { defineWorkload, type Workload } from './workload.ts'
 
-const weights = { rebuildIndexes: 2, export: 1, importExport: 1, readHomePage: 2 }
+const weights = { rebuildIndexes: 1, startIndexJob: 1, export: 1, importExport: 1, readHomePage: 2 }
 const tags = ['t0', 't1', 't2']
 
 const postsSchema = z.object({ posts: z.array(postSchema) })
@@ -72,15 +73,30 @@ export async function verifyIndexes(observer: Observer): Promise<void> {
   )
 }
 
+async function checkIndexJob(observer: Observer): Promise<void> {
+  const job = await observer.store(({ backgroundJobs }) => backgroundJobs.latest())
+  observer.requireSameEverywhere('index job', 'latest', job?.id ?? 'none')
+}
+
 export const maintenance: Workload = defineWorkload(weights, async ({ client, token }) => {
   // Without any tag there is no tag catalog, and `verify` cannot finish until the cluster is settled.
   await createPost(client, token, 'tagged', { tags, publishedAt: '2020-01-01T00:00:00Z' })
   const exports = [{ objects: await client.store(exportBlog), clock: client.server.causalClock }]
+  let hasStartedJob = false
 
   return {
     operations: {
       rebuildIndexes: (actor) =>
         actor.execute(new Write(actor.label), ({ jobs }) => jobs.rebuild()),
+      async startIndexJob(actor) {
+        const type = actor.choose.one(jobTypes)
+        if (
+          await actor.call(new Write(actor.label), ({ backgroundJobs }) =>
+            backgroundJobs.start(type),
+          )
+        )
+          hasStartedJob = true
+      },
       async export(actor) {
         const write = new Write(actor.label)
         const objects = await actor.call(write, exportBlog)
@@ -103,6 +119,7 @@ export const maintenance: Workload = defineWorkload(weights, async ({ client, to
     async check(observer) {
       await checkIndexes(observer, token)
       await checkHomePage(observer)
+      if (hasStartedJob) await checkIndexJob(observer)
       if (observer.server === client.server) await verifyIndexes(observer)
     },
   }

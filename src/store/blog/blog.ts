@@ -29,6 +29,7 @@ import type { AdminPostList, Drafts } from './authoring-operations.ts'
 import type { ChangeLog } from './change-operations.ts'
 import type { Webhooks } from './webhook-operations.ts'
 import type { Erasures } from './erasure-operations.ts'
+import type { BackgroundIndexJobs } from './index-job-operations.ts'
 import type { Media } from './media-operations.ts'
 import type { Monitoring, Ring } from './monitoring-operations.ts'
 import type { PostEntry, PostInput, PostView, Relations } from './post-view.ts'
@@ -415,6 +416,7 @@ export interface Blog {
   readonly views: Views
   readonly media: Media
   readonly jobs: IndexJobs
+  readonly backgroundJobs: BackgroundIndexJobs
   readonly postScan: PostScan
   readonly backups: Backups
   readonly erasures: Erasures

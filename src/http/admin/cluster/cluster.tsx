@@ -11,6 +11,7 @@ import { type AdminMessages, fill, fillWith } from '../../i18n/messages.ts'
 import { adminPage, type AdminContext } from '../common/admin-page.tsx'
 import { Stats, InEnglish, Svg } from '../common/components.tsx'
 import { groupBy } from '../../../kernel/group-by.ts'
+import { IndexJobs, buildRefreshHeader } from './index-jobs.tsx'
 import { OwnershipChanges, Servers } from './scale-out.tsx'
 
 interface RingShare {
@@ -87,9 +88,10 @@ export async function show(context: AdminContext): Promise<Response> {
   const state = web.blog.ring.state()
   const { answers } = await web.blog.health()
   const report = await web.cluster?.()
-  const [backupMs, verifiedMs] = await Promise.all([
+  const [backupMs, verifiedMs, job] = await Promise.all([
     web.blog.backups.exportedAtMs().catch(ignoreStoreError),
     web.blog.indexScheduler.verifiedAtMs().catch(ignoreStoreError),
+    web.blog.backgroundJobs.latest().catch(ignoreStoreError),
   ])
   const formatTime = (ms: number | undefined): string =>
     ms === undefined ? messages.never : locale.dates.exactDate(new Date(ms).toISOString())
@@ -109,6 +111,7 @@ export async function show(context: AdminContext): Promise<Response> {
     answers && (state.isSettled || isRebalancing) && report?.nodes.some(isUnreachable) !== true
   return adminPage(context, {
     title: menu.cluster.label,
+    headers: buildRefreshHeader(job, web.clock.nowMs()),
     children: (
       <>
         <div class={isHealthy ? 'notice' : 'notice bad'} role={isHealthy ? 'status' : 'alert'}>
@@ -123,6 +126,7 @@ export async function show(context: AdminContext): Promise<Response> {
         <h2>{messages.backup}</h2>
         <Stats figures={maintenanceStats} />
         <p class="hint">{fillWith(messages.maintenanceHint, { command })}</p>
+        <IndexJobs job={job} />
       </>
     ),
   })

@@ -298,6 +298,17 @@ describe('successful responses match the OpenAPI document', () => {
     expect(JSON.stringify(json)).not.toMatch(/rea@|Zebrafish/)
   })
 
+  test.each(['verifyIndexes', 'rebuildIndexes'])(
+    '%s and the status of its job',
+    async (id) => {
+      expect((await call(id)).status).toBe(202)
+      await expect
+        .poll(async () => (await call('readIndexJob')).json, { timeout: 30_000 })
+        .toMatchObject({ state: 'completed' })
+    },
+    60_000,
+  )
+
   test('the tests cover every operation and success status', () => {
     const described = [...api.operations].flatMap(([id, { responses }]) =>
       Object.keys(responses)
