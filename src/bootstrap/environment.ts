@@ -46,6 +46,8 @@ export interface Environment {
   readonly url: string | undefined
   /** Number of proxies whose `X-Forwarded-For` is trusted. */
   readonly trustProxy: number
+  /** How long a caching proxy may serve a public page, or 0. */
+  readonly sharedCacheSeconds: number
   readonly akismetKey: string | undefined
   readonly akismetUrl: string | undefined
   /** `log`: Akismet's verdicts are only logged, and every comment is held. */
@@ -155,6 +157,11 @@ const variables = {
     parseWebhookHosts,
   ).optional(),
   TRUST_PROXY: integerVariable(0, 32, 'a number of proxies from 0 to 32').default(0),
+  RINGPOST_SHARED_CACHE_SECONDS: integerVariable(
+    0,
+    86_400,
+    'a number of seconds from 0 to 86400',
+  ).default(0),
   AKISMET_KEY: z.string().optional(),
   AKISMET_URL: z
     .string()
@@ -224,6 +231,7 @@ export function readEnvironment(
     webhookHosts: data.RINGPOST_WEBHOOK_HOSTS,
     url: data.RINGPOST_URL,
     trustProxy: data.TRUST_PROXY,
+    sharedCacheSeconds: data.RINGPOST_SHARED_CACHE_SECONDS,
     akismetKey: data.AKISMET_KEY,
     akismetUrl: data.AKISMET_URL,
     akismetMode: data.AKISMET_MODE,

@@ -81,7 +81,7 @@ async function startServer(
 ): Promise<void> {
   const { environment, machine, version, terminal } = options
   const { clock, random, log } = machine
-  const { trustProxy } = environment
+  const { trustProxy, sharedCacheSeconds } = environment
   const secret = await loadSessionSecret(environment, random)
   // Listen first, so that a port conflict is reported before anything is written to disk.
   const httpServer = await startPageServer({ host: environment.host, port: environment.port })
@@ -141,7 +141,7 @@ async function startServer(
   const site = openSite(server, {
     blog,
     environment,
-    config: { publicUrl: url, trustProxy, secret, setup: setup?.offer },
+    config: { publicUrl: url, trustProxy, sharedCacheSeconds, secret, setup: setup?.offer },
     importFolder: 'import',
     search: startSearch(blog, environment, machine, requestCount),
     more: { cluster, buildInfo: { version, build }, sites: served },

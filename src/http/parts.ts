@@ -167,6 +167,7 @@ export function createParts(deps: SiteDeps, firstSite: AppParts | undefined): Ap
       cache,
       hasSettings: () => layout.ensureSettings(),
       commonHeaders: defaultSecurityHeaders(links.isHttps),
+      sharedCacheSeconds: deps.config.sharedCacheSeconds ?? 0,
       async visitorBar(headers) {
         const signedIn = await writer(headers)
         if (signedIn === undefined) return () => ''

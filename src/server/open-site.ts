@@ -110,7 +110,9 @@ export function openSite(
       const cached = request.method === 'GET' ? pages.fromMemory(request, bindings) : undefined
       return cached ?? app.fetch(request, bindings)
     },
-    isBusy: () => ['arriving', 'running'].includes(imports.last()?.state ?? ''),
+    isBusy: () =>
+      blog.backgroundJobs.isRunning() ||
+      ['arriving', 'running'].includes(imports.last()?.state ?? ''),
     close: () =>
       closeAll([
         () => workers.stop(),
@@ -150,7 +152,12 @@ export function createSiteOpener(
     const site = openSite(server, {
       blog,
       environment,
-      config: { publicUrl: url, trustProxy: environment.trustProxy, secret },
+      config: {
+        publicUrl: url,
+        trustProxy: environment.trustProxy,
+        sharedCacheSeconds: environment.sharedCacheSeconds,
+        secret,
+      },
       importFolder: `import-${name}`,
       search: searches.add(() => startSearch(blog, environment, machine, requestCount)),
       more: { firstApp },

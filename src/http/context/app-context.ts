@@ -36,6 +36,8 @@ export interface HttpConfig {
   readonly publicUrl: string
   /** The number of reverse proxies whose `X-Forwarded-For` entries are trusted. */
   readonly trustProxy: number
+  /** The `s-maxage` of public pages and media. The default, 0, sends none. */
+  readonly sharedCacheSeconds?: number
   /** The key for signing forms, links and cookies (SESSION_SECRET). */
   readonly secret: string
   /** If absent, the first account must be created with the CLI. */

@@ -30,6 +30,10 @@ const configSchema = z.object(
       .int()
       .min(0)
       .default(0),
+    sharedCacheSeconds: z
+      .int('must be a whole number of seconds, such as 5')
+      .min(0)
+      .exactOptional(),
     sendsMail: z.boolean('must be true or false').default(false),
     setup: z
       .custom<SetupOffer>((value) => typeof value === 'object', 'must be an object')

@@ -34,6 +34,7 @@ describe('readEnvironment', () => {
       site: 'blog',
       url: undefined,
       trustProxy: 0,
+      sharedCacheSeconds: 0,
       akismetKey: undefined,
       akismetUrl: undefined,
       akismetMode: 'act',
