@@ -278,6 +278,7 @@ const entryPoints = {
     'admin/merging/resolution',
     'markdown/(markdown|render-worker-pool)\\.ts',
     'comments/reply-emails',
+    'context/check-config',
     'admin/editor/sync-request',
     'files/assets',
     'locales/en\\.json',
@@ -384,7 +385,7 @@ module.exports = {
       name: 'src/http imports only the email definitions from src/mail',
       severity: 'error',
       from: { path: '^src/http/' },
-      to: { path: '^src/mail/(?!email-message\\.ts)' },
+      to: { path: '^src/mail/(?!email-(message|results)\\.ts)' },
     },
     {
       name: "the simulator's model shares no code with the product",
