@@ -376,9 +376,9 @@ module.exports = {
       to: { path: '^buckets/(?!text/)[^/]+/' },
     },
     {
-      name: 'pure layers import no Node.js built-ins, except for hashing',
+      name: 'pure layers import no Node.js built-ins, except for hashing and compression',
       severity: 'error',
-      from: { path: pure, pathNot: '^src/kernel/ids.ts$' },
+      from: { path: pure, pathNot: '^src/kernel/(ids|compression).ts$' },
       to: { dependencyTypes: ['core'] },
     },
     {

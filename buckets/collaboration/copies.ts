@@ -41,7 +41,11 @@ export interface SnapshotEntry {
 
 export interface StoredDocument {
   readonly epoch: string
-  /** A whole Yjs document, in base64. */
+  /** A whole Yjs document, compressed with DEFLATE, in base64url. The other Yjs data is in base64. */
+  readonly checkpoint: string
+  /** The checkpoint's state vector. */
+  readonly since: string
+  /** The changes since the checkpoint. */
   readonly update: string
 }
 
@@ -87,7 +91,14 @@ const copySchema: z.ZodType<CopyValue> = z.looseObject({
   schema: z.literal(1),
   postId: z.string(),
   owner: z.string(),
-  documents: z.array(z.looseObject({ epoch: z.string().regex(epochPattern), update: z.string() })),
+  documents: z.array(
+    z.looseObject({
+      epoch: z.string().regex(epochPattern),
+      checkpoint: z.string(),
+      since: z.string(),
+      update: z.string(),
+    }),
+  ),
   snapshots: z.array(
     z.looseObject({
       id: z.string().regex(/^\w+$/),
@@ -127,7 +138,8 @@ export function mergeSnapshotEntries(
 }
 
 function mergeCopies(a: CopyValue, b: CopyValue): CopyValue {
-  const identify = ({ epoch, update }: StoredDocument): string => `${epoch} ${update}`
+  const identify = ({ epoch, since, update, checkpoint }: StoredDocument): string =>
+    `${epoch} ${since} ${update} ${checkpoint}`
   return withUnknown(a, b, {
     schema: 1,
     postId: largerJson(a.postId, b.postId),

@@ -9,6 +9,7 @@
 import * as Y from 'yjs'
 
 import { hashId } from '../../../buckets/canonical-json.ts'
+import type { StoredDocument } from '../../../buckets/collaboration/copies.ts'
 import { sortedUnique } from '../../../buckets/lattice.ts'
 import { mergeKeepingBoth } from '../../../buckets/text/merge-both.ts'
 import { wordPatches } from '../../../buckets/text/patches.ts'
@@ -44,6 +45,7 @@ import {
   type Base,
   type SavedContent,
 } from './base.ts'
+import { Checkpoint } from './checkpoint.ts'
 import { includesVector, parseVersion, type Generation, type Vector } from './versions.ts'
 import {
   applyPatches,
@@ -75,14 +77,17 @@ export class CopyDocument {
   readonly #clients = new Map<string, number>()
   #updates = 0
   #content: Content | undefined
-  #encoded: string | undefined
+  #deletions = 0
+  #checkpoint: Checkpoint | undefined
+  #stored: StoredDocument | undefined
 
   constructor(epoch: string, random: Random) {
     this.epoch = epoch
     this.#random = random
-    this.#doc.on('update', () => {
+    this.#doc.on('update', (_update, _origin, _doc, { deleteSet }) => {
       this.#updates++
-      this.#content = this.#encoded = undefined
+      for (const { len } of [...deleteSet.clients.values()].flat()) this.#deletions += len
+      this.#content = this.#stored = undefined
     })
   }
 
@@ -131,8 +136,34 @@ export class CopyDocument {
     })
   }
 
+  /** A running count of deleted characters and entries. */
+  get deletions(): number {
+    return this.#deletions
+  }
+
   encode(): string {
-    return (this.#encoded ??= encodeUpdate(this.#doc))
+    return encodeUpdate(this.#doc)
+  }
+
+  toStored(): StoredDocument {
+    if (this.#stored !== undefined) return this.#stored
+    const writers = this.writersAfter([])
+    const stored =
+      this.#checkpoint?.extend(writers) ??
+      (this.#checkpoint = new Checkpoint(this.#doc, writers)).stored
+    return (this.#stored = { epoch: this.epoch, ...stored })
+  }
+
+  /** Whether the uncompressed document exceeds a size. Growth since the checkpoint may go unnoticed. */
+  isLargerThan(bytes: number): boolean {
+    const measure = (): number => {
+      this.toStored()
+      return this.#checkpoint?.bytes ?? 0
+    }
+    if (measure() <= bytes) return false
+    // The checkpoint may hold text that has since been deleted.
+    this.#checkpoint = this.#stored = undefined
+    return measure() > bytes
   }
 
   includes(vector: Vector): boolean {

@@ -13,6 +13,7 @@ import type { StoreCore } from '../objects/core.ts'
 import type { History } from '../posts/history.ts'
 import type { MergedPost } from '../posts/post-source.ts'
 import { emptyContent } from './base.ts'
+import { readCheckpoint } from './checkpoint.ts'
 import { CopyDocument, type Content } from './copy-document.ts'
 import { findResolvedConflicts, followRevisions, readSavedContent } from './follow-revisions.ts'
 import { SnapshotLog } from './snapshot-log.ts'
@@ -42,8 +43,10 @@ function requireFits(bytes: number): void {
   throw new InvalidInputError([{ field: 'body', message }])
 }
 
-function isLargeDeletion(before: string, after: string): boolean {
+/** @param deletions - an upper bound on the deleted characters, which spares ordinary typing the diff. */
+function isLargeDeletion(before: string, after: string, deletions: number): boolean {
   const threshold = Math.min(largeDeletionChars, Math.max(smallDeletionChars, before.length / 2))
+  if (deletions < threshold) return false
   return wordPatches(before, after).reduce((sum, [from, to]) => sum + to - from, 0) >= threshold
 }
 
@@ -57,7 +60,14 @@ export class CopyState {
   /** When the current unsaved changes began, if this server saw that. */
   #changedSinceMs = 0
   /** The state before the edits since the last `reconcile`, and an upper bound on the content's size after them. */
-  #edits: { readonly document: CopyDocument; readonly before: Content; bytes: number } | undefined
+  #edits:
+    | {
+        readonly document: CopyDocument
+        readonly before: Content
+        readonly deletions: number
+        bytes: number
+      }
+    | undefined
 
   constructor(core: Dependencies, postId: string) {
     this.#core = core
@@ -66,12 +76,19 @@ export class CopyState {
 
   /** Folds stored documents into the current one. @returns those that cannot be decoded. */
   load(stored: readonly StoredDocument[]): readonly StoredDocument[] {
-    const fresh = stored.filter(
-      ({ epoch, update }) => epoch !== this.document?.epoch || update !== this.document.encode(),
-    )
-    const corrupt = fresh.filter(({ update }) => !isPlainUpdate(update))
-    for (const document of fresh)
-      if (!corrupt.includes(document)) this.#add({ ...document, editedBy: [] })
+    const own = this.document?.toStored()
+    const corrupt = []
+    for (const each of stored) {
+      const { epoch, since, update } = each
+      if (epoch === own?.epoch && since === own.since && update === own.update) continue
+      const vector = parseVector(since)
+      const hasCheckpoint =
+        vector && this.document?.epoch === epoch && this.document.includes(vector)
+      const updates = hasCheckpoint ? [update] : [readCheckpoint(each), update]
+      if (updates.every(isPlainUpdate))
+        this.#add(epoch, (document) => updates.forEach((part) => document.apply({ update: part })))
+      else corrupt.push(each)
+    }
     return corrupt
   }
 
@@ -93,7 +110,7 @@ export class CopyState {
       this.#requireRoom(update)
       if (this.document === undefined) this.#changedSinceMs = this.#core.clock.nowMs()
       this.#claim(account)
-      this.#add(update, account)
+      this.#add(update.epoch, (target) => target.apply(update, account))
     }
     return true
   }
@@ -201,7 +218,7 @@ export class CopyState {
     const { content } = document
     if (content.base.heads.length > 0) this.owner = ''
 
-    if (document.encode().length * 0.75 - measure(content.changes) > historyBytesMax) {
+    if (document.isLargerThan(measure(content.changes) + historyBytesMax)) {
       this.snapshots.take('periodic', content, { ends: content.version })
       this.#compact(document, content)
     }
@@ -214,11 +231,12 @@ export class CopyState {
     this.document = CopyDocument.seed(this.#core.random, generation, { ...content, base })
   }
 
-  #add(update: DocumentUpdate, account?: string): void {
+  /** Applies updates to the document of their epoch, and retires whichever epoch has ended. */
+  #add(epoch: string, apply: (document: CopyDocument) => void): void {
     const current = this.document
-    if (current?.epoch === update.epoch) return current.apply(update, account)
-    const other = new CopyDocument(update.epoch, this.#core.random)
-    other.apply(update, account)
+    if (current?.epoch === epoch) return apply(current)
+    const other = new CopyDocument(epoch, this.#core.random)
+    apply(other)
     if (current !== undefined && compareEpochs(current.epoch, other.epoch) > 0)
       return this.snapshots.retire(other)
     if (current !== undefined) this.snapshots.retire(current)
@@ -229,15 +247,21 @@ export class CopyState {
     const { document } = this
     if (document === undefined || this.#edits?.document === document) return
     this.#snapshotBeforeEdits()
-    this.#edits = { document, before: document.content, bytes: measure(document.content.changes) }
+    this.#edits = {
+      document,
+      before: document.content,
+      deletions: document.deletions,
+      bytes: measure(document.content.changes),
+    }
   }
 
   #snapshotBeforeEdits(): void {
     if (this.#edits === undefined) return
     const { document, before } = this.#edits
+    const deletions = document.deletions - this.#edits.deletions
     this.#edits = undefined
     if (!before.isChanged) this.#changedSinceMs = this.#core.clock.nowMs()
-    else if (isLargeDeletion(before.changes.body, document.content.changes.body))
+    else if (isLargeDeletion(before.changes.body, document.content.changes.body, deletions))
       this.snapshots.take('deletion', before)
     else if (document.content !== before) this.snapshots.takeIfDue(before, this.#changedSinceMs)
   }

@@ -110,7 +110,7 @@ export class Replica {
   }
 
   #stretch(ms: number): number {
-    return Math.max(ms, (this.#state.document?.encode().length ?? 0) / bytesPerMs)
+    return Math.max(ms, (this.#state.document?.toStored().checkpoint.length ?? 0) / bytesPerMs)
   }
 
   #canUseMemory(waiters: readonly Waiter[]): boolean {
@@ -172,7 +172,7 @@ export class Replica {
         schema: 1,
         postId: this.#postId,
         owner,
-        documents: [{ epoch: document.epoch, update: document.encode() }, ...corrupt],
+        documents: [document.toStored(), ...corrupt],
         snapshots: snapshots.entries,
         atMs: this.#changedAtMs,
         version: document.content.version,

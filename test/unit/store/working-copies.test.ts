@@ -3,12 +3,18 @@
 import fc from 'fast-check'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 
-import { copies, isSnapshotKey, type CopyValue } from '../../../buckets/collaboration/copies.ts'
+import {
+  copies,
+  copyKey,
+  isSnapshotKey,
+  type CopyValue,
+} from '../../../buckets/collaboration/copies.ts'
 import { mergeKeepingBoth } from '../../../buckets/text/merge-both.ts'
 import type { Clock } from '../../../src/kernel/ports.ts'
 import type { RiakKv } from '../../../src/riak/riak-kv.ts'
 import type { Blog, PostInput } from '../../../src/store/blog/blog.ts'
 import { keysUnder } from '../../../src/store/objects/remove.ts'
+import { readCheckpoint } from '../../../src/store/working-copies/checkpoint.ts'
 import { contentBytesMax, historyBytesMax } from '../../../src/store/working-copies/copy-state.ts'
 import {
   snapshotIntervalMs,
@@ -250,7 +256,60 @@ describe('an external edit', () => {
   })
 })
 
+describe('checkpoints', () => {
+  const at = { type: 'sites', bucket: 'blog', key: copyKey(id) }
+
+  async function readStored(): Promise<CopyValue> {
+    const found = await left.riak.get(at, {})
+    return JSON.parse(Buffer.from(found!.siblings[0]!.value).toString()) as CopyValue
+  }
+
+  test('typing reuses the checkpoint, and a server that has missed one catches up', async () => {
+    await heal()
+    const insertions = ['a', 'b'.repeat(100_000), 'c']
+    const checkpoints = []
+    for (const text of insertions) {
+      ann.body.insert(ann.body.length, text)
+      await ann.sync()
+      checkpoints.push((await readStored()).documents[0]!.checkpoint)
+    }
+    expect(checkpoints[1]).not.toBe(checkpoints[0])
+    expect(checkpoints[2]).toBe(checkpoints[1])
+    ben.body.insert(0, 'Ben ')
+    expect(await heal()).toBe(`Ben ${body}${insertions.join('')}`)
+  })
+
+  test('a corrupt checkpoint is preserved, and does not block typing', async () => {
+    await ann.sync()
+    const stored = await readStored()
+    const corrupt = {
+      ...stored.documents[0]!,
+      epoch: `9-0-0-${'0'.repeat(16)}`,
+      checkpoint: '////',
+    }
+    const value = copies.encode({ ...stored, documents: [corrupt] })
+    await left.riak.put(at, { value, contentType: 'application/json' }, {})
+    ann.body.insert(0, 'Ann ')
+    expect(await heal()).toBe(`Ann ${body}`)
+    expect((await readStored()).documents).toContainEqual(corrupt)
+  })
+
+  test('deleted text in a checkpoint does not count as history', async () => {
+    ann.body.insert(0, 'x'.repeat(historyBytesMax + 1_000))
+    const { state } = await ann.sync()
+    ann.set('body', 'Short')
+    expect((await ann.sync()).state?.epoch).toBe(state!.epoch)
+  })
+})
+
 describe('limits', () => {
+  test('insertions into many words take no deletion snapshot', async () => {
+    ann.set('body', 'word '.repeat(100))
+    await ann.sync()
+    for (let word = 0; word < 100; word++) ann.body.insert(6 * word + 1, 'x')
+    await ann.sync()
+    expect(await readSnapshots(left)).toEqual([])
+  })
   test('periodic snapshots are bounded, and evict no others', async () => {
     for (const text of [`${body}An essay`, '']) {
       ann.set('body', text)
@@ -307,7 +366,8 @@ describe('erasing', () => {
     const zelda = await openTab(left, 'zelda')
     zelda.body.insert(0, 'Saved ')
     await save(zelda, left)
-    zelda.body.insert(0, 'Private ')
+    // Long enough to cause a checkpoint.
+    zelda.body.insert(0, 'Private '.repeat(10_000))
     zelda.set('summary', 'Private')
     await zelda.sync()
     aheadMs += snapshotIntervalMs
@@ -324,7 +384,9 @@ describe('erasing', () => {
     )
     expect(others).toEqual([])
     const { documents } = JSON.parse(stored!.json) as CopyValue
-    expect(stored!.json + atob(documents[0]!.update)).not.toMatch(/zelda|Private/)
+    const decoded = documents.map((each) => atob(readCheckpoint(each)) + atob(each.update)).join()
+    expect(decoded).toContain('Saved')
+    expect(stored!.json + decoded).not.toMatch(/zelda|Private/)
   })
 
   test('a post removes its working copy, which an open tab cannot store again', async () => {
@@ -352,7 +414,12 @@ describe('stored working copies', () => {
     postId: fc.constant(id),
     owner: fc.constantFrom('', 'ann', 'ben'),
     documents: fc.subarray(
-      ['a', 'b', 'c'].map((update) => ({ epoch: `0-0-0-${'0'.repeat(16)}`, update })),
+      ['a', 'b', 'c'].map((update) => ({
+        epoch: `0-0-0-${'0'.repeat(16)}`,
+        checkpoint: '',
+        since: '',
+        update,
+      })),
     ),
     snapshots: fc.tuple(entry('a'), entry('b')).chain((both) => fc.subarray(both)),
     atMs: fc.nat(2),
