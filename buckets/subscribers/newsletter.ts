@@ -20,6 +20,11 @@ export interface Announcement {
   readonly atMs: number
   /** False if the post was imported, backdated or previously public. */
   readonly isMailed: boolean
+  /**
+   * Marks a scheduled web-only post as not mailed for older versions, which ignore `webOnly`. This version ignores the
+   * entry, because the publisher can still choose email.
+   */
+  readonly isPlaceholder?: true
   /** When it became public. */
   readonly publishedMs?: number
   /** When its delivery period last restarted: by a resend, or because a slow delivery was still making progress. */
@@ -84,6 +89,7 @@ const schema: z.ZodType<NewsletterValue> = z.looseObject({
       id: z.string().min(1),
       atMs: timeMsSchema,
       isMailed: z.boolean(),
+      isPlaceholder: z.literal(true).exactOptional(),
       publishedMs: timeMsSchema.exactOptional(),
       renewedMs: timeMsSchema.exactOptional(),
     }),
@@ -95,6 +101,7 @@ const schema: z.ZodType<NewsletterValue> = z.looseObject({
 })
 
 function mergeAnnouncements(a: Announcement, b: Announcement): Announcement {
+  if (a.isPlaceholder !== b.isPlaceholder) return a.isPlaceholder ? b : a
   const publishedMs = firstTime(a.publishedMs, b.publishedMs)
   const renewedMs = lastTime(a.renewedMs, b.renewedMs)
   return withUnknown<Announcement>(a, b, {

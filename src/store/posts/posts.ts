@@ -140,7 +140,7 @@ async function afterWrite(
   const saved = { merge, changed }
   if (!changed) return { ...saved, post: merged.forAuthors, isTrailing: false }
   emit(postChange(merged))
-  if (merged.post.webOnly === true && isListed(merged.post, clock.nowMs())) {
+  if (merged.post.webOnly === true && isListed(merged.post, Infinity)) {
     // Older versions ignore `webOnly`, and would email the post once it is in the listings.
     await waitAtMost(clock, limits.derivedInlineMsMax, skipAnnouncement(merged.post), (error) => {
       log.write('warn', 'failed to mark a web-only post for servers of older versions', {

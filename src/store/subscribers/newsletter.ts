@@ -64,8 +64,11 @@ export function openNewsletter(options: NewsletterOptions): InternalNewsletter {
   const { clock, cluster, objects, listings, source, history, subscribers } = options
   const holder = freshId(clock, options.random)
 
-  const read = async (): Promise<NewsletterValue> =>
-    (await objects.readSource(newsletters, newsletterKey, 'edit'))?.value ?? initialState
+  const read = async (): Promise<NewsletterValue> => {
+    const stored = (await objects.readSource(newsletters, newsletterKey, 'edit'))?.value
+    if (stored === undefined) return initialState
+    return { ...stored, posts: stored.posts.filter(({ isPlaceholder }) => !isPlaceholder) }
+  }
 
   const change = (transform: (stored: NewsletterValue) => NewsletterValue): Promise<void> =>
     options.queue.run(`${newsletters.type}/${newsletterKey}`, async () => {
@@ -233,7 +236,9 @@ export function openNewsletter(options: NewsletterOptions): InternalNewsletter {
     async skipAnnouncement(post) {
       const ageMs = clock.nowMs() - dateMs(post)
       const isRecent = ageMs >= 0 && ageMs <= limits.emailRetryPeriodMs
-      if (isRecent && (await read()).isOn.value) await add([{ id: post.id, isMailed: false }])
+      const isPlaceholder = post.webOnly === true && ageMs < 0 && -ageMs < announcementRetentionMs
+      if ((isRecent || isPlaceholder) && (await read()).isOn.value)
+        await add([{ id: post.id, isMailed: false, ...(isPlaceholder && { isPlaceholder }) }])
     },
   }
 }

@@ -56,6 +56,7 @@ describe('announced posts', () => {
       id: fc.constantFrom('A', 'B', 'C'),
       atMs: time,
       isMailed: fc.boolean(),
+      isPlaceholder: fc.constant(true as const),
       publishedMs: time,
       renewedMs: time,
     },
