@@ -47,8 +47,8 @@ interface Outcome {
   readonly action?: 'tagged' | 'untagged' | 'renamed' | 'undone'
   /** The number of posts that were scheduled instead of published, because their date is in the future. */
   readonly scheduled?: number
-  /** The inverse change for each post. */
-  readonly undo: readonly (readonly [id: string, change: Change])[]
+  /** The inverse change for each post. One that republishes has the short id of the revision that it reverses. */
+  readonly undo: readonly (readonly [id: string, change: Change, revision?: string])[]
   /** Whether the rename, or its undo, has posts left to process. */
   readonly isMore?: boolean
   /** Undo data for a rename. It may affect thousands of posts, so they are identified from their histories. */
@@ -67,6 +67,9 @@ interface Renamed {
 }
 
 const purpose = 'many posts 1'
+
+/** The outcome travels in a URL, so it must be small. */
+const shortenRevision = (revision: string): string => hashId(revision).slice(0, 8)
 
 const verifyOutcome = ({ web }: AdminContext, sealed = ''): Outcome | undefined =>
   openSealed(purpose, sealed, web.config.secret) as Outcome | undefined
@@ -125,7 +128,7 @@ async function changeEach(
   confirmed?: readonly Target[],
 ): Promise<Outcome> {
   const { web, signedIn } = context
-  const undo: (readonly [string, Change])[] = []
+  const undo: Outcome['undo'][number][] = []
   let failed = 0
   let scheduled = 0
   await mapConcurrent(changes, limits.storeConcurrency, async ([id, change]) => {
@@ -152,7 +155,12 @@ async function changeEach(
     const saved = await web.blog.posts
       .save(id, { ...target?.content, ...input }, options)
       .catch(ignoreStoreError)
-    return saved === undefined ? failed++ : planned && undo.push([id, planned.back])
+    if (saved === undefined) return failed++
+    if (planned === undefined) return undefined
+    const { back } = planned
+    return undo.push(
+      back.status === 'published' ? [id, back, shortenRevision(saved.own.join('.'))] : [id, back],
+    )
   })
   return { changed: undo.length, failed, scheduled, undo }
 }
@@ -182,6 +190,37 @@ async function publishEach(
     context,
     ids.map((id) => [id, { ...input, ...decision }]),
     targets,
+  )
+}
+
+/** @returns the confirmation page, if republishing would send email or publish other people's later edits. */
+async function undoEach(
+  context: AdminFormContext,
+  undo: Outcome['undo'],
+): Promise<Outcome | Response> {
+  const posts = await mapConcurrent(undo, limits.storeConcurrency, ([id]) =>
+    readChangeable(context, id),
+  )
+  const saves = undo.flatMap(([id, { status }, revision], at) => {
+    const post = posts[at]
+    if (status !== 'published' || post === undefined || post.status === status) return []
+    return {
+      id,
+      post,
+      input: { status },
+      wasPublished: shortenRevision(post.revision) === revision,
+    }
+  })
+  const version = hashId(saves.map(({ post }) => post.revision))
+  const decision = saves.length === 0 ? {} : await confirmPublication(context, saves, { version })
+  if (decision instanceof Response) return decision
+  return changeEach(
+    context,
+    undo.map(([id, change]) => [
+      id,
+      change.status === 'published' ? { ...change, ...decision } : change,
+    ]),
+    posts.flatMap((post) => (post ? { post } : [])),
   )
 }
 
@@ -257,11 +296,9 @@ export async function applyBulkAction(context: AdminFormContext): Promise<Respon
   let outcome: Outcome
   if (form.has('undo')) {
     const { undo = [], renamed } = verifyOutcome(context, form.get('undo') ?? '') ?? {}
-    outcome = {
-      ...(await (renamed ? undoRename(context, renamed) : changeEach(context, undo))),
-      undo: [],
-      action: 'undone',
-    }
+    const result = await (renamed ? undoRename(context, renamed) : undoEach(context, undo))
+    if (result instanceof Response) return result
+    outcome = { ...result, undo: [], action: 'undone' }
     if (renamed !== undefined) view = { ...view, cursor: undefined, tag: renamed.from }
   } else if (view.tag !== undefined && name !== '') {
     outcome = { ...(await rename(context, view.tag, name)), action: 'renamed' }

@@ -25,6 +25,8 @@ export interface IntendedSave {
   readonly input: PostInput
   /** The accounts whose changes to the working copy are in `input`. */
   readonly writers?: readonly string[] | undefined
+  /** The saved content has been published before, so its authors' changes are not new. */
+  readonly wasPublished?: boolean
 }
 
 export interface Consequences {
@@ -46,13 +48,14 @@ export function maySendEmail({ email, action }: Consequences): boolean {
 /** The saved revisions of a draft are unpublished too. Tokens and imports are not people, so they do not count. */
 async function findOthers(
   { web, signedIn }: AdminContext,
-  { id, post, writers = [] }: IntendedSave,
+  { id, post, writers = [], wasPublished = false }: IntendedSave,
 ) {
   const { posts, authors } = web.blog
   const isDraft = post !== undefined && post.status !== 'published'
-  const history = isDraft
-    ? await posts.revisions(id, { limit: revisionsSearched }).catch(ignoreStoreError)
-    : undefined
+  const history =
+    isDraft && !wasPublished
+      ? await posts.revisions(id, { limit: revisionsSearched }).catch(ignoreStoreError)
+      : undefined
   const savers = (history?.revisions ?? [])
     .filter(({ changed }) => changed.includes('title') || changed.includes('body'))
     .flatMap((revision) => [revision.by, ...(revision.with ?? [])])

@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 
+import { newsletterKey, newsletters } from '../../../../../buckets/subscribers/newsletter.ts'
 import { createApp } from '../../../../../src/http/app.tsx'
 import { OperationError } from '../../../../../src/kernel/errors.ts'
 import type { Blog, PostInput } from '../../../../../src/store/blog/blog.ts'
@@ -10,6 +11,7 @@ import { realClock } from '../../../../support/real-clock.ts'
 import { sentForm } from '../../../../support/sent-form.ts'
 import { plainText, writerAt, type Server, type Writer } from '../../../../support/writers.ts'
 
+let riak: ReturnType<typeof memoryRiak>
 let blog: Blog
 let server: Server
 let ada: Writer
@@ -24,7 +26,8 @@ beforeEach(async () => {
     sendsMail: true,
   }
   sendLetter.mockReset().mockResolvedValue()
-  blog = await blogOn(memoryRiak(), { isSingleNode: true })
+  riak = memoryRiak()
+  blog = await blogOn(riak, { isSingleNode: true })
   server = createApp({ blog, clock, log: recordingLog(), config, sendLetter })
   ada = await writerAt(server, blog, 'ada')
   await blog.newsletter.setEnabled(true, 'ada')
@@ -172,7 +175,53 @@ describe('the publish step', () => {
   })
 })
 
+describe('undoing a bulk Unpublish', () => {
+  /** @returns a function that presses Undo. */
+  async function unpublish(id: string): Promise<() => Promise<Step>> {
+    const { headers } = await ada.post('/admin/posts', { do: 'draft', every: id })
+    const undo = new URL(headers.get('location')!, 'https://blog.example').searchParams.get('done')!
+    return () => submit('/admin/posts', new URLSearchParams({ undo }))
+  }
+
+  test('needs confirmation if the post would be emailed', async () => {
+    const id = await create({ status: 'published' })
+    const step = await (await unpublish(id))()
+    expect(await blog.posts.read(id)).toMatchObject({ status: 'draft' })
+    await step.confirm({ audience: 'web' })
+    expect(await blog.posts.read(id)).toMatchObject({ status: 'published', webOnly: true })
+  })
+
+  test('of another user’s post needs confirmation only if it was edited since', async () => {
+    await blog.newsletter.setEnabled(false, 'ada')
+    await writerAt(server, blog, 'ben')
+    const id = await create({ status: 'published' }, 'ben')
+    expect((await (await unpublish(id))()).status).toBe(303)
+    const undo = await unpublish(id)
+    await blog.posts.save(id, { body: 'Rye' }, { ifMatch: '*', mode: 'change', by: 'ben' })
+    const step = await undo()
+    expect(step.text).toContain('Includes changes by ben.')
+    await step.confirm()
+    expect(await blog.posts.read(id)).toMatchObject({ status: 'published', body: 'Rye' })
+  })
+})
+
 describe('web only', () => {
+  test('is recorded for older versions when a post is scheduled, and can still be changed', async () => {
+    const publishedAt = new Date(Date.now() + 86_400_000).toISOString()
+    const id = await create({ status: 'published', webOnly: true, publishedAt })
+    await expect
+      .poll(async () => {
+        const found = await riak.get({ type: 'sites', bucket: 'blog', key: newsletterKey }, {})
+        return newsletters.parse(found!.siblings[0]!.value)
+      })
+      .toMatchObject({ value: { posts: [{ id, isMailed: false }] } })
+    await blog.posts.save(
+      id,
+      { webOnly: false, publishedAt: null },
+      { ifMatch: '*', mode: 'change', by: 'ada' },
+    )
+    expect(await isEmailed(id)).toBe(true)
+  })
   test.each([true, undefined])('is %s in the API after a PUT that omits it', async (webOnly) => {
     const headers = {
       authorization: `Bearer ${await apiToken(blog)}`,
