@@ -21,12 +21,15 @@ const weights = {
   scheduleWebOnly: 1,
   scheduleEmail: 1,
   contribute: 4,
+  contributeDuringReview: 3,
   review: 2,
   approve: 2,
   unpublish: 1,
   read: 2,
 }
 const contributor = 'contributor'
+/** The number of submissions that all operations share, and of those reserved for `contributeDuringReview`. */
+const submissionCount = 3
 const audienceSchema = z.object({ webOnly: z.boolean().default(false) })
 
 function formRequest(headers: HeaderMap, post: Post, fields: Record<string, string>): HttpRequest {
@@ -40,7 +43,7 @@ function formRequest(headers: HeaderMap, post: Post, fields: Record<string, stri
 
 export const publishing: Workload<World> = defineWorkload(weights, async (fixture) => {
   const { client, token, session, world } = fixture
-  const submissions = await client.store(async (blog) => {
+  const allSubmissions = await client.store(async (blog) => {
     await blog.subscribers.importOne({
       email: 'reader@example.org',
       state: 'each',
@@ -51,14 +54,15 @@ export const publishing: Workload<World> = defineWorkload(weights, async (fixtur
       { name: contributor, role: 'contributor', password: initialPassword },
       administrator,
     )
-    const create = async (title: string) =>
-      (await blog.posts.create({ title, webOnly: true }, { by: contributor })).post.id
-    return [
-      await create('Submission A'),
-      await create('Submission B'),
-      await create('Submission C'),
-    ]
+    const ids: string[] = []
+    while (ids.length < 2 * submissionCount) {
+      const input = { title: `Submission ${ids.length}`, webOnly: true }
+      ids.push((await blog.posts.create(input, { by: contributor })).post.id)
+    }
+    return ids
   })
+  const submissions = allSubmissions.slice(0, submissionCount)
+  const untouched = allSubmissions.slice(submissionCount)
   const { cookies } = (
     await client.request(signInRequest(contributor, initialPassword))
   ).assertSuccess()
@@ -73,7 +77,7 @@ export const publishing: Workload<World> = defineWorkload(weights, async (fixtur
   const unreviewed = new Set<string>()
   /** The version of each submission that the publisher has open. */
   const opened = new Map<string, Post>()
-  for (const id of submissions)
+  for (const id of allSubmissions)
     opened.set(id, (await client.get(`/api/posts/${id}`, token)).parse(postSchema))
 
   const onPost =
@@ -84,6 +88,11 @@ export const publishing: Workload<World> = defineWorkload(weights, async (fixtur
     }
   const patch = (actor: Actor, post: Post, json: object, write = new Write(actor.label)) =>
     actor.send(write, savePostRequest('PATCH', token, post, json))
+  const contribute = (actor: Actor, post: Post, buttons: readonly string[]) => {
+    unreviewed.add(actor.word)
+    const form = { body: `${post.body}\n\n${actor.word}`, do: actor.choose.one(buttons) }
+    return actor.send(new Write(actor.label), formRequest(cookies, post, form))
+  }
   /** Always based on the first revision, so no choice has seen another. */
   const schedule = (isWebOnly: boolean) => async (actor: Actor) => {
     const write = contested.history.add(actor.label, {
@@ -124,14 +133,17 @@ export const publishing: Workload<World> = defineWorkload(weights, async (fixtur
       ),
       scheduleWebOnly: schedule(true),
       scheduleEmail: schedule(false),
-      contribute: onPost(submissions, (actor, post) => {
-        unreviewed.add(actor.word)
-        const form = {
-          body: `${post.body}\n\n${actor.word}`,
-          do: actor.choose.one(['keep', 'draft', 'submit', 'publish']),
-        }
-        return actor.send(new Write(actor.label), formRequest(cookies, post, form))
-      }),
+      contribute: onPost(submissions, (actor, post) =>
+        contribute(actor, post, ['keep', 'draft', 'submit', 'publish']),
+      ),
+      // Uses each draft once: an earlier retraction would protect the text, and a later review would excuse it.
+      async contributeDuringReview(actor) {
+        const post = opened.get(untouched.pop() ?? '')
+        if (post === undefined) return
+        await contribute(actor, post, ['publish'])
+        await contribute(actor, post, ['keep', 'submit'])
+        await patch(actor, post, { status: 'published' })
+      },
       review: onPost(submissions, (_actor, post) => void opened.set(post.id, post)),
       approve: onPost(submissions, (actor, latest) => {
         const post = actor.choose.one([latest, opened.get(latest.id) ?? latest])
@@ -145,7 +157,7 @@ export const publishing: Workload<World> = defineWorkload(weights, async (fixtur
     },
     async check(observer) {
       const { report } = observer
-      for (const id of submissions)
+      for (const id of allSubmissions)
         requireReviewed(observer, await observer.find(`/api/posts/${id}`))
       const emailed = world.services.emails.find(({ text }) => /Unannounced|Submission/i.test(text))
       report.require(
@@ -154,6 +166,15 @@ export const publishing: Workload<World> = defineWorkload(weights, async (fixtur
         'a web-only post is never emailed',
         emailed?.text ?? '',
       )
+      // Delivery pauses after a fault, often beyond the end of the run.
+      const { posts } = await observer.store((blog) => blog.newsletter.read())
+      for (const id of [...allSubmissions, ...webOnly.map((post) => post.id)])
+        report.require(
+          !posts.some((post) => post.id === id && post.isMailed),
+          'side-effects',
+          'a web-only post is never queued for email',
+          id,
+        )
       const stored = (await observer.find(`/api/posts/${contested.post.id}`, token))?.parse(
         audienceSchema,
       )

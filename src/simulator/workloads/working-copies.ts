@@ -15,7 +15,15 @@ import { Write } from '../model/history.ts'
 import { findMarkers, paragraphCount } from '../model/text.ts'
 import { defineWorkload, type Fixture, type Workload } from './workload.ts'
 
-const weights = { type: 10, publish: 2, editByApi: 2, reload: 1, discard: 1, restore: 1 }
+const weights = {
+  type: 8,
+  typeAndClose: 3,
+  publish: 3,
+  editByApi: 2,
+  reload: 1,
+  discard: 2,
+  restore: 1,
+}
 const tabCount = 2
 const reconnectRounds = 3
 /** Few enough that no snapshot is evicted. */
@@ -24,6 +32,8 @@ const discardsMax = 3
 type Send = (request: HttpRequest) => Promise<HttpResponse | undefined>
 
 class NoResponse extends Error {}
+
+const getEpoch = (version = ''): string => version.split('.')[0] ?? ''
 
 const asEdit =
   (actor: Actor): Send =>
@@ -80,6 +90,7 @@ class SharedPost {
   readonly savedByApi = new Set<string>()
   readonly discarded = new Set<string>()
   readonly restored = new Set<string>()
+  readonly discardedEpochs = new Set<string>()
   readonly #fixture: Fixture
   #opened = 0
 
@@ -122,6 +133,13 @@ class SharedPost {
       post.slug,
       copy?.basedOn.join('.') ?? '',
       post.revision,
+    )
+    // The check by words below misses discarded text that returns and is then published.
+    report.require(
+      !this.discardedEpochs.has(getEpoch(copy?.version)),
+      'retraction',
+      'a discarded working copy does not return',
+      describe(getEpoch(copy?.version)),
     )
     const recoverable = [body, conflicts, ...snapshots.map((snapshot) => snapshot.body)].join('\n')
     for (const word of this.typed)
@@ -186,6 +204,15 @@ export const workingCopies: Workload = defineWorkload(weights, async (fixture) =
         post.typed.add(actor.word)
         await tab.sync(asEdit(actor))
       },
+      // Nobody resends this text, so it survives only if the acknowledgement was true.
+      async typeAndClose(actor) {
+        const tab = await actor.store((blog) => post.openTab(blog))
+        if (tab === undefined) return
+        const { body } = tab.client
+        body.insert(choosePosition(actor, body.toJSON()), ` ${actor.word}`)
+        await tab.sync(asEdit(actor))
+        if (!tab.client.isPending) post.typed.add(actor.word)
+      },
       async publish(actor) {
         const tab = actor.choose.one(post.tabs)
         const shown = tab.client.capture()
@@ -233,8 +260,10 @@ export const workingCopies: Workload = defineWorkload(weights, async (fixture) =
       async discard(actor) {
         if (++discards > discardsMax) return
         const { copy, body } = actor.choose.one(post.tabs).client.capture()
-        if (await actor.send(new Write(actor.label), post.request('', { discard: 'yes', copy })))
-          for (const word of findMarkers(body)) post.discarded.add(word)
+        const request = post.request('', { discard: 'yes', copy })
+        if (!(await actor.send(new Write(actor.label), request))) return
+        post.discardedEpochs.add(getEpoch(copy))
+        for (const word of findMarkers(body)) post.discarded.add(word)
       },
       async restore(actor) {
         const found = await actor.store((blog) => post.read(blog).catch(ignoreStoreError))
