@@ -16,6 +16,7 @@ import { describeBlog } from './blog.ts'
 import { connectTo, forceAllReplicas, defaultToAllReplicas } from './connection.ts'
 import { describeModeration } from './moderation.ts'
 import { describeNodeOutage } from './node-loss.ts'
+import { describeRollingUpgrade } from './rolling-upgrade.ts'
 
 const live = inject('live')
 const { name, names, nodes } = live
@@ -71,6 +72,7 @@ describe(`on ${name}`, () => {
   )
 
   describeBlog(live)
+  describeRollingUpgrade(live)
   describeModeration(live)
   describeNodeOutage(live)
   describeFullOutage(live)

@@ -216,7 +216,10 @@ export interface RunningServer extends Run {
 }
 
 /** Starts `ringpost serve` and waits until it is ready. */
-export async function serve(env: Readonly<Record<string, string>>): Promise<RunningServer> {
+export async function serve(
+  env: Readonly<Record<string, string>>,
+  options: RunOptions = {},
+): Promise<RunningServer> {
   const port = await freePort()
   const pbPort = await freePort()
   const all = {
@@ -225,7 +228,7 @@ export async function serve(env: Readonly<Record<string, string>>): Promise<Runn
     RINGPOST_RIAK_HTTP_PORT: String(await freePort()),
     ...env,
   }
-  const server = run(['serve'], all)
+  const server = run(['serve'], all, options)
   const url = `http://127.0.0.1:${all.PORT}`
   await Promise.race([
     until(`${url} is ready`, 60_000, async () => (await fetch(`${url}/readyz`)).ok),
