@@ -51,7 +51,7 @@ test('pr=all fails every read during a partition, even after a successful one', 
   const { riak, app, send, path, commentPath } = await startCluster()
   await send('PUT', `${path}/draft`, { fields: {} })
   const reads = [
-    ...[path, `${path}/comments`, commentPath, '/api/settings'].map(
+    ...[path, `${path}/comments`, commentPath, '/api/settings', '/api/posts', '/api/tags/sea'].map(
       (url) => async () => app.request(`${url}?pr=all`),
     ),
     ...['siblings', 'conflicts', 'revisions', 'draft'].map(
