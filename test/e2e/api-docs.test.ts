@@ -1,4 +1,4 @@
-/** Runs the examples in `docs/api.md` against a server. */
+/** Runs the examples in `docs/api.md` and `docs/library.md` against a server. */
 
 import { spawnSync } from 'node:child_process'
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
@@ -8,20 +8,21 @@ import { expect, test } from 'vitest'
 import { createToken, ringpost, serve, stage, until } from '../support/program.ts'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
-const page = readFileSync(join(root, 'docs/api.md'), 'utf8')
-const examples = (language: string): readonly string[] =>
-  [...page.matchAll(new RegExp(`\`\`\`${language}\\n([^]*?)\`\`\``, 'g'))].map(
-    ([, text = '']) => text,
-  )
+const examples = (page: string, language: string): readonly string[] =>
+  [
+    ...readFileSync(join(root, page), 'utf8').matchAll(
+      new RegExp(`\`\`\`${language}\\n([^]*?)\`\`\``, 'g'),
+    ),
+  ].map(([, text = '']) => text)
 const { env, path, remember } = stage('api-page')
 
-test('the JavaScript example in docs/api.md publishes a post', async () => {
+test('the first example in docs/library.md publishes a post', async () => {
   const server = remember(await serve(env()))
   const [, riak = ''] = /^Riak +(\S+)/m.exec(server.output()) ?? []
   mkdirSync(join(path(), 'node_modules'))
   symlinkSync(root, join(path(), 'node_modules/ringpost'))
   const program = join(path(), 'hello.mjs')
-  writeFileSync(program, examples('js').join('').replace('127.0.0.1:8087', riak))
+  writeFileSync(program, examples('docs/library.md', 'js')[0]!.replace('127.0.0.1:8087', riak))
   const { status, stderr } = spawnSync('node', [program], { encoding: 'utf8' })
   expect(status, stderr).toBe(0)
   await until('the front page has the post', 30_000, async () =>
@@ -52,7 +53,7 @@ test('every curl example in docs/api.md succeeds', async ({ skip }) => {
     'curl() { command curl --silent --show-error --fail-with-body "$@"; }',
     `npx() { shift; ${process.execPath} ${ringpost} "$@"; }`,
     `admin=${admin}`,
-    ...examples('sh'),
+    ...examples('docs/api.md', 'sh'),
   ]
   const text = script
     .join('\n')
