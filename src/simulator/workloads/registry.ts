@@ -6,6 +6,7 @@ import { changes } from './changes.ts'
 import { comments } from './comments.ts'
 import { deliveries } from './deliveries.ts'
 import { faults } from './faults.ts'
+import { heartbeats } from './heartbeats.ts'
 import { maintenance } from './maintenance.ts'
 import { media } from './media.ts'
 import { newPosts } from './new-posts.ts'
@@ -35,6 +36,7 @@ export const workloads: ReadonlyMap<string, Workload<World>> = new Map(
     workingCopies,
     changes,
     webhooks,
+    heartbeats,
     maintenance,
     faults,
   }),
