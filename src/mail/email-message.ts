@@ -28,3 +28,7 @@ export interface SubscriberTemplates {
   /** One full post or a digest. @returns a function that personalises the email for a reader. */
   posts(posts: readonly PostView[]): Promise<(reader: string) => EmailMessage>
 }
+
+/** `mailbox_error` concerns one recipient. `failed` may affect all email: the connection, the login or a quota. */
+export const emailResults = ['accepted', 'mailbox_error', 'failed'] as const
+export type EmailResult = (typeof emailResults)[number]

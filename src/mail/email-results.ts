@@ -1,11 +1,8 @@
 /** Classifies the result of each attempt to send an email, for the metrics. */
 
+import type { EmailResult } from './email-message.ts'
 import { EmailDeferred, EmailRejected, MailboxMissing, type Mailer } from './mailer.ts'
 import { isAboutMailbox } from './smtp-replies.ts'
-
-/** `mailbox_error` concerns one recipient. `failed` may affect all email: the connection, the login or a quota. */
-export const emailResults = ['accepted', 'mailbox_error', 'failed'] as const
-export type EmailResult = (typeof emailResults)[number]
 
 function classifyFailure(error: unknown): EmailResult {
   const isReply = error instanceof EmailRejected || error instanceof EmailDeferred

@@ -4,7 +4,7 @@ import { Counter, Gauge, type Registry } from 'prom-client'
 
 import { limits } from '../../kernel/limits.ts'
 import type { Clock } from '../../kernel/ports.ts'
-import { emailResults, type EmailResult } from '../../mail/email-results.ts'
+import { emailResults, type EmailResult } from '../../mail/email-message.ts'
 import { addSampled, otherSites, type Sample } from './gauges.ts'
 
 /** Inactive sites are counted once per maintenance round. A count that is older than this is of a removed site. */
