@@ -105,7 +105,7 @@ test(
   async ({ skip }) => {
     skip(
       process.env['RINGPOST_LIVE_ALERTS'] !== '1',
-      'takes half an hour: set RINGPOST_LIVE_ALERTS=1',
+      'takes about 15 minutes: set RINGPOST_LIVE_ALERTS=1',
     )
     const lab = await startCluster()
     const nodes = (await lab.addresses()).slice(0, 3)
