@@ -168,7 +168,7 @@ describe.runIf(hasNginx || process.env['CI'] !== undefined)(
       )
       await expect.poll(receiver.output, patiently).toContain('Listening')
       expect((await fetch(hook.url, { method: 'POST', body: '{}' })).status).toBe(401)
-      const pages = [path, '/', '/feed.xml']
+      const pages = [path, '/', '/feed.atom']
       for (const url of pages) expect((await waitForHit(url)).body).toContain('Boats')
       await api('PATCH', `/api/posts/${post.id}`, { status: 'draft' })
       for (const url of pages)
@@ -193,7 +193,7 @@ describe.runIf(hasNginx || process.env['CI'] !== undefined)(
         body: '%PDF',
       })
       await waitForHit(path)
-      await waitForHit('/feed.xml')
+      await waitForHit('/feed.atom')
       const other = await createPost(first.url, authorization.slice('Bearer '.length), {
         title: 'Other',
       })
@@ -220,7 +220,7 @@ describe.runIf(hasNginx || process.env['CI'] !== undefined)(
         .toBe('1')
       expect((await nginx.send(otherPath)).cache).not.toBe('HIT')
       await second.kill()
-      for (const url of [media, '/feed.xml']) expect((await nginx.send(url)).status).toBe(502)
+      for (const url of [media, '/feed.atom']) expect((await nginx.send(url)).status).toBe(502)
     })
   },
 )
