@@ -270,10 +270,36 @@ const entrySchema = defineResponse(
   { ...optional(postJsonFields), ...entryFields },
 )
 
-/** Declares no properties, because generated clients would then type every field of every list as optional. */
-const selectionSchema = z.object({}).meta({
-  description: 'With `fields`: `id` and the selected fields of `Post`.',
-})
+/** Generators type a field with a default as present. Without these, every field of every list would become optional. */
+const placeholders: Readonly<Record<string, unknown>> = {
+  slug: '',
+  url: '',
+  unlisted: false,
+  title: '',
+  summary: '',
+  tags: [],
+  tagNames: [],
+  status: 'published',
+  kind: 'post',
+  author: '',
+  publishedAt: null,
+  updatedAt: '1970-01-01T00:00:00Z',
+  revision: '',
+} satisfies Omit<PostEntryJson, 'id'>
+
+const selectionSchema = defineResponse(
+  'PostSelection',
+  'With `fields`: only `id` and the selected fields. The defaults are placeholders, and are not sent.',
+  {
+    ...Object.fromEntries(
+      Object.entries(optional(postJsonFields)).map(([name, schema]) => [
+        name,
+        name in placeholders ? schema.meta({ default: placeholders[name] }) : schema,
+      ]),
+    ),
+    id: idSchema,
+  },
+)
 
 export const deliverySchema: z.ZodType<DeliveryRecord> = defineResponse(
   'Delivery',
