@@ -32,7 +32,9 @@ function runNode(...args: readonly string[]): string {
 
 test('the five examples pass', () => {
   // One process loads and warms up the sources once.
-  const imports = readdirSync('examples').map((name) => `import './${name}'\n`)
+  const imports = readdirSync('examples')
+    .filter((name) => name.endsWith('.test.mjs'))
+    .map((name) => `import './${name}'\n`)
   writeFileSync(join(project.path, 'all.mjs'), imports.join(''))
   expect(runNode('--test', '--test-reporter=tap', 'all.mjs')).toContain('# pass 5\n')
 })
