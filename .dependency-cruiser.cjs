@@ -385,7 +385,7 @@ module.exports = {
       name: 'src/http imports only the email definitions from src/mail',
       severity: 'error',
       from: { path: '^src/http/' },
-      to: { path: '^src/mail/(?!email-(message|results)\\.ts)' },
+      to: { path: '^src/mail/(?!email-message\\.ts)' },
     },
     {
       name: "the simulator's model shares no code with the product",

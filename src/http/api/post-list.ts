@@ -4,7 +4,7 @@ import type { Context } from 'hono'
 
 import { isListed, isPublic } from '../../../buckets/post-fields.ts'
 import type { PostEntry, PostQueryPage, PostView } from '../../store/blog/blog.ts'
-import { allowCaching } from '../cache/api-cache.ts'
+import { allowCaching } from './response-cache.ts'
 import type { AppContext } from '../context/app-context.ts'
 import { readEntries } from '../queries/read-entries.ts'
 import type { Env } from '../request/env.ts'

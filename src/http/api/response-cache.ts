@@ -11,7 +11,7 @@ import { LRUCache } from 'lru-cache'
 import type { AppContext } from '../context/app-context.ts'
 import type { Env } from '../request/env.ts'
 import { matchesIfNoneMatch } from '../request/headers.ts'
-import { headerReader } from './serve-page.ts'
+import { headerReader } from '../cache/serve-page.ts'
 
 /** The memory limits for the first site and for each additional one. */
 const cacheBytesMax = { first: 16_777_216, additional: 1_048_576 }
