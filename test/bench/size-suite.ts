@@ -149,7 +149,11 @@ async function measureStart(context: Context, { data, report }: Blog): Promise<R
 export async function waitForSearchIndex({ url }: RunningServer): Promise<void> {
   const deadlineMs = performance.now() + indexTimeoutMs
   // Poll with a rare word, so that the query does not slow down indexing.
-  while (!(await fetchText(`${url}/api/search?q=${sizeWord(30_000)}`)).includes('"isWhole":true')) {
+  for (;;) {
+    const response = await fetch(`${url}/api/search?q=${sizeWord(30_000)}`)
+    if ((await response.text()).includes('"isWhole":true')) return
+    if (!response.ok && response.status !== 503)
+      throw new Error(`search responded with ${response.status}`)
     if (performance.now() > deadlineMs) throw new Error('timed out waiting for the search index')
     await rest(200)
   }
