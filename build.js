@@ -61,7 +61,7 @@ async function build() {
 /** Hashes the compiled code and the lockfile. Unlike a commit ID, this covers local changes and needs no Git. */
 function writeBuildId() {
   const hash = createHash('sha256')
-  for (const name of readdirSync(staging, { recursive: true }).sort()) {
+  for (const name of readdirSync(staging, { recursive: true }).map(String).sort()) {
     if (/\.(?:js|json|css|erl)$/.test(name)) hash.update(readFileSync(join(staging, name)))
   }
   const lockfile = fromRoot('package-lock.json')

@@ -53,7 +53,7 @@ const app = new Hono().post('*', bodyLimit({ maxSize: 65_536 }), async (c) => {
   if (!webhooks.some((webhook) => isSignedBy(webhook, body, c.req.header())))
     return c.text('The signature matches none of WEBHOOK_SECRETS.', 401)
   repeats.forEach(clearTimeout)
-  repeats = repeatDelaysMs.map((ms) => setTimeout(purge, ms))
+  repeats = repeatDelaysMs.map((ms) => setTimeout(() => void purge(), ms))
   return c.body(null, (await purge()) ? 204 : 500)
 })
 

@@ -52,11 +52,12 @@ async function submitComment() {
   notice.textContent = isPublished ? 'Comment posted.' : 'Your comment is awaiting moderation.'
 }
 
-form.addEventListener('submit', async (event) => {
+form.addEventListener('submit', (event) => {
   event.preventDefault()
   button.disabled = true
-  await submitComment().catch(showError)
-  button.disabled = false
+  void submitComment()
+    .catch(showError)
+    .finally(() => (button.disabled = false))
 })
 
 await loadComments().catch(showError)

@@ -158,11 +158,13 @@ describe('bucket types', () => {
       .filter((entry) => entry.isDirectory() && entry.name !== 'text')
       .map((entry) => entry.name)
     const storedInSites = [
+      'changes',
       'collaboration',
       'erasures',
       'imports',
       'subscribers',
       'views',
+      'webhooks',
       'webmentions',
     ]
     expect([...bucketTypes.map(({ type }) => type), ...storedInSites].sort()).toEqual(
