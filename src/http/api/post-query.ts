@@ -28,7 +28,7 @@ export interface PostListQuery extends PostReadQuery, Paging {
   readonly type?: string
   readonly from?: string
   readonly before?: string
-  readonly order?: DateOrder
+  readonly order?: DateOrder | 'desc' | 'asc'
   readonly status?: (typeof statusFilters)[number]
   readonly find?: string
   readonly by?: string
@@ -86,7 +86,7 @@ const listParams = {
   from: dateFilter('from', 'Only posts published at or after this time.'),
   before: dateFilter('before', 'Only posts published before this time.'),
   order: z
-    .enum(dateOrders, { error: 'order must be newest or oldest.' })
+    .enum([...dateOrders, 'desc', 'asc'], { error: 'order must be newest (desc) or oldest (asc).' })
     .describe('The order by publication date, `newest` by default. Not available with `status`.')
     .exactOptional(),
   view: z
@@ -142,11 +142,12 @@ export function toStoreQuery(query: PostListQuery): PostQuery {
   if ((fromMs ?? -Infinity) >= (beforeMs ?? Infinity)) {
     reject('The date range is empty: from is inclusive and before is exclusive.')
   }
+  const order = query.order === 'desc' ? 'newest' : query.order === 'asc' ? 'oldest' : query.order
   if (status !== undefined) {
     if (query.order) reject('order cannot be combined with status. Omit status to sort by date.')
-    return { ...query, fromMs, beforeMs }
+    return { ...query, order, fromMs, beforeMs }
   }
   if (find !== '') reject('find requires status. To search public posts, use /api/search?q=.')
   if (by !== '' && author !== undefined) reject('Without status, send either author or by.')
-  return { ...query, fromMs, beforeMs, author: by === '' ? author : by }
+  return { ...query, order, fromMs, beforeMs, author: by === '' ? author : by }
 }

@@ -30,6 +30,8 @@ describe('post filters', () => {
   test.each([
     ['', 'boats cake soup'],
     ['order=oldest', 'soup cake boats'],
+    ['order=asc', 'soup cake boats'],
+    ['order=desc', 'boats cake soup'],
     ['slug=Boats', 'boats'],
     ['slug=ships', 'boats'],
     ['slug=about', 'about'],
