@@ -43,7 +43,7 @@ async function applyChanges(state: State): Promise<State> {
       if (type !== 'post') continue
       const post = action === 'deleted' ? undefined : await fetchPost(id)
       if (post && !post.unlisted && post.kind === 'post') state.posts[id] = post
-      else delete state.posts[id]
+      else Reflect.deleteProperty(state.posts, id)
     }
     state.cursor = data.next
     if (!data.hasMore) return state
