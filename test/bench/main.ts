@@ -9,6 +9,7 @@ import { resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { isComparisonChild, measureInTurn, takeTurn, sendResults } from './against.ts'
 import { apiSuite } from './api-suite.ts'
+import { changesSuite } from './changes-suite.ts'
 import { clusterSuite } from './cluster-suite.ts'
 import { mapReduceSuite } from './mapreduce-suite.ts'
 import { loadSuite } from './load-suite.ts'
@@ -45,6 +46,7 @@ const suites: readonly Suite[] = [
   clusterSuite,
   loadSuite,
   sizeSuite,
+  changesSuite,
   peerSuite,
   mailSuite,
   collaborationSuite,
@@ -169,10 +171,11 @@ async function main(): Promise<number> {
     results.push(result)
   }
   const failures: Failure[] = []
-  // The merge suite does not start the CLI, so it cannot measure another revision.
+  // Two suites do not start the CLI, so they cannot measure another revision.
   const wanted = suites.filter(
     (suite) =>
-      !(isComparisonChild() && suite === mergeSuite) && !(only.length === 0 && suite.isExtra),
+      !(isComparisonChild() && [mergeSuite, changesSuite].includes(suite)) &&
+      !(only.length === 0 && suite.isExtra),
   )
   for (const suite of wanted.filter((suite) => suite.names.some(wants))) {
     const failure = await runSuite(suite, {
