@@ -98,7 +98,12 @@ export async function show(context: AdminContext): Promise<Response> {
   // Statistics on automatic maintenance and manual backups.
   const maintenanceStats = [
     { name: messages.lastBackup, value: formatTime(backupMs) },
-    { name: messages.indexesChecked, value: formatTime(verifiedMs) },
+    {
+      name: messages.indexesChecked,
+      value: formatTime(
+        job?.state === 'completed' ? Math.max(verifiedMs ?? 0, job.updatedAtMs) : verifiedMs,
+      ),
+    },
     { name: messages.siblingsMerged, value: locale.number(web.blog.siblings().merges) },
     { name: messages.indexRepairs, value: locale.number(web.blog.sweeper.healed()) },
   ]

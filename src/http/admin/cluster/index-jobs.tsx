@@ -37,7 +37,7 @@ export function IndexJobs({ job }: { job: IndexJob | undefined }): Child {
       <h2 id="indexes">{messages.title}</h2>
       <p>{messages.intro}</p>
       {job === undefined ? null : <JobStatus job={job} />}
-      <form method="post" action={path} class="bar">
+      <form method="post" action={path} class="acts">
         {jobTypes.map((type) => (
           <button type="submit" name="do" value={type} disabled={job?.state === 'running'}>
             {messages[type].button}

@@ -42,5 +42,7 @@ test('the cluster page starts a rebuild and shows its result', async () => {
     return (await app.get('/admin/cluster', headers)).text()
   }
   await expect.poll(readPage, { timeout: 20_000 }).toContain('Rebuild completed')
+  // Only the backup has never run.
+  expect((await readPage()).match(/>never</g)).toHaveLength(1)
   expect(await findHtmlErrors(await readPage())).toEqual([])
 })
