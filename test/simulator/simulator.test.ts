@@ -99,14 +99,14 @@ describe('ringpost simulate', () => {
       '--seeds',
       '2',
       '--from',
-      '2',
+      '5',
       ...partitioned.slice(2),
       '--quorums',
       'strict',
     )
     expect(runs.map(({ seed, violations }) => [seed, violations])).toEqual([
-      [2, []],
-      [3, []],
+      [5, []],
+      [6, []],
     ])
     expect(unavailable).toBeGreaterThan(10)
     expect(code).toBe(0)
