@@ -220,7 +220,9 @@ describe.runIf(hasNginx || process.env['CI'] !== undefined)(
         .toBe('1')
       expect((await nginx.send(otherPath)).cache).not.toBe('HIT')
       await second.kill()
-      for (const url of [media, '/feed.atom']) expect((await nginx.send(url)).status).toBe(502)
+      expect((await nginx.send('/feed.atom')).status).toBe(502)
+      // The 404 may still be cached.
+      expect((await nginx.send(media)).status).toBeOneOf([404, 502])
     })
   },
 )

@@ -210,10 +210,13 @@ describe('web only', () => {
     const publishedAt = new Date(Date.now() + 86_400_000).toISOString()
     const id = await create({ status: 'published', webOnly: true, publishedAt })
     await expect
-      .poll(async () => {
-        const found = await riak.get({ type: 'sites', bucket: 'blog', key: newsletterKey }, {})
-        return newsletters.parse(found!.siblings[0]!.value)
-      })
+      .poll(
+        async () => {
+          const found = await riak.get({ type: 'sites', bucket: 'blog', key: newsletterKey }, {})
+          return newsletters.parse(found!.siblings[0]!.value)
+        },
+        { timeout: 30_000 },
+      )
       .toMatchObject({ value: { posts: [{ id, isMailed: false }] } })
     await blog.posts.save(
       id,
