@@ -1,7 +1,7 @@
 /**
  * `load.mix`, `load.peak` and `load.memory`: a complete blog under heavy mixed traffic.
  *
- *     posts ─▶ ringpost import ─▶ data ─▶ ringpost serve ◀─ 64 connections: pages, feeds, searches, comments
+ *     posts ─▶ ringpost import ─▶ data ─▶ ringpost serve ◀─ pages, feeds, searches, comments
  *                                             └ resident memory, sampled meanwhile
  *
  * `load.mix` is a closed loop that measures throughput. `load.peak` is an open loop at 60% of that throughput that
@@ -26,7 +26,9 @@ import { type Round, median, pairRounds, summarise, throughput } from './statist
 import { type Worker, startWorker } from './worker.ts'
 
 const weights: Weights = { home: 50, post: 30, tag: 10, feed: 6, search: 3, comment: 1 }
-const connections = 64
+/** Closed-loop clients pile up on search, the slowest request. With more, a slow machine sheds searches. */
+const mixConnections = 16
+const peakConnections = 64
 /** A share of the measured capacity, because a fixed rate overloads a slow machine and idles a fast one. */
 const peakShare = 0.6
 /** Without `TEST_CORPUS`, about as many posts are generated. */
@@ -63,7 +65,8 @@ export const loadSuite: Suite = {
     cleanUp(server.stop)
     const fixture = await prepare(context, server)
     logProgress('load: warming up')
-    assertServed(await fixture.load.call('round', { ...roundOptions(0), seconds: warmUpSeconds }))
+    // Statuses are not checked yet: with cold caches, a slow machine sheds some searches.
+    await fixture.load.call('round', { ...roundOptions(0), seconds: warmUpSeconds })
     await fixture.floor.call('round', roundOptions(0))
     const capacity = await measureMix(context, fixture)
     if (wants('load.peak') || wants('load.memory')) await measurePeak(context, fixture, capacity)
@@ -112,7 +115,7 @@ async function prepare({ logProgress, cleanUp }: Context, server: RunningServer)
 }
 
 function roundOptions(round: number): MixOptions {
-  return { weights, connections, seconds: roundSeconds, seed: 1 + round }
+  return { weights, connections: mixConnections, seconds: roundSeconds, seed: 1 + round }
 }
 
 /** @returns the server's capacity in requests per second. */
@@ -137,6 +140,7 @@ async function measurePeak(context: Context, fixture: Fixture, capacity: number)
   )
   const rounds = Array.from({ length: Math.ceil(loadSeconds / roundSeconds) }, (_, round) => ({
     ...roundOptions(1 + mixRounds + round),
+    connections: peakConnections,
     perSecond,
   }))
   const memory = watchMemory(fixture.server.pid, loadSeconds < 120 ? 1_000 : 5_000)

@@ -1,6 +1,6 @@
 /** Formats results as a table or as JSON. */
 
-import { type Pair, percentile } from './statistics.ts'
+import { type Pair, median, percentile } from './statistics.ts'
 
 /** Units for which higher is better. For all others, lower is better. */
 const rates = new Set<Unit>(['ops/s', 'requests/s', 'posts/s', 'seeds/min'])
@@ -137,11 +137,12 @@ function computeSpeedup(
   return { speed, cpu: other.cpuMicros / own.cpuMicros }
 }
 
-/** The first and third quartile of the rounds' ratios. */
-function formatSpread({ pairs = [], unit }: TableResult): string {
-  if (pairs.length < 2) return '1 run'
+/** The median and the quartiles of the rounds' ratios. Unlike a ratio of medians, they ignore drift in machine speed. */
+function formatRatio(result: TableResult): readonly [ratio: string, spread: string] {
+  const { pairs = [result], unit } = result
   const ratios = pairs.map((pair) => ratio({ ...pair, unit })).sort((a, b) => a - b)
-  return [0.25, 0.75].map((share) => percentile(ratios, share).toFixed(2)).join('–')
+  const quartiles = [0.25, 0.75].map((share) => percentile(ratios, share).toFixed(2))
+  return [median(ratios).toFixed(2), pairs.length < 2 ? '1 run' : quartiles.join('–')]
 }
 
 const heading = ['name', 'value', 'unit', 'p50 ms', 'p99 ms', 'floor', 'ratio', 'spread', 'CPU µs']
@@ -156,7 +157,7 @@ export function formatTable(results: readonly TableResult[]): string {
     formatNumber(result.p99),
     formatNumber(result.floor),
     // The baseline for memory growth is 0, so it has no ratio.
-    ...(result.floor === 0 ? ['', ''] : [ratio(result).toFixed(2), formatSpread(result)]),
+    ...(result.floor === 0 ? ['', ''] : formatRatio(result)),
     result.cpuMicros === undefined ? '' : formatNumber(result.cpuMicros),
   ])
   return formatRows(heading, rows, new Set([0, 2]))
