@@ -5,23 +5,31 @@
  * Source: Damerau 1964, Levenshtein 1966 (optimal string alignment).
  */
 
-/** @returns any number above `max` if the distance is larger. */
+/**
+ * Tries each kind of edit at the first difference. For one or two edits, this is much faster than filling a matrix.
+ *
+ * @param max - must be small, because the cost grows with 4^max.
+ * @returns any number above `max` if the distance is larger.
+ */
 export function distanceWithin(max: number, a: string, b: string): number {
-  if (Math.abs(a.length - b.length) > max) return max + 1
-  let twoAbove: readonly number[] = []
-  let above = [0]
-  while (above.length <= b.length) above.push(above.length)
-  for (let i = 0; i < a.length; i++) {
-    const row = [i + 1]
-    for (let j = 0; j < b.length; j++) {
-      const changed = (above[j] ?? 0) + (a[i] === b[j] ? 0 : 1)
-      const swapped = a[i] === b[j - 1] && a[i - 1] === b[j] ? (twoAbove[j - 1] ?? 0) + 1 : changed
-      row.push(Math.min(changed, swapped, (above[j + 1] ?? 0) + 1, (row[j] ?? 0) + 1))
-    }
-    // Stop early, because the minimum distance never decreases in later rows.
-    if (row.every((distance) => distance > max)) return max + 1
-    twoAbove = above
-    above = row
+  return suffixDistance(max, a, 0, b, 0)
+}
+
+function suffixDistance(max: number, a: string, i: number, b: string, j: number): number {
+  const lengthDifference = Math.abs(a.length - i - (b.length - j))
+  if (lengthDifference > max) return max + 1
+  while (i < a.length && j < b.length && a.charCodeAt(i) === b.charCodeAt(j)) {
+    i++
+    j++
   }
-  return above[b.length] ?? 0
+  if (i === a.length || j === b.length) return lengthDifference
+  if (max === 0) return 1
+  const isSwapped = a[i] === b[j + 1] && a[i + 1] === b[j]
+  const rest = Math.min(
+    suffixDistance(max - 1, a, i + 1, b, j + 1),
+    suffixDistance(max - 1, a, i + 1, b, j),
+    suffixDistance(max - 1, a, i, b, j + 1),
+    isSwapped ? suffixDistance(max - 1, a, i + 2, b, j + 2) : max,
+  )
+  return rest + 1
 }
