@@ -13,7 +13,7 @@ import {
 } from '../../../buckets/media/bucket.ts'
 import type { MediaValue } from '../../../buckets/media/bucket.ts'
 import { termRange } from '../../../buckets/bucket.ts'
-import type { Pace } from '../../kernel/background-pace.ts'
+import { mapPaced, type Pace } from '../../kernel/background-pace.ts'
 import { formatLocation } from '../../kernel/location.ts'
 import { containsAll, parseSearchTerms } from '../../kernel/text.ts'
 import { unindexedKeys } from '../../riak/index-pages.ts'
@@ -64,7 +64,12 @@ export async function libraryDifferences(
   pace: Pace,
 ): Promise<readonly IndexDifference[]> {
   const hashes = await findUnindexed(library, pace)
-  return hashes.map((hash) => ({
+  // Riak lists the key of an erased file until its tombstone is reaped.
+  const existing = await mapPaced(pace, hashes, async (hash) => {
+    const found = await library.objects.fetch(library.objects.at(mediaBucket.type, hash), 'edit')
+    return found?.siblings.some(({ isTombstone }) => !isTombstone) === true ? [hash] : []
+  })
+  return existing.flat().map((hash) => ({
     kind: 'missing',
     object: formatLocation({ type: mediaBucket.type, bucket: library.site, key: hash }),
     id: hash,

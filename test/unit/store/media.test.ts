@@ -251,6 +251,14 @@ describe('the media library', () => {
     expect(await names(blog)).toEqual(['a.png'])
   })
 
+  test('verify ignores the tombstone of an erased file', async () => {
+    const riak = memoryRiak()
+    const blog = await blogOn(riak)
+    const { file } = await blog.media.put({ ...metadata, bytes: imageBytes(10) })
+    await riak.delete({ type: 'media', bucket: 'blog', key: file.hash })
+    expect(await blog.jobs.verify()).toEqual([])
+  })
+
   test('has unindexed legacy files reported by verify and added by rebuild', async () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
