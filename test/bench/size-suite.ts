@@ -8,7 +8,6 @@
 
 import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { setTimeout as rest } from 'node:timers/promises'
 import { systemClock } from '../../src/runtime/system-clock.ts'
 import type { HttpLoad } from './http-load.ts'
 import { makeStore } from './generate-store.ts'
@@ -17,6 +16,7 @@ import { watchMemory } from './memory.ts'
 import { createToken } from './pages-suite.ts'
 import type { Context, Suite } from './suite.ts'
 import { type RunningServer, freshFolder, startNode, startProgram, startServe } from './program.ts'
+import { waitForIndex } from './search-index.ts'
 import type { Unit } from './report.ts'
 import { sizeId, sizeSlug, sizeTag, sizeWord } from './size-posts.ts'
 import { median, percentile } from './statistics.ts'
@@ -146,17 +146,9 @@ async function measureStart(context: Context, { data, report }: Blog): Promise<R
   return server
 }
 
-export async function waitForSearchIndex({ url }: RunningServer): Promise<void> {
-  const deadlineMs = performance.now() + indexTimeoutMs
+export function waitForSearchIndex({ url }: RunningServer): Promise<void> {
   // Poll with a rare word, so that the query does not slow down indexing.
-  for (;;) {
-    const response = await fetch(`${url}/api/search?q=${sizeWord(30_000)}`)
-    if ((await response.text()).includes('"isWhole":true')) return
-    if (!response.ok && response.status !== 503)
-      throw new Error(`search responded with ${response.status}`)
-    if (performance.now() > deadlineMs) throw new Error('timed out waiting for the search index')
-    await rest(200)
-  }
+  return waitForIndex(`${url}/api/search?q=${sizeWord(30_000)}`, indexTimeoutMs)
 }
 
 async function fetchText(endpoint: string, init?: RequestInit): Promise<string> {
