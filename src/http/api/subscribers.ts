@@ -7,14 +7,14 @@ import { InvalidInputError, OperationError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { isEmailAddress } from '../../kernel/text.ts'
 import type { Subscriber } from '../../store/blog/blog.ts'
+import { subscriberStates } from '../../store/blog/subscriber-operations.ts'
 import type { AppContext } from '../context/app-context.ts'
 import { requireFound, WebError } from '../request/problem.ts'
 import { endpoint, paging, type Endpoint } from './endpoint.ts'
 import { defineRequest, defineResponse, nextSchema, timeSchema } from './schema-names.ts'
 
-const states = ['each', 'weekly', 'unconfirmed', 'left', 'dropped'] as const
 const stateSchema = z
-  .enum(states, { error: `state must be one of ${states.join(', ')}.` })
+  .enum(subscriberStates, { error: `state must be one of ${subscriberStates.join(', ')}.` })
   .describe(
     '`each` gets every post and `weekly` a digest. `left` has unsubscribed, and `dropped` is undeliverable.',
   )

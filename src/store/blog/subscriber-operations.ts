@@ -32,6 +32,9 @@ export type {
 
 export type SubscriberState = Subscription | 'unconfirmed'
 
+/** In display order. */
+export const subscriberStates = ['each', 'weekly', 'unconfirmed', 'left', 'dropped'] as const
+
 export interface Subscriber {
   /** Opaque id of the email address, for use in links. */
   readonly reader: string

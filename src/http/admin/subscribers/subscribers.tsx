@@ -5,6 +5,7 @@ import type { Child } from 'hono/jsx'
 import { isEmailHash, hashEmail } from '../../../../buckets/subscribers/reader.ts'
 import { isFrequency } from '../../../../buckets/subscribers/subscriber.ts'
 import type { Subscriber, SubscriberState } from '../../../store/blog/blog.ts'
+import { subscriberStates } from '../../../store/blog/subscriber-operations.ts'
 import { useAdminMessages, useLocale } from '../../i18n/locale.ts'
 import { fill, fillWith } from '../../i18n/messages.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
@@ -18,7 +19,6 @@ import { importSubscribers, type SubscriberImport } from './import-subscribers.t
 export const path = '/admin/subscribers'
 export const filePath = '/admin/subscribers/csv'
 
-const states = ['each', 'weekly', 'unconfirmed', 'left', 'dropped'] as const
 const pageLength = 50
 
 /** Lists the subscribers in one state, or looks up the email address in the search field. */
@@ -39,12 +39,12 @@ export async function show(
   const { web, c, locale } = context
   const { blog } = web
   const { subscribers: messages, lists, menu } = locale.admin
-  const state = states.find((each) => each === c.req.query('state')) ?? 'each'
+  const state = subscriberStates.find((each) => each === c.req.query('state')) ?? 'each'
   const skip = Number(/^\d{1,9}$/.exec(c.req.query('skip') ?? '')?.[0] ?? 0)
   const find = c.req.query('find') ?? ''
   const [newsletter, counts, people] = await Promise.all([
     blog.newsletter.read(),
-    Promise.all(states.map((each) => blog.subscribers.count(each))),
+    Promise.all(subscriberStates.map((each) => blog.subscribers.count(each))),
     listSubscribers(context, state, skip),
   ])
   const [everyPost = 0, weekly = 0] = counts
@@ -52,7 +52,7 @@ export async function show(
   const done = new Map(Object.entries(messages.done)).get(c.req.query('done') ?? '')
   const deliveries = await readDeliveries(context, newsletter)
   const listUrl = `${path}?state=${state}`
-  const hasOlder = find === '' && skip + pageLength < (counts[states.indexOf(state)] ?? 0)
+  const hasOlder = find === '' && skip + pageLength < (counts[subscriberStates.indexOf(state)] ?? 0)
   return adminPage(context, {
     title: menu.subscribers.label,
     status: imported?.kind === 'rejected' ? 422 : 200,
@@ -74,7 +74,7 @@ export async function show(
         </form>
         <Tabs
           label={menu.subscribers.label}
-          tabs={states.map((each, at) => ({
+          tabs={subscriberStates.map((each, at) => ({
             path: `${path}?state=${each}`,
             label: messages.states[each],
             isCurrent: each === state && find === '',
