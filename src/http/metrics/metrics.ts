@@ -65,7 +65,7 @@ export function createMetrics(deps: MetricsDeps, firstSite: MeasuredSite): Metri
     if (blog.monitoring.status().reachableNodes === 0) failedChecks.inc()
     return Promise.resolve()
   }
-  // The scheduler learns of other servers' verifications only when its own is due and the cluster is settled.
+  // Read from the store, because another server may have verified the indexes since this one last checked.
   const pollVerification = async (): Promise<void> => {
     if (!isScraped()) return
     verifiedAtMs =

@@ -25,7 +25,7 @@ export interface PartitionMove {
   readonly partition: number
   readonly from: string
   readonly to: string
-  /** Time since a ring probe detected it. */
+  /** Time since a ring probe detected the change of owner. */
   readonly ageMs: number
 }
 

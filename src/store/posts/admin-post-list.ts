@@ -111,12 +111,12 @@ async function readEntry(
   return matches ? toAdminEntry(post, read.merged) : 'nothing'
 }
 
-export function matchesFilter(shelf: PostStatusFilter, post: PostView, nowMs: number): boolean {
-  if (shelf === 'conflict') return post.conflicts.length > 0
-  if (shelf === 'review') return post.status === 'draft' && post.inReview === true
-  if (shelf === 'unlisted') return post.unlisted === true && isPublic(post, nowMs)
-  if (post.status !== 'published') return shelf === post.status
-  return shelf === (isPublic(post, nowMs) ? 'published' : 'scheduled')
+export function matchesFilter(filter: PostStatusFilter, post: PostView, nowMs: number): boolean {
+  if (filter === 'conflict') return post.conflicts.length > 0
+  if (filter === 'review') return post.status === 'draft' && post.inReview === true
+  if (filter === 'unlisted') return post.unlisted === true && isPublic(post, nowMs)
+  if (post.status !== 'published') return filter === post.status
+  return filter === (isPublic(post, nowMs) ? 'published' : 'scheduled')
 }
 
 /** Whether an earlier page included the post, which can have several index entries after a save or with siblings. */

@@ -168,7 +168,7 @@ test('deleting a webhook stops the batch in progress', async () => {
   expect(await deliver(hourMs)).toEqual([])
 })
 
-test('a deletion wins over a later creation that has not seen it', async () => {
+test('deleting a webhook wins over a later creation that has not seen it', async () => {
   const riak = memoryRiak()
   const { webhooks } = await blogOn(riak)
   const { other, heal } = await splitOff(riak)

@@ -22,7 +22,7 @@ const { data: post, error } = await api.POST('/api/posts', { body: { title: 'Hel
 if (error) throw new Error(error.code)
 const params = { path: { id: post.id }, header: { 'If-Match': post.revision }, query: { pw: 'all' } }
 await api.PUT('/api/posts/{id}', { params, body: post })
-// @ts-expect-error
+// @ts-expect-error: the title must be a string.
 await api.POST('/api/posts', { body: { title: 1 } })
 const { data: settings } = await api.GET('/api/settings')
 if (settings) await api.PATCH('/api/settings', { body: settings })
