@@ -30,6 +30,11 @@ const cases: readonly (readonly [before: string, after: string, ...reported: str
   ['f(a: { x: 1 }): void', 'f(a: { x?: 1 | 2; y?: 1 }, b?: 1): number'],
   ['f(): { x?: "a" | "b" }', 'f(): { x: "a" | "b" | "c"; y: 1 }; g(): void'],
   ['on(f: () => void): void', 'on(f: (a: 1) => void): void'],
+  [
+    'f<T>(): T extends 1 ? { x: 1 } : null',
+    'f<T>(): T extends 1 ? { y: 1 } : null',
+    'f().x: removed',
+  ],
   ['next: Api', 'next: Api; previous: Api'],
 ]
 

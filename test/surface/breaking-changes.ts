@@ -97,7 +97,7 @@ export class DeclarationComparer {
     const { old, now, flow } = comparison
     if (old.isUnion() || now.isUnion()) return this.#compareUnions(comparison)
     if (isObject(old) && isObject(now)) return this.#compareObjects(comparison)
-    if ((old.flags & now.flags & ts.TypeFlags.TypeParameter) !== 0) {
+    if ((old.flags & now.flags & (ts.TypeFlags.TypeParameter | ts.TypeFlags.Conditional)) !== 0) {
       const bound = (type: ts.Type): ts.Type => type.getConstraint() ?? checker.getUnknownType()
       return this.#compare({ ...comparison, old: bound(old), now: bound(now) })
     }

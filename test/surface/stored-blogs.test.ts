@@ -156,7 +156,7 @@ describe('a data folder that an earlier version wrote', () => {
 })
 
 describe('an export that an earlier version wrote', () => {
-  test.each(['export.zip', 'export-markdown.zip'])(
+  test.each(['export.zip', 'export-markdown.zip', 'd67d9d79.zip'])(
     '%s restores the entire blog, and a second restore writes nothing',
     async (name) => {
       const { blog } = await newBlog()

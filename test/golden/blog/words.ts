@@ -21,6 +21,11 @@ export const tokens = [
 
 /** The generated token secrets for each archive, in the order of `tokens`. */
 export const drawnTokens = {
+  'd67d9d79.tar.gz': [
+    'ringpost_vOvPtiDbDmWdFTYronno-2EdQSglisD-qOfHu5hbkkk',
+    'ringpost_mNWuK65722LvKYQa0l9LQ31Uyt8kRkMy4y_J2-ejBC8',
+    'ringpost_Gtp3oyknQesnE5jKlFOVhGkO1AUspGORCnGoXG8hCgs',
+  ],
   'format-2.tar.gz': [
     'ringpost_fe1SDd-loZGxRy0eO_O-ldV7jUs28Avh0RkEyasv3QY',
     'ringpost_wq9R_Va1YQZ4HOZMsrPUdu1hH0mDK2ZqZoL90ibz-Fw',
