@@ -7,11 +7,16 @@ import { withoutMetadata, type Edit, type Revision } from './schema.ts'
 
 export type Content = Pick<Revision, 'fields' | 'conflicts'>
 
-/** In the result, `isChanged` is true if anything other than retraction tags differs from the base. */
+/**
+ * In the result, `isChanged` is true if anything other than retraction tags differs from the base.
+ *
+ * @param repeatsUnpublish - an edit of an unpublished post is private: only somebody who has seen it may publish it.
+ */
 export function applyEdit(
   base: Content,
   edit: Edit,
   { author, savedAtMs }: Pick<Revision, 'author' | 'savedAtMs'>,
+  repeatsUnpublish = true,
 ): Content & { readonly isChanged: boolean } {
   const { input, mode, resolves, retracts } = edit
   const before = withoutMetadata(base.fields)
@@ -32,7 +37,10 @@ export function applyEdit(
     ...(isUnconfirmed && { isUnconfirmed }),
     ...(wasUnpublished && { wasUnpublished }),
   }
-  const fields = tagRetractions(base.fields, saved, retracts, request)
+  const isPrivate =
+    repeatsUnpublish && isRetracted(base.fields, 'unpublished') && isEdited(before, after)
+  const stated = isPrivate ? [...retracts, 'unpublished'] : retracts
+  const fields = tagRetractions(base.fields, saved, stated, request)
   return { fields: { ...fields, ...inherited }, conflicts, isChanged }
 }
 

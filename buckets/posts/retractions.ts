@@ -104,9 +104,7 @@ export function tagRetractions(
   const isNew = (retraction: Retraction): boolean => {
     if (stated.includes(retraction)) return true
     if (retraction === 'postponed') return isLater(saved, base)
-    if (!isInEffect(base, retraction)) return true
-    // An edit of an unpublished post is private: only somebody who has seen it may publish it.
-    return retraction === 'unpublished' && isRetracted(base, retraction) && isEdited(base, saved)
+    return !isInEffect(base, retraction)
   }
   return withTags(saved, (retraction) => {
     if (isNew(retraction)) return [makeTag(request)]

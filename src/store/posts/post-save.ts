@@ -71,8 +71,9 @@ export async function planSave(
   // `*` must not replace a save that its author could not read.
   const latest = current.isBlank ? [] : current.view.heads
   const parents = options.ifMatch === '*' ? latest : sortedUnique(options.ifMatch)
-  const edit = toEdit(parents, input, options, context)
   const view = await readBase(context, current, parents)
+  const resent = findResentBase(view, options)
+  const edit = toEdit(parents, input, options, context, resent)
   // Advance the clock past everything this server has seen, so that the later of two saves wins.
   const details = describeSave(options, context.nowMs, [view?.clock ?? 0, current.view.clock])
   const put = async (saved: Revision): Promise<AuthorSavePlan> => {
@@ -88,7 +89,7 @@ export async function planSave(
     return put(deferSave(edit, { ...current.view, descendsFromBase }, details))
   }
 
-  const { fields, conflicts, isChanged } = applyEdit(view, edit, details)
+  const { fields, conflicts, isChanged } = applyEdit(view, edit, details, resent === undefined)
   // A retraction is stored even if it changes nothing here, because the post may be public elsewhere. That does not
   // apply to the whole current post, sent back as it was read while all nodes are reachable.
   const isLatest = parents.join() === current.view.heads.join() && context.cluster.isSettled()
@@ -211,15 +212,34 @@ async function readParent(
   throw new OperationError('BLOG_NOT_A_REVISION', `${id} is not a revision of post ${value.id}`)
 }
 
+/**
+ * A PUT resends the fields of its base, so a value that equals the base's is not a retraction.
+ *
+ * @returns undefined unless the save is a PUT whose author is known to have seen these values.
+ */
+function findResentBase(
+  base: View | undefined,
+  { mode, ifMatch, by }: SaveOptions,
+): CheckedPost | undefined {
+  const isNamed = ifMatch !== '*' && ifMatch.length > 0
+  const isPut = mode === 'replace' && by !== systemActors.importer
+  return isPut && isNamed && base?.provisional === undefined ? base?.fields : undefined
+}
+
 function toEdit(
   base: readonly string[],
   input: CheckedPost,
   options: SaveOptions,
   { nowMs, random }: SaveContext,
+  resent: CheckedPost = {},
 ): Edit {
   const { mode, resolves = [], isForm = false, by } = options
+  const changed = Object.entries(input).filter(
+    ([name, value]) => value !== resent[name as keyof CheckedPost],
+  )
   // Imports and forms resubmit unchanged values, so for them only a changed value counts as a retraction.
-  const stated = by === systemActors.importer ? [] : statedRetractions(input, nowMs)
+  const stated =
+    by === systemActors.importer ? [] : statedRetractions(Object.fromEntries(changed), nowMs)
   const retracts = stated.filter((retraction) => !(isForm && isFlag(retraction)))
   return { base, input, mode, resolves, retracts, nonce: random.bytes(8).join('.') }
 }

@@ -1,0 +1,30 @@
+/** Creates and saves posts through the store, and resolves their conflicts as the admin does. */
+
+import { applyResolutions } from '../../src/http/admin/merging/resolution.ts'
+import type { Blog, PostInput, PostView, SaveOptions } from '../../src/store/blog/blog.ts'
+
+const by = 'ana'
+
+/** The post is published unless the input has another status. */
+export async function createPost(blog: Blog, input: PostInput = {}): Promise<PostView> {
+  return (await blog.posts.create({ title: 'Post', status: 'published', ...input }, { by })).post
+}
+
+export async function savePost(
+  blog: Blog,
+  base: PostView,
+  input: PostInput,
+  options: Partial<SaveOptions> = {},
+): Promise<PostView> {
+  const ifMatch = base.revision.split('.')
+  return (await blog.posts.save(base.id, input, { by, ifMatch, mode: 'change', ...options }))!.post
+}
+
+/** Resolves every open conflict in favour of the version that is not shown. */
+export async function useHiddenVersions(blog: Blog, post: PostView): Promise<PostView> {
+  const conflicts = (await blog.posts.conflicts(post.id))!
+  const choice = { resolution: 'hidden', customText: '' } as const
+  const choices = new Map(conflicts.map(({ id }) => [id, choice]))
+  const { input, resolves } = applyResolutions(post, conflicts, choices)
+  return savePost(blog, post, input, { resolves })
+}
