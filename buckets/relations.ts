@@ -11,7 +11,6 @@
  */
 
 import { compareText, decodeUri, oneLine, parseUrl } from '../src/kernel/text.ts'
-import { isSameJson } from './canonical-json.ts'
 import { isSlug, slugKey, tagKey } from './names.ts'
 
 /** The maximum number of links in one post that produce backlinks. */
@@ -107,31 +106,8 @@ function propertyValue(value: string | number): string | number {
 
 const relationKey = ({ type, to }: Relation): string => `${type} ${to}`
 
-const keyed = (relations: readonly Relation[]): ReadonlyMap<string, Relation> =>
-  new Map(relations.map((relation) => [relationKey(relation), relation]))
-
 const sorted = (relations: ReadonlyMap<string, Relation>): readonly Relation[] =>
   [...relations].sort(([a], [b]) => compareText(a, b)).map(([, relation]) => relation)
-
-/** Adding and changing win over removing. Where both changed the same relation, the later side is taken. */
-export function mergeRelations(
-  base: readonly Relation[],
-  earlier: readonly Relation[],
-  later: readonly Relation[],
-): readonly Relation[] {
-  const before = keyed(base)
-  const ours = keyed(earlier)
-  const theirs = keyed(later)
-  const merged = new Map<string, Relation>()
-  for (const key of new Set([...ours.keys(), ...theirs.keys()])) {
-    const old = before.get(key)
-    const mine = ours.get(key)
-    const yours = theirs.get(key)
-    const chosen = isSameJson(yours, old) ? mine : isSameJson(mine, old) ? yours : (yours ?? mine)
-    if (chosen !== undefined) merged.set(key, chosen)
-  }
-  return sorted(merged)
-}
 
 /** A link in a text to `/posts/…` or `/pages/…`. */
 export interface PostLink {

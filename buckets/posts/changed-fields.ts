@@ -9,6 +9,7 @@ import {
   type PostFields,
 } from '../post-fields.ts'
 import { tagDisplayNames } from '../names.ts'
+import { getFieldName } from './field-parts.ts'
 
 /** Returns the fields that differ from every parent. A first revision is compared with the defaults. */
 export function changedFields(
@@ -40,7 +41,7 @@ function isNew(
 }
 
 /**
- * A conflict in `type`, `language` or a custom field such as `data.cookTime` is stored under the field `kind`, which
+ * A conflict in `type`, `language` or a part of a field (`field-parts.ts`) is stored under the field `kind`, which
  * older versions recognise. `part` holds the actual name.
  */
 
@@ -49,25 +50,10 @@ export interface ConflictField {
   readonly part?: string
 }
 
-const dataPrefix = 'data.'
-
-export const dataPart = (name: string): string => `${dataPrefix}${name}`
-
-/** `data.cookTime` → `cookTime`. Returns undefined for other fields. */
-export function customFieldName(part: string | undefined): string | undefined {
-  return part?.startsWith(dataPrefix) === true ? part.slice(dataPrefix.length) : undefined
-}
-
 /** Returns undefined for fields that never conflict. */
 export function toConflictField(name: string): ConflictField | undefined {
-  if (name === 'type' || name.startsWith(dataPrefix)) return { field: 'kind', part: name }
+  if (name === 'type' || name !== getFieldName(name)) return { field: 'kind', part: name }
   const field = postFieldNames.find((candidate) => candidate === name)
   if (field === undefined) return undefined
   return conflictFieldNames.includes(field) ? { field } : { field: 'kind', part: field }
-}
-
-export function getFieldValue(fields: PostFields, name: string): unknown {
-  const customName = customFieldName(name)
-  if (customName !== undefined) return fields.data?.[customName]
-  return (fields as unknown as Readonly<Record<string, unknown>>)[name]
 }

@@ -98,14 +98,17 @@ export function replaySave(save: Revision, edit: Edit, base: ReplayBase): readon
  * Returns an empty post as the base for a save whose base is unspecified or lost. Each submitted field conflicts with
  * the post if it differs, and the other fields count as unchanged.
  *
- * @param post - keeps its slug and date, which the save would otherwise derive again.
+ * @param post - keeps its slug and date, which the save would otherwise derive again, and the type that submitted
+ *   custom fields need.
  */
 export function blankBase(save: Revision, post: PostFields): ReplayBase {
-  const isPublishing = save.fields.deferred?.input.status === 'published'
+  const input = save.fields.deferred?.input
+  const isPublishing = input?.status === 'published'
   const fields = {
     ...defaultFields,
     slug: post.slug,
     publishedAt: isPublishing ? post.publishedAt : null,
+    ...(input?.data !== undefined && post.type !== undefined && { type: post.type }),
   }
   return { fields, conflicts: [], heads: [save.id], clock: save.clock }
 }

@@ -2,17 +2,19 @@
  * Three-way merge of post fields. `view.ts` chooses the base.
  *
  * If one side changed a field, its value wins. If both did, the later side is shown and a conflict records the other.
- * Retractions are the exception (`merge-visibility.ts`).
+ * Retractions are an exception (`merge-visibility.ts`). So are relations and custom fields, which are shown rather than
+ * a concurrent change that would remove them.
  */
 
 import { compareText } from '../../src/kernel/text.ts'
 import { isSameJson } from '../canonical-json.ts'
 import { sortedUnique } from '../lattice.ts'
-import { normaliseData, type PostData, type PostFields } from '../post-fields.ts'
-import { mergeRelations } from '../relations.ts'
+import { tagKey } from '../names.ts'
+import type { PostFields } from '../post-fields.ts'
 import { splitLines, type Range } from '../text/hunks.ts'
 import { lineMap, mergeText, type TextConflict } from '../text/merge-text.ts'
-import { toConflictField, dataPart, customFieldName, getFieldValue } from './changed-fields.ts'
+import { toConflictField } from './changed-fields.ts'
+import { getFieldName, joinFields, splitFields } from './field-parts.ts'
 import { chooseVisibility, type Choice } from './merge-visibility.ts'
 import { mergeTags } from './retractions.ts'
 import { makeConflict, type OpenConflict, type RevisionFields } from './schema.ts'
@@ -30,18 +32,14 @@ export interface Side {
 /** @param base - the common ancestor. It has no revisions if the sides are unrelated. */
 export function mergeSides(base: Side, earlier: Side, later: Side): Side {
   const newConflicts: OpenConflict[] = []
-  const merged: Record<string, unknown> = {}
-  const data: Record<string, unknown> = {}
+  const merged = new Map<string, unknown>()
   const origins = new Map<string, string>()
   const baseId = base.revisions.at(-1)?.id ?? null
-  for (const name of fieldNames(base, earlier, later)) {
-    const choice = chooseField(name, base, earlier, later)
-    // If one side removed a field that a newer release introduced, the field stays removed.
-    if (choice.value !== undefined) {
-      const customName = customFieldName(name)
-      if (customName === undefined) merged[name] = choice.value
-      else data[customName] = choice.value
-    }
+  const parts = [base, earlier, later].map(({ fields }) => splitFields(fields))
+  for (const name of sortedUnique(parts.flatMap((each) => [...each.keys()]))) {
+    const values = parts.map((each) => each.get(name))
+    const choice = chooseField(name, values, base, earlier, later)
+    merged.set(name, choice.value)
     origins.set(name, findOrigin(choice.shown, name))
     const conflictField = choice.hidden && toConflictField(name)
     if (choice.hidden !== undefined && conflictField !== undefined) {
@@ -50,51 +48,73 @@ export function mergeSides(base: Side, earlier: Side, later: Side): Side {
       newConflicts.push(makeConflict({ ...conflictField, base: baseId, hidden, shown }))
     }
   }
-  if (Object.keys(data).length > 0) merged['data'] = normaliseData(data as PostData)
   const body = mergeText(base.fields.body, earlier.fields.body, later.fields.body)
-  merged['body'] = body.text
+  merged.set('body', body.text)
   const locate = { base: createLocator(base), earlier: createLocator(earlier) }
   const ranges = body.conflicts.flatMap((conflict) =>
     bodyConflicts(conflict, locate, findOrigin(later, 'body')),
   )
   return {
-    fields: mergeTags(merged as unknown as PostFields, base.fields, [earlier.fields, later.fields]),
+    fields: mergeTags(joinFields(merged), base.fields, [earlier.fields, later.fields]),
     conflicts: collectOpenConflicts(base, earlier, later, [...newConflicts, ...ranges]),
     revisions: [...earlier.revisions, ...later.revisions],
     origins,
   }
 }
 
-function chooseField(name: string, base: Side, earlier: Side, later: Side): Choice<Side> {
+function chooseField(
+  name: string,
+  [old, ours, theirs]: readonly unknown[],
+  base: Side,
+  earlier: Side,
+  later: Side,
+): Choice<Side> {
   const retracted = chooseVisibility(name, base.fields, [earlier, later])
   if (retracted !== undefined) return retracted
-  const ours = fieldOfSide(earlier, name)
-  const old = fieldOfSide(base, name)
-  const theirs = fieldOfSide(later, name)
-  if (name === 'tags' || name === 'aliases' || name === 'tagNames') {
-    const { [name]: before = [] } = base.fields
-    const { [name]: earlierItems = [] } = earlier.fields
-    const { [name]: laterItems = [] } = later.fields
-    const set = mergeSets(before, earlierItems, laterItems)
-    // Omit an empty list, as older releases do.
-    const value = name === 'tagNames' && set.length === 0 ? undefined : set
+  if (name === 'tags' || name === 'aliases') {
+    const value = mergeSets(base.fields[name], earlier.fields[name], later.fields[name])
     return { value, shown: later, hidden: undefined }
   }
-  if (name === 'relations') {
-    const { relations: before = [] } = base.fields
-    const { relations: earlierItems = [] } = earlier.fields
-    const { relations: laterItems = [] } = later.fields
-    const set = mergeRelations(before, earlierItems, laterItems)
-    return { value: set.length === 0 ? undefined : set, shown: later, hidden: undefined }
+  const show = (shown: Side, hidden?: Side): Choice<Side> => ({
+    value: shown === earlier ? ours : theirs,
+    shown,
+    hidden,
+  })
+  const field = getFieldName(name)
+  const typed =
+    field === 'type' || field === 'data' ? findContestedType(base, earlier, later) : undefined
+  if (typed !== undefined) {
+    const other = typed === earlier ? later : earlier
+    if (field === 'type') return show(typed, other)
+    // The change of type is not applied, so neither is its removal of custom fields.
+    if (show(other).value === undefined) return show(typed)
   }
   // A save whose base was unreadable lacks the feed id.
-  if (name === 'feedId') return { value: ours ?? theirs ?? old, shown: earlier, hidden: undefined }
-  if (isSameJson(ours, theirs) || isSameJson(theirs, old)) {
-    return { value: ours, shown: earlier, hidden: undefined }
-  }
+  if (name === 'feedId')
+    return { ...show(earlier), value: (ours === old ? theirs : ours) ?? theirs ?? old }
+  if (isSameJson(ours, theirs) || isSameJson(theirs, old)) return show(earlier)
   // Conflicts in the body are found line by line.
-  const hidden = isSameJson(ours, old) || name === 'body' ? undefined : earlier
-  return { value: theirs, shown: later, hidden }
+  if (isSameJson(ours, old) || name === 'body') return show(later)
+  if (field === 'relations' && theirs === undefined) return show(earlier, later)
+  if (field === 'tagNames') {
+    const untagged = [earlier, later].find(
+      ({ fields }) => !fields.tags.includes(tagKey(String(ours ?? theirs))),
+    )
+    if (untagged !== undefined) return show(untagged)
+  }
+  return show(later, earlier)
+}
+
+/** Finds the side with new custom field values that the other side's change of type would drop or hide. */
+function findContestedType(base: Side, earlier: Side, later: Side): Side | undefined {
+  const types = [earlier.fields.type, later.fields.type]
+  if (types[0] === types[1]) return undefined
+  const isRemoved = base.fields.type !== undefined && types.includes(undefined)
+  return [earlier, later].find(
+    ({ fields: { type, data = {} } }) =>
+      (isRemoved || type === base.fields.type) &&
+      Object.entries(data).some(([name, value]) => !isSameJson(value, base.fields.data?.[name])),
+  )
 }
 
 /** Keeps what either side added, and drops what either removed; adding wins over removing. */
@@ -185,17 +205,4 @@ function collectOpenConflicts(
 
 function findOrigin(side: Side, name: string): string {
   return side.origins.get(name) ?? side.revisions.at(-1)?.id ?? ''
-}
-
-/** All field names, including custom fields and those added by a newer version. */
-function fieldNames(...sides: readonly Side[]): readonly string[] {
-  const names = sides.flatMap(({ fields: { data = {}, ...fields } }) => [
-    ...Object.keys(fields),
-    ...Object.keys(data).map(dataPart),
-  ])
-  return sortedUnique(names)
-}
-
-function fieldOfSide(side: Side, name: string): unknown {
-  return getFieldValue(side.fields, name)
 }

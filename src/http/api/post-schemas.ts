@@ -170,7 +170,9 @@ const lines = z.tuple([z.int().min(0), z.int().min(0)])
 /** Identifies the conflicting part when the field is `kind`. */
 export const conflictPart: z.ZodExactOptional<z.ZodString> = z
   .string()
-  .describe('If `field` is `kind`: `type`, `language` or a custom field, such as `data.cookTime`.')
+  .describe(
+    'If `field` is `kind`: `type`, `language`, `math`, a custom field (`data.cookTime`), a relation (`relations.HASH`) or the spelling of a tag (`tagNames.HASH`).',
+  )
   .exactOptional()
 
 /** Omits the conflicting texts, which `/api/posts/{id}/conflicts` returns. */

@@ -1,17 +1,13 @@
 /** Builds the views of conflicts and of other authors' saves. */
 
 import { newestFirst } from '../../../buckets/lattice.ts'
-import {
-  changedFields,
-  customFieldName,
-  getFieldValue,
-} from '../../../buckets/posts/changed-fields.ts'
+import { changedFields } from '../../../buckets/posts/changed-fields.ts'
+import { customFieldName, formatPart } from '../../../buckets/posts/field-parts.ts'
 import { buildRevisionGraph, collectAncestors } from '../../../buckets/posts/graph.ts'
 import {
   withoutMetadata,
   type Revision,
   type OpenConflict,
-  type PostFields,
   type PostValue,
 } from '../../../buckets/posts/schema.ts'
 import { splitLines, type Range } from '../../../buckets/text/hunks.ts'
@@ -97,10 +93,10 @@ async function readConflictView(
     at: Range | undefined,
   ): Promise<ConflictSide> => {
     if (found === undefined) return { revision, by: '', savedAt: '', text: '', isUnreadable: true }
-    const fullText = textAt(found.fields, fieldPath)
+    const fullText = formatPart(found.fields, fieldPath)
     const text = at === undefined ? fullText : lines.slice(fullText, at)
     const containsText = ({ fields }: Revision): boolean =>
-      field === 'body' ? fields.body.includes(text) : textAt(fields, fieldPath) === text
+      field === 'body' ? fields.body.includes(text) : formatPart(fields, fieldPath) === text
     const { author, savedAtMs } = await findOriginalSave(history, value, found, containsText)
     const data = found.fields.data?.[customFieldName(part) ?? '']
     return {
@@ -145,12 +141,6 @@ async function findOriginalSave(
     found = next
   }
   return found
-}
-
-function textAt(fields: PostFields, fieldPath: string): string {
-  const value = getFieldValue(fields, fieldPath) ?? ''
-  if (typeof value === 'boolean') return value ? 'yes' : 'no'
-  return [value].flat().map(String).join('\n')
 }
 
 /**

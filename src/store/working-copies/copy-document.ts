@@ -8,7 +8,7 @@
 
 import * as Y from 'yjs'
 
-import { hashId } from '../../../buckets/canonical-json.ts'
+import { hashId, isSameJson } from '../../../buckets/canonical-json.ts'
 import type { StoredDocument } from '../../../buckets/collaboration/copies.ts'
 import { sortedUnique } from '../../../buckets/lattice.ts'
 import { mergeKeepingBoth } from '../../../buckets/text/merge-both.ts'
@@ -248,7 +248,12 @@ export class CopyDocument {
     const zone = zoneName(changes['zone'] ?? '')
     const before: FieldValues = toFormValues(from.fields, zone)
     const after: FieldValues = toFormValues(to.fields, zone)
-    const contested = readFieldEntries(this.#doc).filter(([name]) => before[name] !== after[name])
+    // A change of type drops custom fields, so it overlaps the other side's changes to them.
+    const isContested = (name: string): boolean =>
+      before[name] !== after[name] ||
+      (name === 'kind' && !isSameJson(from.fields.data, to.fields.data)) ||
+      (name.startsWith(`data.${before['kind']}.`) && before['kind'] !== after['kind'])
+    const contested = readFieldEntries(this.#doc).filter(([name]) => isContested(name))
     this.#step(toBase(to, base.savedVersion), texts, () => {
       for (const [name, ours] of contested) {
         const theirs = after[name] ?? ''

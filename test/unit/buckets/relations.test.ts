@@ -1,11 +1,12 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
+import { defaultFields } from '../../../buckets/post-fields.ts'
+import { mergeSides, type Side } from '../../../buckets/posts/merge-fields.ts'
 import {
   parseRelation,
   formatRelation,
   findPostLinks,
-  mergeRelations,
   relationSet,
   type Relation,
 } from '../../../buckets/relations.ts'
@@ -68,7 +69,18 @@ describe('stored relations', () => {
   })
 })
 
-describe('mergeRelations', () => {
+describe('merging relations', () => {
+  const toSide = (relations: readonly Relation[]): Side => ({
+    fields: { ...defaultFields, relations },
+    conflicts: [],
+    revisions: [],
+    origins: new Map(),
+  })
+  const mergeRelations = (
+    base: readonly Relation[],
+    earlier: readonly Relation[],
+    later: readonly Relation[],
+  ) => mergeSides(toSide(base), toSide(earlier), toSide(later)).fields.relations ?? []
   const cites = (to: string, note?: string): Relation =>
     note === undefined ? { type: 'cites', to } : { type: 'cites', to, properties: { note } }
 

@@ -22,7 +22,8 @@ import {
 import type { PostFieldName, PostFields } from '../../../../buckets/posts/schema.ts'
 import { formatRelation } from '../../../../buckets/relations.ts'
 import { tagDisplayNames } from '../../../../buckets/names.ts'
-import { customFieldName, type ConflictField } from '../../../../buckets/posts/changed-fields.ts'
+import type { ConflictField } from '../../../../buckets/posts/changed-fields.ts'
+import { customFieldName, getFieldName } from '../../../../buckets/posts/field-parts.ts'
 import type { ContentType } from '../../../../buckets/sites/content-types.ts'
 import { type AdminMessages, fill } from '../../i18n/messages.ts'
 
@@ -290,6 +291,9 @@ export function conflictName(
   kind: ContentType | undefined,
   { diff }: AdminMessages,
 ): string {
+  const fieldName = getFieldName(part ?? field)
+  if (fieldName === 'relations') return diff.fields.relations
+  if (fieldName === 'tagNames') return diff.fields.tags
   const name = customFieldName(part)
   if (name === undefined)
     return lookUpLabel(diff.fields, postFieldNames.find((each) => each === part) ?? field)

@@ -7,9 +7,13 @@
  * after the page was rendered are not overwritten, and their conflict stays open.
  */
 
-import { isTextField, normaliseText, type PostData } from '../../../../buckets/post-fields.ts'
-import { customFieldName } from '../../../../buckets/posts/changed-fields.ts'
-import type { PostFieldName } from '../../../../buckets/posts/schema.ts'
+import { isTextField, normaliseText } from '../../../../buckets/post-fields.ts'
+import {
+  getFieldName,
+  joinFields,
+  parsePart,
+  splitFields,
+} from '../../../../buckets/posts/field-parts.ts'
 import { sliceLines } from '../../../../buckets/text/merge-text.ts'
 import { splitLines } from '../../../../buckets/text/hunks.ts'
 import type { ConflictView, PostInput, PostView } from '../../../store/blog/blog.ts'
@@ -64,13 +68,12 @@ export interface ResolvedChanges {
 }
 
 export function applyResolutions(
-  post: Pick<PostView, 'body' | 'data'>,
+  post: Pick<PostView, 'body' | 'data' | 'relations' | 'tagNames'>,
   conflicts: readonly ConflictView[],
   choices: ReadonlyMap<string, Choice>,
 ): ResolvedChanges {
   const resolves: string[] = []
-  const input: Record<string, unknown> = {}
-  const data: Record<string, PostData[string]> = {}
+  const parts = new Map<string, unknown>()
   const replacements: Replacement[] = []
   for (const conflict of conflicts) {
     const choice = choices.get(conflict.id)
@@ -81,15 +84,9 @@ export function applyResolutions(
     }
     const text = chosenText(conflict, choice)
     if (text === undefined) continue
-    const name = customFieldName(conflict.part)
-    if (name !== undefined) {
-      // An empty text clears the field.
-      data[name] = conflict.hidden.value ?? ''
-      resolves.push(conflict.id)
-      continue
-    }
     if (conflict.field !== 'body') {
-      input[conflict.part ?? conflict.field] = fieldValueFrom(conflict.field, text)
+      const part = conflict.part ?? conflict.field
+      parts.set(part, conflict.hidden.value ?? parsePart(text, part))
       resolves.push(conflict.id)
     } else if (conflict.at !== undefined && matchesBody(post.body, conflict)) {
       replacements.push({ id: conflict.id, at: conflict.at, text })
@@ -97,8 +94,11 @@ export function applyResolutions(
   }
   const body = replaceLines(post.body, replacements)
   resolves.push(...body.done)
-  if (body.text !== post.body) input['body'] = body.text
-  if (Object.keys(data).length > 0) input['data'] = { ...post.data, ...data }
+  if (body.text !== post.body) parts.set('body', body.text)
+  const resolved = joinFields(new Map([...splitFields(post), ...parts]))
+  const fields = Object.entries({ data: {}, relations: [], tagNames: [], ...resolved })
+  const changed = new Set([...parts.keys()].map(getFieldName))
+  const input = Object.fromEntries(fields.filter(([name]) => changed.has(name)))
   return { input, resolves }
 }
 
@@ -127,10 +127,6 @@ function withSurroundingWhitespace(text: string, old: string): string {
   const [before = ''] = /^\s*\n/.exec(old) ?? []
   const [after = ''] = /\s*$/.exec(old) ?? []
   return before + text.trim() + after
-}
-
-function fieldValueFrom(field: PostFieldName, text: string): string | null {
-  return field === 'publishedAt' && text === '' ? null : text
 }
 
 interface Replacement {
