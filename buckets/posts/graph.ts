@@ -47,6 +47,8 @@ export interface MergeBases {
   readonly ids: readonly string[]
   /** The revisions to read next before `ids` is certain, newest candidates only. */
   readonly stubs: readonly string[]
+  /** Those of `ids` that are newer than every stub, so that no unread revision can descend from them. */
+  readonly certain: readonly string[]
 }
 
 /** Nearest common ancestors of two sets of revisions. A revision counts as its own ancestor. */
@@ -72,6 +74,7 @@ export function findMergeBases(
   return {
     ids: nearest.sort(revisionOrder(graph)),
     stubs: stubs.filter((id) => (bounds.get(id) ?? 0) >= newestBound).sort(compareText),
+    certain: nearest.filter((id) => (graph.known.get(id)?.clock ?? -1) >= newestBound),
   }
 }
 

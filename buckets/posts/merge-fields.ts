@@ -203,6 +203,6 @@ function collectOpenConflicts(
   return [...open.values()].sort((a, b) => compareText(a.id, b.id))
 }
 
-function findOrigin(side: Side, name: string): string {
+export function findOrigin(side: Side, name: string): string {
   return side.origins.get(name) ?? side.revisions.at(-1)?.id ?? ''
 }

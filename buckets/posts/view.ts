@@ -33,6 +33,7 @@ import {
   type PostValue,
 } from './schema.ts'
 import { mergeSides, type Side } from './merge-fields.ts'
+import { mergeWithoutBase } from './merge-without-base.ts'
 
 export interface View {
   readonly fields: RevisionFields
@@ -141,6 +142,8 @@ export function mergeRevision(merged: View): Revision {
 
 /** Beyond this recursion depth, the newest merge base is used on its own. */
 const depthMax = 8
+/** The search for a merge base ends once this many revisions have been read. */
+const baseReadsMax = 2_000
 
 const emptyBase: Side = {
   fields: defaultFields,
@@ -229,20 +232,31 @@ class HeadMerger {
     const ordered = [...ready, ...waiting]
     const [first = '', ...others] = ordered
     return others.reduce((merged, id, index) => {
-      const base = this.#planBase(ordered.slice(0, index + 1), id, depth)
+      const left = ordered.slice(0, index + 1)
+      const base = this.#planBase(left, id, depth)
       const side = this.#planSide(id)
-      return () => mergeSides(base(), merged(), side())
+      if (base !== undefined) return () => mergeSides(base(), merged(), side())
+      // The search reads the newest revisions first, so the stale side is the one with fewer known ancestors.
+      const isStale =
+        collectAncestors(this.#graph, [id]).size < collectAncestors(this.#graph, left).size
+      return () =>
+        isStale ? mergeWithoutBase(merged(), side()) : mergeWithoutBase(side(), merged())
     }, this.#planSide(first))
   }
 
-  #planBase(left: readonly string[], right: string, depth: number): () => Side {
-    const nearest = findMergeBases(this.#graph, left, [right])
-    for (const id of nearest.stubs) this.missing.add(id)
-    const newest = nearest.ids.at(-1)
-    if (nearest.stubs.length > 0) return () => emptyBase
-    if (newest === undefined) return this.#duplicateCreate(left, right)
-    if (nearest.ids.length === 1 || depth === depthMax) return this.#planSide(newest)
-    return this.planMerge(nearest.ids, depth + 1)
+  /** @returns undefined if the search reached its limit without finding a base. */
+  #planBase(left: readonly string[], right: string, depth: number): (() => Side) | undefined {
+    const { ids, stubs, certain } = findMergeBases(this.#graph, left, [right])
+    const isComplete = stubs.length === 0
+    if (!isComplete && this.#bases.size <= baseReadsMax) {
+      for (const id of stubs) this.missing.add(id)
+      return () => emptyBase
+    }
+    const nearest = isComplete ? ids : certain
+    const newest = nearest.at(-1)
+    if (newest === undefined) return isComplete ? this.#duplicateCreate(left, right) : undefined
+    if (nearest.length === 1 || depth === depthMax) return this.#planSide(newest)
+    return this.planMerge(nearest, depth + 1)
   }
 
   /**

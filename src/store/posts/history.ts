@@ -9,7 +9,7 @@
  * substituted. The merge then finds more conflicts, but no post stays pending forever.
  */
 
-import { byClock } from '../../../buckets/lattice.ts'
+import { byClock, sortedUnique } from '../../../buckets/lattice.ts'
 import { defaultFields } from '../../../buckets/post-fields.ts'
 import {
   changedFields,
@@ -34,8 +34,8 @@ import type { ClusterState } from '../objects/cluster-state.ts'
 import { unknownCursor } from '../objects/keys.ts'
 import type { Objects } from '../objects/read-merge-write.ts'
 
-/** Maximum number of revisions read to find a merge base. */
-const baseReadsMax = 2_000
+/** Planning a merge takes time linear in the revisions read, so a long search reads ahead by this fraction of them. */
+const readAheadRatio = 1 / 32
 /** Maximum number of ancestors tried as a substitute for a lost revision. */
 const substituteDepthMax = 16
 const snapshotCacheSize = 256
@@ -128,10 +128,13 @@ export class History {
     const bases = new Map<string, Revision>()
     const tried = new Set<string>()
     const absent = new Set<string>()
+    let parents: readonly string[] = []
+    let nextPlanAt = 0
     for (;;) {
-      const needed = neededBases(value, bases)
+      const isReadingAhead = parents.length > 0 && bases.size < nextPlanAt
+      if (!isReadingAhead) nextPlanAt = Math.floor(bases.size * (1 + readAheadRatio))
+      const needed = isReadingAhead ? parents : neededBases(value, bases)
       const missing = needed.filter((id) => !tried.has(id))
-      if (tried.size > baseReadsMax) return bases
       if (missing.length === 0) {
         const gone = needed.filter((id) => absent.delete(id))
         if (gone.length === 0 || !(await this.canTrustAbsence())) return bases
@@ -154,6 +157,9 @@ export class History {
         if (revision === undefined) absent.add(id)
         else bases.set(id, revision)
       }
+      parents = sortedUnique(missing.flatMap((id) => bases.get(id)?.parents ?? [])).filter(
+        (id) => !tried.has(id),
+      )
     }
   }
 
