@@ -154,6 +154,14 @@ export function holdSlug(
   return [...closed, { slug, sinceMs }].sort(bySlug)
 }
 
+/** Ends the post's claim to a slug that belongs to another post, so that it does not count as a former owner. */
+export function rejectSlug(value: PostValue, slug: string): PostValue {
+  const slugs = value.slugs.map((held) =>
+    held.slug === slug && held.untilMs === undefined ? { ...held, untilMs: 0 } : held,
+  )
+  return { ...value, slugs }
+}
+
 /** The latest period of each slug: the post's claims in the bucket `slugs`. */
 export function latestSlugClaims(held: readonly HeldSlug[]): readonly HeldSlug[] {
   const latest = new Map<string, HeldSlug>()

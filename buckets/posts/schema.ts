@@ -258,7 +258,7 @@ export interface RevisionReference extends Lineage {
 export interface HeldSlug {
   readonly slug: string
   readonly sinceMs: number
-  /** Set when the post got another slug: from then on it redirects. */
+  /** Set when the post got another slug: from then on it redirects. 0 if the slug belonged to another post. */
   readonly untilMs?: number
 }
 

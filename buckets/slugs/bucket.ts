@@ -18,7 +18,7 @@ export interface Claim {
   readonly postId: string
   /** When the post got the slug, ms. */
   readonly sinceMs: number
-  /** When the post changed to another slug. From then on, this one redirects. */
+  /** When the post changed to another slug. From then on, this one redirects. 0 if the post never owned the slug. */
   readonly untilMs?: number
 }
 
@@ -65,11 +65,11 @@ export function laterOpenClaims(value: SlugValue): readonly Claim[] {
   return openClaims(value).slice(1)
 }
 
-/** The most recently closed claim. A slug without open claims redirects to that post. */
-export function formerOwner(value: SlugValue): Claim | undefined {
+/** The claims that have ended, most recent first. */
+export function closedClaims(value: SlugValue): readonly Claim[] {
   const byEndTime = (a: Claim, b: Claim): number =>
     (b.untilMs ?? 0) - (a.untilMs ?? 0) || compareText(a.postId, b.postId)
-  return value.claims.filter((claim) => !isOpen(claim)).sort(byEndTime)[0]
+  return value.claims.filter((claim) => !isOpen(claim)).sort(byEndTime)
 }
 
 /** Returns `<slug>-<end>`, truncating the slug to fit the length limit. */

@@ -411,7 +411,7 @@ function defineSlugTests(getFixture: () => TwoServers): void {
     expect(await one.jobs.verify()).toEqual([])
   })
 
-  test("redirects a post's old slug until another post claims it", async () => {
+  test("redirects a post's old slug until it is explicitly given to another post", async () => {
     const { one, two } = getFixture()
     const post = await publish(one, 'Old Name', text('a'))
     const renamed = await edit(two, post.id, post.revision, { slug: 'new-name' })
@@ -423,7 +423,8 @@ function defineSlugTests(getFixture: () => TwoServers): void {
       kindOfPost: 'post',
     })
     const other = await publish(two, 'Old Name', text('b'))
-    expect(other.slug).toBe('old-name')
+    expect(other.slug).toBe('old-name-2')
+    await edit(two, other.id, other.revision, { slug: 'old-name' })
     expect(await one.posts.bySlug('old-name')).toMatchObject({
       kind: 'post',
       post: { id: other.id },

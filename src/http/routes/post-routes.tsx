@@ -4,6 +4,7 @@ import type { Context } from 'hono'
 
 import { isPublic, type PostKind } from '../../../buckets/post-fields.ts'
 import { isSlug } from '../../../buckets/names.ts'
+import { ignoreUnsettled } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { PostView, SlugResolution } from '../../store/blog/blog.ts'
 import type { Page } from '../cache/cached-page.ts'
@@ -107,7 +108,13 @@ export async function slugPage(
     const page = await aliasPage(web, [`${kind}s/${slug}`], [dependsOn])
     return redirectTrimmedSlug(page, kind, slug, suffix)
   }
-  return renderResolution(web, resolution, { ...options, dependsOn, kind }, options.show)
+  // A draft's slug must not hide a public post's alias.
+  const isHidden = resolution.kind === 'hidden' || resolution.kind === 'gone'
+  const alias = isHidden
+    ? await web.blog.posts.byAlias(`${kind}s/${slug}`).catch(ignoreUnsettled)
+    : undefined
+  const shown = alias?.kind === 'moved' && alias.slug !== key ? alias : resolution
+  return renderResolution(web, shown, { ...options, dependsOn, kind }, options.show)
 }
 
 /** Redirects from an imported alias. @param paths - without a leading slash, most likely first. */

@@ -112,7 +112,7 @@ export class ImportTarget {
       const id = numberedId(post.id, number)
       const existing = this.#isDryRun
         ? ((await this.storedPost(id)) ?? 'created')
-        : await this.#create(id, wanted)
+        : await this.#create(id, wanted, !post.isSlugExplicit)
       if (existing === 'created')
         return { id, collidingTitle, outcome: 'created', isConflict: false }
       const result = await this.#update(post, wanted, existing, number)
@@ -189,9 +189,13 @@ export class ImportTarget {
   }
 
   /** Tries to create first. The store returns the existing post for a known id, so new ids avoid an expensive read. */
-  async #create(id: string, wanted: PostFields): Promise<PostView | 'created' | undefined> {
+  async #create(
+    id: string,
+    wanted: PostFields,
+    isSlugImplicit: boolean,
+  ): Promise<PostView | 'created' | undefined> {
     try {
-      const options = { id, by, isOneOfMany: true, beforeNew: this.#begin }
+      const options = { id, by, isSlugImplicit, isOneOfMany: true, beforeNew: this.#begin }
       const { changed, post } = await this.#withRetry(() =>
         this.#blog.posts.create(wanted, options),
       )

@@ -99,6 +99,8 @@ export interface CreateOptions extends WriteTuning, Pick<SaveOptions, 'together'
   readonly idempotencyKey?: string
   /** Set by importers. Defaults to a new ULID. */
   readonly id?: string
+  /** No user chose the input's slug, so it must not take another post's former URL. */
+  readonly isSlugImplicit?: boolean
   /** Awaited before a new post is stored. */
   readonly beforeNew?: () => Promise<void>
   /** Defers listing the post to the next `flushListings` batch. Import its comments before that call. */

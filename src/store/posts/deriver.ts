@@ -15,7 +15,12 @@ import type { LRUCache } from 'lru-cache'
 import type { PostRow as ShownPost } from '../../../buckets/indexes/bucket.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
 import type { Entry } from '../../../buckets/listing-schema.ts'
-import { addRevision, classifyRevision, postClock } from '../../../buckets/posts/bucket.ts'
+import {
+  addRevision,
+  classifyRevision,
+  postClock,
+  rejectSlug,
+} from '../../../buckets/posts/bucket.ts'
 import { isRetracted } from '../../../buckets/posts/retractions.ts'
 import { makeRevision, type PostValue, type Revision } from '../../../buckets/posts/schema.ts'
 import { changedAt } from '../../../buckets/posts/view.ts'
@@ -33,11 +38,16 @@ import type { EmptyThreads } from './empty-threads.ts'
 import type { SavePlan } from './post-save.ts'
 import { toPostUpdate, type PostSource, type MergedPost } from './post-source.ts'
 import type { PostWriter, PostWriteResult } from './post-writer.ts'
-import { uniqueSlug, type Slugs } from './slugs.ts'
+import { uniqueSlug, type ClaimOptions, type Slugs } from './slugs.ts'
 
 export interface DeriveResult {
   readonly merged: MergedPost
   readonly isWritten: boolean
+}
+
+interface SlugOptions extends Partial<Pick<ClaimOptions, 'isSlugImplicit'>> {
+  /** Called as soon as the slug is claimed. */
+  readonly onSlugClaimed?: (merged: MergedPost) => void
 }
 
 /** A post whose listings are written by the next `flush`. */
@@ -93,16 +103,15 @@ export class PostDeriver {
   /**
    * @param isFresh - the post was created by this request.
    * @param mode - `fresh` for sweeps and index jobs, which look for damage.
-   * @param onSlugClaimed - called as soon as the slug is claimed.
    * @returns the post, with a new slug if the requested one was taken.
    */
   derive(
     merged: MergedPost,
     isFresh: boolean,
     mode: WriteMode = 'cached',
-    onSlugClaimed?: (merged: MergedPost) => void,
+    slug: SlugOptions = {},
   ): Promise<DeriveResult> {
-    const running = this.#derive(merged, isFresh, mode, onSlugClaimed)
+    const running = this.#derive(merged, isFresh, mode, slug)
     const { id } = merged.value
     this.#running.add(running)
     const end = (hasFailed: boolean): void => {
@@ -130,9 +139,13 @@ export class PostDeriver {
   }
 
   /** Like `derive`, but defers listing writes to the next `flush`. */
-  async deriveBatched(merged: MergedPost, isFresh: boolean): Promise<MergedPost> {
+  async deriveBatched(
+    merged: MergedPost,
+    isFresh: boolean,
+    slug: SlugOptions,
+  ): Promise<MergedPost> {
     try {
-      return (await this.derive(merged, isFresh, 'batched')).merged
+      return (await this.derive(merged, isFresh, 'batched', slug)).merged
     } catch (error) {
       ignoreStoreError(error)
       return merged
@@ -176,11 +189,15 @@ export class PostDeriver {
     merged: MergedPost,
     isFresh: boolean,
     mode: WriteMode,
-    onSlugClaimed?: (merged: MergedPost) => void,
+    { isSlugImplicit = false, onSlugClaimed }: SlugOptions,
   ): Promise<DeriveResult> {
     if (merged.view.isPending)
       return { merged, isWritten: mode === 'cached' && (await this.#delist(merged)) }
-    const claimResult = await this.#claim(merged, isFresh && mode === 'batched', mode !== 'fresh')
+    const claimResult = await this.#claim(merged, {
+      isBlind: isFresh && mode === 'batched',
+      isSave: mode !== 'fresh',
+      isSlugImplicit,
+    })
     onSlugClaimed?.(claimResult.merged)
     const { value, view } = claimResult.merged
     const { id } = value
@@ -222,22 +239,20 @@ export class PostDeriver {
     return isWritten
   }
 
-  async #claim(start: MergedPost, isBlind: boolean, isSave: boolean): Promise<DeriveResult> {
+  async #claim(start: MergedPost, first: ClaimOptions): Promise<DeriveResult> {
     const requestedSlug = start.view.fields.slug
     let merged = start
     let isWritten = false
     for (let retries = 0; ; retries++) {
-      const claimed = await this.#slugs.claimAll(merged, this.#source, {
-        isBlind: isBlind && retries === 0,
-        isSave: isSave || retries > 0,
-      })
+      const options = retries === 0 ? first : { isBlind: false, isSave: true, isSlugImplicit: true }
+      const claimed = await this.#slugs.claimAll(merged, this.#source, options)
       isWritten ||= claimed.isWritten
       for (const loser of claimed.losers) this.#rederiveLater(loser)
       if (!claimed.isLost || retries > slugRetriesMax) return { merged, isWritten }
       const slug =
         retries === slugRetriesMax
           ? uniqueSlug(requestedSlug, merged.value.id)
-          : await this.#slugs.numbered(requestedSlug, merged.value.id)
+          : await this.#slugs.numbered(requestedSlug, merged, this.#source)
       const written = await this.#changeSlug(merged, slug)
       if (written === undefined || written.merged.view.isPending) return { merged, isWritten }
       merged = written.merged
@@ -263,7 +278,8 @@ export class PostDeriver {
         ),
         savedAtMs: nowMs,
       })
-      const next = this.#source.complete(await this.#source.merged(addRevision(value, revision)))
+      const renamed = addRevision(rejectSlug(value, lost), revision)
+      const next = this.#source.complete(await this.#source.merged(renamed))
       return { kind: 'put', next, fresh: [revision], merge: 'none' }
     })
   }

@@ -8,7 +8,7 @@ import {
   type Revision,
   type PostValue,
 } from '../../../buckets/posts/schema.ts'
-import { formerOwner, type Claim } from '../../../buckets/slugs/bucket.ts'
+import { closedClaims, type Claim } from '../../../buckets/slugs/bucket.ts'
 import { aliasKey } from '../../../mapreduce/rows.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
@@ -18,6 +18,7 @@ import { aliasPath } from '../blog/post-input.ts'
 import { unsettled } from '../objects/cluster-state.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { readConflictViews, toRevisionView } from './conflict-views.ts'
+import { claimantsMax, resolveClaim } from './former-slugs.ts'
 import { listRevisions, type History } from './history.ts'
 import { type PostAbsence, isErased, type PostSource, type MergedPost } from './post-source.ts'
 import { readSiblings } from './siblings.ts'
@@ -127,25 +128,35 @@ export function openPostReads(options: PostReadsOptions): PostReads {
   }
 }
 
-/** Maximum number of claims on an alias that are checked for a post that is not deleted. */
-const aliasClaimsMax = 8
-
 /** Finds the current or most recent owner of a slug or alias. */
 export async function findOwner(
-  { slugs, cluster, source }: Pick<PostReadsOptions, 'slugs' | 'cluster' | 'source'>,
+  {
+    slugs,
+    cluster,
+    source,
+    clock,
+  }: Pick<PostReadsOptions, 'slugs' | 'cluster' | 'source' | 'clock'>,
   key: string,
   tuning: ReadTuning | undefined,
 ): Promise<Pick<Claim, 'postId'> | undefined> {
   if (key === '' || key.length > limits.aliasCharsMax) return undefined
   const claims = await slugs.read(key, tuning)
   if (claims !== undefined) {
-    // An undone import and a later one may both claim the same alias.
+    const nowMs = clock.nowMs()
+    // A draft or an undone import may claim the same alias as a public post.
     const isShared = key.startsWith(aliasKey('')) && claims.claims.length > 1
-    for (const claim of isShared ? claims.claims.slice(0, aliasClaimsMax) : []) {
+    let unpublished: Claim | undefined
+    for (const claim of isShared ? claims.claims.slice(0, claimantsMax) : []) {
       const post = (await source.read(claim.postId, 'page', tuning))?.merged?.post
-      if (post !== undefined && post.status !== 'deleted') return claim
+      if (post === undefined || post.status === 'deleted') continue
+      if (isPublic(post, nowMs)) return claim
+      unpublished ??= claim
     }
-    return (await chooseOwner(source, key, claims)) ?? formerOwner(claims)
+    const latest =
+      unpublished ?? (await chooseOwner(source, key, claims)) ?? closedClaims(claims)[0]
+    return (
+      latest && { postId: await resolveClaim({ source, slug: key, value: claims, nowMs }, latest) }
+    )
   }
   const id = key.toUpperCase()
   if (isId(id) && (await source.read(id, 'page', tuning)) !== undefined) return { postId: id }

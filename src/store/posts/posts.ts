@@ -75,7 +75,8 @@ export function openPosts(options: PostsOptions): Posts {
           throw error
         })
       const finish = create.isOneOfMany === true ? afterBatchedWrite : afterWrite
-      return { ...(await finish(options, written)), own: [submitted], cameIn: [] }
+      const isSlugImplicit = create.isSlugImplicit ?? checked.slug === undefined
+      return { ...(await finish(options, written, isSlugImplicit)), own: [submitted], cameIn: [] }
     },
 
     flushListings: options.flushListings,
@@ -108,7 +109,7 @@ export function openPosts(options: PostsOptions): Posts {
       )
       if (written !== undefined) {
         const [saved, incoming] = await Promise.all([
-          afterWrite(options, written, slugBefore),
+          afterWrite(options, written, !('slug' in checked), slugBefore),
           listIncomingSaves(history, written.merged.value, known),
         ])
         return { ...saved, own: submitted, cameIn: incoming }
@@ -134,6 +135,7 @@ type SaveOutcome = Omit<SaveResult, 'own' | 'cameIn'>
 async function afterWrite(
   { clock, log, deriver, emit, skipAnnouncement }: PostsOptions,
   written: PostWriteResult,
+  isSlugImplicit: boolean,
   slugBefore?: string,
 ): Promise<SaveOutcome> {
   const { merged, merge, changed } = written
@@ -153,7 +155,10 @@ async function afterWrite(
   const slugClaimed = new Promise<MergedPost>((resolve) => {
     onSlugClaimed = resolve
   })
-  const deriving = deriver.derive(merged, written.isFresh, 'cached', onSlugClaimed)
+  const deriving = deriver.derive(merged, written.isFresh, 'cached', {
+    isSlugImplicit,
+    onSlugClaimed,
+  })
   const derived = await waitAtMost(clock, limits.derivedInlineMsMax, deriving, (error) => {
     log.write('warn', 'slug and listing updates deferred to the sweeper', {
       id: merged.value.id,
@@ -180,8 +185,9 @@ async function afterWrite(
 async function afterBatchedWrite(
   { deriver }: PostsOptions,
   { merged, merge, changed, isFresh }: PostWriteResult,
+  isSlugImplicit: boolean,
 ): Promise<SaveOutcome> {
-  const last = changed ? await deriver.deriveBatched(merged, isFresh) : merged
+  const last = changed ? await deriver.deriveBatched(merged, isFresh, { isSlugImplicit }) : merged
   return { post: last.post, merge, changed, isTrailing: changed }
 }
 
@@ -207,7 +213,11 @@ async function saveUnseen(
       assertRetry: () => Promise.resolve(),
       tuning: save,
     })
-    const outcome = await afterWrite(options, { ...written, isFresh: false })
+    const outcome = await afterWrite(
+      options,
+      { ...written, isFresh: false },
+      checked.slug === undefined,
+    )
     const { post } = outcome
     const slug = post.isPending && checked.slug === undefined ? slugOfId(id) : post.slug
     return {

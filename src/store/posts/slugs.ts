@@ -3,9 +3,11 @@
  * numbered slug.
  *
  * A save never takes a slug that is in use, but both sides of a partition may assign the same one. The post that was
- * published under it first then keeps it; between drafts, the earlier claim wins (`chooseOwner`).
+ * published under it first then keeps it; between drafts, the earlier claim wins (`chooseOwner`). See
+ * `former-slugs.ts` for slugs that redirect.
  */
 
+import { isPublic } from '../../../buckets/post-fields.ts'
 import {
   fromClaims,
   openClaims,
@@ -17,10 +19,12 @@ import {
 } from '../../../buckets/slugs/bucket.ts'
 import { claimRows as postClaims, type ClaimRow } from '../../../mapreduce/rows.ts'
 import { mapConcurrent, type KeyedQueue } from '../../kernel/async.ts'
+import { ignoreStoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { ReadTuning } from '../blog/blog.ts'
 import { unsettled } from '../objects/cluster-state.ts'
 import type { Objects } from '../objects/read-merge-write.ts'
+import { isReserved } from './former-slugs.ts'
 import type { MergedPost, PostSource } from './post-source.ts'
 
 /** The highest numeric suffix (`slug-2`, …) tried before falling back to the post id. */
@@ -38,6 +42,15 @@ export interface ClaimResult {
   readonly isLost: boolean
   /** Other posts that claim this post's slug and need a new one. */
   readonly losers: readonly string[]
+}
+
+export interface ClaimOptions {
+  /** Claims are put without reading first; if the slug exists, it comes back as a sibling. For new posts of an import. */
+  readonly isBlind: boolean
+  /** The post was just saved, as opposed to being derived again. */
+  readonly isSave: boolean
+  /** The save did not name the slug. */
+  readonly isSlugImplicit: boolean
 }
 
 /** All claims of a post, by the same function that the index jobs use. */
@@ -68,15 +81,10 @@ export class Slugs {
     return (await this.#objects.read(slugBucket, key, 'edit'))?.value
   }
 
-  /**
-   * @param options.isBlind - claims are put without reading first; if the slug exists, it comes back as a sibling
-   *   and is merged. For new posts of an import.
-   * @param options.isSave - the post was just saved, as opposed to being derived again.
-   */
   async claimAll(
     merged: MergedPost,
     source: PostSource,
-    { isBlind, isSave }: { readonly isBlind: boolean; readonly isSave: boolean },
+    { isBlind, isSave, isSlugImplicit }: ClaimOptions,
   ): Promise<ClaimResult> {
     const { id, slugs } = merged.value
     const { fields, clock } = merged.view
@@ -96,19 +104,39 @@ export class Slugs {
       current === undefined ? [] : openClaims(current.value).map(({ postId }) => postId)
     if (current === undefined || !claimants.includes(id))
       return { isWritten, isLost: false, losers: [] }
-    const isLost = (await chooseOwner(source, current.key, current.value))?.postId !== id
+    const yieldsToFormerOwner = isNewSlug
+      ? isSlugImplicit || !isPublic(merged.post, clock)
+      : fields.publishedAt === null
+    const isLost =
+      (yieldsToFormerOwner && (await this.#isReserved(source, current, merged, isNewSlug))) ||
+      (await chooseOwner(source, current.key, current.value))?.postId !== id
     return { isWritten, isLost, losers: isLost ? [] : claimants.filter((other) => other !== id) }
   }
 
   /** Finds the first free `<slug>-<n>`. If two servers pick the same one, the second post gets the next number. */
-  async numbered(slug: string, postId: string): Promise<string> {
+  async numbered(slug: string, merged: MergedPost, source: PostSource): Promise<string> {
+    const postId = merged.value.id
     for (let n = 2; n <= slugNumbersMax; n++) {
       const candidate = withSlugSuffix(slug, n)
       const value = await this.readFresh(candidate)
+      if (value === undefined) return candidate
       // Skip even a later competing claim, because its author may already have seen the URL.
-      if (value === undefined || !isTaken(value, postId)) return candidate
+      if (isTaken(value, postId)) continue
+      if (!(await this.#isReserved(source, { key: candidate, value }, merged, true)))
+        return candidate
     }
     return uniqueSlug(slug, postId)
+  }
+
+  /** While a former owner is unreachable, a new claim is rejected and an existing one is kept. */
+  async #isReserved(
+    source: PostSource,
+    { key, value }: { readonly key: string; readonly value: SlugValue },
+    claimant: MergedPost,
+    isNew: boolean,
+  ): Promise<boolean> {
+    const lookup = { source, slug: key, value, nowMs: claimant.view.clock }
+    return (await isReserved(lookup, claimant, isNew).catch(ignoreStoreError)) ?? isNew
   }
 
   #claim(

@@ -44,7 +44,7 @@ import {
 import { mergeReaders, type ReaderValue } from '../../../buckets/subscribers/reader.ts'
 import {
   fromClaims,
-  formerOwner,
+  closedClaims,
   laterOpenClaims,
   mergeSlugs,
   owner,
@@ -197,7 +197,7 @@ describe('slugs', () => {
       { postId: 'b', sinceMs: 2, untilMs: 7 },
     ])
     expect(owner(closed)).toBeUndefined()
-    expect(formerOwner(closed)?.postId).toBe('a')
+    expect(closedClaims(closed)[0]?.postId).toBe('a')
     expect(owner(mergeSlugs(closed, fromClaims([{ postId: 'c', sinceMs: 8 }])))?.postId).toBe('c')
   })
 

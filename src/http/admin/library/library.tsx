@@ -62,7 +62,7 @@ async function createCrosspost(
   const before = await posts.read(id).catch(ignoreUnsettled)
   if (before === undefined) {
     try {
-      await posts.create(inputFor(original.site, post), { by, id })
+      await posts.create(inputFor(original.site, post), { by, id, isSlugImplicit: true })
       return id
     } catch (error) {
       const exists = error instanceof OperationError && error.code === 'BLOG_KEY_REUSED'

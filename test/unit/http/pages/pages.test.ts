@@ -282,15 +282,17 @@ describe('a post page', () => {
     expect(html).toMatch(/<a href="\/posts\/everything" rel="next">/)
   })
 
-  test('redirects permanently from an old slug or alias', async () => {
+  test('redirects permanently from an old slug or alias, even if a draft requests it', async () => {
     const moved = openTestApp()
     const fresh = await fillSampleBlog(moved.blog)
     await moved.blog.posts.save(
       fresh.get('short') ?? '',
-      { slug: 'brief' },
+      { slug: 'brief', aliases: ['posts/tiny'] },
       { ifMatch: '*', mode: 'change', by: 'x' },
     )
+    for (const title of ['Short', 'Tiny']) await moved.blog.posts.create({ title }, { by: 'x' })
     for (const [from, to] of [
+      ['/posts/tiny', '/posts/brief'],
       ['/posts/short', '/posts/brief'],
       ['/2017/12/everything.html', '/posts/everything'],
       ['/2017/12/everything.html/', '/posts/everything'],

@@ -1,0 +1,92 @@
+/** A slug that was public stays with its post, unless a save explicitly gives it to another public post. */
+
+import { isPublic, type Publication } from '../../../buckets/post-fields.ts'
+import { closedClaims, type Claim, type SlugValue } from '../../../buckets/slugs/bucket.ts'
+import { isId } from '../../kernel/ids.ts'
+import type { PostView } from '../blog/blog.ts'
+import { unsettled } from '../objects/cluster-state.ts'
+import type { MergedPost, PostSource } from './post-source.ts'
+
+/** Maximum number of posts that are read to find the owner of a former slug or an alias. */
+export const claimantsMax = 8
+
+export interface SlugLookup {
+  readonly source: PostSource
+  readonly slug: string
+  readonly value: SlugValue
+  readonly nowMs: number
+}
+
+/** Unpublishing and deleting keep the publication date. */
+function mayHaveBeenPublic(post: Publication, nowMs: number): boolean {
+  return post.publishedAt !== null && isPublic({ ...post, status: 'published' }, nowMs)
+}
+
+/** @throws OperationError `BLOG_UNSETTLED` if the post is unreachable. */
+async function readClaimant(source: PostSource, id: string): Promise<PostView | undefined> {
+  const read = await source.read(id, 'page')
+  const post = read?.merged?.post
+  if (read === undefined ? !(await source.canTrustAbsence()) : post?.isUnconfirmed === true)
+    throw unsettled(`post ${id}`)
+  return post
+}
+
+/** The claims of the other posts that have owned the slug, most recent first. Every post has owned its id. */
+function listFormerClaims({ slug, value }: SlugLookup, ownId: string): readonly Claim[] {
+  const id = slug.toUpperCase()
+  return [...closedClaims(value), ...(isId(id) ? [{ postId: id, sinceMs: 0, untilMs: 1 }] : [])]
+    .filter(({ postId, untilMs }) => postId !== ownId && untilMs !== 0)
+    .slice(0, claimantsMax)
+}
+
+/** Finds the first claimant that has been public. @param sinceMs - when the competing claim began. */
+async function findPublicOwner(
+  { source, slug, nowMs }: SlugLookup,
+  claims: readonly Claim[],
+  sinceMs: number,
+): Promise<PostView | undefined> {
+  for (const claim of claims) {
+    const post = await readClaimant(source, claim.postId)
+    if (post === undefined || !mayHaveBeenPublic(post, nowMs)) continue
+    // Older versions record a rejected claim like a former slug.
+    const wasRejected = claim.sinceMs > sinceMs && post.slug.replace(/-\d{1,2}$/, '') === slug
+    if (!wasRejected) return post
+  }
+  return undefined
+}
+
+/**
+ * Returns the id of the post that a slug resolves to. A draft can have the latest claim to another post's former slug
+ * after a partition, or if an older version saved it. Posts are read only if several have owned the slug.
+ */
+export async function resolveClaim(lookup: SlugLookup, latest: Claim): Promise<string> {
+  const former = listFormerClaims(lookup, latest.postId)
+  if (former.length === 0) return latest.postId
+  const post = await readClaimant(lookup.source, latest.postId)
+  if (post !== undefined && mayHaveBeenPublic(post, lookup.nowMs)) return post.id
+  const owner = await findPublicOwner(lookup, former, latest.sinceMs)
+  return owner === undefined || owner.status === 'deleted' ? latest.postId : owner.id
+}
+
+/**
+ * Whether another post has been public at the slug more recently than the claimant.
+ *
+ * @param isNew - the claimant has not been given the slug yet.
+ * @throws OperationError `BLOG_UNSETTLED`
+ */
+export async function isReserved(
+  lookup: SlugLookup,
+  { post, value }: MergedPost,
+  isNew: boolean,
+): Promise<boolean> {
+  const periods = value.slugs.filter(({ slug }) => slug === lookup.slug)
+  const ownedUntilMs = Math.max(0, ...periods.map(({ untilMs = 0 }) => untilMs))
+  const wasOwner = Date.parse(post.publishedAt ?? '') <= ownedUntilMs
+  const former = listFormerClaims(lookup, post.id).filter(
+    ({ untilMs = 0 }) => !wasOwner || untilMs > ownedUntilMs,
+  )
+  const sinceMs = isNew ? Infinity : Math.max(...periods.map((period) => period.sinceMs))
+  const owner = await findPublicOwner(lookup, former, sinceMs)
+  // A published post can replace a deleted one.
+  return owner?.status === 'deleted' ? isNew && post.status !== 'published' : owner !== undefined
+}

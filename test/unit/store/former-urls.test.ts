@@ -1,0 +1,94 @@
+import { beforeEach, describe, expect, test } from 'vitest'
+
+import type { Blog, PostInput, PostView } from '../../../src/store/blog/blog.ts'
+import { blogOn, memoryRiak } from '../../support/open-blog.ts'
+import { partitionedBlogs } from '../../support/partitioned-blogs.ts'
+import { createPost, savePost } from '../../support/save-post.ts'
+
+let blog: Blog
+beforeEach(async () => {
+  blog = await blogOn(memoryRiak())
+})
+
+const redirect = { kind: 'moved', slug: 'renamed' }
+const createRenamed = async (on: Blog, input?: PostInput): Promise<PostView> =>
+  savePost(on, await createPost(on, input), { slug: 'renamed' })
+
+describe('the former slug of a public post', () => {
+  test.each<PostInput>([
+    { status: 'draft' },
+    { status: 'draft', slug: 'post' },
+    { status: 'draft', slug: 'post', publishedAt: '2001-01-01T00:00:00Z' },
+    { status: 'published' },
+    { status: 'published', slug: 'post', publishedAt: '2100-01-01T00:00:00Z' },
+  ])('keeps redirecting while %j is created, published and deleted', async (input) => {
+    await createRenamed(blog)
+    let other = await createPost(blog, input)
+    expect(other.slug).toBe('post-2')
+    for (const status of ['draft', 'published', 'deleted'] as const) {
+      other = await savePost(blog, other, { status })
+      expect(await blog.posts.bySlug('post')).toMatchObject(redirect)
+    }
+    expect(await blog.jobs.verify()).toEqual([])
+  })
+
+  test('can be given to another public post, which keeps it through deletion', async () => {
+    await createRenamed(blog)
+    let other = await savePost(blog, await createPost(blog), { slug: 'post' })
+    for (const status of ['draft', 'deleted', 'draft', 'published'] as const) {
+      other = await savePost(blog, other, { status })
+      expect(other.slug).toBe('post')
+      expect(await blog.posts.findOwnerId({ slug: 'post' })).toBe(other.id)
+    }
+  })
+
+  test('stays reserved while the post is unpublished', async () => {
+    const post = await savePost(blog, await createRenamed(blog), { status: 'draft' })
+    expect((await createPost(blog)).slug).toBe('post-2')
+    expect((await savePost(blog, post, { slug: 'post' })).slug).toBe('post')
+  })
+
+  test('is skipped when slugs are numbered', async () => {
+    await createPost(blog)
+    await createRenamed(blog)
+    expect((await createPost(blog)).slug).toBe('post-3')
+  })
+
+  test.each(['draft', 'deleted'] as const)(
+    'redirects after a partition in which a draft claimed it (now %s)',
+    async (status) => {
+      const { a, b, heal } = await partitionedBlogs(60_000)
+      await createRenamed(a)
+      const draft = await savePost(b, await createPost(b, { status: 'draft' }), { status })
+      await heal()
+      expect(await a.posts.bySlug('post')).toMatchObject(redirect)
+      const restored = await savePost(a, (await a.posts.read(draft.id))!, { status: 'draft' })
+      await savePost(a, restored, { status: 'published' })
+      expect(await a.posts.bySlug('post')).toMatchObject(redirect)
+    },
+  )
+})
+
+test('the former slug of a draft is free', async () => {
+  await createRenamed(blog, { status: 'draft' })
+  expect((await createPost(blog, { status: 'draft' })).slug).toBe('post')
+})
+
+test('a deleted post is restored at its URL although a draft has the same title', async () => {
+  const post = await savePost(blog, await createPost(blog), { status: 'deleted' })
+  await createPost(blog, { status: 'draft' })
+  expect((await savePost(blog, post, { status: 'published' })).slug).toBe('post')
+})
+
+test('a draft cannot take the id-based URL of a public post', async () => {
+  const slug = (await createRenamed(blog)).id.toLowerCase()
+  await createPost(blog, { status: 'draft', slug })
+  expect(await blog.posts.bySlug(slug)).toMatchObject(redirect)
+})
+
+test('a draft cannot take the alias of a public post', async () => {
+  const aliases = ['old.html']
+  await createRenamed(blog, { aliases })
+  await blog.posts.create({ title: 'Draft', aliases }, { by: 'ben', id: '0'.repeat(26) })
+  expect(await blog.posts.byAlias('old.html')).toMatchObject(redirect)
+})
