@@ -245,6 +245,21 @@ describe('an external edit', () => {
   })
 
   test.each([
+    ['kind', 'post', { data: { cookTime: 5 } }],
+    ['data.recipe.cookTime', '5', { type: '' }],
+  ])('overlaps the unsaved field %s = %s if it sets %j', async (name, value, input) => {
+    await editByApi(left, { type: 'recipe' })
+    await ann.sync()
+    ann.set(name, value)
+    await ann.sync()
+    await editByApi(left, input)
+    await ann.sync()
+    expect(await readSnapshots(left)).toContainEqual(
+      expect.objectContaining({ reason: 'conflict', offeredTo: ['ann'] }),
+    )
+  })
+
+  test.each([
     ['It ends.', 'It ends. Mine', 'It ends. Theirs', 'It ends. Mine Theirs', false],
     ['It ends.', 'It ends. One two', 'It ends. One', 'It ends. One two', false],
     ['A tpyo', 'A tpyo and more', 'A typo', 'A typo and more', false],
