@@ -64,6 +64,10 @@ async function setUp(page: Page, { server, width }: Walkthrough): Promise<void> 
   expect(link, 'the link is printed').toBeDefined()
   await page.goto(link!)
   await auditPage(page, width, '01-set-up')
+  const borders = await page.evaluate<string[]>(
+    "['title', 'email'].map((name) => getComputedStyle(document.getElementsByName(name)[0]).borderTopWidth)",
+  )
+  expect(borders).toEqual(['1px', '1px'])
   await page.fill('[name=title]', 'Ring of Keys')
   await page.fill('[name=email]', 'vilem@example.org')
   await page.fill('[name=name]', 'vilem')
