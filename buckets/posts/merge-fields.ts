@@ -12,7 +12,8 @@ import { sortedUnique } from '../lattice.ts'
 import { tagKey } from '../names.ts'
 import type { PostFields } from '../post-fields.ts'
 import { splitLines, type Range } from '../text/hunks.ts'
-import { lineMap, mergeText, type TextConflict } from '../text/merge-text.ts'
+import { lineMap, mergeText, type TextConflict, type TextMerge } from '../text/merge-text.ts'
+import { mapThree, otherSide, type Three } from '../text/regions.ts'
 import { toConflictField } from './changed-fields.ts'
 import { getFieldName, joinFields, splitFields } from './field-parts.ts'
 import { chooseVisibility, type Choice } from './merge-visibility.ts'
@@ -30,7 +31,12 @@ export interface Side {
 }
 
 /** @param base - the common ancestor. It has no revisions if the sides are unrelated. */
-export function mergeSides(base: Side, earlier: Side, later: Side): Side {
+export function mergeSides(
+  base: Side,
+  earlier: Side,
+  later: Side,
+  mergeBody: TextMerge = mergeText,
+): Side {
   const newConflicts: OpenConflict[] = []
   const merged = new Map<string, unknown>()
   const origins = new Map<string, string>()
@@ -48,9 +54,9 @@ export function mergeSides(base: Side, earlier: Side, later: Side): Side {
       newConflicts.push(makeConflict({ ...conflictField, base: baseId, hidden, shown }))
     }
   }
-  const body = mergeText(base.fields.body, earlier.fields.body, later.fields.body)
+  const body = mergeBody(base.fields.body, earlier.fields.body, later.fields.body)
   merged.set('body', body.text)
-  const locate = { base: createLocator(base), earlier: createLocator(earlier) }
+  const locate = mapThree((name) => createLocator({ base, earlier, later }[name]))
   const ranges = body.conflicts.flatMap((conflict) =>
     bodyConflicts(conflict, locate, findOrigin(later, 'body')),
   )
@@ -157,6 +163,10 @@ function createLocator({ fields: { body }, revisions }: Side): Locator {
   }
 }
 
+function findSource({ text, excerpts }: ReturnType<Locator>): Excerpt | undefined {
+  return excerpts.find((excerpt) => excerpt.text === text) ?? excerpts[0]
+}
+
 /**
  * A conflict refers to stored revisions, and a side that was merged from several has no stored body. So the conflict
  * names the revision that contains the hidden lines. If no single revision does, each revision that differs from the
@@ -164,12 +174,17 @@ function createLocator({ fields: { body }, revisions }: Side): Locator {
  */
 function bodyConflicts(
   conflict: TextConflict,
-  locate: { readonly base: Locator; readonly earlier: Locator },
-  shown: string,
+  locate: Three<Locator>,
+  laterId: string,
 ): readonly OpenConflict[] {
   const before = locate.base(conflict.base)
-  const base = before.excerpts.find(({ text }) => text === before.text) ?? before.excerpts[0]
-  const lost = locate.earlier(conflict.earlier)
+  const base = findSource(before)
+  const shown = (conflict.shown === 'earlier' && findSource(locate.earlier(conflict.earlier))) || {
+    id: laterId,
+    range: conflict.later,
+  }
+  const hiddenSide = otherSide(conflict.shown)
+  const lost = locate[hiddenSide](conflict[hiddenSide])
   const exact = lost.excerpts.find(({ text }) => text === lost.text)
   const changed = lost.excerpts.filter(({ text }) => text !== before.text)
   const hidden = exact
@@ -180,8 +195,8 @@ function bodyConflicts(
       field: 'body',
       base: base?.id ?? null,
       hidden: id,
-      shown,
-      range: { base: base?.range ?? conflict.base, hidden: range, shown: conflict.later },
+      shown: shown.id,
+      range: { base: base?.range ?? conflict.base, hidden: range, shown: shown.range },
     }),
   )
 }

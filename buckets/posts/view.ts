@@ -14,6 +14,7 @@ import { systemActors } from '../../src/kernel/reserved-names.ts'
 import { compareText } from '../../src/kernel/text.ts'
 import { isSameJson } from '../canonical-json.ts'
 import { defaultFields } from '../post-fields.ts'
+import { mergeText, type TextMerge } from '../text/merge-text.ts'
 import { findDeferredSave } from './deferred.ts'
 import {
   buildRevisionGraph,
@@ -89,8 +90,9 @@ export function view(
   value: PostValue,
   bases: ReadonlyMap<string, Revision>,
   audience: 'authors' | 'readers' = 'authors',
+  mergeBody: TextMerge = mergeText,
 ): View | undefined {
-  const heads = new HeadMerger(value, bases)
+  const heads = new HeadMerger(value, bases, mergeBody)
   const merge = heads.plan()
   const isPending = merge === undefined
   const canShow = (id: string): boolean =>
@@ -173,8 +175,10 @@ class HeadMerger {
   readonly #graph: Graph
   readonly #value: PostValue
   readonly #bases: ReadonlyMap<string, Revision>
+  readonly #mergeBody: TextMerge
 
-  constructor(value: PostValue, bases: ReadonlyMap<string, Revision>) {
+  constructor(value: PostValue, bases: ReadonlyMap<string, Revision>, mergeBody = mergeText) {
+    this.#mergeBody = mergeBody
     this.#graph = buildRevisionGraph(value, bases)
     this.#value = value
     this.#bases = bases
@@ -235,7 +239,7 @@ class HeadMerger {
       const left = ordered.slice(0, index + 1)
       const base = this.#planBase(left, id, depth)
       const side = this.#planSide(id)
-      if (base !== undefined) return () => mergeSides(base(), merged(), side())
+      if (base !== undefined) return () => mergeSides(base(), merged(), side(), this.#mergeBody)
       // The search reads the newest revisions first, so the stale side is the one with fewer known ancestors.
       const isStale =
         collectAncestors(this.#graph, [id]).size < collectAncestors(this.#graph, left).size

@@ -23,6 +23,9 @@ export interface Hunk {
   readonly side: Range
 }
 
+/** The indexes of one token in the base and in the side. */
+export type Pair = readonly [base: number, side: number]
+
 /** Remaining steps; several comparisons can share one budget. */
 export interface Budget {
   steps: number
@@ -56,6 +59,65 @@ export function diffTokens(
   const hunks: Hunk[] = []
   const fullSpan: Span = { base: [0, base.length], side: [0, side.length] }
   return compare(texts, fullSpan, budget, hunks, depthMax) ? joinTouching(hunks) : undefined
+}
+
+/**
+ * Maps the index of each unchanged token to its index in the side, in ascending order. Omits the tokens that could be
+ * matched differently, for example by a diff from the other end, and all tokens if the budget runs out.
+ */
+export function matchUnambiguous(
+  base: readonly string[],
+  side: readonly string[],
+  budget: Budget,
+): ReadonlyMap<number, number> {
+  const forward = listUnchanged(base, side, budget)
+  const backward = new Map(listUnchanged(base.toReversed(), side.toReversed(), budget))
+  return new Map(
+    forward.filter(([from, to]) => backward.get(base.length - 1 - from) === side.length - 1 - to),
+  )
+}
+
+function listUnchanged(base: readonly string[], side: readonly string[], budget: Budget): Pair[] {
+  const hunks = diffTokens(base, side, budget)
+  if (hunks === undefined) return []
+  const start: Hunk = { base: [0, 0], side: [0, 0] }
+  /** Counts the tokens beside a hunk that also occur in it, and so could be matched there instead. */
+  const countRepeated = (run: readonly string[], hunk: Hunk = start): number => {
+    const changed = new Set([...base.slice(...hunk.base), ...side.slice(...hunk.side)])
+    let count = 0
+    for (const [at, token] of run.entries()) {
+      if (token === ' ') continue
+      if (!changed.has(token)) break
+      count = at + 1
+    }
+    return count
+  }
+  return [start, ...hunks].flatMap((before, at) => {
+    const after = hunks[at]
+    const [from, to] = [before.base[1], after?.base[0] ?? base.length]
+    const run = base.slice(from, to)
+    const certain: Range = [
+      from + countRepeated(run, before),
+      to - countRepeated(run.toReversed(), after),
+    ]
+    return listIndexes(certain).map((index): Pair => [index, index + before.side[1] - from])
+  })
+}
+
+/** The spans before, between and after matched tokens, including empty ones. */
+export function listSpansBetween(pairs: readonly Pair[], lengths: Pair): readonly Hunk[] {
+  return [...pairs, lengths].map(([from, to], at) => {
+    const [lastFrom, lastTo] = pairs[at - 1] ?? [-1, -1]
+    return { base: [lastFrom + 1, from], side: [lastTo + 1, to] }
+  })
+}
+
+export const rangeSize = ([from, to]: Range): number => to - from
+
+export function listIndexes([from, to]: Range): number[] {
+  const indexes: number[] = []
+  for (let at = from; at < to; at++) indexes.push(at)
+  return indexes
 }
 
 /** The range of the side that corresponds to one of the base. Includes the whole of each hunk that it touches. */
@@ -141,10 +203,10 @@ function trimSpan({ base, side }: Texts, span: Span): Span {
  * Finds the tokens that occur exactly once in each list, and returns the positions of the longest sequence that has the
  * same order in both.
  */
-function findAnchors({ base, side }: Texts, span: Span): readonly (readonly [number, number])[] {
+function findAnchors({ base, side }: Texts, span: Span): readonly Pair[] {
   const inBase = uniquePositions(base, span.base)
   const inSide = uniquePositions(side, span.side)
-  const pairs: (readonly [number, number])[] = []
+  const pairs: Pair[] = []
   for (let at = span.base[0]; at < span.base[1]; at++) {
     const token = base[at] ?? -1
     const sideAt = inSide.get(token)
@@ -170,9 +232,7 @@ function uniquePositions(
  * Uses patience sorting. Given pairs sorted by their first number, returns the longest subsequence whose second numbers
  * also increase.
  */
-function longestIncreasingSubsequence(
-  pairs: readonly (readonly [number, number])[],
-): readonly (readonly [number, number])[] {
+export function longestIncreasingSubsequence(pairs: readonly Pair[]): readonly Pair[] {
   const tops: number[] = []
   const previous: number[] = []
   for (const [index, pair] of pairs.entries()) {
@@ -186,7 +246,7 @@ function longestIncreasingSubsequence(
     previous.push(low === 0 ? -1 : (tops[low - 1] ?? -1))
     tops[low] = index
   }
-  const chain: (readonly [number, number])[] = []
+  const chain: Pair[] = []
   for (let index = tops.at(-1) ?? -1; index >= 0; index = previous[index] ?? -1) {
     const pair = pairs[index]
     if (pair !== undefined) chain.push(pair)
@@ -259,8 +319,4 @@ const words =
 /** Lossless: joining the tokens gives the original text. */
 export function splitWords(text: string): readonly string[] {
   return text.match(words) ?? []
-}
-
-export function isBlank(token: string): boolean {
-  return /^[ \t\n]+$/.test(token)
 }

@@ -1,68 +1,151 @@
-/** A three-way merge for text that is still being edited. Unlike `mergeText`, it keeps both sides of an overlap. */
+/** A three-way merge for text that is still being edited. It aligns like `mergeText`, but keeps both sides of a conflict. */
 
-import { splitLines, splitWords } from './hunks.ts'
-import { budgets, threeWay } from './merge-text.ts'
-
-type Sides = readonly [base: string, ours: string, theirs: string]
+import { align, type Alignment, type Unit } from './alignment.ts'
+import { rangeSize, trimCommonEnds } from './hunks.ts'
+import { mergeLine } from './merge-text.ts'
+import { alignTokens, mergeTokens } from './merge-tokens.ts'
+import { mergeUnit, mergeUnits } from './merge-units.ts'
+import { createPiece, joinPieces, type Piece } from './pieces.ts'
+import {
+  createBudgets,
+  mapBoth,
+  mergeTrivially,
+  otherSide,
+  sideNames,
+  type Both,
+  type Region,
+  type SideName,
+  type Three,
+} from './regions.ts'
+import { isBlank, parseLines, parseSentences, splitTokens, type SplitText } from './tokens.ts'
 
 export interface CombinedText {
   readonly text: string
-  /** Both sides changed the same words, so the result needs review. */
+  /** The edits conflict, so the result needs review. Two insertions at one position do not count. */
   readonly hasOverlap: boolean
 }
 
-export function mergeKeepingBoth(...sides: Sides): CombinedText {
-  const [base, ours, theirs] = sides
-  if (ours === theirs || theirs === base) return { text: ours, hasOverlap: false }
-  if (ours === base) return { text: theirs, hasOverlap: false }
-  const wordBudgets = budgets()
-  return mergeTokens(sides, splitLines, budgets(), (lines) =>
-    mergeTokens(lines, splitWords, wordBudgets, combine),
+type Combine = (texts: Three<string>) => string
+
+export function mergeKeepingBoth(base: string, ours: string, theirs: string): CombinedText {
+  const budgets = createBudgets()
+  let hasOverlap = false
+
+  const combineTokens = (texts: Three<string>): string =>
+    alignTokens(texts, budgets)
+      .map((part) => {
+        const text = mergeTrivially(part) ?? applyBesideInsertion(part)
+        hasOverlap ||= text === undefined && !isBlank(part.base)
+        return text ?? concatenate(part)
+      })
+      .join('')
+
+  const combineUnits =
+    (
+      parse: (text: string) => SplitText,
+      separator: string,
+      merge: typeof mergeLine,
+      combine: Combine,
+    ) =>
+    (texts: Three<string>): string => {
+      const alignment = align(texts, parse, budgets)
+      if (alignment === undefined) {
+        hasOverlap = true
+        return concatenateChanges(texts)
+      }
+      const pieces = mergeUnits(alignment, (unit) => merge(unit, budgets)).flatMap((outcome) => {
+        if ('pieces' in outcome) return outcome.pieces
+        const { region, isLinked } = outcome
+        // For a unit that stayed in place, `combine` decides.
+        hasOverlap ||= isLinked || region.hunks.some((hunk) => rangeSize(hunk.base) > 0)
+        return keepBoth(alignment, region, combine)
+      })
+      return joinPieces(alignment.texts, pieces, separator)
+    }
+
+  const combineSentences = combineUnits(parseSentences, ' ', mergeTokens, combineTokens)
+  const combineLines = combineUnits(parseLines, '\n', mergeLine, combineSentences)
+  const texts = { base, earlier: ours, later: theirs }
+  const text = mergeTrivially(texts) ?? combineLines(texts)
+  return { text, hasOverlap }
+}
+
+/** Keeps every unit that either side wrote or edited, once. */
+function keepBoth(alignment: Alignment, region: Region, combine: Combine): readonly Piece[] {
+  const isNew = ({ at }: Unit): boolean => at.base === undefined
+  const added = mapBoth((side) =>
+    alignment
+      .unitsIn(region, side)
+      .filter(isNew)
+      .map(({ texts }) => texts[side]),
+  )
+  const redundant = sideNames.find((side) =>
+    findSurroundings(added[otherSide(side)].join('\n'), added[side].join('\n')),
+  )
+  const ours = new Set(redundant ? [] : added.earlier)
+  const isKept = (unit: Unit, side: SideName): boolean => {
+    const { texts } = unit
+    if (isNew(unit)) {
+      // Two different insertions can share short lines, such as code fences.
+      const isRepeated = ours.has(texts.later) && alignment.words(unit, side).length > 1
+      return side !== redundant && !isRepeated
+    }
+    if (texts[otherSide(side)] === undefined) return texts[side] !== texts.base
+    const isMovedByThem = alignment.isMoved(unit, 'later') && !alignment.isMoved(unit, 'earlier')
+    return side === (isMovedByThem ? 'later' : 'earlier')
+  }
+  return sideNames.flatMap((side) =>
+    alignment
+      .unitsIn(region, side)
+      .filter((unit) => isKept(unit, side))
+      .map((unit) => createPiece(mergeUnit(unit, side, combine), unit.at, region)),
   )
 }
 
-function mergeTokens(
-  sides: Sides,
-  split: (text: string) => readonly string[],
-  budget: ReturnType<typeof budgets>,
-  resolve: (conflict: Sides) => CombinedText,
-): CombinedText {
-  const [base = [], ours = [], theirs = []] = sides.map(split)
-  const parts = threeWay(base, ours, theirs, budget)?.map((region) => {
-    const ourText = ours.slice(...region.earlier).join('')
-    const theirText = theirs.slice(...region.later).join('')
-    if (region.kind === 'conflict')
-      return resolve([base.slice(...region.base).join(''), ourText, theirText])
-    return { text: region.kind === 'earlier' ? ourText : theirText, hasOverlap: false }
-  }) ?? [resolve(sides)]
-  return {
-    text: parts.map(({ text }) => text).join(''),
-    hasOverlap: parts.some(({ hasOverlap }) => hasOverlap),
-  }
-}
-
-/** The text around `part`, if `whole` contains it without splitting a word. */
+/** The text around `part`, if `whole` contains it without splitting a token. */
 function findSurroundings(whole: string, part: string): readonly [string, string] | undefined {
   const at = whole.endsWith(part) ? whole.length - part.length : whole.indexOf(part)
   if (at < 0) return undefined
   const [before, after] = [whole.slice(0, at), whole.slice(at + part.length)]
-  return joinsWords(before, part) || joinsWords(part, after) ? undefined : [before, after]
+  return joinsTokens(before, part) || joinsTokens(part, after) ? undefined : [before, after]
 }
 
-function joinsWords(left: string, right: string): boolean {
+function joinsTokens(left: string, right: string): boolean {
   const boundary = left.slice(-1) + right.slice(0, 1)
-  return /^\S\S$/.test(boundary) && splitWords(boundary).length === 1
+  return boundary.length === 2 && !isBlank(boundary) && splitTokens(boundary).length === 1
 }
 
-function combine([base, ours, theirs]: Sides): CombinedText {
-  const aroundOurs = findSurroundings(ours, base)
-  const aroundTheirs = findSurroundings(theirs, base)
-  // One side only inserted text next to the words that the other side changed.
-  if (aroundOurs && !aroundTheirs) return { text: aroundOurs.join(theirs), hasOverlap: false }
-  if (aroundTheirs && !aroundOurs) return { text: aroundTheirs.join(ours), hasOverlap: false }
-  const hasOverlap = base.trim() !== ''
-  if (findSurroundings(theirs, ours.trim())) return { text: theirs, hasOverlap }
-  if (findSurroundings(ours, theirs.trim())) return { text: ours, hasOverlap }
-  const isSeparated = /\s/.test(ours.slice(-1) + theirs.slice(0, 1))
-  return { text: ours + (isSeparated ? '' : ' ') + theirs, hasOverlap }
+/** Merges the edits if one side only inserted text next to the tokens that the other side changed. */
+function applyBesideInsertion(part: Three<string>): string | undefined {
+  const around = mapBoth((side) => findSurroundings(part[side], part.base))
+  const side = sideNames.find((name) => around[name] && !around[otherSide(name)])
+  if (side === undefined) return undefined
+  const [before = '', after = ''] = around[side] ?? []
+  const changed = part[otherSide(side)]
+  const inserted = splitTokens(`${before} ${after}`).filter((token) => !isBlank(token))
+  const tokens = new Set(splitTokens(changed))
+  // A token that occurs on both sides may be the same insertion, or another copy of the changed text.
+  const isDoubtful =
+    inserted.some((token) => tokens.has(token)) || (before + after).includes(part.base.trim())
+  return isDoubtful || joinsTokens(before, changed) || joinsTokens(changed, after)
+    ? undefined
+    : before + changed + after
+}
+
+/** For texts that are too large to align: keeps both versions of everything between their common start and end. */
+function concatenateChanges(texts: Both<string>): string {
+  const tokens = mapBoth((side) => splitTokens(texts[side]))
+  const changed = trimCommonEnds(tokens)
+  const [from, to] = changed.later
+  const both = concatenate(mapBoth((side) => tokens[side].slice(...changed[side]).join('')))
+  return tokens.later.toSpliced(from, to - from, both).join('')
+}
+
+function concatenate({ earlier, later }: Both<string>): string {
+  if (findSurroundings(later, earlier.trim())) return later
+  if (findSurroundings(earlier, later.trim())) return earlier
+  if (earlier.endsWith(' ') && later.startsWith(' ')) return earlier + later.slice(1)
+  const hasSameEnd = /[.,;:!?]$/.test(earlier) && earlier.at(-1) === later.at(-1)
+  const first = hasSameEnd ? earlier.slice(0, -1) : earlier
+  return first + (joinsTokens(first, later) ? ' ' : '') + later
 }

@@ -10,8 +10,8 @@ import {
   type OpenConflict,
   type PostValue,
 } from '../../../buckets/posts/schema.ts'
-import { splitLines, type Range } from '../../../buckets/text/hunks.ts'
-import { lineMap } from '../../../buckets/text/merge-text.ts'
+import { rangeSize, splitLines, type Range } from '../../../buckets/text/hunks.ts'
+import { isSameLines, lineMap } from '../../../buckets/text/merge-text.ts'
 import { mapConcurrent } from '../../kernel/async.ts'
 import { limits } from '../../kernel/limits.ts'
 import { systemActors } from '../../kernel/reserved-names.ts'
@@ -66,8 +66,15 @@ class LineCache {
   mapToCurrent(saved: string, range: Range): Range | undefined {
     if (!this.#maps.has(saved)) this.#maps.set(saved, lineMap(saved, this.#currentBody))
     const at = this.#maps.get(saved)?.(range)
-    return at !== undefined && this.slice(this.#currentBody, at) === this.slice(saved, range)
-      ? at
+    if (at === undefined) return undefined
+    // The mapped range also includes any lines that were inserted next to it.
+    const [wanted, around] = [this.slice(saved, range), this.slice(this.#currentBody, at)]
+    if (around === wanted) return at
+    const offset = wanted === '' ? -1 : `\n${around}`.indexOf(`\n${wanted}`)
+    const from = at[0] + splitLines(around.slice(0, offset)).length
+    const found: Range = [from, from + rangeSize(range)]
+    return offset >= 0 && isSameLines(this.slice(this.#currentBody, found), wanted)
+      ? found
       : undefined
   }
 }

@@ -23,6 +23,8 @@ import {
   type PostValue,
 } from '../../../buckets/posts/schema.ts'
 import { neededBases, view, type View } from '../../../buckets/posts/view.ts'
+import { mergeTextLegacy } from '../../../buckets/text/legacy-merge.ts'
+import type { TextMerge } from '../../../buckets/text/merge-text.ts'
 import { mapConcurrent } from '../../kernel/async.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
 import { createLruCache } from '../../kernel/promise-cache.ts'
@@ -79,10 +81,18 @@ export class History {
     return this.revision(value.id, id)
   }
 
-  /** The post's view at these heads. @returns undefined if they cannot be merged yet. */
-  async viewAt(value: PostValue, heads: PostValue['heads']): Promise<View | undefined> {
+  /**
+   * The post's view at these heads, by default as a response showed it (`stored-merge.ts`).
+   *
+   * @returns undefined if they cannot be merged yet.
+   */
+  async viewAt(
+    value: PostValue,
+    heads: PostValue['heads'],
+    mergeBody: TextMerge = mergeTextLegacy,
+  ): Promise<View | undefined> {
     const pastValue = { ...value, heads }
-    const shown = view(pastValue, await this.bases(pastValue))
+    const shown = view(pastValue, await this.bases(pastValue), 'authors', mergeBody)
     return shown?.isPending === true && heads.length > 1 ? undefined : shown
   }
 

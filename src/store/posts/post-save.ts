@@ -152,7 +152,7 @@ async function planMerge(
   current: MergedPost,
   saved: Revision,
 ): Promise<SavePlan> {
-  const joined = await source.merged(addRevision(current.value, saved))
+  const joined = await source.mergeHeads(addRevision(current.value, saved))
   if (joined.view.isPending) {
     return { kind: 'put', next: joined, fresh: [saved], merge: 'pending' }
   }

@@ -39,6 +39,7 @@ import type { ReadPurpose } from '../objects/quorums.ts'
 import type { Objects } from '../objects/read-merge-write.ts'
 import type { History } from './history.ts'
 import { replayDeferred } from './replay.ts'
+import { storeMerge } from './stored-merge.ts'
 
 export interface ReadPost {
   readonly found: MergedObject<PostValue>
@@ -104,13 +105,16 @@ export class PostSource {
   async merged(value: PostValue): Promise<MergedPost> {
     const known = this.#merged.get(value)
     if (known !== undefined) return known
-    const merged = await this.#merge(value)
+    const merged = await this.mergeHeads(value)
+    const stored = await storeMerge(this.#history, merged)
+    if (stored !== undefined) return this.merged(stored)
     // Cache only results that depend on no other revision, since availability can change.
     if (merged.bases.size === 0 && !merged.view.isPending) this.#merged.set(value, merged)
     return merged
   }
 
-  async #merge(stored: PostValue): Promise<MergedPost> {
+  /** Like `merged`, for a caller that saves the merge as a revision itself. */
+  async mergeHeads(stored: PostValue): Promise<MergedPost> {
     const { value, bases } = await replayDeferred(this.#history, stored)
     const proven = findSupersededHeads(value, bases)
     const current = proven.size === 0 ? value : dropSupersededHeads(value, proven)

@@ -14,12 +14,13 @@ import {
   findSuperseded,
 } from '../../../buckets/posts/graph.ts'
 import type { Revision } from '../../../buckets/posts/schema.ts'
+import { mergeText, type TextMerge } from '../../../buckets/text/merge-text.ts'
 import { mapConcurrent } from '../../kernel/async.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock } from '../../kernel/ports.ts'
 import type { History } from '../posts/history.ts'
 import type { MergedPost } from '../posts/post-source.ts'
-import { emptyContent, type SavedContent } from './base.ts'
+import { emptyContent, hashBody, type SavedContent } from './base.ts'
 import type { Content, CopyDocument } from './copy-document.ts'
 import { includesVector, parseVersion, type Version } from './versions.ts'
 
@@ -47,11 +48,14 @@ export async function readSavedContent(
   history: History,
   post: MergedPost | undefined,
   ids: readonly string[],
+  mergeBody?: TextMerge,
 ): Promise<SavedContent | undefined> {
   if (ids.length === 0) return emptyContent
   if (post === undefined || ids.join() === post.view.heads.join()) return post?.view
   const heads = await readRevisions(history, post, ids)
-  return heads.length < ids.length ? undefined : history.viewAt(post.value, heads.toSorted(byClock))
+  return heads.length < ids.length
+    ? undefined
+    : history.viewAt(post.value, heads.toSorted(byClock), mergeBody)
 }
 
 /**
@@ -73,7 +77,12 @@ export async function followRevisions(
   const all = collectAncestors(graph, view.heads)
   // Usually this means that another server has seen a newer post than this one.
   if (!base.heads.every((id) => all.has(id)) && !(await isLost(base.clock))) return true
-  const start = await readSavedContent(history, post, base.heads)
+  const merged = await readSavedContent(history, post, base.heads, mergeText)
+  // An earlier release may have merged the base's heads differently.
+  const start =
+    merged && hashBody(merged.fields.body) !== base.bodyHash
+      ? await readSavedContent(history, post, base.heads)
+      : merged
   if (start === undefined) return !(await isLost(view.clock))
 
   const included = collectAncestors(graph, base.heads)
@@ -86,12 +95,13 @@ export async function followRevisions(
     const union = sortedUnique([...current.heads, ...ids])
     const superseded = findSuperseded(graph, union)
     const heads = union.filter((id) => !superseded.has(id))
-    return readSavedContent(history, post, heads)
+    return readSavedContent(history, post, heads, mergeText)
   }
   const importUpTo = (next: SavedContent): void => {
     const before = document.content
-    if (next.heads.join() !== current.heads.join() && document.importEdit(current, next))
-      onOverlap(before)
+    const isChanged =
+      next.heads.join() !== current.heads.join() || next.fields.body !== current.fields.body
+    if (isChanged && document.importEdit(current, next)) onOverlap(before)
     current = next
   }
   for (const revision of revisions.toSorted(byClock)) {

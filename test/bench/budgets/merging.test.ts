@@ -8,6 +8,7 @@ import { type View, neededBases, view } from '../../../buckets/posts/view.ts'
 import { readBases, revisionOf, rootFields } from '../../support/histories.ts'
 import { findPostLinks } from '../../../buckets/relations.ts'
 import { diffTexts } from '../../../buckets/text/diff.ts'
+import { mergeText } from '../../../buckets/text/merge-text.ts'
 
 const byId = (...revisions: readonly Revision[]): ReadonlyMap<string, Revision> =>
   new Map(revisions.map((revision) => [revision.id, revision]))
@@ -63,4 +64,31 @@ test('skips the word diff when a megabyte is replaced completely', () => {
   // This takes 4 ms. A word diff would take 600 ms.
   expect(cpuMs() - startedMs).toBeLessThan(300)
   expect(only?.pieces.map(({ kind }) => kind)).toEqual(['gone', 'new'])
+})
+
+test.each<[string, number, (at: number, version: number) => string]>([
+  [
+    'lines that both sides edited',
+    20_000,
+    (at, version) => `${version % 2} line w${at} is here ${version >> 1}\n`,
+  ],
+  ['identical lines', 450_000, (at, version) => (at === version * 1_000 ? 'b\n' : 'a\n')],
+  ['shuffled lines', 30_000, (at, version) => `w${(at * (6 * version + 1)) % 30_000}\n`],
+  [
+    'sentences in one line',
+    100_000,
+    (at, version) => (at === version * 1_000 ? 'x. ' : `w${at}. `),
+  ],
+  [
+    'words in one sentence',
+    150_000,
+    (at, version) => (at === version * 1_000 ? 'x ' : `w${at % 1_009} `),
+  ],
+])('merges a large post of %s', (_name, length, write) => {
+  const create = (version: number): string =>
+    Array.from({ length }, (_, at) => write(at, version)).join('')
+  const texts = [create(0), create(1), create(2)] as const
+  const startedMs = cpuMs()
+  expect(mergeText(...texts).conflicts).not.toEqual([])
+  expect(cpuMs() - startedMs).toBeLessThan(5_000)
 })

@@ -14,7 +14,7 @@ import {
   parsePart,
   splitFields,
 } from '../../../../buckets/posts/field-parts.ts'
-import { sliceLines } from '../../../../buckets/text/merge-text.ts'
+import { isSameLines, sliceLines } from '../../../../buckets/text/merge-text.ts'
 import { splitLines } from '../../../../buckets/text/hunks.ts'
 import type { ConflictView, PostInput, PostView } from '../../../store/blog/blog.ts'
 
@@ -106,7 +106,7 @@ export function applyResolutions(
  * Whether the body has the conflict's lines at the expected position. The post may have been read before its conflicts.
  */
 function matchesBody(body: string, { at, shown }: ConflictView): boolean {
-  return at !== undefined && sliceLines(body, at) === shown.text
+  return at !== undefined && isSameLines(sliceLines(body, at), shown.text)
 }
 
 /** @returns undefined if the chosen version is unavailable. */

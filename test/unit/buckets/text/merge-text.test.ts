@@ -9,7 +9,8 @@ import {
   splitWords,
   type Hunk,
 } from '../../../../buckets/text/hunks.ts'
-import { lineMap, sliceLines, mergeText, threeWay } from '../../../../buckets/text/merge-text.ts'
+import { lineMap, sliceLines, mergeText } from '../../../../buckets/text/merge-text.ts'
+import { findRegions } from '../../../../buckets/text/regions.ts'
 import { seededRandom } from '../../../../src/simulator/world/seeded-random.ts'
 
 /** Few distinct lines, so that edits often overlap. */
@@ -85,12 +86,12 @@ describe('diffTokens', () => {
   })
 })
 
-describe('threeWay', () => {
+describe('findRegions', () => {
   test('every token of each list is in exactly one region, in order', () => {
     fc.assert(
       fc.property(tokens, tokens, tokens, (base, earlier, later) => {
-        const steps = (): { steps: number } => ({ steps: stepsMax })
-        const regions = threeWay(base, earlier, later, { earlier: steps(), later: steps() })!
+        const diff = (side: readonly string[]) => diffTokens(base, side, { steps: stepsMax })!
+        const regions = findRegions(base.length, { earlier: diff(earlier), later: diff(later) })
         for (const [name, list] of Object.entries({ base, earlier, later })) {
           const ranges = regions.map((region) => region[name as 'base'])
           expect(ranges.flatMap((range) => list.slice(...range))).toEqual(list)
@@ -146,7 +147,12 @@ describe('mergeText', () => {
         for (const conflict of mergeText(base, a, b).conflicts) {
           const [ours, theirs] = [sliceLines(a, conflict.earlier), sliceLines(b, conflict.later)]
           expect(ours).not.toBe(theirs)
-          expect(mergeText(base, a, b).text).toContain(theirs)
+          const [shown, other] = conflict.shown === 'later' ? [theirs, a] : [ours, b]
+          // A moved line is left out if the other side deleted it.
+          const isDeleted = (each: string) =>
+            base.split('\n').includes(each) && !other.split('\n').includes(each)
+          if (!shown.trim().split('\n').some(isDeleted))
+            expect(mergeText(base, a, b).text).toContain(shown)
         }
       }),
     )
@@ -164,12 +170,11 @@ describe('mergeText', () => {
       '1\nB\nA\n3\n',
       0,
     ],
-    // As in diff3, this conflicts because no unchanged word separates the edits.
-    ['an insertion right before a changed word', '1\n2\n', '1\nA\n2\n', '1\nB\n', '1\nB\n', 1],
+    ['an insertion right before a changed word', '1\n2\n', '1\nA\n2\n', '1\nB\n', '1\nA\nB\n', 0],
     ['two insertions at one place', '1\n2\n', '1\nA\n2\n', '1\nB\n2\n', '1\nB\n2\n', 1],
     ['two appended lines', 'a\n', 'a\nb\n', 'a\nc\n', 'a\nc\n', 1],
     ['a removal and an edit of the same line', '1\n2\n3\n', '1\n3\n', '1\nB\n3\n', '1\nB\n3\n', 1],
-    ['a removal right before a changed word', '1\n2\n3\n', '1\n3\n', '1\n2\nC\n', '1\n2\nC\n', 1],
+    ['a removal right before a changed word', '1\n2\n3\n', '1\n3\n', '1\n2\nC\n', '1\nC\n', 0],
     [
       'a removal above an edited line',
       '1\n2\nthe 3\n',
@@ -243,7 +248,9 @@ describe('6,000 half-blank lines, both sides changed', () => {
         text.split('\n').filter((line) => line.startsWith(`${seed} `)).length
       // All changes of the later side survive, as do the earlier side's non-conflicting ones.
       expect(perSide(merged.text, 3)).toBe(perSide(later.join('\n'), 3))
-      expect(perSide(merged.text, 2)).toBeGreaterThan(perSide(earlier.join('\n'), 2) / 3)
+      const hidden = merged.conflicts.flatMap((conflict) => earlier.slice(...conflict.earlier))
+      expect(perSide([merged.text, ...hidden].join('\n'), 2)).toBe(perSide(earlier.join('\n'), 2))
+      expect(perSide(merged.text, 2)).toBeGreaterThan(perSide(earlier.join('\n'), 2) / 5)
     },
   )
 
@@ -253,7 +260,9 @@ describe('6,000 half-blank lines, both sides changed', () => {
     const [start, earlier, later] = [blankish('s'), blankish('e'), blankish('l')]
     const merged = mergeText(start, earlier, later)
     expect(merged.text).toBe(later)
-    expect(merged.conflicts).toEqual([{ base: [1, 6_000], earlier: [1, 6_000], later: [1, 6_000] }])
+    expect(merged.conflicts).toEqual([
+      { base: [1, 6_000], earlier: [1, 6_000], later: [1, 6_000], shown: 'later' },
+    ])
   })
 })
 

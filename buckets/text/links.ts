@@ -1,0 +1,178 @@
+/** Finds regions that cannot be merged separately, for example because text moved from one to the other. */
+
+import type { Alignment } from './alignment.ts'
+import { rangeSize } from './hunks.ts'
+import {
+  mapBoth,
+  mapThree,
+  mergeTrivially,
+  otherSide,
+  sideNames,
+  type Both,
+  type Region,
+  type SideName,
+} from './regions.ts'
+import { findOverlaps, subtract, type Overlap, type Words } from './similarity.ts'
+import { describeLayout } from './tokens.ts'
+
+export interface Link {
+  readonly from: Region
+  readonly to: Region
+  readonly isConflict: boolean
+  /** The side that deleted the text that the other side moved. */
+  readonly deletedBy?: SideName | undefined
+}
+
+type WordChange = Readonly<Record<'removed' | 'added', Words>>
+/** What each side changed in each region. */
+type Changes = Both<readonly WordChange[]>
+
+export function findLinks(alignment: Alignment): readonly Link[] {
+  const changes = mapBoth((side) =>
+    alignment.regions.map((region) => diffWords(alignment, region, side)),
+  )
+  return [
+    ...sideNames.flatMap((side) => findMovedUnits(alignment, side)),
+    ...findMovedWords(alignment, changes),
+    ...findLayoutConflicts(alignment),
+    ...findRepeatedUnits(alignment),
+    ...findRepeatedWords(alignment, changes),
+  ]
+}
+
+function findMovedUnits(alignment: Alignment, side: SideName): readonly Link[] {
+  const other = otherSide(side)
+  return alignment.units.base.flatMap((unit) => {
+    const [from, to] = [alignment.findRegion(unit, 'base'), alignment.findRegion(unit, side)]
+    if (!from || !to || !alignment.isMoved(unit, side)) return []
+    const theirs = alignment.findRegion(unit, other)
+    if (theirs === undefined) return { from, to, isConflict: true, deletedBy: other }
+    return { from, to, isConflict: alignment.isMoved(unit, other) && theirs !== to }
+  })
+}
+
+/** Covers what unit matching cannot follow: split and joined lines, and passages that moved into another line. */
+function findMovedWords(alignment: Alignment, changes: Changes): readonly Link[] {
+  const { regions, weigh } = alignment
+  const moves = mapBoth((side) =>
+    findOverlaps(
+      changes[side].map(({ removed }) => removed),
+      changes[side].map(({ added }) => added),
+      weigh,
+    ).filter(isMove),
+  )
+  return sideNames.flatMap((side) => {
+    const other = otherSide(side)
+    const sources = new Set(moves[other].map(({ from }) => from))
+    const same = new Set(moves[other].map(({ from, to }) => `${from} ${to}`))
+    // The moved words that the other side removed too.
+    const contested = findOverlaps(
+      changes[side].map(({ removed }, at) =>
+        subtract(removed, subtract(removed, changes[other][at]?.removed ?? [])),
+      ),
+      changes[side].map(({ added }) => added),
+      weigh,
+    )
+    const contestedCounts = new Map(
+      contested.map(({ from, to, count }) => [`${from} ${to}`, count]),
+    )
+    const vacated = new Set(findMovedUnits(alignment, other).map(({ from }) => from))
+    return moves[side].flatMap((move) => {
+      const [from, to, key] = [regions[move.from], regions[move.to], `${move.from} ${move.to}`]
+      if (!from || !to) return []
+      if (same.has(key)) return { from, to, isConflict: false }
+      const count = contestedCounts.get(key) ?? 0
+      // One side split or joined a line that the other side moved.
+      const isTorn = areAdjacent(from, to) && (vacated.has(from) || vacated.has(to))
+      const isDeleted = 2 * count > move.count && !sources.has(move.from)
+      return { from, to, isConflict: count > 0 || isTorn, deletedBy: isDeleted ? other : undefined }
+    })
+  })
+}
+
+/** Several rare words, or most of a passage, unless that is a single common word. */
+function isMove({ count, weight, containment, similarity }: Overlap): boolean {
+  return weight >= 3 || (containment >= 0.5 && (count > 1 || weight >= 1 || similarity >= 0.5))
+}
+
+function diffWords(alignment: Alignment, region: Region, side: SideName): WordChange {
+  const listOnlyIn = (name: SideName | 'base', other: SideName | 'base'): Words =>
+    alignment
+      .unitsIn(region, name)
+      .filter(({ texts }) => texts[side] !== texts.base)
+      .flatMap((unit) => subtract(alignment.words(unit, name), alignment.words(unit, other)))
+  const [removed, added] = [listOnlyIn('base', side), listOnlyIn(side, 'base')]
+  return { removed: subtract(removed, added), added: subtract(added, removed) }
+}
+
+/** Finds lines that would become neighbours, although only one of them was renumbered, indented or given a column. */
+function findLayoutConflicts({ regions, texts }: Alignment): readonly Link[] {
+  return regions.flatMap((from, at) => {
+    if (from.hunks.length === 0) return []
+    const neighbours = ([0, 1] as const).flatMap((end) => {
+      const to = regions[at + 2 * end - 1]
+      if (to === undefined) return []
+      const read = (name: SideName | 'base'): string | undefined =>
+        rangeSize(to[name]) === 0 ? undefined : texts[name].units[from[name][end] + end - 1]
+      const old = read('base')
+      return old === undefined
+        ? []
+        : { to, end, layout: mapThree((name) => describeLayout(read(name) ?? old)) }
+    })
+    const addedBy = sideNames.find(
+      (side) => rangeSize(from[side]) > 0 && from.hunks.every(({ by }) => by === side),
+    )
+    const layouts = mapThree((name) => neighbours.map(({ layout }) => layout[name]).join())
+    return neighbours
+      .filter(({ end, layout }) => {
+        if (addedBy === undefined) return mergeTrivially(layouts) === undefined
+        const isSameBlock =
+          texts[addedBy].gaps[from[addedBy][end]] === '\n' || /\d[.)]/.test(layout.base)
+        const isResized =
+          rangeSize(from[addedBy]) !== rangeSize(from.base) || rangeSize(from.base) > 1
+        return isSameBlock && isResized && layout[otherSide(addedBy)] !== layout.base
+      })
+      .map(({ to }) => ({ from, to, isConflict: true }))
+  })
+}
+
+const areAdjacent = (a: Region, b: Region): boolean =>
+  a.base[1] === b.base[0] || b.base[1] === a.base[0]
+
+/** Finds new units that both sides inserted, at different positions. */
+function findRepeatedUnits(alignment: Alignment): readonly Link[] {
+  const regions = alignment.regions.filter(({ hunks }) => hunks.length > 0)
+  const existing = new Set(alignment.texts.base.words.map((words) => words.join(' ')))
+  const listNew = (region: Region, side: SideName): Words =>
+    alignment
+      .unitsIn(region, side)
+      .map((unit) => alignment.words(unit, side).join(' '))
+      .filter((text) => text !== '' && !existing.has(text))
+  const { earlier, later } = mapBoth((side) =>
+    regions.map((region) => subtract(listNew(region, side), listNew(region, otherSide(side)))),
+  )
+  return findOverlaps(earlier, later, (unit) => unit.length).flatMap((overlap) => {
+    const [from, to] = [regions[overlap.from], regions[overlap.to]]
+    if (!from || !to) return []
+    // Two distant lines may well be changed to the same text, such as "Status: done".
+    const isRewording =
+      rangeSize(from.earlier) <= rangeSize(from.base) && rangeSize(to.later) <= rangeSize(to.base)
+    return isRewording && !areAdjacent(from, to) ? [] : { from, to, isConflict: true }
+  })
+}
+
+/** Finds passages that both sides added in nearly the same words. A short passage counts only beside a new unit. */
+function findRepeatedWords({ regions }: Alignment, changes: Changes): readonly Link[] {
+  const { earlier, later } = mapBoth((side) =>
+    changes[side].map(({ added }, at) =>
+      subtract(added, changes[otherSide(side)][at]?.added ?? []),
+    ),
+  )
+  return findOverlaps(earlier, later, () => 1).flatMap(({ count, containment, ...overlap }) => {
+    const [from, to] = [regions[overlap.from], regions[overlap.to]]
+    if (!from || !to) return []
+    const isNear = areAdjacent(from, to) && [from, to].some(({ base }) => rangeSize(base) === 0)
+    const isRepeated = isNear ? count > 2 && containment >= 0.7 : count >= 8 && containment >= 0.8
+    return isRepeated ? { from, to, isConflict: true } : []
+  })
+}

@@ -1,0 +1,163 @@
+/**
+ * Decides which unit (line or sentence) of an edited text is which unit of its base.
+ *
+ * A doubtful unit stays unmatched. It then counts as deleted and inserted, and conflicts with any concurrent edit of it.
+ *
+ * Source: Heckel 1978, "A technique for isolating differences between files".
+ */
+
+import {
+  matchUnambiguous,
+  listSpansBetween,
+  longestIncreasingSubsequence,
+  type Pair,
+  type Budget,
+  type Hunk,
+} from './hunks.ts'
+import { countItems, findOverlaps, sharesHalf, type Overlap, type Weigh } from './similarity.ts'
+import type { Units } from './tokens.ts'
+
+/** An edited unit keeps at least this much of its words. */
+const containmentMin = 0.5
+/** Position is no evidence for a moved unit, so it must be more similar. */
+const movedSimilarityMin = 0.7
+/** A match must be this much more similar than every alternative. */
+const leadMin = 0.2
+
+export class Matching {
+  /** Indexes of matched units, from the base to the side and back. */
+  readonly toSide: Map<number, number> = new Map()
+  readonly toBase: Map<number, number> = new Map()
+  /** Base indexes of the units that moved. If two units changed places, both did. */
+  readonly moved: ReadonlySet<number>
+  /** Everything between the units that stayed in place. A hunk without units changes only whitespace. */
+  readonly hunks: readonly Hunk[]
+  readonly #base: Units
+  readonly #side: Units
+  readonly #baseCounts: ReadonlyMap<string, number>
+  readonly #sideCounts: ReadonlyMap<string, number>
+
+  constructor(base: Units, side: Units, weigh: Weigh, budget: Budget) {
+    this.#base = base
+    this.#side = side
+    this.#baseCounts = countItems(base.units)
+    this.#sideCounts = countItems(side.units)
+    this.#matchUnique()
+    this.#matchSimilar(weigh)
+    this.#matchRepeated(budget)
+    for (const [from, to] of this.#pairs().filter((pair) => this.#isDisplaced(...pair)))
+      this.#remove(from, to)
+    this.moved = findMoved(this.#pairs())
+    this.hunks = this.#between(this.#pairs().filter(([from]) => !this.moved.has(from))).filter(
+      (hunk) => this.#isChange(hunk),
+    )
+  }
+
+  #matchUnique(): void {
+    const positions = new Map(this.#side.units.map((unit, at) => [unit, at]))
+    for (const [from, unit] of this.#base.units.entries()) {
+      if (this.#baseCounts.get(unit) === 1 && this.#sideCounts.get(unit) === 1)
+        this.#add(from, positions.get(unit) ?? 0)
+    }
+  }
+
+  #matchSimilar(weigh: Weigh): void {
+    const [base, side] = [this.#base, this.#side]
+    const overlaps = findOverlaps(
+      base.words.map((words, at) => (this.toSide.has(at) ? [] : words)),
+      side.words.map((words, at) => (this.toBase.has(at) ? [] : words)),
+      weigh,
+    ).toSorted((a, b) => b.similarity - a.similarity)
+    const bestOfSide = findClearBest(overlaps, 'to')
+    const matches = [...findClearBest(overlaps, 'from')].filter(
+      (overlap) =>
+        bestOfSide.has(overlap) &&
+        overlap.containment >= containmentMin &&
+        sharesHalf(base.words[overlap.from], side.words[overlap.to]),
+    )
+    for (const { from, to } of matches) this.#add(from, to)
+    const moved = findMoved(this.#pairs())
+    for (const { from, to, similarity } of matches) {
+      if (moved.has(from) && similarity < movedSimilarityMin) this.#remove(from, to)
+    }
+  }
+
+  /** A repeated unit, such as "Status: open", is identified by the unique unit before it. */
+  #matchRepeated(budget: Budget): void {
+    for (const { base, side } of this.#between(this.#pairs())) {
+      let end = side[0]
+      while (end < this.#side.units.length && !this.toBase.has(end)) end++
+      if (base[0] === base[1] || side[0] === end) continue
+      const units = this.#base.units.slice(...base)
+      const matches = matchUnambiguous(units, this.#side.units.slice(side[0], end), budget)
+      for (const [at, unit] of units.entries()) {
+        const to = matches.get(at)
+        if (to !== undefined) this.#add(base[0] + at, side[0] + to)
+        else if (this.#baseCounts.get(unit) === 1) break
+      }
+    }
+  }
+
+  /**
+   * Whether a similar unit has taken this unit's place. In "Fire / Status: closed / Flood / Status: open", the last line
+   * may be new, although the base was "Fire / Status: open".
+   */
+  #isDisplaced(from: number, to: number): boolean {
+    const hasRival = ({ words }: Units, at: number, predecessor: number | undefined): boolean =>
+      predecessor !== undefined &&
+      predecessor + 1 !== at &&
+      sharesHalf(words[at], words[predecessor + 1]) &&
+      !sharesHalf(words[at], words[at - 1]) &&
+      !sharesHalf(words[at], words[at + 1])
+    return (
+      hasRival(this.#side, to, this.toSide.get(from - 1)) ||
+      hasRival(this.#base, from, this.toBase.get(to - 1))
+    )
+  }
+
+  #isChange({ base, side }: Hunk): boolean {
+    if (base[0] < base[1] || side[0] < side[1]) return true
+    const isInside = base[0] > 0 && base[0] < this.#base.units.length
+    return isInside && this.#base.gaps[base[0]] !== this.#side.gaps[side[0]]
+  }
+
+  #between(pairs: readonly Pair[]): readonly Hunk[] {
+    return listSpansBetween(pairs, [this.#base.units.length, this.#side.units.length])
+  }
+
+  #pairs(): readonly Pair[] {
+    return [...this.toSide].sort(([a], [b]) => a - b)
+  }
+
+  #add(from: number, to: number): void {
+    this.toSide.set(from, to)
+    this.toBase.set(to, from)
+  }
+
+  #remove(from: number, to: number): void {
+    this.toSide.delete(from)
+    this.toBase.delete(to)
+  }
+}
+
+/** @param overlaps - the most similar first. */
+function findClearBest(overlaps: readonly Overlap[], of: 'from' | 'to'): ReadonlySet<Overlap> {
+  const best = new Map<number, Overlap>()
+  const clear = new Set<Overlap>()
+  for (const overlap of overlaps) {
+    const first = best.get(overlap[of])
+    if (first === undefined) {
+      best.set(overlap[of], overlap)
+      clear.add(overlap)
+    } else if (first.similarity - overlap.similarity < leadMin) clear.delete(first)
+  }
+  return clear
+}
+
+/** A unit stayed in place if it is in the longest increasing subsequence, whichever end the search starts from. */
+function findMoved(pairs: readonly Pair[]): ReadonlySet<number> {
+  const mirrored = pairs.map(([from, to]): Pair => [from, -to]).reverse()
+  const forward = new Map(longestIncreasingSubsequence(pairs))
+  const backward = new Map(longestIncreasingSubsequence(mirrored))
+  return new Set(pairs.flatMap(([from]) => (forward.has(from) && backward.has(from) ? [] : from)))
+}

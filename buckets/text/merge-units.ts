@@ -1,0 +1,191 @@
+/**
+ * Merges aligned lines or sentences, region by region.
+ *
+ * Invariant: linked regions (`links.ts`) are all merged, or all in conflict with the same side shown. Moved text is
+ * therefore neither lost nor duplicated.
+ */
+
+import type { Alignment, Unit } from './alignment.ts'
+import { rangeSize, type Range } from './hunks.ts'
+import { findLinks, type Link } from './links.ts'
+import { createPiece, type Piece } from './pieces.ts'
+import {
+  mapThree,
+  mergeTrivially,
+  sideNames,
+  type Region,
+  type SideName,
+  type Three,
+} from './regions.ts'
+import { isBlank, splitTokens } from './tokens.ts'
+
+export interface Conflict {
+  /** The side whose text readers see. */
+  readonly shown: SideName
+}
+
+export const laterWins: Conflict = { shown: 'later' }
+
+/** Merges the three versions of a matched unit. */
+export type MergeUnit = (texts: Three<string>) => string | Conflict
+
+export type Outcome = { readonly region: Region } & (
+  | { readonly pieces: readonly Piece[] }
+  | (Conflict & { readonly isLinked: boolean })
+)
+
+/** @returns the outcome of each region, in order. */
+export function mergeUnits(alignment: Alignment, merge: MergeUnit): readonly Outcome[] {
+  const outcomes = new Map(
+    [...groupRegions(alignment)]
+      .flatMap((group) => mergeGroup(alignment, group, merge))
+      .map((outcome) => [outcome.region, outcome]),
+  )
+  return alignment.regions.flatMap((region) => outcomes.get(region) ?? [])
+}
+
+/** The merged text of a unit of one side. */
+export function mergeUnit<T>(
+  { texts }: Unit,
+  side: SideName,
+  merge: (texts: Three<string>) => T,
+): string | T {
+  const { base, earlier, later } = texts
+  if (base === undefined || earlier === undefined || later === undefined) return texts[side] ?? ''
+  return mergeTrivially({ base, earlier, later }) ?? merge({ base, earlier, later })
+}
+
+function mergeGroup(
+  alignment: Alignment,
+  { regions, links }: Group,
+  merge: MergeUnit,
+): readonly Outcome[] {
+  const results = regions.map((region) => mergeRegion(alignment, region, merge))
+  const isClean =
+    results.every((result) => Array.isArray(result)) && !links.some((link) => link.isConflict)
+  const pieces = isClean ? results : mergeRewrapped(alignment, regions, merge)
+  if (pieces) return regions.map((region, at) => ({ region, pieces: pieces[at] ?? [] }))
+  const showsEarlier = results.some((result) => 'shown' in result && result.shown === 'earlier')
+  const shown = findDeleter(alignment, regions, links) ?? (showsEarlier ? 'earlier' : 'later')
+  return regions.map((region) => ({ region, shown, isLinked: links.length > 0 }))
+}
+
+interface Group {
+  readonly regions: Region[]
+  readonly links: Link[]
+}
+
+/** The connected components of the regions and their links. */
+function groupRegions(alignment: Alignment): ReadonlySet<Group> {
+  const linksByRegion = new Map<Region, Link[]>()
+  for (const link of findLinks(alignment)) {
+    for (const end of [link.from, link.to])
+      if (linksByRegion.get(end)?.push(link) === undefined) linksByRegion.set(end, [link])
+  }
+  const groups = new Map<Region, Group>()
+  for (const region of alignment.regions) {
+    const group = groups.get(region) ?? { regions: [], links: [] }
+    group.regions.push(region)
+    const queue = [region]
+    for (const next of queue) {
+      if (groups.has(next)) continue
+      groups.set(next, group)
+      for (const link of linksByRegion.get(next) ?? []) {
+        group.links.push(link)
+        queue.push(link.from, link.to)
+      }
+    }
+  }
+  return new Set(groups.values())
+}
+
+function mergeRegion(alignment: Alignment, region: Region, merge: MergeUnit): Piece[] | Conflict {
+  const units = mapThree((name) => alignment.unitsIn(region, name))
+  const changedBy = sideNames.filter((side) => region.hunks.some(({ by }) => by === side))
+  const [side = 'later'] = changedBy
+  const isSame =
+    units.earlier.length === units.later.length &&
+    units.earlier.every((unit, at) => isSameUnit(unit, units.later[at]))
+  if (!isSame) {
+    if (units.base.some(isEditedAndDeleted)) return laterWins
+    if (changedBy.length === 2) {
+      const isDeletion = region.hunks.every(
+        (hunk) => rangeSize(hunk.side) === 0 && rangeSize(hunk.base) > 0,
+      )
+      return isDeletion ? [] : laterWins
+    }
+  }
+  const pieces: Piece[] = []
+  for (const [index, unit] of units[side].entries()) {
+    const text = mergeUnit(unit, side, merge)
+    if (typeof text !== 'string') return text
+    const at = mapThree((name) =>
+      units[name].length === units[side].length ? region[name][0] + index : unit.at[name],
+    )
+    pieces.push(createPiece(text, at, region))
+  }
+  return pieces
+}
+
+function isSameUnit(earlier: Unit, later: Unit | undefined): boolean {
+  if (later === undefined || later === earlier) return later === earlier
+  return (
+    earlier.texts.earlier === later.texts.later &&
+    earlier.at.later === undefined &&
+    later.at.earlier === undefined
+  )
+}
+
+function isEditedAndDeleted({ texts: { base, earlier, later } }: Unit): boolean {
+  return (earlier === undefined || later === undefined) && (earlier ?? later ?? base) !== base
+}
+
+/** If one side only split, joined or rewrapped successive lines, they are merged as one unit. */
+function mergeRewrapped(
+  alignment: Alignment,
+  regions: readonly Region[],
+  merge: MergeUnit,
+): readonly (readonly Piece[])[] | undefined {
+  const ranges = mapThree((name): Range => [
+    regions[0]?.[name][0] ?? 0,
+    regions.at(-1)?.[name][1] ?? 0,
+  ])
+  const isContiguous = sideNames.every(
+    (side) =>
+      regions.reduce((sum, region) => sum + rangeSize(region[side]), 0) === rangeSize(ranges[side]),
+  )
+  if (!isContiguous || rangeSize(ranges.base) === 0) return undefined
+  const texts = mapThree((name) => alignment.slice(name, ranges[name]))
+  const content = mapThree((name) =>
+    splitTokens(texts[name])
+      .filter((token) => !isBlank(token))
+      .join(' '),
+  )
+  const isRewrapped = sideNames.some(
+    (side) => content[side] === content.base && texts[side] !== texts.base,
+  )
+  const hasMoves = regions.some((region) =>
+    alignment
+      .unitsIn(region, 'base')
+      .some((unit) => sideNames.some((side) => alignment.isMoved(unit, side))),
+  )
+  const text = isRewrapped && !hasMoves ? merge(texts) : undefined
+  return typeof text === 'string' && text !== '' ? [[{ text, ranges, region: ranges }]] : undefined
+}
+
+/** The side that deleted text which the other side moved. */
+function findDeleter(
+  alignment: Alignment,
+  regions: readonly Region[],
+  links: readonly Link[],
+): SideName | undefined {
+  const deleters = new Set(links.flatMap(({ deletedBy }) => deletedBy ?? []))
+  if (deleters.size > 0) return deleters.has('later') ? 'later' : 'earlier'
+  // Moving a long passage past a short one looks like a move of the short one.
+  const units = regions.flatMap((region) => alignment.unitsIn(region, 'base'))
+  const isDeleted = ({ texts }: Unit): boolean =>
+    texts.earlier === undefined && texts.later !== undefined
+  return units.some(isDeleted) && units.some((unit) => alignment.isMoved(unit, 'later'))
+    ? 'earlier'
+    : undefined
+}

@@ -1,0 +1,74 @@
+/** Joins merged lines or sentences with the whitespace that their authors put between them. */
+
+import type { Unit } from './alignment.ts'
+import type { Range } from './hunks.ts'
+import { mapThree, mergeTrivially, type Region, type SideName, type Three } from './regions.ts'
+import type { Units } from './tokens.ts'
+
+export interface Piece {
+  readonly text: string
+  /** The units of each text that it stands for. */
+  readonly ranges: Three<Range | undefined>
+  readonly region: Three<Range>
+  /** In a conflict, the side that it comes from. */
+  readonly shown?: SideName
+}
+
+export function createPiece(text: string, at: Unit['at'], region: Region): Piece {
+  const ranges = mapThree((name): Range | undefined =>
+    at[name] === undefined ? undefined : [at[name], at[name] + 1],
+  )
+  return { text, ranges, region }
+}
+
+/** @param separator - joins pieces that have no neighbours in either side. */
+export function joinPieces(
+  texts: Three<Units>,
+  pieces: readonly Piece[],
+  separator: string,
+): string {
+  if (pieces.length === 0) return ''
+  const mergeEnd = (at: 0 | -1): string => {
+    const gaps = mapThree((name) => texts[name].gaps.at(at) ?? '')
+    const shown = pieces.at(at)?.shown
+    return shown ? gaps[shown] : mergeGaps(gaps)
+  }
+  const parts = pieces.map((piece, at) => {
+    const next = pieces[at + 1]
+    return piece.text + (next ? (findGap(texts, piece, next) ?? separator) : mergeEnd(-1))
+  })
+  return mergeEnd(0) + parts.join('')
+}
+
+function findGap(texts: Three<Units>, left: Piece, right: Piece): string | undefined {
+  /** Merges the gaps at a position, in the texts that have a unit on both sides of it. */
+  const mergeAt = (locate: (name: SideName | 'base') => number | undefined): string | undefined => {
+    const {
+      base = '',
+      earlier,
+      later,
+    } = mapThree((name) => {
+      const at = locate(name) ?? 0
+      return at > 0 && at < texts[name].units.length ? texts[name].gaps[at] : undefined
+    })
+    return earlier === undefined || later === undefined
+      ? (earlier ?? later)
+      : mergeGaps({ base, earlier, later })
+  }
+  const written = mergeAt((name) => {
+    const at = left.ranges[name]?.[1]
+    return at === right.ranges[name]?.[0] ? at : undefined
+  })
+  if (written !== undefined) return written
+  // The pieces are new neighbours. A paragraph break after the first or before the second is kept.
+  const gaps = [mergeAt((name) => left.region[name][1]), mergeAt((name) => right.region[name][0])]
+  return findWidest(gaps.filter((gap) => gap !== undefined))
+}
+
+function mergeGaps(gaps: Three<string>): string {
+  return mergeTrivially(gaps) ?? findWidest([gaps.earlier, gaps.later]) ?? ''
+}
+
+function findWidest(gaps: readonly string[]): string | undefined {
+  return gaps.toSorted().sort((a, b) => b.length - a.length)[0]
+}

@@ -1,0 +1,96 @@
+/**
+ * Divides a base and two edits of it into corresponding regions. Symmetric in the two sides.
+ *
+ *     base      a  b  c  d  e
+ *     earlier   a  X  c  d  e       regions: a, b (earlier), c, d e (later)
+ *     later     a  b  c  Y
+ *
+ * Source: Khanna, Kunal, Pierce 2007, "A formal investigation of diff3".
+ */
+
+import { stepsMax, type Budget, type Hunk, type Range } from './hunks.ts'
+
+export type SideName = 'earlier' | 'later'
+export type Both<T> = Readonly<Record<SideName, T>>
+export type Three<T> = Both<T> & { readonly base: T }
+
+export const sideNames: readonly SideName[] = ['earlier', 'later']
+export const otherSide = (side: SideName): SideName => (side === 'later' ? 'earlier' : 'later')
+
+export function mapBoth<T>(create: (side: SideName) => T): Both<T> {
+  return { earlier: create('earlier'), later: create('later') }
+}
+
+export function mapThree<T>(create: (name: SideName | 'base') => T): Three<T> {
+  return { base: create('base'), earlier: create('earlier'), later: create('later') }
+}
+
+/** Each side has its own budget, so that exchanging the sides gives the same result. */
+export const createBudgets = (): Both<Budget> => mapBoth(() => ({ steps: stepsMax }))
+
+/** Charges both budgets, unless one of them is too small. */
+export function spend(budgets: Both<Budget>, steps: number): boolean {
+  if (sideNames.some((side) => budgets[side].steps < steps)) return false
+  for (const side of sideNames) budgets[side].steps -= steps
+  return true
+}
+
+/** The merge of a value that at most one side changed, or that both changed in the same way. */
+export function mergeTrivially({ base, earlier, later }: Three<string>): string | undefined {
+  if (earlier === later || earlier === base) return later
+  return later === base ? earlier : undefined
+}
+
+export interface SideHunk extends Hunk {
+  readonly by: SideName
+}
+
+export interface Region extends Three<Range> {
+  /** A region without hunks is a single token that both sides left in place. */
+  readonly hunks: readonly SideHunk[]
+}
+
+/**
+ * Overlapping hunks form one region. So do hunks that touch, unless they are independent.
+ *
+ * @returns regions that cover all three texts, in order.
+ */
+export function findRegions(
+  baseLength: number,
+  hunks: Both<readonly Hunk[]>,
+  areIndependent: (a: SideHunk, b: SideHunk) => boolean = () => false,
+): readonly Region[] {
+  const sorted = sideNames
+    .flatMap((by) => hunks[by].map((hunk) => ({ ...hunk, by })))
+    .sort((a, b) => a.base[0] - b.base[0] || a.base[1] - b.base[1])
+  const groups: [SideHunk, ...SideHunk[]][] = []
+  const last: Partial<Record<SideName, SideHunk>> = {}
+  for (const hunk of sorted) {
+    const other = last[otherSide(hunk.by)]
+    const distance = hunk.base[0] - (other?.base[1] ?? -1)
+    if (other && (distance < 0 || (distance === 0 && !areIndependent(other, hunk))))
+      groups.at(-1)?.push(hunk)
+    else groups.push([hunk])
+    last[hunk.by] = hunk
+  }
+
+  const regions: Region[] = []
+  const shift = { base: 0, earlier: 0, later: 0 }
+  let at = 0
+  const add = (group: readonly SideHunk[]): void => {
+    const from = mapThree((name) => at + shift[name])
+    if (group.length === 0) at++
+    for (const { base, side, by } of group) {
+      at = Math.max(at, base[1])
+      shift[by] = side[1] - base[1]
+    }
+    const { base, earlier, later } = mapThree((name): Range => [from[name], at + shift[name]])
+    regions.push({ base, earlier, later, hunks: group })
+  }
+  for (const group of groups) {
+    while (at < group[0].base[0]) add([])
+    add(group)
+  }
+  while (at < baseLength) add([])
+  return regions
+}

@@ -1,0 +1,102 @@
+/**
+ * Splits text for merging: into lines, a line into sentences, and a sentence into tokens.
+ *
+ * Characters are classified by fixed ranges of code points, not by the engine's Unicode tables, so that every release of
+ * Node.js merges in the same way.
+ */
+
+/** A text as its non-blank lines or its sentences. */
+export interface SplitText {
+  readonly units: readonly string[]
+  /** The whitespace before each unit, and after the last one. */
+  readonly gaps: readonly string[]
+}
+
+export interface Units extends SplitText {
+  /** The words of each unit, for measuring similarity. */
+  readonly words: readonly (readonly string[])[]
+}
+
+const cjkPunctuation =
+  '\u3001\u3002\u3008-\u3011\u3014-\u301b\uff01\uff08\uff09\uff0c\uff1a\uff1b\uff1f'
+const ideographs = '\u3040-\u9fff\uf900-\ufaff\u{20000}-\u{3ffff}'
+const letters = 'A-Za-z\u00c0-\u1fff\ua000-\ud7ff\ufb00-\ufdff'
+const capitals = 'A-Z\u00c0-\u00de\u010c\u0141\u015a\u0160\u017d\u0386-\u03ab\u0400-\u042f'
+const spaces = ' \t\r\n\u3000'
+
+/** Indentation, the Markdown marks of a heading, quote or list item, and the number of a table row. */
+const marker = /^[ \t>]*(?:#{1,6} +|[-*+] +)?(?:\d{1,9}[.)] +|\| *\d{1,3} *(?=\|))?(?:\[[ xX]\] +)?/
+const word = new RegExp(`[${ideographs}]|\\d+(?:[-.,:/]\\d+){1,8}|[\\d_${letters}]+`, 'gu')
+const token = new RegExp(`[${spaces}]+|[${cjkPunctuation}]|[^${spaces}${cjkPunctuation}]+`, 'g')
+const blank = new RegExp(`^[${spaces}]*$`)
+const abbreviation = /\b(?:[A-Z]|Mrs?|Ms|Dr|Prof|St)\.$/
+const sentenceEnd = /[.!?]["'\u2019\u201d)\]*_]{0,4}(?=[ \t\n]+[^ \t\n\d])|[。！？]+[」』）”]*/g
+
+export const isBlank = (text: string): boolean => blank.test(text)
+
+/** Tokens and the whitespace between them. Joining them gives the text. */
+export const splitTokens = (text: string): readonly string[] => text.match(token) ?? []
+
+const findMarker = (line: string): string => marker.exec(line)?.[0] ?? ''
+
+/** What a line must have in common with its neighbours: indentation, list marker or number, and table columns. */
+export function describeLayout(line: string): string {
+  const columns = line.startsWith('|') ? line.split('|').length : 0
+  return `${findMarker(line).replace(/\[.\] +$/, '')}${columns}`
+}
+
+export function parseLines(text: string): SplitText {
+  return collectUnits(text.split(/(\n)/))
+}
+
+/** A line's marker is a unit of its own, so that it stays in front when sentences are added or moved. */
+export function parseSentences(line: string): SplitText {
+  const start = findMarker(line).length
+  const ends = [...line.matchAll(sentenceEnd)].map((match) => match.index + match[0].length)
+  const isEnd = (at: number): boolean =>
+    at > start && !abbreviation.test(line.slice(Math.max(0, at - 6), at))
+  const cuts = [0, start, ...ends.filter(isEnd)]
+  return collectUnits(cuts.flatMap((from, at) => splitPadding(line.slice(from, cuts[at + 1]))))
+}
+
+function splitPadding(text: string): readonly string[] {
+  let [from, to] = [0, text.length]
+  while (from < to && isBlank(text.charAt(from))) from++
+  while (to > from && isBlank(text.charAt(to - 1))) to--
+  return [text.slice(0, from), text.slice(from, to), text.slice(to)]
+}
+
+function collectUnits(parts: readonly string[]): SplitText {
+  const units: string[] = []
+  const gaps: string[] = []
+  let gap = ''
+  for (const part of parts) {
+    if (isBlank(part)) gap += part
+    else {
+      units.push(part)
+      gaps.push(gap)
+      gap = ''
+    }
+  }
+  return { units, gaps: [...gaps, gap] }
+}
+
+export function findWords(unit: string): readonly string[] {
+  const content = unit.slice(findMarker(`${unit} `).length)
+  return content.replace(/[A-Z]+/g, (upper) => upper.toLowerCase()).match(word) ?? []
+}
+
+const number = /^[("'*_$€£¥+-]{0,3}\d/
+const name = new RegExp(`^[(["'“*_]{0,3}[${capitals}]`)
+const unitOfMeasure = new RegExp(`^[\\d${letters}%°€$£µ]`)
+
+/** Whether two successive tokens form one name, date or quantity, such as "Jane Roe", "May 3, 2026" or "5 mg". */
+export function isOneValue(left: string, right: string): boolean {
+  if (/[.,;:!?]$/.test(left) && !abbreviation.test(left)) {
+    return left.endsWith(',')
+      ? number.test(left) && /^\d{4}\b/.test(right)
+      : left.endsWith('.') && name.test(left) && number.test(right)
+  }
+  if (number.test(left)) return unitOfMeasure.test(right)
+  return name.test(left) && (name.test(right) || number.test(right))
+}

@@ -1,0 +1,43 @@
+/**
+ * Keeps a revision id meaning one text across releases.
+ *
+ * A post with several heads is served under their joined ids, and a save on that base merges them again. If two servers
+ * merged differently, the save would revert text that its author never saw. Joined ids therefore always stand for the
+ * result of `mergeTextLegacy`, and any other result is served as a revision of its own.
+ */
+
+import { isSameJson } from '../../../buckets/canonical-json.ts'
+import { addRevision, droppedHeads } from '../../../buckets/posts/bucket.ts'
+import type { PostValue, Revision } from '../../../buckets/posts/schema.ts'
+import { mergeRevision, view, type View } from '../../../buckets/posts/view.ts'
+import { mergeTextLegacy } from '../../../buckets/text/legacy-merge.ts'
+import { ignoreStoreError } from '../../kernel/errors.ts'
+import type { History } from './history.ts'
+
+interface Merged {
+  readonly value: PostValue
+  readonly view: View
+  readonly bases: ReadonlyMap<string, Revision>
+}
+
+/**
+ * As in `replay.ts`, the revisions are stored immediately, and the post by the next save or sweep.
+ *
+ * @returns the post with the merge as its head, or undefined if the joined ids can stand for it.
+ */
+export async function storeMerge(
+  history: History,
+  { value, view: merged, bases }: Merged,
+): Promise<PostValue | undefined> {
+  if (merged.heads.length === 1) return undefined
+  const legacy = view(value, bases, 'authors', mergeTextLegacy)
+  if (legacy?.fields.body === merged.fields.body && isSameJson(legacy.conflicts, merged.conflicts))
+    return undefined
+  const revision = mergeRevision(merged)
+  const next = addRevision(value, revision)
+  // After a failure, the next read computes the same revision and tries again.
+  await history
+    .acknowledgeAll(value.id, [...droppedHeads([value], next), revision])
+    .catch(ignoreStoreError)
+  return next
+}
