@@ -14,6 +14,7 @@ import { clusterSuite } from './cluster-suite.ts'
 import { mapReduceSuite } from './mapreduce-suite.ts'
 import { loadSuite } from './load-suite.ts'
 import { describeMachine } from './machine.ts'
+import { mergeAccuracySuite } from './merge-accuracy-suite.ts'
 import { mergeSuite } from './merge-suite.ts'
 import { pagesSuite } from './pages-suite.ts'
 import { buildOther } from './other-build.ts'
@@ -38,6 +39,7 @@ import { wordpressSuite } from './wordpress-suite.ts'
 const suites: readonly Suite[] = [
   riakSuite,
   mergeSuite,
+  mergeAccuracySuite,
   pagesSuite,
   apiSuite,
   wordpressSuite,
@@ -171,10 +173,10 @@ async function main(): Promise<number> {
     results.push(result)
   }
   const failures: Failure[] = []
-  // Two suites do not start the CLI, so they cannot measure another revision.
+  // Some suites do not start the CLI, so they cannot measure another revision.
   const wanted = suites.filter(
     (suite) =>
-      !(isComparisonChild() && [mergeSuite, changesSuite].includes(suite)) &&
+      !(isComparisonChild() && [mergeSuite, mergeAccuracySuite, changesSuite].includes(suite)) &&
       !(only.length === 0 && suite.isExtra),
   )
   for (const suite of wanted.filter((suite) => suite.names.some(wants))) {

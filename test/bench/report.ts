@@ -3,13 +3,15 @@
 import { type Pair, median, percentile } from './statistics.ts'
 
 /** Units for which higher is better. For all others, lower is better. */
-const rates = new Set<Unit>(['ops/s', 'requests/s', 'posts/s', 'seeds/min'])
+const rates = new Set<Unit>(['ops/s', 'requests/s', 'posts/s', 'seeds/min', 'merges'])
 
 export type Unit =
   | 'ops/s'
   | 'requests/s'
   | 'posts/s'
   | 'seeds/min'
+  | 'merges'
+  | 'pairs'
   | 'ms'
   | 's'
   | 'MiB'

@@ -1,0 +1,247 @@
+import fc from 'fast-check'
+import { describe, expect, test } from 'vitest'
+
+import { mergeKeepingBoth } from '../../../../buckets/text/merge-both.ts'
+import { mergeText, sliceLines } from '../../../../buckets/text/merge-text.ts'
+import { generatePair } from '../../../support/merge-oracle/edits.ts'
+import { classify, isAmbiguous } from '../../../support/merge-oracle/oracle.ts'
+
+const paragraphs: Record<string, string> = {
+  a: 'The harbour reopened on Friday.',
+  s: 'Our informant works in customs.',
+  S: 'Our informant worked in customs.',
+  b: 'Ferries run twice a day.',
+  c: 'Tickets cost less than before.',
+  d: 'Dredging continues until autumn.',
+  n: 'A second pier is planned.',
+  '/': '\n\n',
+  ' ': ' ',
+}
+const essay = (keys: string): string => `${keys.replace(/./g, (key) => paragraphs[key]!)}\n`
+const essays = (...keys: string[]): string[] => keys.map(essay)
+
+describe.each([
+  ['in order', (a: string, b: string) => [a, b] as const],
+  ['swapped', (a: string, b: string) => [b, a] as const],
+])('two edits, %s', (_order, arrange) => {
+  test.each([
+    [
+      'different words',
+      'Red boats sail at dawn.',
+      'Blue boats sail at dawn.',
+      'Red boats sail at noon.',
+      'Blue boats sail at noon.',
+    ],
+    [
+      'a new item above a ticked one',
+      '- [ ] buy milk\n',
+      '- [ ] pay rent\n- [ ] buy milk\n',
+      '- [x] buy milk\n',
+      '- [ ] pay rent\n- [x] buy milk\n',
+    ],
+    [
+      'a renumbered row and its cell',
+      '| 1 | Oslo | due |\n| 2 | Lima | due |',
+      '| 1 | Cork | due |\n| 2 | Oslo | due |\n| 3 | Lima | due |',
+      '| 1 | Oslo | paid |\n| 2 | Lima | due |',
+      '| 1 | Cork | due |\n| 2 | Oslo | paid |\n| 3 | Lima | due |',
+    ],
+    [
+      'swapped sentences and one of them',
+      'Oslo has not paid. Lima has not paid.',
+      'Lima has not paid. Oslo has not paid.',
+      'Oslo has paid. Lima has not paid.',
+      'Lima has not paid. Oslo has paid.',
+    ],
+    [
+      'a last word and an appended sentence',
+      'We sail at dawn.',
+      'We sail at noon.',
+      'We sail at dawn. Bring food.',
+      'We sail at noon. Bring food.',
+    ],
+    [
+      'a heading mark and a word',
+      'We sail at dawn.',
+      '## We sail at dawn.',
+      'We sail at noon.',
+      '## We sail at noon.',
+    ],
+    [
+      'two Chinese clauses',
+      '今天下雨，我们在家。',
+      '今天下雪，我们在家。',
+      '今天下雨，我们出门。',
+      '今天下雪，我们出门。',
+    ],
+    [
+      'rewrapped lines and a word',
+      'one two three four\nfive six seven eight',
+      'one two\nthree four five six\nseven eight',
+      'one two three four\nfive six seven nine',
+      'one two\nthree four five six\nseven nine',
+    ],
+    ['the same insertion and an edit above it', ...essays('s/b', 's/n/b', 'S/n/b', 'S/n/b')],
+    [
+      'a move and an edit of one paragraph',
+      ...essays('a/s/b/c/d', 'a/b/c/s/d', 'a/S/b/c/d', 'a/b/c/S/d'),
+    ],
+    ['the same move', ...essays('a/s/b/c/d', 'a/b/c/s/d', 'a/b/c/S/d', 'a/b/c/S/d')],
+    ['a split and an edit', ...essays('a b s/d', 'a b/s/d', 'a b S/d', 'a b/S/d')],
+    ['a join and an edit', ...essays('a b/s/d', 'a b s/d', 'a b/S/d', 'a b S/d')],
+    ['deletions of neighbouring paragraphs', ...essays('a/s/b/c', 'a/b/c', 'a/s/c', 'a/c')],
+  ])('merge cleanly: %s', (_name, base, one, other, text) => {
+    expect(mergeText(base, ...arrange(one, other))).toEqual({ text, conflicts: [] })
+    expect(mergeKeepingBoth(base, ...arrange(one, other))).toEqual({ text, hasOverlap: false })
+  })
+
+  test.each([
+    ['a decimal', 'Take 1.5 mg daily.', 'Take 2.5 mg daily.', 'Take 1.75 mg daily.'],
+    ['a quantity and its unit', 'Take 5 mg daily.', 'Take 500 mg daily.', 'Take 5 g daily.'],
+    ['a date', 'We meet on 2026-03-28.', 'We meet on 2026-02-28.', 'We meet on 2026-03-31.'],
+    ['a date in words', 'We meet on March 28.', 'We meet on February 28.', 'We meet on March 31.'],
+    [
+      'a URL',
+      'See https://a.example/x now',
+      'See https://b.example/x now',
+      'See https://a.example/y now',
+    ],
+    [
+      'a name',
+      'We fly to San Diego today.',
+      'We fly to Don Diego today.',
+      'We fly to San Juan today.',
+    ],
+    ['a Chinese name', '地点是北京市。', '地点是南京市。', '地点是北海市。'],
+    [
+      'a replaced item and its checkbox',
+      '- [ ] buy milk\n- [ ] sweep',
+      '- [ ] pay rent\n- [ ] sweep',
+      '- [x] buy milk\n- [ ] sweep',
+    ],
+    [
+      'reordered clauses',
+      'tea is not ready, soup is not ready',
+      'soup is not ready, tea is not ready',
+      'tea is not hot, soup is not ready',
+    ],
+    [
+      'one word inserted at two positions',
+      'we do think that it is so',
+      'we do not think that it is so',
+      'we do think that it is not so',
+    ],
+    [
+      'a line that may be new',
+      '# Fire\nStatus: open',
+      '# Fire\nStatus: closed\n# Flood\nStatus: open',
+      '# Fire\nStatus: open, arson',
+    ],
+    [
+      'a new column and a new row',
+      '| tea | 1 |\n| jam | 2 |',
+      '| tea | kg | 1 |\n| jam | kg | 2 |',
+      '| tea | 1 |\n| jam | 2 |\n| oil | 3 |',
+    ],
+    [
+      'two renumberings',
+      '1. mix\n2. bake',
+      '1. weigh\n2. mix\n3. bake',
+      '1. mix\n2. bake\n3. cool',
+    ],
+    ['two moves of a paragraph', ...essays('a/s/b/c/d', 'a/b/c/s/d', 'a/b/c/d/s')],
+    ['two moves of a sentence', ...essays('a s/b/c/d', 'a/b/c s/d', 'a/b/c/d s')],
+    ['one paragraph inserted at two positions', ...essays('a/b/c', 'a/n/b/c', 'a/b/c/n')],
+  ])('conflict: %s', (_name, base, one, other) => {
+    expect(mergeText(base, ...arrange(one, other)).conflicts).not.toEqual([])
+    expect(mergeKeepingBoth(base, ...arrange(one, other)).hasOverlap).toBe(true)
+  })
+
+  test.each([
+    ['a paragraph', ...essays('a/s/b/c/d', 'a/b/c/d', 'a/b/c/s/d')],
+    ['a paragraph past its neighbour', ...essays('a/s/b/c', 'a/b/c', 'a/b/s/c')],
+    ['two paragraphs past one', ...essays('a/s/b/c/d', 'a/c/d', 'a/c/s/b/d')],
+    ['an edited paragraph', ...essays('a/s/b/c/d', 'a/b/c/d', 'a/b/c/S/d')],
+    ['a sentence into another paragraph', ...essays('a s/b/c', 'a/b/c', 'a/b/c s')],
+    ['a sentence within its paragraph', ...essays('a s b c', 'a b c', 'a b c s')],
+  ])('keep a deletion, with a conflict, if the other moves %s', (_name, base, deleted, moved) => {
+    const { text, conflicts } = mergeText(base, ...arrange(deleted, moved))
+    expect(text).toBe(deleted)
+    const hidden = conflicts.map((each) =>
+      sliceLines(moved, each[each.shown === 'later' ? 'earlier' : 'later']),
+    )
+    expect(hidden.join('')).toContain('informant')
+    expect(mergeKeepingBoth(base, ...arrange(deleted, moved)).hasOverlap).toBe(true)
+  })
+})
+
+describe('generated edits', () => {
+  const pairs = Array.from({ length: 400 }, (_, seed) => generatePair(seed)).filter(
+    (pair) => !isAmbiguous(pair),
+  )
+
+  test('never merge wrongly, and mostly without a conflict', () => {
+    const verdicts = pairs.map((pair) => {
+      const { text, conflicts } = mergeText(...pair.texts)
+      return classify(pair, conflicts.length === 0 ? text : undefined)
+    })
+    expect(pairs.filter((_, at) => verdicts[at] === 'wrong').map(({ texts }) => texts)).toEqual([])
+    expect(verdicts.filter((verdict) => verdict === 'correct').length).toBeGreaterThan(
+      0.6 * pairs.length,
+    )
+  })
+
+  test('show last-write-wins to be wrong', () => {
+    const wrong = pairs.slice(0, 50).filter((pair) => classify(pair, pair.texts[2]) === 'wrong')
+    expect(wrong.length).toBeGreaterThan(44)
+  })
+})
+
+test('a new word is in the merged text or a conflict, and in a merged working copy exactly once', () => {
+  const part = fc.constantFrom(
+    'cat',
+    'the',
+    'dog sat',
+    'Oslo',
+    '12',
+    'end.',
+    '\n',
+    '\n',
+    '\n\n',
+    '\n-',
+    '雨。',
+  )
+  const splices = fc.array(fc.tuple(fc.nat(20), fc.nat(4), fc.nat(20), fc.boolean()), {
+    minLength: 1,
+    maxLength: 3,
+  })
+  fc.assert(
+    fc.property(
+      fc.array(part, { maxLength: 24, size: 'max' }),
+      splices,
+      splices,
+      (parts, ...edits) => {
+        const join = (list: readonly string[]): string => list.join(' ').replace(/ *\n */g, '\n')
+        const [earlier = '', later = ''] = edits.map((list, side) => {
+          const edited: string[] = [...parts]
+          for (const [step, [from, length, to, isMove]] of list.entries()) {
+            const removed = edited.splice(from, length)
+            edited.splice(to, 0, ...(isMove ? removed : [`new${side}${step}`]))
+          }
+          return join(edited)
+        })
+        const { text, conflicts } = mergeText(join(parts), earlier, later)
+        const reported = conflicts.map(
+          (each) => sliceLines(earlier, each.earlier) + sliceLines(later, each.later),
+        )
+        const combined = mergeKeepingBoth(join(parts), earlier, later).text
+        for (const word of `${earlier} ${later}`.match(/new\d\d/g) ?? []) {
+          expect(text + reported.join('')).toContain(word)
+          expect(text.split(word).length).toBeLessThanOrEqual(2)
+          expect(combined.split(word)).toHaveLength(2)
+        }
+      },
+    ),
+    { numRuns: 500 },
+  )
+})
