@@ -20,6 +20,7 @@ import {
   collectMediaSources,
   contentHash,
   contentSecurityPolicy,
+  emailObfuscationOff,
 } from '../request/security.ts'
 import { createEnglishLocale, withLocale, useMessages, type Locale } from '../i18n/locale.ts'
 import { isRightToLeft, english, type Messages } from '../i18n/messages.ts'
@@ -201,6 +202,7 @@ function renderBody(
       <a class="skip" href="#main">
         {layout.locale.messages.layout.skip}
       </a>
+      {raw(emailObfuscationOff.start)}
       {raw(adminBarSlot)}
       <Masthead
         layout={layout}
@@ -217,6 +219,7 @@ function renderBody(
         {raw(sidebar)}
       </div>
       <Footer layout={layout} />
+      {raw(emailObfuscationOff.end)}
     </body>
   )
   return withPunctuation(renderToText(body, layout.locale), layout.settings)

@@ -10,6 +10,8 @@ import { languageTag } from '../../kernel/languages.ts'
 import { WebError } from './problem.ts'
 
 const quoted = /^(?:W\/)?"([\x21\x23-\x7e\x80-\xff]*)"$/
+/** Caddy appends the content coding to the ETag of a response that it compresses. */
+const codingSuffix = /-(?:gzip|zstd|br)$/
 
 /** Whether `If-None-Match` names one of the tags, compared weakly. @param tags - opaque parts, without quotes. */
 export function matchesIfNoneMatch(header: string | undefined, tags: readonly string[]): boolean {
@@ -17,12 +19,12 @@ export function matchesIfNoneMatch(header: string | undefined, tags: readonly st
   if (header.trim() === '*') return true
   return header.split(',').some((part) => {
     const tag = quoted.exec(part.trim())?.[1]
-    return tag !== undefined && tags.includes(tag)
+    return tag !== undefined && (tags.includes(tag) || tags.includes(tag.replace(codingSuffix, '')))
   })
 }
 
 const revisionTag = /^(?:W\/)?"([\w-]+(?:\.[\w-]+)*)"$/
-const bareRevision = /^([0-9a-f]{64}(?:\.[0-9a-f]{64})*)$/
+const bareRevision = /^([0-9a-f]{64}(?:\.[0-9a-f]{64})*(?:-\w+)?)$/
 
 /**
  * `If-Match` of a save: `*`, or revision ids joined by `.`, with or without quotes.
@@ -43,7 +45,8 @@ export function readIfMatch(header: string | undefined): readonly string[] | '*'
   }
   const value = header.trim()
   if (value === '*') return '*'
-  const ids = (revisionTag.exec(value) ?? bareRevision.exec(value))?.[1]?.split('.')
+  const tag = (revisionTag.exec(value) ?? bareRevision.exec(value))?.[1]
+  const ids = tag?.replace(codingSuffix, '').split('.')
   if (!ids || value.length > 8_192) throw new WebError('BLOG_BAD_IF_MATCH')
   return [...new Set(ids)].sort()
 }

@@ -89,15 +89,23 @@ export function collectMediaSources(html: string): readonly string[] {
   return [...new Set(Array.from(schemes, ([, scheme = '']) => scheme))]
 }
 
-/** Returns the `frame-src` sources that the embeds in this HTML need. */
+/** Proxies limit the size of response headers, and Mastodon embeds can come from any number of hosts. */
+const frameSourcesCharsMax = 512
+
+/** Returns the `frame-src` sources for the embeds in this HTML: their origins, or `https:` if there are too many. */
 export function collectFrameSources(html: string): readonly string[] {
   if (!html.includes(' data-frame="')) return []
   const sources = [...html.matchAll(/<a [^>]*?data-frame="([^"]+)"/g)].flatMap(([, href = '']) => {
-    const url = parseUrl(unescapeHtml(href))
-    return url === undefined ? [] : [url.origin + url.pathname]
+    const origin = parseUrl(unescapeHtml(href))?.origin ?? ''
+    // A URL's host may contain `;` and `,`, which are delimiters in a CSP.
+    return /^https:\/\/[\w.-]+$/.test(origin) ? [origin] : []
   })
-  return [...new Set(sources)]
+  const origins = [...new Set(sources)]
+  return origins.join(' ').length > frameSourcesCharsMax ? ['https:'] : origins
 }
+
+/** Cloudflare replaces email addresses outside these comments with markup that needs a script, which the CSP blocks. */
+export const emailObfuscationOff = { start: '<!--email_off-->', end: '<!--/email_off-->' } as const
 
 /** For uploaded files: no script runs, not even in SVG or HTML. */
 // defence: media-sandbox

@@ -15,7 +15,7 @@ import { raw } from 'hono/html'
 import { escapeHtml } from '../../../kernel/text.ts'
 import { documentLanguage, renderToText } from '../../pages/layout.tsx'
 import { parseAcceptLanguage } from '../../request/headers.ts'
-import { contentSecurityPolicy } from '../../request/security.ts'
+import { contentSecurityPolicy, emailObfuscationOff } from '../../request/security.ts'
 import { accountPath, openConflictsPath } from './paths.ts'
 import { Tabs, formatCount } from './components.tsx'
 import { waitAtMost } from '../../../kernel/async.ts'
@@ -254,6 +254,7 @@ function renderDocument(
         <a class="skip" href="#main">
           {locale.admin.layout.skip}
         </a>
+        {raw(emailObfuscationOff.start)}
         <header class="top">
           <p class="site">
             <a href="/">{site}</a>
@@ -265,6 +266,7 @@ function renderDocument(
           <h1 class={isFullWidth ? 'unseen' : undefined}>{title}</h1>
           {children}
         </main>
+        {raw(emailObfuscationOff.end)}
       </body>
     </html>
   )

@@ -121,13 +121,13 @@ describe('embeds in a post', () => {
     expect(collectFrameSources(html)).toEqual([])
   })
 
-  test('the CSP allows only the embedded video, and feeds get a plain link', async () => {
+  test('the CSP allows only the origin of the embedded video, and feeds get a plain link', async () => {
     const app = openTestApp()
     await app.blog.posts.create({ title: 'Seen', body: video, status: 'published' }, { by: 'ann' })
     await app.blog.posts.create({ title: 'Plain', body: 'x', status: 'published' }, { by: 'ann' })
     const policy = async (path: string): Promise<string | null> =>
       (await app.get(path)).headers.get('content-security-policy')
-    const sources = 'frame-src https://www.youtube-nocookie.com/embed/jNQXAC9IVRw;'
+    const sources = 'frame-src https://www.youtube-nocookie.com;'
     expect(await policy('/posts/seen')).toContain(sources)
     expect(await policy('/')).toContain(sources)
     expect(await policy('/posts/plain')).not.toContain('frame-src')
