@@ -256,7 +256,15 @@ export function assembleBlog(options: BlogOptions): Blog {
   })
   const pages = openListings({ reader: listings.reader, catalogs: catalogs.reader, clock })
   const backfill = new ContentBackfill({ ...core, writer })
-  const queries = openPostQueries({ ...core, ...listings, source, history, slugs, backfill })
+  const queries = openPostQueries({
+    ...core,
+    ...listings,
+    source,
+    history,
+    slugs,
+    backfill,
+    tagSources: { tags: () => pages.tags(), redirects: settings.cachedTagRedirects },
+  })
   const newsletter = openNewsletter({
     ...core,
     listings: pages,

@@ -105,7 +105,7 @@ export const taggedPostsQuery: z.ZodType<PostListQuery> = z.object(listParams)
 
 export const postListQuery: z.ZodType<PostListQuery> = z.object({
   slug: textFilter('slug', 'A current or former slug. Finds one post or page, even if unlisted.'),
-  tag: textFilter('tag', 'The name or key of one tag.'),
+  tag: textFilter('tag', 'A current or former tag name or key. `a,b` matches either tag.'),
   ...listParams,
   status: z
     .enum(statusFilters, { error: `status must be one of ${statusFilters.join(', ')}.` })

@@ -12,7 +12,7 @@ export interface PostQuery {
   readonly status?: PostStatusFilter | undefined
   /** A current or former slug. */
   readonly slug?: string | undefined
-  /** A tag's name or key. */
+  /** A tag's current or former name or key, or a comma-separated list of which any must match. */
   readonly tag?: string | undefined
   /** One name in the byline, or its key. */
   readonly author?: string | undefined

@@ -1,11 +1,16 @@
 /** Checks posts against a query. Indexes only supply candidates. */
 
-import { authorKey, authorKeys, tagKey } from '../../../buckets/names.ts'
+import { authorKey, authorKeys } from '../../../buckets/names.ts'
 import { isListed, isPublic } from '../../../buckets/post-fields.ts'
 import { writerKey } from '../../../buckets/posts/bucket.ts'
 import { parseSearchTerms } from '../../kernel/text.ts'
 import type { PostEntry, PostQuery, PostView } from '../blog/blog.ts'
 import { matchesFilter, matchesSearch } from '../posts/admin-post-list.ts'
+import type { TagFilter } from './tag-filter.ts'
+
+export interface ResolvedQuery extends Omit<PostQuery, 'tag'> {
+  readonly tag: TagFilter | undefined
+}
 
 export const toAuthorKey = (name: string): string => authorKey(name.normalize('NFC'))
 
@@ -14,10 +19,10 @@ export const getPublishedMs = (post: PostEntry | PostView): number =>
   Date.parse(post.publishedAt ?? '')
 
 /** Checks the filters for which a listing entry has the fields. */
-export function matchesEntry(query: PostQuery, post: PostEntry | PostView): boolean {
+export function matchesEntry(query: ResolvedQuery, post: PostEntry | PostView): boolean {
   const { tag, author, kind, fromMs, beforeMs } = query
   return (
-    (tag === undefined || post.tags.includes(tagKey(tag))) &&
+    (tag === undefined || tag.keys.some((key) => post.tags.includes(key))) &&
     (author === undefined || authorKeys(post.author).includes(toAuthorKey(author))) &&
     (kind === undefined || post.kind === kind) &&
     (fromMs === undefined || getPublishedMs(post) >= fromMs) &&
@@ -25,7 +30,7 @@ export function matchesEntry(query: PostQuery, post: PostEntry | PostView): bool
   )
 }
 
-export function matchesPost(query: PostQuery, post: PostView, nowMs: number): boolean {
+export function matchesPost(query: ResolvedQuery, post: PostView, nowMs: number): boolean {
   const { status, slug, type, by, find = '' } = query
   if (!matchesEntry(query, post) || (type !== undefined && post.type !== type)) return false
   // A client that knows the slug of an unlisted post knows its URL.

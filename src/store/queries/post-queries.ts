@@ -10,15 +10,19 @@ import type { ContentBackfill } from './content-backfill.ts'
 import { matchesPost } from './post-filter.ts'
 import { scanContentIndex, scanListing, scanStatusIndex, type QueryContext } from './scans.ts'
 import { readStablePage } from './stable-paging.ts'
+import { resolveTagFilter, type TagSources } from './tag-filter.ts'
 
 interface PostQueryOptions extends Omit<QueryContext, 'query' | 'tuning'> {
   readonly slugs: Slugs
   readonly backfill: ContentBackfill
+  readonly tagSources: TagSources
 }
 
 export function openPostQueries(options: PostQueryOptions): PostQueries {
   return {
-    async query(query, tuning) {
+    async query({ tag: text, ...filters }, tuning) {
+      const tag = text === undefined ? undefined : await resolveTagFilter(options.tagSources, text)
+      const query = { ...filters, tag }
       const { slug, status, type, kind = 'post' } = query
       const context = { ...options, query, tuning }
       if (slug !== undefined) return queryBySlug(context, slug)

@@ -15,7 +15,7 @@ import {
   contentIndexTerm,
 } from '../../../buckets/posts/content-index.ts'
 import { compareText } from '../../kernel/text.ts'
-import type { AnyListing, PostEntry, PostQuery, PostQueryPage } from '../blog/blog.ts'
+import type { AnyListing, PostEntry, PostQueryPage } from '../blog/blog.ts'
 import type { PostStatusFilter, PostView, ReadTuning } from '../blog/blog.ts'
 import { assertCursor, type ListingReader } from '../listings/listing-reader.ts'
 import { listingKey, toPostEntry } from '../listings/listings.ts'
@@ -27,12 +27,13 @@ import { wasOnEarlierPage } from '../posts/admin-post-list.ts'
 import type { History } from '../posts/history.ts'
 import type { PostSource, ReadPost } from '../posts/post-source.ts'
 import { getPublishedMs, matchesEntry, matchesPost, toAuthorKey } from './post-filter.ts'
+import type { ResolvedQuery } from './post-filter.ts'
 
 export interface QueryContext extends StoreCore {
   readonly source: PostSource
   readonly history: History
   readonly reader: ListingReader<PostRow>
-  readonly query: PostQuery
+  readonly query: ResolvedQuery
   readonly tuning: ReadTuning | undefined
 }
 
@@ -56,15 +57,15 @@ export interface Scan {
 /** A page of an index scan ends early after reading about this many posts. */
 const scannedPostsMax = 128
 
-function chooseListing({ tag, author }: PostQuery): AnyListing {
-  if (tag !== undefined) return { kind: 'tag', tag }
+function chooseListing({ tag, author }: ResolvedQuery): AnyListing {
+  if (tag?.listing !== undefined) return { kind: 'tag', tag: tag.listing }
   return author === undefined ? { kind: 'all' } : { kind: 'author', author: toAuthorKey(author) }
 }
 
 export function scanListing({ reader, clock, query, tuning }: QueryContext): Scan {
-  const { limit, fromMs, beforeMs = Infinity } = query
+  const { tag, author, limit, fromMs, beforeMs = Infinity } = query
   const isAscending = query.order === 'oldest'
-  const isFiltered = query.tag !== undefined && query.author !== undefined
+  const isFiltered = tag !== undefined && (tag.listing === undefined || author !== undefined)
   // An ascending cursor is inclusive, so it needs a suffix. The reader's own suffix, NUL, is awkward in a URL.
   const suffix = isAscending ? '_' : ''
   const locate = (post: Row['post']): string => sortKey(getPublishedMs(post), post.id) + suffix
@@ -172,8 +173,9 @@ async function readIndexPage(
       return isCurrent(term, post, read) ? { position: term, post } : 'nothing'
     },
   })
-  // An index query reads one replica, which may have missed writes. Authors still get their lists, marked incomplete.
-  if (status === undefined && found.length === 0 && next === null) {
+  // An index query reads one replica, which may have missed writes. Authors' lists and later pages are only marked
+  // incomplete.
+  if (status === undefined && range.cursor === undefined && found.length === 0 && next === null) {
     if (unread.length > 0) throw unsettled('a matching post')
     await cluster.assertAbsent('a matching post')
   }

@@ -83,6 +83,8 @@ export interface StoredSite extends Pick<
   restore(value: SiteValue, recordSteps?: RecordImportSteps): Promise<boolean>
   /** Undoes an import step. @returns the number of settings reverted. */
   undo(step: SettingsStep, isDryRun: boolean): Promise<number>
+  /** The tag redirects as of the last read or write of the settings. */
+  readonly cachedTagRedirects: () => ReadonlyMap<string, string>
 }
 
 const unknownSettings: SiteValue = { schema: 1, isPartial: true }
@@ -106,6 +108,7 @@ export function openSite(
   const defaults = defaultSettings(options.site)
   let last = unknownSettings
   const isKnown = (): boolean => last.isPartial !== true
+  const cachedTagRedirects = () => new Map(last.tagAddresses?.map(({ at, tag }) => [at, tag]))
 
   /** Merges a value into the cached settings, and emits an event if they changed. */
   const mergeIntoCache = (value: SiteValue | undefined): SiteSettings => {
@@ -211,8 +214,9 @@ export function openSite(
     },
     async tagRedirects() {
       await read()
-      return new Map(last.tagAddresses?.map(({ at, tag }) => [at, tag]))
+      return cachedTagRedirects()
     },
+    cachedTagRedirects,
     async addTagRedirects(addresses, { replace = false } = {}) {
       if (replace) mergeIntoCache((await objects.read(sites, settingsKey, 'edit'))?.value)
       const known = new Map(

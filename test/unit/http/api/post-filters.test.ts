@@ -218,3 +218,43 @@ test('while a node is down, finding no public post is a 503 response', async () 
   expect(await list('kind=page')).toMatchObject({ posts: [{ slug: 'about' }], incomplete: true })
   expect(await list('status=draft')).toMatchObject({ posts: [], incomplete: true })
 })
+
+test('while a node is down, an empty last page is marked incomplete', async () => {
+  const { publish, riak, list } = await openQueryBlog()
+  await publish('contact', { kind: 'page', author: 'Bo' })
+  await publish('about', { kind: 'page', author: 'Ana' })
+  const query = 'kind=page&author=ana&limit=1'
+  const { next } = await list(query)
+  riak.setHealth(2, 3)
+  const last = await list(`${query}&cursor=${encodeURIComponent(next!)}`)
+  expect(last).toEqual({ posts: [], next: null, incomplete: true })
+})
+
+describe('the tag filter', () => {
+  let site: QueryBlog
+  beforeAll(async () => {
+    site = await openQueryBlog()
+    await site.publish('one', { tags: ['sea'] })
+    await site.publish('two', { tags: ['sea', 'land'] })
+    await site.publish('three', { tags: ['land'], author: 'Bo' })
+    await site.publish('comma', { tags: ['Land, Sea'] })
+    await site.publish('about', { tags: ['legal'], kind: 'page' })
+    await site.publish('draft', { tags: ['ocean'], status: 'draft' })
+    const renames = { water: 'ocean', ocean: 'sea', land: 'sea', law: 'legal', a: 'b', b: 'a' }
+    await site.blog.addTagRedirects(new Map(Object.entries(renames)))
+  })
+
+  test.each([
+    ['follows a rename', 'tag=Ocean', 'two one'],
+    ['follows a chain of renames', 'tag=water', 'two one'],
+    ['follows the rename of a tag that only pages have', 'tag=law&kind=page', 'about'],
+    ['ends a cycle of renames', 'tag=a', ''],
+    ['prefers a former name that is in use again', 'tag=land', 'three two'],
+    ['finds a draft that has a former name', 'tag=ocean&status=draft', 'draft'],
+    ['matches any tag of a list', 'tag=water,land,none', 'three two one'],
+    ['combines a list with other filters', 'tag=sea,land&author=bo', 'three'],
+    ['prefers a tag that contains a comma to a list', 'tag=Land,%20Sea', 'comma'],
+  ])('%s', async (_title, query, slugs) => {
+    expect((await site.walk(`${query}&limit=1`)).join(' ')).toBe(slugs)
+  })
+})
