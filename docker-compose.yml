@@ -8,11 +8,11 @@
 # Ringpost does not require this setup (`npm start` runs an embedded node). All five nodes share one
 # disk, so this demonstrates failover but does not protect data. See cluster/README.md.
 #
-# The image is TI Tokyo's build of OpenRiak (no image is published by OpenRiak itself). RIAK_IMAGE selects
+# The image is TI Tokyo's build of OpenRiak for amd64 and arm64 (OpenRiak publishes none). RIAK_IMAGE selects
 # another image that supports the same variables.
 
 x-riak: &riak
-  image: &riak-image ${RIAK_IMAGE:-tiotjp/openriak-kv:3.4.0-debian-12-otp26}
+  image: &riak-image ${RIAK_IMAGE:-tiotjp/openriak-kv:3.4.0-ubuntu-noble-otp26}
   # Riak recommends 100,000 open files. Allow two minutes to flush data on shutdown.
   ulimits: { nofile: { soft: 100000, hard: 100000 } }
   stop_grace_period: 120s
@@ -112,11 +112,20 @@ services:
     volumes:
       ['./cluster:/ringpost/cluster:ro', './mapreduce:/ringpost/mapreduce:ro', 'blog:/data:ro']
     working_dir: /ringpost/cluster
-    environment: { RIAK_ADMIN: riak admin, USE_NODETOOL: 'true' }
+    environment:
+      RIAK_ADMIN: riak admin
+      RIAK_JOIN_WAIT_S: ${RIAK_JOIN_WAIT_S:-900}
+      USE_NODETOOL: 'true'
     entrypoint: [sh, -euc]
     command:
       - |
+        deadline=$$(($$(date +%s) + RIAK_JOIN_WAIT_S))
         until [ "$$(riak admin member-status | grep -c ^valid)" = 5 ]; do
+          if [ "$$(date +%s)" -ge "$$deadline" ]; then
+            echo "the five nodes did not join within $$RIAK_JOIN_WAIT_S s. Find the cause with" \
+              "'docker compose logs | grep cluster:', then run 'docker compose up -d' again" >&2
+            exit 1
+          fi
           echo 'waiting until the five nodes are one cluster'
           sleep 5
         done
@@ -132,14 +141,10 @@ services:
     init: true
     depends_on:
       setup: { condition: service_completed_successfully }
-    entrypoint: [sh, -euc]
-    command:
-      - |
-        export SESSION_SECRET="$${SESSION_SECRET:-$$(cat /data/session-secret)}"
-        exec node bin/ringpost.js serve
-    environment:
+    environment: &blog-environment
       RIAK_NODES: riak1:8087,riak2:8087,riak3:8087,riak4:8087,riak5:8087
       SESSION_SECRET: ${SESSION_SECRET:-}
+      SESSION_SECRET_FILE: /data/session-secret
       RINGPOST_URL: ${RINGPOST_URL:-http://127.0.0.1:3000}
       RINGPOST_SITE: ${RINGPOST_SITE:-blog}
       # Without a proxy that forwards client IP addresses, all visitors share Docker's address and one rate limit.
@@ -163,10 +168,7 @@ services:
   blog2:
     <<: *blog
     profiles: [failover]
-    command:
-      - |
-        export SESSION_SECRET="$${SESSION_SECRET:-$$(cat /first/session-secret)}"
-        exec node bin/ringpost.js serve
+    environment: { <<: *blog-environment, SESSION_SECRET_FILE: /first/session-secret }
     ports: ['127.0.0.1:3001:3000']
     volumes: ['blog2:/data', 'blog:/first:ro']
 

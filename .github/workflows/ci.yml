@@ -15,7 +15,7 @@ jobs:
   real-riak:
     runs-on: ubuntu-latest
     env:
-      RIAK_IMAGE: tiotjp/openriak-kv:3.4.0-debian-12-otp26 # the same image as in docker-compose.yml
+      RIAK_IMAGE: tiotjp/openriak-kv:3.4.0-ubuntu-noble-otp26 # the same image as in docker-compose.yml
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4

@@ -107,6 +107,14 @@ const pemFile = schemaFromParser('the path of a readable file in PEM format', (p
   return text.includes('-----BEGIN ') ? text : undefined
 })
 
+const secretFile = schemaFromParser(
+  `the path of a readable file with at least ${secretCharsMin} characters`,
+  (path) => {
+    const text = readFileSync(path, 'utf8').trim()
+    return text.length >= secretCharsMin ? text : undefined
+  },
+)
+
 const ratePeriodsMs: ReadonlyMap<string, number> = new Map(
   Object.entries({ second: 1_000, minute: 60_000, hour: 3_600_000, day: 86_400_000 }),
 )
@@ -184,6 +192,7 @@ const variables = {
     .string()
     .min(secretCharsMin, `at least ${secretCharsMin} characters`)
     .optional(),
+  SESSION_SECRET_FILE: secretFile.optional(),
 }
 
 /** The schema and default of each variable. */
@@ -236,7 +245,7 @@ export function readEnvironment(
     akismetUrl: data.AKISMET_URL,
     akismetMode: data.AKISMET_MODE,
     mail: readMailAccount(data),
-    sessionSecret: data.SESSION_SECRET,
+    sessionSecret: data.SESSION_SECRET ?? data.SESSION_SECRET_FILE,
     logLevel: data.LOG_LEVEL,
   }
 }

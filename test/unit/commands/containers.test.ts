@@ -1,8 +1,11 @@
 /** Checks `docker-compose.yml` and `Dockerfile` against the repository and the environment schema. */
 
-import { existsSync, readFileSync } from 'node:fs'
+import { spawnSync } from 'node:child_process'
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { expect, test } from 'vitest'
+import { afterAll, expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { readEnvironment } from '../../../src/bootstrap/environment.ts'
 
@@ -31,6 +34,14 @@ const { services, volumes } = parse(read('docker-compose.yml'), { merge: true })
 const blog = services['blog']!
 const riakServices = Object.keys(services).filter((name) => /^riak\d$/.test(name))
 
+/** Stands in for the `blog` volume after the `prepare` service has run. */
+const blogVolume = mkdtempSync(join(tmpdir(), 'ringpost-compose-'))
+const generatedSecret = 'a generated secret of 32 characters or more'
+writeFileSync(join(blogVolume, 'session-secret'), `${generatedSecret}\n`)
+afterAll(() => {
+  rmSync(blogVolume, { recursive: true })
+})
+
 /** Interpolates `${NAME:-default}` as Compose does. */
 function interpolate(text: string, variables: Readonly<Record<string, string>>): string {
   return text.replaceAll(/\$\{(\w+):-([^}]*)\}/g, (_, name: string, otherwise: string) =>
@@ -41,7 +52,7 @@ function interpolate(text: string, variables: Readonly<Record<string, string>>):
 function blogEnvironment(variables: Readonly<Record<string, string>>): Record<string, string> {
   const entries = Object.entries(blog.environment ?? {}).map(([name, text]) => [
     name,
-    interpolate(text, variables),
+    interpolate(text, variables).replace(/^\/data\b/, blogVolume),
   ])
   return { ...dockerfileEnvironment(), ...(Object.fromEntries(entries) as Record<string, string>) }
 }
@@ -87,6 +98,26 @@ test('the Compose defaults are valid when only SESSION_SECRET is set', () => {
     trustProxy: 0,
     url: 'http://127.0.0.1:3000',
   })
+})
+
+test('commands under `compose exec` get the generated session secret', () => {
+  expect(readEnvironment(blogEnvironment({})).sessionSecret).toBe(generatedSecret)
+})
+
+test('SESSION_SECRET_FILE must name a readable file with a long enough secret', () => {
+  writeFileSync(join(blogVolume, 'short'), 'secret')
+  for (const name of ['short', 'missing']) {
+    expect(() => readEnvironment({ SESSION_SECRET_FILE: join(blogVolume, name) })).toThrow(
+      'at least 32 characters',
+    )
+  }
+})
+
+test('the Compose setup service fails if the nodes do not join in time', () => {
+  const script = `riak() { echo valid; }\n${services['setup']!.command![0]!.replaceAll('$$', '$')}`
+  const env = { PATH: process.env['PATH'], RIAK_JOIN_WAIT_S: '0' }
+  const { status, stderr } = spawnSync('sh', ['-euc', script], { env, timeout: 10_000 })
+  expect([status, String(stderr)]).toEqual([1, expect.stringContaining('did not join')])
 })
 
 test('Compose passes configuration variables from the host to the blog', () => {
