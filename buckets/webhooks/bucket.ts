@@ -76,6 +76,8 @@ export interface Outbox extends DeliveryLog {
   readonly needsResync: boolean
   /** The ids of the latest created posts and comments, to recognise repeated announcements. */
   readonly creations: readonly string[]
+  /** No event is sent before this time, because the receiver responded with `Retry-After` or 410. */
+  readonly pausedUntilMs?: number
 }
 
 const registrySchema: z.ZodType<WebhookRegistry> = z.looseObject({
@@ -124,6 +126,7 @@ const outboxSchema: z.ZodType<Outbox> = logSchema.extend({
   skipBeforeMs: clockSchema,
   needsResync: z.boolean(),
   creations: z.array(z.string()),
+  pausedUntilMs: clockSchema.exactOptional(),
 })
 
 export const webhookRegistry: Bucket<WebhookRegistry> = {

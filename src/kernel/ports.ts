@@ -237,6 +237,8 @@ export interface FetchFailure {
   readonly isUnreachable: boolean
   /** The HTTP status, if it was not 200. */
   readonly status?: number
+  /** The response's `Retry-After` header. */
+  readonly retryAfter?: string
 }
 
 export interface FetchOptions {
@@ -276,7 +278,11 @@ export interface PostContent {
 export interface WebhookClient {
   /** Whether the host is private and not allowed. False if it cannot be resolved. Opens no connection. */
   isBlocked(url: URL): Promise<boolean>
-  /** Does not follow redirects or read the response body. @returns the HTTP status, if there was a response. */
+  /**
+   * Does not follow redirects or read the response body.
+   *
+   * @returns the HTTP status, or a failure if there was no response or an unsuccessful one with `Retry-After`.
+   */
   post(url: string, content: PostContent, signal?: AbortSignal): Promise<number | FetchFailure>
 }
 

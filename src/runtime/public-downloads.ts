@@ -69,7 +69,7 @@ export function publicDownloads(options: DownloadOptions = {}): PublicWeb {
   }
 }
 
-/** @returns the HTTP status, if there was a response. */
+/** Implements `WebhookClient.post`. */
 export function postWithoutRedirects(
   href: string,
   content: PostContent,
@@ -79,7 +79,9 @@ export function postWithoutRedirects(
     const url = allowedUrl(href, undefined, options)
     const response = await sendRequest(url, signal, { ...options, content })
     response.destroy()
-    return response.statusCode ?? 0
+    const [status, retryAfter] = [response.statusCode ?? 0, response.headers['retry-after']]
+    if (status < 300 || retryAfter === undefined) return status
+    return { reason: `the server returned ${status}`, isUnreachable: false, status, retryAfter }
   })
 }
 

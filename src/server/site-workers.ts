@@ -30,6 +30,7 @@ import { isIP } from 'node:net'
 import { isPublic } from '../../buckets/post-fields.ts'
 import { createMentionSender } from '../mail/mentions/sender.ts'
 import { isPublicAddress } from '../runtime/public-downloads.ts'
+import { postPath } from '../http/urls/links.ts'
 import { createWebhookClient } from '../runtime/webhook-client.ts'
 import { createWebhookDispatcher } from '../webhooks/dispatcher.ts'
 import { createAkismetCheck } from '../spam/akismet-check.ts'
@@ -73,7 +74,16 @@ export function openWorkers(
     createReportWorker({ reports: blog.reports, check, clock, random, log }),
     ...(isSender && mail !== undefined ? openMail(mail, machine, site) : []),
     isSender ? mentions : undefined,
-    isSender ? createWebhookDispatcher({ blog, client, clock, random, log }) : undefined,
+    isSender
+      ? createWebhookDispatcher({
+          blog,
+          client,
+          postUrl: (post) => site.url + postPath(post),
+          clock,
+          random,
+          log,
+        })
+      : undefined,
     createBacklogSampler({ ...machine, site: blog.site, counters, metrics: site.metrics }),
   ].filter((worker) => worker !== undefined)
   let isStopped = false

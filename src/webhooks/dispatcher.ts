@@ -42,7 +42,9 @@ export function createWebhookDispatcher(options: SenderOptions): BackgroundWorke
     webhooks = (await dispatch.targets().catch(ignoreStoreError)) ?? webhooks
   }
 
-  function updateSenders(wanted: readonly StoredWebhook[], maySend = holdsLease): void {
+  /** @param endMs - the monotonic deadline of `once`. */
+  function updateSenders(wanted: readonly StoredWebhook[], endMs = Infinity): void {
+    const maySend = (): boolean => holdsLease() && clock.monotonicMs() < endMs
     for (const [id, sender] of senders) {
       if (wanted.some((webhook) => webhook.id === id)) continue
       senders.delete(id)
@@ -50,7 +52,8 @@ export function createWebhookDispatcher(options: SenderOptions): BackgroundWorke
       stopping.add(stopped)
     }
     for (const webhook of wanted) {
-      if (!senders.has(webhook.id)) senders.set(webhook.id, createSender(options, webhook, maySend))
+      if (!senders.has(webhook.id))
+        senders.set(webhook.id, createSender(options, webhook, maySend, endMs < Infinity))
     }
   }
 
@@ -75,8 +78,7 @@ export function createWebhookDispatcher(options: SenderOptions): BackgroundWorke
   )
 
   async function sendOnce(): Promise<void> {
-    const endMs = clock.monotonicMs() + onceMsMax
-    updateSenders(webhooks, () => holdsLease() && clock.monotonicMs() < endMs)
+    updateSenders(webhooks, clock.monotonicMs() + onceMsMax)
     await Promise.all(Array.from(senders.values(), (sender) => sender.once()))
     updateSenders([])
   }

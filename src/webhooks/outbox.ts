@@ -1,15 +1,11 @@
 /** The state transitions of a webhook's outbox, as pure functions. */
 
-import type {
-  DeliveryAttempt,
-  Outbox,
-  PendingEvent,
-  StoredWebhook,
-} from '../../buckets/webhooks/bucket.ts'
+import type { Outbox, PendingEvent, StoredWebhook } from '../../buckets/webhooks/bucket.ts'
 import { derivedId } from '../kernel/ids.ts'
 import { backoffMs, type Backoff } from '../kernel/worker.ts'
 import type { ChangeEntry, ChangePage } from '../store/blog/blog.ts'
-import { recentAttemptsMax } from '../store/blog/webhook-operations.ts'
+import { recentAttemptsMax, siteChangedType } from '../store/blog/webhook-operations.ts'
+import type { SendResult } from './send-event.ts'
 
 /** Further changes wait in the feed. */
 const pendingMax = 200
@@ -20,6 +16,16 @@ const attemptsMax = 84
 const attemptsMaxWhenCrowded = 11
 const creationsMax = 100
 const resyncType = 'site.resync'
+const gonePauseMs = 3_600_000
+/** The delays of `site.changed`. */
+const debounce = {
+  /** After the last change. It exceeds the 30 seconds that the feed may take to find an import's changes. */
+  afterChangeMs: 45_000,
+  /** After the feed reports a change, however old it is. */
+  afterReportMs: 15_000,
+  /** After the first change, so that continuous changes cannot postpone the event indefinitely. */
+  maxMs: 900_000,
+}
 
 export function countFreeSlots({ pending }: Outbox): number {
   return Math.max(0, pendingMax - pending.length)
@@ -38,7 +44,7 @@ export function enqueue(
     outbox =
       change.changedMs < before.skipBeforeMs
         ? { ...outbox, needsResync: true }
-        : enqueueChange(outbox, webhook, change)
+        : enqueueSiteChanged(enqueueChange(outbox, webhook, change), webhook, change, nowMs)
   }
   // During a fault, a resync could read stale content.
   if (page.hasMore || !page.isSettled) return outbox
@@ -78,30 +84,77 @@ function enqueueChange(outbox: Outbox, webhook: StoredWebhook, change: ChangeEnt
   return { ...outbox, pending: [...consistent, event], creations }
 }
 
+/** Replaces the queued `site.changed` event with a later one. */
+function enqueueSiteChanged(
+  outbox: Outbox,
+  webhook: StoredWebhook,
+  change: ChangeEntry,
+  nowMs: number,
+): Outbox {
+  if (!webhook.events.includes(siteChangedType)) return outbox
+  const waiting = outbox.pending.find(isDebounced)
+  const timestampMs = waiting?.timestampMs ?? nowMs
+  const quietAtMs = Math.max(
+    Math.min(change.changedMs, nowMs) + debounce.afterChangeMs,
+    nowMs + debounce.afterReportMs,
+    waiting?.dueMs ?? 0,
+  )
+  const event = {
+    // The receiver may already have handled the replaced event, and would discard its id.
+    id: `msg_${derivedId(webhook.id, siteChangedType, change.eventId, outbox.cursor)}`,
+    type: siteChangedType,
+    timestampMs,
+    data: {},
+    attempts: 0,
+    dueMs: Math.min(quietAtMs, timestampMs + debounce.maxMs),
+  }
+  const others = outbox.pending.filter(({ type }) => type !== siteChangedType)
+  return { ...outbox, pending: [...others, event] }
+}
+
+function isDebounced({ type, attempts }: PendingEvent): boolean {
+  return type === siteChangedType && attempts === 0
+}
+
 /** Starts again from the end of the feed. Queued events are dropped, because a restore may have undone them. */
 export function restart(outbox: Outbox, nowMs: number): Outbox {
   return { ...outbox, cursor: 'now', pending: [], skipBeforeMs: nowMs, needsResync: true }
 }
 
-/** Prefers the event with the fewest attempts, so that failing events do not block new ones. */
-export function findDue({ pending }: Outbox, nowMs: number): PendingEvent | undefined {
-  // A retry that is further away than its backoff was scheduled by a clock that is ahead.
-  const due = pending.filter(
-    ({ dueMs, attempts }) => dueMs <= nowMs || dueMs > nowMs + backoffMs(retryBackoff, attempts),
-  )
+/**
+ * Prefers the event with the fewest attempts, so that failing events do not block new ones.
+ *
+ * @param isFlush - whether `site.changed` is due without its delay.
+ */
+export function findDue(outbox: Outbox, nowMs: number, isFlush: boolean): PendingEvent | undefined {
+  const { pending, recent, pausedUntilMs = 0 } = outbox
+  // A pause that starts in the future, or an event that is further away than its delay, comes from a clock that is ahead.
+  if (nowMs >= (recent[0]?.atMs ?? 0) && nowMs < pausedUntilMs) return undefined
+  const debounceMs = isFlush ? 0 : debounce.afterChangeMs
+  const due = pending.filter((event) => {
+    const delayMs = isDebounced(event) ? debounceMs : backoffMs(retryBackoff, event.attempts)
+    return event.dueMs <= nowMs || event.dueMs > nowMs + delayMs
+  })
   return due.sort((a, b) => a.attempts - b.attempts)[0]
 }
 
 /** Logs an attempt, and removes or reschedules its event. An abandoned event is replaced with a resync. */
-export function recordAttempt(before: Outbox, attempt: DeliveryAttempt, nowMs: number): Outbox {
-  const outbox = { ...before, recent: [attempt, ...before.recent].slice(0, recentAttemptsMax) }
+export function recordAttempt(
+  before: Outbox,
+  { attempt, retryAfterMs }: SendResult,
+  nowMs: number,
+): Outbox {
+  const isGone = attempt.status === 410
+  const pauseMs = Math.max(retryAfterMs, isGone ? gonePauseMs : 0)
+  const recent = [attempt, ...before.recent].slice(0, recentAttemptsMax)
+  const outbox = { ...before, recent, pausedUntilMs: pauseMs > 0 ? nowMs + pauseMs : 0 }
   const others = outbox.pending.filter(({ id }) => id !== attempt.id)
   if (attempt.error === null) return { ...outbox, pending: others }
   const status = attempt.status ?? 0
   const isRejected = status >= 400 && status < 500 && status !== 408 && status !== 429
   const limit =
     isRejected && outbox.pending.length > pendingMax / 2 ? attemptsMaxWhenCrowded : attemptsMax
-  if (attempt.attempt >= limit && attempt.type !== resyncType) {
+  if (attempt.attempt >= limit && attempt.type !== resyncType && !isGone) {
     return { ...outbox, pending: others, needsResync: true }
   }
   const retry = {

@@ -1,6 +1,11 @@
 /** The worker of one webhook. Events are stored before they are sent, so a retry after a crash has the same id. */
 
-import type { DeliveryAttempt, Outbox, StoredWebhook } from '../../buckets/webhooks/bucket.ts'
+import type {
+  DeliveryAttempt,
+  Outbox,
+  PendingEvent,
+  StoredWebhook,
+} from '../../buckets/webhooks/bucket.ts'
 import { ignoreStoreError, StoreError } from '../kernel/errors.ts'
 import type { WebhookClient } from '../kernel/ports.ts'
 import {
@@ -13,6 +18,7 @@ import {
 } from '../kernel/worker.ts'
 import type { Blog, OpenOutbox } from '../store/blog/blog.ts'
 import { countFreeSlots, enqueue, findDue, recordAttempt, restart } from './outbox.ts'
+import { findPublicUrl, type PublicUrlOptions } from './public-url.ts'
 import { sendEvent } from './send-event.ts'
 
 const defaultPollMs = 1_000
@@ -24,17 +30,19 @@ const unavailableStatuses: ReadonlySet<number | null> = new Set([null, 429, 502,
 const batchMs = 1_000
 const pageSize = 100
 
-export interface SenderOptions extends WorkerPorts {
-  readonly blog: Pick<Blog, 'webhooks' | 'changeLog'>
+export interface SenderOptions extends WorkerPorts, PublicUrlOptions {
+  readonly blog: Pick<Blog, 'webhooks' | 'changeLog' | 'posts'>
   readonly client: WebhookClient
   /** How often each webhook reads the feed. */
   readonly feedPollMs?: number
 }
 
+/** @param isOnce - no further round follows soon, so `site.changed` is sent as soon as the feed has been read. */
 export function createSender(
   options: SenderOptions,
   webhook: StoredWebhook,
   holdsLease: () => boolean,
+  isOnce: boolean,
 ): BackgroundWorker {
   const { blog, clock, log, feedPollMs = defaultPollMs } = options
   const { dispatch } = blog.webhooks
@@ -71,17 +79,26 @@ export function createSender(
     log.write(attempt === 1 ? 'warn' : 'debug', 'a webhook delivery failed', fields)
   }
 
-  async function sendBatch(before: Outbox, round: Round): Promise<Outbox> {
+  /** An unreadable post does not hold up the queue. */
+  async function addUrl(event: PendingEvent): Promise<PendingEvent> {
+    const { postId } = event.data
+    if (postId === undefined) return event
+    const url = await findPublicUrl(options, postId).catch(ignoreStoreError)
+    return url === undefined ? event : { ...event, data: { ...event.data, url } }
+  }
+
+  async function sendBatch(before: Outbox, round: Round, isFlush: boolean): Promise<Outbox> {
     const endMs = clock.monotonicMs() + batchMs
     let outbox = before
     while (clock.monotonicMs() < endMs && clock.monotonicMs() >= breaker.openUntilMs) {
-      const event = findDue(outbox, clock.nowMs())
-      if (event === undefined) break
+      const due = findDue(outbox, clock.nowMs(), isFlush)
+      if (due === undefined) break
+      const event = await addUrl(due)
       if (!(await exists()) || !mayContinue(round)) break
-      const attempt = await sendEvent(options, webhook, event, round.signal)
+      const result = await sendEvent(options, webhook, event, round.signal)
       if (round.signal.aborted) break
-      observeAttempt(attempt)
-      outbox = recordAttempt(outbox, attempt, clock.nowMs())
+      observeAttempt(result.attempt)
+      outbox = recordAttempt(outbox, result, clock.nowMs())
     }
     return outbox
   }
@@ -93,7 +110,7 @@ export function createSender(
       // Queued events are sent even if the feed is unavailable.
       const feedRead = readFeed(outbox)
       hasWork = (await feedRead.catch(ignoreStoreError)) === true
-      const next = await sendBatch(outbox.value, round)
+      const next = await sendBatch(outbox.value, round, isOnce && !hasWork)
       if (next !== outbox.value && (await exists())) {
         await outbox.save(next)
         hasWork = true

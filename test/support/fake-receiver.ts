@@ -6,6 +6,7 @@ interface ReceivedEvent {
   readonly url: string
   readonly id: string
   readonly type: string
+  readonly text: string
   readonly data: Readonly<Record<string, string>>
 }
 

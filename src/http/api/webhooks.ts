@@ -19,7 +19,10 @@ const newWebhookSchema = defineRequest('NewWebhook', 'The fields of a new webhoo
     .string()
     .meta({ maxLength: limits.urlCharsMax })
     .describe('An http or https URL. A private host must be listed in `RINGPOST_WEBHOOK_HOSTS`.'),
-  events: z.array(z.enum(webhookEventTypes)).describe('Defaults to all events.').exactOptional(),
+  events: z
+    .array(z.enum(webhookEventTypes))
+    .describe('Defaults to all except `site.changed`, which is sent once for a burst of changes.')
+    .exactOptional(),
   includePrivate: includePrivate.exactOptional(),
 })
 
@@ -76,7 +79,7 @@ export const webhookEndpoints: readonly Endpoint[] = [
     at: 'POST /api/webhooks',
     summary: 'Create a webhook.',
     details:
-      'Later entries of the change feed are posted to the URL at least once, as `{ type, timestamp, data }`. Verify them with the `standardwebhooks` library. Every webhook can also receive `site.resync`, which means that events were skipped.',
+      'Later entries of the change feed are posted to the URL at least once, as `{ type, timestamp, text, data }`. Verify them with the `standardwebhooks` library. Every webhook can also receive `site.resync`, which means that events were skipped.',
     scope: 'admin',
     headers: ['Idempotency-Key'],
     body: newWebhookSchema,

@@ -1,8 +1,12 @@
-/** A receiver that deduplicates by id keeps a copy of some posts, while other webhooks are created and deleted. */
+/**
+ * Two receivers that deduplicate by id keep a copy of some posts, while other webhooks are created and deleted. One
+ * follows each change, and the other rebuilds on `site.changed`.
+ */
 
 import { z } from 'zod'
 
 import { limitConcurrency } from '../../kernel/async.ts'
+import type { FetchFailure } from '../../kernel/ports.ts'
 import type { Actor } from '../clients/actor.ts'
 import { createPost, createPostRequest, postSchema, savePostRequest } from '../clients/api.ts'
 import { Client } from '../clients/client.ts'
@@ -21,19 +25,22 @@ const listSchema = z.object({ webhooks: z.array(idSchema) })
 const eventSchema = z.object({ data: idSchema.partial() })
 
 class Mirror {
-  readonly url = 'https://receiver.example.com/mirror'
+  readonly url: string
   /** Response bodies by post id. */
   readonly copy = new Map<string, string>()
-  /** The posts that the workload knows, which a resync fetches. */
-  readonly postIds = new Set<string>()
+  /** The posts that the workload knows, which a resync or rebuild fetches. */
+  readonly #postIds: ReadonlySet<string>
   downUntilMs = -Infinity
+  outageResponse: number | FetchFailure = 503
   readonly #handledIds = new Set<string>()
   readonly #serially = limitConcurrency(1)
   #requests = 0
 
-  constructor(world: World, report: Report) {
+  constructor(world: World, report: Report, name: string, postIds: ReadonlySet<string>) {
+    this.url = `https://receiver.example.com/${name}`
+    this.#postIds = postIds
     world.services.webhookReceivers.set(this.url, async ({ headers, body }) => {
-      if (world.scheduler.nowMs < this.downUntilMs) return 503
+      if (world.scheduler.nowMs < this.downUntilMs) return this.outageResponse
       // As behind a load balancer, this may not be the server that sent the event.
       const client = new Client(world.server(this.#requests++ % world.servers.length), report)
       return this.#serially(() => this.#handle(client, headers['webhook-id'] ?? '', body))
@@ -43,7 +50,8 @@ class Mirror {
   async #handle(client: Client, deliveryId: string, body: string): Promise<number> {
     if (this.#handledIds.has(deliveryId)) return 200
     const { data } = eventSchema.parse(JSON.parse(body))
-    for (const id of data.id === undefined ? this.postIds : [data.id]) {
+    const ids = data.id === undefined ? this.#postIds : [data.id]
+    for (const id of ids) {
       const response = await client.get(`/api/posts/${id}`).catch((error: unknown) => {
         if (!(error instanceof ServerDown)) throw error
       })
@@ -59,7 +67,10 @@ class Mirror {
 export const webhooks: Workload<World> = defineWorkload(
   weights,
   async ({ client, token, world }) => {
-    const mirror = new Mirror(world, client.report)
+    const postIds = new Set<string>()
+    const mirror = new Mirror(world, client.report, 'mirror', postIds)
+    const builder = new Mirror(world, client.report, 'builder', postIds)
+    builder.outageResponse = { status: 429, retryAfter: '30', reason: '', isUnreachable: false }
     const creation = (url: string, events: readonly string[]) =>
       ({
         to: 'POST /api/webhooks',
@@ -69,9 +80,10 @@ export const webhooks: Workload<World> = defineWorkload(
     const postEvents = ['post.created', 'post.updated', 'post.deleted']
     const registered = await client.request(creation(mirror.url, postEvents))
     const mirrorId = registered.parse(idSchema).id
+    await client.request(creation(builder.url, ['site.changed']))
     const first = await createPost(client, token, 'mirrored')
     const posts = [first]
-    mirror.postIds.add(first.id)
+    postIds.add(first.id)
     const others: { readonly id: string; readonly deletions: Write[] }[] = []
 
     async function save(actor: Actor, fields: object): Promise<void> {
@@ -89,12 +101,12 @@ export const webhooks: Workload<World> = defineWorkload(
           if (response === undefined) return
           const post = response.parse(postSchema)
           posts.push(post)
-          mirror.postIds.add(post.id)
+          postIds.add(post.id)
         },
         edit: (actor) => save(actor, { title: actor.word }),
         unpublish: (actor) => save(actor, { status: 'draft' }),
         stopReceiver() {
-          mirror.downUntilMs = world.scheduler.nowMs + outageMs
+          mirror.downUntilMs = builder.downUntilMs = world.scheduler.nowMs + outageMs
         },
         async create(actor) {
           if (others.length >= othersMax) return
@@ -129,12 +141,18 @@ export const webhooks: Workload<World> = defineWorkload(
             id,
           )
         }
-        for (const id of mirror.postIds) {
+        for (const id of postIds) {
           const stored = (await observer.find(`/api/posts/${id}`))?.text
           report.require(
             mirror.copy.get(id) === stored,
             'side-effects',
             'a webhook receiver converges to the store',
+            id,
+          )
+          report.require(
+            builder.copy.get(id) === stored,
+            'side-effects',
+            'a site.changed event follows the last change',
             id,
           )
         }

@@ -10,6 +10,7 @@ import '../../store/working-copies/replica.ts'
 import { openMentions } from '../../server/site-workers.ts'
 import { getClusterRequirements } from '../../commands/store/open-store.ts'
 import { createApp, createSubscriberEmails, type AppWithParts } from '../../http/app.tsx'
+import { postPath } from '../../http/urls/links.ts'
 import { createReplyEmails } from '../../http/comments/reply-emails.ts'
 import type { PeerNetwork, AtomicFile } from '../../kernel/ports.ts'
 import { createReplyMail } from '../../mail/reply-mail.ts'
@@ -110,6 +111,7 @@ function startWorkers(
     createWebhookDispatcher({
       ...shared,
       client: services.webhookClient(clock),
+      postUrl: (post) => blogUrl + postPath(post),
       feedPollMs: 5_000,
     }),
   ]

@@ -1,7 +1,13 @@
 /** What a blog server talks to besides Riak: the SMTP server, Akismet, and sites that receive webmentions or webhooks. */
 
 import { sleep } from '../../kernel/async.ts'
-import type { Clock, PostContent, PublicWeb, WebhookClient } from '../../kernel/ports.ts'
+import type {
+  Clock,
+  FetchFailure,
+  PostContent,
+  PublicWeb,
+  WebhookClient,
+} from '../../kernel/ports.ts'
 import type { EmailMessage } from '../../mail/email-message.ts'
 import { MailboxMissing, EmailRejected, type BulkMailer, type Mailer } from '../../mail/mailer.ts'
 import { unsetCheck, type SpamCheck } from '../../spam/spam-check.ts'
@@ -14,7 +20,8 @@ export class ExternalServices {
   /** The target URL of each webmention. */
   readonly webmentions: string[] = []
   /** Handlers by URL, which return a status. Other URLs are unreachable. */
-  readonly webhookReceivers: Map<string, (content: PostContent) => Promise<number>> = new Map()
+  readonly webhookReceivers: Map<string, (content: PostContent) => Promise<number | FetchFailure>> =
+    new Map()
   /** Recipients that the SMTP server reports as unknown. */
   readonly missingMailboxes: Set<string> = new Set()
   /** The SMTP server rejects every email until then, in scheduler time. */

@@ -3,7 +3,7 @@
 import type { DeliveryAttempt, Outbox, StoredWebhook } from '../../../buckets/webhooks/bucket.ts'
 import type { LeasedJob } from './comment-operations.ts'
 
-export const webhookEventTypes = [
+export const defaultEventTypes = [
   'post.created',
   'post.updated',
   'post.deleted',
@@ -11,6 +11,9 @@ export const webhookEventTypes = [
   'comment.updated',
   'comment.deleted',
 ] as const
+/** One event for a burst of changes. */
+export const siteChangedType = 'site.changed'
+export const webhookEventTypes: readonly string[] = [...defaultEventTypes, siteChangedType]
 
 /** The number of attempts in a webhook's log. */
 export const recentAttemptsMax = 50
@@ -19,7 +22,7 @@ export const webhookTakeoverMs = 10_000
 
 export interface WebhookInput {
   readonly url: string
-  /** Defaults to all event types. */
+  /** Defaults to all event types except `site.changed`. */
   readonly events?: readonly string[]
   /** Follows the authenticated change feed instead of the public one. */
   readonly includePrivate?: boolean

@@ -10,6 +10,7 @@ import { limits } from '../../kernel/limits.ts'
 import { parseUrl } from '../../kernel/text.ts'
 import type { ChangeLog } from '../blog/blog.ts'
 import {
+  defaultEventTypes,
   webhookEventTypes,
   webhookTakeoverMs,
   type CreatedWebhook,
@@ -143,7 +144,7 @@ function validateInput(input: WebhookInput): Required<WebhookInput> {
   } else if (url.username !== '' || url.password !== '') {
     issues.add('url', reason('urlCredentials'))
   }
-  const chosen = new Set<string>(input.events ?? webhookEventTypes)
+  const chosen = new Set<string>(input.events ?? defaultEventTypes)
   const events = webhookEventTypes.filter((type) => chosen.has(type))
   if (chosen.size === 0) issues.add('events', reason('webhookEvents'))
   if (events.length < chosen.size)

@@ -15,6 +15,10 @@ const server = createServer((request, response) => {
     response.writeHead(101, { connection: 'upgrade', upgrade: 'websocket' }).end()
     return
   }
+  if (request.url === '/busy') {
+    response.writeHead(429, { 'retry-after': '60' }).end()
+    return
+  }
   paths.push(request.url!)
   response.writeHead(request.url === '/redirect' ? 307 : 204, { location: '/target' }).end()
 })
@@ -61,6 +65,14 @@ test('posts to a listed host, and does not follow its redirects', async () => {
     expect(await client.post(url, content)).toBe(307)
   }
   expect(paths).toEqual(['/redirect', '/redirect'])
+})
+
+test('returns the Retry-After header of a failure', async () => {
+  const client = createWebhookClient(['127.0.0.1'], { resolve })
+  expect(await client.post(`http://127.0.0.1:${port}/busy`, content)).toMatchObject({
+    status: 429,
+    retryAfter: '60',
+  })
 })
 
 test('times out if the receiver does not respond', async () => {

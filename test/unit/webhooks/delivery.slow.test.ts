@@ -26,6 +26,7 @@ const openDispatcher = () =>
   createWebhookDispatcher({
     blog,
     client: receiver,
+    postUrl: ({ slug }) => `/${slug}`,
     clock: group.clock,
     random: seededRandom(1),
     log,
@@ -219,4 +220,105 @@ test('a blog without webhooks makes about one request a minute', async () => {
   expect(get).toHaveBeenCalled()
   expect(get.mock.calls.length).toBeLessThanOrEqual(14)
   expect([put.mock.calls, readFeed.mock.calls]).toEqual([[], []])
+})
+
+test('site.changed is sent once for a burst, within a minute of its end', async () => {
+  await addWebhook({ events: ['site.changed'] })
+  start()
+  for (let n = 0; n < 4; n++) {
+    await publish()
+    await group.advance(30_000, 1_000)
+  }
+  expect(receiver.received).toEqual([])
+  await group.advance(30_000, 1_000)
+  expect(receiver.received).toMatchObject([{ type: 'site.changed', text: 'Site changed' }])
+  expect(await group.run(blog.webhooks.backlog())).toBe(0)
+})
+
+test('continuous changes delay site.changed by at most 15 minutes', async () => {
+  await addWebhook({ events: ['site.changed'] })
+  start()
+  for (let n = 0; n < 32; n++) {
+    await publish()
+    await group.advance(30_000, 3_000)
+  }
+  expect(receiver.received).toHaveLength(1)
+})
+
+test('site.changed keeps its id for a retry, but not after another change', async () => {
+  await addWebhook({ events: ['site.changed'] })
+  receiver.respond = () => 500
+  await publish()
+  await deliver()
+  await deliver(hourMs)
+  await publish()
+  await deliver()
+  const ids = receiver.received.map(({ id }) => id)
+  expect(ids.map((id) => ids.indexOf(id))).toEqual([0, 0, 2])
+  expect(await group.run(blog.webhooks.backlog())).toBe(1)
+})
+
+test.each([
+  { status: 'deleted' },
+  { status: 'draft', slug: 'secret' },
+  { unlisted: true, slug: 'secret' },
+] as const)('the event for %o has the last public URL', async (retraction) => {
+  await publish()
+  await addWebhook()
+  const id = await publish()
+  await deliver()
+  await group.save(blog, id, retraction)
+  await deliver()
+  expect(receiver.received.map(({ text, data }) => [text, data['url']])).toEqual([
+    ['Post created: /boats-2', '/boats-2'],
+    ['Post deleted: /boats-2', '/boats-2'],
+  ])
+})
+
+test('events reveal nothing about posts that were never listed or are erased', async () => {
+  const id = await publish()
+  await addWebhook({ includePrivate: true })
+  await group.run(blog.erasures.erase({ kind: 'post', id }, 'ann'))
+  for (const fields of [
+    { status: 'draft' },
+    { unlisted: true },
+    { publishedAt: '2026-11-23T13:00:00Z' },
+  ] as const) {
+    const input = { title: 'Boats', status: 'published', ...fields } as const
+    const { post } = await group.run(blog.posts.create(input, { by: 'ann' }))
+    await group.save(blog, post.id, { status: 'draft', body: 'Edited' })
+  }
+  expect(await deliver(2 * hourMs)).toHaveLength(4)
+  expect(JSON.stringify(receiver.received)).not.toMatch(/boats/i)
+})
+
+test.each([
+  ['7200', 2],
+  ['Mon, 23 Nov 2026 15:00:00 GMT', 3],
+  ['9'.repeat(30), 24],
+])(
+  'Retry-After: %s pauses the webhook for %i hours, across restarts',
+  async (retryAfter, hours) => {
+    await addWebhook()
+    await publish()
+    receiver.respond = () => ({ status: 429, retryAfter, reason: '', isUnreachable: false })
+    await deliver()
+    receiver.respond = () => 200
+    await publish()
+    expect(await deliver(hours * hourMs - 60_000)).toEqual([])
+    expect(await deliver(60_000)).toHaveLength(2)
+  },
+)
+
+test('after a 410 response, the queue is kept and one event is retried each hour', async () => {
+  await addWebhook()
+  const first = await publish()
+  receiver.respond = () => 410
+  for (let hour = 0; hour < 90; hour++)
+    expect(await deliver(hourMs)).toEqual([`post.created ${first}`])
+  await publish()
+  expect(await deliver(hourMs / 2)).toEqual([])
+  expect(await deliver(hourMs / 2)).toHaveLength(1)
+  receiver.respond = () => 200
+  expect(await deliver(hourMs)).toHaveLength(2)
 })

@@ -55,7 +55,7 @@ export async function sendTestEvent(web: AppContext, id: string): Promise<Delive
     data: {},
     attempts: 0,
   }
-  const attempt = await sendEvent({ client: requireClient(web), clock }, target, event)
+  const { attempt } = await sendEvent({ client: requireClient(web), clock }, target, event)
   await webhooks.dispatch.recordTest(id, attempt).catch(ignoreStoreError)
   return attempt
 }

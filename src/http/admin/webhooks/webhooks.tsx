@@ -5,7 +5,7 @@ import type { Child } from 'hono/jsx'
 import type { DeliveryAttempt } from '../../../../buckets/webhooks/bucket.ts'
 import { OperationError } from '../../../kernel/errors.ts'
 import type { CreatedWebhook, WebhookDeliveries, WebhookView } from '../../../store/blog/blog.ts'
-import { webhookEventTypes } from '../../../store/blog/webhook-operations.ts'
+import { defaultEventTypes, siteChangedType } from '../../../store/blog/webhook-operations.ts'
 import { useAdminMessages, useLocale } from '../../i18n/locale.ts'
 import { fill } from '../../i18n/messages.ts'
 import { requireFound } from '../../request/problem.ts'
@@ -123,7 +123,7 @@ function WebhookList({
               {url}
             </strong>
             <small>
-              {events.length === webhookEventTypes.length ? (
+              {events.join() === defaultEventTypes.join() ? (
                 messages.allEvents
               ) : (
                 <code>{events.join(', ')}</code>
@@ -133,6 +133,7 @@ function WebhookList({
             {last && (
               <small>{last.error === null ? messages.lastDelivered : messages.lastFailed}</small>
             )}
+            {last?.status === 410 ? <small>{messages.gone}</small> : null}
             {pending > 0 ? (
               <small>{fill(messages.pending, { number: String(pending) })}</small>
             ) : null}
@@ -189,6 +190,13 @@ function NewWebhook({ errors, submitted, formId }: FormState & { formId: string 
       {/* Submitting the form twice creates only one webhook. */}
       <Hidden formId={formId} />
       <Field {...fieldProps('url')} type="url" label={messages.url} isRequired />
+      <Checkbox
+        name="rebuild"
+        value="on"
+        isOn={submitted?.has('rebuild') === true}
+        label={messages.rebuild}
+        hint={messages.rebuildHint}
+      />
       <fieldset aria-describedby={eventsError && 'events-error'}>
         <legend>{messages.events}</legend>
         <p class="hint">{messages.eventsHint}</p>
@@ -197,7 +205,7 @@ function NewWebhook({ errors, submitted, formId }: FormState & { formId: string 
             {eventsError}
           </p>
         )}
-        {webhookEventTypes.map((type) => (
+        {defaultEventTypes.map((type) => (
           <p>
             <label>
               <input
@@ -233,7 +241,7 @@ export async function submit(context: AdminFormContext): Promise<Response> {
   }
   const input = {
     url: field('url'),
-    events: form.getAll('events[]'),
+    events: form.has('rebuild') ? [siteChangedType] : form.getAll('events[]'),
     includePrivate: form.has('includePrivate'),
   }
   try {

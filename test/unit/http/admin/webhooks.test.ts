@@ -87,3 +87,16 @@ test('a site can have at most 20 webhooks', async () => {
   const responses = await Promise.all(Array.from({ length: 21 }, () => create({ url })))
   expect(responses.filter(({ status }) => status === 201)).toHaveLength(20)
 })
+
+test('"Rebuild a site" subscribes only to site.changed, and a 410 response is explained', async () => {
+  const headers = { ...(await app.blog.signIn('ann')), 'sec-fetch-site': 'same-origin' }
+  const form = sentForm(await (await app.get(path, headers)).text(), path)
+  form.set('url', url)
+  form.set('rebuild', 'on')
+  await app.form(path, form, headers)
+  const [webhook] = await app.blog.webhooks.list()
+  expect(webhook!.events).toEqual(['site.changed'])
+  receiver.respond = () => 410
+  await app.form(path, { do: 'test', id: webhook!.id }, headers)
+  expect(await (await app.get(path, headers)).text()).toContain('410 Gone')
+})
