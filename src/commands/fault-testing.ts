@@ -80,6 +80,7 @@ export function addSimulate(program: Command, terminal: Terminal): void {
     .option('--steps <ids>', 'run only these steps, as printed after shrinking', (text) =>
       parseList(text).map(integerInRange(0, 9_999)),
     )
+    .option('--variant <n>', 'run the same steps with other ids and latencies', parseSeed)
     .option('--save-plan <file>', 'save the shrunk steps as a regression test')
     .addOption(new Option('--plan <files...>', 'replay saved plans').conflicts(planOptions))
     .option('--workers <n>', 'worker processes (default: one per core)', integerInRange(1, 256))

@@ -13,7 +13,7 @@ import { History } from './model/history.ts'
 import { countWrites, type Outcome } from './model/outcome.ts'
 import type { Step } from './model/plan.ts'
 import { measureConvergence } from './model/replicas.ts'
-import { Report } from './model/report.ts'
+import { Report, type Violation } from './model/report.ts'
 import { Timeline } from './model/timeline.ts'
 import {
   administrator,
@@ -45,7 +45,7 @@ export class Scenario<W extends System> {
 
   constructor(world: W, trace: (line: string) => void) {
     this.#world = world
-    this.#trace = trace
+    this.#trace = (line) => trace(this.report.names.replaceIds(line))
   }
 
   async setUp(workloads: Iterable<readonly [name: string, workload: Workload<W>]>): Promise<void> {
@@ -113,7 +113,12 @@ export class Scenario<W extends System> {
 
   /** @param objects - the history of the replicas, if it could be observed. */
   summarise(nodes: readonly string[], objects?: readonly ObjectHistory[]): Outcome {
-    const violations = [...this.report.violations, ...this.#convergence.violations]
+    const rename = (text: string): string => this.report.names.replaceIds(text)
+    const renameCases = ({ cases: [first, ...rest], ...violation }: Violation): Violation => ({
+      ...violation,
+      cases: [rename(first), ...rest.map(rename)],
+    })
+    const violations = [...this.report.violations, ...this.#convergence.violations].map(renameCases)
     return {
       summary: {
         ...countWrites(this.timeline, violations),
@@ -126,9 +131,9 @@ export class Scenario<W extends System> {
         hosts: [...this.#world.servers.map(({ name }) => name), ...nodes],
         startMs: this.#startMs,
         recoveredAtMs: this.#recoveredAtMs,
-        attempts: this.timeline.attempts,
+        attempts: this.timeline.attempts.map((each) => ({ ...each, detail: rename(each.detail) })),
         faults: this.timeline.faults,
-        objects: objects ?? [],
+        objects: objects?.map((each) => ({ ...each, name: rename(each.name) })) ?? [],
       },
     }
   }

@@ -29,6 +29,8 @@ export interface RunOptions {
 
 export interface SimulationOutcome extends Outcome {
   readonly trace: readonly string[]
+  /** The names that the trace uses for posts. */
+  readonly posts: readonly string[]
   /** Covers the trace and every network message. */
   readonly hash: string
   /** Network messages from the first step to the last, background traffic included. */
@@ -50,9 +52,9 @@ class Simulation {
   #messages = 0
 
   constructor(plan: Plan, options: RunOptions) {
-    this.#plan = plan
+    this.#plan = { ...plan, seed: plan.seed + (plan.variant ?? 0) }
     this.#options = options
-    this.#world = new World(plan, (host) => this.#createLog(host))
+    this.#world = new World(this.#plan, (host) => this.#createLog(host))
     this.#scenario = new Scenario(this.#world, (line) => this.#trace(line))
   }
 
@@ -67,6 +69,7 @@ class Simulation {
     return {
       ...this.#scenario.summarise(cluster.names, cluster.replicaLog.objects),
       trace: this.#lines,
+      posts: this.#scenario.report.names.all,
       hash: this.#hash.update(String(network.checksum)).digest('hex').slice(0, 12),
       messages: this.#messages,
       simulatedMs: scheduler.nowMs,
@@ -118,7 +121,7 @@ class Simulation {
         const details = JSON.stringify(fields, (_key, value: unknown) =>
           value instanceof Error ? value.stack : value,
         )
-        this.#print(`${host} ${level}: ${event} ${details}`)
+        this.#print(`${host} ${level}: ${event} ${this.#scenario.report.names.replaceIds(details)}`)
       },
     }
   }

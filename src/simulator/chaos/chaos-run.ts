@@ -53,6 +53,8 @@ export class ChaosRun {
       signal: this.#finished.signal,
     })
     this.#scenario = new Scenario(this.#system, options.trace)
+    for (const [index, address] of options.cluster.nodes.entries())
+      this.#scenario.report.names.add(address, `n${index + 1}`)
   }
 
   async run(): Promise<Outcome> {

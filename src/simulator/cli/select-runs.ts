@@ -16,6 +16,7 @@ export interface Selection extends PlanOptions {
   readonly from?: number
   readonly plan?: readonly string[]
   readonly steps?: readonly number[]
+  readonly variant?: number | undefined
 }
 
 export interface Run {
@@ -59,39 +60,45 @@ function readPlan(file: string): Plan {
   return plan
 }
 
+function formatOptions(options: object): readonly string[] {
+  return Object.entries(options).flatMap(([name, value]) =>
+    value === undefined ? [] : [`--${name}`, String(value)],
+  )
+}
+
 function formatArguments(seed: number, options: PlanOptions): readonly string[] {
   const { nodes, servers, workloads, faults, lastWriteWins } = options
   const quorums = options.quorums && Object.entries(options.quorums).map((pair) => pair.join('='))
-  const args = Object.entries({ seed, nodes, servers, workloads, faults, quorums }).flatMap(
-    ([name, value]) => (value === undefined ? [] : [`--${name}`, String(value)]),
-  )
+  const args = formatOptions({ seed, nodes, servers, workloads, faults, quorums })
   return lastWriteWins === true ? [...args, '--last-write-wins'] : args
 }
 
-export function restrictRun(run: Run, steps: readonly number[] | undefined): Run {
-  if (steps === undefined) return run
+export function restrictRun(
+  { name, plan, args }: Run,
+  { steps, variant }: Pick<Selection, 'steps' | 'variant'>,
+): Run {
   requireKnown(
     '--steps',
     steps,
-    run.plan.steps.map(({ id }) => id),
+    plan.steps.map(({ id }) => id),
   )
   return {
-    name: run.name,
-    plan: selectSteps(run.plan, steps),
-    args: [...run.args, '--steps', steps.join()],
+    name,
+    plan: { ...(steps ? selectSteps(plan, steps) : plan), variant: variant ?? plan.variant },
+    args: [...args, ...formatOptions({ steps, variant })],
   }
 }
 
 /** @returns a function for each run, so that a long search does not hold all its plans in memory. */
 export function selectRuns(selection: Selection): readonly (() => Run)[] {
-  const { seed, seeds, from, steps } = selection
+  const { seed, seeds, from } = selection
   requireKnown('--workloads', selection.workloads, optionalWorkloads)
   requireKnown('--faults', selection.faults, Object.keys(faultGroups))
   if (from !== undefined && seeds === undefined)
     throw new CommandError('--from needs --seeds COUNT', 2)
   if (selection.plan !== undefined) {
     return selection.plan.map((name) => {
-      const run = restrictRun({ name, plan: readPlan(name), args: ['--plan', name] }, steps)
+      const run = restrictRun({ name, plan: readPlan(name), args: ['--plan', name] }, selection)
       return () => run
     })
   }
@@ -100,7 +107,7 @@ export function selectRuns(selection: Selection): readonly (() => Run)[] {
     const plan = generatePlan(first + offset, selection)
     return restrictRun(
       { name: `seed ${plan.seed}`, plan, args: formatArguments(plan.seed, selection) },
-      steps,
+      selection,
     )
   })
 }

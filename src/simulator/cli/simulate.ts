@@ -8,6 +8,7 @@ import { systemClock } from '../../runtime/system-clock.ts'
 import { CommandError } from '../../terminal/command-error.ts'
 import { showProgress } from '../../terminal/progress.ts'
 import { formatCliCommand, quoteShellArgument, type Terminal } from '../../terminal/terminal.ts'
+import { analyseFailure } from '../failure.ts'
 import type { Plan } from '../model/plan.ts'
 import { renderReport } from '../report/html-report.tsx'
 import { assertWritable, writeOutput } from '../report/output-file.ts'
@@ -94,15 +95,17 @@ async function shrinkFailure(
   const rule = failure.result.summary.violations[0]?.rule ?? ''
   const violates = ({ summary }: WorkerResult): boolean =>
     summary.violations.some((violation) => violation.rule === rule)
+  const { unrelated } = analyseFailure(failure.plan, failure.result)
   // Stopping at the first violation is several times faster, but can end in a plan that merely converges late.
   for (const options of [{ stopAt: rule }, {}]) {
     const fails = async (candidate: Plan): Promise<boolean> =>
       violates(await worker.run(candidate, options))
-    const plan = await shrink(failure.plan, fails, runsMax)
+    const plan = await shrink(failure.plan, fails, runsMax, unrelated)
     if (plan === failure.plan) break
     const result = await worker.run(plan)
     const steps = plan.steps.map(({ id }) => id)
-    if (violates(result)) return { ...restrictRun(failure, steps), result }
+    if (violates(result))
+      return { ...restrictRun(failure, { steps, variant: plan.variant }), result }
   }
   return failure
 }
@@ -158,17 +161,18 @@ export async function runSimulate(terminal: Terminal, flags: SimulateFlags): Pro
       terminal.printStderr(`Shrinking ${featured.name} (--shrink-runs 0 skips this)`)
       shrunk = await shrinkFailure(featured, workers[0], flags.shrinkRuns)
       print(
-        `\n${featured.name} shrunk from ${featured.plan.steps.length} to ${pluralise(shrunk.plan.steps.length, 'step')}:`,
+        `\n${featured.name} shrunk from ${featured.plan.steps.length} to ${pluralise(shrunk.plan.steps.length, 'step')}`,
       )
-      print(shrunk.result.trace.join('\n'))
     }
+    const { subject, history } = analyseFailure(shrunk.plan, shrunk.result)
     if (flags.savePlan !== undefined)
       await writeOutput(flags.savePlan, `${JSON.stringify(shrunk.plan)}\n`)
     if (flags.json === true) {
-      const failure = ok ? null : { ...toJson(shrunk), steps: shrunk.plan.steps }
+      const failure = ok ? null : { ...toJson(shrunk), steps: shrunk.plan.steps, history }
       terminal.print(JSON.stringify({ ok, ...sumCounts(summaries), runs: summaries, failure }))
     }
     if (ok) return
+    print(`\nHistory of ${subject}:\n${history.join('\n')}`)
     print(`\nReplay: ${formatCommand(shrunk.args)}`)
     throw new CommandError('')
   } finally {

@@ -1,6 +1,6 @@
 /** Sends requests to one blog server, and checks what must hold for every response. */
 
-import type { z } from 'zod'
+import { z } from 'zod'
 
 import type { Blog } from '../../store/blog/blog.ts'
 import type { Report } from '../model/report.ts'
@@ -17,6 +17,8 @@ export interface HttpRequest {
   readonly form?: Readonly<Record<string, string>>
   readonly file?: string
 }
+
+const createdSchema = z.object({ id: z.string() })
 
 export class UnexpectedResponse extends Error {}
 
@@ -106,6 +108,9 @@ export class Client {
     const hasRetryAfter = status !== 503 || response.headers.has('retry-after')
     this.report.require(status !== 500, 'no-crash', 'no request fails with 500', String(response))
     this.report.require(hasRetryAfter, 'availability', '503 has Retry-After', String(response))
+    const key = request.headers?.['idempotency-key']
+    if (request.to === 'POST /api/posts' && response.isSuccess && key !== undefined)
+      this.report.names.add(response.parse(createdSchema).id, key)
     return response
   }
 

@@ -19,16 +19,20 @@ export interface Step {
 }
 
 export interface Plan extends Topology {
+  /** Runs the same steps with other ids and latencies. */
+  readonly variant?: number | undefined
   readonly workloads: readonly string[]
   /** Runs until the cluster is settled even if the first checks pass. Newsletters and index verification wait for that. */
   readonly runsUntilSettled: boolean
   readonly steps: readonly Step[]
 }
 
+export const getWorkload = ({ operation }: Step): string => operation.replace(/\..*/, '')
+
 /** Keeps the given steps and their workloads. `maintenance` always stays, because it checks the indexes. */
 export function selectSteps(plan: Plan, ids: readonly number[]): Plan {
   const steps = plan.steps.filter(({ id }) => ids.includes(id))
-  const used = new Set(['maintenance', ...steps.map(({ operation }) => operation.split('.')[0])])
+  const used = new Set(['maintenance', ...steps.map(getWorkload)])
   return { ...plan, steps, workloads: plan.workloads.filter((name) => used.has(name)) }
 }
 
@@ -42,6 +46,7 @@ export const planSchema: z.ZodType<Plan> = z.object({
   ringSize: z.literal([8, 16, 32, 64]),
   lastWriteWins: z.boolean().optional(),
   quorums: z.object({ r: quorum, w: quorum, pr: quorum, pw: quorum }).optional(),
+  variant: count.optional(),
   workloads: z.array(z.string()),
   runsUntilSettled: z.boolean(),
   steps: z.array(

@@ -22,7 +22,7 @@ export function countPeakSiblings({ states }: ObjectHistory): number {
 
 /** @returns how long after `sinceMs` the replicas of the slowest object first agreed, or null if they never did. */
 export function measureConvergence(
-  objects: readonly ObjectHistory[],
+  objects: readonly Omit<ObjectHistory, 'coordinators'>[],
   sinceMs: number,
 ): number | null {
   let convergedAtMs = sinceMs

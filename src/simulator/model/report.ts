@@ -1,6 +1,7 @@
 /** The violations that one round of checks finds. */
 
 import type { History } from './history.ts'
+import { Names } from './names.ts'
 
 export type Invariant =
   | 'availability'
@@ -22,6 +23,7 @@ export interface Violation {
 
 export class Report {
   readonly violations: Violation[] = []
+  readonly names: Names = new Names()
 
   /** Records a violation unless the rule holds. */
   require(holds: boolean, invariant: Invariant, rule: string, detail: string): void {

@@ -78,6 +78,7 @@ export const ReplicaCharts: FC<{
   const contested = objects
     .map((object) => ({
       name: object.name,
+      vnodes: object.coordinators.map((node, index) => `${nameActor(index)} on ${node}`),
       siblings: countPeakSiblings(object),
       periods: listPeriods(object, scale),
     }))
@@ -100,7 +101,7 @@ export const ReplicaCharts: FC<{
           siblings: 'siblings, merged on read',
         }}
       />
-      {contested.map(({ name, periods }) => {
+      {contested.map(({ name, vnodes, periods }) => {
         const nodes = hosts.filter((host) =>
           periods.some(({ replicas }) => findNewest(replicas, host)),
         )
@@ -116,6 +117,7 @@ export const ReplicaCharts: FC<{
         return (
           <>
             <h3>{name}</h3>
+            <p>Vnodes: {vnodes.join(', ')}</p>
             <Chart
               label={`Replicas of ${name}`}
               scale={scale}

@@ -69,7 +69,7 @@ export const publishing: Workload<World> = defineWorkload(weights, async (fixtur
   const createDraft = (title: string) => createPost(client, token, title, { status: 'draft' })
   const webOnly = [await createDraft('Unannounced A'), await createDraft('Unannounced B')]
   const contested = {
-    name: 'the scheduled post',
+    name: 'Contested',
     post: await createDraft('Contested'),
     history: new History<'post will be emailed'>(),
   }

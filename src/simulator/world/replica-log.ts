@@ -19,11 +19,14 @@ export interface Replica {
 export interface ObjectHistory {
   /** Bucket type and key. */
   readonly name: string
+  /** The node of the vnode at each position of the clocks. */
+  readonly coordinators: readonly string[]
   readonly states: { readonly atMs: number; readonly replicas: readonly Replica[] }[]
 }
 
-interface TrackedObject extends ObjectHistory {
-  readonly actors: Set<string>
+interface TrackedObject extends Omit<ObjectHistory, 'coordinators'> {
+  /** The node of each actor. A coordinator stores its write before any other replica does. */
+  readonly actors: Map<string, string>
   /** By node and partition. */
   readonly replicas: Map<string, Replica>
 }
@@ -37,7 +40,11 @@ export class ReplicaLog {
   }
 
   get objects(): readonly ObjectHistory[] {
-    return [...this.#objects.values()].map(({ name, states }) => ({ name, states }))
+    return [...this.#objects.values()].map(({ name, states, actors }) => ({
+      name,
+      states,
+      coordinators: [...actors.values()],
+    }))
   }
 
   record(node: string, change: DiskChange): void {
@@ -51,8 +58,8 @@ export class ReplicaLog {
     else {
       const { vclock, values } = decodeObject(change.value)
       const counters = new Map(vclock.map(({ actor, counter }) => [latin1(actor), counter]))
-      for (const actor of counters.keys()) actors.add(actor)
-      const clock = [...actors].map((actor) => counters.get(actor) ?? 0)
+      for (const actor of counters.keys()) if (!actors.has(actor)) actors.set(actor, node)
+      const clock = [...actors.keys()].map((actor) => counters.get(actor) ?? 0)
       replicas.set(vnode, { node, clock, siblings: values.length })
     }
     states.push({ atMs: this.#scheduler.nowMs, replicas: [...replicas.values()] })
@@ -62,7 +69,7 @@ export class ReplicaLog {
     const object = this.#objects.get(name) ?? {
       name,
       states: [],
-      actors: new Set(),
+      actors: new Map(),
       replicas: new Map(),
     }
     this.#objects.set(name, object)

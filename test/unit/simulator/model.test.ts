@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest'
 
+import { analyseFailure } from '../../../src/simulator/failure.ts'
 import { History, Write, type Effect } from '../../../src/simulator/model/history.ts'
+import { Names } from '../../../src/simulator/model/names.ts'
 import type { Plan } from '../../../src/simulator/model/plan.ts'
 import { Report } from '../../../src/simulator/model/report.ts'
 import { TextModel } from '../../../src/simulator/model/text.ts'
@@ -81,4 +83,49 @@ test('shrinking a plan leaves only the steps and workloads that the failure need
   let runs = 0
   expect(await shrink(plan, async () => ++runs < 0, 5)).toBe(plan)
   expect(runs).toBe(5)
+})
+
+describe('a failing run', () => {
+  const trace = [
+    '1.000  #0 posts.edit: s0 PATCH /api/posts/post-1 → 200',
+    '2.000  #1 faults.partition: n0 s0 | n1 s1',
+    '3.000  #2 posts.edit: s1 PATCH /api/posts/post-10 → 200',
+    '4.000  #3 site.upload: s0 ok',
+    '5.000  #4 posts.reload: post-1 is 1a00',
+  ]
+  const steps = trace.map((line, id) => {
+    return { id, operation: /(\S+):/.exec(line)![1]!, atMs: id, server: 0, seed: id }
+  })
+  const topology = { seed: 1, nodes: 3, servers: 2, ringSize: 8, runsUntilSettled: false }
+  const plan: Plan = { ...topology, workloads: ['posts', 'site', 'faults'], steps }
+  const analyse = (detail: string) =>
+    analyseFailure(plan, {
+      trace,
+      posts: ['post-10', 'post-1'],
+      summary: { violations: [{ invariant: 'durability', rule: '', cases: [detail] }] },
+    })
+
+  test.each([
+    ['w0x in post-1, written by #0', 'post-1', [0, 1, 4]],
+    ['upload w3x', 'site', [1, 3]],
+    ['TypeError', 'the run', [0, 1, 2, 3, 4]],
+  ])('with the violation "%s" has the history of %s', (detail, subject, ids) => {
+    expect(analyse(detail)).toMatchObject({ subject, history: ids.map((id) => trace[id]) })
+  })
+
+  test('shrinks to the steps of its post even if they fail only with other timing', async () => {
+    const fails = async (each: Plan) => each.variant === 2 && each.steps.length >= 3
+    expect(await shrink(plan, fails, 6, analyse('post-1').unrelated)).toMatchObject({
+      variant: 2,
+      workloads: ['posts', 'faults'],
+      steps: [steps[0], steps[1], steps[4]],
+    })
+  })
+})
+
+test('names in a report are distinct, also where one id is a prefix of another', () => {
+  const names = new Names()
+  names.add('host:1001', 'node')
+  names.add('host:10017', 'node')
+  expect(names.replaceIds('host:10017, host:1001')).toBe('node_1, node')
 })
