@@ -79,7 +79,11 @@ const side = defineResponse('ConflictSide', 'One side of a conflict.', {
 const conflictsSchema = defineResponse('Conflicts', 'Open conflicts with their texts.', {
   conflicts: z.array(
     z.object({
-      id: z.string().describe('The id to pass in `resolves`.'),
+      id: z
+        .string()
+        .describe(
+          'The id to pass in `resolves`. While the hidden text is temporarily unavailable, it starts with `unavailable-` and resolves nothing.',
+        ),
       field: conflictFieldSchema,
       part: conflictPart,
       base: side.nullable(),

@@ -52,9 +52,12 @@ export interface ConflictSide {
   readonly isUnreadable: boolean
 }
 
+/** Precedes the id of a conflict whose hidden text is temporarily unavailable. */
+export const unavailableConflictPrefix = 'unavailable-'
+
 /** An open conflict with the texts of both sides. */
 export interface ConflictView extends ConflictField {
-  /** The id to pass in `SaveOptions.resolves`. */
+  /** The id to pass in `SaveOptions.resolves`. It resolves nothing if the hidden text was temporarily unavailable. */
   readonly id: string
   /** Null if the two sides have no common ancestor. */
   readonly base: ConflictSide | null

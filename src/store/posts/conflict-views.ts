@@ -13,9 +13,11 @@ import {
 import { rangeSize, splitLines, type Range } from '../../../buckets/text/hunks.ts'
 import { isSameLines, lineMap } from '../../../buckets/text/merge-text.ts'
 import { mapConcurrent } from '../../kernel/async.ts'
+import { ignoreStoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { systemActors } from '../../kernel/reserved-names.ts'
 import type { IncomingSave, ConflictSide, ConflictView, RevisionView } from '../blog/blog.ts'
+import { unavailableConflictPrefix } from '../blog/revision-views.ts'
 import type { History } from './history.ts'
 import type { MergedPost } from './post-source.ts'
 
@@ -116,8 +118,11 @@ async function readConflictView(
     }
   }
   const at = range && shown && lines.mapToCurrent(shown.fields.body, range.shown)
+  // Nobody may discard text that they could not see. The save cannot check this: the text may be available by then.
+  const canResolve =
+    hidden !== undefined || (await isLost(history, value, conflict.hidden).catch(ignoreStoreError))
   return {
-    id,
+    id: canResolve === true ? id : unavailableConflictPrefix + id,
     field,
     ...(part === undefined ? {} : { part }),
     base: conflict.base === null ? null : await side(conflict.base, base, range?.base),
@@ -129,6 +134,11 @@ async function readConflictView(
     },
     ...(at === undefined ? {} : { at }),
   }
+}
+
+/** @throws StoreError */
+async function isLost(history: History, value: PostValue, revision: string): Promise<boolean> {
+  return (await history.canTrustAbsence()) && (await history.find(value, revision)) === undefined
 }
 
 /** Follows automatic merges back to the user's save that introduced the text. */

@@ -11,6 +11,7 @@
 import type { Child } from 'hono/jsx'
 
 import type { ConflictView, PostView, ConflictSide } from '../../../store/blog/blog.ts'
+import { unavailableConflictPrefix } from '../../../store/blog/revision-views.ts'
 import { requireFound } from '../../request/problem.ts'
 import { fill, fillWith } from '../../i18n/messages.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
@@ -37,6 +38,13 @@ import { useDates, useAdminMessages, formatPlural, useLocale } from '../../i18n/
 import { Pieces, SyncNotice, conflictName } from '../diff/diff-view.tsx'
 import { SavedAt, linkTo, NoticeLine } from '../common/components.tsx'
 import { Submit } from '../common/field.tsx'
+
+const isUnavailable = ({ id }: ConflictView): boolean => id.startsWith(unavailableConflictPrefix)
+
+/** A submitted form has this id if its page showed the hidden text, which may have become unavailable since. */
+function withStoredId(conflict: ConflictView): ConflictView {
+  return { ...conflict, id: conflict.id.replace(unavailableConflictPrefix, '') }
+}
 
 /** Reads the open conflicts, in the order of the text. */
 async function readConflicts(
@@ -109,7 +117,7 @@ export async function submit(context: AdminFormContext): Promise<Response> {
   const post = await requireEditablePost(context)
   const conflicts = await readConflicts(context, post)
   const choices = readChoices(form)
-  const { input, resolves } = applyResolutions(post, conflicts, choices)
+  const { input, resolves } = applyResolutions(post, conflicts.map(withStoredId), choices)
   const was = readBaseRevisions(form)
   if (resolves.length > 0) {
     const saved = await web.blog.posts.save(post.id, input, {
@@ -213,6 +221,7 @@ function listResolutions(
   const { hidden, shown } = conflict
   const messages = useAdminMessages().conflicts
   const later = ['later', messages.decideLater] as const
+  if (isUnavailable(conflict)) return [later]
   if (!isInPlace(conflict)) return [later, ['shown', messages.keepAsIs]]
   const theirs = { name: displayNameOf(hidden.by) }
   const ours = { name: displayNameOf(shown.by) }
@@ -306,6 +315,7 @@ function Sides({ post, conflict, displayNameOf }: ConflictProps): Child {
 function Conflict(props: ConflictProps): Child {
   const { post, conflict, choice, displayNameOf, kind } = props
   const { id, hidden, shown } = conflict
+  const resolutions = listResolutions(conflict, displayNameOf)
   const chosen = choice?.resolution ?? 'later'
   const messages = useAdminMessages().conflicts
   return (
@@ -327,7 +337,7 @@ function Conflict(props: ConflictProps): Child {
       )}
       <fieldset class="answers">
         <legend>{messages.chooseVersion}</legend>
-        {listResolutions(conflict, displayNameOf).map(([resolution, label]) => (
+        {resolutions.map(([resolution, label]) => (
           <p>
             <input
               type="radio"
@@ -339,7 +349,7 @@ function Conflict(props: ConflictProps): Child {
             <label for={`answer-${resolution}-${id}`}>{label}</label>
           </p>
         ))}
-        {allowsCustomText(conflict) && isInPlace(conflict) ? <CustomTextField {...props} /> : null}
+        {resolutions.some(([each]) => each === 'own') ? <CustomTextField {...props} /> : null}
       </fieldset>
       <p class="links">
         <a href={comparePath(post.id, hidden.revision, shown.revision)}>
@@ -353,9 +363,9 @@ function Conflict(props: ConflictProps): Child {
 
 /** Reports how many conflicts were resolved, and whether any choices could not be applied. */
 function ResolutionNotices({ post, conflicts, settled, choices }: ConflictPageProps): Child {
-  const hasUnapplied = conflicts.some(
-    ({ id }) => choices.has(id) && choices.get(id)?.resolution !== 'later',
-  )
+  const hasUnapplied = conflicts
+    .map(withStoredId)
+    .some(({ id }) => choices.has(id) && choices.get(id)?.resolution !== 'later')
   const locale = useLocale()
   const messages = useAdminMessages().conflicts
   return (

@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, test } from 'vitest'
 import type { Blog, PostInput, PostView } from '../../../../../src/store/blog/blog.ts'
 import type { Fetched } from '../../../../../src/riak/riak-kv.ts'
 import { findHtmlErrors } from '../../../../support/validate-html.ts'
-import { interceptRiak } from '../../../../support/intercept-riak.ts'
+import { interceptRiak, lost, type Hooks } from '../../../../support/intercept-riak.ts'
 import { blogOn, memoryRiak } from '../../../../support/open-blog.ts'
 import { sentForm } from '../../../../support/sent-form.ts'
 import {
@@ -78,6 +78,55 @@ describe('open conflicts', () => {
       'This post has no more conflicts.',
     )
     expect(plainText(await page(ana, path(post, 'history')))).toContain('Resolved a conflict.')
+  })
+
+  /** Moves the test to a server that has not cached the hidden revision of a conflict. */
+  async function createUncachedConflict() {
+    const riak = memoryRiak()
+    const hooks: Hooks = {}
+    blog = await blogOn(riak)
+    const post = await saveConcurrently(await createPost(), ...skies)
+    const { id, hidden } = (await blog.posts.conflicts(post.id))![0]!
+    blog = await blogOn(interceptRiak(riak, hooks))
+    ben = await writerAt(createBlogServer(blog), blog, 'ben')
+    const at = { type: 'revisions', bucket: 'blog', key: `${post.id}/${hidden.revision}` }
+    hooks.beforeGet = ({ key }) => {
+      if (key === at.key) throw lost()
+    }
+    const resolve = async (conflictId: string) => {
+      const options = { ifMatch: [post.revision], mode: 'change', by: 'ben' } as const
+      await blog.posts.save(post.id, {}, { ...options, resolves: [conflictId] })
+      return blog.posts.conflicts(post.id)
+    }
+    return { riak, hooks, post, id, at, resolve }
+  }
+
+  test('stay open if they were listed without their hidden text, even once it is available', async () => {
+    const { hooks, post, id, resolve } = await createUncachedConflict()
+    const [listed] = (await blog.posts.conflicts(post.id))!
+    const html = await page(ben, path(post, 'conflicts'))
+    hooks.beforeGet = undefined
+    expect(await resolve(listed!.id)).toMatchObject([{ hidden: { text: 'The sky is red.\n' } }])
+    expect(html.match(/type="radio"|<textarea/g)).toHaveLength(1)
+    expect(await resolve(id)).toEqual([])
+  })
+
+  test('can be resolved from a page that showed the hidden text before it became unavailable', async () => {
+    const { post, id } = await createUncachedConflict()
+    const submit = (choice: string) =>
+      ben.post(path(post, 'conflicts'), { [`answer-${id}`]: choice })
+    expect(await (await submit('hidden')).text()).toContain('could not be applied')
+    await submit('shown')
+    expect(await blog.posts.conflicts(post.id)).toEqual([])
+  })
+
+  test('can be resolved if the hidden revision is permanently lost', async () => {
+    const { riak, hooks, post, at, resolve } = await createUncachedConflict()
+    hooks.beforeGet = undefined
+    await riak.delete(at, { vclock: (await riak.get(at))!.vclock })
+    const [listed] = (await blog.posts.conflicts(post.id))!
+    expect(listed!.hidden.isUnreadable).toBe(true)
+    expect(await resolve(listed!.id)).toEqual([])
   })
 
   test('never show conflict markers to readers', async () => {
