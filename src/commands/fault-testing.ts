@@ -8,6 +8,7 @@ import { integerInRange } from '../terminal/option-parsers.ts'
 import type { Terminal } from '../terminal/terminal.ts'
 
 const parseSeed = integerInRange(0, 2 ** 32 - 1)
+const parseSeconds = integerInRange(5, 1_800)
 const parseList = (text: string): string[] => text.split(',').map((item) => item.trim())
 const exitCodes =
   '\nExit code: 0 if every check passed, 1 on a violation or error, 2 for an invalid option.'
@@ -35,6 +36,8 @@ export function addSimulate(program: Command, terminal: Terminal): void {
     'nodes',
     'servers',
     'workloads',
+    'scenario',
+    'duration',
     'faults',
     'quorums',
     'lastWriteWins',
@@ -61,6 +64,17 @@ export function addSimulate(program: Command, terminal: Terminal): void {
       parseList,
     )
     .option('--workloads <list>', 'such as posts,comments,accounts (default: by seed)', parseList)
+    .addOption(
+      new Option(
+        '--scenario <file>',
+        'run the operations and assertions of your own module',
+      ).conflicts('workloads'),
+    )
+    .option(
+      '--duration <seconds>',
+      'virtual time over which the steps are spread (default: by seed)',
+      parseSeconds,
+    )
     .option(
       '--quorums <list>',
       'fixed quorums such as r=2,w=3,pw=1, or "strict" for r=w=pr=pw=2',
@@ -105,7 +119,12 @@ export function addChaos(program: Command, terminal: Terminal): void {
     .option(
       '--seconds <n>',
       'duration of the requests and faults (default: 60, or 300 with --riak)',
-      integerInRange(5, 1_800),
+      parseSeconds,
+    )
+    .addOption(
+      new Option('--duration <seconds>', 'the same as --seconds')
+        .argParser(parseSeconds)
+        .conflicts('seconds'),
     )
     .addOption(
       new Option('--nodes <n>', 'nodes of the temporary cluster (default: 3)')

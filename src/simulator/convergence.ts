@@ -23,6 +23,8 @@ export interface ConvergenceOptions {
   readonly checkpointsMs: readonly number[]
   /** Gives up as soon as this rule is violated. */
   readonly stopAt?: string | undefined
+  /** Receives the result of each checkpoint. */
+  readonly onRound?: (unmet: readonly Violation[], elapsedMs: number) => void
   readonly trace: (line: string) => void
 }
 
@@ -85,6 +87,7 @@ export async function checkConvergence(options: ConvergenceOptions): Promise<Con
       await scheduler.sleep(revalidationMs)
       violations = await observe(servers, checks, isSettled)
     }
+    options.onRound?.(violations, elapsedMs)
     for (const { rule, cases } of violations)
       trace(`not met after ${elapsedMs / 1_000} s: ${rule}: ${cases[0]}`)
     if (violations.length === 0) {

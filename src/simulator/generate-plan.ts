@@ -12,12 +12,16 @@ import { workloads } from './workloads/registry.ts'
 import { smallestRingSize } from './world/ring-size.ts'
 
 /** Overrides for what the seed would choose. */
-export interface PlanOptions extends Pick<Plan, 'lastWriteWins' | 'quorums'> {
+export interface PlanOptions extends Pick<Plan, 'lastWriteWins' | 'quorums' | 'scenario'> {
   readonly nodes?: number | undefined
   readonly servers?: number | undefined
   readonly workloads?: readonly string[] | undefined
   /** Keys of `faultGroups`. */
   readonly faults?: readonly string[] | undefined
+  /** The operations of `scenario`, such as `scenario.edit`. They replace those of all workloads. */
+  readonly operations?: readonly string[] | undefined
+  /** Seconds until the last step. */
+  readonly duration?: number | undefined
   readonly stepCount?: number | undefined
 }
 
@@ -25,6 +29,9 @@ export interface PlanOptions extends Pick<Plan, 'lastWriteWins' | 'quorums'> {
 export const optionalWorkloads: readonly string[] = [...workloads.keys()].filter(
   (name) => name !== 'faults' && name !== 'maintenance',
 )
+
+/** A step that starts within this time of a request overlaps it. */
+const inFlightMs = 40
 
 /** Posts and comments have the most intricate merges, so they are chosen more often. */
 const candidates = [...optionalWorkloads, 'posts', 'posts', 'comments']
@@ -80,6 +87,20 @@ function withSimultaneousEdits(
   return [...steps, ...edits].sort((a, b) => a.atMs - b.atMs).map((step, id) => ({ ...step, id }))
 }
 
+/** Scales the pauses between steps. Short ones keep their length, so that requests and faults still overlap. */
+function withDuration(steps: readonly Step[], durationMs: number): readonly Step[] {
+  const pausesMs = steps.map(({ atMs }, index) =>
+    Math.max(0, atMs - (steps[index - 1]?.atMs ?? 0) - inFlightMs),
+  )
+  const totalMs = pausesMs.reduce((sum, ms) => sum + ms, 0)
+  const extraMs = durationMs - (steps.at(-1)?.atMs ?? 0)
+  let pausedMs = 0
+  return steps.map((step, index) => {
+    pausedMs += pausesMs[index] ?? 0
+    return { ...step, atMs: step.atMs + Math.round((extraMs * pausedMs) / totalMs) }
+  })
+}
+
 export function generatePlan(seed: number, options: PlanOptions = {}): Plan {
   const choose = new Choices(~seed)
   // Drawn even if overridden, so that an option changes as little else as possible.
@@ -89,9 +110,10 @@ export function generatePlan(seed: number, options: PlanOptions = {}): Plan {
     workloads: [choose.one(candidates), choose.one(candidates), choose.one(candidates)],
   }
   const { nodes = drawn.nodes, servers = drawn.servers, lastWriteWins, quorums } = options
-  const chosen = [...new Set(options.workloads ?? drawn.workloads)]
-  const requests = chosen.flatMap((name) => chooseOperations(choose, name))
-  const maintenance = chooseOperations(choose, 'maintenance')
+  const { scenario, operations, duration } = options
+  const chosen = operations ? ['scenario'] : [...new Set(options.workloads ?? drawn.workloads)]
+  const requests = operations ?? chosen.flatMap((name) => chooseOperations(choose, name))
+  const maintenance = operations ?? chooseOperations(choose, 'maintenance')
   const drawnFaults = chooseOperations(choose, 'faults')
   const faults =
     options.faults?.flatMap((group) => faultGroups[group] ?? []).map((name) => `faults.${name}`) ??
@@ -99,8 +121,9 @@ export function generatePlan(seed: number, options: PlanOptions = {}): Plan {
   const faultInterval = choose.one([8, 16, 40])
   const repeatInterval = choose.one([3, 8, 20])
   /** Most runs have a partition from an early step on, whatever other faults they draw. */
+  const drawsPartition = !choose.oneIn(4)
   const partitionStep =
-    choose.oneIn(4) || options.faults?.includes('partition') === false ? -1 : choose.below(30)
+    (options.faults?.includes('partition') ?? drawsPartition) ? choose.below(30) : -1
 
   const steps: Step[] = []
   let atMs = 0
@@ -115,13 +138,13 @@ export function generatePlan(seed: number, options: PlanOptions = {}): Plan {
     const operation = id === partitionStep ? 'faults.partition' : choose.one(pool)
     const isFault = operation.startsWith('faults.')
     // A fault strikes while the previous request is in flight, and at its server.
-    atMs += choose.below(isFault ? 40 : choose.one([20, 400, 2_000]))
+    atMs += choose.below(isFault ? inFlightMs : choose.one([20, 400, 2_000]))
     if (!isFault) server = choose.below(servers)
     const repeat = {
       afterMs: choose.below(choose.one([5, 1_000, 15_000])),
       server: choose.below(servers),
     }
-    const isRepeated = !isFault && choose.oneIn(repeatInterval)
+    const isRepeated = !isFault && !operations && choose.oneIn(repeatInterval)
     steps.push({
       id,
       operation,
@@ -134,16 +157,22 @@ export function generatePlan(seed: number, options: PlanOptions = {}): Plan {
     if (operation.startsWith('faults.partition') && choose.oneIn(2)) atMs += 15_000
   }
   const raced = choose.oneIn(2) ? withRaces(steps, choose, requests, servers) : steps
-  const editsPosts = options.workloads?.includes('posts') ?? true
-  return {
+  const editsPosts = !operations && (options.workloads?.includes('posts') ?? true)
+  const plan = {
     seed,
     nodes,
     servers,
     ringSize: Math.max(choose.one([8, 8, 16]), smallestRingSize(nodes)),
     lastWriteWins,
     quorums,
-    workloads: [...new Set([...(editsPosts ? ['posts'] : []), ...chosen, 'maintenance', 'faults'])],
+    scenario,
+    workloads: operations
+      ? [...chosen, 'faults']
+      : [...new Set([...(editsPosts ? ['posts'] : []), ...chosen, 'maintenance', 'faults'])],
     runsUntilSettled: choose.oneIn(chosen.includes('deliveries') ? 2 : 20),
     steps: editsPosts ? withSimultaneousEdits(raced, choose, servers) : raced,
   }
+  return duration === undefined
+    ? plan
+    : { ...plan, steps: withDuration(plan.steps, 1_000 * duration) }
 }

@@ -13,7 +13,7 @@ import { History } from './model/history.ts'
 import { countWrites, type Outcome } from './model/outcome.ts'
 import type { Step } from './model/plan.ts'
 import { measureConvergence } from './model/replicas.ts'
-import { Report, type Violation } from './model/report.ts'
+import { Report } from './model/report.ts'
 import { Timeline } from './model/timeline.ts'
 import {
   administrator,
@@ -39,8 +39,8 @@ export class Scenario<W extends System> {
   readonly #trace: (line: string) => void
   readonly #runs = new Map<string, WorkloadRun>()
   readonly #unfinished = new Set<Step>()
-  #startMs = 0
-  #recoveredAtMs = 0
+  #startMs: number | undefined
+  #recoveredAtMs: number | undefined
   #convergence: Convergence = { violations: [], checksPassedMs: null }
 
   constructor(world: W, trace: (line: string) => void) {
@@ -48,7 +48,9 @@ export class Scenario<W extends System> {
     this.#trace = (line) => trace(this.report.names.replaceIds(line))
   }
 
-  async setUp(workloads: Iterable<readonly [name: string, workload: Workload<W>]>): Promise<void> {
+  async setUp(
+    workloads: Iterable<readonly [name: string, workload: Pick<Workload<W>, 'setUp'>]>,
+  ): Promise<void> {
     const world = this.#world
     const client = new Client(world.server(0), this.report)
     const { token } = await client.store(async (blog) => {
@@ -92,11 +94,10 @@ export class Scenario<W extends System> {
   }
 
   async recoverAndCheck(
-    options: Pick<ConvergenceOptions, 'checkpointsMs' | 'stopAt'>,
+    options: Pick<ConvergenceOptions, 'checkpointsMs' | 'stopAt' | 'onRound'>,
   ): Promise<void> {
     const world = this.#world
     this.#recoveredAtMs = world.scheduler.nowMs
-    this.timeline.setFaults([], this.#recoveredAtMs)
     await world.recover()
     this.#trace('all faults have ended')
     await this.#waitForSteps(requestMsMax)
@@ -114,23 +115,23 @@ export class Scenario<W extends System> {
   /** @param objects - the history of the replicas, if it could be observed. */
   summarise(nodes: readonly string[], objects?: readonly ObjectHistory[]): Outcome {
     const rename = (text: string): string => this.report.names.replaceIds(text)
-    const renameCases = ({ cases: [first, ...rest], ...violation }: Violation): Violation => ({
-      ...violation,
-      cases: [rename(first), ...rest.map(rename)],
-    })
-    const violations = [...this.report.violations, ...this.#convergence.violations].map(renameCases)
+    const violations = [...this.report.violations, ...this.#convergence.violations].map((each) =>
+      this.report.withNames(each),
+    )
+    const recoveredAtMs = this.#recoveredAtMs ?? this.#world.scheduler.nowMs
+    this.timeline.setFaults([], recoveredAtMs)
     return {
       summary: {
         ...countWrites(this.timeline, violations),
+        faults: this.timeline.faultCount,
         checksPassedMs: this.#convergence.checksPassedMs,
-        convergedMs:
-          objects === undefined ? null : measureConvergence(objects, this.#recoveredAtMs),
+        convergedMs: objects === undefined ? null : measureConvergence(objects, recoveredAtMs),
         violations,
       },
       recording: {
         hosts: [...this.#world.servers.map(({ name }) => name), ...nodes],
-        startMs: this.#startMs,
-        recoveredAtMs: this.#recoveredAtMs,
+        startMs: this.#startMs ?? recoveredAtMs,
+        recoveredAtMs,
         attempts: this.timeline.attempts.map((each) => ({ ...each, detail: rename(each.detail) })),
         faults: this.timeline.faults,
         objects: objects?.map((each) => ({ ...each, name: rename(each.name) })) ?? [],
@@ -149,7 +150,13 @@ export class Scenario<W extends System> {
     const operation = this.#runs.get(workload)?.operations[name]
     if (operation === undefined)
       throw new Error(`the plan has an unknown operation: ${step.operation}`)
-    const trace = (line: string): void => this.#trace(`#${step.id} ${step.operation}: ${line}`)
+    // A fault that does not apply, such as a second leave, prints nothing and is not counted.
+    let isUncountedFault = workload === 'faults' && name !== 'heal'
+    const trace = (line: string): void => {
+      if (isUncountedFault) this.timeline.faultCount++
+      isUncountedFault = false
+      this.#trace(`#${step.id} ${step.operation}: ${line}`)
+    }
     const actor = new Actor({
       world: this.#world,
       step,

@@ -7,11 +7,14 @@ import { setImmediate } from 'node:timers/promises'
 
 import type { Log } from '../kernel/ports.ts'
 import { convergenceMsMax, sideEffectsMsMax } from './convergence.ts'
+import type { Names } from './model/names.ts'
 import type { Outcome } from './model/outcome.ts'
 import type { Plan } from './model/plan.ts'
 import { Scenario } from './scenario.ts'
 import { listActiveFaults, skewMsMax } from './workloads/faults.ts'
 import { workloads } from './workloads/registry.ts'
+import type { Workload } from './workloads/workload.ts'
+import type { ServerOptions } from './world/blog-server.ts'
 import { World } from './world/world.ts'
 
 /** Idle minutes are most of a run's cost, so it ends at the first of these times at which every check passes. */
@@ -27,6 +30,12 @@ export interface RunOptions {
   readonly stopAt?: string
 }
 
+/** Creates the workload of `Plan.scenario` before the servers start. */
+export type CustomWorkload = (
+  world: World,
+  names: Names,
+) => Pick<Workload<World>, 'setUp'> & Pick<ServerOptions, 'onOpen'>
+
 export interface SimulationOutcome extends Outcome {
   readonly trace: readonly string[]
   /** The names that the trace uses for posts. */
@@ -38,8 +47,12 @@ export interface SimulationOutcome extends Outcome {
   readonly simulatedMs: number
 }
 
-export function simulate(plan: Plan, options: RunOptions = {}): Promise<SimulationOutcome> {
-  return new Simulation(plan, options).run()
+export function simulate(
+  plan: Plan,
+  options: RunOptions = {},
+  custom?: CustomWorkload,
+): Promise<SimulationOutcome> {
+  return new Simulation(plan, options).run(custom)
 }
 
 class Simulation {
@@ -58,11 +71,11 @@ class Simulation {
     this.#scenario = new Scenario(this.#world, (line) => this.#trace(line))
   }
 
-  async run(): Promise<SimulationOutcome> {
+  async run(custom?: CustomWorkload): Promise<SimulationOutcome> {
     const { scheduler, network, cluster } = this.#world
     const onCrash = (error: unknown): void => this.#scenario.report.addCrash(error)
     process.on('uncaughtException', onCrash)
-    await scheduler.run(() => this.#runScenario()).catch(onCrash)
+    await scheduler.run(() => this.#runScenario(custom)).catch(onCrash)
     // Node.js reports unhandled rejections only once the event loop turns.
     await setImmediate()
     process.off('uncaughtException', onCrash)
@@ -76,11 +89,13 @@ class Simulation {
     }
   }
 
-  async #runScenario(): Promise<void> {
+  async #runScenario(createCustom?: CustomWorkload): Promise<void> {
     const plan = this.#plan
     const { stopAt } = this.#options
-    await this.#world.start()
-    await this.#scenario.setUp([...workloads].filter(([name]) => plan.workloads.includes(name)))
+    const custom = createCustom?.(this.#world, this.#scenario.report.names)
+    const builtIn = [...workloads].filter(([name]) => plan.workloads.includes(name))
+    await this.#world.start(custom?.onOpen)
+    await this.#scenario.setUp(custom ? [['scenario', custom], ...builtIn] : builtIn)
     // The setup is in the past even by a slow clock. The varying part moves the run across the product's time windows.
     this.#world.scheduler.epochMs += 2 * skewMsMax + (plan.seed % 10) * 60_000
     await this.#performSteps()

@@ -2,11 +2,13 @@
 
 import type { BlogServer } from '../simulator/world/blog-server.ts'
 import type { Blog } from '../store/blog/blog.ts'
-import type { TimeDriver } from './time-driver.ts'
+import type { CallDriver } from './time-driver.ts'
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null
+const isId = (value: unknown): value is string =>
+  typeof value === 'string' && /^[\dA-Z]{26}$/.test(value)
 
-export function createBlogProxy(server: BlogServer, time: TimeDriver): Blog {
+export function createBlogProxy(server: BlogServer, time: CallDriver): Blog {
   function invoke(path: string, call: () => unknown): unknown {
     const drive = (work: () => Promise<unknown>) =>
       time.call(
@@ -36,7 +38,9 @@ export function createBlogProxy(server: BlogServer, time: TimeDriver): Blog {
         if (isObject(value)) return wrap(name, read as () => object)
         if (typeof value !== 'function' || key in Object.prototype) return value
         return (...args: unknown[]) =>
-          invoke(name, () => Reflect.apply(read() as typeof value, current(), args))
+          invoke(isId(args[0]) ? `${name}(${args[0]})` : name, () =>
+            Reflect.apply(read() as typeof value, current(), args),
+          )
       },
     })
   }

@@ -12,9 +12,10 @@ import { World } from '../simulator/world/world.ts'
 import { createFaults, describeFaults } from './faults.ts'
 import type { HttpListener } from './http-listener.ts'
 import { InvariantError } from './invariant-error.ts'
+import { exposeOutgoing } from './outgoing.ts'
 import { findUnrepairedObject, readPostReplicas } from './replicas.ts'
 import { assertPostId, exposeServer } from './server.ts'
-import { TimeDriver } from './time-driver.ts'
+import { parseDuration, TimeDriver } from './time-driver.ts'
 import type { ClusterOptions, TestCluster, TestServer } from './types.ts'
 import { WriteRecorder } from './write-recorder.ts'
 
@@ -109,7 +110,10 @@ export async function openCluster(options: ClusterOptions): Promise<TestCluster>
 
   return {
     ...createFaults(world, time),
-    nodes: world.cluster.names,
+    ...exposeOutgoing(world),
+    get nodes() {
+      return world.cluster.names
+    },
     servers,
     settle,
     assertInvariants,
@@ -163,9 +167,4 @@ async function findObstacle(world: World): Promise<string | undefined> {
   if (node !== undefined) return `${node.host.name} has not finished handoff`
   const object = await findUnrepairedObject(world)
   return object && `the replicas of ${object} differ`
-}
-
-function parseDuration(ms: number): number {
-  if (Number.isFinite(ms) && ms >= 0) return ms
-  throw new RangeError(`expected a non-negative number of milliseconds, not ${ms}`)
 }

@@ -3,13 +3,19 @@
 import { wipeDisk } from '../embedded/node/wipe-disk.ts'
 import type { Host } from '../simulator/world/host.ts'
 import type { World } from '../simulator/world/world.ts'
-import type { TimeDriver } from './time-driver.ts'
+import { findReplicaNodes } from './replicas.ts'
+import { assertPostId } from './server.ts'
+import { parseDuration, type TimeDriver } from './time-driver.ts'
 import type { HostRef, TestCluster } from './types.ts'
 
 type Faults = Pick<
   TestCluster,
   | 'partition'
   | 'partitionOneWay'
+  | 'partitionFromReplicas'
+  | 'delayResponses'
+  | 'dropResponses'
+  | 'join'
   | 'heal'
   | 'kill'
   | 'restart'
@@ -20,20 +26,30 @@ type Faults = Pick<
 >
 
 export function createFaults(world: World, time: TimeDriver): Faults {
-  const { network, cluster, hosts } = world
-  const allNames = hosts.map(({ name }) => name)
+  const { network, cluster } = world
+  const listNames = (): string[] => world.hosts.map(({ name }) => name)
 
   function findHost(ref: HostRef | undefined): Host {
     const name = typeof ref === 'object' ? ref.name : ref
-    const host = hosts.find((each) => each.name === name)
+    const host = world.hosts.find((each) => each.name === name)
     if (host !== undefined) return host
-    throw new RangeError(`unknown host "${String(name)}": the cluster has ${allNames.join(', ')}`)
+    throw new RangeError(
+      `unknown host "${String(name)}": the cluster has ${listNames().join(', ')}`,
+    )
   }
 
   function findRunningHost(ref: HostRef): Host {
     const host = findHost(ref)
     if (!host.isRunning) throw new Error(`${host.name} is down: call restart() first`)
     return host
+  }
+
+  const isNode = (name: string): boolean => cluster.names.includes(name)
+
+  /** A node sends responses, and a server receives them. */
+  function findResponseRoute(ref: HostRef): [from: string, to: string] {
+    const { name } = findHost(ref)
+    return isNode(name) ? [name, '*'] : ['*', name]
   }
 
   function parseGroups(groups: readonly (readonly HostRef[])[]): string[][] {
@@ -55,21 +71,22 @@ export function createFaults(world: World, time: TimeDriver): Faults {
 
   /** Applies a change synchronously, then waits until the cluster has detected it. */
   const fault =
-    <Args extends readonly unknown[]>(apply: (...args: Args) => unknown) =>
-    async (...args: Args): Promise<void> => {
-      await time.call(
-        () => 'the restart',
+    <Args extends readonly unknown[], Result>(apply: (...args: Args) => Result | Promise<Result>) =>
+    async (...args: Args): Promise<Result> => {
+      const result = await time.call(
+        () => 'the restart or join',
         () => Promise.resolve(apply(...args)),
       )
       world.noteDisruption()
       await time.sleep(world.failureDetectionMs)
+      return result
     }
 
   return {
     partition: fault((...groups) => {
       const sides = parseGroups(groups)
       if (sides.length === 1) {
-        const rest = allNames.filter((name) => !sides.flat().includes(name))
+        const rest = listNames().filter((name) => !sides.flat().includes(name))
         if (rest.length === 0)
           throw new RangeError('the partition leaves no host on the other side')
         sides.push(rest)
@@ -80,6 +97,39 @@ export function createFaults(world: World, time: TimeDriver): Faults {
     partitionOneWay: fault((from, to) => {
       const [sources = [], targets = []] = parseGroups([from, to])
       network.block(sources, targets)
+    }),
+    partitionFromReplicas: fault(async (ref, postId) => {
+      const { name } = findHost(ref)
+      if (isNode(name))
+        throw new RangeError(`${name} is a node: partitionFromReplicas() takes a server`)
+      assertPostId(postId)
+      const holders = await findReplicaNodes(world, postId)
+      const side = [name, ...cluster.names.filter((node) => !holders.includes(node))]
+      if (world.server(0).nodes.every((node) => holders.includes(node)))
+        throw new RangeError(
+          `every node that ${name} uses has a replica of this post: start the cluster with more nodes, such as 5`,
+        )
+      network.partition(
+        side,
+        listNames().filter((other) => !side.includes(other)),
+      )
+      return holders
+    }),
+    delayResponses: fault((ref, ms) => {
+      network.delayMessages(...findResponseRoute(ref), parseDuration(ms))
+    }),
+    dropResponses: fault((ref: HostRef, percent: number | undefined = 100) => {
+      if (!Number.isInteger(percent) || percent < 0 || percent > 100)
+        throw new RangeError(`expected a whole percentage from 0 to 100, not ${percent}`)
+      network.loseMessages(...findResponseRoute(ref), percent)
+    }),
+    join: fault(async () => {
+      const faults = describeFaults(world)
+      if (faults.length > 0) throw new Error(`a node cannot join while ${faults.join(' and ')}`)
+      const name = `n${cluster.names.length}`
+      await cluster.stageJoin()
+      await cluster.finishTransfers()
+      return name
     }),
     heal: fault(() => {
       network.heal()
@@ -125,6 +175,7 @@ export function describeFaults({ hosts, network }: World): readonly string[] {
   )
   return [
     ...(isPartitioned ? ['the network is partitioned (call heal)'] : []),
+    ...(network.isDegraded ? ['responses are delayed or dropped (call heal)'] : []),
     ...hosts.filter((host) => !host.isRunning).map(({ name }) => `${name} is down (call restart)`),
     ...hosts.filter((host) => host.isPaused).map(({ name }) => `${name} is paused (call resume)`),
   ]

@@ -6,15 +6,37 @@ import { isReference, postSchema } from '../../buckets/posts/schema.ts'
 import { objectKey } from '../embedded/objects/disk-keys.ts'
 import { decodeObject } from '../embedded/objects/object-codec.ts'
 import { descends } from '../embedded/objects/vclock.ts'
+import { firstPrimary, hashKey, primaries } from '../embedded/ring/preflist.ts'
 import { latin1 } from '../kernel/bytes.ts'
 import { classifyReplica } from '../simulator/model/replicas.ts'
 import { readReplicas } from '../simulator/world/storage.ts'
 import type { World } from '../simulator/world/world.ts'
 import type { PostHead, PostReplica } from './types.ts'
 
-export async function readPostReplicas(world: World, id: string): Promise<readonly PostReplica[]> {
+const replicaCount = 3
+
+function locatePost(world: World, id: string) {
   const bucket = Buffer.from(world.server(0).blog.site)
-  const at = { type: Buffer.from(posts.type), bucket, key: Buffer.from(id) }
+  return { type: Buffer.from(posts.type), bucket, key: Buffer.from(id) }
+}
+
+/** The nodes that own a post's primary partitions, or hold a replica as a fallback. */
+export async function findReplicaNodes(world: World, id: string): Promise<readonly string[]> {
+  const { members } = world.cluster
+  const holders = (await readPostReplicas(world, id)).map(({ node }) => node)
+  const ring = members[0]?.riak?.ring()
+  if (ring === undefined || holders.length === 0)
+    throw new Error(`no node has a post with the id ${id}`)
+  const at = locatePost(world, id)
+  const first = firstPrimary(hashKey(at, at.key, 'chash_std_keyfun'), ring.size)
+  const owners = primaries(ring, first, replicaCount).map(({ node }) => node)
+  return members
+    .filter(({ host, riak }) => holders.includes(host.name) || owners.includes(riak?.name ?? ''))
+    .map(({ host }) => host.name)
+}
+
+export async function readPostReplicas(world: World, id: string): Promise<readonly PostReplica[]> {
+  const at = locatePost(world, id)
   const found = []
   for (const { host, disk, riak } of world.cluster.members) {
     for (const [partition, owner] of riak?.ring().owners.entries() ?? []) {

@@ -6,7 +6,7 @@ import { blogUrl } from '../simulator/world/system.ts'
 import type { PostView } from '../store/blog/blog.ts'
 import { createBlogProxy } from './blog-proxy.ts'
 import { listenOnLoopback, type HttpListener } from './http-listener.ts'
-import type { TimeDriver } from './time-driver.ts'
+import type { CallDriver } from './time-driver.ts'
 import type { TestServer } from './types.ts'
 
 export function assertPostId(id: unknown): void {
@@ -15,12 +15,22 @@ export function assertPostId(id: unknown): void {
 
 export async function exposeServer(
   server: BlogServer,
-  time: TimeDriver,
+  time: CallDriver,
   token: string,
 ): Promise<readonly [TestServer, HttpListener]> {
+  const listener = await listenOnLoopback((path, init) => testServer.fetch(path, init))
+  const testServer: TestServer = createTestServer(server, time, token, listener.url)
+  return [testServer, listener]
+}
+
+export function createTestServer(
+  server: BlogServer,
+  time: CallDriver,
+  token: string,
+  url: string,
+): TestServer {
   const { name, host } = server
   const blog = createBlogProxy(server, time)
-  const listener = await listenOnLoopback(fetch)
 
   async function fetch(path: string, init?: RequestInit): Promise<Response> {
     if (typeof path !== 'string' || !path.startsWith('/')) {
@@ -32,7 +42,7 @@ export async function exposeServer(
       server.run(({ app }) =>
         abortable(init?.signal, async () => {
           await new Promise<void>((resolve) => host.dispatch(resolve))
-          return bufferResponse(await app.fetch(request), listener.url)
+          return bufferResponse(await app.fetch(request), url)
         }),
       ),
     )
@@ -43,9 +53,9 @@ export async function exposeServer(
     return post
   }
 
-  const testServer: TestServer = {
+  return {
     name,
-    url: listener.url,
+    url,
     token,
     blog,
     fetch,
@@ -65,7 +75,6 @@ export async function exposeServer(
       return requirePost(id, await blog.posts.read(id, { seen: [] }))
     },
   }
-  return [testServer, listener]
 }
 
 function abortable<T>(signal: RequestInit['signal'], work: () => Promise<T>): Promise<T> {

@@ -19,6 +19,14 @@ const callMsMax = 300_000
 
 type Reject = (error: unknown) => void
 
+/** Runs a test's calls to a server. */
+export type CallDriver = Pick<TimeDriver, 'call' | 'isStopped'>
+
+export function parseDuration(ms: number): number {
+  if (Number.isFinite(ms) && ms >= 0) return ms
+  throw new RangeError(`expected a non-negative number of milliseconds, not ${ms}`)
+}
+
 export class TimeDriver {
   readonly #scheduler: Scheduler
   readonly #calls = new Set<Reject>()

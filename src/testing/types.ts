@@ -63,6 +63,61 @@ export interface PostHead {
   readonly fields: Pick<PostView, 'title' | 'body' | 'status'> | undefined
 }
 
+export interface SentEmail {
+  /** The same for each duplicate. */
+  readonly id: string
+  readonly to: string
+  readonly subject: string
+  readonly text: string
+  readonly html?: string
+}
+
+export interface SentWebhook {
+  readonly headers: Readonly<Record<string, string>>
+  readonly body: string
+}
+
+/** What the servers send. Nothing leaves the process. */
+export interface Outgoing {
+  /** Grows as emails are sent. */
+  readonly emails: readonly SentEmail[]
+  /**
+   * Makes a webhook URL reachable.
+   *
+   * @param respond - returns the HTTP status; default 200.
+   * @returns a list that grows with each delivery attempt.
+   */
+  readonly receiveWebhooks: (
+    url: string,
+    respond?: (webhook: SentWebhook) => number | Promise<number>,
+  ) => readonly SentWebhook[]
+}
+
+export interface ScenarioContext extends Outgoing {
+  /** The server of this step or check. */
+  readonly server: Omit<TestServer, 'url'>
+  readonly servers: readonly Omit<TestServer, 'url'>[]
+  /** Waits in virtual time. */
+  readonly sleep: (ms: number) => Promise<void>
+}
+
+export interface StepContext extends ScenarioContext {
+  /** A word that no other step has, such as `w12x` for step 12. */
+  readonly word: string
+  /** A seeded replacement for `Math.random`. */
+  readonly random: () => number
+}
+
+/** The default export of a module for `ringpost simulate --scenario`. */
+export interface Scenario<State = undefined> {
+  /** Runs before the first fault. */
+  readonly setUp?: (context: ScenarioContext) => State | Promise<State>
+  /** Each step runs one of these. Steps overlap each other and the faults. */
+  readonly operations: Readonly<Record<string, (context: StepContext, state: State) => unknown>>
+  /** Runs for each server after the faults have ended, repeatedly until it passes. It must not write. */
+  readonly check?: (context: ScenarioContext, state: State) => unknown
+}
+
 type ServerList<Count extends number, List extends TestServer[] = []> = number extends Count
   ? readonly TestServer[]
   : List['length'] extends Count | 8
@@ -73,7 +128,7 @@ type ServerList<Count extends number, List extends TestServer[] = []> = number e
  * A fault takes effect immediately. Its promise resolves 15 virtual seconds later, when the cluster has detected it.
  * Send requests before awaiting it to test that interval.
  */
-export interface TestCluster<Servers extends number = number> {
+export interface TestCluster<Servers extends number = number> extends Outgoing {
   readonly nodes: readonly string[]
   readonly servers: ServerList<Servers>
   /**
@@ -83,7 +138,19 @@ export interface TestCluster<Servers extends number = number> {
   partition(...groups: readonly (readonly HostRef[])[]): Promise<void>
   /** Blocks traffic in one direction. */
   partitionOneWay(from: readonly HostRef[], to: readonly HostRef[]): Promise<void>
-  /** Ends all partitions. Killed and paused hosts stay as they are. */
+  /**
+   * Puts a server and the nodes without a replica of the post on one side of a partition, and all other hosts on the other.
+   *
+   * @returns the nodes that have the replicas.
+   */
+  partitionFromReplicas(server: HostRef, postId: string): Promise<readonly string[]>
+  /** Delays Riak's responses to a server, or everything that a node sends, by up to `ms`. */
+  delayResponses(host: HostRef, ms: number): Promise<void>
+  /** Loses such messages, which resets their connections. Their requests still take effect. @param percent - default 100. */
+  dropResponses(host: HostRef, percent?: number): Promise<void>
+  /** Adds a node and waits until it has its partitions. Servers do not connect to it directly. @returns its name. */
+  join(): Promise<string>
+  /** Ends all partitions, delays and losses. Killed and paused hosts stay as they are. */
   heal(): Promise<void>
   /** Crashes a process. Its disk survives. */
   kill(host: HostRef): Promise<void>

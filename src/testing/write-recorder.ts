@@ -4,7 +4,7 @@ import type { Observer } from '../simulator/clients/observer.ts'
 import type { Write } from '../simulator/model/history.ts'
 import { mergeClocks } from '../simulator/world/causality.ts'
 import type { Server, System } from '../simulator/world/system.ts'
-import type { Blog } from '../store/blog/blog.ts'
+import type { Blog, PostView } from '../store/blog/blog.ts'
 import { RecordedComment } from './recorded-comment.ts'
 import { RecordedPost } from './recorded-post.ts'
 
@@ -26,14 +26,22 @@ async function send<T>(
   return request().finally(updateClocks)
 }
 
+interface RecorderOptions {
+  /** Names the write that is starting. By default, writes are numbered. */
+  readonly label?: () => string
+  readonly onCreate?: (post: PostView) => void
+}
+
 export class WriteRecorder {
   readonly #system: System
+  readonly #options: RecorderOptions
   readonly #posts = new Map<string, RecordedPost>()
   readonly #comments = new Map<string, RecordedComment>()
   readonly #erasedIds = new Set<string>()
   #count = 0
 
-  constructor(system: System) {
+  constructor(system: System, options: RecorderOptions = {}) {
+    this.#options = options
     this.#system = system
   }
 
@@ -54,7 +62,8 @@ export class WriteRecorder {
   }
 
   #nextLabel({ name }: Server): string {
-    return `write #${++this.#count} on ${name}`
+    const label = this.#options.label?.() ?? `write #${++this.#count}`
+    return `${label} on ${name}`
   }
 
   #recordPosts({ posts }: Blog, server: Server): void {
@@ -65,6 +74,7 @@ export class WriteRecorder {
       const { id } = result.post
       // A retried creation adds nothing to the first.
       if (this.#posts.has(id)) return result
+      this.#options.onCreate?.(result.post)
       const model = new RecordedPost(id)
       this.#posts.set(id, model)
       const write = model.addCreation(label, result)

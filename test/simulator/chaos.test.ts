@@ -42,6 +42,7 @@ describe('ringpost chaos', () => {
     expect(code, stdout + stderr).toBe(0)
     expect((JSON.parse(stdout) as { acknowledged: number }).acknowledged).toBeGreaterThan(30)
     expect(stderr).toMatch(/n\d is partitioned.*s\d is down.*n\d is down/s)
+    expect(stderr).toMatch(/After \d+ s, every check passes/)
     expect(readdirSync(folder)).toEqual([])
   })
 
@@ -54,9 +55,16 @@ describe('ringpost chaos', () => {
     expect(existsSync(log)).toBe(false)
   })
 
-  test('heals after two Ctrl-C during the partition command, and has written only to its own site', async () => {
+  test('heals and reports its results after two Ctrl-C during the partition command, and has written only to its own site', async () => {
     const { riak, log, run } = await prepareCluster()
-    const { code, stderr } = await run('kill -INT $PPID; sleep 1.2; kill -INT $PPID', '--yes')
+    const { code, stdout, stderr } = await run(
+      'kill -INT $PPID; sleep 1.2; kill -INT $PPID',
+      '--yes',
+      '--html',
+      `${log}.html`,
+    )
+    expect(stdout).toMatch(/^acknowledged \d+.* faults 1\nincomplete: [^\n]*\n$/)
+    expect(readFileSync(`${log}.html`, 'utf8')).toMatch(/>Interrupted<.*<g class="network"/s)
     expect([code, stderr]).toEqual([
       1,
       expect.stringContaining('interrupted; every fault has been healed'),

@@ -31,16 +31,8 @@ async function expectPlansToPass(files: readonly string[]) {
 }
 
 describe('ringpost simulate', () => {
-  const partitioned = [
-    '--seed',
-    '2',
-    '--nodes',
-    '3',
-    '--workloads',
-    'posts',
-    '--faults',
-    'partition',
-  ]
+  const example = /ringpost simulate (.*) --html/.exec(readFileSync('README.md', 'utf8'))![1]!
+  const partitioned = ['--nodes', '3', '--workloads', 'posts', '--faults', 'partition']
 
   test('finds no violation in the plans of earlier failures', async () => {
     const folder = 'test/simulator/regressions'
@@ -63,15 +55,19 @@ describe('ringpost simulate', () => {
     expect(new Set(hashes).size).toBe(files.length)
   })
 
-  test('prints the trace hash and the counts of a seed, and writes a self-contained report', async () => {
+  test('prints the trace hash and the counts of the README’s example, and writes a self-contained report that shows a partition', async () => {
     const file = `${createTemporaryFolder()}/report.html`
-    const { code, stdout } = await ringpost(['simulate', ...partitioned, '--html', file])
+    const { code, stdout } = await ringpost(['simulate', ...example.split(' '), '--html', file])
+    expect(stdout).toMatch(/ faults [1-9]/)
     expect(stdout).toMatch(/^trace [0-9a-f]{12}\nacknowledged [1-9].* merged [1-9].* lost 0,/m)
     expect(code).toBe(0)
     const html = readFileSync(file, 'utf8')
     for (const part of [
       'server s1',
       'node n2',
+      'cannot reach',
+      '<h3>posts/post-',
+      'Vnodes: A on n',
       '<g class="network"',
       '<g class="diverged"',
       '<g class="siblings"',
@@ -82,7 +78,7 @@ describe('ringpost simulate', () => {
 
   test('reports lost writes with --last-write-wins, and prints a command that replays the shrunk failure', async () => {
     const { code, lost, runs, failure } = await simulate(
-      ...partitioned,
+      ...example.split(' '),
       '--last-write-wins',
       '--shrink-runs',
       '6',
@@ -100,7 +96,7 @@ describe('ringpost simulate', () => {
       '2',
       '--from',
       '5',
-      ...partitioned.slice(2),
+      ...partitioned,
       '--quorums',
       'strict',
     )
@@ -120,6 +116,8 @@ describe('ringpost simulate', () => {
     ['--quorums w=4', 'has 3 replicas'],
     ['--faults fire', '"fire" is unknown; choose from partition'],
     ['--plan package.json', 'package.json is not a plan'],
+    ['--duration 0', 'from 5 to 1800'],
+    ['--scenario missing.mjs', 'cannot load the scenario missing.mjs'],
     ['--html missing/report.html', 'cannot write missing/report.html'],
   ])('rejects "%s" with exit code 2', async (args, message) => {
     expect(await ringpost(['simulate', ...args.split(' ')])).toEqual({
@@ -127,5 +125,98 @@ describe('ringpost simulate', () => {
       stdout: '',
       stderr: expect.stringContaining(message),
     })
+  })
+})
+
+test('--faults partition gives every seed a partition', () => {
+  for (let seed = 0; seed < 50; seed++) {
+    const { steps } = generatePlan(seed, { faults: ['partition'] })
+    expect(steps.map(({ operation }) => operation)).toContain('faults.partition')
+  }
+})
+
+test.each([5, 1_800])('--duration %i spreads the steps over that time, in order', (duration) => {
+  for (let seed = 0; seed < 50; seed++) {
+    const times = generatePlan(seed, { duration }).steps.map(({ atMs }) => atMs)
+    expect(times).toEqual(times.toSorted((a, b) => a - b))
+    expect(times.at(-1)).toBe(1_000 * duration)
+  }
+})
+
+describe('ringpost simulate --scenario', () => {
+  const example = 'examples/shopping-list.scenario.mjs'
+  const options = ['--seed', '2', '--nodes', '3', '--faults', 'partition']
+
+  function writeScenario(source: string): string {
+    const file = `${createTemporaryFolder()}/scenario.mjs`
+    writeFileSync(file, source)
+    return file
+  }
+
+  test('passes the example of the docs under faults, and writes a report', async () => {
+    expect(readFileSync('docs/testing-failures.md', 'utf8')).toContain(
+      readFileSync(example, 'utf8'),
+    )
+    const html = `${createTemporaryFolder()}/report.html`
+    const { runs, merged, faults } = await simulate(
+      '--scenario',
+      example,
+      ...options,
+      '--html',
+      html,
+    )
+    expect(runs[0]!.violations).toEqual([])
+    expect(Math.min(merged, faults)).toBeGreaterThan(0)
+    expect(readFileSync(html, 'utf8')).toMatch(/scenario\.addItem.*<h3>posts\/shopping/s)
+  })
+
+  test('fails both the scenario’s check and the built-in ones with --last-write-wins', async () => {
+    const { failure } = await simulate(
+      '--scenario',
+      example,
+      ...options,
+      '--last-write-wins',
+      '--shrink-runs',
+      '0',
+    )
+    expect(failure.violations.map(({ invariant }) => invariant)).toEqual(
+      expect.arrayContaining(['scenario', 'durability']),
+    )
+  })
+
+  test('shrinks and replays a failed assertion exactly, although the module has variables', async () => {
+    const file = writeScenario(`let count = 0
+      export default {
+        setUp: ({ server }) => server.createPost({ title: 'Post', tags: ['tag'] }),
+        operations: { count({ random }) { if (++count === 3) throw new Error(random()) } },
+      }`)
+    const { failure } = await simulate(
+      '--scenario',
+      file,
+      ...options,
+      '--duration',
+      '5',
+      '--shrink-runs',
+      '8',
+      '--save-plan',
+      `${file}.json`,
+    )
+    expect(failure.violations).toMatchObject([
+      { rule: 'count() passes', cases: [expect.stringContaining('line 4: Error: 0.')] },
+    ])
+    expect(failure.steps.length).toBeLessThan(20)
+    const command = failure.replay.split(' simulate ')[1]!.split(' ')
+    for (const args of [command, ['--shrink-runs', '0', '--plan', `${file}.json`]]) {
+      const { trace, violations } = failure
+      expect(await simulate(...args)).toMatchObject({ code: 1, runs: [{ trace, violations }] })
+    }
+  })
+
+  test('explains that a scenario cannot await a real timer', async () => {
+    const file = writeScenario(
+      'export default { setUp: () => new Promise((done) => setTimeout(done)), operations: { none() {} } }',
+    )
+    const { failure } = await simulate('--scenario', file, ...options, '--shrink-runs', '0')
+    expect(failure.violations[0]!.cases[0]).toContain('cannot await real timers or I/O')
   })
 })

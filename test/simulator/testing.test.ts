@@ -175,6 +175,68 @@ test('time passes while a test awaits a real timer, and calls work under fake ti
   expect(Date.parse(savedAt) - Date.parse(post.savedAt)).toBeGreaterThan(200)
 })
 
+test('emails and webhook attempts are visible to the test', async () => {
+  const { cluster, a } = await setUp()
+  const url = 'https://hooks.example.org'
+  const statuses = [503]
+  const webhooks = cluster.receiveWebhooks(url, () => statuses.pop() ?? 200)
+  const response = await a.fetch('/api/webhooks', {
+    method: 'POST',
+    headers: { authorization: `Bearer ${a.token}`, 'content-type': 'application/json' },
+    body: JSON.stringify({ url, events: ['post.created'] }),
+  })
+  expect(response.status).toBe(201)
+  await a.blog.newsletter.setEnabled(true, 'ana')
+  await a.blog.subscribers.importOne({
+    email: 'ben@example.org',
+    state: 'each',
+    createdMs: undefined,
+  })
+  await cluster.advance(10_000)
+  const { id } = await a.createPost({ title: 'News', body: 'Text.' })
+  await cluster.waitFor(() => webhooks.length > 1 && cluster.emails.length > 0, 1_800_000)
+  expect(cluster.emails).toMatchObject([{ to: 'ben@example.org', subject: 'News' }])
+  expect(webhooks.map(({ body }) => body).join()).toContain(id)
+  expect(new Set(webhooks.map(({ headers }) => headers['webhook-id'])).size).toBeLessThan(
+    webhooks.length,
+  )
+})
+
+test('responses are delayed or dropped until the heal', async () => {
+  const { cluster, a, b, post } = await setUp()
+  const isSlow = (server: typeof a) =>
+    Promise.race([
+      server.readPost(post.id).then(() => false),
+      cluster.advance(150).then(() => true),
+    ])
+  await cluster.delayResponses(a, 200)
+  expect([await isSlow(a), await isSlow(b)]).toEqual([true, false])
+  await expect(cluster.settle()).rejects.toThrow('delayed or dropped (call heal)')
+  await Promise.all(cluster.nodes.map((node) => cluster.delayResponses(node, 200)))
+  expect(await isSlow(b)).toBe(true)
+  await cluster.heal()
+  await cluster.dropResponses(a)
+  await expect(a.editPost(post, { title: 'A' })).rejects.toMatchObject({ code: 'BLOG_UNAVAILABLE' })
+  await b.editPost(post, { title: 'B' })
+  await cluster.heal()
+  expect(await isSlow(a)).toBe(false)
+})
+
+test('a node joins, and a server can then be partitioned from the replicas of a post', async () => {
+  const { cluster, a, b, post } = await setUp({ nodes: 4 })
+  expect([await cluster.join()]).toEqual(cluster.nodes.slice(4))
+  const holders = await cluster.partitionFromReplicas(a, post.id)
+  expect(new Set(holders)).toEqual(
+    new Set((await cluster.replicas(post.id)).map(({ node }) => node)),
+  )
+  await expect(a.readPost(post.id)).rejects.toThrow('may exist')
+  await a.editPost(post, { title: 'Edited' })
+  expect(await b.readPost(post.id)).toMatchObject({ title: 'Post' })
+  await cluster.heal()
+  await cluster.restart('n4')
+  await cluster.assertInvariants()
+})
+
 test('misuse is rejected with an explanation', async () => {
   const { cluster, a, post } = await setUp()
   await Promise.all([cluster.kill('n1'), cluster.partition(['n2'])])
@@ -189,6 +251,10 @@ test('misuse is rejected with an explanation', async () => {
     [() => cluster.partition([a], ['s0']), 'lists s0 twice'],
     [() => cluster.partition([...cluster.nodes, ...cluster.servers]), 'no host on the other side'],
     [() => cluster.settle(), 'partitioned (call heal) and n1 is down (call restart)'],
+    [() => cluster.join(), 'cannot join while the network is partitioned'],
+    [() => cluster.dropResponses(a, 0.5), 'percentage from 0 to 100'],
+    [() => cluster.partitionFromReplicas('n0', post.id), 'takes a server'],
+    [() => cluster.partitionFromReplicas(a, 'none'), 'no node has a post'],
     [() => cluster.advance(NaN), 'number of milliseconds'],
     [() => cluster.waitFor(() => false, 500), 'not met within 500 virtual ms'],
     [() => cluster.replicas(post as never), 'the id of a post'],

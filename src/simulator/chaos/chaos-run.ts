@@ -6,6 +6,8 @@ import { CommandError } from '../../terminal/command-error.ts'
 import { convergenceMsMax } from '../convergence.ts'
 import type { Outcome } from '../model/outcome.ts'
 import type { Plan } from '../model/plan.ts'
+import type { Violation } from '../model/report.ts'
+import { formatSeconds } from '../report/text-report.ts'
 import { Scenario } from '../scenario.ts'
 import { accounts } from '../workloads/accounts.ts'
 import { apps } from '../workloads/apps.ts'
@@ -26,7 +28,25 @@ export const chaosWorkloads: Readonly<Record<string, Workload>> = {
   apps,
 }
 
-const checkpointsMs = [20_000, 40_000, 70_000, 120_000, 180_000, 300_000, convergenceMsMax]
+const firstCheckpointMs = 20_000
+const checkpointsMs = [
+  firstCheckpointMs,
+  40_000,
+  70_000,
+  120_000,
+  180_000,
+  300_000,
+  convergenceMsMax,
+]
+
+function formatRound(unmet: readonly Violation[], elapsedMs: number): string {
+  const prefix = `After ${formatSeconds(elapsedMs)}`
+  if (unmet.length === 0)
+    return `${prefix}, every check passes. Repeating them after an index rebuild`
+  const nextMs = checkpointsMs.find((ms) => ms > elapsedMs)
+  const next = nextMs === undefined ? '' : `. Next check at ${formatSeconds(nextMs)}`
+  return `${prefix}, not met yet: ${unmet.map(({ rule }) => rule).join('; ')}${next}`
+}
 
 export interface ChaosRunOptions extends Omit<RealSystemOptions, 'servers' | 'isolatedNode'> {
   readonly plan: Plan
@@ -41,6 +61,7 @@ export class ChaosRun {
   readonly #scenario: Scenario<RealSystem>
   /** The latest command or server start. The cleanup waits for it, so that a heal cannot overtake its partition. */
   #pending: Promise<void> = Promise.resolve()
+  #unmet: readonly Violation[] = []
 
   constructor(options: ChaosRunOptions) {
     this.#options = options
@@ -57,13 +78,17 @@ export class ChaosRun {
       this.#scenario.report.names.add(address, `n${index + 1}`)
   }
 
+  /** Returns the results so far if the signal aborts. */
   async run(): Promise<Outcome> {
     const { signal, cluster } = this.#options
     try {
       signal.throwIfAborted()
       await Promise.race([this.#runScenario(), once(signal, 'abort')])
-      signal.throwIfAborted()
-      return this.#scenario.summarise(cluster.nodes.map((_, index) => `n${index + 1}`))
+      const { summary, recording } = this.#scenario.summarise(
+        cluster.nodes.map((_, index) => `n${index + 1}`),
+      )
+      const interruption = signal.aborted && { interrupted: { unmet: this.#unmet } }
+      return { summary: { ...summary, ...interruption }, recording }
     } finally {
       await this.#cleanUp()
     }
@@ -74,8 +99,16 @@ export class ChaosRun {
     for (const server of this.#system.servers) await this.#track(() => server.start())
     await this.#scenario.setUp(Object.entries({ ...chaosWorkloads, maintenance }))
     await Promise.all([this.#scenario.perform(plan.steps), this.#injectFaults()])
-    terminal.printStderr(`Checking the result, for up to ${convergenceMsMax / 60_000} minutes`)
-    await this.#scenario.recoverAndCheck({ checkpointsMs })
+    terminal.printStderr(
+      `Checking the result in ${formatSeconds(firstCheckpointMs)}, for up to ${convergenceMsMax / 60_000} minutes. Ctrl-C reports the results so far`,
+    )
+    await this.#scenario.recoverAndCheck({
+      checkpointsMs,
+      onRound: (unmet, elapsedMs) => {
+        this.#unmet = unmet.map((each) => this.#scenario.report.withNames(each))
+        terminal.printStderr(formatRound(unmet, elapsedMs))
+      },
+    })
   }
 
   async #injectFaults(): Promise<void> {
@@ -86,6 +119,7 @@ export class ChaosRun {
     for (const fault of faults) {
       const description = describeFault(fault)
       await scheduler.sleep(startMs + fault.startMs - scheduler.nowMs)
+      timeline.faultCount++
       timeline.setFaults([description], scheduler.nowMs)
       await this.#track(() => this.#system.inject(fault))
       terminal.printStderr(`${description.host} is ${description.detail}`)

@@ -31,6 +31,7 @@ export interface ChaosFlags extends FaultCommands {
   readonly nodes?: number
   readonly servers: number
   readonly seconds?: number
+  readonly duration?: number
   readonly riak?: string
   readonly yes?: boolean
   readonly trace?: boolean
@@ -120,7 +121,7 @@ async function supervise(
   terminal: Terminal,
   limitMs: number,
   work: (folder: string, signal: AbortSignal) => Promise<Outcome>,
-): Promise<Outcome> {
+): Promise<readonly [Outcome, AbortSignal]> {
   const controller = new AbortController()
   const ending = listenForShutdown(terminal, { canForce: false })
   const abort = (reason: unknown): void => controller.abort(reason)
@@ -135,7 +136,7 @@ async function supervise(
   process.setUncaughtExceptionCaptureCallback(abort)
   const folder = await mkdtemp(join(tmpdir(), 'ringpost-chaos-'))
   try {
-    return await work(folder, controller.signal)
+    return [await work(folder, controller.signal), controller.signal]
   } finally {
     await rm(folder, { recursive: true, force: true })
     process.setUncaughtExceptionCaptureCallback(null)
@@ -148,7 +149,7 @@ export async function runChaos(terminal: Terminal, flags: ChaosFlags): Promise<v
   const externalNodes = parseExternalNodes(flags)
   await assertWritable('--html', flags.html)
   const { seconds, failureDetectionMs } = timing[externalNodes ? 'external' : 'embedded']
-  const durationMs = 1_000 * (flags.seconds ?? seconds)
+  const durationMs = 1_000 * (flags.seconds ?? flags.duration ?? seconds)
   const plan = planRequests(flags, externalNodes?.length ?? flags.nodes ?? 3, durationMs)
   const faults = scheduleFaults(plan, durationMs).filter(
     ({ kind }) => externalNodes === undefined || kind === 'killServer' || flags[kind]?.trim(),
@@ -156,30 +157,34 @@ export async function runChaos(terminal: Terminal, flags: ChaosFlags): Promise<v
   if (externalNodes) confirmCommands(faults, plan, flags, terminal)
 
   const site = `chaos-${randomBytes(6).toString('hex')}`
-  const description = `${formatTopology(plan)}. Site ${site} on ${externalNodes?.join(', ') ?? 'a temporary embedded cluster'}.`
+  const description = `${formatTopology(plan)}. Site ${site} on ${externalNodes?.map((node, index) => `${node} (n${index + 1})`).join(', ') ?? 'a temporary embedded cluster'}.`
   terminal.printStderr(`seed ${plan.seed}: ${description}`)
   const trace = flags.trace === true ? terminal.printStderr : () => undefined
-  const outcome = await supervise(terminal, durationMs + overheadMsMax, async (folder, signal) => {
-    const cluster: Cluster = externalNodes
-      ? useExternalCluster(externalNodes, flags)
-      : await startEmbeddedCluster(join(folder, 'nodes'), plan.nodes)
-    return new ChaosRun({
-      plan,
-      faults,
-      cluster,
-      site,
-      folder,
-      failureDetectionMs,
-      terminal,
-      signal,
-      trace,
-    })
-      .run()
-      .finally(() => cluster.close())
-  })
+  const [outcome, abort] = await supervise(
+    terminal,
+    durationMs + overheadMsMax,
+    async (folder, signal) => {
+      const cluster: Cluster = externalNodes
+        ? useExternalCluster(externalNodes, flags)
+        : await startEmbeddedCluster(join(folder, 'nodes'), plan.nodes)
+      return new ChaosRun({
+        plan,
+        faults,
+        cluster,
+        site,
+        folder,
+        failureDetectionMs,
+        terminal,
+        signal,
+        trace,
+      })
+        .run()
+        .finally(() => cluster.close())
+    },
+  )
 
   const { summary } = outcome
-  const ok = summary.violations.length === 0
+  const ok = summary.violations.length === 0 && !summary.interrupted
   terminal.print(
     flags.json === true
       ? JSON.stringify({ ok, seed: plan.seed, site, ...summary })
@@ -190,5 +195,6 @@ export async function runChaos(terminal: Terminal, flags: ChaosFlags): Promise<v
       flags.html,
       renderReport({ ...outcome, title: `Chaos test, seed ${plan.seed}`, description }),
     )
+  if (summary.interrupted) abort.throwIfAborted()
   if (!ok) throw new CommandError('')
 }

@@ -7,6 +7,7 @@ import { z } from 'zod'
 import { CommandError } from '../../terminal/command-error.ts'
 import { generatePlan, optionalWorkloads, type PlanOptions } from '../generate-plan.ts'
 import { planSchema, selectSteps, type Plan } from '../model/plan.ts'
+import { loadScenario } from '../scenario-file.ts'
 import { faultGroups } from '../workloads/faults.ts'
 import { workloads } from '../workloads/registry.ts'
 
@@ -38,7 +39,14 @@ function requireKnown<T>(
   )
 }
 
-function readPlan(file: string): Plan {
+async function listScenarioOperations(
+  file: string | undefined,
+): Promise<readonly string[] | undefined> {
+  if (file === undefined) return undefined
+  return Object.keys((await loadScenario(file)).operations).map((name) => `scenario.${name}`)
+}
+
+async function readPlan(file: string): Promise<Plan> {
   let plan: Plan
   try {
     plan = planSchema.parse(JSON.parse(readFileSync(file, 'utf8').trim()))
@@ -49,8 +57,9 @@ function readPlan(file: string): Plan {
   const operations = plan.workloads.flatMap((name) =>
     Object.keys(workloads.get(name)?.weights ?? {}).map((operation) => `${name}.${operation}`),
   )
+  operations.push(...((await listScenarioOperations(plan.scenario)) ?? []))
   const servers = plan.steps.flatMap(({ server, repeat }) => [server, repeat?.server ?? server])
-  requireKnown(`${file}, workloads`, plan.workloads, [...workloads.keys()])
+  requireKnown(`${file}, workloads`, plan.workloads, [...workloads.keys(), 'scenario'])
   requireKnown(
     `${file}, operation`,
     plan.steps.map(({ operation }) => operation),
@@ -67,9 +76,18 @@ function formatOptions(options: object): readonly string[] {
 }
 
 function formatArguments(seed: number, options: PlanOptions): readonly string[] {
-  const { nodes, servers, workloads, faults, lastWriteWins } = options
+  const { scenario, nodes, servers, workloads, faults, duration, lastWriteWins } = options
   const quorums = options.quorums && Object.entries(options.quorums).map((pair) => pair.join('='))
-  const args = formatOptions({ seed, nodes, servers, workloads, faults, quorums })
+  const args = formatOptions({
+    scenario,
+    seed,
+    nodes,
+    servers,
+    workloads,
+    faults,
+    duration,
+    quorums,
+  })
   return lastWriteWins === true ? [...args, '--last-write-wins'] : args
 }
 
@@ -90,21 +108,26 @@ export function restrictRun(
 }
 
 /** @returns a function for each run, so that a long search does not hold all its plans in memory. */
-export function selectRuns(selection: Selection): readonly (() => Run)[] {
+export async function selectRuns(selection: Selection): Promise<readonly (() => Run)[]> {
   const { seed, seeds, from } = selection
   requireKnown('--workloads', selection.workloads, optionalWorkloads)
   requireKnown('--faults', selection.faults, Object.keys(faultGroups))
   if (from !== undefined && seeds === undefined)
     throw new CommandError('--from needs --seeds COUNT', 2)
   if (selection.plan !== undefined) {
-    return selection.plan.map((name) => {
-      const run = restrictRun({ name, plan: readPlan(name), args: ['--plan', name] }, selection)
+    const runs = selection.plan.map(async (name) => {
+      const run = restrictRun(
+        { name, plan: await readPlan(name), args: ['--plan', name] },
+        selection,
+      )
       return () => run
     })
+    return Promise.all(runs)
   }
+  const operations = await listScenarioOperations(selection.scenario)
   const first = seeds === undefined ? (seed ?? randomInt(1_000_000)) : (from ?? 1)
   return Array.from({ length: seeds ?? 1 }, (_, offset) => () => {
-    const plan = generatePlan(first + offset, selection)
+    const plan = generatePlan(first + offset, { ...selection, operations })
     return restrictRun(
       { name: `seed ${plan.seed}`, plan, args: formatArguments(plan.seed, selection) },
       selection,

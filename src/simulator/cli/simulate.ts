@@ -14,9 +14,8 @@ import { renderReport } from '../report/html-report.tsx'
 import { assertWritable, writeOutput } from '../report/output-file.ts'
 import { formatCounts, formatSummary, formatTopology, sumCounts } from '../report/text-report.ts'
 import { shrink } from '../shrink.ts'
-import type { WorkerResult } from '../worker.ts'
 import { restrictRun, selectRuns, type Run, type Selection } from './select-runs.ts'
-import { WorkerProcess } from './worker-process.ts'
+import { WorkerProcess, type WorkerResult } from './worker-process.ts'
 
 export interface SimulateFlags extends Selection {
   readonly workers?: number
@@ -132,7 +131,7 @@ function printResults(
 }
 
 export async function runSimulate(terminal: Terminal, flags: SimulateFlags): Promise<void> {
-  const runs = selectRuns(flags)
+  const runs = await selectRuns(flags)
   await assertWritable('--html', flags.html)
   await assertWritable('--save-plan', flags.savePlan)
   const print = flags.json === true ? () => undefined : terminal.print

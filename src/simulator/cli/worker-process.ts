@@ -1,19 +1,30 @@
-/** The CLI's handle on one `worker.ts`. */
+/** The CLI's handle on one `src/testing/simulation-worker.ts`. */
 
 import { fork } from 'node:child_process'
 import { extname } from 'node:path'
 
 import { CommandError } from '../../terminal/command-error.ts'
 import type { Plan } from '../model/plan.ts'
-import type { RunOptions } from '../simulation.ts'
-import type { WorkerResult } from '../worker.ts'
+import type { RunOptions, SimulationOutcome } from '../simulation.ts'
+
+export interface WorkerResult extends SimulationOutcome {
+  readonly cpuMs: number
+  /** The worker's peak resident memory so far. */
+  readonly peakMemoryMiB: number
+}
+
+const workerUrl = new URL(
+  `../../testing/simulation-worker${extname(import.meta.url)}`,
+  import.meta.url,
+)
 
 export class WorkerProcess {
-  readonly #child = fork(new URL(`../worker${extname(import.meta.url)}`, import.meta.url), {
+  readonly #child = fork(workerUrl, {
     // A run allocates mostly short-lived objects, and leaves its whole world as garbage.
     execArgv: [...process.execArgv, '--max-semi-space-size=64', '--heap-growing-percent=100'],
     serialization: 'advanced',
-    stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
+    // What a scenario prints goes to stderr, so that `--json` stays valid.
+    stdio: ['ignore', 2, 'inherit', 'ipc'],
   })
 
   /** Runs one plan at a time. */

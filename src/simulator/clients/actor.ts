@@ -31,12 +31,17 @@ export interface Guaranteed {
   readonly mayReject?: (response: HttpResponse) => boolean
 }
 
-interface Delivery<T> extends Pick<WriteAttempt, 'result' | 'detail'> {
+export interface Delivery<T> extends Pick<WriteAttempt, 'result' | 'detail'> {
   /** Present if the write was acknowledged. */
   readonly value?: T
 }
 
-function toFailedDelivery(error: unknown): Delivery<never> {
+export function classifyStatus(status: number, isMerged: boolean): WriteAttempt['result'] {
+  if (status < 400) return isMerged ? 'merged' : 'acknowledged'
+  return status < 500 ? 'rejected' : 'unavailable'
+}
+
+export function toFailedDelivery(error: unknown): Delivery<never> {
   if (!(error instanceof ServerDown || error instanceof StoreError)) throw error
   return {
     result: error instanceof InvalidInputError ? 'rejected' : 'unavailable',
@@ -76,14 +81,14 @@ export class Actor extends Client {
       const startMs = this.world.scheduler.nowMs
       const response = await this.request(request, server)
       const detail = String(response)
-      if (response.isSuccess)
-        return { result: response.isMerged ? 'merged' : 'acknowledged', detail, value: response }
+      const result = classifyStatus(response.status, response.isMerged)
+      if (response.isSuccess) return { result, detail, value: response }
       if (guaranteed !== undefined && guaranteed.mayReject?.(response) !== true) {
         const isExcused = response.status > 500 && this.#mayBeUnavailable(server, startMs, response)
         const rule = `${guaranteed.what} is accepted, not rejected with ${response.status}`
         this.report.require(isExcused, 'availability', rule, `${this.label} ${detail}`)
       }
-      return { result: response.status < 500 ? 'rejected' : 'unavailable', detail }
+      return { result, detail }
     })
   }
 
@@ -102,6 +107,16 @@ export class Actor extends Client {
     await this.call(write, (blog) => work(blog).then(() => true))
   }
 
+  /** Adds an attempt that has just ended to the timeline. */
+  recordAttempt(
+    write: Write,
+    server: Server,
+    attempt: Pick<WriteAttempt, 'startMs' | 'result' | 'detail'>,
+  ): void {
+    const step = { label: this.label, operation: this.#step.operation, server: server.name }
+    this.#timeline.addAttempt(write, { ...step, ...attempt, endMs: this.world.scheduler.nowMs })
+  }
+
   #mayBeUnavailable(server: Server, startMs: number, response: HttpResponse): boolean {
     // A server cannot accept credentials that it has never seen and cannot read.
     const isUnverified =
@@ -117,15 +132,15 @@ export class Actor extends Client {
     attempt: (server: Server) => Promise<Delivery<T>>,
   ): Promise<T | undefined> {
     const { scheduler } = this.world
-    const { operation, repeat } = this.#step
+    const { repeat } = this.#step
     const record = async (server: Server): Promise<T | undefined> => {
-      const start = { label: this.label, operation, server: server.name, startMs: scheduler.nowMs }
+      const startMs = scheduler.nowMs
       write.requests.push(server.nextRequestId())
       const { value, result, detail } = await attempt(server).catch(toFailedDelivery)
       write.isAcknowledged ||= value !== undefined
       write.serverClock = mergeClocks(write.serverClock, server.causalClock)
       this.trace(`${server.name} ${detail}`)
-      this.#timeline.addAttempt(write, { ...start, endMs: scheduler.nowMs, result, detail })
+      this.recordAttempt(write, server, { startMs, result, detail })
       return value
     }
     const repeated =

@@ -18,7 +18,13 @@ export interface WriteCounts {
   readonly undone: number
 }
 
-export interface Summary extends WriteCounts {
+export interface Counts extends WriteCounts {
+  readonly faults: number
+}
+
+export interface Summary extends Counts {
+  /** Present if the run ended early. `unmet` lists the checks that had not passed yet, but still could have. */
+  readonly interrupted?: { readonly unmet: readonly Violation[] }
   readonly violations: readonly Violation[]
   /** The time from the recovery to the first round of checks that passed. */
   readonly checksPassedMs: number | null

@@ -21,6 +21,8 @@ export interface Step {
 export interface Plan extends Topology {
   /** Runs the same steps with other ids and latencies. */
   readonly variant?: number | undefined
+  /** The module that defines the workload `scenario`, relative to the working directory. */
+  readonly scenario?: string | undefined
   readonly workloads: readonly string[]
   /** Runs until the cluster is settled even if the first checks pass. Newsletters and index verification wait for that. */
   readonly runsUntilSettled: boolean
@@ -29,10 +31,10 @@ export interface Plan extends Topology {
 
 export const getWorkload = ({ operation }: Step): string => operation.replace(/\..*/, '')
 
-/** Keeps the given steps and their workloads. `maintenance` always stays, because it checks the indexes. */
+/** Keeps the given steps and their workloads. `maintenance` and `scenario` always stay, for their checks. */
 export function selectSteps(plan: Plan, ids: readonly number[]): Plan {
   const steps = plan.steps.filter(({ id }) => ids.includes(id))
-  const used = new Set(['maintenance', ...steps.map(getWorkload)])
+  const used = new Set(['maintenance', 'scenario', ...steps.map(getWorkload)])
   return { ...plan, steps, workloads: plan.workloads.filter((name) => used.has(name)) }
 }
 
@@ -47,6 +49,7 @@ export const planSchema: z.ZodType<Plan> = z.object({
   lastWriteWins: z.boolean().optional(),
   quorums: z.object({ r: quorum, w: quorum, pr: quorum, pw: quorum }).optional(),
   variant: count.optional(),
+  scenario: z.string().optional(),
   workloads: z.array(z.string()),
   runsUntilSettled: z.boolean(),
   steps: z.array(

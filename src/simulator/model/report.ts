@@ -12,6 +12,8 @@ export type Invariant =
   | 'not-found'
   | 'side-effects'
   | 'no-crash'
+  /** An assertion in the module of `--scenario`. */
+  | 'scenario'
 
 export interface Violation {
   readonly invariant: Invariant
@@ -31,6 +33,11 @@ export class Report {
     const known = this.violations.find((violation) => violation.rule === rule)
     if (known === undefined) this.violations.push({ invariant, rule, cases: [detail] })
     else if (!known.cases.includes(detail)) known.cases.push(detail)
+  }
+
+  withNames({ cases: [first, ...rest], ...violation }: Violation): Violation {
+    const rename = (text: string): string => this.names.replaceIds(text)
+    return { ...violation, cases: [rename(first), ...rest.map(rename)] }
   }
 
   addCrash(error: unknown): void {

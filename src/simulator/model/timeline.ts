@@ -29,6 +29,8 @@ export class Timeline {
   readonly attempts: WriteAttempt[] = []
   /** Faults that have ended. */
   readonly faults: FaultPeriod[] = []
+  /** The number of injected faults. One of them, such as a partition, can affect many hosts. */
+  faultCount = 0
   /** The final result of each write: its first success, or else its last failure. */
   readonly results: Map<Write, WriteAttempt['result']> = new Map()
   readonly #active = new Map<string, Omit<FaultPeriod, 'endMs'>>()

@@ -9,7 +9,7 @@ import type { Violation } from '../model/report.ts'
 import { TimeScale } from './chart.tsx'
 import { ReplicaCharts } from './replica-charts.tsx'
 import { styles } from './styles.ts'
-import { formatSeconds } from './text-report.ts'
+import { formatInterruption, formatSeconds } from './text-report.ts'
 import { TimelineChart } from './timeline-chart.tsx'
 
 export interface ReportInput extends Outcome {
@@ -24,6 +24,7 @@ const Figures: FC<Outcome> = ({ summary }) => {
     summary
   const upperBound = checksPassedMs === null ? 'unknown' : `≤ ${formatSeconds(checksPassedMs)}`
   const figures = {
+    Faults: summary.faults,
     Acknowledged: acknowledged,
     Merged: merged,
     Rejected: rejected,
@@ -64,8 +65,8 @@ const Violations: FC<{ violations: readonly Violation[] }> = ({ violations }) =>
 
 export function renderReport({ title, description, command, ...outcome }: ReportInput): string {
   const scale = new TimeScale(outcome)
-  const { violations } = outcome.summary
-  const hasPassed = violations.length === 0
+  const { violations, interrupted } = outcome.summary
+  const hasPassed = violations.length === 0 && !interrupted
   const page = (
     <html lang="en">
       <head>
@@ -79,14 +80,15 @@ export function renderReport({ title, description, command, ...outcome }: Report
           <h1>
             {title}{' '}
             <span class={hasPassed ? 'acknowledged' : 'violation'}>
-              {hasPassed ? 'Passed' : 'Failed'}
+              {hasPassed ? 'Passed' : interrupted ? 'Interrupted' : 'Failed'}
             </span>
           </h1>
           <p>
             {description} {command !== undefined && <code>{command}</code>}
           </p>
           <Figures {...outcome} />
-          {!hasPassed && <Violations violations={violations} />}
+          {interrupted && formatInterruption(interrupted.unmet).map((line) => <p>{line}</p>)}
+          {violations.length > 0 && <Violations violations={violations} />}
           <TimelineChart {...outcome} scale={scale} />
           <ReplicaCharts {...outcome.recording} scale={scale} />
         </main>

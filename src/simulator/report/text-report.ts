@@ -1,8 +1,9 @@
 /** Formats results for the terminal. */
 
 import { pluralise } from '../../kernel/text.ts'
-import type { Summary, WriteCounts } from '../model/outcome.ts'
+import type { Counts, Summary } from '../model/outcome.ts'
 import type { Plan } from '../model/plan.ts'
+import type { Violation } from '../model/report.ts'
 
 export const formatSeconds = (ms: number): string => `${Number((ms / 1_000).toFixed(1))} s`
 
@@ -10,9 +11,8 @@ export function formatTopology({ nodes, servers, steps, workloads }: Plan): stri
   return `${pluralise(nodes, 'node')}, ${pluralise(servers, 'server')}, ${pluralise(steps.length, 'step')} (${workloads.join(', ')})`
 }
 
-export function sumCounts(runs: readonly WriteCounts[]): WriteCounts {
-  const sum = (field: keyof WriteCounts): number =>
-    runs.reduce((total, run) => total + run[field], 0)
+export function sumCounts(runs: readonly Counts[]): Counts {
+  const sum = (field: keyof Counts): number => runs.reduce((total, run) => total + run[field], 0)
   return {
     acknowledged: sum('acknowledged'),
     merged: sum('merged'),
@@ -20,6 +20,7 @@ export function sumCounts(runs: readonly WriteCounts[]): WriteCounts {
     unavailable: sum('unavailable'),
     lost: sum('lost'),
     undone: sum('undone'),
+    faults: sum('faults'),
   }
 }
 
@@ -30,16 +31,25 @@ export function formatCounts({
   merged,
   lost,
   undone,
-}: WriteCounts): string {
-  return `acknowledged ${acknowledged}, rejected ${rejected} (${unavailable} unavailable), merged ${merged}, lost ${lost}, retractions undone ${undone}`
+  faults,
+}: Counts): string {
+  return `acknowledged ${acknowledged}, rejected ${rejected} (${unavailable} unavailable), merged ${merged}, lost ${lost}, retractions undone ${undone}, faults ${faults}`
+}
+
+export function formatInterruption(unmet: readonly Violation[]): readonly string[] {
+  return [
+    'incomplete: the checks did not finish, so lost writes and undone retractions may be uncounted',
+    ...unmet.map(({ rule, cases }) => `not met yet: ${rule}: ${cases[0]}`),
+  ]
 }
 
 export function formatSummary(summary: Summary): string {
-  const { violations, convergedMs, checksPassedMs } = summary
+  const { violations, convergedMs, checksPassedMs, interrupted } = summary
   const lines = [formatCounts(summary)]
   if (convergedMs !== null)
     lines.push(`replicas converged ${formatSeconds(convergedMs)} after the faults ended`)
-  if (violations.length === 0)
+  if (interrupted) lines.push(...formatInterruption(interrupted.unmet))
+  else if (violations.length === 0)
     lines.push(`ok: every check passed ${formatSeconds(checksPassedMs ?? 0)} after the recovery`)
   for (const { invariant, rule, cases } of violations) {
     lines.push(

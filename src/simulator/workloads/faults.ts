@@ -110,10 +110,10 @@ export const faults: Workload<World> = defineWorkload(weights, ({ world }) => {
       async loseResponses({ choose, server, trace }) {
         const percent = choose.one([10, 30, 60])
         world.noteDisruption(messageLossMs)
-        network.loseMessagesTo(server.name, percent)
+        network.loseMessages('*', server.name, percent)
         trace(`${server.name} loses ${percent} % of Riak's responses`)
         await scheduler.sleep(messageLossMs)
-        network.loseMessagesTo(server.name, 0)
+        network.loseMessages('*', server.name, 0)
       },
       crashNode(actor) {
         const node = actor.choose.one(cluster.members)

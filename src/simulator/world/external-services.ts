@@ -53,7 +53,7 @@ export class ExternalServices {
     return {
       isBlocked: () => Promise.resolve(false),
       post: async (url, content) => {
-        const status = await this.webhookReceivers.get(url)?.(content)
+        const status = await this.webhookReceivers.get(new URL(url).href)?.(content)
         await sleep(clock, responseMs)
         return status ?? { reason: 'the connection was refused', isUnreachable: true }
       },

@@ -27,8 +27,9 @@ export class Network {
   readonly #listeners = new Map<string, Listener>()
   readonly #blocked = new Set<string>()
   readonly #stalled: (() => void)[] = []
-  /** By host: the percentage of the messages to it that are lost. */
+  /** By route. `*` stands for every host. */
   readonly #lossPercent = new Map<string, number>()
+  readonly #delayMs = new Map<string, number>()
 
   constructor(scheduler: Scheduler, random: Random) {
     this.#scheduler = scheduler
@@ -45,17 +46,27 @@ export class Network {
     this.block(otherSide, side)
   }
 
-  loseMessagesTo(host: string, percent: number): void {
-    this.#lossPercent.set(host, percent)
+  /** Either `from` or `to` must be `*`, as in `delayMessages`. */
+  loseMessages(from: string, to: string, percent: number): void {
+    this.#lossPercent.set(routeName(from, to), percent)
   }
 
-  lossPercent(host: string): number {
-    return this.#lossPercent.get(host) ?? 0
+  delayMessages(from: string, to: string, ms: number): void {
+    this.#delayMs.set(routeName(from, to), ms)
+  }
+
+  lossPercent(to: string): number {
+    return this.#lossPercent.get(routeName('*', to)) ?? 0
+  }
+
+  get isDegraded(): boolean {
+    return [...this.#lossPercent.values(), ...this.#delayMs.values()].some((value) => value > 0)
   }
 
   heal(): void {
     this.#blocked.clear()
     this.#lossPercent.clear()
+    this.#delayMs.clear()
     for (const retry of this.#stalled.splice(0)) this.#scheduler.after(1, retry)
   }
 
@@ -91,19 +102,26 @@ export class Network {
   }
 
   #route(from: string, to: string): Route {
-    const name = routeName(from, to)
+    const [name, outgoing, incoming] = [
+      routeName(from, to),
+      routeName(from, '*'),
+      routeName('*', to),
+    ]
+    const lookUp = (values: ReadonlyMap<string, number>): number =>
+      Math.max(values.get(outgoing) ?? 0, values.get(incoming) ?? 0)
     return {
       transmit: (deliver) => {
         const attempt = (): void => {
           if (this.#blocked.has(name)) this.#stalled.push(attempt)
           else deliver()
         }
-        this.#scheduler.after(1 + (this.#random.uint32() % latencyMsMax), attempt)
+        const latencyMs = 1 + (this.#random.uint32() % latencyMsMax)
+        this.#scheduler.after(latencyMs + lookUp(this.#delayMs), attempt)
       },
       admit: (bytes) => {
         this.messages++
         this.checksum = crc32(bytes, (this.checksum ^ this.#scheduler.nowMs) >>> 0)
-        const lossPercent = this.lossPercent(to)
+        const lossPercent = lookUp(this.#lossPercent)
         return lossPercent === 0 || this.#random.uint32() % 100 >= lossPercent
       },
     }

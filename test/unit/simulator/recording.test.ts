@@ -69,6 +69,7 @@ describe("the simulator's recording", () => {
       description: '',
       summary: {
         ...countWrites(new Timeline(), []),
+        faults: 0,
         violations: [],
         checksPassedMs: 1,
         convergedMs: 0,

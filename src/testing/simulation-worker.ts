@@ -1,17 +1,16 @@
 /** A process that runs the plans it is sent. A run blocks its event loop and patches zlib, so it cannot share the CLI's process. */
 
-import type { Plan } from './model/plan.ts'
-import { simulate, type RunOptions, type SimulationOutcome } from './simulation.ts'
+import '../simulator/world/synchronous-zlib.ts'
 
-export interface WorkerResult extends SimulationOutcome {
-  readonly cpuMs: number
-  /** The worker's peak resident memory so far. */
-  readonly peakMemoryMiB: number
-}
+import type { WorkerResult } from '../simulator/cli/worker-process.ts'
+import type { Plan } from '../simulator/model/plan.ts'
+import { simulate, type RunOptions } from '../simulator/simulation.ts'
+import { loadUserScenario } from './user-scenario.ts'
 
 async function run(plan: Plan, options: RunOptions): Promise<WorkerResult> {
   const before = process.cpuUsage()
-  const outcome = await simulate(plan, options)
+  const custom = plan.scenario === undefined ? undefined : await loadUserScenario(plan.scenario)
+  const outcome = await simulate(plan, options, custom)
   const { user, system } = process.cpuUsage(before)
   return {
     ...outcome,

@@ -1,0 +1,22 @@
+/** Shows a test the emails and webhooks that the servers send. */
+
+import { parseUrl } from '../kernel/text.ts'
+import type { World } from '../simulator/world/world.ts'
+import type { Outgoing, SentWebhook } from './types.ts'
+
+export function exposeOutgoing({ services }: World): Outgoing {
+  return {
+    emails: services.emails,
+    receiveWebhooks(url, respond = () => 200) {
+      const href = parseUrl(url)?.href
+      if (href === undefined)
+        throw new TypeError(`receiveWebhooks() takes the URL of a webhook, not "${url}"`)
+      const received: SentWebhook[] = []
+      services.webhookReceivers.set(href, async (webhook) => {
+        received.push(webhook)
+        return respond(webhook)
+      })
+      return received
+    },
+  }
+}

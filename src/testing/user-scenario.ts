@@ -1,0 +1,152 @@
+/** Turns the module of `ringpost simulate --scenario` into a workload, with the checks of `assertInvariants`. */
+
+import { pathToFileURL } from 'node:url'
+
+import { assert, StoreError } from '../kernel/errors.ts'
+import {
+  classifyStatus,
+  toFailedDelivery,
+  type Actor,
+  type Delivery,
+} from '../simulator/clients/actor.ts'
+import type { Client } from '../simulator/clients/client.ts'
+import { Write } from '../simulator/model/history.ts'
+import { loadScenario, type ScenarioFunction } from '../simulator/scenario-file.ts'
+import type { CustomWorkload } from '../simulator/simulation.ts'
+import { checkHomePage, verifyIndexes } from '../simulator/workloads/maintenance.ts'
+import type { Fixture, WorkloadRun } from '../simulator/workloads/workload.ts'
+import { blogUrl, ServerDown, type Server } from '../simulator/world/system.ts'
+import type { World } from '../simulator/world/world.ts'
+import { exposeOutgoing } from './outgoing.ts'
+import { createTestServer } from './server.ts'
+import type { CallDriver } from './time-driver.ts'
+import type { ScenarioContext, StepContext } from './types.ts'
+import { WriteRecorder } from './write-recorder.ts'
+
+const functionMsMax = 120_000
+/** The calls that the summary and the report count as writes. */
+const writePattern = /^(?:POST|PUT|PATCH|DELETE) |\.(?:create|save|add|edit|moderate|change|erase)/
+
+const directDriver: CallDriver = { isStopped: false, call: (_describe, work) => work() }
+
+const isFailedRequest = (error: unknown): boolean =>
+  error instanceof ServerDown || error instanceof StoreError
+
+function describeResult(value: unknown): Delivery<never> {
+  if (value instanceof Response) {
+    const isMerged = (value.headers.get('ringpost-merge') ?? 'none') !== 'none'
+    return { result: classifyStatus(value.status, isMerged), detail: String(value.status) }
+  }
+  if (value === undefined) return { result: 'rejected', detail: 'not found' }
+  const merge = value instanceof Object && 'merge' in value ? String(value.merge) : 'none'
+  return merge === 'none'
+    ? { result: 'acknowledged', detail: 'ok' }
+    : { result: 'merged', detail: merge }
+}
+
+/** Adds a step's calls to the trace and the timeline. */
+function createRecordingDriver(actor: Actor, server: Server): CallDriver {
+  return {
+    isStopped: false,
+    async call(describe, work) {
+      const startMs = actor.world.scheduler.nowMs
+      const pending = work()
+      const { result, detail } = await pending.then(describeResult, toFailedDelivery)
+      const line = `${describe()} → ${detail}`
+      actor.trace(line)
+      if (writePattern.test(describe()))
+        actor.recordAttempt(new Write(actor.label), server, { startMs, result, detail: line })
+      return pending
+    },
+  }
+}
+
+function createContext(
+  { world, token }: Fixture<World>,
+  client: Client,
+  createDriver: (server: Server) => CallDriver = () => directDriver,
+): ScenarioContext {
+  const secret = token['authorization']?.replace('Bearer ', '') ?? ''
+  const servers = world.servers.map((each) =>
+    createTestServer(each, createDriver(each), secret, blogUrl),
+  )
+  const server = servers.find(({ name }) => name === client.server.name)
+  assert(server !== undefined, 'the client uses a server of this world')
+  return { ...exposeOutgoing(world), server, servers, sleep: (ms) => world.scheduler.sleep(ms) }
+}
+
+function createStepContext(fixture: Fixture<World>, actor: Actor): StepContext {
+  return {
+    ...createContext(fixture, actor, (server) => createRecordingDriver(actor, server)),
+    word: actor.word,
+    random: () => actor.choose.below(2 ** 32) / 2 ** 32,
+  }
+}
+
+function runWithTimeout({ scheduler }: World, work: () => unknown): Promise<unknown> {
+  return new Promise((resolve, reject) => {
+    const message = `timed out after ${functionMsMax / 1_000} virtual seconds. A scenario cannot await real timers or I/O; use sleep() and server.fetch()`
+    scheduler.after(functionMsMax, () => reject(new Error(message)))
+    Promise.resolve().then(work).then(resolve, reject)
+  })
+}
+
+/** The rest of the stack is omitted, because its paths would make the trace hash depend on the machine. */
+function describeError(error: unknown, file: string): string {
+  const frames =
+    error instanceof Error ? error.stack?.split(pathToFileURL(file).href)[1] : undefined
+  const line = /^\?\d+:(\d+)/.exec(frames ?? '')?.[1]
+  return line === undefined ? String(error) : `line ${line}: ${String(error)}`
+}
+
+export async function loadUserScenario(file: string): Promise<CustomWorkload> {
+  const { setUp, operations, check } = await loadScenario(file)
+
+  async function start(fixture: Fixture<World>, recorder: WriteRecorder): Promise<WorkloadRun> {
+    const { world, client } = fixture
+    const state = await runWithTimeout(world, () => setUp?.(createContext(fixture, client)))
+    const call = async (
+      name: string,
+      { report }: Client,
+      label: string,
+      work: () => unknown,
+    ): Promise<void> => {
+      await runWithTimeout(world, work).catch((error: unknown) => {
+        // The runner tolerates these during faults, and reports them afterwards.
+        if (isFailedRequest(error)) throw error
+        report.require(
+          false,
+          'scenario',
+          `${name}() passes`,
+          `${label} ${describeError(error, file)}`,
+        )
+      })
+    }
+    const toOperation = (name: string, run: ScenarioFunction) => (actor: Actor) =>
+      call(name, actor, actor.label, () => run(createStepContext(fixture, actor), state))
+    return {
+      operations: Object.fromEntries(
+        Object.entries(operations).map(([name, run]) => [name, toOperation(name, run)]),
+      ),
+      async check(observer) {
+        await call('check', observer, observer.server.name, () =>
+          check?.(createContext(fixture, observer), state),
+        )
+        for (const builtIn of [...recorder.checks(), checkHomePage, verifyIndexes])
+          await builtIn(observer)
+      },
+    }
+  }
+
+  return (world, names) => {
+    const recorder = new WriteRecorder(world, {
+      // In a simulation, `#1` is a step.
+      label: () => `the write at ${(world.scheduler.nowMs / 1_000).toFixed(3)} s`,
+      onCreate: ({ id, slug }) => names.add(id, slug),
+    })
+    return {
+      onOpen: (blog, server) => recorder.attach(blog, server),
+      setUp: (fixture) => start(fixture, recorder),
+    }
+  }
+}
