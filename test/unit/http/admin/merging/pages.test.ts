@@ -123,7 +123,7 @@ describe('open conflicts', () => {
   test('can be resolved if the hidden revision is permanently lost', async () => {
     const { riak, hooks, post, at, resolve } = await createUncachedConflict()
     hooks.beforeGet = undefined
-    await riak.delete(at, { vclock: (await riak.get(at))!.vclock })
+    await riak.delete(at)
     const [listed] = (await blog.posts.conflicts(post.id))!
     expect(listed!.hidden.isUnreadable).toBe(true)
     expect(await resolve(listed!.id)).toEqual([])
