@@ -32,6 +32,8 @@ export interface CommentSender extends CommentVisitor {
   readonly traps: CommentTraps
   /** The text of a stored comment was edited. */
   readonly isEdit?: boolean
+  /** Whether this comment must wait for a moderator even if it passes the check. */
+  readonly mustHold?: boolean
 }
 
 export interface SpamClassification {
@@ -80,7 +82,7 @@ export function createSpamClassifier(options: SpamClassifierOptions): SpamClassi
 
   return {
     async judge(input, sender) {
-      const mustHold = options.mustHold?.() === true
+      const mustHold = sender.mustHold === true || options.mustHold?.() === true
       const result = await runCheck(input, sender)
       const would = chooseStatus(result, sender)
       const isLogOnly = mode === 'log' && !sender.traps.honeypot

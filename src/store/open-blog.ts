@@ -375,6 +375,7 @@ export function assembleBlog(options: BlogOptions): Blog {
     spamReport: () => counter.read(),
     settings: settings.settings,
     changeSettings: settings.changeSettings,
+    hasConfiguredOrigins: settings.hasConfiguredOrigins,
     tagRedirects: settings.tagRedirects,
     addTagRedirects: settings.addTagRedirects,
     onChange: (listener, { poll = true } = {}) => (poll ? changes.watch : onChange)(listener),

@@ -14,7 +14,7 @@ import type { AppContext } from '../context/app-context.ts'
 import { renderCommentMarkdown } from '../markdown/markdown.ts'
 import { WebError, describeError, requireFound, isStoreOutage } from '../request/problem.ts'
 import { identifySender, type RateLimit } from '../request/sender.ts'
-import { requireCommentOrigin } from './cors.ts'
+import { checkCommentOrigin } from './cors.ts'
 import {
   endpoint,
   hasScope,
@@ -169,7 +169,7 @@ async function addComment(
 ): Promise<Reply<CommentJson>> {
   const { blog, config } = web
   const isTrusted = hasScope(caller, 'write')
-  if (!caller) await requireCommentOrigin(web, c.req.raw.headers)
+  const mustHold = !caller && (await checkCommentOrigin(web, c.req.raw.headers)) === 'hold'
   const sender = identifySender(c, config.trustProxy)
   if (!isTrusted) {
     const wait = rateLimit.take(sender.addressGroup)
@@ -188,6 +188,7 @@ async function addComment(
       ? { verdict: 'approved' as const }
       : await web.spam.judge(input, {
           ...sender,
+          mustHold,
           postId,
           permalink: web.links.absolute(post === undefined ? '/' : postPath(post)),
           traps: { honeypot: (honeypot ?? '') !== '', stamp: 'exempt' },

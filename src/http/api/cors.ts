@@ -28,13 +28,22 @@ async function isCommentOrigin({ layoutCache }: AppContext, origin: string): Pro
   return commentOrigins.includes(origin) || !layoutCache.hasSettings()
 }
 
-/** Browsers cache preflights, so the request itself is checked too. @throws WebError BLOG_CROSS_SITE */
-export async function requireCommentOrigin(web: AppContext, headers: Headers): Promise<void> {
+/**
+ * Browsers cache preflights, and proxies skip them, so the request itself is checked too.
+ *
+ * @returns `hold` if the comment must wait for a moderator. @throws WebError BLOG_CROSS_SITE
+ */
+export async function checkCommentOrigin(
+  web: AppContext,
+  headers: Headers,
+): Promise<'allow' | 'hold'> {
   const origin = headers.get('origin')
-  if (origin === null || (await isCommentOrigin(web, origin))) return
+  if (origin === null || (await isCommentOrigin(web, origin))) return 'allow'
   try {
     checkSameSite(headers, web.links.origin)
+    return 'allow'
   } catch {
+    if (!web.blog.hasConfiguredOrigins()) return 'hold'
     throw new WebError(
       'BLOG_CROSS_SITE',
       'This blog does not accept comments from this origin. An administrator can add it to the commentOrigins setting.',

@@ -455,6 +455,8 @@ export interface Blog {
     by: string,
     options?: SettingsOptions,
   ): Promise<SiteSettings>
+  /** Whether `commentOrigins` has ever had an entry, according to the settings that were read last. */
+  hasConfiguredOrigins(): boolean
   /** Redirects for imported tags, from the last segment of the old URL to the tag key. */
   tagRedirects(): Promise<ReadonlyMap<string, string>>
   /** Adds tag redirects, up to a fixed limit. Existing ones change only with `replace`. */

@@ -66,7 +66,7 @@ const defaultSettings = (site: string): SiteSettings => ({
 
 export interface StoredSite extends Pick<
   Blog,
-  'settings' | 'changeSettings' | 'tagRedirects' | 'addTagRedirects'
+  'settings' | 'changeSettings' | 'hasConfiguredOrigins' | 'tagRedirects' | 'addTagRedirects'
 > {
   /** Everything that this server has read or written. */
   lastSeen(): SiteValue
@@ -212,6 +212,7 @@ export function openSite(
       const checked = checkSettings(wanted, clock.nowMs())
       return queue.run(`${sites.type}/${settingsKey}`, () => change(checked, by, options))
     },
+    hasConfiguredOrigins: () => last.commentOrigins !== undefined,
     async tagRedirects() {
       await read()
       return cachedTagRedirects()

@@ -1,18 +1,19 @@
 import { describe, expect, test, vi } from 'vitest'
 
 import { OperationError } from '../../../../src/kernel/errors.ts'
+import { scriptedCheck } from '../../../support/spam-checks.ts'
 import { openTestApp } from '../../../support/test-app.ts'
 
 const origin = 'https://www.example.org'
 const comment = { author: 'Ada', body: 'Hello' }
 const allowedOrigin = ({ headers }: Response) => headers.get('access-control-allow-origin')
 
-async function openBlog() {
-  const app = openTestApp()
+async function openBlog(origins = [origin], options?: Parameters<typeof openTestApp>[0]) {
+  const app = openTestApp(options)
   app.blog.addToken('A', 'admin')
   const setOrigins = (commentOrigins: string[]) =>
     app.send('PATCH', '/api/settings', { commentOrigins }, { token: 'A' })
-  await setOrigins([origin])
+  await setOrigins(origins)
   const { post } = await app.blog.posts.create(
     { title: 'Hi', body: '', status: 'published' },
     { by: 'ann' },
@@ -62,6 +63,18 @@ test('preflights allow reads from anywhere, comments from listed origins, and no
 })
 
 describe('commentOrigins', () => {
+  test('a forwarded comment is held for moderation until an origin is configured', async () => {
+    const spam = { check: scriptedCheck(), mode: 'act' } as const
+    const { path, send, preflight, setOrigins } = await openBlog([], { spam })
+    expect(allowedOrigin(await preflight('POST', path))).toBeNull()
+    expect(await (await send('POST', path, comment)).json()).toMatchObject({ status: 'pending' })
+    await setOrigins([origin])
+    expect((await send('POST', path, { ...comment, body: 'Listed' })).status).toBe(201)
+    expect((await send('POST', path, comment, { origin: 'https://other.example' })).status).toBe(
+      403,
+    )
+  })
+
   test('a removed origin is rejected even if the browser skips the preflight', async () => {
     const { path, send, setOrigins } = await openBlog()
     expect((await send('POST', path, comment)).status).toBe(202)
