@@ -18,7 +18,7 @@ import {
   type Caller,
   type Endpoint,
 } from './endpoint.ts'
-import { savedFields, autosaveFields } from './post-schemas.ts'
+import { savedFields, autosaveFields, lenientFields } from './post-schemas.ts'
 import { defineResponse, idSchema, nextSchema, defineRequest, timeSchema } from './schema-names.ts'
 
 const hashes = (description: string): z.ZodExactOptional<z.ZodArray<z.ZodString>> =>
@@ -145,6 +145,7 @@ export const draftEndpoints: readonly Endpoint[] = [
     scope: 'write',
     query: z.object({ ...authorQuery, ...writeQuorumParams }),
     body: autosaveSchema,
+    lenient: lenientFields.map((name) => `fields.${name}`),
     response: draftSchema,
     statuses: { 200: 'All current autosave versions.' },
     errorCodes: ['BLOG_TOO_LARGE'],

@@ -47,6 +47,8 @@ interface EndpointMetadata {
   readonly errorCodes?: readonly ErrorCode[]
   /** Whether the body is a file, either raw or multipart. */
   readonly takesFile?: true
+  /** Optional parameters or fields that are ignored if they are invalid. See `IgnoredInput.parse`. */
+  readonly lenient?: readonly string[]
 }
 
 export interface Endpoint extends EndpointMetadata {
@@ -113,11 +115,12 @@ export function endpoint<S extends Scope | 'none', Q = object, B = never, A = ne
         parameters.map(([name]) => name),
         parameterNames,
       )
+      const firstValues = Object.fromEntries(parameters.toReversed())
       const request = {
         web,
         c,
         caller: caller as ApiRequest<Q, B, S>['caller'],
-        query: parseQuery(query, parameters),
+        query: requireValidQuery(ignored.parse(query, firstValues, definition.lenient)),
         param: (name: string) => c.req.param(name) ?? '',
         id: () => requireFound(/^[0-9A-Za-z_-]{1,64}$/.exec(request.param('id'))?.[0]),
         body: async (bytesMax: number = limits.requestBytesMax) =>
@@ -152,9 +155,8 @@ function readParameters(url: string): readonly [string, string][] {
   return at === -1 ? [] : [...new URLSearchParams(url.slice(at + 1))]
 }
 
-/** If a parameter is repeated, its first value is used. @throws WebError BLOG_BAD_PARAMETER */
-function parseQuery<T>(schema: z.ZodType<T>, parameters: readonly [string, string][]): T {
-  const result = schema.safeParse(Object.fromEntries(parameters.toReversed()))
+/** @throws WebError BLOG_BAD_PARAMETER */
+function requireValidQuery<T>(result: z.ZodSafeParseResult<T>): T {
   if (result.success) return result.data
   const messages = result.error.issues.map(({ message }) => message)
   throw new WebError('BLOG_BAD_PARAMETER', [...new Set(messages)].join(' '))
@@ -162,7 +164,7 @@ function parseQuery<T>(schema: z.ZodType<T>, parameters: readonly [string, strin
 
 /** @throws InvalidInputError */
 function parseBody<Q, B, A, S>(
-  { id, at, body, response, headers = [] }: Definition<Q, B, A, S>,
+  { id, at, body, response, lenient, headers = [] }: Definition<Q, B, A, S>,
   sent: Readonly<Record<string, unknown>>,
   ignored: IgnoredInput,
 ): B {
@@ -171,7 +173,7 @@ function parseBody<Q, B, A, S>(
   // A PATCH of other fields leaves the stored body intact.
   const keepsBody = at.startsWith('PATCH') && fields.some((name) => name in sent)
   if (fields.includes('body') && !keepsBody) rejectMisnamedBody(sent)
-  const parsed = validateBody(body, sent)
+  const parsed = requireValidBody(ignored.parse(body, sent, lenient))
   // A client may save a resource as it read it, including the read-only fields.
   const isRoundTrip = headers.includes('If-Match') && ('id' in sent || 'revision' in sent)
   ignored.checkFields(sent, parsed, isRoundTrip ? listFieldNames(response) : [])
@@ -179,10 +181,7 @@ function parseBody<Q, B, A, S>(
 }
 
 /** @throws InvalidInputError naming each field. */
-function validateBody<T>(schema: z.ZodType<T>, value: unknown): T {
-  const result = schema.safeParse(value, {
-    error: ({ input }) => (input === undefined ? 'is missing' : undefined),
-  })
+function requireValidBody<T>(result: z.ZodSafeParseResult<T>): T {
   if (result.success) return result.data
   throw new InvalidInputError(
     result.error.issues.flatMap((issue) =>

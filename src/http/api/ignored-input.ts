@@ -12,6 +12,12 @@ const nameCharsMax = 64
 /** By default, nginx responds with 502 if the upstream headers exceed 4 kB in total. */
 const headerCharsMax = 1_024
 
+/** Ignoring a misspelt value of these would weaken a quorum or send email, so only an unset value is ignored. */
+const safeguards: ReadonlySet<string> = new Set(['pr', 'pw', 'webOnly'])
+const unsetValues: ReadonlySet<unknown> = new Set([null, '', '0'])
+
+type Input = Readonly<Record<string, unknown>>
+
 /** Collects the ignored names of one request. Under `Prefer: handling=strict`, adding any throws instead. */
 export class IgnoredInput {
   readonly #isStrict: boolean
@@ -49,11 +55,46 @@ export class IgnoredInput {
     for (const name of names) this.#names.add(name)
   }
 
+  /**
+   * Earlier releases ignored the names that they did not know, so existing clients may send any value under a newer name.
+   * Unless handling is strict, such a value is dropped and reported if it is invalid.
+   *
+   * @param lenient - the paths of those names. A refinement can also set `params.isIgnorable`.
+   */
+  parse<T>(
+    schema: z.ZodType<T>,
+    sent: Input,
+    lenient: readonly string[] = [],
+  ): z.ZodSafeParseResult<T> {
+    const result = schema.safeParse(sent, {
+      error: ({ input }) => (input === undefined ? 'is missing' : undefined),
+    })
+    if (result.success || this.#isStrict) return result
+    const ignorable = result.error.issues.find((issue) => {
+      const name = issue.path.join('.')
+      if (safeguards.has(name)) return unsetValues.has(sent[name])
+      return (
+        lenient.includes(name) ||
+        (issue.code === 'custom' && issue.params?.['isIgnorable'] === true)
+      )
+    })
+    if (ignorable === undefined) return result
+    this.#names.add(ignorable.path.join('.'))
+    return this.parse(schema, omitPath(sent, ignorable.path), lenient)
+  }
+
   report(response: Response): Response {
     if (this.#isStrict) response.headers.set('preference-applied', 'handling=strict')
     if (this.#names.size > 0) response.headers.set('ringpost-ignored', formatNames(this.#names))
     return response
   }
+}
+
+function omitPath(input: Input, [first, ...rest]: readonly PropertyKey[]): Input {
+  const { [String(first)]: value, ...others } = input
+  return rest.length > 0 && isJsonObject(value)
+    ? { ...others, [String(first)]: omitPath(value, rest) }
+    : others
 }
 
 /** @returns paths such as `relations.0.note`. */
@@ -103,7 +144,7 @@ const bodyAliases = [
 /** Rejects a request in another platform's format, whose content would be lost. @throws InvalidInputError */
 export function rejectMisnamedBody(sent: Readonly<Record<string, unknown>>): void {
   if (sent['body'] !== undefined) return
-  const alias = bodyAliases.find((name) => sent[name] !== undefined)
+  const alias = bodyAliases.find((name) => (sent[name] ?? '') !== '')
   if (alias !== undefined) {
     const message = `is missing. Send Markdown or HTML in "body" instead of "${alias}"`
     throw new InvalidInputError([{ field: 'body', message }])

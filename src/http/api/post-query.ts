@@ -5,7 +5,6 @@ import { z } from 'zod'
 import { dateOrders, type DateOrder } from '../../../buckets/posts/content-index.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { PostQuery } from '../../store/blog/blog.ts'
-import { WebError } from '../request/problem.ts'
 import { paging, readQuorumParams, type Paging } from './endpoint.ts'
 import { postJsonFieldNames } from './post-schemas.ts'
 
@@ -100,10 +99,16 @@ const listParams = {
   ...readParams,
 }
 
+/** The parameters that earlier releases ignored. */
+export const lenientParams: readonly string[] = [
+  ...['slug', 'tag', 'author', 'type', 'from', 'before', 'order'],
+  ...['fields', 'include', 'urls'],
+]
+
 export const postReadQuery: z.ZodType<PostReadQuery> = z.object(readParams)
 export const taggedPostsQuery: z.ZodType<PostListQuery> = z.object(listParams)
 
-export const postListQuery: z.ZodType<PostListQuery> = z.object({
+const allListParams = z.object({
   slug: textFilter('slug', 'A current or former slug. Finds one post or page, even if unlisted.'),
   tag: textFilter('tag', 'A current or former tag name or key. `a,b` matches either tag.'),
   ...listParams,
@@ -130,24 +135,26 @@ export const postListQuery: z.ZodType<PostListQuery> = z.object({
     .exactOptional(),
 })
 
-/** @throws WebError BLOG_BAD_PARAMETER for a combination that no index can serve. */
+/** Also finds the combinations that no index can serve. */
+export const postListQuery: z.ZodType<PostListQuery> = allListParams.superRefine(
+  ({ status, order, find, by, author }, context) => {
+    const ignore = (name: string, message: string): void => {
+      context.addIssue({ code: 'custom', path: [name], message, params: { isIgnorable: true } })
+    }
+    if (status && order)
+      ignore('order', 'order cannot be combined with status. Omit status to sort by date.')
+    if (!status && find)
+      ignore('find', 'find requires status. To search public posts, use /api/search?q=.')
+    if (!status && by && author) ignore('by', 'Without status, send either author or by.')
+  },
+)
+
 export function toStoreQuery(query: PostListQuery): PostQuery {
-  const reject = (detail: string): never => {
-    throw new WebError('BLOG_BAD_PARAMETER', detail)
-  }
-  const { status, author, by = '', find = '' } = query
+  const { status, author, by = '' } = query
   const [fromMs, beforeMs] = [query.from, query.before].map((date) =>
     date === undefined ? undefined : Date.parse(date),
   )
-  if ((fromMs ?? -Infinity) >= (beforeMs ?? Infinity)) {
-    reject('The date range is empty: from is inclusive and before is exclusive.')
-  }
   const order = query.order === 'desc' ? 'newest' : query.order === 'asc' ? 'oldest' : query.order
-  if (status !== undefined) {
-    if (query.order) reject('order cannot be combined with status. Omit status to sort by date.')
-    return { ...query, order, fromMs, beforeMs }
-  }
-  if (find !== '') reject('find requires status. To search public posts, use /api/search?q=.')
-  if (by !== '' && author !== undefined) reject('Without status, send either author or by.')
+  if (status !== undefined) return { ...query, order, fromMs, beforeMs }
   return { ...query, order, fromMs, beforeMs, author: by === '' ? author : by }
 }

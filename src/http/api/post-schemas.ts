@@ -18,8 +18,10 @@ import type { EditableFields } from '../../../buckets/post-fields.ts'
 import type { OpenConflict, PostFields } from '../../../buckets/posts/schema.ts'
 import type { Relation } from '../../../buckets/relations.ts'
 import { tagDisplayNames, type Tagged } from '../../../buckets/names.ts'
+import { InvalidInputError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { DeliveryRecord, PostInput, PostView, PostEntry } from '../../store/blog/blog.ts'
+import { checkPostInput } from '../../store/blog/post-input.ts'
 import type { AppContext } from '../context/app-context.ts'
 import { resolveRelativeUrls } from '../markdown/html-fragments.ts'
 import { findCoverUrl } from '../pages/covers.ts'
@@ -116,7 +118,26 @@ const writable = {
 } satisfies { readonly [Name in Exclude<keyof EditableFields, 'aliases'>]: z.ZodType }
 
 const { title, body, ...others } = writable
-const optionalFields = optional(others)
+
+/** The fields that earlier releases ignored. */
+export const lenientFields: readonly string[] = ['author', 'language', 'math']
+
+/** Runs the store's validation early, so that an invalid value can be ignored. */
+const withStoreCheck = (name: 'author' | 'language'): z.ZodString =>
+  writable[name].superRefine((value, context) => {
+    try {
+      checkPostInput({ [name]: value }, 'change')
+    } catch (error) {
+      if (!(error instanceof InvalidInputError)) throw error
+      for (const { message } of error.issues) context.addIssue(message)
+    }
+  })
+
+const optionalFields = optional({
+  ...others,
+  author: withStoreCheck('author'),
+  language: withStoreCheck('language'),
+})
 
 export type PostRequestBody = Omit<PostInput, 'aliases'>
 export type SaveRequestBody = PostRequestBody & { readonly resolves?: readonly string[] }
@@ -146,7 +167,7 @@ export const postChangeSchema: z.ZodType<SaveRequestBody> = defineRequest(
   { ...changes, webOnly, resolves },
 )
 
-export const autosaveFields: z.ZodType<PostRequestBody> = z.object(changes)
+export const autosaveFields: z.ZodType<PostRequestBody> = z.object(optional(writable))
 
 /** A post without its body. */
 export interface PostEntryJson extends Required<Omit<PostEntry, 'carries' | 'publishedAt'>> {

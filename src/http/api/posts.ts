@@ -20,9 +20,10 @@ import {
 } from './endpoint.ts'
 import type { ApiRequest, Caller, Endpoint, Reply } from './endpoint.ts'
 import { listPosts } from './post-list.ts'
-import { postListQuery, postReadQuery, splitFieldNames } from './post-query.ts'
+import { lenientParams, postListQuery, postReadQuery, splitFieldNames } from './post-query.ts'
 import {
   deliverySchema,
+  lenientFields,
   newPostSchema,
   postChangeSchema,
   postSchema,
@@ -117,6 +118,7 @@ async function withValidatedData(
 const saveOptions = {
   scope: 'write',
   headers: ['If-Match'],
+  lenient: lenientFields,
   query: z.object(writeQuorumParams),
   response: postSchema,
   statuses: { 200: 'The saved post, merged with any concurrent changes.' },
@@ -139,6 +141,7 @@ export const postEndpoints: readonly Endpoint[] = [
       'Without `status`, it lists public posts, newest first, and a token makes no difference. A post must match every filter.',
     scope: 'none',
     query: postListQuery,
+    lenient: lenientParams,
     response: postsSchema,
     statuses: { 200: 'A page of posts. It may be shorter than `limit`; continue with `next`.' },
     async run({ web, c, caller, query }) {
@@ -155,6 +158,7 @@ export const postEndpoints: readonly Endpoint[] = [
     headers: ['Idempotency-Key'],
     query: z.object(writeQuorumParams),
     body: newPostSchema,
+    lenient: lenientFields,
     response: postSchema,
     statuses: {
       201: 'The new post. A retry with the same idempotency key gets the same response.',
@@ -180,6 +184,7 @@ export const postEndpoints: readonly Endpoint[] = [
     scope: 'none',
     headers: ['If-None-Match'],
     query: postReadQuery,
+    lenient: lenientParams,
     response: postSchema,
     statuses: { 200: 'The post.', 304: 'The post still matches `If-None-Match`.' },
     responseHeaders: ['ETag'],

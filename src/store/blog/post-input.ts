@@ -60,7 +60,9 @@ const editableChecks: Checks<EditableFields> = {
   status: (issues, value, name) => issues.choice(name, value, ['draft', 'published', 'deleted']),
   kind: (issues, value, name) => issues.choice(name, value, ['post', 'page']),
   author: line(limits.authorCharsMax),
-  language: (issues, value) => (value === '' ? '' : checkLanguage(issues, value)),
+  // Programs that predate this field may pass null.
+  language: (issues, value) =>
+    typeof value === 'string' ? value && checkLanguage(issues, value) : undefined,
   publishedAt: (issues, value, name) => issues.time(name, value),
   type: line(limits.tagCharsMax),
   // The content type's schema is applied by callers that know the types (`custom-fields.ts`).

@@ -137,3 +137,32 @@ describe('Prefer: handling=strict', () => {
     expect(readPreference(header, 'handling')).toBe(expected)
   })
 })
+
+test.each([
+  ['author', null],
+  ['author', { name: 'Bo' }],
+  ['language', null],
+  ['language', 'British English'],
+  ['math', 'katex'],
+  ['webOnly', null],
+])('%s: %j is ignored and reported, unless handling is strict', async (name, value) => {
+  const app = openTestApp()
+  app.blog.addToken('W', 'write')
+  const stored = { author: 'Ann', language: 'de', math: true, webOnly: true }
+  const { post } = await app.blog.posts.create({ title: 'Old', ...stored }, { by: 'ann' })
+  const fields = { title: 'New', body: '', [name]: value }
+  const send = (method: string, path: string, body: object, prefer = '') =>
+    app.send(method, `/api/posts${path}`, body, {
+      token: 'W',
+      headers: { 'if-match': '*', prefer },
+    })
+  for (const method of ['PUT', 'PATCH']) {
+    const response = await send(method, `/${post.id}`, fields)
+    expect(response.headers.get('ringpost-ignored')).toBe(name)
+    expect(await response.json()).toMatchObject({ title: 'New', ...stored })
+  }
+  expect((await send('PUT', `/${post.id}/draft`, { fields })).status).toBe(200)
+  expect((await send('POST', '', fields)).status).toBe(201)
+  expect((await send('POST', '', fields, 'handling=strict')).status).toBe(422)
+  expect((await send('POST', '', { ...fields, webOnly: 'yes' })).status).toBe(422)
+})

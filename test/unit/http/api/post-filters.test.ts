@@ -80,13 +80,37 @@ describe('post filters', () => {
   })
 
   test.each([
-    ['status=draft&order=oldest', 'order cannot be combined'],
-    ['find=soup', '/api/search'],
-    ['by=a&author=b', 'either author or by'],
-    ['slug=', 'slug must have'],
-    ['from=2020-02-30', 'from must be a date'],
-    ['from=2020-01-02&before=2020-01-02', 'range is empty'],
-    ['fields=title,content', 'excerpt'],
+    ['status=draft', 'order=oldest', 'order cannot be combined'],
+    ['', 'order=date', 'order must be'],
+    ['', 'find=soup', '/api/search'],
+    ['author=bo', 'by=a', 'either author or by'],
+    ['by=bo', 'author=', 'author must have'],
+    ['', 'slug=', 'slug must have'],
+    ['', 'tag=', 'tag must have'],
+    ['', 'pr=0', 'pr must be'],
+    ['', 'from=2020-02-30', 'from must be a date'],
+    ['', 'fields=title,content', 'excerpt'],
+  ])('?%s ignores and reports %s, unless handling is strict', async (valid, invalid, detail) => {
+    const list = (query: string, prefer = '') =>
+      site.request(`/api/posts?${query}`, { headers: { ...site.auth, prefer } })
+    const lenient = await list(`${valid}&${invalid}`)
+    expect(lenient.headers.get('ringpost-ignored')).toBe(invalid.split('=')[0])
+    expect(await lenient.json()).toEqual(await (await list(valid)).json())
+    const strict = await list(`${valid}&${invalid}`, 'handling=strict')
+    expect([strict.status, await strict.text()]).toEqual([400, expect.stringContaining(detail)])
+  })
+
+  test.each(['', '&kind=page', '&status=published'])(
+    'an empty date range%s matches no post',
+    async (filter) => {
+      for (const from of ['2020-01-02', '2020-01-05'])
+        expect(await site.walk(`from=${from}&before=2020-01-02${filter}`)).toEqual([])
+    },
+  )
+
+  test.each([
+    ['tag=&kind=note', 'kind must be'],
+    ['pr=most', 'pr must be'],
     ['kind=page&cursor=zzz~1', 'zzz'],
   ])('?%s is rejected with an explanation', async (query, detail) => {
     const response = await site.request(`/api/posts?${query}`, { headers: site.auth })
