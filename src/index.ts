@@ -38,8 +38,8 @@ type Port = 'clock' | 'random' | 'log' | 'passwords'
 type WithOptionalPorts<T> = Omit<T, Port> & Partial<Pick<T, Port & keyof T>>
 type ClientOptions = WithOptionalPorts<ConnectOptions> & DeprecatedConnectOptions
 type OpenOptions = WithOptionalPorts<BlogOptions> & DeprecatedBlogOptions
-type AppConfig = Omit<AppDeps['config'], 'trustProxy'> &
-  Partial<Pick<AppDeps['config'], 'trustProxy'>>
+type AppConfig = Omit<AppDeps['config'], 'trustProxy' | 'secret'> &
+  Partial<Pick<AppDeps['config'], 'trustProxy'>> & { readonly secret: string | Uint8Array }
 type AppOptions = WithOptionalPorts<Omit<AppDeps, 'config'>> & {
   readonly config: AppConfig
 } & DeprecatedAppOptions
@@ -71,13 +71,13 @@ export function openBlog({ dice, beside, ...options }: OpenOptions): Promise<Blo
 
 /**
  * @returns an app for any `fetch`-based server, designed for @hono/node-server.
- * @throws TypeError if `blog` or `config` is invalid.
+ * @throws TypeError if `blog` or `config.publicUrl` is invalid.
  */
 export function createApp(options: AppOptions): BlogApp {
   // oxlint-disable-next-line typescript/no-unnecessary-condition -- JavaScript callers can pass anything.
   if (options?.blog?.posts === undefined)
     throw new TypeError('createApp: blog must be the result of `await openBlog({ riak, site })`')
   const { beside, ...deps } = options
-  const config = checkConfig(deps.config, deps.log ?? log)
+  const config = checkConfig(deps.config, deps.log ?? log, random)
   return appOf({ clock, log, firstApp: beside, ...deps, config })
 }

@@ -1,63 +1,75 @@
-/** Validates the config that a program passes to `createApp`, so that a mistake fails at startup and not in a request. */
+/** Validates the config that a program passes to `createApp`, so that a mistake is reported at startup and not in a request. */
 
+import { KeyObject } from 'node:crypto'
 import { z } from 'zod'
 
-import type { Log } from '../../kernel/ports.ts'
+import type { Log, Random } from '../../kernel/ports.ts'
 import { parseUrl } from '../../kernel/text.ts'
 import type { HttpConfig, SetupOffer } from './app-context.ts'
 
 const secretCharsMin = 32
+const urlAdvice = 'must be the URL of the blog, such as "https://blog.example"'
 
-function isBaseUrl(text: string): boolean {
-  return /^https?:\/\/[^\s?#@]+$/i.test(text) && parseUrl(text) !== undefined
+/** Binary keys stay binary: no string gives the same signatures, so converting one would invalidate links already sent. */
+function readSecret(value: unknown): string | Uint8Array {
+  if (value instanceof KeyObject) return value.export()
+  if (value instanceof ArrayBuffer) return Buffer.from(value)
+  return typeof value === 'string' || value instanceof Uint8Array ? value : ''
 }
 
-const configSchema = z.object(
-  {
-    publicUrl: z
-      .custom<string>(
-        (value) => typeof value === 'string' && isBaseUrl(value),
-        'must be the URL of the blog, such as "https://blog.example"',
-      )
-      .transform((url) => url.replace(/\/+$/, '')),
-    secret: z
-      .string(
-        'must be a random string that all servers share; generate one with: openssl rand -hex 32',
-      )
-      .min(1),
-    trustProxy: z.coerce
-      .number('must be the number of reverse proxies in front of the app, such as 0 or 1')
-      .int()
-      .min(0)
-      .default(0),
-    sharedCacheSeconds: z
-      .int('must be a whole number of seconds, such as 5')
-      .min(0)
-      .exactOptional(),
-    sendsMail: z.boolean('must be true or false').default(false),
-    setup: z
-      .custom<SetupOffer>((value) => typeof value === 'object', 'must be an object')
-      .optional(),
-  },
-  'must be an object with publicUrl and secret',
-)
-
-/** Mistakes that earlier releases tolerated only log a warning. @throws TypeError naming each invalid field. */
-export function checkConfig(config: Partial<HttpConfig>, log: Log): HttpConfig {
-  const { data, error } = configSchema.safeParse(config)
-  if (error !== undefined) {
-    const problems = error.issues.map(
-      ({ path, message }) => `${['config', ...path].join('.')} ${message}`,
-    )
-    throw new TypeError(`createApp: ${problems.join('\n')}`)
+/**
+ * Earlier releases served pages with almost any config, so a mistake logs a warning and selects a safe default.
+ *
+ * @throws TypeError if there is no URL to build links from.
+ */
+export function checkConfig(
+  config: Partial<Record<keyof HttpConfig, unknown>> | undefined,
+  log: Log,
+  random: Random,
+): HttpConfig {
+  if (!config) throw new TypeError('createApp: config must be an object with publicUrl and secret')
+  const warn = (problem: string): void => {
+    log.write('warn', `createApp: config.${problem}`)
   }
-  const known = Object.keys(configSchema.shape)
+  const read = <T>(
+    name: keyof HttpConfig,
+    schema: z.ZodType<T>,
+    expected: string,
+  ): T | undefined => {
+    const { data, success } = schema.nullish().safeParse(config[name])
+    if (!success) warn(`${name} must be ${expected}; using the default`)
+    return data ?? undefined
+  }
+
+  const publicUrl = String(config.publicUrl).trim().replace(/\/+$/, '')
+  if (parseUrl(publicUrl) === undefined)
+    throw new TypeError(`createApp: config.publicUrl ${urlAdvice}`)
+  if (!/^https?:\/\/[^\s?#@]+$/i.test(publicUrl))
+    warn(`publicUrl ${urlAdvice}; links may be broken`)
+  const secret = readSecret(config.secret)
+  const proxies = z.coerce.number().int().min(0).or(z.literal(Infinity))
+  const setup = z.custom<SetupOffer>((value) => typeof value === 'object')
+  const checked: Required<HttpConfig> = {
+    publicUrl,
+    // The secret is only ever hashed or used as an HMAC key, which also works with bytes.
+    secret:
+      secret.length > 0
+        ? (secret as string)
+        : Buffer.from(random.bytes(secretCharsMin)).toString('hex'),
+    trustProxy: read('trustProxy', proxies, 'the number of reverse proxies, such as 1') ?? 0,
+    sharedCacheSeconds: read('sharedCacheSeconds', z.int().min(0), 'a whole number') ?? 0,
+    sendsMail: read('sendsMail', z.boolean(), 'true or false') ?? false,
+    setup: read('setup', setup, 'an object'),
+  }
+
+  const known = Object.keys(checked)
   for (const name of Object.keys(config).filter((key) => !known.includes(key)))
-    log.write('warn', `createApp: config.${name} is ignored; the options are ${known.join(', ')}`)
-  if (data.secret.length < secretCharsMin)
-    log.write(
-      'warn',
-      `createApp: config.secret can be guessed; use at least ${secretCharsMin} random characters`,
+    warn(`${name} is ignored; the options are ${known.join(', ')}`)
+  if (secret.length === 0)
+    warn(
+      'secret must be a random string that all servers share; generate one with: openssl rand -hex 32. Until then, signed forms and links work only in this process',
     )
-  return data
+  else if (secret.length < secretCharsMin)
+    warn(`secret can be guessed; use at least ${secretCharsMin} random characters`)
+  return checked
 }
