@@ -120,9 +120,21 @@ const suffixes: ReadonlySet<string> = new Set(['jr', 'sr', 'phd', 'ph-d', 'md', 
 /** A comma, "and" or "&", unless it is inside parentheses. */
 const authorSeparator = /(?:,? (?:and|&) |, )(?![^()]*[)])/g
 
+/** A byline in double quotes is one name, and readers see it without them. */
+export function unquoteByline(byline: string): string {
+  return /^"[^"]+"$/.test(byline) ? byline.slice(1, -1) : byline
+}
+
 /** `Ana Lund, Ben and Cem (Lab, Oslo)` names three authors. */
 export function namesInByline(byline: string): readonly string[] {
-  return byline.split(authorSeparator)
+  const unquoted = unquoteByline(byline)
+  return unquoted === byline ? byline.split(authorSeparator) : [unquoted]
+}
+
+/** The names that get an author page. Earlier releases split only at commas, and the URLs of their pages must work. */
+export function authorPageNames(byline: string): readonly string[] {
+  const names = namesInByline(byline)
+  return unquoteByline(byline) === byline ? [...names, ...byline.split(', ')] : names
 }
 
 /** The text between the names that {@link namesInByline} returns. */
@@ -140,5 +152,5 @@ export function authorKey(name: string): string {
 }
 
 export function authorKeys(byline: string): readonly string[] {
-  return [...new Set(namesInByline(byline).map(authorKey))].filter((key) => key !== '')
+  return [...new Set(authorPageNames(byline).map(authorKey))].filter((key) => key !== '')
 }

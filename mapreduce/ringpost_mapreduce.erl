@@ -273,7 +273,11 @@ current(_Status, _Kind, _Unlisted, _Time, _Others) ->
 %% Source: `buckets/names.ts'.
 author_keys(Byline) ->
     Ignored = [<<>>, <<"jr">>, <<"sr">>, <<"phd">>, <<"ph-d">>, <<"md">>, <<"inc">>, <<"ltd">>],
-    Names = re:split(Byline, "(?:,? (?:and|&) |, )(?![^()]*[)])", [{return, binary}]),
+    Names = case binary:split(Byline, <<"\"">>, [global]) of
+                [<<>>, Quoted, <<>>] -> [Quoted];
+                _ -> re:split(Byline, "(?:,? (?:and|&) |, )(?![^()]*[)])", [{return, binary}])
+                         ++ binary:split(Byline, <<", ">>, [global])
+            end,
     Keys = [author_key(Name) || Name <- Names],
     [Key || Key <- Keys, not lists:member(Key, Ignored)].
 

@@ -149,6 +149,9 @@ function listingRows(post, wanted) {
       addListingRow(rows, post, wanted, 'tag/' + fields.tags[tag], atMs, 1)
     }
     var names = fields.author.split(/(?:,? (?:and|&) |, )(?![^()]*[)])/)
+    names = /^"[^"]+"$/.test(fields.author)
+      ? [fields.author]
+      : names.concat(fields.author.split(', '))
     for (var name = 0; name < names.length; name++) {
       var key = authorKey(names[name])
       if (key !== '') addListingRow(rows, post, wanted, 'author/' + key, atMs, 1)

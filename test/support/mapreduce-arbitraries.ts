@@ -53,6 +53,8 @@ const fields: fc.Arbitrary<PostFields> = fc.record({
       'Ana Lund, BEN-, ana  lund',
       ' É. Roy, Jr.',
       '?, ',
+      '"Al, Bo and É"',
+      '"Al" and "Bo"',
       'Al and Bo, & É (X, Y and Z), and C) & (D',
     ),
   ),

@@ -3,7 +3,7 @@
 import { parseMediaId } from '../../../buckets/media/urls.ts'
 import { contentTypeFromName } from '../../../buckets/media/file-types.ts'
 import { isListed } from '../../../buckets/post-fields.ts'
-import { tagName } from '../../../buckets/names.ts'
+import { tagName, unquoteByline } from '../../../buckets/names.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { normaliseLocalPath, parseUrl, unescapeHtml } from '../../kernel/text.ts'
@@ -180,7 +180,7 @@ async function toEntry(
     title: post.title,
     publishedAt: post.publishedAt ?? post.updatedAt,
     updatedAt: post.updatedAt,
-    author: post.author,
+    author: unquoteByline(post.author),
     tags: post.tags.map((key) => ({ key, name: tagName(post, key) })),
     summary: localiseDescription(locale, rendered),
     language: getPostLanguage(post),

@@ -8,6 +8,7 @@ import {
   authorKey,
   namesInByline,
   separatorsInByline,
+  unquoteByline,
   type Tagged,
 } from '../../../buckets/names.ts'
 import { upperFirst } from '../../kernel/text.ts'
@@ -234,5 +235,7 @@ export function authorData({ links }: AppContext, post: AuthoredPost): object {
   const people = listAuthors(post).flatMap(({ name, path }) =>
     path === undefined ? [] : [{ '@type': 'Person', name, url: links.absolute(path) }],
   )
-  return people.length > 1 ? people : { '@type': 'Person', ...people[0], name: post.author }
+  return people.length > 1
+    ? people
+    : { '@type': 'Person', ...people[0], name: unquoteByline(post.author) }
 }

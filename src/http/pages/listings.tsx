@@ -2,7 +2,7 @@
 
 import type { Child } from 'hono/jsx'
 
-import { slugify, authorKey, namesInByline } from '../../../buckets/names.ts'
+import { slugify, authorKey, authorPageNames } from '../../../buckets/names.ts'
 import { limits } from '../../kernel/limits.ts'
 import { upperFirst } from '../../kernel/text.ts'
 import type { AnyListing } from '../../store/blog/blog.ts'
@@ -180,7 +180,7 @@ export async function authorName(
   const at = { limit: limits.homePosts }
   const [newest] = (await blog.listings.page({ kind: 'author', author }, at)).entries
   return (
-    newest && (namesInByline(newest.author).find((name) => authorKey(name) === author) ?? author)
+    newest && (authorPageNames(newest.author).find((name) => authorKey(name) === author) ?? author)
   )
 }
 

@@ -1,5 +1,6 @@
 /** Newsletter emails in HTML and plain text. They contain no open tracking. */
 
+import { unquoteByline } from '../../../buckets/names.ts'
 import { sha256 } from '../../kernel/ids.ts'
 import type { SubscriberTemplates } from '../../mail/email-message.ts'
 import type { Blog, PostView } from '../../store/blog/blog.ts'
@@ -45,7 +46,10 @@ function renderTitle(
   summary = '',
 ): string {
   const day = locale.dates.longDate(post.publishedAt ?? post.updatedAt)
-  const by = post.author === '' ? [] : [fill(locale.messages.post.by, { author: post.author })]
+  const by =
+    post.author === ''
+      ? []
+      : [fill(locale.messages.post.by, { author: unquoteByline(post.author) })]
   return [
     `<${tag} class="title">${link(url + postPath(post), post.title || day)}</${tag}>`,
     summary === '' || summary === post.title ? '' : `<p class="summary">${escapeHtml(summary)}</p>`,

@@ -24,7 +24,7 @@ export const fullyDerivedKey = 'sweep/whole'
  * Key of the time when the sweeper finished backfilling new listings for older posts. Each new listing type needs a new
  * key.
  */
-export const listingBackfillKey = 'relate/coauthors'
+export const listingBackfillKey = 'relate/bylines'
 
 export function openImportRuns({
   riak,

@@ -14,6 +14,7 @@
  * changes more than an hour old.
  */
 
+import { authorKeys } from '../../../buckets/names.ts'
 import type { LRUCache } from 'lru-cache'
 
 import {
@@ -236,7 +237,11 @@ async function backfillListings(
   const isDue = async (id: string): Promise<boolean> => {
     try {
       const read = await source.read(id, 'page')
-      return read?.merged !== undefined && !source.isComplete(read.merged)
+      if (read?.merged === undefined) return false
+      // A post keeps its membership of a combined author page even if an older version removed the entry.
+      return (
+        !source.isComplete(read.merged) || authorKeys(read.merged.view.fields.author).length > 1
+      )
     } catch (error) {
       ignoreStoreError(error)
       isComplete = false

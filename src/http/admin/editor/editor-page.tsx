@@ -276,7 +276,12 @@ export function EditorPage({ context, ...state }: EditorState & { context: Admin
     math: <MathField {...form} />,
     kind: <ContentType {...form} />,
     author: (
-      <Field {...fieldProps('author')} label={messages.byline} isFixed={!hasRole(role, 'editor')} />
+      <Field
+        {...fieldProps('author')}
+        label={messages.byline}
+        hint={messages.bylineHint}
+        isFixed={!hasRole(role, 'editor')}
+      />
     ),
     comments: (
       <Select
