@@ -19,6 +19,7 @@ import {
   incompletePosts,
   missingFiles,
   SourceError,
+  type CollisionAction,
   type ImportFormat,
 } from '../import/source/import-source.ts'
 import type { Clock } from '../kernel/ports.ts'
@@ -32,6 +33,7 @@ import { importRingpostExport, type ImportRun, createStoreFailure } from './rest
 export interface ImportFlags extends Omit<SourceOptions, 'fetchMedia' | 'format'>, SyncOption {
   readonly format?: ImportFormat | 'json'
   readonly dryRun?: boolean
+  readonly onCollision?: CollisionAction
   readonly skipCheck?: boolean
   /** Download files from the old site. */
   readonly fetchMedia?: boolean
@@ -76,7 +78,7 @@ async function importSource(
   opened: OpenedImport,
   request: StoreRequest,
   run: ImportRun,
-  { skipCheck = false }: ImportFlags,
+  { skipCheck = false, onCollision }: ImportFlags,
 ): Promise<void> {
   const { terminal, machine } = request
   const { clock } = machine
@@ -94,6 +96,7 @@ async function importSource(
       clock,
       listener,
       isUpload,
+      onCollision,
       ...run,
       ...(!skipCheck && { render }),
     })

@@ -1,7 +1,7 @@
 /** `ringpost`: all commands with their options. The code of a command is loaded only when it is called. */
 
 import { Command, Option } from 'commander'
-import { importFormats } from '../import/source/import-source.ts'
+import { collisionActions, importFormats } from '../import/source/import-source.ts'
 import { fullCommandName, open, createActions } from './program-options.ts'
 import {
   addRiak,
@@ -136,6 +136,12 @@ function addImport(program: Command, terminal: Terminal): void {
     .option(
       '--encoding <name>',
       'Markdown, Movable Type: encoding of non-UTF-8 files, such as windows-1252 (default: report and skip them)',
+    )
+    .addOption(
+      new Option(
+        '--on-collision <action>',
+        'if a post from another or an unknown source has the same path or id but different content: update it, or create a separate post (default: skip the file if unsure)',
+      ).choices(collisionActions),
     )
     .option('--skip-check', 'skip comparing rendered posts with their sources (faster)')
     .addOption(syncOption())

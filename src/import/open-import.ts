@@ -1,8 +1,8 @@
 /** Detects the format of an import and opens the matching source. */
 
 import { existsSync } from 'node:fs'
-import { readdir, stat } from 'node:fs/promises'
-import { join } from 'node:path'
+import { readdir, realpath, stat } from 'node:fs/promises'
+import { dirname, join } from 'node:path'
 import { ArchiveError } from '../export/archive.ts'
 import { openZip } from '../export/zip-reader.ts'
 import type { Downloads } from '../kernel/ports.ts'
@@ -79,10 +79,13 @@ export async function openImport(path: string, options: SourceOptions): Promise<
       oldSite: normalizeSiteUrl(options.oldSite),
     })
     opened.push(source)
+    // A single document has the same key as in an import of its folder.
+    const isDocument = format === 'markdown' && !isZipName(path) && (await stat(path)).isFile()
+    const sourcePath = await realpath(isDocument ? dirname(path) : path)
     return {
       progressUnit: source.progressUnit,
       itemType: 'posts',
-      run: (run) => importAll(source, run),
+      run: (run) => importAll(source, { ...run, sourcePath }),
       close,
     }
   } catch (error) {

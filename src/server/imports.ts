@@ -83,12 +83,13 @@ export function startImports(
   const run = async (
     job: MutableImportState,
     names: readonly string[],
-    { isFetching, oldSite, encoding }: Omit<FileToImport, 'name' | 'bytes'>,
+    { isFetching, oldSite, encoding, onCollision }: Omit<FileToImport, 'name' | 'bytes'>,
   ): Promise<void> => {
     const options = isFetching ? ['--fetch-media'] : []
     if (job.dryRun !== undefined) options.push('--dry-run')
     if (oldSite !== undefined) options.push(`--old-site=${oldSite}`)
     if (encoding !== undefined) options.push(`--encoding=${encoding}`)
+    if (onCollision !== undefined) options.push(`--on-collision=${onCollision}`)
     // Documents uploaded together may share links and images, so import them as one folder.
     const areDocuments = names.length > 1 && !names.some((name) => exportExtension.test(name))
     // Images uploaded with documents belong to them. With an export they are passed to the importer, which explains

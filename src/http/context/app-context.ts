@@ -157,6 +157,8 @@ export interface FileToImport extends UploadStream {
   readonly oldSite?: string | undefined
   /** The encoding of files that are not UTF-8, as for `--encoding`. */
   readonly encoding?: string | undefined
+  /** As for `--on-collision`. */
+  readonly onCollision?: string | undefined
   readonly isDryRun?: true
 }
 

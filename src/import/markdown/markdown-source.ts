@@ -38,6 +38,7 @@ import { parseTimeZone, inferTimeZone, type OffsetTime } from '../text/dates.ts'
 
 /** How much text is cached between the two passes. The rest of a large blog is read twice. */
 const defaultCachedCharsMax = 33_554_432
+const samplePostsMax = 20
 
 interface ReadFile extends MarkdownPost {
   readonly inline: InlineFiles
@@ -75,7 +76,6 @@ export function markdownSource(
 ): ImportSource {
   return {
     progressUnit: 'files',
-    folder: files.root,
     close: async () => files.close?.(),
     plan: async (listener, { nowMs, timeZone, importedSlug }) => {
       const site = await openSite(files)
@@ -94,7 +94,10 @@ export function markdownSource(
         listener.noted(origin, { kind: 'nothing found', text: explainEmptyImport(files, site) })
       }
       const total = files.files.length - skipped
-      return { total, timeZone: zone, posts: () => readPlannedPosts(folder, planned) }
+      const sample = planned
+        .slice(0, samplePostsMax)
+        .flatMap(({ read, path }) => (read ? [{ ...read.post, localKey: path }] : []))
+      return { total, sample, timeZone: zone, posts: () => readPlannedPosts(folder, planned) }
     },
   }
 }

@@ -30,6 +30,7 @@ import {
   closedPosts,
   incompletePosts,
   SourceError,
+  type CollisionAction,
   type SourceItem,
   type SourceComment,
   type SourcePost,
@@ -99,6 +100,9 @@ export interface ImportOptions {
   readonly isDryRun?: boolean
   /** Renders a body as its page does, for the content check. Without it, posts are not checked. */
   readonly render?: (markdown: string) => Promise<string>
+  readonly onCollision?: CollisionAction | undefined
+  /** The absolute path, which identifies the source in later imports. */
+  readonly sourcePath?: string
   /** All uploads pass through one folder, so its path does not identify the source. */
   readonly isUpload?: boolean
 }
@@ -171,7 +175,7 @@ export class ReportBuilder implements SourceListener {
 
 /** @throws ImportStoppedError, or SourceError of the source. */
 export function importAll(source: ImportSource, options: ImportOptions): Promise<ImportReport> {
-  return new Run(options, options.isUpload === true ? undefined : source.folder).run(source)
+  return new Run(options, options.isUpload === true ? undefined : options.sourcePath).run(source)
 }
 
 class Run {
@@ -188,8 +192,8 @@ class Run {
   #isFetching = false
 
   constructor(
-    { blog, clock, listener, render, name = '', isDryRun = false }: ImportOptions,
-    folder: string | undefined,
+    { blog, clock, listener, render, onCollision, name = '', isDryRun = false }: ImportOptions,
+    path: string | undefined,
   ) {
     this.#blog = blog
     this.#listener = listener
@@ -197,7 +201,7 @@ class Run {
     this.#render = render
     this.#tally = new ReportBuilder(listener)
     const isStopped = (): boolean => this.#stoppedBy !== undefined
-    this.#target = new ImportTarget(blog, clock, { name, folder, isDryRun, isStopped })
+    this.#target = new ImportTarget(blog, clock, { name, path, onCollision, isDryRun, isStopped })
   }
 
   async run(source: ImportSource): Promise<ImportReport> {
@@ -210,6 +214,7 @@ class Run {
         (await lastImported(this.#blog.posts, id).catch(ignoreStoreError))?.fields.slug,
     })
     this.#isFetching = source.isFetching === true
+    this.#target.sample = plan.sample ?? []
     this.#listener.found(plan.total)
     // Adopt the old site's time zone, so that posts show the same dates as before.
     const zone = plan.timeZone === undefined ? undefined : zoneName(plan.timeZone)

@@ -24,9 +24,15 @@ import type {
   RevisionSummary,
   PostView,
 } from '../../store/blog/blog.ts'
-import type { ImportedFile, SourcePost } from '../source/import-source.ts'
+import { SourceError, type ImportedFile, type SourcePost } from '../source/import-source.ts'
 import { findDestinations, replaceDestinations } from '../text/links.ts'
-import { matchScore } from './post-identity.ts'
+import {
+  chooseCandidate,
+  matchScore,
+  runId,
+  type Candidate,
+  type SourceIdentity,
+} from './post-identity.ts'
 
 const by = systemActors.importer
 /** The maximum number of unrelated posts that may share one key. */
@@ -44,9 +50,7 @@ export interface SavedPost extends SaveOutcome {
   readonly collidingTitle?: string | undefined
 }
 
-interface TargetOptions {
-  readonly name: string
-  readonly folder: string | undefined
+interface TargetOptions extends SourceIdentity {
   readonly isDryRun: boolean
   /** Once true, failed requests are not retried. */
   readonly isStopped: () => boolean
@@ -54,6 +58,8 @@ interface TargetOptions {
 
 /** Every method may throw a StoreError, and may be repeated. */
 export class ImportTarget {
+  /** See `ImportPlan.sample`. */
+  sample: readonly SourcePost[] = []
   readonly #blog: Blog
   readonly #isDryRun: boolean
   readonly #withRetry: <T>(operation: () => Promise<T>) => Promise<T>
@@ -64,17 +70,18 @@ export class ImportTarget {
   readonly #redirected = new Set<string>()
   /** The posts that a dry run has found in the blog. */
   readonly #known = new Set<string>()
-  readonly #folder: string | undefined
+  readonly #source: SourceIdentity
   #earlierRuns: Promise<readonly LoggedImport[]> | undefined
+  #sampleRuns: Promise<readonly (readonly LoggedImport[])[]> | undefined
   #interrupted: Promise<boolean> | undefined
   #begun: Promise<unknown> | undefined
 
-  constructor(blog: Blog, clock: Clock, { name, folder, isDryRun, isStopped }: TargetOptions) {
-    this.#folder = folder
+  constructor(blog: Blog, clock: Clock, { isDryRun, isStopped, ...source }: TargetOptions) {
+    this.#source = source
     this.#blog = blog
     this.#isDryRun = isDryRun
     this.#withRetry = (operation) => retryWhileBusy(clock, operation, isStopped)
-    this.#entry = createLogEntry(blog, clock, name, folder)
+    this.#entry = createLogEntry(blog, clock, source.name, source.path)
   }
 
   /** Performs a write with retries, unless this is a dry run. */
@@ -108,7 +115,7 @@ export class ImportTarget {
   /** @param wanted - the post's normalised fields. */
   async savePost(post: SourcePost, wanted: PostFields): Promise<SavedPost> {
     let collidingTitle: string | undefined
-    for (let number = 0; number < collisionsMax; number++) {
+    for (let number = 0; number < collisionsMax;) {
       const id = numberedId(post.id, number)
       const existing = this.#isDryRun
         ? ((await this.storedPost(id)) ?? 'created')
@@ -116,7 +123,8 @@ export class ImportTarget {
       if (existing === 'created')
         return { id, collidingTitle, outcome: 'created', isConflict: false }
       const result = await this.#update(post, wanted, existing, number)
-      if (result === 'unrelated') {
+      if ('next' in result) {
+        number = result.next
         collidingTitle ??= existing?.title
         continue
       }
@@ -130,28 +138,64 @@ export class ImportTarget {
     throw new InvalidInputError([{ field: 'id', message }])
   }
 
-  /** Whether `last` is an earlier version of the post, and no later post with the same key is a closer match. */
-  async #isBestMatch(post: SourcePost, last: Imported, number: number): Promise<boolean> {
-    if (post.localKey === undefined) return true
-    const score = await this.#score(post, last)
-    if (score < 0) return false
-    for (let next = number + 1; next < collisionsMax; next++) {
-      const id = numberedId(post.id, next)
-      const other = (await this.storedPost(id)) && (await this.#lastImported(id))
-      if (other === undefined) break
-      if ((await this.#score(post, other)) > score) return false
+  /**
+   * Finds the post's earlier version among the stored posts with its key, starting with `first` at the number `from`.
+   *
+   * @returns its number, or the first unused one. @throws SourceError if only the user can decide.
+   */
+  async #chooseNumber(
+    post: SourcePost,
+    wanted: PostFields,
+    first: Imported,
+    from: number,
+  ): Promise<number> {
+    if (post.localKey === undefined) return from
+    const candidates: Candidate[] = []
+    for (let last: Imported | undefined = first; last !== undefined;) {
+      const [{ fields }, number] = [last, from + candidates.length]
+      if (isSame(keepGuesses(post, wanted, fields), fields)) return number
+      const runs = await this.#findRuns(numberedId(post.id, number))
+      candidates.push({ fields, runs, sharesFiles: await this.#savedSample(runs.flat()) })
+      last = await this.#findImported(numberedId(post.id, number + 1))
     }
-    return true
+    const chosen = chooseCandidate(post, this.#source, candidates)
+    if (chosen === undefined) return from + candidates.length
+    if (!chosen.isUncertain) return from + candidates.indexOf(chosen.candidate)
+    throw new SourceError(
+      `skipped, because it may or may not be a new version of the imported post "${chosen.candidate.fields.title}". ` +
+        'Import again with --on-collision update ("Update that post" in the admin) or --on-collision create ("Create a separate post")',
+    )
   }
 
-  async #score(post: SourcePost, { fields, savedMs }: Imported): Promise<number> {
-    const runs = await (this.#earlierRuns ??= this.#withRetry(() => this.#blog.importLog.list()))
-    const run = runs.find(({ sinceMs, untilMs }) => sinceMs <= savedMs && savedMs <= untilMs)
-    return matchScore(
-      post,
-      fields,
-      run !== undefined && run.id === runId(this.#folder, run.sinceMs),
+  #findRuns(id: string): Promise<Candidate['runs']> {
+    this.#earlierRuns ??= this.#withRetry(() => this.#blog.importLog.history())
+    return this.#earlierRuns.then((runs) =>
+      this.#withRetry(async () => {
+        const times: number[] = []
+        for await (const revision of listRevisions(this.#blog.posts, id))
+          if (revision.by === by) times.push(Date.parse(revision.savedAt))
+        return times.map((ms) =>
+          runs.filter(({ sinceMs, untilMs }) => sinceMs <= ms && ms <= untilMs),
+        )
+      }),
     )
+  }
+
+  /** Whether one of the runs saved a post that matches one in the sample. */
+  async #savedSample(runs: readonly LoggedImport[]): Promise<boolean> {
+    this.#sampleRuns ??= Promise.all(
+      this.sample.map(async (post) => {
+        const last = await this.#findImported(post.id)
+        return last && matchScore(post, last.fields) > 0
+          ? (await this.#findRuns(post.id)).flat()
+          : []
+      }),
+    )
+    return (await this.#sampleRuns).flat().some((run) => runs.includes(run))
+  }
+
+  async #findImported(id: string): Promise<Imported | undefined> {
+    return (await this.storedPost(id)) && this.#lastImported(id)
   }
 
   #lastImported(id: string): Promise<Imported | undefined> {
@@ -208,12 +252,13 @@ export class ImportTarget {
     }
   }
 
+  /** @returns the outcome, or the number to continue with if `existing` is a different post. */
   async #update(
     post: SourcePost,
     wanted: PostFields,
     existing: PostView | undefined,
     number: number,
-  ): Promise<SaveOutcome | 'unrelated'> {
+  ): Promise<SaveOutcome | { readonly next: number }> {
     const id = numberedId(post.id, number)
     const unchanged: SaveOutcome = { outcome: 'unchanged', isConflict: false }
     // The usual case of a repeated import needs no further read.
@@ -224,7 +269,8 @@ export class ImportTarget {
     if (last === undefined) throw new InvalidInputError([{ field: 'id', message }])
     const input = keepGuesses(post, wanted, last.fields)
     if (isSame(input, last.fields)) return unchanged
-    if (!(await this.#isBestMatch({ ...post, body: input.body }, last, number))) return 'unrelated'
+    const next = await this.#chooseNumber({ ...post, body: input.body }, wanted, last, number)
+    if (next !== number) return { next }
     // A post whose import was undone counts as created again.
     const outcome = last.fields.status === 'deleted' ? 'created' : 'updated'
     if (this.#isDryRun) return { outcome, isConflict: false }
@@ -248,10 +294,6 @@ export class ImportTarget {
 const numberedId = (id: string, number: number): string =>
   number === 0 ? id : derivedId('import', 'namesake', id, String(number))
 
-/** A log entry's id lets a later run recognise its own folder without the path being stored. */
-const runId = (folder: string | undefined, sinceMs: number): string | undefined =>
-  folder && derivedId('import', 'run', folder, String(sinceMs))
-
 /** A run's entry in the import log. It is created just before the first write, so a run without writes has none. */
 export interface LogEntry {
   readonly sinceMs: number
@@ -265,12 +307,12 @@ export function createLogEntry(
   { importLog }: Blog,
   clock: Clock,
   name = '',
-  folder?: string,
+  path?: string,
 ): LogEntry {
   const sinceMs = clock.nowMs()
   let begun: Promise<() => Promise<void>> | undefined
   const begin = (): Promise<unknown> =>
-    (begun ??= retryWhileBusy(clock, () => importLog.begin(name, sinceMs, runId(folder, sinceMs))))
+    (begun ??= retryWhileBusy(clock, () => importLog.begin(name, sinceMs, runId(path, sinceMs))))
   return {
     sinceMs,
     begin,
@@ -333,7 +375,6 @@ function reuseStoredMedia(existing: string, wanted: string): string {
 
 export interface Imported {
   readonly revisionId: string
-  readonly savedMs: number
   readonly fields: PostFields
 }
 
@@ -341,10 +382,10 @@ const revisionPageSize = 100
 
 /** Finds the newest imported revision, skipping later edits by authors. @returns undefined if there is none. */
 export async function lastImported(posts: Posts, id: string): Promise<Imported | undefined> {
-  for await (const { id: revisionId, by: saver, savedAt } of listRevisions(posts, id)) {
+  for await (const { id: revisionId, by: saver } of listRevisions(posts, id)) {
     if (saver !== by) continue
     const fields = await posts.revision(id, revisionId)
-    return fields === undefined ? undefined : { revisionId, savedMs: Date.parse(savedAt), fields }
+    return fields === undefined ? undefined : { revisionId, fields }
   }
   return undefined
 }

@@ -157,9 +157,15 @@ export interface ImportPlan {
   readonly timeZone?: string | undefined
   /** Tag keys, keyed by the slug in their old URLs. */
   readonly tagAddresses?: ReadonlyMap<string, string>
+  /** A few of the posts, by which a folder is recognised after it has moved. */
+  readonly sample?: readonly SourcePost[]
   /** Oldest first where the format allows it, which is the cheapest order to store. Called once. */
   posts(): AsyncGenerator<SourceItem, void, undefined>
 }
+
+/** What to do if a dissimilar post, not known to be from this source, was imported under the same key. */
+export const collisionActions = ['update', 'create'] as const
+export type CollisionAction = (typeof collisionActions)[number]
 
 /** Information about the destination blog that sources need. */
 export interface TargetBlog {
@@ -172,8 +178,6 @@ export interface TargetBlog {
 }
 
 export interface ImportSource {
-  /** Absolute path, if the source is a folder on disk. */
-  readonly folder?: string | undefined
   /** Whether files may be downloaded. If so, the run passes the stored body to `resolveFiles`. */
   readonly isFetching?: boolean
   /** Unit of the first pass's progress. */

@@ -24,8 +24,6 @@ import { Sha256, sha256 } from '../../kernel/ids.ts'
 import { spawn } from 'node:child_process'
 
 export interface SourceFolder extends FolderListing {
-  /** Absolute path; absent for an archive or a single file. */
-  readonly root?: string
   readText(path: string): Promise<ReadText>
   /** Reads a configuration or data file. @returns undefined if it is missing or cannot be decoded. */
   readData(path: string): Promise<string | undefined>
@@ -96,7 +94,6 @@ export async function openSourceFolder(path: string, codePage?: string): Promise
     (await (commits ??= commitTimes(root))).get(file)
   return {
     ...names,
-    ...(stats.isDirectory() && { root }),
     async readText(file) {
       const read = readText(root, file, codePage)
       if (read.kind === 'unreadable' || !gitDateKeyword.test(read.text.slice(0, 4_096))) return read

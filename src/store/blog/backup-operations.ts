@@ -122,6 +122,8 @@ export interface ImportLog {
   steps(logged: LoggedImport): Promise<readonly ImportStep[]>
   /** Recent imports, newest first. */
   list(): Promise<readonly LoggedImport[]>
+  /** All imports that were not undone. Overlapping ones are listed separately. */
+  history(): Promise<readonly LoggedImport[]>
   /** Marks interrupted imports as ended. */
   close(): Promise<void>
   /** Removes the entry of an import that was undone. */

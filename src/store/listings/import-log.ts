@@ -87,6 +87,11 @@ export function openImportLog(
 
     list: async () => mergeOverlapping(await newest(), clock.nowMs()),
 
+    history: async () =>
+      (await reader.all(logKey, 'expectAbsent')).map((entry) =>
+        toLoggedImport(entry, clock.nowMs()),
+      ),
+
     close: async () => endOpen(await newest(), clock.nowMs()),
 
     async remove({ sinceMs, untilMs }) {
@@ -122,12 +127,16 @@ function stepWriter({ clock, random, objects, cluster }: StoreCore): RecordImpor
   }
 }
 
+function toLoggedImport({ id, sort, clock, version, data }: LogEntry, nowMs: number): LoggedImport {
+  const untilMs = version === open ? Math.max(nowMs, clock) : clock
+  return { id, name: data?.name ?? '', sinceMs: sortTime(sort), untilMs }
+}
+
 /** @param entries - newest first. */
 function mergeOverlapping(entries: readonly LogEntry[], nowMs: number): readonly LoggedImport[] {
   const imports: LoggedImport[] = []
-  for (const { id, sort, clock, version, data } of entries.toReversed()) {
-    const [name, sinceMs] = [data?.name ?? '', sortTime(sort)]
-    const untilMs = version === open ? Math.max(nowMs, clock) : clock
+  for (const entry of entries.toReversed()) {
+    const { id, name, sinceMs, untilMs } = toLoggedImport(entry, nowMs)
     const [before] = imports
     if (before === undefined || before.untilMs < sinceMs) {
       imports.unshift({ id, name, sinceMs, untilMs })

@@ -60,6 +60,16 @@ function Form({ encodings }: { readonly encodings: readonly string[] }): Child {
         <input type="checkbox" name="fetch" value="yes" checked /> {messages.downloadImages}
       </label>
       <Field name="old-site" type="url" label={messages.oldSite} hint={messages.oldSiteHint} />
+      <Select
+        name="on-collision"
+        label={messages.onCollision}
+        of={[
+          ['', messages.collisionAuto],
+          ['update', messages.collisionUpdate],
+          ['create', messages.collisionCreate],
+        ]}
+        chosen=""
+      />
       <div id="old-texts">
         {encodings.length === 0 ? null : (
           <Select
@@ -277,6 +287,7 @@ export async function startImport(context: AdminContext): Promise<Response> {
     const options = {
       isFetching: fields.has('fetch'),
       oldSite: fields.get('old-site')?.trim() || undefined,
+      onCollision: fields.get('on-collision') || undefined,
       encoding: fields.get('encoding'),
       ...(c.req.query('dry-run') === undefined ? {} : { isDryRun: true as const }),
     }
