@@ -157,6 +157,34 @@ export const apiScenarios: Scenarios = {
     observe('list', pluck((await api(`GET ${path}/comments`)).json['comments'], 'status'))
   },
 
+  async 'saving a draft that was published meanwhile'({ api, observe }) {
+    const { path, json, base } = await createPost(api, { title: 'Tpyo', status: 'draft' })
+    await api(`PATCH ${path}`, { status: 'published' }, base)
+    const saved = await api(`PUT ${path}`, { ...json, title: 'Typo' }, base)
+    observe('result', summarise(saved, 'title', 'status', 'publishedAt', 'conflicts'))
+  },
+
+  async 'sending the fields and parameters of another platform'({ api, observe }) {
+    const fields = [{ author: null }, { author: { name: 'Ann' } }, { language: null }]
+    const created = fields.map((each) => api('POST /api/posts', { title: 'Foreign', ...each }))
+    observe(
+      'fields',
+      (await Promise.all(created)).map((each) => summarise(each, 'author')),
+    )
+    const queries = ['tag=', 'order=date', 'include=authors', 'status=draft&order=desc', 'pr=0']
+    const lists = queries.map((query) => api(`GET /api/posts?${query}`))
+    observe('parameters', pluck(await Promise.all(lists), 'status'))
+  },
+
+  async 'forwarding a comment from another origin'({ api, anonymous, observe }) {
+    const { path } = await createPost(api, { title: 'Forwarded' })
+    const [comment, headers] = [{ author: 'Ida', body: 'Hi.' }, { origin: 'https://www.example' }]
+    observe(
+      'result',
+      summarise(await anonymous(`POST ${path}/comments`, comment, headers), 'status'),
+    )
+  },
+
   async 'uploading an image'({ api, observe }) {
     const form = new FormData()
     form.set('file', new File([picture.bytes], picture.name, { type: picture.contentType }))

@@ -42,6 +42,22 @@ export const cliScenarios: Scenarios = {
     await run('undone', 'imports undo --yes')
   },
 
+  async 'importing a folder again after rewriting a file'(context) {
+    for (const title of ['Spring\ndate: 2020-03-01', 'Autumn\ndate: 2020-10-01']) {
+      context.writeFile('garden/now.md', markdown(title, 'garden', `${title.slice(0, 6)} work.`))
+      await context.cli('import garden')
+    }
+    context.observe('posts', await findPosts(context, 'garden'))
+  },
+
+  async 'importing unrelated folders with the same file name'(context) {
+    for (const title of ['Rye', 'Kites']) {
+      context.writeFile(`${title}/note.md`, markdown(title, 'hobby', `${title} explained.`))
+      await context.cli(`import ${title}`)
+    }
+    context.observe('posts', await findPosts(context, 'hobby'))
+  },
+
   async 'restoring an export over a later edit'({ api, cli, observe }) {
     const { path, base } = await createPost(api, { title: 'Exported' })
     observe('export', (await cli('export backup.zip')).code)

@@ -23,4 +23,52 @@ export const corrections: readonly Correction[] = [
     steps: ['result'],
     wrongResult: 'A client that had not seen the deletion made the post public again.',
   },
+  {
+    release: '18d9da53',
+    scenario: 'importing unrelated folders with the same file name',
+    steps: ['posts'],
+    wrongResult: 'The second folder overwrote the post of the first.',
+  },
+  {
+    release: '18d9da53',
+    scenario: 'following links to author pages',
+    steps: ['split into co-authors'],
+    wrongResult: 'Co-authors had no pages of their own.',
+  },
+  {
+    release: 'd67d9d79',
+    scenario: 'following links to author pages',
+    steps: ['split at commas'],
+    wrongResult: 'Published author pages and feeds returned 404.',
+  },
+  {
+    release: 'd67d9d79',
+    scenario: 'saving a draft that was published meanwhile',
+    steps: ['result'],
+    wrongResult: 'Correcting a typo took the post offline.',
+  },
+  {
+    release: 'd67d9d79',
+    scenario: 'importing a folder again after rewriting a file',
+    steps: ['posts'],
+    wrongResult: 'It published a duplicate.',
+  },
+  {
+    release: 'd67d9d79',
+    scenario: 'sending the fields and parameters of another platform',
+    steps: ['fields', 'parameters'],
+    wrongResult: 'It rejected requests of existing clients.',
+  },
+  {
+    release: 'd67d9d79',
+    scenario: 'forwarding a comment from another origin',
+    steps: ['result'],
+    wrongResult: 'It rejected the comment, although the owner had not restricted origins.',
+  },
+  {
+    release: 'd67d9d79',
+    scenario: 'passing untyped values from JavaScript',
+    steps: ['post', 'config'],
+    wrongResult: 'It threw for arguments of existing programs.',
+  },
 ]

@@ -69,6 +69,48 @@ export const libraryScenarios: Scenarios = {
     observe('tag redirects', [...(await blog.tagAddresses())])
   }),
 
+  'following links to author pages': withBlog('bylines', async (blog, { library, observe }) => {
+    for (const author of ['Department of Health and Human Services', 'Ida (Lab, Oslo) & Jo'])
+      await blog.posts.create({ ...hello, author }, { by })
+    await blog.settle()
+    const app = library.createApp({ blog, config })
+    const keys = {
+      'split at commas': ['department-of-health-and-human-services', 'ida-lab', 'oslo-jo'],
+      'split into co-authors': ['department-of-health', 'human-services', 'ida-lab-oslo', 'jo'],
+    }
+    for (const [step, list] of Object.entries(keys)) {
+      const paths = list.flatMap((key) => [`/authors/${key}`, `/authors/${key}/feed.atom`])
+      observe(
+        step,
+        pluck(await Promise.all(paths.map(async (path) => app.request(path))), 'status'),
+      )
+    }
+    await app.close()
+  }),
+
+  'passing untyped values from JavaScript': withBlog(
+    'untyped',
+    async (blog, { library, observe }) => {
+      const input: object = { language: null, math: null }
+      const saved = await blog.posts.create({ ...hello, ...input }, { by }).catch(() => undefined)
+      observe('post', saved?.post.slug)
+      const changes: readonly object[] = [
+        { secret: Buffer.alloc(32, 0xfe) },
+        { secret: undefined },
+        { trustProxy: Number.NaN, sendsMail: 'smtp', setup: null },
+        { publicUrl: 'localhost:3000' },
+      ]
+      const serveHomePage = async (change: object): Promise<number> => {
+        const log = { write: () => undefined }
+        const app = library.createApp({ blog, log, config: { ...config, ...change } })
+        const { status } = await app.request('/')
+        await app.close()
+        return status
+      }
+      observe('config', pluck(await Promise.allSettled(changes.map(serveHomePage)), 'value'))
+    },
+  ),
+
   'serving pages with createApp': withBlog('pages', async (blog, { library, observe }) => {
     await blog.posts.create(hello, { by })
     const app = library.createApp({ blog, config })
