@@ -188,6 +188,7 @@ async function maintainSite(
   const environment = { ...server.environment, site: name, url }
   const blog = await server.openBlog(environment)
   const secret = siteSecret(server.secret, name)
+  blog.comments.setIdSecret(secret)
   const spamCheck = openSpamCheck(environment, machine, url)
   const rendered = createRenderedPosts({ ...machine, blog })
   const workers = openWorkers(environment, machine, {

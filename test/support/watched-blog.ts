@@ -194,6 +194,7 @@ export function openWatchedBlog(clock: Clock): WatchedBlog {
     postScan: instrument('postScan', real.postScan),
     backups: instrument('backups', real.backups),
     comments: withOverrides(comments, {
+      setIdSecret: (secret) => real.comments.setIdSecret(secret),
       async queue(query) {
         const found = await comments.queue(query)
         const unread = [...found.unread, ...blog.unread]

@@ -153,7 +153,7 @@ function fakePendingComment(
   input: CommentInput,
 ): CommentView {
   const { author, url = '', body, email = '', parent = null } = input
-  const id = derivedId(blog.site, 'discarded', postId, author, body)
+  const id = derivedId(blog.site, 'discarded', postId, author, body, parent ?? '')
   return { ...buildCommentPreview({ author, url, body }, clock), id, postId, parent, email }
 }
 

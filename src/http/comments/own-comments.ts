@@ -16,7 +16,7 @@ import { generateCookie } from 'hono/cookie'
 import type { CommentVisitor } from '../../../buckets/comments/schema.ts'
 import { shortHash } from '../../kernel/ids.ts'
 import { createLruCache } from '../../kernel/promise-cache.ts'
-import type { CommentView } from '../../store/blog/blog.ts'
+import type { CommentInput, CommentView } from '../../store/blog/blog.ts'
 import { commentAnchor } from '../urls/links.ts'
 import type { AppContext } from '../context/app-context.ts'
 import { cookieOptions, readCookie } from '../request/cookies.ts'
@@ -98,17 +98,17 @@ type Sender = Pick<CommentVisitor, 'address' | 'userAgent'> & { readonly email: 
 /** Remembers who sent which comment first, for double clicks and retries. In bounded memory only. */
 export interface Senders {
   /** Records the sender. Call it only for a new or possibly unsaved comment, which nobody can have copied yet. */
-  note(postId: string, content: { author: string; body: string }, sender: Sender): void
+  note(postId: string, content: CommentInput, sender: Sender): void
   /** Whether this sender was the first, as far as is known. */
-  isFirst(postId: string, content: { author: string; body: string }, sender: Sender): boolean
+  isFirst(postId: string, content: CommentInput, sender: Sender): boolean
 }
 
 export function createSenders(): Senders {
   const firstSenders = createLruCache<string>(commentSendersMax)
   const commentHash = (
     postId: string,
-    { author, body }: { author: string; body: string },
-  ): string => shortHash(JSON.stringify([postId, author, body]))
+    { author, body, parent, email, url }: CommentInput,
+  ): string => shortHash(JSON.stringify([postId, author, body, parent, email, url]))
   const senderHash = ({ address, userAgent, email }: Sender): string =>
     shortHash(JSON.stringify([address, userAgent, email]))
   return {

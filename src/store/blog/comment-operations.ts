@@ -58,6 +58,12 @@ export interface CommentImportResult {
 
 export interface Comments {
   /**
+   * Sets the key under which a commenter's email address becomes part of a comment's id. All servers need the same one;
+   * `createApp` passes its secret. Without it, two readers who concurrently send the same name and text to different
+   * servers count as one.
+   */
+  setIdSecret(secret: string): void
+  /**
    * @param options.verdict - the spam check's result, or `approved` for a request with a write token.
    * @returns undefined if the post does not exist or is not public.
    */

@@ -28,7 +28,7 @@ import type { ListingWriter, WriteMode } from '../listings/listing-writer.ts'
 import type { StoreCore } from '../objects/core.ts'
 import type { ErasedPosts } from '../posts/erased-posts.ts'
 import type { CommentSource } from './comment-source.ts'
-import { deleteIfDuplicate } from './duplicates.ts'
+import { deleteDuplicate } from './duplicates.ts'
 
 interface Options extends Pick<StoreCore, 'site' | 'cluster'> {
   readonly source: CommentSource
@@ -80,7 +80,9 @@ export class CommentDeriver {
   ): Promise<{ readonly value: CommentValue; readonly isWritten: boolean } | undefined> {
     const merged = await this.#options.source.update(key, (value) => value)
     if (merged === undefined) return undefined
-    const written = (await deleteIfDuplicate(this.#options, merged.value)) ?? merged
+    const deleted = await deleteDuplicate(this.#options, merged.value)
+    const written = deleted?.value.id === merged.value.id ? deleted : merged
+    if (deleted !== undefined && deleted !== written) await this.derive(deleted.value, 'fresh')
     // Erasing a post empties its threads in bulk. Doing so per comment costs five times as much as erasing the
     // comments.
     const { erased, postId } = written.value

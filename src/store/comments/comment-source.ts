@@ -36,6 +36,8 @@ interface CreateOptions {
 type Core = StoreCore & { readonly notifyLocalWrite: LocalWriteListener }
 
 export class CommentSource {
+  /** See `Comments.setIdSecret`. */
+  idSecret: string | undefined
   readonly #core: Core
   /** Comment id → key. The key of a comment never changes. */
   readonly #keys = createLruCache<string>(limits.acknowledgedRemembered)

@@ -43,7 +43,7 @@ import type { CommentDeriver } from './comment-deriver.ts'
 import type { CommentQueue } from './comment-queue.ts'
 import { toCommentView, type CommentSource, type WrittenComment } from './comment-source.ts'
 import { commentCursor } from './comment-threads.ts'
-import { contentId, findOriginal } from './duplicates.ts'
+import { contentId, findDuplicates, isSameSubmission } from './duplicates.ts'
 import { withSeenRetractions } from './seen-retractions.ts'
 import { isStaleDecision } from './seen-token.ts'
 import type { SpamCounter } from './spam-counter.ts'
@@ -130,6 +130,10 @@ export function openComments(options: CommentsOptions): Comments {
   }
 
   return {
+    setIdSecret(secret) {
+      source.idSecret = secret
+    },
+
     async add(postId, input, add) {
       const checked = checkCommentInput(input)
       if (!isId(postId)) return undefined
@@ -243,27 +247,35 @@ async function addOnce(
   input: CheckedComment,
   add: AddOptions,
 ): Promise<WrittenComment> {
-  const { site, clock, source } = options
+  const { clock, source } = options
   const now = clock.nowMs()
   const { author, email, url, body, parent } = input
   const text: CommentText = { author, email, url, body, clock: nextClock(now, []) }
-  const submission = { postId, text, createdAtMs: now }
+  const account = add.account === undefined ? {} : { account: add.account }
+  const submission = { postId, parent, text, createdAtMs: now, ...account }
   const isKeyed = add.idempotencyKey !== undefined
-  const id = isKeyed ? keyedId(options, postId, add.idempotencyKey) : contentId(site, submission)
+  const id = isKeyed ? keyedId(options, postId, add.idempotencyKey) : contentId(options, submission)
   const comment = newComment({ id, postId, parent, createdAtMs: now }, text, {
     status: add.verdict,
     by: add.account ?? (add.verdict === 'pending' ? systemActors.server : systemActors.check),
   })
   const first = {
     ...withCheck(comment, add.check),
-    ...(add.account === undefined ? {} : { account: add.account }),
+    ...account,
     ...(add.wantsAnswers === true && email !== '' ? { wantsAnswers: true as const } : {}),
   }
   const prepared = withSeenRetractions(options, scheduleNotification(first, add.verdict, now))
-  const findEarlier = isKeyed ? undefined : () => findOriginal(options, submission)
+  const findEarlier = isKeyed ? undefined : async () => (await findDuplicates(options, first))[0]
   const creating = source.create(`${postId}/${id}`, prepared, { tuning: add, findEarlier })
-  const [result] = await Promise.all([creating, prepared])
-  if (!result.isWritten && isKeyed) assertSame(result.value, input)
+  const [created, value] = await Promise.all([creating, prepared])
+  if (!created.isWritten && isKeyed) assertSame(created.value, input)
+  if (isKeyed) return created
+  let result = created
+  // A different comment has the id, because an older server stored it or there is no secret.
+  while (!result.isWritten && !isSameSubmission(result.value, submission)) {
+    const nextId = derivedId(result.value.id)
+    result = await source.create(`${postId}/${nextId}`, { ...value, id: nextId }, { tuning: add })
+  }
   return result
 }
 

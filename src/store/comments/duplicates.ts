@@ -1,4 +1,11 @@
-/** Recognises retries of a comment that has no idempotency key, by its author, body and time. */
+/**
+ * Recognises retries of a comment that has no idempotency key, by its sender, parent, body and time.
+ *
+ * Older servers derive an id from the name and body alone. A retry is also looked up under that legacy id, and one that an
+ * older server stores there is deleted by the next sweep.
+ */
+
+import { createHmac } from 'node:crypto'
 
 import { commentClock, isDuplicate, moderate, textHash } from '../../../buckets/comments/bucket.ts'
 import { isRetracted } from '../../../buckets/comments/decisions.ts'
@@ -6,10 +13,12 @@ import type { CommentValue } from '../../../buckets/comments/schema.ts'
 import { isAsSubmitted } from '../../../buckets/comments/submissions.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
 import { derivedId } from '../../kernel/ids.ts'
+import { isSameData } from '../../kernel/json.ts'
 import { systemActors } from '../../kernel/reserved-names.ts'
+import { compareText } from '../../kernel/text.ts'
 import type { CommentSource, WrittenComment } from './comment-source.ts'
 
-/** The same body by the same author on a post counts as one comment within this time. */
+/** The same body by the same sender under the same parent counts as one comment within this time. */
 export const sameCommentMs = 600_000
 
 interface Options {
@@ -17,55 +26,108 @@ interface Options {
   readonly source: CommentSource
 }
 
-type Submission = Pick<CommentValue, 'postId' | 'text' | 'createdAtMs'>
+type Submission = Pick<CommentValue, 'postId' | 'parent' | 'text' | 'createdAtMs' | 'account'>
 
-/** The id shared by equal submissions within one fixed window of `sameCommentMs`. */
-export function contentId(site: string, { postId, text, createdAtMs }: Submission): string {
+const listSenderDetails = ({ text, account = '' }: Submission): readonly string[] => [
+  text.email.toLowerCase(),
+  text.url,
+  account,
+]
+
+function legacyId({ site }: Options, { postId, text, createdAtMs }: Submission): string {
   const window = Math.floor(createdAtMs / sameCommentMs)
   return derivedId(site, 'comment', postId, text.author, text.body, String(window))
 }
 
-/** Finds an equal comment in the adjacent windows. A server whose clock is ahead may have stored it in the next one. */
-export async function findOriginal(
-  { site, source }: Options,
-  submission: Submission,
-): Promise<CommentValue | undefined> {
-  const { postId, createdAtMs } = submission
-  const found = await Promise.all(
-    [-sameCommentMs, sameCommentMs].map((offsetMs) => {
-      const id = contentId(site, { ...submission, createdAtMs: createdAtMs + offsetMs })
-      return source.read(`${postId}/${id}`, 'expectAbsent')
-    }),
-  )
-  return found.find(
-    (other) =>
-      other !== undefined &&
-      !isDuplicate(other) &&
-      Math.abs(other.createdAtMs - createdAtMs) < sameCommentMs,
+/**
+ * The id shared by equal submissions within one fixed window of `sameCommentMs`. Ids are public, so the sender's details
+ * are included only as an HMAC, and omitted if there is no secret.
+ */
+export function contentId(options: Options, submission: Submission): string {
+  const { idSecret } = options.source
+  const details = listSenderDetails(submission)
+  const parts = submission.parent === null ? [] : [submission.parent]
+  if (idSecret !== undefined && details.some((detail) => detail !== ''))
+    parts.push(
+      createHmac('sha256', idSecret)
+        .update(JSON.stringify(['commenter', ...details]))
+        .digest('hex'),
+    )
+  const id = legacyId(options, submission)
+  return parts.length === 0 ? id : derivedId(id, ...parts)
+}
+
+/** Compares what an id may omit. An erased comment matches, so that a retry cannot restore it. */
+export function isSameSubmission(stored: CommentValue, submission: Submission): boolean {
+  return (
+    stored.erased !== undefined ||
+    (stored.parent === submission.parent &&
+      isSameData(listSenderDetails(stored), listSenderDetails(submission)))
   )
 }
 
+/** Includes the next window, because the clock of another server may be ahead. */
+function listNearbyIds(
+  options: Options,
+  submission: Submission,
+  deriveId: typeof contentId,
+): readonly string[] {
+  return [-sameCommentMs, 0, sameCommentMs].map((offsetMs) =>
+    deriveId(options, { ...submission, createdAtMs: submission.createdAtMs + offsetMs }),
+  )
+}
+
+/** Finds the same comment under other ids. */
+export async function findDuplicates(
+  options: Options,
+  value: CommentValue,
+): Promise<readonly CommentValue[]> {
+  const ids = new Set(
+    [contentId, legacyId].flatMap((deriveId) => listNearbyIds(options, value, deriveId)),
+  )
+  ids.delete(value.id)
+  const found = await Promise.all(
+    [...ids].map((id) => options.source.read(`${value.postId}/${id}`, 'expectAbsent')),
+  )
+  return found
+    .filter((other) => other !== undefined)
+    .filter(
+      (other) =>
+        !isDuplicate(other) &&
+        isSameSubmission(other, value) &&
+        Math.abs(other.createdAtMs - value.createdAtMs) < sameCommentMs,
+    )
+}
+
 /**
- * Deletes a retry that got an id of its own because the original was unreachable. One that has been edited or moderated
- * is kept. @returns undefined if the comment is not such a retry.
+ * Deletes a retry that got an id of its own because the original was not found. One that has been edited or moderated
+ * is kept. @returns the deleted comment, which is `value` or its duplicate, or undefined if there is none.
  */
-export async function deleteIfDuplicate(
+export async function deleteDuplicate(
   options: Options,
   value: CommentValue,
 ): Promise<WrittenComment | undefined> {
-  if (!isUntouched(value) || value.id !== contentId(options.site, value)) return undefined
-  const other = await findOriginal(options, value)
-  if (other === undefined) return undefined
-  // The later duplicate is preferred only if its state would survive another server concurrently deleting it as a
-  // duplicate.
-  const isOtherPreferred =
-    other.createdAtMs < value.createdAtMs || isRetracted(other) || !isAsSubmitted(other, 'text')
-  if (!isOtherPreferred) return undefined
-  return options.source.update(`${value.postId}/${value.id}`, (current, nowMs) => {
+  if (!isUntouched(value)) return undefined
+  const ownIds = listNearbyIds(options, value, contentId)
+  const hasLegacyId = value.id === legacyId(options, value)
+  if (!hasLegacyId && !ownIds.includes(value.id)) return undefined
+  // A tombstone under a legacy id may be that of a different comment.
+  const others = (await findDuplicates(options, value)).filter(
+    ({ id, erased }) => erased === undefined || hasLegacyId || ownIds.includes(id),
+  )
+  const retry = others.some((other) => isPreferred(other, value)) ? value : others.find(isUntouched)
+  if (retry === undefined) return undefined
+  return options.source.update(`${retry.postId}/${retry.id}`, (current, nowMs) => {
     if (!isUntouched(current)) return current
     const [judged, clock] = [textHash(current.text), nextClock(nowMs, [commentClock(current)])]
     return moderate(current, { status: 'deleted', by: systemActors.server, judged, clock })
   })
+}
+
+/** The later duplicate is preferred only if its state would survive another server concurrently deleting it. */
+function isPreferred(one: CommentValue, other: CommentValue): boolean {
+  const order = one.createdAtMs - other.createdAtMs || compareText(one.id, other.id)
+  return order < 0 || isRetracted(one) || !isAsSubmitted(one, 'text')
 }
 
 function isUntouched(value: CommentValue): boolean {
