@@ -20,6 +20,9 @@ const severity: Readonly<Record<CommentStatus, number>> = {
   deleted: 3,
 }
 
+export const isStricter = (one: CommentStatus, other: CommentStatus): boolean =>
+  severity[one] > severity[other]
+
 /** A retraction of the whole comment outranks any decision about one text. */
 function strictness({ status, judged }: Decision): number {
   return severity[status] + (judged === undefined ? severity.deleted : 0)

@@ -136,6 +136,9 @@ const strictnessBySetting: Partial<Record<StoredSetting, (value: unknown) => num
 /** Whether the setting must be written with `writeRetractable`. */
 export const isRetractable = (name: StoredSetting): boolean => name in strictnessBySetting
 
+export const getStrictness = (name: StoredSetting): ((value: unknown) => number) | undefined =>
+  strictnessBySetting[name]
+
 export const isRetraction = (name: StoredSetting, value: unknown): boolean =>
   (strictnessBySetting[name]?.(value) ?? 0) > 0
 

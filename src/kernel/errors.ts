@@ -8,7 +8,7 @@
  */
 
 import { pluralise } from './text.ts'
-import type { Fault, Reason } from './faults.ts'
+import { reason, type Fault, type Reason } from './faults.ts'
 import type { Log, LogLevel } from './ports.ts'
 
 /** `definite`: it did not happen and never will. `indefinite`: it may have, or may yet, happen. */
@@ -152,6 +152,13 @@ export class InvalidInputError extends StoreError {
   constructor(issues: readonly Issue[]) {
     super(issues.map((issue) => `${issue.field}: ${issue.message}`).join('; '))
     this.issues = issues
+  }
+}
+
+/** A write that would reverse a retraction that its user has not seen (`buckets/seen.ts`). Nothing was stored. */
+export class UnseenRetractionError extends InvalidInputError {
+  constructor(fields: readonly string[]) {
+    super(fields.map((field) => ({ field, ...reason('unseenRetraction') })))
   }
 }
 

@@ -33,6 +33,8 @@ export const faults = {
     'use only letters a to z, digits, dots, hyphens and underscores, starting with a letter or a digit (at most {count} characters)',
   ownName: 'this name is reserved; choose another',
   taken: '"{name}" is already taken',
+  unseenRetraction:
+    'this was changed or removed after you opened the page; review it and try again',
   passwordShort: 'use at least {count} characters, for example several words',
   weakPassword: '{why}',
   passwordsDiffer: 'the passwords do not match',

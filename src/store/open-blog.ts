@@ -374,6 +374,7 @@ export function assembleBlog(options: BlogOptions): Blog {
     siblings: () => objects.siblings(),
     spamReport: () => counter.read(),
     settings: settings.settings,
+    settingsVersion: settings.settingsVersion,
     changeSettings: settings.changeSettings,
     hasConfiguredOrigins: settings.hasConfiguredOrigins,
     tagRedirects: settings.tagRedirects,

@@ -208,10 +208,10 @@ export function openWatchedBlog(clock: Clock): WatchedBlog {
         const found = await comments.read(id)
         return found && asStored(found)
       },
-      async moderateMany(picks, status, by) {
+      async moderateMany(picks, ...decision) {
         const failing = picks.filter(({ id }) => blog.failing.has(`comments.moderate ${id}`))
         const others = picks.filter((pick) => !failing.includes(pick))
-        const decided = await comments.moderateMany(others, status, by)
+        const decided = await comments.moderateMany(others, ...decision)
         return [...decided, ...failing.map(({ id }) => ({ id, outcome: 'failed' as const }))]
       },
     }),

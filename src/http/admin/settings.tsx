@@ -17,7 +17,9 @@ import {
 } from '../../store/blog/settings-text.ts'
 import { localiseDefaults } from '../page-data/layout-data.ts'
 import { shortHash } from '../../kernel/ids.ts'
-import { fillWith } from '../i18n/messages.ts'
+import { UnseenRetractionError } from '../../kernel/errors.ts'
+import { fillWith, fill } from '../i18n/messages.ts'
+import { UnsavedText } from '../pages/error-pages.tsx'
 import { adminPage, type AdminFormContext, type AdminContext } from './common/admin-page.tsx'
 import {
   TextArea,
@@ -28,8 +30,10 @@ import {
   Submit,
   type FieldErrors,
   Checkbox,
+  Hidden,
 } from './common/field.tsx'
 import { Notice, linkTo } from './common/components.tsx'
+import { readSeen } from './common/seen.ts'
 
 export const path = '/admin/settings'
 
@@ -51,12 +55,17 @@ function hashField(text: string): string {
   return shortHash(text.replace(/\r\n?/g, '\n')).slice(0, 16)
 }
 
+type Submitted = readonly (readonly [name: SettingName, text: string])[]
+
 interface SettingsState {
   readonly values: ReadonlyMap<SettingName, string>
   /** Hashes of the fields as they were first shown. */
   readonly hashes: ReadonlyMap<SettingName, string>
   /** The comment origins as they were first shown. Each is added or removed separately. */
   readonly seenOrigins: readonly string[]
+  readonly seen: string | undefined
+  /** Changes that would have reversed a retraction that the form did not display. */
+  readonly skipped?: Submitted
   readonly errors?: FieldErrors
   readonly isSaved?: boolean
 }
@@ -67,7 +76,7 @@ function timeZoneOptions(zone: string): readonly (readonly [string, string])[] {
 }
 
 function renderSettings(context: AdminContext, state: SettingsState): Promise<Response> {
-  const { values, hashes, errors, isSaved } = state
+  const { values, hashes, errors, isSaved, skipped = [] } = state
   const hasErrors = errors !== undefined
   const { menu, settings, settingsPage: messages } = context.locale.admin
   const fieldProps = createFieldProps<string>(Object.fromEntries(values), errors)
@@ -84,15 +93,23 @@ function renderSettings(context: AdminContext, state: SettingsState): Promise<Re
     title: menu.settings.label,
     script: context.web.assets.imageUploadScript.path,
     scriptMessages: ['uploading', 'imagePicker'],
-    status: hasErrors ? 422 : 200,
+    status: hasErrors ? 422 : skipped.length > 0 ? 409 : 200,
     children: (
       <>
         {isSaved === true ? (
           <Notice>{fillWith(messages.saved, { blog: linkTo('/') })}</Notice>
         ) : null}
         {hasErrors ? <Notice isBad>{messages.validationFailed}</Notice> : null}
+        {skipped.length === 0 ? null : (
+          <Notice isBad>
+            {fill(messages.skipped, {
+              names: skipped.map(([name]) => settings[name].label).join(context.locale.comma),
+            })}
+          </Notice>
+        )}
+        <UnsavedText text={skipped.map(([, text]) => text).join('\n\n')} />
         <form method="post" action={path}>
-          <input type="hidden" name="seenOrigins" value={state.seenOrigins.join(' ')} />
+          <Hidden seen={state.seen} seenOrigins={state.seenOrigins.join(' ')} />
           {settingNames.map((name) => {
             const field = { ...settings[name], ...fieldProps(name) }
             const choices = choicesFor[name]?.(field.value)
@@ -121,9 +138,10 @@ function renderSettings(context: AdminContext, state: SettingsState): Promise<Re
   })
 }
 
-export async function show(context: AdminContext): Promise<Response> {
+export async function show(context: AdminContext, skipped: Submitted = []): Promise<Response> {
   const { blog, layoutCache } = context.web
   const { locale } = await layoutCache.load()
+  const seen = await blog.settingsVersion()
   const settings = localiseDefaults(await blog.settings(), locale)
   const values = new Map(settingNames.map((name) => [name, formatSetting(settings, name)]))
   const hashes = new Map([...values].map(([name, text]) => [name, hashField(text)]))
@@ -131,6 +149,8 @@ export async function show(context: AdminContext): Promise<Response> {
     values,
     hashes,
     seenOrigins: settings.commentOrigins,
+    seen,
+    skipped,
     isSaved: context.c.req.query('done') === 'saved',
   })
 }
@@ -143,19 +163,34 @@ export async function save(context: AdminFormContext): Promise<Response> {
   })
   const hashes = new Map(settingNames.map((name) => [name, form.get(`was-${name}`) ?? '']))
   const changed = submitted.filter(([name, text]) => hashField(text) !== hashes.get(name))
-  const change = changed.reduce<Partial<SiteSettings>>(
-    (all, [name, text]) => ({ ...all, ...parseSetting(name, text) }),
-    {},
-  )
   const seenOrigins = parseOrigins(form.get('seenOrigins') ?? '')
+  const seen = readSeen(form)
+  /** @returns the fields that were saved. */
+  const saveFields = async (fields: Submitted): Promise<Submitted> => {
+    const change = fields.reduce<Partial<SiteSettings>>(
+      (all, [name, text]) => ({ ...all, ...parseSetting(name, text) }),
+      {},
+    )
+    try {
+      await web.blog.changeSettings(change, signedIn.name, { seenOrigins, seen })
+      return fields
+    } catch (error) {
+      if (!(error instanceof UnseenRetractionError)) throw error
+      return saveFields(
+        fields.filter(([name]) => !error.issues.some(({ field }) => field === name)),
+      )
+    }
+  }
   try {
-    await web.blog.changeSettings(change, signedIn.name, { seenOrigins })
-    return c.redirect(`${path}?done=saved`, 303)
+    const saved = await saveFields(changed)
+    const skipped = changed.filter((field) => !saved.includes(field))
+    return skipped.length > 0 ? await show(context, skipped) : c.redirect(`${path}?done=saved`, 303)
   } catch (error) {
     return renderSettings(context, {
       values: new Map(submitted),
       hashes,
       seenOrigins,
+      seen,
       errors: toFieldErrors(error, context.locale),
     })
   }

@@ -4,7 +4,7 @@ import { z } from 'zod'
 
 import { isPublic } from '../../../buckets/post-fields.ts'
 import { limits } from '../../kernel/limits.ts'
-import { derivedId } from '../../kernel/ids.ts'
+import { derivedId, shortHash } from '../../kernel/ids.ts'
 import type { CommentInput, CommentView, PostView } from '../../store/blog/blog.ts'
 import { buildCommentPreview } from '../comments/comment-draft.ts'
 import { requireCommentsOpen } from '../comments/admission.ts'
@@ -12,10 +12,12 @@ import { honeypotName } from '../comments/comment-form.tsx'
 import { postPath } from '../urls/links.ts'
 import type { AppContext } from '../context/app-context.ts'
 import { renderCommentMarkdown } from '../markdown/markdown.ts'
+import { matchesIfNoneMatch } from '../request/headers.ts'
 import { WebError, describeError, requireFound, isStoreOutage } from '../request/problem.ts'
 import { identifySender, type RateLimit } from '../request/sender.ts'
 import { checkCommentOrigin } from './cors.ts'
 import {
+  cacheHeaders,
   endpoint,
   hasScope,
   idempotencyKey,
@@ -157,6 +159,11 @@ function fakePendingComment(
   return { ...buildCommentPreview({ author, url, body }, clock), id, postId, parent, email }
 }
 
+/** A moderator's ETag is `<seen token>.<hash of the body>`. @returns undefined if any version matches. */
+function readSeenTokens(ifMatch = '*'): readonly string[] | undefined {
+  return ifMatch.trim() === '*' ? undefined : ifMatch.split(/[".]/)
+}
+
 type AddRequest = ApiRequest<
   Parameters<typeof writeTuning>[0],
   z.infer<typeof newCommentSchema>,
@@ -294,16 +301,29 @@ export const commentEndpoints = (rateLimit: RateLimit): readonly Endpoint[] => [
     response: commentSchema,
     statuses: { 200: 'The comment.' },
     errorCodes: ['BLOG_GONE'],
-    async run({ web, caller, query, id }) {
+    async run({ web, c, caller, query, id }) {
       const tuning = readTuning(query)
+      const isAnonymous = caller === undefined
+      // `seen` includes a hash of the email address, so only moderators get it.
+      if (hasScope(caller, 'write')) {
+        const found = requireFound(
+          await web.blog.comments.readForModerator(id(), query.postId, tuning),
+        )
+        const value = serializeComment(found, true)
+        const tag = `${found.seen}.${shortHash(JSON.stringify(value))}`
+        const headers = { ...cacheHeaders(caller), etag: `W/"${tag}"` }
+        return matchesIfNoneMatch(c.req.header('if-none-match'), [tag])
+          ? new Response(null, { status: 304, headers })
+          : { value, headers }
+      }
       const comment = requireFound(await web.blog.comments.read(id(), query.postId, tuning))
-      if (!caller) {
+      if (isAnonymous) {
         if (comment.status === 'deleted') throw new WebError('BLOG_GONE')
         if (comment.status !== 'approved') throw new WebError('BLOG_NOT_FOUND')
         const post = await web.blog.posts.read(comment.postId, tuning)
         if (!post || !isPublic(post, web.clock.nowMs())) throw new WebError('BLOG_NOT_FOUND')
       }
-      return { value: serializeComment(comment, hasScope(caller, 'write')) }
+      return { value: serializeComment(comment, false) }
     },
   }),
   endpoint({
@@ -311,16 +331,28 @@ export const commentEndpoints = (rateLimit: RateLimit): readonly Endpoint[] => [
     at: 'PATCH /api/comments/{id}',
     summary: 'Approve a comment, mark it as spam or delete it.',
     scope: 'write',
+    details:
+      'Send the `ETag` of the comment that you reviewed in an optional `If-Match` header. If the comment has changed since, a decision that would make it more public is rejected.',
     query: postIdQuery.extend(writeQuorumParams),
     body: decisionSchema,
     response: commentSchema,
     statuses: { 200: 'The updated comment.' },
-    async run({ web, caller, query, id, body }) {
+    errorCodes: ['BLOG_COMMENT_CHANGED'],
+    async run({ web, c, caller, query, id, body }) {
       const { status } = await body(limits.formBytesMax)
       const { w, dw, pw, ...selection } = query
-      const options = { ...selection, ...writeTuning({ w, dw, pw }) }
-      const comment = await web.blog.comments.moderate(id(), status, caller.name, options)
-      return { value: serializeComment(requireFound(comment), true) }
+      const ifMatch = readSeenTokens(c.req.header('if-match'))
+      const options = { ...selection, ...writeTuning({ w, dw, pw }), ...(ifMatch && { ifMatch }) }
+      const comment = requireFound(
+        await web.blog.comments.moderate(id(), status, caller.name, options),
+      )
+      if (ifMatch !== undefined && comment.status !== status) {
+        throw new WebError(
+          'BLOG_COMMENT_CHANGED',
+          `Its status is now ${comment.status}. Get the comment with this token, review it, and send its new ETag.`,
+        )
+      }
+      return { value: serializeComment(comment, true) }
     },
   }),
 ]

@@ -23,8 +23,9 @@ import {
 import { withoutPasskeys } from '../../../buckets/authors/passkeys.ts'
 import type { Register } from '../../../buckets/lattice.ts'
 import { writeRetractable } from '../../../buckets/retractable.ts'
+import { reversesUnseen, toRegistersVersion } from '../../../buckets/seen.ts'
 import { mapConcurrent } from '../../kernel/async.ts'
-import { InvalidInputError } from '../../kernel/errors.ts'
+import { InvalidInputError, UnseenRetractionError } from '../../kernel/errors.ts'
 import { reason } from '../../kernel/faults.ts'
 import { Issues } from '../../kernel/input-issues.ts'
 import { limits } from '../../kernel/limits.ts'
@@ -64,9 +65,16 @@ export function openAuthors(options: AuthorsOptions): Authors {
     )
     return value && toAuthorView(value)
   }
-  const assignRole = (name: string, value: Role | 'none', by: string, reopen = true) =>
+  const assignRole = (
+    name: string,
+    value: Role | 'none',
+    by: string,
+    reopen = true,
+    seen?: string,
+  ) =>
     update(name, (account, writeClock, id) => {
       if (!reopen && readRole(account) === 'none') return account
+      assertRoleSeen(account, value, seen)
       return {
         ...withGeneration(account, { value: id, clock: writeClock, by }),
         role: writeRetractable(account.role, { ...encodeRole(value), clock: writeClock, by }, id),
@@ -74,7 +82,7 @@ export function openAuthors(options: AuthorsOptions): Authors {
     })
 
   return {
-    add: (input, by) => addAccount(options, input, by),
+    add: (input, by, { seen } = {}) => addAccount(options, input, by, seen),
 
     async read(name) {
       const value = await source.read(name)
@@ -127,15 +135,23 @@ export function openAuthors(options: AuthorsOptions): Authors {
       })
     },
 
-    async setRole(name, role, by, { reopen } = {}) {
+    async setRole(name, role, by, { reopen, seen } = {}) {
       const issues = new Issues()
       issues.choice('role', role, roles)
       issues.throwIfAny()
-      return assignRole(name, role, by, reopen)
+      return assignRole(name, role, by, reopen, seen)
     },
 
     close: (name, by) => assignRole(name, 'none', by),
   }
+}
+
+/** @throws UnseenRetractionError if `role` would reverse a demotion or closure after `seen`. */
+function assertRoleSeen(account: AuthorValue, role: Role | 'none', seen: string | undefined): void {
+  const descending = [...roles, 'none']
+  const isLower = (stored: AuthorValue['role']): boolean =>
+    descending.indexOf(readRole({ ...account, role: stored })) > descending.indexOf(role)
+  if (reversesUnseen(account.role, seen, isLower)) throw new UnseenRetractionError(['role'])
 }
 
 /** @param owner - the user's names and email address. The password must not be based on these or on the blog title. */
@@ -154,6 +170,7 @@ async function addAccount(
   options: AuthorsOptions,
   input: Parameters<Authors['add']>[0],
   by: string,
+  seen: string | undefined,
 ): Promise<AuthorView> {
   const { source, passwords, clock, random } = options
   const issues = new Issues()
@@ -172,6 +189,7 @@ async function addAccount(
   const id = freshId(clock, random)
   const stored = await source.create(name, (existing, writeClock) => {
     if (existing !== undefined && readRole(existing) !== 'none') return undefined
+    if (existing !== undefined) assertRoleSeen(existing, role, seen)
     const register = <T>(value: T): Register<T> => ({ value, clock: writeClock, by })
     const empty = register('')
     const account: AuthorValue = {
@@ -259,6 +277,7 @@ export function toAuthorView(value: AuthorValue): AuthorView {
     name: value.name,
     account: accountId(value),
     role: readRole(value),
+    roleVersion: toRegistersVersion([value.role]),
     hasPassword: value.password.value !== '',
     displayName: value.displayName.value === '' ? value.name : value.displayName.value,
     email: validEmail(value),

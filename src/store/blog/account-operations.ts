@@ -2,7 +2,7 @@
 
 import type { Passkey } from '../../../buckets/authors/passkeys.ts'
 import type { RevisionAccess } from '../../../buckets/tokens/accesses.ts'
-import type { WriteTuning } from './tuning.ts'
+import type { SeenVersion, WriteTuning } from './tuning.ts'
 
 export type Scope = 'read' | 'write' | 'admin'
 
@@ -55,6 +55,8 @@ export interface AuthorView {
   readonly account: string
   /** `none` means that the account is closed. */
   readonly role: Role | 'none'
+  /** The value for `seen` in `setRole` and `add`. */
+  readonly roleVersion?: string
   /** False while an invitation is pending. */
   readonly hasPassword: boolean
   readonly displayName: string
@@ -85,6 +87,7 @@ export interface Authors {
       readonly password?: string
     } & Partial<AuthorProfile>,
     by: string,
+    options?: SeenVersion,
   ): Promise<AuthorView>
   /** Also returns closed accounts. */
   read(name: string): Promise<AuthorView | undefined>
@@ -107,7 +110,7 @@ export interface Authors {
     name: string,
     role: Role,
     by: string,
-    options?: { readonly reopen?: boolean },
+    options?: SeenVersion & { readonly reopen?: boolean },
   ): Promise<AuthorView | undefined>
   close(name: string, by: string): Promise<AuthorView | undefined>
 }

@@ -38,7 +38,7 @@ import type { OtherSites, Views, ChangeFeed, LocalState } from './site-operation
 import type { DeliveryRecords, Newsletter, Subscribers } from './subscriber-operations.ts'
 import type { Collaboration } from './collaboration-operations.ts'
 import type { WorkingCopies } from './working-copy-operations.ts'
-import type { AuthorReadTuning, ReadTuning, WriteTuning } from './tuning.ts'
+import type { SeenVersion, AuthorReadTuning, ReadTuning, WriteTuning } from './tuning.ts'
 
 export type * from './account-operations.ts'
 export type * from './change-operations.ts'
@@ -289,7 +289,7 @@ export const emptySettings: SiteSettings = {
   kinds: [],
 }
 
-export interface SettingsOptions extends WriteTuning {
+export interface SettingsOptions extends WriteTuning, SeenVersion {
   /** The values were inferred by an import, and do not overwrite fields that are already set. */
   readonly isGuess?: boolean
   /** The `commentOrigins` that the user edited. If set, only the differences are saved. */
@@ -443,6 +443,8 @@ export interface Blog {
   spamReport(): Promise<{ readonly killed: number } | undefined>
   /** @throws OperationError `BLOG_UNSETTLED` if this server has never seen them and "not found" is unreliable. */
   settings(options?: ReadTuning): Promise<SiteSettings>
+  /** The value for `SettingsOptions.seen`. Read it before the settings that are displayed. */
+  settingsVersion(): Promise<string>
   /**
    * Writes the fields that differ from the stored settings. Fields merge independently, so concurrent changes to
    * different fields are all preserved.

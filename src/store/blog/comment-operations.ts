@@ -131,6 +131,12 @@ export interface Comments {
   withKey(postId: string, idempotencyKey: string): Promise<CommentView | undefined>
   /** @param postId - avoids a secondary index query, which needs more nodes to be up. */
   read(id: string, postId?: string, options?: ReadTuning): Promise<CommentView | undefined>
+  /** Like `read`, with what only moderators see. */
+  readForModerator(
+    id: string,
+    postId?: string,
+    options?: ReadTuning,
+  ): Promise<Omit<QueuedComment, 'post'> | undefined>
   /**
    * Comments of a post, oldest first by default; only approved ones, unless `all`.
    *
@@ -174,6 +180,7 @@ export interface Comments {
     selections: readonly CommentSelection[],
     status: CommentStatus,
     by: string,
+    options?: { readonly isUndoable?: boolean },
   ): Promise<readonly ModerationResult[]>
 }
 
@@ -241,6 +248,8 @@ export interface CommentSelection {
   readonly seen?: string
   /** The status that the moderator saw: if somebody else has decided since, this decision is dropped. */
   readonly was?: CommentStatus
+  /** Unless one of these `seen` tokens is current, the decision can only make the comment less public. */
+  readonly ifMatch?: readonly string[]
 }
 
 /**
@@ -250,6 +259,8 @@ export interface CommentSelection {
 export interface ModerationResult {
   readonly id: string
   readonly outcome: 'done' | 'changed' | 'gone' | 'failed'
+  /** With `isUndoable`: the token for undoing the decision. Absent if another moderator had already made it. */
+  readonly seen?: string
 }
 
 /** A moderator's decision to report to Akismet, with the comment as it was checked. */

@@ -2,6 +2,7 @@
 
 import type { Ranking } from '../../../buckets/views/bucket.ts'
 import type { Journals, AtomicFile } from '../../kernel/ports.ts'
+import type { SeenVersion } from './tuning.ts'
 
 export interface OtherSite {
   /** Its bucket, as in RINGPOST_SITE. */
@@ -17,13 +18,15 @@ export interface OtherSites {
    * StoreError
    */
   list(): Promise<readonly OtherSite[]>
+  /** The value for `seen` in `add`. Read it before the list that is displayed. */
+  version(): Promise<string>
   /**
    * Adds a site or changes its URL. Its bucket may be new or already hold a blog.
    *
    * @param firstUrl - the primary site's URL, which no other site may use.
    * @throws InvalidInputError naming `name` or `url`.
    */
-  add(site: OtherSite, by: string, firstUrl?: string): Promise<OtherSite>
+  add(site: OtherSite, by: string, firstUrl?: string, options?: SeenVersion): Promise<OtherSite>
   /** Unregisters a site without deleting its data. @returns false if it is not registered. */
   remove(name: string, by: string): Promise<boolean>
 }

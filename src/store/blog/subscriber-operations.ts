@@ -18,6 +18,7 @@ import type {
 import type { BoundedCount, LeasedJob } from './comment-operations.ts'
 import type { RecordImportSteps } from './backup-operations.ts'
 import type { PostView } from './post-view.ts'
+import type { SeenVersion } from './tuning.ts'
 
 export type {
   Announcement,
@@ -124,6 +125,8 @@ export interface Subscribers {
 
 export interface NewsletterState {
   readonly isOn: boolean
+  /** The value for `seen` in `setEnabled`. */
+  readonly version?: string
   /** Posts announced in recent weeks, oldest first. */
   readonly posts: readonly Announcement[]
   readonly sending?: SendingState
@@ -165,7 +168,7 @@ export interface Newsletter {
   }): Promise<void>
   /** Restarts the five days in which an announced post is delivered. */
   renew(id: string): Promise<void>
-  setEnabled(isOn: boolean, by: string): Promise<void>
+  setEnabled(isOn: boolean, by: string, options?: SeenVersion): Promise<void>
   /** Whether a published post has yet to be announced. */
   hasNews(): Promise<boolean>
   /** Decides, once for each newly published post, whether to email it. */

@@ -19,3 +19,11 @@ export interface WriteTuning {
   readonly dw?: Quorum
   readonly pw?: Quorum
 }
+
+export interface SeenVersion {
+  /**
+   * The version that the user's form displayed. A write that would reverse a later retraction throws
+   * `InvalidInputError` and stores nothing.
+   */
+  readonly seen?: string | undefined
+}

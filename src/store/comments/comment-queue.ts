@@ -83,7 +83,7 @@ async function readTitle(posts: PostSource, id: string): Promise<QueuedPost | un
   return { title, slug, kind, status }
 }
 
-function toQueuedComment(value: CommentValue, post: QueuedPost | undefined): QueuedComment {
+export function toQueuedComment(value: CommentValue, post: QueuedPost | undefined): QueuedComment {
   const { moderation, check, report } = value
   const currentHash = textHash(value.text)
   return {

@@ -11,6 +11,7 @@ import {
   moderate,
   textHash,
 } from '../../../buckets/comments/bucket.ts'
+import { isRetracted } from '../../../buckets/comments/decisions.ts'
 import { reportAfterDecision } from '../../../buckets/comments/report.ts'
 import type {
   CommentText,
@@ -40,12 +41,12 @@ import type { EmptyThreads } from '../posts/empty-threads.ts'
 import type { PostAbsence, PostSource } from '../posts/post-source.ts'
 import { importPostComments } from './import-comments.ts'
 import type { CommentDeriver } from './comment-deriver.ts'
-import type { CommentQueue } from './comment-queue.ts'
+import { toQueuedComment, type CommentQueue } from './comment-queue.ts'
 import { toCommentView, type CommentSource, type WrittenComment } from './comment-source.ts'
 import { commentCursor } from './comment-threads.ts'
 import { contentId, findDuplicates, isSameSubmission } from './duplicates.ts'
 import { withSeenRetractions } from './seen-retractions.ts'
-import { isStaleDecision } from './seen-token.ts'
+import { isStaleDecision, reversesUnseenDecision, seenToken } from './seen-token.ts'
 import type { SpamCounter } from './spam-counter.ts'
 
 export interface CommentsOptions extends StoreCore {
@@ -115,7 +116,8 @@ export function openComments(options: CommentsOptions): Comments {
     )
     if (written === undefined || before === undefined) return undefined
     if (written.isWritten) announce(options, before, written.value)
-    return { comment: toCommentView(written.value), following: updateThread(written) }
+    const { value } = written
+    return { before, value, comment: toCommentView(value), following: updateThread(written) }
   }
 
   const change = async (...change: Parameters<typeof store>): Promise<CommentView | undefined> => {
@@ -124,10 +126,13 @@ export function openComments(options: CommentsOptions): Comments {
     return stored?.comment
   }
 
-  const read: Comments['read'] = async (id, postId, tuning) => {
-    const value = isId(id) ? await source.readById(id, postId, tuning) : undefined
-    return value === undefined || value.erased !== undefined ? undefined : toCommentView(value)
-  }
+  const readAs =
+    <View>(toView: (value: CommentValue) => View) =>
+    async (...[id, postId, tuning]: Parameters<Comments['read']>) => {
+      const value = isId(id) ? await source.readById(id, postId, tuning) : undefined
+      return value === undefined || value.erased !== undefined ? undefined : toView(value)
+    }
+  const read = readAs(toCommentView)
 
   return {
     setIdSecret(secret) {
@@ -165,7 +170,7 @@ export function openComments(options: CommentsOptions): Comments {
     moderate: (id, status, by, selection = {}) =>
       change({ ...selection, id }, decideAs(status, by, selection, options), selection),
 
-    async moderateMany(selections, status, by) {
+    async moderateMany(selections, status, by, { isUndoable = false } = {}) {
       const following: Promise<void>[] = []
       const decided = await mapConcurrent(
         selections,
@@ -178,7 +183,14 @@ export function openComments(options: CommentsOptions): Comments {
             following.push(stored.following)
             // Errors are thrown by the `Promise.all` below.
             stored.following.catch(() => undefined)
-            return { id, outcome: stored.comment.status === status ? 'done' : 'changed' } as const
+            if (stored.comment.status !== status) return { id, outcome: 'changed' } as const
+            const isOwn =
+              effectiveStatus(stored.before) !== status || stored.before.moderation.by === by
+            return {
+              id,
+              outcome: 'done',
+              ...(isUndoable && isOwn && { seen: seenToken(stored.value) }),
+            } as const
           } catch (error) {
             logStoreError(log, 'warn', 'failed to store a moderation decision', error, { id })
             return { id, outcome: 'failed' } as const
@@ -196,6 +208,8 @@ export function openComments(options: CommentsOptions): Comments {
 
     read,
 
+    readForModerator: readAs((value) => toQueuedComment(value, undefined)),
+
     withKey: (postId, key) => read(keyedId(options, postId, key), postId),
 
     async ofPost(postId, request) {
@@ -212,15 +226,16 @@ export function openComments(options: CommentsOptions): Comments {
 function decideAs(
   status: CommentStatus,
   by: string,
-  { seen, was }: Pick<CommentSelection, 'seen' | 'was'>,
+  { seen, was, ifMatch }: Omit<CommentSelection, 'id'>,
   { cluster, random }: StoreCore,
 ): (value: CommentValue, nowMs: number) => CommentValue {
   const nonce = random.uint32().toString(36)
   return (value, nowMs) => {
+    if (ifMatch !== undefined && reversesUnseenDecision(value, status, ifMatch)) return value
     const mayBeOld = cluster.mayReadOldValues()
     const found = effectiveStatus(value)
     const isStale = seen !== undefined && isStaleDecision(value, status, seen)
-    const isDecided = was !== undefined && was !== found && !(mayBeOld && found === status)
+    const isDecided = was !== undefined && was !== found && found !== status
     return isStale || isDecided ? value : decide(value, status, by, { nowMs, mayBeOld, nonce })
   }
 }
@@ -321,7 +336,9 @@ function decide(
   const judged = textHash(value.text)
   const { moderation } = value
   const isSame = moderation.status === status && moderation.judged === judged
-  if (isSame && !mayBeOld) return value
+  // A second person's retraction is recorded too, so that the first person's Undo does not reverse it.
+  const isNewRetraction = isRetracted(value) && moderation.by !== by
+  if (isSame && !mayBeOld && !isNewRetraction) return value
   const decision: Moderation = { status, judged, by, clock: clockAfter(value, nowMs) }
   const report = reportAfterDecision(value, { status, judged, clock: decision.clock, nowMs })
   const decided = {

@@ -10,10 +10,12 @@ import {
   type OtherSitesValue,
   type OtherSiteValue,
 } from '../../../buckets/sites/bucket.ts'
+import { reversesUnseen, toRegistersVersion } from '../../../buckets/seen.ts'
 import { reason } from '../../kernel/faults.ts'
 import { Issues } from '../../kernel/input-issues.ts'
 import { parseHostName, isBareHost, siteNamePattern } from '../../kernel/site-names.ts'
 import { parseUrl } from '../../kernel/text.ts'
+import { UnseenRetractionError } from '../../kernel/errors.ts'
 import type { OtherSite, OtherSites } from '../blog/blog.ts'
 import { unsettled, type ClusterState } from '../objects/cluster-state.ts'
 import type { StoreCore } from '../objects/core.ts'
@@ -75,13 +77,20 @@ export function openOtherSites(
       return mergeIntoCache(found?.value)
     },
 
-    add: async (input, by, firstUrl) =>
+    async version() {
+      mergeIntoCache((await objects.read(otherSites, key, 'expectAbsent'))?.value)
+      return toRegistersVersion(last.sites.map(({ url }) => url))
+    },
+
+    add: async (input, by, firstUrl, form) =>
       write((listed) => {
         const site = checkSite(input, primarySite, firstUrl, listed)
         const { name, url } = site
         if (listed.some((entry) => entry.name === name && entry.url === url))
           return { result: site }
         const before = last.sites.find((entry) => entry.name === name)
+        if (reversesUnseen(before?.url, form?.seen, ({ isRemoval }) => isRemoval === true))
+          throw new UnseenRetractionError(['name'])
         const seen = [before?.url.clock ?? 0, before?.removed ?? 0]
         const added = { value: url, clock: nextClock(clock.nowMs(), seen), by }
         const register = writeRetractable(before?.url, added, nonce())

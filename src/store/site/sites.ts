@@ -47,6 +47,7 @@ import type {
   WriteTuning,
 } from '../blog/blog.ts'
 import { planOriginWrites } from './comment-origins.ts'
+import { assertRetractionsSeen, toSettingsVersion } from './settings-version.ts'
 import { checkSettings } from './site-input.ts'
 import { unsettled } from '../objects/cluster-state.ts'
 import type { StoreCore } from '../objects/core.ts'
@@ -66,7 +67,12 @@ const defaultSettings = (site: string): SiteSettings => ({
 
 export interface StoredSite extends Pick<
   Blog,
-  'settings' | 'changeSettings' | 'hasConfiguredOrigins' | 'tagRedirects' | 'addTagRedirects'
+  | 'settings'
+  | 'settingsVersion'
+  | 'changeSettings'
+  | 'hasConfiguredOrigins'
+  | 'tagRedirects'
+  | 'addTagRedirects'
 > {
   /** Everything that this server has read or written. */
   lastSeen(): SiteValue
@@ -156,7 +162,7 @@ export function openSite(
   const change = async (
     requested: SettingsChange,
     by: string,
-    { isGuess = false, seenOrigins, ...tuning }: SettingsOptions,
+    { isGuess = false, seenOrigins, seen, ...tuning }: SettingsOptions,
   ): Promise<SiteSettings> => {
     const found = await objects.readSource(sites, settingsKey, 'edit')
     const before = await cacheReadResult(found)
@@ -177,6 +183,7 @@ export function openSite(
     const origins =
       commentOrigins && planOriginWrites(commentOrigins, seenOrigins, last.commentOrigins, write)
     const delta = { ...buildDelta(wanted, mustWrite, last, write), ...buildOriginsField(origins) }
+    assertRetractionsSeen(last, delta, seen)
     return registerCount(delta) > 0 || hasWriteQuorum(tuning) ? store(delta, found, tuning) : before
   }
 
@@ -197,6 +204,7 @@ export function openSite(
 
   return {
     settings: read,
+    settingsVersion: () => read().then(() => toSettingsVersion(last)),
     lastSeen: () => last,
     remember: (value) => void mergeIntoCache(value),
     forget() {

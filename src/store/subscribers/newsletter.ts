@@ -14,10 +14,12 @@ import type { PostValue, Revision } from '../../../buckets/posts/schema.ts'
 import { writeRetractable } from '../../../buckets/retractable.ts'
 import { newsletterKey, newsletters } from '../../../buckets/subscribers/newsletter.ts'
 import type { Announcement, NewsletterValue } from '../../../buckets/subscribers/newsletter.ts'
+import { reversesUnseen, toRegistersVersion } from '../../../buckets/seen.ts'
 import { mapConcurrent } from '../../kernel/async.ts'
 import { limits } from '../../kernel/limits.ts'
 import { systemActors } from '../../kernel/reserved-names.ts'
 import { freshId } from '../../kernel/ids.ts'
+import { UnseenRetractionError } from '../../kernel/errors.ts'
 import type { Listings, PostView, StoreChange } from '../blog/blog.ts'
 import type { EmailForecast, Newsletter } from '../blog/subscriber-operations.ts'
 import type { StoreCore } from '../objects/core.ts'
@@ -177,6 +179,7 @@ export function openNewsletter(options: NewsletterOptions): InternalNewsletter {
       const { isOn, posts, sending, nodeWait } = await read()
       return {
         isOn: isOn.value,
+        version: toRegistersVersion([isOn]),
         posts: posts.toSorted((a, b) => a.atMs - b.atMs),
         ...(sending && { sending: sending.value }),
         ...(nodeWait?.value && { nodeWait: nodeWait.value }),
@@ -202,9 +205,11 @@ export function openNewsletter(options: NewsletterOptions): InternalNewsletter {
         ),
       })),
 
-    async setEnabled(value, by) {
+    async setEnabled(value, by, { seen } = {}) {
       await change((stored) => {
         if (value && stored.isOn.value) return stored
+        if (value && reversesUnseen(stored.isOn, seen, (write) => !write.value && write.clock > 0))
+          throw new UnseenRetractionError(['isOn'])
         const write = { value, clock: nextClock(clock.nowMs(), []), by }
         const nonce = options.random.uint32().toString(36)
         return { ...stored, isOn: writeRetractable(stored.isOn, write, nonce) }

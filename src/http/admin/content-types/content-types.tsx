@@ -29,6 +29,7 @@ import { getInputType, type FieldInputType } from '../../../store/blog/custom-fi
 import { tryParseJson } from '../../../kernel/json.ts'
 import { isDeepStrictEqual } from 'node:util'
 import { upperFirst } from '../../../kernel/text.ts'
+import { readSeen } from '../common/seen.ts'
 
 export const path = '/admin/kinds'
 /** The number of empty rows for new fields. */
@@ -47,6 +48,7 @@ export async function show(
     saved: messages.saved,
     removed: messages.removed,
   }
+  const seen = await web.blog.settingsVersion()
   const { kinds } = await web.blog.settings()
   const kind = edited ?? kinds.find(({ name }) => name === c.req.query('kind'))
   return adminPage(context, {
@@ -58,7 +60,7 @@ export async function show(
           {errorMessage ?? done[c.req.query('done') ?? '']}
         </Notice>
         {kind === undefined ? (
-          <ContentTypeList kinds={kinds} />
+          <ContentTypeList kinds={kinds} seen={seen} />
         ) : (
           <ContentTypeForm kind={kind} was={edited && was} />
         )}
@@ -67,7 +69,7 @@ export async function show(
   })
 }
 
-function ContentTypeList({ kinds }: { kinds: readonly ContentType[] }): Child {
+function ContentTypeList({ kinds, seen }: { kinds: readonly ContentType[]; seen: string }): Child {
   const { contentTypes: messages, presets } = useAdminMessages()
   const others = buildStarterTypes(presets).filter(
     ({ name }) => !kinds.some((kind) => kind.name === name),
@@ -104,7 +106,7 @@ function ContentTypeList({ kinds }: { kinds: readonly ContentType[] }): Child {
       {others.length === 0 ? null : (
         <form method="post" action={path}>
           <h2>{messages.presets}</h2>
-          <input type="hidden" name="do" value="begin" />
+          <Hidden do="begin" seen={seen} />
           <p class="acts">
             {others.map(({ name, schema }) => (
               <Button name="kind" value={name} label={schema.title} />
@@ -114,6 +116,7 @@ function ContentTypeList({ kinds }: { kinds: readonly ContentType[] }): Child {
       )}
       <form method="post" action={path} class="narrow">
         <h2>{messages.custom}</h2>
+        <Hidden seen={seen} />
         <Field name="title" label={messages.name} hint={messages.nameHint} isRequired />
         <p>
           <Button name="do" value="make" label={messages.create} />
@@ -251,7 +254,7 @@ export async function submit(context: AdminFormContext): Promise<Response> {
   if (change === undefined) return show(context, context.locale.admin.contentTypes.notFound)
   const { name, schema } = change
   try {
-    await web.blog.changeSettings({ kinds: [change] }, signedIn.name)
+    await web.blog.changeSettings({ kinds: [change] }, signedIn.name, { seen: readSeen(form) })
   } catch (error) {
     const isForm = form.get('do') === 'save' && schema !== null
     const edited = isForm ? { name, schema } : undefined

@@ -9,6 +9,7 @@ import type { Child } from 'hono/jsx'
 import { hashId } from '../../../../buckets/canonical-json.ts'
 import { tagDisplayNames, tagKey, tagName } from '../../../../buckets/names.ts'
 import { isPublic } from '../../../../buckets/post-fields.ts'
+import { toVersion } from '../../../../buckets/seen.ts'
 import { mapConcurrent } from '../../../kernel/async.ts'
 import { ignoreStoreError } from '../../../kernel/errors.ts'
 import { limits } from '../../../kernel/limits.ts'
@@ -25,6 +26,7 @@ import { parseTagList, formatTagList } from './post-form.ts'
 import { readDraftChanges } from '../../queries/current-draft.ts'
 import { planRetag, renameTag, retagPosts, type RetagResult } from '../../queries/retag.ts'
 import { checkPostInput } from '../../../store/blog/post-input.ts'
+import { readSeen, reversesUnseenStatus, toPostsVersion } from '../common/seen.ts'
 import { buildInput } from './save-post.ts'
 
 /** The maximum number of posts on a page of the list. */
@@ -41,14 +43,16 @@ type Change = Pick<PostInput, 'status' | 'publishedAt' | 'webOnly'> & {
 interface Outcome {
   readonly changed: number
   readonly failed: number
+  /** The number of posts left unchanged because of a retraction that the user had not seen. */
+  readonly skipped?: number
   /** The status that the bulk action set. Absent after tagging, renaming and undoing. */
   readonly status?: Change['status'] | undefined
   /** The action, if it did not set a status. */
   readonly action?: 'tagged' | 'untagged' | 'renamed' | 'undone'
   /** The number of posts that were scheduled instead of published, because their date is in the future. */
   readonly scheduled?: number
-  /** The inverse change for each post. One that republishes has the short id of the revision that it reverses. */
-  readonly undo: readonly (readonly [id: string, change: Change, revision?: string])[]
+  /** The inverse change for each post. A change of status has the version that it applies to. */
+  readonly undo: readonly (readonly [id: string, change: Change, seen?: string | undefined])[]
   /** Whether the rename, or its undo, has posts left to process. */
   readonly isMore?: boolean
   /** Undo data for a rename. It may affect thousands of posts, so they are identified from their histories. */
@@ -67,9 +71,6 @@ interface Renamed {
 }
 
 const purpose = 'many posts 1'
-
-/** The outcome travels in a URL, so it must be small. */
-const shortenRevision = (revision: string): string => hashId(revision).slice(0, 8)
 
 const verifyOutcome = ({ web }: AdminContext, sealed = ''): Outcome | undefined =>
   openSealed(purpose, sealed, web.config.secret) as Outcome | undefined
@@ -108,17 +109,41 @@ async function readChangeable(
 interface Target extends Pick<SaveOptions, 'together'> {
   readonly post: PostView
   readonly content?: PostInput
+  /** The change would reverse a retraction that the user has not seen. */
+  readonly isSkipped: boolean
+}
+
+async function readTarget(
+  context: AdminContext,
+  [id, { status }, seen]: Outcome['undo'][number],
+): Promise<Target | undefined> {
+  const post = await readChangeable(context, id)
+  return (
+    post && {
+      post,
+      isSkipped: await reversesUnseenStatus(context.web.blog.posts, post, status, seen),
+    }
+  )
 }
 
 /** @returns undefined if the post cannot be published as it stands. @throws StoreError, InvalidInputError */
-async function readForPublishing(context: AdminContext, id: string): Promise<Target | undefined> {
-  const post = await readChangeable(context, id)
-  const copy = post && (await readDraftChanges(context.web, post, { isStrict: true }))
-  if (post === undefined || copy === undefined) return post && { post }
+async function readForPublishing(
+  context: AdminFormContext,
+  id: string,
+): Promise<Target | undefined> {
+  const seen = readSeen(context.form)
+  const target = await readTarget(context, [id, { status: 'published' }, seen])
+  if (target === undefined || target.isSkipped) return target
+  const { post } = target
+  // Without a version, only the list of deleted posts is known to have displayed a deletion.
+  if (seen === undefined && post.status === 'deleted' && context.c.req.query('shelf') !== 'deleted')
+    return { post, isSkipped: true }
+  const copy = await readDraftChanges(context.web, post, { isStrict: true })
+  if (copy === undefined) return target
   if (copy.basedOn.join('.') !== post.revision) return undefined
   const content = await buildInput(context, copy.values, post)
   checkPostInput(content, 'change')
-  return { post, content, together: { mark: copy.version, writers: copy.writers } }
+  return { ...target, content, together: { mark: copy.version, writers: copy.writers } }
 }
 
 /** @param confirmed - the posts as the user has confirmed them. By default, they are read now. */
@@ -130,14 +155,18 @@ async function changeEach(
   const { web, signedIn } = context
   const undo: Outcome['undo'][number][] = []
   let failed = 0
+  let skipped = 0
   let scheduled = 0
-  await mapConcurrent(changes, limits.storeConcurrency, async ([id, change]) => {
-    const target = confirmed?.find((each) => each.post.id === id)
-    const post = confirmed ? target?.post : await readChangeable(context, id)
-    if (post === undefined) return failed++
+  await mapConcurrent(changes, limits.storeConcurrency, async ([id, change, seen]) => {
+    const target = confirmed
+      ? confirmed.find((each) => each.post.id === id)
+      : await readTarget(context, [id, change, seen])
+    if (target === undefined) return failed++
+    if (target.isSkipped) return skipped++
+    const { post } = target
     if (
       change.status === 'published' &&
-      !isPublic({ ...post, ...target?.content, ...change }, web.clock.nowMs())
+      !isPublic({ ...post, ...target.content, ...change }, web.clock.nowMs())
     )
       scheduled++
     const planned = plan(post, change)
@@ -150,19 +179,17 @@ async function changeEach(
       mode: 'change',
       by: signedIn.name,
       isForm: true,
-      together: target?.together,
+      together: target.together,
     } as const
     const saved = await web.blog.posts
-      .save(id, { ...target?.content, ...input }, options)
+      .save(id, { ...target.content, ...input }, options)
       .catch(ignoreStoreError)
     if (saved === undefined) return failed++
     if (planned === undefined) return undefined
     const { back } = planned
-    return undo.push(
-      back.status === 'published' ? [id, back, shortenRevision(saved.own.join('.'))] : [id, back],
-    )
+    return undo.push(back.status === undefined ? [id, back] : [id, back, toVersion(saved.own)])
   })
-  return { changed: undo.length, failed, scheduled, undo }
+  return { changed: undo.length, failed, skipped, scheduled, undo }
 }
 
 /** @returns the confirmation page, if the user has yet to confirm these versions of the posts. */
@@ -170,13 +197,14 @@ async function publishEach(
   context: AdminFormContext,
   ids: readonly string[],
 ): Promise<Outcome | Response> {
+  await requireRole(context.web, context.c, 'author')
   const read = await mapConcurrent(ids, limits.storeConcurrency, (id) =>
     readForPublishing(context, id).catch(ignoreStoreError),
   )
   const targets = read.filter((target) => target !== undefined)
   const input = { status: 'published' } as const
   const saves = targets
-    .filter(({ post }) => post.status !== 'published')
+    .filter(({ post, isSkipped }) => post.status !== 'published' && !isSkipped)
     .map(({ post, content, together }) => ({
       id: post.id,
       post,
@@ -198,17 +226,18 @@ async function undoEach(
   context: AdminFormContext,
   undo: Outcome['undo'],
 ): Promise<Outcome | Response> {
-  const posts = await mapConcurrent(undo, limits.storeConcurrency, ([id]) =>
-    readChangeable(context, id),
+  const targets = await mapConcurrent(undo, limits.storeConcurrency, (each) =>
+    readTarget(context, each),
   )
-  const saves = undo.flatMap(([id, { status }, revision], at) => {
-    const post = posts[at]
-    if (status !== 'published' || post === undefined || post.status === status) return []
+  const saves = undo.flatMap(([id, { status }, seen], at) => {
+    const { post, isSkipped } = targets[at] ?? {}
+    if (status !== 'published' || post === undefined || post.status === status || isSkipped)
+      return []
     return {
       id,
       post,
       input: { status },
-      wasPublished: shortenRevision(post.revision) === revision,
+      wasPublished: toPostsVersion([post]) === seen,
     }
   })
   const version = hashId(saves.map(({ post }) => post.revision))
@@ -220,7 +249,7 @@ async function undoEach(
       id,
       change.status === 'published' ? { ...change, ...decision } : change,
     ]),
-    posts.flatMap((post) => (post ? { post } : [])),
+    targets.filter((target) => target !== undefined),
   )
 }
 
@@ -310,7 +339,7 @@ export async function applyBulkAction(context: AdminFormContext): Promise<Respon
       : form.getAll('post[]')
     const change = readChange(form)
     const ids = [...new Set(selected.filter(isId))].slice(0, selectedMax)
-    const changes = ids.map((id) => [id, change] as const)
+    const changes = ids.map((id) => [id, change, readSeen(form)] as const)
     const result = await (change.status === 'published'
       ? publishEach(context, ids)
       : changeEach(context, changes))
@@ -335,7 +364,7 @@ export function BulkActionNotice({
   const sealed = context.c.req.query('done')
   const outcome = verifyOutcome(context, sealed)
   if (outcome === undefined) return null
-  const { changed, failed, undo, renamed, scheduled = 0, isMore = false } = outcome
+  const { changed, failed, undo, renamed, skipped = 0, scheduled = 0, isMore = false } = outcome
   const { locale } = context
   const { posts: messages, moderation } = locale.admin
   // Scheduled posts are not public yet, so the notice must not call them published.
@@ -344,11 +373,15 @@ export function BulkActionNotice({
       ? messages[outcome.action ?? 'changed']
       : messages.statusChanged[outcome.status]
   return (
-    <div class={failed > 0 ? 'notice bad' : 'notice'} role={failed > 0 ? 'alert' : 'status'}>
+    <div
+      class={failed + skipped > 0 ? 'notice bad' : 'notice'}
+      role={failed + skipped > 0 ? 'alert' : 'status'}
+    >
       <p>
-        {changed + failed + scheduled === 0 ? messages.unchanged : null}
+        {changed + failed + skipped + scheduled === 0 ? messages.unchanged : null}
         {changed + failed === 0 ? null : formatPlural(locale, summary, changed)}{' '}
         {scheduled === 0 ? null : `${formatPlural(locale, messages.stillScheduled, scheduled)} `}
+        {skipped === 0 ? null : `${formatPlural(locale, messages.skipped, skipped)} `}
         {failed === 0 ? null : formatPlural(locale, messages.failed, failed)}{' '}
         {isMore
           ? renamed?.cursor === undefined

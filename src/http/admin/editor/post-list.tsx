@@ -43,6 +43,7 @@ import {
 } from '../common/components.tsx'
 import { type DisplayNames, loadDisplayNames } from '../common/display-names.ts'
 import { hasRole } from '../common/signed-in.ts'
+import { toPostsVersion } from '../common/seen.ts'
 import {
   findPosts,
   getOwnerFilter,
@@ -367,6 +368,7 @@ function PostList(props: PostListProps): Child {
       {page.posts.length === 0 && page.next === null ? <Empty view={view} /> : null}
       {first === undefined ? null : (
         <form method="post" action={listPath(view)} class="many">
+          <input type="hidden" name="seen" value={toPostsVersion(page.posts)} />
           <BulkActionBar
             mayPublish={hasRole(context.signedIn.role, 'author')}
             view={view}

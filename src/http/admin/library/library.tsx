@@ -9,7 +9,7 @@ import type { Child } from 'hono/jsx'
 
 import { type Crosspost, isListed } from '../../../../buckets/post-fields.ts'
 import { mapConcurrent } from '../../../kernel/async.ts'
-import { ignoreUnsettled, OperationError } from '../../../kernel/errors.ts'
+import { ignoreUnsettled, OperationError, UnseenRetractionError } from '../../../kernel/errors.ts'
 import { limits } from '../../../kernel/limits.ts'
 import { derivedId } from '../../../kernel/ids.ts'
 import type { Blog, OtherSite, PostInput, PostView } from '../../../store/blog/blog.ts'
@@ -22,12 +22,13 @@ import {
 } from '../../i18n/locale.ts'
 import { postPath } from '../../urls/links.ts'
 import { excerpt } from '../../markdown/html-fragments.ts'
-import { WebError } from '../../request/problem.ts'
+import { WebError, requireFound } from '../../request/problem.ts'
 import { fill, fillWith } from '../../i18n/messages.ts'
 import { crosspostPath, postLibraryPath, withQuery } from '../common/paths.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
-import { Options, ButtonForm } from '../common/field.tsx'
+import { Options, ButtonForm, formatValidationError } from '../common/field.tsx'
 import { Pagination, Notice, linkTo } from '../common/components.tsx'
+import { readSeen, reversesUnseenStatus, toPostsVersion } from '../common/seen.ts'
 import {
   allowedSites,
   findByUrl,
@@ -48,7 +49,7 @@ function crosspostId(here: Pick<Blog, 'site'>, original: Pick<Crosspost, 'site' 
 
 /** @throws WebError BLOG_NOT_FOUND if the original is not published, or the user has no role on its site. */
 async function createCrosspost(
-  context: AdminContext,
+  context: AdminFormContext,
   original: Pick<Crosspost, 'site' | 'post'>,
 ): Promise<string> {
   const { web, signedIn } = context
@@ -69,7 +70,11 @@ async function createCrosspost(
       if (!exists) throw error
     }
   }
-  await posts.save(id, { status: 'published' }, { ifMatch: '*', mode: 'change', by })
+  const existing = before ?? requireFound(await posts.read(id))
+  if (await reversesUnseenStatus(posts, existing, 'published', readSeen(context.form)))
+    throw new UnseenRetractionError(['post'])
+  const ifMatch = existing.revision.split('.')
+  await posts.save(id, { status: 'published' }, { ifMatch, mode: 'change', by })
   return id
 }
 
@@ -84,6 +89,7 @@ function inputFor(site: string, original: PostView): PostInput {
 interface ListedPost extends RemotePost {
   /** The id of the local crosspost, if there is one. */
   readonly crosspostId: string | undefined
+  readonly seen: string
 }
 
 const getHost = ({ url }: OtherSite): string => new URL(url).host
@@ -141,7 +147,7 @@ function PostList({
   const messages = useAdminMessages().library
   return (
     <ul class="sessions">
-      {candidates.map(({ site, post, crosspostId }) => (
+      {candidates.map(({ site, post, crosspostId, seen }) => (
         <li>
           <p>
             <strong dir="auto">
@@ -158,7 +164,7 @@ function PostList({
           {crosspostId === undefined ? (
             <ButtonForm
               action={postLibraryPath}
-              fields={{ site: site.name, post: post.id, only: siteFilter ?? '' }}
+              fields={{ site: site.name, post: post.id, only: siteFilter ?? '', seen }}
               aria-label={fill(messages.crosspostAriaLabel, { post: post.title })}
               label={messages.crosspost}
             />
@@ -187,7 +193,7 @@ async function search(
   return typeof found === 'string' ? found : [found]
 }
 
-export async function show(context: AdminContext): Promise<Response> {
+export async function show(context: AdminContext, formError?: string): Promise<Response> {
   const { c, locale } = context
   const param = (name: string): string | undefined => c.req.query(name)?.trim() || undefined
   const siteFilter = param('site')
@@ -209,13 +215,13 @@ export async function show(context: AdminContext): Promise<Response> {
       : fill(messages.noAccounts, { name: context.signedIn.name })
   return adminPage(context, {
     title: locale.admin.menu.library.label,
-    status: typeof found === 'string' ? 404 : 200,
+    status: typeof found === 'string' ? 404 : formError === undefined ? 200 : 422,
     children: (
       <>
         <Notice>
           {createdId && fillWith(messages.crossposted, { edit: linkTo(crosspostPath(createdId)) })}
         </Notice>
-        <Notice isBad>{typeof found === 'string' ? found : undefined}</Notice>
+        <Notice isBad>{typeof found === 'string' ? found : formError}</Notice>
         {allowed.length === 0 ? (
           <p class="empty">{noSites}</p>
         ) : (
@@ -251,15 +257,20 @@ function withCrossposts(
     const id = crosspostId(web.blog, { site: candidate.site.name, post: candidate.post.id })
     // A failed read is harmless, because crossposting is idempotent.
     const crosspost = await web.blog.posts.read(id).catch(() => undefined)
-    return { ...candidate, crosspostId: crosspost?.status === 'published' ? id : undefined }
+    const seen = toPostsVersion(crosspost ? [crosspost] : [])
+    return { ...candidate, seen, crosspostId: crosspost?.status === 'published' ? id : undefined }
   })
 }
 
 export async function submit(context: AdminFormContext): Promise<Response> {
   const { c, field } = context
-  const createdId = await createCrosspost(context, { site: field('site'), post: field('post') })
-  return c.redirect(
-    withQuery(postLibraryPath, { site: field('only') || undefined, taken: createdId }),
-    303,
-  )
+  try {
+    const createdId = await createCrosspost(context, { site: field('site'), post: field('post') })
+    return c.redirect(
+      withQuery(postLibraryPath, { site: field('only') || undefined, taken: createdId }),
+      303,
+    )
+  } catch (error) {
+    return show(context, formatValidationError(error, context.locale))
+  }
 }

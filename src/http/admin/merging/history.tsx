@@ -277,6 +277,7 @@ export async function restoreRevision(context: AdminFormContext): Promise<Respon
     author: _byline,
     pinned: _pinned,
     unlisted: _unlisted,
+    commentsClosed: _commentsClosed,
     status,
     ...text
   } = pickEditableFields(old.fields)

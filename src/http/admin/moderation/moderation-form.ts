@@ -105,7 +105,7 @@ function parseSelections(
 export interface ModerationOutcome {
   readonly from: CommentStatus
   readonly to: CommentStatus
-  /** Comments that have the new status, each with its post and the hash of its text. */
+  /** Comments that have the new status, each with its post and the last state that the moderator knows. */
   readonly done: readonly CommentSelection[]
   /** Ids of comments that someone else edited or moderated in the meantime. */
   readonly changed: readonly string[]
@@ -126,19 +126,16 @@ export function buildOutcome(
 ): ModerationOutcome {
   const ids = (outcome: ModerationResult['outcome']): readonly string[] =>
     decided.filter((each) => each.outcome === outcome).map(({ id }) => id)
-  const isDone = new Set(ids('done'))
   return {
     ...transition,
-    done: picks.filter(({ id }) => isDone.has(id)).map(withTextHashOnly),
+    done: picks.flatMap((pick) => {
+      const { outcome, seen } = decided.find(({ id }) => id === pick.id) ?? {}
+      return outcome === 'done' ? { ...pick, ...(seen !== undefined && { seen }) } : []
+    }),
     changed: ids('changed'),
     gone: ids('gone'),
     failed: ids('failed'),
   }
-}
-
-/** Undo does not use the rest of the `seen` token, and the outcome has to fit into a URL. */
-function withTextHashOnly(pick: CommentSelection): CommentSelection {
-  return pick.seen === undefined ? pick : { ...pick, seen: pick.seen.replace(/-.*/, '') }
 }
 
 export function sealOutcome(outcome: ModerationOutcome, secret: string): string {

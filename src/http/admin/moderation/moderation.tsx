@@ -109,7 +109,12 @@ export async function submit(context: AdminFormContext): Promise<Response> {
   const view = readView((name) => form.get(name))
   const undone = openOutcome(form.get('undo') ?? '', web.config.secret)
   if (undone !== undefined) {
-    const picks = undone.done.map((pick) => ({ ...pick, was: undone.to }))
+    const picks = undone.done.map((pick) => ({
+      ...pick,
+      was: undone.to,
+      // An older server's outcome has only the hash of the text.
+      ...(pick.seen?.includes('-') === true && { ifMatch: [pick.seen] }),
+    }))
     const [only, another] = picks
     const next = another === undefined ? only?.id : undefined
     return moderate(context, view, picks, { from: undone.to, to: undone.from, isUndo: true, next })
@@ -135,7 +140,9 @@ async function moderate(
     readonly next: string | undefined
   },
 ): Promise<Response> {
-  const decided = await web.blog.comments.moderateMany(picks, transition.to, signedIn.name)
+  const decided = await web.blog.comments.moderateMany(picks, transition.to, signedIn.name, {
+    isUndoable: true,
+  })
   const done = sealOutcome(buildOutcome(decided, picks, transition), web.config.secret)
   const next = transition.next === undefined ? {} : { next: transition.next }
   return c.redirect(`${viewPath(view, { done, ...next })}#${noticeId}`, 303)

@@ -14,8 +14,10 @@ import {
   Submit,
   ButtonForm,
   type FormErrors,
+  Hidden,
 } from '../common/field.tsx'
 import { Notice, CopyableValue } from '../common/components.tsx'
+import { readSeen } from '../common/seen.ts'
 
 export const path = '/admin/sites'
 
@@ -28,6 +30,7 @@ interface FormState extends FormErrors {
 export async function show(context: AdminContext, outcome: FormState = {}): Promise<Response> {
   const { web, c, locale } = context
   const { menu, sites: messages } = locale.admin
+  const seen = await web.blog.otherSites.version()
   const others = await web.blog.otherSites.list()
   const isDone = c.req.method === 'GET' && c.req.query('done') === 'remove'
   const fieldProps = createFieldProps(outcome.submitted ?? { name: '', url: '' }, outcome.errors)
@@ -46,6 +49,7 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
         {others.length === 0 ? <p class="empty">{messages.none}</p> : <List others={others} />}
         <form method="post" action={path} class="narrow">
           <h2>{messages.add}</h2>
+          <Hidden seen={seen} />
           <Field
             {...fieldProps('name')}
             label={messages.name}
@@ -117,7 +121,9 @@ export async function submit(context: AdminFormContext): Promise<Response> {
   }
   const submitted = { name: field('name'), url: withScheme(field('url'), web.links.publicUrl) }
   try {
-    const site = await others.add(submitted, by, web.links.publicUrl)
+    const site = await others.add(submitted, by, web.links.publicUrl, {
+      seen: readSeen(context.form),
+    })
     await web.sites?.refresh()
     const invitation = await web.sites?.invite(site, by, by)
     return await show(context, { added: { site, invitation } })

@@ -9,9 +9,10 @@ import { subscriberStates } from '../../../store/blog/subscriber-operations.ts'
 import { useAdminMessages, useLocale } from '../../i18n/locale.ts'
 import { fill, fillWith } from '../../i18n/messages.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
-import { Button, Labelled } from '../common/field.tsx'
+import { Button, Labelled, Hidden, formatValidationError } from '../common/field.tsx'
 import { InEnglish, Notice, Pagination, Tabs, linkTo } from '../common/components.tsx'
 import { subscriberColumns, subscriberLine } from '../../../import/csv/subscriber-csv.ts'
+import { readSeen } from '../common/seen.ts'
 import { Deliveries, describePause, readDeliveries, restoreOrResend } from './delivery.tsx'
 import { ImportSummary } from './import-summary.tsx'
 import { importSubscribers, type SubscriberImport } from './import-subscribers.ts'
@@ -34,7 +35,11 @@ async function listSubscribers({ web, c }: AdminContext, state: SubscriberState,
 
 export async function show(
   context: AdminContext,
-  { imported, notice }: { imported?: SubscriberImport; notice?: string } = {},
+  {
+    imported,
+    notice,
+    formError,
+  }: { imported?: SubscriberImport; notice?: string; formError?: string } = {},
 ): Promise<Response> {
   const { web, c, locale } = context
   const { blog } = web
@@ -55,14 +60,15 @@ export async function show(
   const hasOlder = find === '' && skip + pageLength < (counts[subscriberStates.indexOf(state)] ?? 0)
   return adminPage(context, {
     title: menu.subscribers.label,
-    status: imported?.kind === 'rejected' ? 422 : 200,
+    status: imported?.kind === 'rejected' || formError !== undefined ? 422 : 200,
     children: (
       <>
         {imported === undefined ? null : <ImportSummary result={imported} />}
         <Notice>{notice ?? done}</Notice>
+        <Notice isBad>{formError}</Notice>
         <Notice isNeutral>{describePause(newsletter, locale)}</Notice>
         {web.config.sendsMail === true ? (
-          <Switch isOn={newsletter.isOn} />
+          <Switch isOn={newsletter.isOn} seen={newsletter.version} />
         ) : (
           <Notice isNeutral>{messages.emailNotConfigured}</Notice>
         )}
@@ -93,11 +99,12 @@ export async function show(
   })
 }
 
-function Switch({ isOn }: { isOn: boolean }): Child {
+function Switch({ isOn, seen }: { isOn: boolean; seen: string | undefined }): Child {
   const messages = useAdminMessages().subscribers
 
   return (
     <form method="post" action={path} class="panel setting">
+      <Hidden seen={seen} />
       <p>{isOn ? fillWith(messages.isOn, { page: linkTo('/subscribe') }) : messages.isOff}</p>
       <p>
         <Button
@@ -217,7 +224,11 @@ export async function submit(request: AdminFormContext): Promise<Response> {
     return c.redirect(`${path}?state=left&done=left`, 303)
   }
   if (turn !== 'on' && turn !== 'off') return c.redirect(path, 303)
-  await web.blog.newsletter.setEnabled(turn === 'on', signedIn.name)
+  try {
+    await web.blog.newsletter.setEnabled(turn === 'on', signedIn.name, { seen: readSeen(form) })
+  } catch (error) {
+    return show(request, { formError: formatValidationError(error, request.locale) })
+  }
   return c.redirect(`${path}?done=${turn}`, 303)
 }
 

@@ -6,6 +6,7 @@
 
 import type { Child } from 'hono/jsx'
 
+import { joinVersions } from '../../../../buckets/seen.ts'
 import { parseUrl } from '../../../kernel/text.ts'
 import type { AuthorView, Role } from '../../../store/blog/blog.ts'
 import { useDates, useAdminMessages } from '../../i18n/locale.ts'
@@ -28,8 +29,11 @@ import {
   Submit,
   ButtonForm,
   type FormErrors,
+  Hidden,
+  formatValidationError,
 } from '../common/field.tsx'
 import { Notice, CopyableValue, linkTo } from '../common/components.tsx'
+import { readSeen } from '../common/seen.ts'
 import { createInvitationUrl, emailInvitation } from './invitation.ts'
 
 export const path = '/admin/people'
@@ -158,7 +162,7 @@ function AccountActions({ account, role }: { account: AuthorView; role: Role }):
         <span class="unseen"> {displayName}</span>
       </summary>
       <form method="post" action={path} class="acts">
-        <input type="hidden" name="name" value={name} />
+        <Hidden name={name} seen={account.roleVersion} />
         <label for={id}>{messages.role}</label>
         <select id={id} name="role">
           <Options of={roleOptions()} chosen={role} />
@@ -174,7 +178,7 @@ function AccountActions({ account, role }: { account: AuthorView; role: Role }):
   )
 }
 
-function Invite({ errors = new Map(), submitted }: FormState): Child {
+function Invite({ errors = new Map(), submitted, seen }: FormState & { seen: string }): Child {
   const fieldProps = createFieldProps(
     { name: submitted?.name ?? '', email: submitted?.email ?? '' },
     errors,
@@ -183,6 +187,7 @@ function Invite({ errors = new Map(), submitted }: FormState): Child {
   return (
     <form method="post" action={path} class="narrow">
       <h2>{messages.title}</h2>
+      <Hidden seen={seen} />
       <p class="hint">{messages.intro}</p>
       <Field
         {...fieldProps('name')}
@@ -227,7 +232,10 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
             <Person account={account} isCurrentUser={account.name === signedIn.name} />
           ))}
         </ul>
-        <Invite {...outcome} />
+        <Invite
+          {...outcome}
+          seen={joinVersions(accounts.flatMap(({ roleVersion }) => roleVersion ?? []))}
+        />
       </>
     ),
   })
@@ -265,8 +273,12 @@ export async function submit(context: AdminFormContext): Promise<Response> {
   if (action === 'link') return show(context, { link: await issueLink(context, account) })
   if (action === 'role' && isRole(role)) {
     // Deactivated accounts have no role form, so the submitter of one has not seen the deactivation.
-    const changed = await authors.setRole(account.name, role, by, { reopen: false })
-    if (changed?.role === 'none') return show(context, { formError: messages.pageOutdated })
+    const options = { reopen: false, seen: readSeen(context.form) }
+    const formError = await authors.setRole(account.name, role, by, options).then(
+      (changed) => (changed?.role === 'none' ? messages.pageOutdated : undefined),
+      (error: unknown) => formatValidationError(error, locale),
+    )
+    if (formError !== undefined) return show(context, { formError })
   } else if (action === 'end') await sessions.revokeAll(account.name, by)
   else if (action === 'close') await authors.close(account.name, by)
   else
@@ -288,7 +300,9 @@ async function invite(context: AdminFormContext, submitted: Invitee): Promise<Re
   }
   let account: AuthorView
   try {
-    account = await web.blog.authors.add({ ...newAccount(submitted), email, role }, signedIn.name)
+    account = await web.blog.authors.add({ ...newAccount(submitted), email, role }, signedIn.name, {
+      seen: readSeen(context.form),
+    })
   } catch (error) {
     return show(context, { submitted, errors: toNameErrors(error, submitted, locale) })
   }

@@ -1,0 +1,58 @@
+/** The version of the settings that a form displays (`buckets/seen.ts`). */
+
+import { reversesUnseen, toRegistersVersion } from '../../../buckets/seen.ts'
+import type { Register } from '../../../buckets/lattice.ts'
+import { getStrictness, storedSettings, type SiteValue } from '../../../buckets/sites/bucket.ts'
+import { UnseenRetractionError } from '../../kernel/errors.ts'
+
+interface Entry {
+  readonly field: string
+  /** The content type or origin within the field. */
+  readonly key?: string
+  readonly register: Register<unknown>
+  readonly strictness: (value: unknown) => number
+}
+
+const rankEmpty = (value: unknown): number =>
+  Number(value === null || value === '' || (Array.isArray(value) && value.length === 0))
+
+function listRegisters(site: SiteValue): readonly Entry[] {
+  return [
+    ...storedSettings.flatMap((field) => {
+      const register = site[field]
+      return register ? { field, register, strictness: getStrictness(field) ?? rankEmpty } : []
+    }),
+    ...(site.kinds ?? []).map(({ name, schema }) => ({
+      field: 'kinds',
+      key: name,
+      register: schema,
+      strictness: rankEmpty,
+    })),
+    ...(site.commentOrigins?.entries ?? []).map(({ origin, allowed }) => ({
+      field: 'commentOrigins',
+      key: origin,
+      register: allowed,
+      strictness: rankEmpty,
+    })),
+  ]
+}
+
+export const toSettingsVersion = (site: SiteValue): string =>
+  toRegistersVersion(listRegisters(site).map(({ register }) => register))
+
+/** @throws UnseenRetractionError naming the fields of `delta` that were cleared or restricted after `seen`. */
+export function assertRetractionsSeen(
+  stored: SiteValue,
+  delta: SiteValue,
+  seen: string | undefined,
+): void {
+  const before = listRegisters(stored)
+  const stale = listRegisters(delta).filter(({ field, key, register, strictness }) =>
+    reversesUnseen(
+      before.find((entry) => entry.field === field && entry.key === key)?.register,
+      seen,
+      ({ value }) => strictness(value) > strictness(register.value),
+    ),
+  )
+  if (stale.length > 0) throw new UnseenRetractionError(stale.map(({ field }) => field))
+}
