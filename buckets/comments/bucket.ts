@@ -12,6 +12,7 @@ import {
 import { canonicalBytes, hashId } from '../canonical-json.ts'
 import { largerJson, lastTime, later, withUnknown } from '../lattice.ts'
 import { isRetracted, mergeDecisions, writeDecision } from './decisions.ts'
+import { mergeEdits, writeEdit } from './edits.ts'
 import { checkIndexes, mergeChecks, mergeReports } from './report.ts'
 import {
   commentSchema,
@@ -33,7 +34,11 @@ export function mergeComments(a: CommentValue, b: CommentValue): CommentValue {
   const check = mergeChecks(a.check, b.check)
   const report = mergeReports(a.report, b.report)
   const text = pickOverSubmission(a, b, 'text')?.text ?? later(a.text, b.text)
-  const { decisions: _outdated, ...merged } = withUnknown<Omit<CommentValue, 'moderation'>>(a, b, {
+  const {
+    decisions: _decisions,
+    edits: _edits,
+    ...merged
+  } = withUnknown<Omit<CommentValue, 'moderation'>>(a, b, {
     schema: 1,
     ...identity,
     parent: largerJson(a.parent, b.parent),
@@ -42,7 +47,7 @@ export function mergeComments(a: CommentValue, b: CommentValue): CommentValue {
     ...(check === undefined ? {} : { check }),
     ...(report === undefined ? {} : { report }),
   })
-  return { ...merged, ...mergeDecisions(a, b, textHash(text)) }
+  return { ...merged, ...mergeEdits(a, b), ...mergeDecisions(a, b, textHash(text)) }
 }
 
 /** Memoised, because almost every operation on a comment needs its hash. */
@@ -100,8 +105,8 @@ export function newComment(
 }
 
 /** Replaces the text. An edited comment is `pending` until it is moderated again. */
-export function editText(value: CommentValue, text: CommentText): CommentValue {
-  const edited = { ...value, text: { ...value.text, ...text } }
+export function editText(value: CommentValue, text: CommentText, seen?: string): CommentValue {
+  const edited = { ...value, text: { ...value.text, ...text }, edits: writeEdit(value, text, seen) }
   if (!isRetracted(value)) return edited
   // This edit has seen the retraction, so the retraction now applies only to the previous text.
   return moderate(edited, { ...value.moderation, clock: text.clock }, 'edit')

@@ -12,7 +12,7 @@ import { retractableSchema, type Retractable } from '../retractable.ts'
 
 export type CommentStatus = 'approved' | 'pending' | 'spam' | 'deleted'
 
-/** What the commenter wrote; the later save wins. */
+/** What the commenter wrote; readers see the later save. */
 export interface CommentText {
   readonly author: string
   readonly email: string
@@ -21,6 +21,11 @@ export interface CommentText {
   readonly body: string
   /** Hybrid logical clock of the save, ms. */
   readonly clock: number
+}
+
+export interface CommentEdit extends Pick<CommentText, 'body' | 'clock'> {
+  /** The bodies of earlier edits that the commenter's form did not display. */
+  readonly unseen?: readonly string[]
 }
 
 /** The decision in effect (`decisions.ts`). */
@@ -121,6 +126,8 @@ export interface CommentValue {
   /** Times of all submissions, ascending, if more than one was stored (`submissions.ts`). */
   readonly submittedAtMs?: readonly number[]
   readonly text: CommentText
+  /** The register behind `text` (`edits.ts`); absent until the first edit. */
+  readonly edits?: Retractable<CommentEdit>
   readonly moderation: Moderation
   /** The register behind `moderation`; absent until the first decision after submission. */
   readonly decisions?: Retractable<Decision>
@@ -198,6 +205,13 @@ export const commentSchema: z.ZodType<CommentValue> = z.looseObject({
     body: z.string(),
     clock: clockSchema,
   }),
+  edits: retractableSchema<CommentEdit>(
+    z.looseObject({
+      body: z.string(),
+      clock: clockSchema,
+      unseen: z.array(z.string()).exactOptional(),
+    }),
+  ).exactOptional(),
   moderation: decisionSchema.extend({ judged: hashSchema }),
   decisions: retractableSchema<Decision>(decisionSchema).exactOptional(),
   check: checkSchema.optional(),

@@ -5,7 +5,7 @@ import { z } from 'zod'
 import { isPublic } from '../../../buckets/post-fields.ts'
 import { limits } from '../../kernel/limits.ts'
 import { derivedId, shortHash } from '../../kernel/ids.ts'
-import type { CommentInput, CommentView, PostView } from '../../store/blog/blog.ts'
+import type { CommentInput, CommentView, PostView, QueuedComment } from '../../store/blog/blog.ts'
 import { buildCommentPreview } from '../comments/comment-draft.ts'
 import { requireCommentsOpen } from '../comments/admission.ts'
 import { honeypotName } from '../comments/comment-form.tsx'
@@ -77,6 +77,12 @@ const comment = {
   url: z.string(),
   email: z.string().describe('Included only with the `write` scope.').exactOptional(),
   body: z.string(),
+  otherBodies: z
+    .array(z.string())
+    .describe(
+      'The bodies of concurrent edits, if any. Included with the `write` scope when you get one comment or the moderation queue.',
+    )
+    .exactOptional(),
   html: z.string(),
   status: commentStatus,
   createdAt: timeSchema,
@@ -118,12 +124,17 @@ const queueSchema = defineResponse('CommentQueue', 'Comments of one status, newe
 
 type CommentJson = z.infer<typeof commentSchema>
 
-/** @param forModerator - whether to include the email address. */
-function serializeComment(view: CommentView, forModerator: boolean): CommentJson {
-  const { id, postId, parent, author, url, email, body, status, createdAt } = view
+/** @param forModerator - whether to include the email address and concurrent edits. */
+function serializeComment(
+  view: CommentView & Pick<QueuedComment, 'otherBodies'>,
+  forModerator: boolean,
+): CommentJson {
+  const { id, postId, parent, author, url, email, body, status, createdAt, otherBodies } = view
   const html = renderCommentMarkdown(body)
   const shown = { id, postId, parent, author, url, body, html, status, createdAt }
-  return forModerator ? { ...shown, email } : shown
+  return forModerator
+    ? { ...shown, email, ...(otherBodies && { otherBodies: [...otherBodies] }) }
+    : shown
 }
 
 /**

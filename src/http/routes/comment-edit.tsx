@@ -8,6 +8,7 @@
 
 import type { Context } from 'hono'
 
+import { toVersion } from '../../../buckets/seen.ts'
 import { ignoreStoreError, InvalidInputError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { systemActors } from '../../kernel/reserved-names.ts'
@@ -57,7 +58,7 @@ function notSaved(
 
 function buildFormProps(
   { web, path, comment, untilMs }: Edit,
-  submitted: { readonly body: string; readonly stamp: string },
+  submitted: Pick<EditProps, 'body' | 'stamp' | 'seen'>,
   rest: Partial<EditProps> = {},
 ): EditProps {
   const stamp = reuseOrCreateStamp(
@@ -66,15 +67,16 @@ function buildFormProps(
     web.clock.nowMs(),
     web.config.secret,
   )
-  const { body } = submitted
+  const { body, seen } = submitted
   const { id } = comment
-  return { path, id, untilMs, body, errors: new Map(), preview: undefined, ...rest, stamp }
+  return { path, id, untilMs, body, seen, errors: new Map(), preview: undefined, ...rest, stamp }
 }
 
 /** Saves the edit. The spam check decides whether it is published or held. */
 async function save(edit: Edit, form: Form, rateLimits: CommentRateLimits): Promise<Response> {
   const { web, c, path, comment } = edit
-  const submitted = { body: readCommentBody(form), stamp: form.get('stamp') ?? '' }
+  const seen = form.get('seen') ?? undefined
+  const submitted = { body: readCommentBody(form), seen, stamp: form.get('stamp') ?? '' }
   const { locale } = web.layoutCache.cached()
   const changed = { ...comment, body: submitted.body }
   const redisplay = (status: number, rest: Partial<EditProps>, headers = {}): Promise<Response> => {
@@ -110,7 +112,7 @@ async function save(edit: Edit, form: Form, rateLimits: CommentRateLimits): Prom
       ...checkResult,
       verdict: verdict === 'discard' ? ('spam' as const) : verdict,
     }
-    const edited = await web.blog.comments.edit(comment.id, { body: submitted.body }, moderation)
+    const edited = await web.blog.comments.edit(comment.id, submitted, moderation)
     if (edited === undefined) {
       return await web.pages.privately(c, editGonePage(web, path, submitted.body))
     }
@@ -156,7 +158,7 @@ async function openEdit(web: AppContext, c: Context<Env>, form: Form | undefined
   } catch (error) {
     if (form === undefined || form.has('delete')) throw error
     const stamp = form.get('stamp') ?? ''
-    const rest = { errors: new Map(), preview: undefined }
+    const rest = { seen: form.get('seen') ?? undefined, errors: new Map(), preview: undefined }
     return notSaved(web, c, error, { path, id, untilMs, stamp, body: submitted, ...rest })
   }
 }
@@ -165,7 +167,8 @@ export async function showCommentEdit(web: AppContext, c: Context<Env>): Promise
   await web.layoutCache.load()
   const edit = await openEdit(web, c, undefined)
   if (edit instanceof Response) return edit
-  const form = buildFormProps(edit, { body: edit.comment.body, stamp: '' })
+  const { body } = edit.comment
+  const form = buildFormProps(edit, { body, seen: toVersion([body]), stamp: '' })
   return web.pages.privately(c, editPage(web, form))
 }
 

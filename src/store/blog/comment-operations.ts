@@ -91,10 +91,12 @@ export interface Comments {
   /**
    * Applies the commenter's own edit. The comment returns to moderation, unless the spam check approves it and no
    * moderator had removed it.
+   *
+   * @param change.seen - the version of the body that the form displayed. A later edit is kept in `otherBodies`.
    */
   edit(
     id: string,
-    change: { readonly body: string },
+    change: { readonly body: string; readonly seen?: string | undefined },
     spamCheck?: {
       readonly verdict: 'approved' | 'pending' | 'spam'
       readonly check?: CheckRecord
@@ -211,6 +213,8 @@ export interface QueuedComment extends CommentView {
    * retraction.
    */
   readonly seen: string
+  /** The bodies of concurrent edits, which readers do not see. */
+  readonly otherBodies?: readonly string[]
   /** The last decision. A later edit invalidates it and makes the comment pending. */
   readonly decision: {
     readonly status: CommentStatus

@@ -11,6 +11,7 @@ import {
   textHash,
 } from '../../../buckets/comments/bucket.ts'
 import type { CommentCheck, CommentValue } from '../../../buckets/comments/schema.ts'
+import { listOtherBodies } from '../../../buckets/comments/edits.ts'
 import { containsAll, parseSearchTerms } from '../../kernel/text.ts'
 import type { Blog, Comments, QueuedCheck, QueuedComment, QueuedPost } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
@@ -86,9 +87,11 @@ async function readTitle(posts: PostSource, id: string): Promise<QueuedPost | un
 export function toQueuedComment(value: CommentValue, post: QueuedPost | undefined): QueuedComment {
   const { moderation, check, report } = value
   const currentHash = textHash(value.text)
+  const otherBodies = listOtherBodies(value)
   return {
     ...toCommentView(value),
     seen: seenToken(value),
+    ...(otherBodies.length > 0 && { otherBodies }),
     decision: {
       status: moderation.status,
       by: moderation.by,

@@ -160,7 +160,7 @@ export function openComments(options: CommentsOptions): Comments {
       const issues = new Issues()
       const body = checkCommentBody(issues, input.body)
       issues.throwIfAny()
-      return change({ id }, (value, nowMs) => decideEdit(value, body, checked, nowMs))
+      return change({ id }, (value, nowMs) => decideEdit(value, { ...input, body }, checked, nowMs))
     },
 
     importMany: (...comments) => importPostComments(options, ...comments),
@@ -351,13 +351,13 @@ function decide(
 /** The commenter's own edit. Without a result of the spam check the new text waits for a moderator. */
 function decideEdit(
   value: CommentValue,
-  body: string,
+  { body, seen }: Parameters<Comments['edit']>[1],
   checked: SpamCheckOutcome | undefined,
   nowMs: number,
 ): CommentValue {
   if (value.text.body === body) return value
   const text: CommentText = { ...value.text, body, clock: clockAfter(value, nowMs) }
-  const edited = withCheck(editText(value, text), checked?.check)
+  const edited = withCheck(editText(value, text, seen), checked?.check)
   const status = checked?.verdict ?? 'pending'
   if (status === 'pending' || (status === 'approved' && !mayAutoApprove(value))) return edited
   const decided = moderate(edited, {

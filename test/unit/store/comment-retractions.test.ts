@@ -109,3 +109,38 @@ test.each(['pending', 'spam', 'deleted'] as const)(
     ])
   },
 )
+
+describe.each([-60_000, 0, 60_000])('concurrent edits with clocks %i ms apart', (skewMs) => {
+  async function editConcurrently() {
+    const sides = await setUp(skewMs)
+    const { a, b, heal, id } = sides
+    await heal()
+    for (const body of ['Replaced', 'Left']) await a.comments.edit(id, { body })
+    await b.comments.edit(id, { body: 'Right' })
+    await heal()
+    return sides
+  }
+
+  test('keep the other body for moderators, also after a further edit', async () => {
+    const { a, b, id, expectAfterHeal } = await editConcurrently()
+    const { body, otherBodies = [] } = (await a.comments.readForModerator(id))!
+    expect([body, ...otherBodies].sort()).toEqual(['Left', 'Right'])
+    await b.comments.edit(id, { body: 'Last' })
+    await expectAfterHeal('pending')
+    expect(await a.comments.readForModerator(id)).toMatchObject({ body: 'Last', otherBodies })
+  })
+
+  test('leave no text after an erasure', async () => {
+    const { a, b, heal, id, postId } = await editConcurrently()
+    await a.erasures.erase({ kind: 'comment', id }, 'mo')
+    await heal()
+    for (const { store } of [a, b]) {
+      const { siblings } = (await store.get({
+        type: 'comments',
+        bucket: 'blog',
+        key: `${postId}/${id}`,
+      }))!
+      expect(Buffer.concat(siblings.map(({ value }) => value)).toString()).not.toMatch(/Left|Right/)
+    }
+  })
+})

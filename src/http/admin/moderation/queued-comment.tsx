@@ -77,6 +77,12 @@ export function QueueEntry(props: EntryProps): Child {
           </p>
         </header>
         <CommentBody comment={comment} />
+        {comment.otherBodies?.map((body) => (
+          <details>
+            <summary>{messages.concurrentEdit}</summary>
+            <pre tabindex={0}>{body}</pre>
+          </details>
+        ))}
         <Sender comment={comment} findPath={findPath} />
         <ModerationNotes {...props} />
         <p class="acts">

@@ -45,7 +45,7 @@ async function setUp(status: 'draft' | 'published' = 'published') {
   }
   const undo = (path: string, html: string) =>
     submit(path, { undo: /name="undo" value="([^"]*)"/.exec(html)![1]! })
-  return { app, blog, post, open, submit, undo }
+  return { app, blog, ana, post, open, submit, undo }
 }
 
 describe('bulk actions on posts', () => {
@@ -301,4 +301,21 @@ describe('moderation', () => {
     await request(headers, 'deleted')
     expect(await readStatus()).toBe('deleted')
   })
+})
+
+test('only moderators see the edit that a stale comment form replaced', async () => {
+  const { app, blog, ana } = await setUp()
+  await ana.post('/posts/post/comments', { body: 'Hello' })
+  const [comment] = (await blog.comments.queue({ status: 'approved', limit: 1 })).comments
+  const path = `/posts/post/comments/${comment!.id}/edit`
+  const form = readForm(await (await ana.get(path)).text(), 'name="body"')
+  await ana.post(path, { ...form, body: 'First tab' })
+  const preview = await ana.post(path, { ...form, body: 'Second tab', preview: '1' })
+  await ana.post(path, readForm(await preview.text(), 'name="body"'))
+  expect(await (await ana.get('/admin/comments?status=approved')).text()).toContain('First tab')
+  for (const publicPath of ['/posts/post', `/api/comments/${comment!.id}`]) {
+    const text = await (await app.request(publicPath)).text()
+    expect(text).toContain('Second tab')
+    expect(text).not.toContain('First tab')
+  }
 })
