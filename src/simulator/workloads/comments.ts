@@ -1,5 +1,7 @@
 /** Readers comment, edit and delete; moderators reject, approve and erase. */
 
+import { z } from 'zod'
+
 import { derivedId } from '../../kernel/ids.ts'
 import type { Actor, Guaranteed } from '../clients/actor.ts'
 import {
@@ -11,7 +13,7 @@ import {
 } from '../clients/api.ts'
 import type { HeaderMap } from '../clients/client.ts'
 import type { Observer } from '../clients/observer.ts'
-import { History, type Write } from '../model/history.ts'
+import { History, Write } from '../model/history.ts'
 import { defineWorkload, type Workload } from './workload.ts'
 
 const weights = {
@@ -23,7 +25,11 @@ const weights = {
   reject: 4,
   approve: 2,
   erase: 1,
+  repeatText: 2,
+  approveStale: 3,
 }
+
+const bodiesSchema = z.object({ body: z.string(), otherBodies: z.array(z.string()).default([]) })
 
 type Aspect = 'comment is public' | 'comment exists'
 
@@ -52,6 +58,10 @@ export const comments: Workload = defineWorkload(weights, async ({ client, token
     .text
   const models: CommentModel[] = []
   const known: KnownComment[] = []
+  /** Comments with the same name and text, by the parent or email address that distinguishes them. */
+  const repeated = new Map<string, Write>()
+  /** By comment id: an ETag from when it was approved. */
+  const etags = new Map<string, string>()
 
   function begin({ word, label }: Actor): CommentModel {
     const history = new History<Aspect>()
@@ -160,6 +170,36 @@ export const comments: Workload = defineWorkload(weights, async ({ client, token
         const write = comment.history.add(actor.label, { restores: ['comment is public'] })
         return moderate(actor, comment, write, 'approved')
       }),
+      approveStale: onComment(async (actor, { id, history }) => {
+        const path = `/api/comments/${id}?postId=${post.id}`
+        const etag = etags.get(id)
+        if (etag === undefined) {
+          const response = await actor.get(path, token)
+          if (response.parse(commentSchema).status === 'approved')
+            etags.set(id, response.headers.get('etag') ?? '')
+          return
+        }
+        // That version displayed no retraction, so this request can reverse none.
+        await actor.send(history.add(actor.label), {
+          to: `PATCH ${path}`,
+          headers: { ...token, 'if-match': etag },
+          json: { status: 'approved' },
+        })
+      }),
+      async repeatText(actor) {
+        const [field, value] = actor.choose.one([
+          ['parent', derivedId(actor.word)],
+          ['email', `${actor.word}@example.org`],
+        ] as const)
+        const write = new Write(actor.label)
+        repeated.set(value, write)
+        const json = { author: 'Anna', body: 'Thank you!', [field]: value }
+        await actor.send(
+          write,
+          { to: `POST ${apiPath}`, headers: token, json },
+          { what: 'a comment' },
+        )
+      },
       erase: onComment((actor, { history, id }) =>
         actor.send(
           history.add(actor.label, { retracts: ['comment exists'] }),
@@ -184,6 +224,8 @@ export const comments: Workload = defineWorkload(weights, async ({ client, token
           page,
         )
       }
+      for (const comment of known) await checkEdits(observer, comment, token)
+      await checkRepeated(observer, repeated, token)
     },
     async finish(observer) {
       const rejected = known.find(
@@ -239,4 +281,48 @@ function checkComment(
     'an edited comment does not revert',
     name,
   )
+}
+
+async function checkEdits(
+  observer: Observer,
+  { id, name, edits, history }: KnownComment,
+  token: HeaderMap,
+): Promise<void> {
+  if (edits.size < 2 || history.mayBeRetracted('comment exists')) return
+  const { body, otherBodies } = (await observer.get(`/api/comments/${id}`, token)).parse(
+    bodiesSchema,
+  )
+  for (const [text, write] of edits) {
+    const mayBeReplaced = [...edits.values()].some(
+      (other) => other !== write && other.mayHaveSeen(write),
+    )
+    observer.report.require(
+      !write.isAcknowledged || mayBeReplaced || [body, ...otherBodies].includes(text),
+      'durability',
+      'moderators see concurrent edits of a comment',
+      `${text} in ${name}`,
+    )
+  }
+}
+
+async function checkRepeated(
+  observer: Observer,
+  repeated: ReadonlyMap<string, Write>,
+  token: HeaderMap,
+): Promise<void> {
+  if (repeated.size === 0) return
+  const { report } = observer
+  // A thread has no email addresses.
+  const path = '/api/comments?status=approved&find=Anna&limit=100'
+  const { text } = (await observer.get(path, token)).assertSuccess()
+  for (const [value, { label, isAcknowledged }] of repeated) {
+    const count = text.split(`"${value}"`).length - 1
+    report.require(count <= 1, 'uniqueness', 'a comment appears once', label)
+    report.require(
+      count > 0 || !isAcknowledged,
+      'durability',
+      'a comment with repeated text is stored',
+      label,
+    )
+  }
 }

@@ -1,5 +1,6 @@
 /** Authors edit, retract and restore the same few posts, through the API and the editor, often from a stale version. */
 
+import { toVersion } from '../../../buckets/seen.ts'
 import type { Actor } from '../clients/actor.ts'
 import {
   conflictsSchema,
@@ -41,6 +42,7 @@ const weights = {
   erase: 1,
   reload: 4,
   read: 4,
+  publishInBulk: 2,
 }
 
 type Change = Partial<PostFields>
@@ -217,6 +219,17 @@ export const posts: Workload = defineWorkload(weights, async (fixture) => {
       publish: saving(({ status }) =>
         status === 'published' ? undefined : { status: 'published' },
       ),
+      async publishInBulk(actor) {
+        const model = choosePost(actor)
+        const { post, clock } = model.chooseBase(actor)
+        const write = model.history.add(actor.label, { base: clock, restores: ['post is public'] })
+        const form = { every: post.id, seen: toVersion(post.revision.split('.')), do: 'published' }
+        const request = { to: 'POST /admin/posts', headers: session, form }
+        const page = (await actor.send(write, request))?.text ?? ''
+        const confirmed = /name="confirmed" value="([^"]*)"/.exec(page)?.[1]
+        if (confirmed !== undefined)
+          await actor.send(write, { ...request, form: { ...form, confirmed } })
+      },
       toggleUnlisted: saving(({ unlisted }) => ({ unlisted: !unlisted })),
       toggleComments: saving(({ commentsClosed }) => ({ commentsClosed: !commentsClosed })),
       async resolveConflicts(actor) {

@@ -18,6 +18,7 @@ const weights = {
   upload: 1,
   countView: 1,
   readSettings: 2,
+  submitStaleForm: 2,
 }
 
 const settingsSchema = z.object({
@@ -30,151 +31,171 @@ const uploadSchema = z.object({ url: z.string() })
 const acknowledged = (writes: ReadonlyMap<string, Write>): string[] =>
   [...writes].filter(([, write]) => write.isAcknowledged).map(([word]) => word)
 
-export const site: Workload = defineWorkload(weights, async ({ client, token, settings }) => {
-  const other = { name: 'other', history: new History<'other site is served'>() }
-  await client.store(({ otherSites }) =>
-    otherSites.add({ name: other.name, url: 'https://other.example.org' }, administrator),
-  )
-  const origin = { name: 'https://www.example.org', history: new History<'origin may comment'>() }
-  await client.store((blog) =>
-    blog.changeSettings({ commentOrigins: [origin.name] }, administrator),
-  )
-  const taglines = new Map<string, Write>()
-  const redirects = new Map<string, Write>()
-  /** By URL. */
-  const uploads = new Map<string, string>()
-  let views = 0
+export const site: Workload = defineWorkload(
+  weights,
+  async ({ client, token, session, settings }) => {
+    const other = { name: 'other', history: new History<'other site is served'>() }
+    await client.store(({ otherSites }) =>
+      otherSites.add({ name: other.name, url: 'https://other.example.org' }, administrator),
+    )
+    const origin = { name: 'https://www.example.org', history: new History<'origin may comment'>() }
+    await client.store((blog) =>
+      blog.changeSettings({ commentOrigins: [origin.name] }, administrator),
+    )
+    const taglines = new Map<string, Write>()
+    const redirects = new Map<string, Write>()
+    /** By URL. */
+    const uploads = new Map<string, string>()
+    let views = 0
 
-  const record = (writes: Map<string, Write>, { word, label }: Actor): Write => {
-    const write = new Write(label)
-    writes.set(word, write)
-    return write
-  }
+    const record = (writes: Map<string, Write>, { word, label }: Actor): Write => {
+      const write = new Write(label)
+      writes.set(word, write)
+      return write
+    }
 
-  async function changeSettings(actor: Actor, write: Write, json: object): Promise<void> {
-    await actor.send(write, { to: 'PATCH /api/settings', headers: token, json })
-  }
+    async function changeSettings(actor: Actor, write: Write, json: object): Promise<void> {
+      await actor.send(write, { to: 'PATCH /api/settings', headers: token, json })
+    }
 
-  return {
-    operations: {
-      changeTagline: (actor) =>
-        changeSettings(actor, record(taglines, actor), { tagline: actor.word }),
-      closeComments: (actor) =>
-        changeSettings(actor, settings.add(actor.label, { retracts: ['site accepts comments'] }), {
-          comments: 'closed',
-        }),
-      openComments: (actor) =>
-        changeSettings(actor, settings.add(actor.label, { restores: ['site accepts comments'] }), {
-          comments: 'open',
-        }),
-      allowOrigin: (actor) =>
-        actor.execute(
-          origin.history.add(actor.label, { restores: ['origin may comment'] }),
-          (blog) =>
-            blog.changeSettings({ commentOrigins: [origin.name] }, administrator, {
-              seenOrigins: [],
-            }),
-        ),
-      removeOrigin: (actor) =>
-        actor.execute(
-          origin.history.add(actor.label, { retracts: ['origin may comment'] }),
-          (blog) =>
-            blog.changeSettings({ commentOrigins: [] }, administrator, {
-              seenOrigins: [origin.name],
-            }),
-        ),
-      addSite: (actor) =>
-        actor.execute(
-          other.history.add(actor.label, { restores: ['other site is served'] }),
-          ({ otherSites }) =>
-            otherSites.add(
-              { name: other.name, url: `https://${actor.word}.example.org` },
-              administrator,
-            ),
-        ),
-      async removeSite(actor) {
-        const write = other.history.add(actor.label, { retracts: ['other site is served'] })
-        await actor.call(
-          write,
-          async ({ otherSites }) =>
-            (await otherSites.remove(other.name, administrator)) || undefined,
-        )
+    return {
+      operations: {
+        changeTagline: (actor) =>
+          changeSettings(actor, record(taglines, actor), { tagline: actor.word }),
+        closeComments: (actor) =>
+          changeSettings(
+            actor,
+            settings.add(actor.label, { retracts: ['site accepts comments'] }),
+            {
+              comments: 'closed',
+            },
+          ),
+        openComments: (actor) =>
+          changeSettings(
+            actor,
+            settings.add(actor.label, { restores: ['site accepts comments'] }),
+            {
+              comments: 'open',
+            },
+          ),
+        // The form has seen no write, so it can reverse no retraction.
+        async submitStaleForm(actor) {
+          const form = { seen: '', comments: 'open', commentOrigins: origin.name }
+          await actor.send(settings.add(actor.label), {
+            to: 'POST /admin/settings',
+            headers: session,
+            form,
+          })
+        },
+        allowOrigin: (actor) =>
+          actor.execute(
+            origin.history.add(actor.label, { restores: ['origin may comment'] }),
+            (blog) =>
+              blog.changeSettings({ commentOrigins: [origin.name] }, administrator, {
+                seenOrigins: [],
+              }),
+          ),
+        removeOrigin: (actor) =>
+          actor.execute(
+            origin.history.add(actor.label, { retracts: ['origin may comment'] }),
+            (blog) =>
+              blog.changeSettings({ commentOrigins: [] }, administrator, {
+                seenOrigins: [origin.name],
+              }),
+          ),
+        addSite: (actor) =>
+          actor.execute(
+            other.history.add(actor.label, { restores: ['other site is served'] }),
+            ({ otherSites }) =>
+              otherSites.add(
+                { name: other.name, url: `https://${actor.word}.example.org` },
+                administrator,
+              ),
+          ),
+        async removeSite(actor) {
+          const write = other.history.add(actor.label, { retracts: ['other site is served'] })
+          await actor.call(
+            write,
+            async ({ otherSites }) =>
+              (await otherSites.remove(other.name, administrator)) || undefined,
+          )
+        },
+        redirectTag: (actor) =>
+          actor.execute(record(redirects, actor), (blog) =>
+            blog.addTagRedirects(new Map([[actor.word, 't0']])),
+          ),
+        async upload(actor) {
+          const content = `%PDF-1.4\n${actor.word}\n%%EOF\n`
+          const request = {
+            to: `POST /api/media?name=${actor.word}.pdf`,
+            headers: token,
+            file: content,
+          }
+          const response = await actor.send(new Write(actor.label), request)
+          if (response) uploads.set(response.parse(uploadSchema).url, content)
+        },
+        countView: (actor) =>
+          actor.store((blog) => {
+            views++
+            blog.views.count('UTC')
+            return Promise.resolve()
+          }),
+        async readSettings(actor) {
+          const { title } = (await actor.get('/api/settings')).parse(settingsSchema)
+          actor.trace(`${actor.server.name} → ${title}`)
+          actor.report.require(
+            title === siteTitle,
+            'not-found',
+            'settings never fall back to defaults',
+            actor.label,
+          )
+        },
       },
-      redirectTag: (actor) =>
-        actor.execute(record(redirects, actor), (blog) =>
-          blog.addTagRedirects(new Map([[actor.word, 't0']])),
-        ),
-      async upload(actor) {
-        const content = `%PDF-1.4\n${actor.word}\n%%EOF\n`
-        const request = {
-          to: `POST /api/media?name=${actor.word}.pdf`,
-          headers: token,
-          file: content,
-        }
-        const response = await actor.send(new Write(actor.label), request)
-        if (response) uploads.set(response.parse(uploadSchema).url, content)
-      },
-      countView: (actor) =>
-        actor.store((blog) => {
-          views++
-          blog.views.count('UTC')
-          return Promise.resolve()
-        }),
-      async readSettings(actor) {
-        const { title } = (await actor.get('/api/settings')).parse(settingsSchema)
-        actor.trace(`${actor.server.name} → ${title}`)
-        actor.report.require(
-          title === siteTitle,
-          'not-found',
-          'settings never fall back to defaults',
-          actor.label,
-        )
-      },
-    },
-    async check(observer) {
-      const { report } = observer
-      const response = await observer.get('/api/settings')
-      observer.requireSameEverywhere('settings', 'the site', response.text)
-      const { title, tagline, comments, commentOrigins } = response.parse(settingsSchema)
-      const hasTagline = acknowledged(taglines).length === 0 || taglines.has(tagline)
-      report.require(
-        title === siteTitle && hasTagline,
-        'durability',
-        'settings do not revert',
-        `${title}: ${tagline}`,
-      )
-      report.requireAspect(
-        { name: 'the site', history: settings },
-        'site accepts comments',
-        comments === 'open',
-      )
-      report.requireAspect(origin, 'origin may comment', commentOrigins.includes(origin.name))
-      report.requireAspect(
-        other,
-        'other site is served',
-        (await observer.store(({ otherSites }) => otherSites.list())).length > 0,
-      )
-      for (const word of acknowledged(redirects)) {
-        const isStored = (await observer.store((blog) => blog.tagRedirects())).has(word)
-        report.require(isStored, 'durability', 'a tag redirect is stored', word)
-      }
-      for (const [url, content] of uploads) {
+      async check(observer) {
+        const { report } = observer
+        const response = await observer.get('/api/settings')
+        observer.requireSameEverywhere('settings', 'the site', response.text)
+        const { title, tagline, comments, commentOrigins } = response.parse(settingsSchema)
+        const hasTagline = acknowledged(taglines).length === 0 || taglines.has(tagline)
         report.require(
-          (await observer.find(url))?.text === content,
+          title === siteTitle && hasTagline,
           'durability',
-          'an upload is served',
-          url,
+          'settings do not revert',
+          `${title}: ${tagline}`,
         )
-      }
-      if (views === 0) return
-      const counted =
-        (await observer.store((blog) => blog.views.report('UTC', 1))).days[0]?.views ?? 0
-      report.require(
-        counted <= views,
-        'uniqueness',
-        'no view is counted twice',
-        `${counted} of ${views}`,
-      )
-    },
-  }
-})
+        report.requireAspect(
+          { name: 'the site', history: settings },
+          'site accepts comments',
+          comments === 'open',
+        )
+        report.requireAspect(origin, 'origin may comment', commentOrigins.includes(origin.name))
+        report.requireAspect(
+          other,
+          'other site is served',
+          (await observer.store(({ otherSites }) => otherSites.list())).length > 0,
+        )
+        for (const word of acknowledged(redirects)) {
+          const isStored = (await observer.store((blog) => blog.tagRedirects())).has(word)
+          report.require(isStored, 'durability', 'a tag redirect is stored', word)
+        }
+        for (const [url, content] of uploads) {
+          report.require(
+            (await observer.find(url))?.text === content,
+            'durability',
+            'an upload is served',
+            url,
+          )
+        }
+        if (views === 0) return
+        const counted =
+          (await observer.store((blog) => blog.views.report('UTC', 1))).days[0]?.views ?? 0
+        report.require(
+          counted <= views,
+          'uniqueness',
+          'no view is counted twice',
+          `${counted} of ${views}`,
+        )
+      },
+    }
+  },
+)
