@@ -1,6 +1,7 @@
 /** Concurrency, scheduling and retry helpers. All timing goes through the `Clock` port. */
 
 import { OperationError, StoreError, type StoreErrorCode } from './errors.ts'
+import { limits } from './limits.ts'
 import type { Clock, Random, Timer } from './ports.ts'
 
 /** Maps items with bounded concurrency, preserving their order. Rejects with the first error. */
@@ -262,6 +263,14 @@ export async function retryWhileBusy<T>(
     }
     await sleep(clock, waitMs)
   }
+  try {
+    return await operation()
+  } catch (error) {
+    if (!(error instanceof StoreError) || error.code !== 'BLOG_UNSETTLED' || isCancelled())
+      throw error
+  }
+  // One slow request makes "not found" unreliable for longer than the delays above.
+  await sleep(clock, limits.suspectAfterTimeoutMs)
   return operation()
 }
 

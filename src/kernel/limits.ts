@@ -104,6 +104,8 @@ export const limits = {
   // Timeouts
   /** Riak's own default of 60 s would be too long for a page. */
   riakTimeoutMsDefault: 4_000,
+  /** How long a command waits for the embedded node. There is no other replica to try, so failing sooner gains nothing. */
+  embeddedTimeoutMs: 60_000,
   /** After a read times out, "not found" is treated as unreliable for this long. */
   suspectAfterTimeoutMs: 10_000,
   /** While nodes are down, pages try a quorum read for this long before falling back to r=1. */

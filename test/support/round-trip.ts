@@ -8,6 +8,7 @@ import { exportTo, type ExportRequest } from '../../src/export/export-to.ts'
 import type { Manifest } from '../../src/export/format.ts'
 import { openExportArchive } from '../../src/import/restore/export-archive.ts'
 import { restoreExport, type RestoreReport } from '../../src/import/restore/restore-run.ts'
+import type { Clock } from '../../src/kernel/ports.ts'
 import type { Blog } from '../../src/store/blog/blog.ts'
 import type { MemoryRiakKv } from './memory-riak/memory-riak-kv.ts'
 import { blogOn, memoryRiak } from './open-blog.ts'
@@ -58,14 +59,18 @@ export interface RestoreResult {
   readonly failed: readonly string[]
 }
 
-export async function runTestRestore(blog: Blog, path: string): Promise<RestoreResult> {
+export async function runTestRestore(
+  blog: Blog,
+  path: string,
+  clock: Clock = realClock(),
+): Promise<RestoreResult> {
   const archive = await openExportArchive(path)
   expect(archive, `${path} is an export`).toBeDefined()
   const failed: string[] = []
   try {
     const report = await restoreExport(archive!, {
       blog,
-      clock: realClock(),
+      clock,
       listener: {
         found: () => undefined,
         done: () => undefined,

@@ -12,6 +12,7 @@
 
 import { bucketTypes } from '../../../buckets/bucket-types.ts'
 import { InvalidInputError, StoreError, ignoreStoreError } from '../../kernel/errors.ts'
+import { limits } from '../../kernel/limits.ts'
 import {
   connectRiak,
   type ConnectOptions,
@@ -37,7 +38,7 @@ export interface StoreRequest {
   /** `storage.sync`, if this command starts a node. */
   readonly sync?: boolean
   readonly terminal: Terminal
-  /** Continues instead of throwing if no node in RIAK_NODES is reachable. Calls fail until one is. */
+  /** For diagnostics: continues if no node in RIAK_NODES is reachable, and does not wait for a slow embedded node. */
   readonly mayStartDown?: boolean
 }
 
@@ -149,7 +150,10 @@ export async function openRiak(request: StoreRequest): Promise<OpenRiak> {
 export function connect(
   { clock, random, log }: Machine,
   nodes: readonly string[],
-  options: Pick<ConnectOptions, 'mayStartDown' | 'home' | 'login' | 'isInProcess'> = {},
+  options: Pick<
+    ConnectOptions,
+    'mayStartDown' | 'home' | 'login' | 'isInProcess' | 'minTimeoutMs'
+  > = {},
 ): Promise<RiakKv> {
   return connectRiak({ nodes, clock, random, log, ...options })
 }
@@ -165,11 +169,16 @@ async function openFolder(request: StoreRequest): Promise<OpenRiak> {
   const { machine, program, sync = true, terminal } = request
   const { dataFolder } = request.environment
   const where = `the data folder ${dataFolder}`
+  const minTimeoutMs = request.mayStartDown === true ? 0 : limits.embeddedTimeoutMs
   const nodeFile = await readNodeFile(dataFolder)
   // A file with our own PID was left by a previous container.
   if (nodeFile?.lifetime === 'server' && nodeFile.pid !== process.pid) {
-    const riak = await connectTo(nodeFile, machine)
+    // The probe uses the normal timeouts, because the file may be stale.
+    const probe = await connectTo(nodeFile, machine)
+    await probe?.stop()
     const addresses = [formatNodeAddress(nodeFile)]
+    const riak =
+      probe && (await connect(machine, addresses, { minTimeoutMs }).catch(ignoreStoreError))
     if (riak) return { riak, addresses, where, isShared: true, close: () => riak.stop() }
   }
   const node = await startNode({
@@ -184,7 +193,7 @@ async function openFolder(request: StoreRequest): Promise<OpenRiak> {
   })
   if (node.isNew) terminal.printStderr(formatNewBlogNotice(dataFolder))
   const addresses = [formatNodeAddress(node)]
-  const riak = await connect(machine, addresses, { isInProcess: true }).catch(
+  const riak = await connect(machine, addresses, { isInProcess: true, minTimeoutMs }).catch(
     async (error: unknown) => {
       await node.stop()
       throw error

@@ -33,6 +33,8 @@ export interface ConnectOptions {
   readonly mayStartDown?: boolean
   /** The node runs in this process, so a slow response means a busy process rather than a failed node. */
   readonly isInProcess?: boolean
+  /** Raises the timeout of every request and health probe to this value, to wait for a slow node. */
+  readonly minTimeoutMs?: number
   /** Credentials for a cluster with security enabled. */
   readonly login?: RiakLogin | undefined
   /**
@@ -62,14 +64,14 @@ export async function connectRiak(options: ConnectOptions): Promise<kv.RiakKv> {
     dispatcher.stop()
     throw error
   }
-  return createClient(dispatcher)
+  return createClient(dispatcher, options.minTimeoutMs)
 }
 
 type SendOptions = Partial<
   Pick<Call, 'isRepeatable' | 'bytes' | 'avoid' | 'everywhere' | 'owners'>
 > & { readonly timeoutMs?: number | undefined }
 
-function createClient(dispatcher: Dispatcher): kv.RiakKv {
+function createClient(dispatcher: Dispatcher, minTimeoutMs = 0): kv.RiakKv {
   /** By default, a request is retried if its connection breaks. */
   const send = <T>(
     kind: kv.CallKind,
@@ -77,7 +79,7 @@ function createClient(dispatcher: Dispatcher): kv.RiakKv {
     request: (timeoutMs: number) => PbRequest<T>,
   ): Promise<T> => {
     const { isRepeatable = true, bytes = 0, avoid, everywhere, owners } = options
-    const timeoutMs = checkTimeout(options.timeoutMs)
+    const timeoutMs = Math.max(checkTimeout(options.timeoutMs), minTimeoutMs)
     return dispatcher.submit({
       kind,
       timeoutMs,

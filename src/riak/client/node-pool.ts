@@ -73,6 +73,7 @@ export interface NodePoolOptions {
   readonly random: Random
   readonly login?: RiakLogin | undefined
   readonly isInProcess?: boolean | undefined
+  readonly minTimeoutMs?: number | undefined
   /** A connection became free, or the node usable. */
   readonly onReady: () => void
   /** `isDown` changed. */
@@ -122,7 +123,8 @@ export class NodePool {
   constructor(options: NodePoolOptions) {
     this.name = formatAddress(options.address)
     this.#options = options
-    this.#probeMs = options.isInProcess === true ? inProcessProbeMs : riakProbeMs
+    const probeMs = options.isInProcess === true ? inProcessProbeMs : riakProbeMs
+    this.#probeMs = Math.max(probeMs, options.minTimeoutMs ?? 0)
     this.#openingMs = options.login === undefined ? this.#probeMs : riakSignInMs
     this.#clock = options.clock
   }

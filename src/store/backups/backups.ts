@@ -37,6 +37,7 @@ import {
   subscribersPrefix,
   subscriptionHash,
 } from '../../../buckets/subscribers/subscriber.ts'
+import { retryWhileBusy } from '../../kernel/async.ts'
 import { ignoreUnsettled, InvalidInputError } from '../../kernel/errors.ts'
 import { systemActors } from '../../kernel/reserved-names.ts'
 import { sha256, isId } from '../../kernel/ids.ts'
@@ -100,7 +101,7 @@ export function openBackups(options: BackupOptions): Backups {
         }
         return
       }
-      const { spamBefore } = await options.settings.settings()
+      const { spamBefore } = await retryWhileBusy(clock, () => options.settings.settings())
       const json = JSON.stringify({ counted: killed.killed, total: killed.killed + spamBefore })
       yield { kind: 'copy', copy: { type: 'counters', key: spamCounterKey, json } }
     },
