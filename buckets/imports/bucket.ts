@@ -80,6 +80,8 @@ export const importSteps: Bucket<ImportLogValue> = {
 }
 
 export const importStepsPrefix = 'imports'
+/** The key of the catalog that lists the imports. */
+export const importLogKey = 'import/log'
 
 /** Whether the step creates an object, and so depends on a "not found" read. */
 export function isCreation(step: ImportStep): boolean {

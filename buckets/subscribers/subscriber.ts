@@ -86,6 +86,8 @@ export interface SubscriberValue {
 
 /** The maximum number of confirmation emails per address and month. */
 export const confirmationsMax = 3
+/** An unconfirmed subscriber is deleted this long after the last request. */
+export const unconfirmedRetentionMs: number = 30 * 86_400_000
 
 const schema: z.ZodType<SubscriberValue> = z.looseObject({
   schema: z.literal(1),

@@ -39,7 +39,7 @@ export interface Comparison {
 }
 
 export async function compareObject(
-  { source, target, isUsed }: CompareContext,
+  { source, target, clock, isUsed }: CompareContext,
   at: Location,
 ): Promise<Comparison> {
   const [{ siblings: current }, stored, receipt] = await Promise.all([
@@ -53,8 +53,9 @@ export async function compareObject(
   const next = createReceipt(at, current)
   const last = receipt.value
   const isSourceChanged = last?.hash !== next.hash
+  const versions = { current, copied, copiedModifiedMs: last?.modifiedMs }
   if (isSourceChanged && (last !== undefined || copied.length > 0))
-    await assertSameHistory(source, at, { current, copied, copiedModifiedMs: last?.modifiedMs })
+    await assertSameHistory({ source, clock }, at, versions)
 
   const write = (kind: Change['kind'], createContents: () => readonly Content[]): Comparison => {
     const apply = async (): Promise<void> => {

@@ -3,15 +3,21 @@
 import { authors } from '../../buckets/authors/bucket.ts'
 import { bucketTypes } from '../../buckets/bucket-types.ts'
 import { resolveSiblings } from '../../buckets/bucket.ts'
-import { erasures, erasuresPrefix } from '../../buckets/erasures/bucket.ts'
 import { ancestorsMax, classifyRevision, posts } from '../../buckets/posts/bucket.ts'
 import { sites, storedSettings } from '../../buckets/sites/bucket.ts'
 import { equalBytes } from '../kernel/bytes.ts'
 import { formatLocation, type Location } from '../kernel/location.ts'
 import type { Clock } from '../kernel/ports.ts'
 import type { Sibling } from '../riak/riak-kv.ts'
+import { hasErasure, isDeletionRecorded } from './deletions.ts'
 import { MigrationError } from './errors.ts'
-import { isDeletedOnlyByErasure, isPermanent, isUserData, mergeValues } from './key-rules.ts'
+import {
+  isDeletedOnlyByErasure,
+  isEpoch,
+  isPermanent,
+  isUserData,
+  mergeValues,
+} from './key-rules.ts'
 import { listKeys, readObject, type RiakReader } from './raw-objects.ts'
 import { siteStateLocation } from './target.ts'
 
@@ -82,12 +88,6 @@ async function assertSeparate({ source, target }: Stores, at: Location): Promise
   )
 }
 
-async function hasErasures(riak: RiakReader, bucket: string): Promise<boolean> {
-  const range = { field: '$key', from: `${erasuresPrefix}/`, to: `${erasuresPrefix}0` }
-  const page = await riak.queryIndex({ type: erasures.type, bucket, ...range, maxResults: 1 })
-  return page.entries.length > 0
-}
-
 export interface Versions {
   readonly current: readonly Sibling[]
   /** The target's unmodified copies from an earlier pass. */
@@ -103,21 +103,33 @@ export interface Versions {
  * @throws MigrationError
  */
 export async function assertSameHistory(
-  source: RiakReader,
+  stores: Omit<Stores, 'target'>,
   at: Location,
   versions: Versions,
 ): Promise<void> {
-  const isAbsent = versions.current.length === 0
-  const isImpossible = isAbsent
-    ? isPermanent(at)
-    : lacksRevisions(at, versions) || hasRegressed(at, versions)
-  const requiresErasure = isAbsent ? isDeletedOnlyByErasure(at) : isOtherAccount(at, versions)
-  if (!isImpossible && (!requiresErasure || (await hasErasures(source, at.bucket)))) return
+  if (await isSameHistory(stores, at, versions)) return
   throw new MigrationError(
     'different-blog',
-    `the target holds a different blog, or a newer copy of this one: the source lacks the version of ${formatLocation(at)} that an earlier pass copied. ` +
+    `the target holds a different blog, or a newer copy of this one: the source lacks the version of ${formatLocation(at)} that an earlier pass copied, and no recorded deletion explains that. ` +
       'Use the source of that pass, or migrate to an empty cluster',
   )
+}
+
+async function isSameHistory(
+  { source, clock }: Omit<Stores, 'target'>,
+  at: Location,
+  versions: Versions,
+): Promise<boolean> {
+  if (isEpoch(at)) return true
+  const { current, copied, copiedModifiedMs: modifiedMs = 0 } = versions
+  const deletion = { source, at, copied, modifiedMs, nowMs: clock.nowMs() }
+  if (current.length > 0) {
+    if (lacksRevisions(at, versions) || hasRegressed(at, versions)) return false
+    return !isOtherAccount(at, versions) || isDeletionRecorded(deletion)
+  }
+  if (copied.length > 0) return isDeletionRecorded(deletion)
+  // The target has replaced or deleted its copy, so the pass deletes nothing.
+  return isDeletedOnlyByErasure(at) ? hasErasure(deletion) : !isPermanent(at)
 }
 
 function lacksRevisions(at: Location, { current, copied }: Versions): boolean {

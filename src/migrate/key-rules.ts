@@ -31,6 +31,9 @@ type KeyTest = (at: Location) => boolean
 /** Node failures, canary watermarks, heartbeats and maintenance progress describe one cluster and are not copied. */
 export const isClusterLocal: KeyTest = matching(/^indexes\/(?:ring|sweep|keeper|jobs)\//)
 
+/** Opening a checkpoint raises this watermark, so it can be ahead of the original store's. */
+export const isEpoch: KeyTest = matching(/^indexes\/cache\/reset$/)
+
 /** Never deleted: erasure replaces a post or comment with an empty value. */
 export const isPermanent: KeyTest = matching(
   /^(?:posts\/|comments\/|sites\/(?:erasures\/|views\/|others$|settings$))/,

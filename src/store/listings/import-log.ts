@@ -9,7 +9,12 @@
 import type { CatalogRow } from '../../../buckets/indexes/bucket.ts'
 import type { Entry } from '../../../buckets/listing-schema.ts'
 import { sortKey, sortTime } from '../../../buckets/listing.ts'
-import { importSteps, importStepsPrefix, isCreation } from '../../../buckets/imports/bucket.ts'
+import {
+  importLogKey,
+  importSteps,
+  importStepsPrefix,
+  isCreation,
+} from '../../../buckets/imports/bucket.ts'
 import { toBatches, mapConcurrent } from '../../kernel/async.ts'
 import { ignoreUnsettled } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
@@ -27,7 +32,6 @@ import { keysUnder, removeObjects } from '../objects/remove.ts'
 
 type LogEntry = Entry<CatalogRow>
 
-const logKey = 'import/log'
 /** Older imports can no longer be undone. */
 const listedImportsMax = 20
 /** About 100 kB. */
@@ -49,11 +53,11 @@ export function openImportLog(
     removeObjects(core, importSteps.type, await stepKeys(sinceMs, untilMs))
   const newest = async (): Promise<readonly LogEntry[]> => {
     const request = { order: 'descending', limit: listedImportsMax } as const
-    return (await reader.page(logKey, request, { r: 'quorum' }, 'expectAbsent')).page.entries
+    return (await reader.page(importLogKey, request, { r: 'quorum' }, 'expectAbsent')).page.entries
   }
   const end = async (entry: LogEntry, atMs: number): Promise<void> => {
     const ended = { ...entry, version: 'ended', clock: Math.max(atMs, entry.clock) }
-    await writer.put(logKey, ended, 'fresh')
+    await writer.put(importLogKey, ended, 'fresh')
   }
   /** An import that is still running records its real end later. */
   const endOpen = async (entries: readonly LogEntry[], atMs: number): Promise<void> => {
@@ -71,7 +75,7 @@ export function openImportLog(
       const sort = sortKey(sinceMs, id)
       const data = { count: 0, name }
       const entry = { id, sort, clock: sinceMs, version: open, present: true, data }
-      await writer.put(logKey, entry, 'fresh')
+      await writer.put(importLogKey, entry, 'fresh')
       return () => end(entry, clock.nowMs())
     },
 
@@ -99,7 +103,7 @@ export function openImportLog(
         const atMs = sortTime(entry.sort)
         if (atMs < sinceMs || atMs > untilMs) continue
         const removed = { ...entry, clock: untilMs + 1, present: false, data: null }
-        await writer.put(logKey, removed, 'fresh')
+        await writer.put(importLogKey, removed, 'fresh')
       }
       await removeSteps(sinceMs, untilMs)
     },

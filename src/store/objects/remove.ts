@@ -3,6 +3,8 @@
  *
  * Riak keeps a tombstone until all replicas have it, then reaps it (`delete_mode`, 3 s by default). An old disk or
  * backup can resurrect the object, so nothing may rely on its absence.
+ *
+ * Each reason for a removal needs a rule in `src/migrate/deletions.ts`.
  */
 
 import { limits } from '../../kernel/limits.ts'

@@ -17,6 +17,7 @@ import {
   subscribers,
   subscriptionHash,
   subscriptionState,
+  unconfirmedRetentionMs,
   withoutPersonalData,
   type SubscriberValue,
   type Subscription,
@@ -344,7 +345,8 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
     },
 
     async forgetUnconfirmed() {
-      for await (const reader of due('unconfirmed', Math.max(0, clock.nowMs() - monthMs))) {
+      const untilMs = Math.max(0, clock.nowMs() - unconfirmedRetentionMs)
+      for await (const reader of due('unconfirmed', untilMs)) {
         const key = subscriberObjectKey(reader)
         const found = await objects.readSource(subscribers, key, 'edit')
         const value = found?.value

@@ -13,6 +13,7 @@ import { realClock } from '../../support/real-clock.ts'
 export interface Fixture extends Omit<FilledBlog, 'riak'> {
   readonly source: RiakKv
   readonly target: RiakKv
+  readonly clock: Clock
   readonly notices: readonly string[]
   readonly pass: (overrides?: Partial<MigrationOptions>) => Promise<MigrationReport>
 }
@@ -39,5 +40,5 @@ export async function openFixture(): Promise<Fixture> {
       },
       ...overrides,
     })
-  return { ...(await fillErasable(source)), source, target, notices, pass }
+  return { ...(await fillErasable(source)), source, target, clock, notices, pass }
 }

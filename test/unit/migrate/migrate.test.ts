@@ -30,8 +30,8 @@ const text = (value: string) => ({
 const expectEqualStores = async () => {
   expect(await dumpStore(target)).toEqual(await dumpStore(source))
 }
-const inTwoMonths = (riak: RiakKv) =>
-  blogOn(riak, { clock: { ...realClock(), nowMs: () => Date.now() + 60 * 86_400_000 } })
+const laterMs = () => Date.now() + 60 * 86_400_000
+const inTwoMonths = (riak: RiakKv) => blogOn(riak, { clock: { ...realClock(), nowMs: laterMs } })
 
 async function edit(on: Blog, id: string, input: PostInput): Promise<void> {
   await on.posts.save(id, input, { ifMatch: '*', mode: 'change', by })
@@ -166,7 +166,7 @@ describe('erasure and expiry between migration passes', () => {
       const later = await inTwoMonths(source)
       await later.subscribers.forgetUnconfirmed()
       await later.reports.forget()
-      await pass()
+      await pass({ clock: { ...fixture.clock, nowMs: laterMs } })
       expect(await findObjectsContaining(target, 'expiring')).toEqual([])
     },
   )
