@@ -5,6 +5,7 @@ import { describe, expect, test } from 'vitest'
 import {
   createPost,
   createToken,
+  freePort,
   runToEnd,
   serve,
   stage,
@@ -55,6 +56,38 @@ describe('ringpost riak checkpoint', { timeout: 150_000 }, () => {
     expect(rebuilt.stdout).toMatch(/^\d+ posts looked at, \d+ repairs?\n$/)
     const verify = await runToEnd(['index', 'verify'], env())
     expect(verify.stdout, verify.output).toBe('no differences\n')
+  })
+
+  test('expires feed cursors once, even if the first start from the checkpoint fails', async () => {
+    let server = remember(await serve(env()))
+    const token = await createToken(server.env)
+    const readCursor = async () =>
+      ((await (await fetch(`${server.url}/api/changes`)).json()) as { next: string }).next
+    const follow = async (since: string) =>
+      (await fetch(`${server.url}/api/changes?since=${since}`)).status
+    const copy = { RINGPOST_DATA: join(path(), 'copy') }
+    const restartFromCopy = async () => {
+      await server.kill('SIGTERM')
+      forget(server)
+      server = remember(await serve(copy))
+    }
+    await writer(server, token)('before')
+    expect((await runToEnd(['riak', 'checkpoint', copy.RINGPOST_DATA], env())).code).toBe(0)
+    await writer(server, token)('lost')
+    const old = await readCursor()
+    const failed = await runToEnd(['serve'], {
+      ...server.env,
+      ...copy,
+      PORT: `${await freePort()}`,
+    })
+    expect(failed.output).toMatch(/RINGPOST_PB_PORT .* is in use/)
+    expect(await follow(old)).toBe(200)
+
+    await restartFromCopy()
+    const fresh = await readCursor()
+    expect(await follow(old)).toBe(410)
+    await restartFromCopy()
+    expect([await follow(old), await follow(fresh)]).toEqual([410, 200])
   })
 
   test('works without a running server and removes abandoned partial checkpoints', async () => {

@@ -23,6 +23,7 @@ export const blogTenant: Tenant = {
     return new Map([[ringpostModuleName, { ...ringpostModule, map }]])
   },
   onNewStore: markNewStore,
+  onRestore: async (node, machine) => (await import('./reset-sites.ts')).resetSites(node, machine),
   files: ['session-secret', 'no-account-yet'],
   startCommand: (dataFolder, nodes) =>
     nodes === undefined

@@ -18,6 +18,7 @@ import {
 import { openJavascriptEngine } from '../javascript/open-javascript-engine.ts'
 import { startHttpListener } from '../listen/http/http-listener.ts'
 import { startPbListener } from '../listen/pb/pb-listener.ts'
+import { beginRestore, finishRestore } from '../node/checkpoint.ts'
 import { openRiakNode, type EmbeddedRiakNode, type RiakNode } from '../node/node.ts'
 import type { NodeCluster } from '../node/node-options.ts'
 import { openPeers, type Peers } from '../peers/peers.ts'
@@ -105,6 +106,7 @@ export async function startEmbeddedNode(options: EmbeddedNodeOptions): Promise<R
     await mkdir(folder, { recursive: true, mode: 0o700 })
     const disk = await machine.openDisk(folder, options.lifetime)
     closers.push(() => disk.close())
+    const isRestored = await beginRestore(disk)
     const engine = options.javascript
       ? openJavascriptEngine({ clock, log, threads: machine.threads })
       : undefined
@@ -140,6 +142,17 @@ export async function startEmbeddedNode(options: EmbeddedNodeOptions): Promise<R
       throw portInUse(error, options.portsFrom ?? 'RINGPOST_PB_PORT', options.pbPort)
     })
     closers.push(() => pb.close())
+    if (isRestored && node.ring().members.length === 1) {
+      await tenant
+        ?.onRestore?.(`${pb.host}:${pb.port}`, machine)
+        .then(() => finishRestore(disk))
+        .catch((error: unknown) => {
+          // A node with a full disk still serves reads.
+          const message =
+            'the restore from a checkpoint could not be recorded; restart to try again'
+          log.write('warn', message, { dataFolder, error: String(error) })
+        })
+    }
     const http = await listenHttp(options, node)
     if (http !== undefined) closers.push(() => http.close())
     const secret = Buffer.from(random.bytes(24)).toString('base64url')

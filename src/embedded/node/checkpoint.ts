@@ -12,8 +12,9 @@
  */
 
 import { noBytes } from '../../kernel/bytes.ts'
-import type { Disk, DiskChange } from '../../kernel/ports.ts'
+import type { Disk, DiskChange, DiskRange } from '../../kernel/ports.ts'
 import { entryValue } from '../vnode/backend.ts'
+import { rangeUnder } from '../objects/disk-keys.ts'
 import { metaKeys } from '../objects/meta-keys.ts'
 
 /** A checkpoint is copied in batches of this size. */
@@ -51,4 +52,27 @@ export async function copyDisk(from: Disk, into: Disk): Promise<CheckpointSize> 
   }
   await into.write(changes, { sync: true })
   return { records, bytes: bytes + batchBytes }
+}
+
+/**
+ * Whether the disk is a newly opened checkpoint, which has objects but no vnode IDs. Call this before a node assigns
+ * them. The result is stored until `finishRestore`, in case the start fails.
+ */
+export async function beginRestore(disk: Disk): Promise<boolean> {
+  const key = metaKeys.restored()
+  if ((await disk.get(key)) !== undefined) return true
+  const objects = rangeUnder(Buffer.from('o'))
+  if ((await hasKeys(disk, metaKeys.allVnodes())) || !(await hasKeys(disk, objects))) return false
+  // A disk that rejects this write cannot store vnode IDs either.
+  await disk.write([{ kind: 'put', key, value: entryValue }], { sync: true }).catch(() => undefined)
+  return true
+}
+
+export function finishRestore(disk: Disk): Promise<void> {
+  return disk.write([{ kind: 'del', key: metaKeys.restored() }], { sync: true })
+}
+
+async function hasKeys(disk: Disk, range: DiskRange): Promise<boolean> {
+  for await (const _ of disk.scan({ ...range, keysOnly: true })) return true
+  return false
 }

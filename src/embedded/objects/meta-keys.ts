@@ -5,6 +5,7 @@
  *     m:ring                    the ring that this node belongs to              JSON
  *     m:joining                 the ring that it asked to join                  JSON
  *     m:missing                 present while the node is missing replicas
+ *     m:restored                present until the tenant has handled the opening of a checkpoint
  *     m:vnode │ partition:16    vnode id, leased epoch counter                  JSON
  *     m:tree: │ partition:16    hash trees, saved when the node stopped         JSON
  *     m:type: │ name            properties of a bucket type, and their clock    JSON
@@ -35,6 +36,7 @@ export const metaKeys = {
   ring: (): Uint8Array => Buffer.from('m:ring'),
   joining: (): Uint8Array => Buffer.from('m:joining'),
   missingCopies: (): Uint8Array => Buffer.from('m:missing'),
+  restored: (): Uint8Array => Buffer.from('m:restored'),
   vnode: (partition: number): Uint8Array => partitionKey(vnodePrefix, partition),
   allVnodes: (): DiskRange => rangeUnder(vnodePrefix),
   tree: (partition: number): Uint8Array => partitionKey(treePrefix, partition),

@@ -213,13 +213,18 @@ class RestoreRun {
   }
 
   /**
-   * Checks the import log rather than this run's counts, because an earlier run may have been killed before this step.
+   * Starts a new epoch if anything was restored. It also checks the import log, because an earlier run may have been killed
+   * before this step.
    */
   async #announce(): Promise<void> {
     const { importLog, postScan, backups } = this.#blog
+    const hasChanged = Object.values(this.#counts).some(
+      ({ created, updated }) => created + updated > 0,
+    )
     await retryWhileBusy(this.#clock, async () => {
       const [last] = await importLog.list()
-      if ((last?.untilMs ?? 0) > (await postScan.restoredAtMs())) await backups.noteRestored()
+      if (hasChanged || (last?.untilMs ?? 0) > (await postScan.restoredAtMs()))
+        await backups.noteRestored()
     }).catch((error: unknown) => this.#fail('finishing the import', error, this.#edited))
   }
 

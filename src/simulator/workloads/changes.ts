@@ -8,15 +8,17 @@ import { createPost } from '../clients/api.ts'
 import { Client, type HeaderMap } from '../clients/client.ts'
 import { FeedFollower } from '../clients/feed-follower.ts'
 import type { Observer } from '../clients/observer.ts'
+import { Write } from '../model/history.ts'
 import { defineWorkload, type Workload } from './workload.ts'
 
-const weights = { followAnonymously: 4, followWithToken: 4, schedule: 1 }
+const weights = { followAnonymously: 4, followWithToken: 4, schedule: 1, resetCaches: 1 }
 const pagesPerStep = 4
 const pagesPerCheck = 200
 
 const items = z.array(z.object({ id: z.string() }))
 const listSchema = z.object({ posts: items.default([]), comments: items.default([]) })
 const idSchema = z.object({ id: z.string() })
+const cursorSchema = z.object({ next: z.string() })
 const savedSchema = z.object({ updatedAt: z.string() })
 
 /** Lists the paths that a full rebuild would fetch, without using the feed. */
@@ -74,6 +76,8 @@ export const changes: Workload = defineWorkload(weights, async ({ world, client,
   const [anonymous, authenticated] = [new FeedFollower({}), new FeedFollower(token)]
   // The other feed is first read during the faults, or after them.
   await anonymous.poll(() => client)
+  const { next: firstCursor } = (await client.get('/api/changes')).parse(cursorSchema)
+  let hasNewEpoch = false
   const busy = new Set<FeedFollower>()
   const serially = limitConcurrency(1)
 
@@ -95,6 +99,10 @@ export const changes: Workload = defineWorkload(weights, async ({ world, client,
     operations: {
       followAnonymously: (actor) => follow(actor, anonymous),
       followWithToken: (actor) => follow(actor, authenticated),
+      async resetCaches(actor) {
+        if (await actor.call(new Write(actor.label), ({ localState }) => localState.reset()))
+          hasNewEpoch = true
+      },
       async schedule(actor) {
         const seconds =
           Math.ceil((wallClockOffsetMs + world.scheduler.nowMs) / 1_000) + actor.choose.below(15)
@@ -116,6 +124,10 @@ export const changes: Workload = defineWorkload(weights, async ({ world, client,
           'the public feed omits private content',
           leaked.join(),
         )
+        if (hasNewEpoch) {
+          const { status } = await observer.get(`/api/changes?since=${firstCursor}`)
+          observer.requireEqual('a new epoch expires older cursors', 'status', `${status}`, '410')
+        }
         if (!anonymous.hasResynced && !authenticated.hasResynced) return
         const restoredMs = await observer.store(async ({ postScan, localState }) =>
           Math.max(await postScan.restoredAtMs(), await localState.resetAtMs()),

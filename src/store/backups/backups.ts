@@ -55,6 +55,7 @@ import type { CommentSource } from '../comments/comment-source.ts'
 import type { SpamCounter } from '../comments/spam-counter.ts'
 import type { StoredMedia } from '../media/media.ts'
 import type { StoreCore } from '../objects/core.ts'
+import { startEpoch } from '../objects/epoch.ts'
 import { Watermark, restoredAtKey } from '../objects/watermark.ts'
 import { idOfKey } from '../objects/keys.ts'
 import { isSame } from '../objects/merged-object.ts'
@@ -136,7 +137,9 @@ export function openBackups(options: BackupOptions): Backups {
 
     noteExport: (begunMs) => exportWatermark.raise(Math.min(begunMs, clock.nowMs())),
 
-    noteRestored: () => new Watermark(objects, restoredAtKey).raise(clock.nowMs()),
+    async noteRestored() {
+      await startEpoch(options, restoredAtKey)
+    },
   }
 }
 

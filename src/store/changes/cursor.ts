@@ -9,8 +9,10 @@ import type { Position } from './feed-store.ts'
 export interface Cursor {
   /** A hash of the site, audience and data centre. */
   readonly feed: string
-  /** The time of the last restore before the cursor was issued. */
-  readonly restoredMs: number
+  /** The store's epoch when the cursor was issued (`../objects/epoch.ts`). */
+  readonly epoch: number
+  /** False if `epoch` may be only an upper bound: the cursor was first issued during a fault, or by an earlier release. */
+  readonly isEpochExact: boolean
   readonly position: Position
   /** The sequence number to rewind to, if the cursor has advanced while index queries were unreliable. */
   readonly rewindTo: number | null
@@ -22,17 +24,22 @@ const sourceSchema = z
   .nullable()
 const schema = z.tuple([z.string(), clockSchema, clockSchema, sourceSchema, clockSchema.nullable()])
 
-export function encodeCursor({ feed, restoredMs, position, rewindTo }: Cursor): string {
-  const fields = [feed, restoredMs, position.order, position.source ?? null, rewindTo]
-  return Buffer.from(JSON.stringify(fields)).toString('base64url')
+/** Follows the JSON if the epoch is exact. Earlier releases ignore whitespace, but would reject another field. */
+const exactSuffix = ' '
+
+export function encodeCursor({ feed, epoch, isEpochExact, position, rewindTo }: Cursor): string {
+  const fields = [feed, epoch, position.order, position.source ?? null, rewindTo]
+  const json = JSON.stringify(fields) + (isEpochExact ? exactSuffix : '')
+  return Buffer.from(json).toString('base64url')
 }
 
 /** @throws OperationError `BLOG_BAD_REQUEST` */
 export function parseCursor(text: string): Cursor {
   try {
-    const json: unknown = JSON.parse(Buffer.from(text, 'base64url').toString())
-    const [feed, restoredMs, order, source, rewindTo] = schema.parse(json)
-    return { feed, restoredMs, position: { order, source: source ?? undefined }, rewindTo }
+    const json = Buffer.from(text, 'base64url').toString()
+    const [feed, epoch, order, source, rewindTo] = schema.parse(JSON.parse(json))
+    const position = { order, source: source ?? undefined }
+    return { feed, epoch, isEpochExact: json.endsWith(exactSuffix), position, rewindTo }
   } catch {
     throw new OperationError(
       'BLOG_BAD_REQUEST',

@@ -6,7 +6,7 @@ import { mapConcurrent } from '../../kernel/async.ts'
 import { OperationError, StoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { ChangeEntry, ChangePage, ChangeRequest } from '../blog/blog.ts'
-import { cacheResetKey, readLatest, restoredAtKey } from '../objects/watermark.ts'
+import { readEpoch } from '../objects/epoch.ts'
 import { encodeCursor, parseCursor, type Cursor } from './cursor.ts'
 import { parseSource, type FeedStore, type Position } from './feed-store.ts'
 import type { FeedContext } from './observe.ts'
@@ -61,22 +61,26 @@ function lastPassedSequence({ order, source }: Position): number {
 
 /** @throws OperationError `BLOG_CURSOR_EXPIRED`, `BLOG_BAD_REQUEST` */
 async function resolveCursor(
-  { store, objects, site, clock }: FeedContext,
+  { store, objects, cluster, site, clock }: FeedContext,
   since: string | undefined,
 ): Promise<Cursor> {
   const given = since === undefined ? undefined : parseCursor(since)
-  const storedMs = await readLatest(objects, [restoredAtKey, cacheResetKey])
-  if (given !== undefined && storedMs > given.restoredMs) throw cursorExpired()
+  const stored = await readEpoch(objects)
+  if (given !== undefined && stored > given.epoch) throw cursorExpired()
+  // A read that timed out returns nothing, also on a single node.
+  const isCertain =
+    stored === given?.epoch || (!cluster.hasRecentTimeout() && (await store.verifyReliable()))
   // An earlier restore may be recorded on an unreachable node. It must not expire the cursor when that node returns.
-  const isCertain = storedMs === given?.restoredMs || (await store.verifyReliable())
-  const restoredMs = isCertain ? storedMs : (given?.restoredMs ?? Math.max(storedMs, clock.nowMs()))
+  const epoch = isCertain ? stored : (given?.epoch ?? Math.max(stored, clock.nowMs()))
   const feed = hashId([site, store.name]).slice(0, 8)
-  if (given?.feed !== feed) return { feed, restoredMs, position: { order: 0 }, rewindTo: null }
+  if (given?.feed !== feed)
+    return { feed, epoch, isEpochExact: isCertain, position: { order: 0 }, rewindTo: null }
+  if (given.isEpochExact && given.epoch !== epoch) throw cursorExpired()
   if (await isBeyondHead(store, given.rewindTo ?? given.position.order)) throw cursorExpired()
-  return { ...given, restoredMs }
+  return { ...given, epoch, isEpochExact: given.isEpochExact || isCertain }
 }
 
-/** Detects a restore from a disk backup that no server has recorded yet. */
+/** Detects a restore that has not started an epoch. It must not start one, because anybody can forge a cursor. */
 async function isBeyondHead(store: FeedStore, sequence: number): Promise<boolean> {
   if (!store.isReliable() || sequence <= ((await store.readHead())?.sequence ?? 0)) return false
   const head = await store.readHead({ r: 'all', pr: 'all' })

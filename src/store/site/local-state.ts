@@ -6,12 +6,12 @@
  * reset time than it knows discards what it has cached.
  */
 
-import { nextClock } from '../../../buckets/lattice.ts'
 import { limitConcurrency } from '../../kernel/async.ts'
 import { ignoreUnsettled } from '../../kernel/errors.ts'
 import type { AtomicFile } from '../../kernel/ports.ts'
 import type { Blog, LocalState, OtherSites, PostScan } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
+import { startEpoch } from '../objects/epoch.ts'
 import { cacheResetKey, Watermark } from '../objects/watermark.ts'
 import { Objects } from '../objects/read-merge-write.ts'
 import { findLostWrite, seenWritesSchema, type SeenWrites } from './lost-writes.ts'
@@ -77,12 +77,6 @@ export function openLocalState(options: LocalStateOptions): LocalState {
     ]
   })
 
-  async function raise(mark: Watermark): Promise<number> {
-    const atMs = nextClock(clock.nowMs(), [await mark.read(), resetAtMs ?? 0])
-    await mark.raise(atMs)
-    return atMs
-  }
-
   function discardCaches(atMs: number): void {
     resetAtMs = atMs
     saves = []
@@ -105,7 +99,7 @@ export function openLocalState(options: LocalStateOptions): LocalState {
         'the store seems to be restored from a backup: resetting caches and search',
         { site, lostWrite },
       )
-      discardCaches(await raise(resetMark))
+      discardCaches(await startEpoch(options, cacheResetKey, resetAtMs))
     }
   }
 
@@ -131,8 +125,10 @@ export function openLocalState(options: LocalStateOptions): LocalState {
     async reset() {
       const listed = (await others.list().catch(ignoreUnsettled)) ?? []
       const names = [site, ...listed.map(({ name }) => name)]
-      for (const name of names)
-        await raise(new Watermark(new Objects({ ...options, site: name }), cacheResetKey))
+      for (const name of names) {
+        const objects = new Objects({ ...options, site: name })
+        await startEpoch({ objects, clock }, cacheResetKey, resetAtMs)
+      }
       return names
     },
     async diagnose(file) {
