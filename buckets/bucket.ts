@@ -58,6 +58,8 @@ export interface Bucket<T> extends BucketType {
    */
   readonly tombstone: 'deletion' | 'nothing'
   indexes(value: T): readonly BucketIndex[]
+  /** Set if reads should try to complete partial values (`partial.ts`). */
+  clearPartial?(value: T): T
 }
 
 /** The schema version of new writes. All older versions can still be read. */

@@ -10,6 +10,7 @@
 import { z } from 'zod'
 
 import { clockSchema, jsonCodec, type JsonCodec } from './bucket.ts'
+import { isPartialSchema, type MaybePartial } from './partial.ts'
 
 /** A listing entry, identified by (id, sort) and merged independently. */
 export interface Entry<D> {
@@ -36,8 +37,7 @@ export interface SegmentRef {
   readonly clock: number
 }
 
-export interface Directory<D> {
-  readonly schema: 1
+export interface Directory<D> extends MaybePartial {
   readonly kind: 'directory'
   /** Entries with sort ≥ floor live in the directory itself. Only grows. */
   readonly floor: string
@@ -47,8 +47,7 @@ export interface Directory<D> {
   readonly entries: readonly Entry<D>[]
 }
 
-export interface Segment<D> {
-  readonly schema: 1
+export interface Segment<D> extends MaybePartial {
   readonly kind: 'segment'
   readonly from: string
   /** Ascending by (sort, id). May include misplaced entries, written by a server with a stale directory. */
@@ -70,6 +69,7 @@ export function listingCodec<D>(name: string, data: z.ZodType<D>): JsonCodec<Lis
   const directory: z.ZodType<Directory<D>> = z.looseObject({
     schema: z.literal(1),
     kind: z.literal('directory'),
+    isPartial: isPartialSchema,
     floor: z.string(),
     segments: z.array(
       z.looseObject({
@@ -84,6 +84,7 @@ export function listingCodec<D>(name: string, data: z.ZodType<D>): JsonCodec<Lis
   const segment: z.ZodType<Segment<D>> = z.looseObject({
     schema: z.literal(1),
     kind: z.literal('segment'),
+    isPartial: isPartialSchema,
     from: z.string(),
     entries: z.array(entry),
   })

@@ -19,6 +19,7 @@ import { compareText } from '../src/kernel/text.ts'
 import { hashId } from './canonical-json.ts'
 import { joinedByKey, largerJson, later, timeMsMax, unionBy, withUnknown } from './lattice.ts'
 import type { Directory, Entry, Listing, Segment, SegmentRef } from './listing-schema.ts'
+import { mergePartial } from './partial.ts'
 
 export const tombstoneRetentionMs: number = 30 * 24 * 3_600_000
 
@@ -59,22 +60,24 @@ export function mergeListings<D>(a: Listing<D>, b: Listing<D>): Listing<D> {
 }
 
 export function mergeDirectories<D>(a: Directory<D>, b: Directory<D>): Directory<D> {
-  return withUnknown<Directory<D>>(a, b, {
+  const merged = withUnknown<Directory<D>>(a, b, {
     schema: 1,
     kind: 'directory',
     floor: a.floor >= b.floor ? a.floor : b.floor,
     segments: unionBy(a.segments, b.segments, (ref) => ref.from, joinRefs),
     entries: mergeEntries(a.entries, b.entries),
   })
+  return mergePartial(a, b, merged)
 }
 
 export function mergeSegments<D>(a: Segment<D>, b: Segment<D>): Segment<D> {
-  return withUnknown<Segment<D>>(a, b, {
+  const merged = withUnknown<Segment<D>>(a, b, {
     schema: 1,
     kind: 'segment',
     from: a.from >= b.from ? a.from : b.from,
     entries: mergeEntries(a.entries, b.entries),
   })
+  return mergePartial(a, b, merged)
 }
 
 /** Adds or updates entries. */

@@ -9,6 +9,7 @@ import { indexType } from '../bucket-types.ts'
 import { timeTextSchema, type Bucket } from '../bucket.ts'
 import { listingCodec, type Listing } from '../listing-schema.ts'
 import { mergeListings } from '../listing.ts'
+import { clearPartial } from '../partial.ts'
 import { crosspostSchema, relationsSchema, type Crosspost, type PostKind } from '../post-fields.ts'
 import type { Relation } from '../relations.ts'
 
@@ -139,6 +140,7 @@ export const postListings: Bucket<Listing<PostRow>> = {
   ...indexType,
   ...listingCodec('post listing', postRowSchema),
   merge: mergeListings,
+  clearPartial,
   tombstone: 'nothing',
   indexes: () => [],
 }
@@ -148,6 +150,7 @@ export const catalogs: Bucket<Listing<CatalogRow>> = {
   ...indexType,
   ...listingCodec('catalog', catalogRowSchema),
   merge: mergeListings,
+  clearPartial,
   tombstone: 'nothing',
   indexes: () => [],
 }

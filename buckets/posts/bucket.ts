@@ -38,6 +38,7 @@ import {
 } from './schema.ts'
 import { contentIndexField, contentIndexTerms } from './content-index.ts'
 import { isReservedName } from '../../src/kernel/reserved-names.ts'
+import { clearPartial, mergePartial } from '../partial.ts'
 
 /** The number of ancestors stored in a post. Older ones are found by reading `revisions`. */
 export const ancestorsMax = 500
@@ -186,7 +187,7 @@ function joinPosts(a: PostValue, b: PostValue, ancestorIds: ReadonlySet<string>)
   const erased = lastTime(a.erased, b.erased)
   if (erased !== undefined) return erasedPost(id, erased)
   const startedBy = smallerName(a.startedBy, b.startedBy)
-  return withUnknown<PostValue>(a, b, {
+  const merged = withUnknown<PostValue>(a, b, {
     schema: 1,
     id,
     ...(startedBy === undefined ? {} : { startedBy }),
@@ -194,6 +195,7 @@ function joinPosts(a: PostValue, b: PostValue, ancestorIds: ReadonlySet<string>)
     slugs: unionBy(a.slugs, b.slugs, heldSlugKey, joinHeld, bySlug),
     places: unionBy(a.places, b.places, membershipKey, joinMemberships, byMembership),
   })
+  return mergePartial(a, b, merged)
 }
 
 /** The names differ only if an id was forged. Choose deterministically. */
@@ -257,6 +259,7 @@ export const posts: Bucket<PostValue> = {
   ),
   encode: (value) => canonicalBytes(trimPost(value)),
   merge: mergePosts,
+  clearPartial,
   tombstone: 'deletion',
   indexes: (value) => [
     { field: 'changed_int', value: String(postClock(value)) },

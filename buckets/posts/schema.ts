@@ -22,6 +22,7 @@ import { largerJson, sortedUnique, withUnknown, type Lineage } from '../lattice.
 import { compareText } from '../../src/kernel/text.ts'
 import { revisionType } from '../bucket-types.ts'
 import { hashId } from '../canonical-json.ts'
+import { isPartialSchema, type MaybePartial } from '../partial.ts'
 import {
   normaliseFields,
   conflictFieldSchema,
@@ -270,8 +271,7 @@ export interface ListingMembership {
   readonly atMs: number
 }
 
-export interface PostValue {
-  readonly schema: 1
+export interface PostValue extends MaybePartial {
   readonly id: string
   /** The account that created the post. Absent in values written by older versions. */
   readonly startedBy?: string
@@ -323,6 +323,7 @@ export const postSchema: z.ZodType<PostValue> = z.looseObject({
   ),
   places: z.array(z.looseObject({ index: z.string(), atMs: timeMsSchema })),
   erased: clockSchema.exactOptional(),
+  isPartial: isPartialSchema,
 })
 
 export function isReference(head: Head): head is RevisionReference {

@@ -17,6 +17,7 @@ import {
   lastTime,
   type Register,
 } from '../lattice.ts'
+import { isPartialSchema, mergePartial } from '../partial.ts'
 import { mergeRetractable, retractableSchema, type Retractable } from '../retractable.ts'
 import { buildOriginsField, storedOriginsSchema, type StoredOrigins } from './comment-origins.ts'
 import {
@@ -114,7 +115,7 @@ export const storedSettings: readonly StoredSetting[] = Object.keys(settings) as
 
 export const siteSchema: z.ZodType<SiteValue> = z.looseObject({
   schema: z.literal(1),
-  isPartial: z.literal(true).exactOptional(),
+  isPartial: isPartialSchema,
   ...settings,
   kinds: storedContentTypesSchema.exactOptional(),
   commentOrigins: storedOriginsSchema.exactOptional(),
@@ -175,13 +176,7 @@ export function mergeSites(a: SiteValue, b: SiteValue): SiteValue {
     ...buildOriginsField(a.commentOrigins?.entries, b.commentOrigins?.entries),
     ...(tagAddresses.length === 0 ? {} : { tagAddresses }),
   })
-  return markPartial(value, a.isPartial === true && b.isPartial === true)
-}
-
-export function markPartial(value: SiteValue, isPartial: boolean): SiteValue {
-  const marked = { ...value }
-  delete marked.isPartial
-  return isPartial ? { ...marked, isPartial } : marked
+  return mergePartial(a, b, value)
 }
 
 export const sites: Bucket<SiteValue> = {

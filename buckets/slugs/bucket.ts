@@ -13,6 +13,7 @@ import { slugType } from '../bucket-types.ts'
 import { jsonCodec, timeMsSchema, type Bucket } from '../bucket.ts'
 import { largerJson, unionBy, withUnknown } from '../lattice.ts'
 import { firstCharacters } from '../names.ts'
+import { clearPartial, isPartialSchema, mergePartial, type MaybePartial } from '../partial.ts'
 
 export interface Claim {
   readonly postId: string
@@ -22,14 +23,14 @@ export interface Claim {
   readonly untilMs?: number
 }
 
-export interface SlugValue {
-  readonly schema: 1
+export interface SlugValue extends MaybePartial {
   /** Ascending by post id, one for each post. */
   readonly claims: readonly Claim[]
 }
 
 const slugSchema: z.ZodType<SlugValue> = z.looseObject({
   schema: z.literal(1),
+  isPartial: isPartialSchema,
   claims: z.array(
     z.looseObject({
       postId: z.string().min(1),
@@ -42,7 +43,7 @@ const slugSchema: z.ZodType<SlugValue> = z.looseObject({
 /** Merges the claims to one slug, keeping one per post. */
 export function mergeSlugs(a: SlugValue, b: SlugValue): SlugValue {
   const claims = unionBy(a.claims, b.claims, (claim) => claim.postId, joinClaims)
-  return withUnknown(a, b, { schema: 1, claims })
+  return mergePartial(a, b, withUnknown(a, b, { schema: 1, claims }))
 }
 
 export function fromClaims(claims: readonly Claim[]): SlugValue {
@@ -98,6 +99,7 @@ export const slugs: Bucket<SlugValue> = {
   ...slugType,
   ...jsonCodec('slug', slugSchema),
   merge: mergeSlugs,
+  clearPartial,
   tombstone: 'nothing',
   indexes: () => [],
 }

@@ -8,6 +8,7 @@ import { threadType } from '../bucket-types.ts'
 import { timeTextSchema, type Bucket, type JsonCodec } from '../bucket.ts'
 import { listingCodec, type Listing } from '../listing-schema.ts'
 import { mergeListings } from '../listing.ts'
+import { clearPartial } from '../partial.ts'
 
 export interface ThreadRow {
   readonly parent: string | null
@@ -40,6 +41,7 @@ export const threads: Bucket<Listing<ThreadRow>> = {
   ...threadType,
   ...codec,
   merge: mergeListings,
+  clearPartial,
   tombstone: 'nothing',
   // Index jobs need not read empty threads.
   indexes: (value) =>

@@ -102,7 +102,7 @@ export function openLabTexts({ environment, machine }: CommandRuntime): LabTexts
     },
     settle: async (name, conflictId, resolution) => {
       const { posts } = await blogAt(name)
-      const post = requireText(await posts.read(textId))
+      const post = requireText(await posts.read(textId, { seen: [] }))
       const choices = new Map([[conflictId, { resolution, customText: '' }]])
       const { input, resolves } = applyResolutions(post, await readConflicts(posts, post), choices)
       if (resolves.length === 0) return toLabText(posts, post, 'none')
@@ -121,7 +121,7 @@ export function openLabTexts({ environment, machine }: CommandRuntime): LabTexts
 
 /** @returns undefined if it does not exist, or no replica can be reached. */
 async function readText(posts: Blog['posts']): Promise<LabText | undefined> {
-  const post = await posts.read(textId).catch(ignoreUnsettled)
+  const post = await posts.read(textId, { seen: [] }).catch(ignoreUnsettled)
   return post && toLabText(posts, post, 'none')
 }
 
@@ -185,7 +185,7 @@ function openLabCollaboration(blogAt: (node: string) => Promise<Blog>): LabColla
       }
       // Its first revision is the same through every node.
       const post =
-        (await posts.read(collaborationId).catch(ignoreUnsettled)) ??
+        (await posts.read(collaborationId, { seen: [] }).catch(ignoreUnsettled)) ??
         (await posts.create(collaborationPost, { by: 'lab', id: collaborationId })).post
       return { state: (await workingCopies.open(collaborationId, post, 'UTC')).state, others: [] }
     },

@@ -141,6 +141,7 @@ export function assembleBlog(options: BlogOptions): Blog {
     source,
     listings: listings.writer,
     threads: emptyThreads,
+    cluster,
     emit,
     log,
     derived,

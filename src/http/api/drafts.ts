@@ -155,7 +155,7 @@ export const draftEndpoints: readonly Endpoint[] = [
       const input = await body()
       const replaces = input.replaces ?? (await listVersionIds(web, id, author))
       // This fails while the post is unreadable, because omitted fields would otherwise be stored as empty.
-      const post = await web.blog.posts.read(id)
+      const post = await web.blog.posts.read(id, { seen: [] })
       const basedOn = input.basedOn ?? post?.revision.split('.') ?? []
       const draft = await web.blog.drafts.save(
         id,

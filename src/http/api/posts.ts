@@ -95,7 +95,7 @@ async function requireBaseRevisions(
   id: string,
   ifMatch: readonly string[] | '*',
 ): Promise<void> {
-  requireFound(await blog.posts.read(id))
+  requireFound(await blog.posts.read(id, { seen: [] }))
   const revisions = ifMatch === '*' ? [] : ifMatch
   const found = await Promise.all(revisions.map((each) => blog.posts.revision(id, each)))
   if (found.every((each) => each !== undefined)) return
@@ -110,7 +110,7 @@ async function withValidatedData(
 ): Promise<PostInput> {
   const { data } = input
   if (data === undefined) return input
-  const contentType = input.type ?? (id && (await web.blog.posts.read(id))?.type)
+  const contentType = input.type ?? (id && (await web.blog.posts.read(id, { seen: [] }))?.type)
   const { kinds } = (await web.layoutCache.load()).settings
   return { ...input, data: validateCustomFields(kinds, contentType ?? '', data) }
 }

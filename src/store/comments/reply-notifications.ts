@@ -26,6 +26,7 @@ import type {
   ReaderChoices,
   LeasedJob,
 } from '../blog/comment-operations.ts'
+import { unsettled } from '../objects/cluster-state.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { postOfKey } from '../objects/keys.ts'
 import type { PostAbsence, PostSource } from '../posts/post-source.ts'
@@ -95,6 +96,7 @@ export function openReplyNotifications(
       const merged = (await posts.read(postId, 'page'))?.merged
       if (merged === undefined) await absence.assertAbsent(postId)
       const post = merged && merged.post
+      if (post?.isUnconfirmed === true) throw unsettled(`post ${postId}`)
       if (post === undefined || !isPublic(post, clock.nowMs())) return undefined
       const { parent, moderation } = value
       const parentComment = parent === null ? undefined : await readComment(`${postId}/${parent}`)

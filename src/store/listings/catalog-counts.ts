@@ -63,7 +63,8 @@ export class CatalogCounts {
   /** Counts a listing after a write. @param directory - the directory just written. */
   async update(name: string, directory: Directory<PostRow>, mode: WriteMode): Promise<void> {
     const at = locateInCatalog(name)
-    if (at === undefined) return
+    // The count of a partial listing would replace the correct one.
+    if (at === undefined || directory.isPartial === true) return
     const row = await this.#count(name, directory, at)
     const storing = this.#storeCount(at, row, mode)
     // A batch does not wait for individual counts, because the catalogs are flushed at its end.

@@ -2,7 +2,7 @@
  * Reads listings. A page needs the directory and at most three segments, regardless of the listing's length.
  *
  * A missing listing counts as empty only if the cluster is settled (`../objects/cluster-state.ts`). Otherwise, or if it
- * is unreadable, the read fails so that a cached page is served instead of an empty one.
+ * is unreadable or partial, the read fails so that a cached page is served instead of an incomplete one.
  */
 
 import type { Bucket } from '../../../buckets/bucket.ts'
@@ -32,7 +32,7 @@ import { mapConcurrent, prefetch } from '../../kernel/async.ts'
 import { isId } from '../../kernel/ids.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { ReadTuning } from '../blog/blog.ts'
-import type { ClusterState } from '../objects/cluster-state.ts'
+import { unsettled, type ClusterState } from '../objects/cluster-state.ts'
 import { unknownCursor } from '../objects/keys.ts'
 import { assertReadable, type MergedObject } from '../objects/merged-object.ts'
 import type { ReadPurpose } from '../objects/quorums.ts'
@@ -81,8 +81,9 @@ export class ListingReader<D> {
   }
 
   async #toDirectory(name: string, found: Found<D>, purpose: ReadPurpose): Promise<Directory<D>> {
-    if (found === undefined && purpose !== 'expectAbsent') {
-      await this.#cluster.assertAbsent(`the listing ${name}`)
+    if (purpose !== 'expectAbsent') {
+      if (found === undefined) await this.#cluster.assertAbsent(`the listing ${name}`)
+      if (found?.value?.isPartial === true) throw unsettled(`part of the listing ${name}`)
     }
     if (found !== undefined && found.value === undefined) this.#damaged.add(name)
     if (found !== undefined) assertReadable(this.#objects.at(this.#bucket.type, name), found)
@@ -165,6 +166,7 @@ export class ListingReader<D> {
     ref: SegmentRef,
     found: Found<D>,
   ): Promise<Segment<D> | undefined> {
+    if (found?.value?.isPartial === true) throw unsettled(`part of the listing ${name}`)
     if (found?.value?.kind === 'segment') return found.value
     // The directory names this segment, so it exists.
     if (found === undefined) await this.#cluster.assertAbsent(`segment ${segmentKey(name, ref.id)}`)

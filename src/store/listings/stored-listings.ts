@@ -38,6 +38,7 @@ import {
   type Relocation,
 } from '../../../buckets/listing-split.ts'
 import type { Bucket } from '../../../buckets/bucket.ts'
+import { markPartial } from '../../../buckets/partial.ts'
 import { createLruCache } from '../../kernel/promise-cache.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock } from '../../kernel/ports.ts'
@@ -125,7 +126,9 @@ export class StoredListings<D> {
       this.#putInSegment(name, from, group, isCached),
     )
     const counts = new Map(
-      segments.map(({ value }) => [value.from, countPresent(read.value, value)]),
+      segments
+        .filter(({ value }) => value.isPartial !== true)
+        .map(({ value }) => [value.from, countPresent(read.value, value)]),
     )
     const next = this.#withCounts(this.#applyChanges(read.value, directoryChanges), counts)
     let directory = await this.#putObject(read, next)
@@ -173,7 +176,7 @@ export class StoredListings<D> {
     const found = await this.#objects.putUnion<Listing<D>>(
       this.#bucket,
       object.key,
-      compact(next, this.#clock.nowMs()),
+      compact(markPartial(next, object.value.isPartial === true), this.#clock.nowMs()),
       object.found,
     )
     const stored = { ...object, value: found.value as L, byteLength: found.byteLength, found }
@@ -203,7 +206,7 @@ export class StoredListings<D> {
         from === undefined ? directory : (await this.#readSegment(name, from)).value
       const plan = planRelocation(directory, object)
       if (plan === undefined) continue
-      directory = await this.#applyRelocation(name, from, plan)
+      directory = await this.#applyRelocation(name, directory, object, plan)
       isWritten = true
       next.push(...partsToRecheck(directory, object, plan))
     }
@@ -212,14 +215,19 @@ export class StoredListings<D> {
 
   async #applyRelocation(
     name: string,
-    from: string | undefined,
+    directory: Directory<D>,
+    source: Listing<D>,
     plan: Relocation<D>,
   ): Promise<Directory<D>> {
+    const from = segmentStart(source)
     const counts = new Map<string, number>()
     for (const move of plan.moves) {
       const key = segmentKey(name, segmentId(move.from))
-      const { value } = await this.#objects.mergeInto<Listing<D>>(this.#bucket, key, move)
-      counts.set(move.from, countPresent(plan.directory, value))
+      // The moved entries are a complete segment only if it is new, and is split from a complete part.
+      const exists = directory.segments.some((ref) => ref.from === move.from)
+      const delta = markPartial(move, exists || source.isPartial === true)
+      const { value } = await this.#objects.mergeInto<Listing<D>>(this.#bucket, key, delta)
+      if (value.isPartial !== true) counts.set(move.from, countPresent(plan.directory, value))
     }
     const fresh = await this.#readDirectory(name)
     const laidOut =
@@ -233,6 +241,7 @@ export class StoredListings<D> {
       object,
       applyRelocation<Segment<D>, D>(object.value, plan),
     )
+    if (trimmed.value.isPartial === true) return value
     const left = new Map([[from, countPresent(value, trimmed.value)]])
     const last = await this.#readDirectory(name)
     return (await this.#putObject(last, this.#withCounts(last.value, left))).value
@@ -256,7 +265,9 @@ export class StoredListings<D> {
     if (found !== undefined && (found.tombstones > 0 || found.unreadable.length > 0)) {
       this.#damaged.add(name)
     }
-    return { ...object, value: value?.kind === 'directory' ? value : emptyDirectory<D>() }
+    if (value?.kind === 'directory') return { ...object, value }
+    const isPartial = !found && (await this.#objects.mayExist(this.#bucket, name, 1))
+    return { ...object, value: markPartial(emptyDirectory<D>(), isPartial) }
   }
 
   async #readSegment(
@@ -265,8 +276,10 @@ export class StoredListings<D> {
     isCached = false,
   ): Promise<ListingObject<D, Segment<D>>> {
     const object = await this.#read(segmentKey(name, segmentId(from)), isCached)
-    const { value } = object
-    return { ...object, value: value?.kind === 'segment' ? value : emptySegment<D>(from) }
+    const { key, found, value } = object
+    if (value?.kind === 'segment') return { ...object, value }
+    const isPartial = !found && (await this.#objects.mayExist(this.#bucket, key, 'quorum'))
+    return { ...object, value: markPartial(emptySegment<D>(from), isPartial) }
   }
 
   async #read(

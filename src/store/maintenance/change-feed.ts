@@ -89,7 +89,7 @@ export function openChangeFeed(options: ChangeFeedOptions): OpenedChangeFeed {
       notifyErased(id)
     } else {
       emit(postChange(merged))
-      notifySearch(toPostUpdate(merged))
+      if (merged.post.isUnconfirmed !== true) notifySearch(toPostUpdate(merged))
     }
   }
 

@@ -145,7 +145,7 @@ async function expectPost(reader: SourceReader, expected: Expectations, id: stri
   )
   if (read?.merged === undefined) return
   const { value, view } = read.merged
-  if (view.isPending) {
+  if (!read.merged.isDerivable) {
     expected.unresolved.add(id)
     return
   }

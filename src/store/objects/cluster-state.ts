@@ -54,6 +54,11 @@ export class ClusterState {
     this.#firstChangeMs = options.riak.health().changedAtMs
   }
 
+  /** Whether a write can go to fallbacks only, without reaching the stored value. */
+  mayUseFallbacks(): boolean {
+    return !this.#isSingleNode && !this.#isRingOfOne
+  }
+
   isSettled(): boolean {
     return !this.#isDegraded() && (this.#isSingleNode || !this.hasRecentTimeout())
   }

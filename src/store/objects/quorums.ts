@@ -1,8 +1,8 @@
 /**
  * The quorums and timeouts for each type of read and write.
  *
- * `pr` and `pw` are used only if the caller sets them. They fail requests while primaries are down, when the store must
- * stay available, and they do not prove absence either (measured on Riak 3.2.3).
+ * `pr` and `pw` are used only if the caller sets them, and for `partial-values.ts`. They fail requests while primaries
+ * are down, when the store must stay available, and they do not prove absence either (measured on Riak 3.2.3).
  */
 
 import { OperationError, StoreError, type StoreErrorCode } from '../../kernel/errors.ts'
@@ -75,6 +75,9 @@ const allVnodes: GetOptions = {
   timeoutMs: absenceTimeoutMs,
   everywhere: true,
 }
+
+/** For reads with `pr`, which fail immediately if Riak knows that too many primaries are down. */
+export const primaryVnodes: GetOptions = { ...everyVnode, notFoundOk: true }
 
 // A quorum sees every acknowledged write while its vnodes are up. It fails with two of three nodes down, and may return
 // a false "not found" just after they recover. The last attempt accepts any response and uses the full request timeout,

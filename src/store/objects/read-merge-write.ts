@@ -34,7 +34,9 @@ import {
   type MergedObject,
   type Stored,
 } from './merged-object.ts'
+import { confirmPartial, type PrimaryQuorum } from './partial-values.ts'
 import {
+  primaryVnodes,
   preserveIndefinite,
   withShortTimeout,
   isTimeoutOrUnmetQuorum,
@@ -126,6 +128,8 @@ export class Objects {
       if (isUnchanged) return known.found
     }
     const found = this.#resolve(bucket, key, fetched)
+    const partial = await this.#confirmPartial(bucket, key, found)
+    if (partial !== undefined) return partial
     const [only, second] = fetched.siblings
     if (only !== undefined && second === undefined && found.value !== undefined) {
       this.#parsed.set(key, { bucket, vtag: only.vtag, found, readAtMs })
@@ -136,7 +140,30 @@ export class Objects {
   /** A quorum read that bypasses the parsed value cache, so that a scan does not evict the values that pages use. */
   async readUncached<T>(bucket: Bucket<T>, key: string): Promise<MergedObject<T> | undefined> {
     const fetched = await this.fetch(this.at(bucket.type, key), 'edit')
-    return fetched === undefined ? undefined : this.#resolve(bucket, key, fetched)
+    const found = fetched && this.#resolve(bucket, key, fetched)
+    return found && ((await this.#confirmPartial(bucket, key, found)) ?? found)
+  }
+
+  /** Whether a key that was not found may have an unreachable value, so that a new one must be marked as partial. */
+  async mayExist<T>(bucket: Bucket<T>, key: string, pr: PrimaryQuorum): Promise<boolean> {
+    return (
+      this.#cluster.mayUseFallbacks() && (await this.#readPrimaries(bucket, key, pr)) !== undefined
+    )
+  }
+
+  #confirmPartial<T>(bucket: Bucket<T>, key: string, found: MergedObject<T>) {
+    return confirmPartial(bucket, found, () => this.#readPrimaries(bucket, key, 'quorum'))
+  }
+
+  async #readPrimaries<T>(bucket: Bucket<T>, key: string, pr: PrimaryQuorum) {
+    try {
+      const fetched = await this.#riak.get(this.at(bucket.type, key), { ...primaryVnodes, pr })
+      return fetched && this.#resolve(bucket, key, fetched)
+    } catch (error) {
+      if (!isRetryableError(error)) throw error
+      this.#recordError(error)
+      return 'unreachable' as const
+    }
   }
 
   /** Like `read`, but throws if the value is unparsable. @throws OperationError `BLOG_UNREADABLE_VALUE` */
@@ -247,12 +274,14 @@ export class Objects {
    * Reads the object, merges `delta` into it, and writes the result if it differs. For derived objects.
    *
    * @param shouldSkip - returns true to leave the stored value unchanged.
+   * @param initial - returns the value to write if there is none.
    */
   async mergeInto<T>(
     bucket: Bucket<T>,
     key: string,
     delta: T,
     shouldSkip: (current: T) => boolean = () => false,
+    initial?: () => Promise<T>,
   ): Promise<{
     readonly value: T
     readonly isWritten: boolean
@@ -263,7 +292,8 @@ export class Objects {
     if (current !== undefined && shouldSkip(current)) {
       return { value: current, isWritten: false, before }
     }
-    const next = current === undefined ? delta : bucket.merge(current, delta)
+    const next =
+      current === undefined ? ((await initial?.()) ?? delta) : bucket.merge(current, delta)
     if (current !== undefined && before?.isUniform === true && isSame(bucket, current, next)) {
       return { value: current, isWritten: false, before }
     }

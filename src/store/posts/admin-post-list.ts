@@ -102,7 +102,7 @@ async function readEntry(
     return found && merged && { found, merged }
   })
   if (typeof read === 'string') return read
-  const post = read.merged.post
+  const post = read.merged.forAuthors
   const matches =
     matchesFilter(request.shelf, post, clock.nowMs()) &&
     (request.kind === undefined || post.kind === request.kind) &&

@@ -34,6 +34,7 @@ import type { ListingName, StoreChange, PostUpdate } from '../blog/blog.ts'
 import type { ListingWriter, WriteMode } from '../listings/listing-writer.ts'
 import { parseListingKey } from '../listings/listings.ts'
 import { currentMemberships, relationsByListing, slugOfListing } from '../listings/relations.ts'
+import type { ClusterState } from '../objects/cluster-state.ts'
 import type { EmptyThreads } from './empty-threads.ts'
 import type { SavePlan } from './post-save.ts'
 import { toPostUpdate, type PostSource, type MergedPost } from './post-source.ts'
@@ -68,6 +69,7 @@ export class PostDeriver {
   readonly #threads: EmptyThreads
   readonly #emit: (change: StoreChange) => void
   readonly #log: Log
+  readonly #cluster: ClusterState
   /** `<type>/<key>` → the `changed_int` that was derived last: the sweeper skips unchanged ones. */
   readonly #derived: LRUCache<string, number>
   /** Called with every post that is derived. */
@@ -86,6 +88,7 @@ export class PostDeriver {
     threads: EmptyThreads
     emit: (change: StoreChange) => void
     log: Log
+    cluster: ClusterState
     derived: LRUCache<string, number>
     notifySearch: (update: PostUpdate) => void
   }) {
@@ -96,6 +99,7 @@ export class PostDeriver {
     this.#threads = options.threads
     this.#emit = options.emit
     this.#log = options.log
+    this.#cluster = options.cluster
     this.#derived = options.derived
     this.#notifySearch = options.notifySearch
   }
@@ -191,7 +195,7 @@ export class PostDeriver {
     mode: WriteMode,
     { isSlugImplicit = false, onSlugClaimed }: SlugOptions,
   ): Promise<DeriveResult> {
-    if (merged.view.isPending)
+    if (!merged.isDerivable)
       return { merged, isWritten: mode === 'cached' && (await this.#delist(merged)) }
     const claimResult = await this.#claim(merged, {
       isBlind: isFresh && mode === 'batched',
@@ -213,17 +217,20 @@ export class PostDeriver {
       this.#batched.push({ id, clock, change: postChange(claimResult.merged) })
       return claimResult
     }
+    // By the time a new draft is published, its thread is no longer known to be new.
+    const needsThread = isPublished || (isFresh && !this.#cluster.isSettled())
     const [isOpened, ...flushed] = await Promise.all([
-      isPublished ? this.#threads.open(id, isFresh) : false,
+      needsThread ? this.#threads.open(id, isFresh) : false,
       ...puts,
     ])
-    this.#derived.set(`posts/${id}`, clock)
+    // If primaries did not respond, a count or thread may have been skipped. The next sweep writes it.
+    if (!this.#cluster.hasRecentTimeout()) this.#derived.set(`posts/${id}`, clock)
     const isWritten = claimResult.isWritten || flushed.some((result) => result.isWritten)
     if (isWritten) this.#emit(postChange(claimResult.merged))
     return { merged: claimResult.merged, isWritten: isWritten || isOpened }
   }
 
-  /** A pending view lacks some changes, so only its retractions are applied to derived data. */
+  /** A pending view or partial value lacks some changes, so only its retractions are applied to derived data. */
   async #delist(merged: MergedPost): Promise<boolean> {
     const hiding = ['unpublished', 'unlisted', 'postponed'] as const
     if (!hiding.some((retraction) => isRetracted(merged.view.fields, retraction))) return false
@@ -254,7 +261,7 @@ export class PostDeriver {
           ? uniqueSlug(requestedSlug, merged.value.id)
           : await this.#slugs.numbered(requestedSlug, merged, this.#source)
       const written = await this.#changeSlug(merged, slug)
-      if (written === undefined || written.merged.view.isPending) return { merged, isWritten }
+      if (written === undefined || !written.merged.isDerivable) return { merged, isWritten }
       merged = written.merged
       isWritten = true
     }

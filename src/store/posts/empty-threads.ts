@@ -36,6 +36,8 @@ export class EmptyThreads {
     // A corrupt thread counts as existing. Reading it triggers a rebuild.
     const exists =
       !isFresh && (await this.#objects.read(threads, key, 'expectAbsent')) !== undefined
+    // An empty thread must not stand in for an unreachable one. The sweeper tries again.
+    if (!exists && !isFresh && (await this.#objects.mayExist(threads, key, 1))) return false
     if (!exists) await this.#objects.putWithoutReturn(threads, key, emptyDirectory(), undefined)
     this.#known.set(postId, true)
     return !exists

@@ -128,7 +128,11 @@ export function openPostReads(options: PostReadsOptions): PostReads {
   }
 }
 
-/** Finds the current or most recent owner of a slug or alias. */
+/**
+ * Finds the current or most recent owner of a slug or alias.
+ *
+ * @param isForReaders - only a public post counts as the owner of a partial slug.
+ */
 export async function findOwner(
   {
     slugs,
@@ -138,9 +142,17 @@ export async function findOwner(
   }: Pick<PostReadsOptions, 'slugs' | 'cluster' | 'source' | 'clock'>,
   key: string,
   tuning: ReadTuning | undefined,
+  isForReaders = false,
 ): Promise<Pick<Claim, 'postId'> | undefined> {
   if (key === '' || key.length > limits.aliasCharsMax) return undefined
   const claims = await slugs.read(key, tuning)
+  if (claims?.isPartial === true) {
+    // An unreachable claim may own the URL, so it must not redirect or be reported as missing.
+    const claim = await chooseOwner(source, key, claims)
+    const post = claim && (await source.read(claim.postId, 'page', tuning))?.merged?.post
+    if (post?.slug === key && (!isForReaders || isPublic(post, clock.nowMs()))) return claim
+    throw unsettled(`the owner of the slug ${key}`)
+  }
   if (claims !== undefined) {
     const nowMs = clock.nowMs()
     // A draft or an undone import may claim the same alias as a public post.
@@ -175,7 +187,7 @@ async function resolveSlug(
   slug: string | undefined,
   tuning: ReadTuning | undefined,
 ): Promise<SlugResolution> {
-  const claim = await findOwner(options, key, tuning)
+  const claim = await findOwner(options, key, tuning, true)
   if (claim === undefined) return { kind: 'none' }
   const { source, clock } = options
   const found = await source.read(claim.postId, 'page', tuning)

@@ -24,6 +24,8 @@ export function openPostScan(options: PostScanOptions): PostScan {
   const readUpdate = async (id: string, tuning?: ReadTuning): Promise<PostUpdate | undefined> => {
     try {
       const read = await source.read(id, 'page', tuning)
+      // The index would not read it again, because confirming a post does not change its clock.
+      if (read?.merged?.post.isUnconfirmed === true) return undefined
       if (read?.merged !== undefined) return toPostUpdate(read.merged)
       const { value } = read?.found ?? {}
       return value?.erased === undefined ? undefined : toErasedUpdate(await source.merged(value))

@@ -35,6 +35,7 @@ import { currentMemberships, relationsByListing } from '../listings/relations.ts
 import { unsettled } from '../objects/cluster-state.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { isSame, type MergedObject } from '../objects/merged-object.ts'
+import type { PrimaryQuorum } from '../objects/partial-values.ts'
 import type { ReadPurpose } from '../objects/quorums.ts'
 import type { Objects } from '../objects/read-merge-write.ts'
 import type { History } from './history.ts'
@@ -94,6 +95,11 @@ export class PostSource {
   /** Whether "not found" currently proves that a post does not exist. */
   canTrustAbsence(): Promise<boolean> {
     return this.#history.canTrustAbsence()
+  }
+
+  /** Whether a post that was not found may be on unreachable replicas. */
+  mayExist(id: string, pr: PrimaryQuorum): Promise<boolean> {
+    return this.#objects.mayExist(postBucket, id, pr)
   }
 
   /** Whether a quorum finds a readable post. */
@@ -284,21 +290,29 @@ export class MergedPost {
     return (this.#post ??= this.#forReaders())
   }
 
-  /** Includes a deferred save that readers must not see yet. */
+  /** Includes a deferred save or a partial value that readers must not see yet. */
   get forAuthors(): PostView {
-    return this.view.provisional === undefined ? this.post : toPostView(this.value, this.view)
+    const isSameView = this.view.provisional === undefined && this.value.isPartial !== true
+    return isSameView ? this.post : toPostView(this.value, this.view)
+  }
+
+  /** False if the view may lack changes, in which case only its retractions may reach derived data. */
+  get isDerivable(): boolean {
+    return !this.view.isPending && this.value.isPartial !== true
   }
 
   /** Only partial saves are readable, so not even authors are shown the post. */
   get isBlank(): boolean {
-    return this.post.isUnconfirmed === true && hasPlaceholders(this.view.fields)
+    const isProvisional = this.view.provisional !== undefined
+    return isProvisional && this.post.isUnconfirmed === true && hasPlaceholders(this.view.fields)
   }
 
   #forReaders(): PostView {
     const mergedView =
       this.view.provisional === undefined ? this.view : view(this.value, this.bases, 'readers')
     const post = toPostView(this.value, mergedView ?? this.view)
-    return mergedView !== undefined || isRetracted(this.view.fields, 'unpublished')
+    const isConfirmed = mergedView !== undefined && this.value.isPartial !== true
+    return isConfirmed || isRetracted(this.view.fields, 'unpublished')
       ? post
       : { ...post, isUnconfirmed: true }
   }

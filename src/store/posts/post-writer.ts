@@ -8,6 +8,7 @@ import type { LocalWriteListener } from '../objects/core.ts'
 import type { ErasedPosts } from './erased-posts.ts'
 import { isErased, type PostSource, type MergedPost } from './post-source.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
+import { markPartial } from '../../../buckets/partial.ts'
 import {
   addRevision,
   droppedHeads,
@@ -29,6 +30,7 @@ import { hasWriteQuorum } from '../objects/quorums.ts'
 import type { KeyedQueue } from '../../kernel/async.ts'
 import { unsettled } from '../objects/cluster-state.ts'
 import { isIndexed, isSame, type MergedObject } from '../objects/merged-object.ts'
+import type { PrimaryQuorum } from '../objects/partial-values.ts'
 import type { History } from './history.ts'
 import type { SavePlan } from './post-save.ts'
 
@@ -100,6 +102,7 @@ export class PostWriter {
 
   /**
    * @param options.isNewId - the id was just generated, so the initial read is skipped.
+   * @param options.isKnownToExist - called if the post is not found. Unless it returns true, the id counts as new.
    * @param options.assertRetry - called if the post exists. Throws unless this is a retry of its creation.
    */
   create(
@@ -107,6 +110,7 @@ export class PostWriter {
     first: (nowMs: number) => Revision,
     options: {
       readonly isNewId: boolean
+      readonly isKnownToExist: (first: Revision) => Promise<boolean>
       readonly assertRetry: (current: MergedPost, first: Revision) => Promise<void>
       readonly beforeNew?: (() => Promise<void>) | undefined
       /** Skips the copy in `revisions` until a later save needs it, because few imported posts ever change. */
@@ -127,7 +131,8 @@ export class PostWriter {
       const next = this.#source.begin(id, revision)
       const fresh = options.isOneOfMany === true ? [] : [revision]
       const planned = { kind: 'put', next, fresh, merge: 'none' } as const
-      const written = await this.#put(id, planned, read?.found, options.tuning)
+      const pr = (await options.isKnownToExist(revision)) ? 'quorum' : 'new'
+      const written = await this.#put(id, planned, read?.found, options.tuning, pr)
       return { ...written, isFresh: true }
     })
   }
@@ -156,7 +161,7 @@ export class PostWriter {
         await recordSteps?.([{ kind: 'post', id, before: earlier ?? before, after }])
       }
       const planned = { kind: 'put', next, fresh: redo ? [redo] : [], merge: 'none' } as const
-      const written = await this.#put(id, planned, found, undefined)
+      const written = await this.#put(id, planned, found, undefined, 1)
       return { ...written, isFresh: known === undefined || earlier?.length === 0 }
     })
   }
@@ -230,14 +235,20 @@ export class PostWriter {
     return this.#put(next.value.id, { kind: 'put', next, fresh: [], merge: 'none' }, found, tuning)
   }
 
+  /** @param pr - the primaries that must confirm that nothing was found, or else the value is partial. */
   async #put(
     id: string,
     planned: Extract<SavePlan, { kind: 'put' }>,
     found: MergedObject<PostValue> | undefined,
     tuning: WriteTuning | undefined,
+    pr: PrimaryQuorum | 'new' = 'quorum',
   ): Promise<PostWriteResult> {
     const { next, fresh } = planned
-    const { merged, hadConcurrentWrite } = await this.#source.put(id, next.value, found, {
+    const isPartial = found
+      ? found.value?.isPartial === true
+      : pr !== 'new' && (await this.#source.mayExist(id, pr))
+    const value = markPartial(next.value, isPartial)
+    const { merged, hadConcurrentWrite } = await this.#source.put(id, value, found, {
       fresh,
       tuning,
     })
@@ -261,7 +272,10 @@ export class PostWriter {
     const [value] = read
       .flatMap((revision) => (revision === undefined ? [] : [newPost(id, revision)]))
       .reduce<PostValue[]>((merged, post) => [merged[0] ? mergePosts(merged[0], post) : post], [])
-    return value === undefined ? undefined : this.#source.merged(value)
+    if (value === undefined) return undefined
+    const merged = await this.#source.merged(value)
+    // A retraction needs the memberships to remove the post from the listings that are reachable.
+    return merged.with({ ...merged.value, places: this.#source.complete(merged).value.places })
   }
 }
 

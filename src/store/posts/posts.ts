@@ -13,8 +13,16 @@ import {
   type Revision,
   type PostValue,
 } from '../../../buckets/posts/schema.ts'
+import { slugs } from '../../../buckets/slugs/bucket.ts'
+import { threads } from '../../../buckets/threads/bucket.ts'
+import { publicThreadName } from '../../../mapreduce/rows.ts'
 import { waitAtMost } from '../../kernel/async.ts'
-import { InvalidInputError, OperationError, StoreError } from '../../kernel/errors.ts'
+import {
+  InvalidInputError,
+  OperationError,
+  StoreError,
+  ignoreStoreError,
+} from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { derivedId, freshId, isHash, isId } from '../../kernel/ids.ts'
 import type {
@@ -62,6 +70,8 @@ export function openPosts(options: PostsOptions): Posts {
       const written = await writer
         .create(id, first, {
           isNewId,
+          isKnownToExist: async ({ fields }) =>
+            !isNewId && !cluster.isSettled() && hasDerivedObjects(options, id, fields.slug),
           assertRetry: async (current, revision) => {
             submitted = await findEarlierAttempt(options, current.value, revision)
           },
@@ -142,7 +152,7 @@ async function afterWrite(
   const saved = { merge, changed }
   if (!changed) return { ...saved, post: merged.forAuthors, isTrailing: false }
   emit(postChange(merged))
-  if (merged.post.webOnly === true && isListed(merged.post, Infinity)) {
+  if (merged.post.webOnly === true && isListed(merged.forAuthors, Infinity)) {
     // Older versions ignore `webOnly`, and would email the post once it is in the listings.
     await waitAtMost(clock, limits.derivedInlineMsMax, skipAnnouncement(merged.post), (error) => {
       log.write('warn', 'failed to mark a web-only post for servers of older versions', {
@@ -210,6 +220,7 @@ async function saveUnseen(
     const revision = planUnseenSave({ ...options, nowMs: clock.nowMs() }, checked, save)
     const written = await writer.create(id, () => revision, {
       isNewId: true,
+      isKnownToExist: () => Promise.resolve(true),
       assertRetry: () => Promise.resolve(),
       tuning: save,
     })
@@ -228,6 +239,19 @@ async function saveUnseen(
       cameIn: [],
     }
   }
+}
+
+/** Detects a retried creation while the post is unreachable. The post may have been retracted since. */
+async function hasDerivedObjects(
+  { objects }: PostsOptions,
+  id: string,
+  slug: string,
+): Promise<boolean> {
+  const [thread, claimed] = await Promise.all([
+    objects.read(threads, publicThreadName(id), 'expectAbsent').catch(ignoreStoreError),
+    objects.read(slugs, slug, 'expectAbsent').catch(ignoreStoreError),
+  ])
+  return thread !== undefined || claimed?.value?.claims.some(({ postId }) => postId === id) === true
 }
 
 function chooseId(

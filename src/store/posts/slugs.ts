@@ -17,6 +17,7 @@ import {
   type Claim,
   type SlugValue,
 } from '../../../buckets/slugs/bucket.ts'
+import { markPartial } from '../../../buckets/partial.ts'
 import { claimRows as postClaims, type ClaimRow } from '../../../mapreduce/rows.ts'
 import { mapConcurrent, type KeyedQueue } from '../../kernel/async.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
@@ -155,9 +156,12 @@ export class Slugs {
       other.postId === claim.postId && other.untilMs === undefined
     const isTakenIn = (stored: SlugValue): boolean => yields && isTaken(stored, claim.postId)
     return this.#queue.run(`slugs/${key}`, async () => {
-      const delta = fromClaims([claim])
+      // One claim says nothing about the others, so merging it must not complete a partial value.
+      const delta = markPartial(fromClaims([claim]), true)
+      const initial = async () =>
+        markPartial(delta, await this.#objects.mayExist(slugBucket, key, 1))
       if (isBlind) {
-        const { value } = await this.#objects.putUnion(slugBucket, key, delta, undefined)
+        const { value } = await this.#objects.putUnion(slugBucket, key, await initial(), undefined)
         return { key, value, isWritten: true, isTaken: isNew(undefined) && isTakenIn(value) }
       }
       const { value, isWritten, before } = await this.#objects.mergeInto(
@@ -165,6 +169,7 @@ export class Slugs {
         key,
         delta,
         (stored) => isNew(stored) && isTakenIn(stored),
+        initial,
       )
       // A concurrent claim also counts as taken, because its author may have seen the URL.
       return { key, value, isWritten, isTaken: isNew(before?.value) && isTakenIn(value) }

@@ -6,6 +6,7 @@ import { writerKey } from '../../../buckets/posts/bucket.ts'
 import { parseSearchTerms } from '../../kernel/text.ts'
 import type { PostEntry, PostQuery, PostView } from '../blog/blog.ts'
 import { matchesFilter, matchesSearch } from '../posts/admin-post-list.ts'
+import type { MergedPost } from '../posts/post-source.ts'
 import type { TagFilter } from './tag-filter.ts'
 
 export interface ResolvedQuery extends Omit<PostQuery, 'tag'> {
@@ -41,4 +42,9 @@ export function matchesPost(query: ResolvedQuery, post: PostView, nowMs: number)
     (by === undefined || writers.includes(writerKey(by))) &&
     matchesSearch(post, parseSearchTerms(find))
   )
+}
+
+/** Only authors can filter by status, and they see their saves to a partial post. */
+export function selectView({ status }: ResolvedQuery, merged: MergedPost): PostView {
+  return status === undefined || merged.view.isPending ? merged.post : merged.forAuthors
 }

@@ -7,7 +7,7 @@ import { unknownCursor } from '../objects/keys.ts'
 import { findOwner } from '../posts/post-reads.ts'
 import type { Slugs } from '../posts/slugs.ts'
 import type { ContentBackfill } from './content-backfill.ts'
-import { matchesPost } from './post-filter.ts'
+import { matchesPost, selectView } from './post-filter.ts'
 import { scanContentIndex, scanListing, scanStatusIndex, type QueryContext } from './scans.ts'
 import { readStablePage } from './stable-paging.ts'
 import { resolveTagFilter, type TagSources } from './tag-filter.ts'
@@ -48,13 +48,14 @@ async function queryBySlug(context: SlugContext, slug: string): Promise<PostQuer
 }
 
 async function readBySlug(context: SlugContext, slug: string): Promise<PostView | undefined> {
-  const { source, tuning } = context
-  const owner = isSlug(slug) ? await findOwner(context, slug, tuning) : undefined
+  const { source, tuning, query } = context
+  const owner = isSlug(slug)
+    ? await findOwner(context, slug, tuning, query.status === undefined)
+    : undefined
   if (owner === undefined) return undefined
   const read = await source.read(owner.postId, 'edit', tuning)
+  const post = read?.merged && selectView(query, read.merged)
   // The claim proves that the post exists, so its replicas must be unreachable.
-  if (read === undefined || read.merged?.post.isUnconfirmed === true) {
-    throw unsettled(`the slug ${slug}`)
-  }
-  return read.merged?.post
+  if (read === undefined || post?.isUnconfirmed === true) throw unsettled(`the slug ${slug}`)
+  return post
 }

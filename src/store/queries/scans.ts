@@ -26,7 +26,13 @@ import type { IndexPageQuery } from '../objects/index-pagination.ts'
 import { wasOnEarlierPage } from '../posts/admin-post-list.ts'
 import type { History } from '../posts/history.ts'
 import type { PostSource, ReadPost } from '../posts/post-source.ts'
-import { getPublishedMs, matchesEntry, matchesPost, toAuthorKey } from './post-filter.ts'
+import {
+  getPublishedMs,
+  matchesEntry,
+  matchesPost,
+  selectView,
+  toAuthorKey,
+} from './post-filter.ts'
 import type { ResolvedQuery } from './post-filter.ts'
 
 export interface QueryContext extends StoreCore {
@@ -167,7 +173,7 @@ async function readIndexPage(
     async read({ key, term }) {
       const read = await readIndexedObject(cluster, () => source.read(key, 'edit', tuning))
       if (typeof read === 'string') return read
-      const post = read.merged?.post
+      const post = read.merged && selectView(query, read.merged)
       if (post?.isUnconfirmed === true) return 'unread'
       if (post === undefined || !matchesPost(query, post, nowMs)) return 'nothing'
       return isCurrent(term, post, read) ? { position: term, post } : 'nothing'

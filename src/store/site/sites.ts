@@ -11,7 +11,6 @@ import { writeRetractable } from '../../../buckets/retractable.ts'
 import {
   isRetractable,
   isRetraction,
-  markPartial,
   mergeSites,
   sites,
   storedSettings,
@@ -24,6 +23,7 @@ import {
   type StoredOrigin,
 } from '../../../buckets/sites/comment-origins.ts'
 import type { SettingsStep } from '../../../buckets/imports/bucket.ts'
+import { markPartial } from '../../../buckets/partial.ts'
 import {
   activeContentTypes,
   toStoredSchema,

@@ -22,6 +22,7 @@ import { freshId } from '../../kernel/ids.ts'
 import { UnseenRetractionError } from '../../kernel/errors.ts'
 import type { Listings, PostView, StoreChange } from '../blog/blog.ts'
 import type { EmailForecast, Newsletter } from '../blog/subscriber-operations.ts'
+import { unsettled } from '../objects/cluster-state.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { Lease } from '../objects/lease.ts'
 import type { History } from '../posts/history.ts'
@@ -130,6 +131,7 @@ export function openNewsletter(options: NewsletterOptions): InternalNewsletter {
     const found = await source.read(id, 'edit')
     if (found === undefined) await cluster.assertAbsent(`post ${id}`)
     const merged = found?.merged
+    if (merged?.post.isUnconfirmed === true) throw unsettled(`post ${id}`)
     return merged && isListedPost(merged.post, clock.nowMs()) ? merged : undefined
   }
 

@@ -43,7 +43,14 @@ export function openServer(replica: Replica, nowMs: number, seed: number): Posts
     store(replica, key, { bucket, value })
     return read(bucket, key)
   }
-  const objects = { read, readSource: read, put, putWithoutReturn: put } as unknown as Objects
+  const mayExist = () => Promise.resolve(true)
+  const objects = {
+    mayExist,
+    read,
+    readSource: read,
+    put,
+    putWithoutReturn: put,
+  } as unknown as Objects
   const cluster = {
     isSettled: () => false,
     assertAbsent: () => Promise.reject(partitioned),
@@ -60,6 +67,7 @@ export function openServer(replica: Replica, nowMs: number, seed: number): Posts
     absence: cluster,
     emit: ignore,
     notifyLocalWrite: ignore,
+    objects,
     history,
     cluster,
     log,

@@ -162,7 +162,7 @@ export async function readOwnChanges(
     .catch(ignoreStoreError)
   const editable = (page?.copies ?? []).map(async (copy) => {
     if (copy.owner === signedIn.name) return [copy]
-    const post = await blog.posts.read(copy.postId).catch(ignoreStoreError)
+    const post = await blog.posts.read(copy.postId, { seen: [] }).catch(ignoreStoreError)
     return post !== undefined && post.status !== 'deleted' && mayWrite(signedIn, post) ? [copy] : []
   })
   return (await Promise.all(editable)).flat()

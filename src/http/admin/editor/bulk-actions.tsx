@@ -98,7 +98,7 @@ async function readChangeable(
   { web, signedIn }: AdminContext,
   id: string,
 ): Promise<PostView | undefined> {
-  const post = await web.blog.posts.read(id).catch(ignoreStoreError)
+  const post = await web.blog.posts.read(id, { seen: [] }).catch(ignoreStoreError)
   // Crossposts are managed on their own page, because deleting one cannot be undone.
   if (post === undefined || post.carries !== undefined || !mayWrite(signedIn, post))
     return undefined

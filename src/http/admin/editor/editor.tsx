@@ -109,7 +109,7 @@ function postNotices({ web, c }: AdminContext, post: PostView): Child {
 async function readDuplicatedFields({ web, c, signedIn }: AdminContext): Promise<PostInput> {
   const id = c.req.query('like')
   if (id === undefined) return {}
-  const post = requireFound(await web.blog.posts.read(id))
+  const post = requireFound(await web.blog.posts.read(id, { seen: [] }))
   requirePostAccess(signedIn, post)
   const copy = await readDraftChanges(web, post)
   const fields = copy === undefined ? pickPostFields(post) : previewFields(web, copy.values, post)

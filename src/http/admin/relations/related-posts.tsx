@@ -132,7 +132,7 @@ function Neighbourhood({ graph, centre }: { graph: Graph; centre: GraphNode }): 
 export async function showRelatedPosts(context: AdminContext): Promise<Response> {
   const { web, signedIn, locale } = context
   const messages = locale.admin.relations
-  const post = requireFound(await web.blog.posts.read(getPostId(context)))
+  const post = requireFound(await web.blog.posts.read(getPostId(context), { seen: [] }))
   const isPublished = isPublic(post, web.clock.nowMs())
   // Every user may explore the relations of a public post.
   if (!isPublished) requirePostAccess(signedIn, post)

@@ -84,7 +84,7 @@ export async function listPosts(
   let chars = 0
   const limit = Math.min(Math.max(1, page.limit), pagePostsMax)
   position = await advance(context, position, limit, async (id) => {
-    const post = await context.web.blog.posts.read(id)
+    const post = await context.web.blog.posts.read(id, { seen: [] })
     if (
       post !== undefined &&
       mayEditPost(context.holder, post) &&
