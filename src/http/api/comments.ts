@@ -7,7 +7,7 @@ import { limits } from '../../kernel/limits.ts'
 import { derivedId, shortHash } from '../../kernel/ids.ts'
 import type { CommentInput, CommentView, PostView, QueuedComment } from '../../store/blog/blog.ts'
 import { buildCommentPreview } from '../comments/comment-draft.ts'
-import { requireCommentsOpen } from '../comments/admission.ts'
+import { holdUnlessOpen, requireCommentsOpen } from '../comments/admission.ts'
 import { honeypotName } from '../comments/comment-form.tsx'
 import { postPath } from '../urls/links.ts'
 import type { AppContext } from '../context/app-context.ts'
@@ -212,7 +212,11 @@ async function addComment(
           traps: { honeypot: (honeypot ?? '') !== '', stamp: 'exempt' },
         })
     if (verdict === 'discard') return fakePendingComment(web, postId, input)
-    const added = await blog.comments.add(postId, input, { ...options, ...checked, verdict })
+    const added = await blog.comments.add(postId, input, {
+      ...options,
+      ...checked,
+      verdict: holdUnlessOpen(verdict, isTrusted || post !== undefined),
+    })
     return added?.comment
   }
   const added = await add().catch((error: unknown) => {

@@ -99,9 +99,17 @@ export async function requireCommentsOpen(web: AppContext, post: CommentTarget):
     throw new WebError('BLOG_COMMENTS_CLOSED')
 }
 
+/** Holds a comment unless its post is known to accept comments. An unreadable post may be closed or retracted. */
+export function holdUnlessOpen<Verdict extends string>(
+  verdict: Verdict,
+  isOpen: boolean,
+): Verdict | 'pending' {
+  return verdict === 'approved' && !isOpen ? 'pending' : verdict
+}
+
 /**
  * @returns `gone` for a deleted post, `hidden` for an unpublished one, and undefined if the store fails. Comments are
- *   still accepted in that last case.
+ *   held for moderation in that last case.
  */
 export async function readCommentTarget(
   web: AppContext,
@@ -116,4 +124,10 @@ export async function readCommentTarget(
     if (error instanceof StoreError) return undefined
     throw error
   }
+}
+
+export async function isKnownToBeOpen(web: AppContext, postId: string): Promise<boolean> {
+  const post = await readCommentTarget(web, postId)
+  if (typeof post !== 'object') return false
+  return !areCommentsClosed(await web.layoutCache.settings(), post, web.clock.nowMs())
 }

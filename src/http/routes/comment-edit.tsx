@@ -21,7 +21,13 @@ import {
   buildCommentPreview,
   type Form,
 } from '../comments/comment-draft.ts'
-import { classifyStamp, reuseOrCreateStamp, readCommentTarget } from '../comments/admission.ts'
+import {
+  classifyStamp,
+  reuseOrCreateStamp,
+  holdUnlessOpen,
+  isKnownToBeOpen,
+  readCommentTarget,
+} from '../comments/admission.ts'
 import { redirectToPost, redirectAfterComment, readOwnComments } from '../comments/own-comments.ts'
 import { postPath } from '../urls/links.ts'
 import type { AppContext } from '../context/app-context.ts'
@@ -108,9 +114,11 @@ async function save(edit: Edit, form: Form, rateLimits: CommentRateLimits): Prom
             isEdit: true,
           })
         : { verdict: 'approved' as const, account: writer.name }
+    // An edit must not publish a comment that was held because its post was unreadable.
+    const isOpen = comment.status === 'approved' || (await isKnownToBeOpen(web, postId))
     const moderation = {
       ...checkResult,
-      verdict: verdict === 'discard' ? ('spam' as const) : verdict,
+      verdict: verdict === 'discard' ? ('spam' as const) : holdUnlessOpen(verdict, isOpen),
     }
     const edited = await web.blog.comments.edit(comment.id, submitted, moderation)
     if (edited === undefined) {

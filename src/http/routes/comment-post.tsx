@@ -26,6 +26,7 @@ import {
   createFormStamp,
   verifyTicket,
   signPostId,
+  holdUnlessOpen,
   readCommentTarget,
 } from '../comments/admission.ts'
 import { postPath } from '../urls/links.ts'
@@ -141,27 +142,36 @@ async function requirePublicPost({ web, slug }: CommentSubmission): Promise<Post
   return found.post
 }
 
+interface Target {
+  readonly postId: string
+  readonly isReadable: boolean
+}
+
 /** @throws WebError BLOG_GONE, BLOG_NOT_FOUND, BLOG_COMMENTS_CLOSED */
-async function findPost(submission: CommentSubmission): Promise<string> {
+async function findPost(submission: CommentSubmission): Promise<Target> {
   const { web, knownId } = submission
   if (knownId === undefined) {
     const post = await requirePublicPost(submission)
     await requireCommentsOpen(web, post)
-    return post.id
+    return { postId: post.id, isReadable: true }
   }
-  const admit = async (tuning?: ReadTuning): Promise<void> => {
+  const admit = async (tuning?: ReadTuning): Promise<Target> => {
     const post = await readCommentTarget(web, knownId, tuning)
     if (post === 'gone') throw new WebError('BLOG_GONE')
     if (post === 'hidden') throw new WebError('BLOG_NOT_FOUND')
     await requireCommentsOpen(web, post)
+    return { postId: knownId, isReadable: post !== undefined }
   }
   // A cached post is enough to accept a comment but not to reject one: another server may just have opened comments.
-  await admit({ unchangedSinceMs: web.blog.changes.unchangedSinceMs('post') }).catch(() => admit())
-  return knownId
+  return admit({ unchangedSinceMs: web.blog.changes.unchangedSinceMs('post') }).catch(() => admit())
 }
 
 /** @returns undefined if the spam check discarded the comment. */
-async function storeComment(submission: CommentSubmission, postId: string, senders: Senders) {
+async function storeComment(
+  submission: CommentSubmission,
+  { postId, isReadable }: Target,
+  senders: Senders,
+) {
   const { web, path, draft } = submission
   const input = toCommentInput(draft)
   const stamp = classifyStamp(draft.stamp, postId, web.clock.nowMs(), web.config.secret)
@@ -180,7 +190,7 @@ async function storeComment(submission: CommentSubmission, postId: string, sende
     const { wantsAnswers = false } = draft
     const options = {
       ...moderation,
-      verdict,
+      verdict: holdUnlessOpen(verdict, isReadable),
       wantsAnswers,
       postIsKnown: true,
       listsHeldLater: true,
@@ -238,8 +248,8 @@ export async function receiveComment(
       error,
     )
   // A comment on a post that does not exist does not count towards the limit.
-  const postId = await findPost(submission).catch(fail)
-  if (postId instanceof Response) return postId
+  const target = await findPost(submission).catch(fail)
+  if (target instanceof Response) return target
   const { addressGroup } = submission.sender
   const wait = writer === undefined ? rateLimits.comments.take(addressGroup) : 0
   if (wait > 0) {
@@ -248,7 +258,7 @@ export async function receiveComment(
     return redisplayForm(submission, { errors: new Map([['form', message]]), status: 429, headers })
   }
   try {
-    const accepted = await storeComment(submission, postId, senders)
+    const accepted = await storeComment(submission, target, senders)
     if (accepted?.comment.status === 'deleted') {
       // An identical comment within ten minutes is a duplicate, even if the first was deleted.
       const errors = new Map([['body', locale.messages.commentErrors.alreadyDeleted]])

@@ -3,16 +3,17 @@
 import { parseCommentVersion } from '../../../buckets/comments/bucket.ts'
 import type { Entry } from '../../../buckets/listing-schema.ts'
 import { sortKey } from '../../../buckets/listing.ts'
-import type { ThreadRow } from '../../../buckets/threads/bucket.ts'
+import { threads, type ThreadRow } from '../../../buckets/threads/bucket.ts'
 import { heldThreadName, publicThreadName } from '../../../mapreduce/rows.ts'
 import { mapConcurrent } from '../../kernel/async.ts'
-import { ignoreUnsettled } from '../../kernel/errors.ts'
+import { ignoreStoreError, ignoreUnsettled } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { compareText } from '../../kernel/text.ts'
 import { isId } from '../../kernel/ids.ts'
 import type { CommentView, Comments } from '../blog/blog.ts'
 import { countEntries } from '../listings/catalog-counts.ts'
 import { assertCursor, type ListingReader } from '../listings/listing-reader.ts'
+import type { StoreCore } from '../objects/core.ts'
 import { updatedAt } from './comment-source.ts'
 
 type Request = Parameters<Comments['ofPost']>[1]
@@ -62,6 +63,22 @@ export function openThreads(reader: ListingReader<ThreadRow>): Pick<Comments, 'o
       return new Map(counted)
     },
   }
+}
+
+/**
+ * Whether a recent comment was removed from its public thread. While the comment itself is unreachable, a retry of its
+ * submission would otherwise publish it again.
+ */
+export async function wasRemovedFromThread(
+  { objects }: StoreCore,
+  postId: string,
+  id: string,
+): Promise<boolean> {
+  const found = await objects
+    .read(threads, publicThreadName(postId), 'expectAbsent')
+    .catch(ignoreStoreError)
+  const entries = found?.value?.entries.filter((entry) => entry.id === id) ?? []
+  return entries.length > 0 && entries.every(({ present }) => !present)
 }
 
 /** Merges two pages that begin at the same cursor, and ends before the nearer of their next cursors. */

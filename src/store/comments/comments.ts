@@ -43,7 +43,7 @@ import { importPostComments } from './import-comments.ts'
 import type { CommentDeriver } from './comment-deriver.ts'
 import { toQueuedComment, type CommentQueue } from './comment-queue.ts'
 import { toCommentView, type CommentSource, type WrittenComment } from './comment-source.ts'
-import { commentCursor } from './comment-threads.ts'
+import { commentCursor, wasRemovedFromThread } from './comment-threads.ts'
 import { contentId, findDuplicates, isSameSubmission } from './duplicates.ts'
 import { withSeenRetractions } from './seen-retractions.ts'
 import { isStaleDecision, reversesUnseenDecision, seenToken } from './seen-token.ts'
@@ -72,11 +72,13 @@ export function openComments(options: CommentsOptions): Comments {
   /** Background thread writes for held comments. Each resolves within 300 ms. */
   const backgroundWrites = new Set<Promise<void>>()
 
-  /** Only public posts are open for comments. */
-  const isOpen = async (postId: string): Promise<boolean> => {
+  /** Only public posts are open for comments. If the post is unconfirmed, the comment is held. */
+  const admit = async (postId: string, add: AddOptions): Promise<AddOptions | undefined> => {
     const found = await posts.read(postId, 'page')
     if (found === undefined) await absence.assertAbsent(postId)
-    return found?.merged !== undefined && isPublic(found.merged.post, clock.nowMs())
+    const post = found?.merged?.post
+    if (post?.isUnconfirmed === true) return hold(add)
+    return post !== undefined && isPublic(post, clock.nowMs()) ? add : undefined
   }
 
   /**
@@ -142,8 +144,9 @@ export function openComments(options: CommentsOptions): Comments {
     async add(postId, input, add) {
       const checked = checkCommentInput(input)
       if (!isId(postId)) return undefined
-      if (add.postIsKnown !== true && !(await isOpen(postId))) return undefined
-      const result = await addOnce(options, postId, checked, add)
+      const admitted = add.postIsKnown === true ? add : await admit(postId, add)
+      if (admitted === undefined) return undefined
+      const result = await addOnce(options, postId, checked, admitted)
       if (result.isWritten) announce(options, undefined, result.value)
       // A held comment changes no page, so the cache stays valid.
       const isSeen = effectiveStatus(result.value) === 'approved'
@@ -251,6 +254,10 @@ function announce(
   if (typeof after.tellAtMs === 'number' && before?.tellAtMs === undefined) onPublished()
 }
 
+function hold(add: AddOptions): AddOptions {
+  return add.verdict === 'approved' ? { ...add, verdict: 'pending' } : add
+}
+
 function keyedId({ site }: CommentsOptions, postId: string, key: string): string {
   return derivedId(site, 'comment', postId, key)
 }
@@ -270,16 +277,19 @@ async function addOnce(
   const submission = { postId, parent, text, createdAtMs: now, ...account }
   const isKeyed = add.idempotencyKey !== undefined
   const id = isKeyed ? keyedId(options, postId, add.idempotencyKey) : contentId(options, submission)
+  const isRemoved =
+    !options.cluster.isSettled() && (await wasRemovedFromThread(options, postId, id))
+  const { verdict } = isRemoved ? hold(add) : add
   const comment = newComment({ id, postId, parent, createdAtMs: now }, text, {
-    status: add.verdict,
-    by: add.account ?? (add.verdict === 'pending' ? systemActors.server : systemActors.check),
+    status: verdict,
+    by: add.account ?? (verdict === 'pending' ? systemActors.server : systemActors.check),
   })
   const first = {
     ...withCheck(comment, add.check),
     ...account,
     ...(add.wantsAnswers === true && email !== '' ? { wantsAnswers: true as const } : {}),
   }
-  const prepared = withSeenRetractions(options, scheduleNotification(first, add.verdict, now))
+  const prepared = withSeenRetractions(options, scheduleNotification(first, verdict, now))
   const findEarlier = isKeyed ? undefined : async () => (await findDuplicates(options, first))[0]
   const creating = source.create(`${postId}/${id}`, prepared, { tuning: add, findEarlier })
   const [created, value] = await Promise.all([creating, prepared])
