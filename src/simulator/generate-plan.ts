@@ -34,7 +34,12 @@ export const optionalWorkloads: readonly string[] = [...workloads.keys()].filter
 const inFlightMs = 40
 
 /** Posts and comments have the most intricate merges, so they are chosen more often. */
-const candidates = [...optionalWorkloads, 'posts', 'posts', 'comments']
+const candidates = [
+  ...optionalWorkloads.filter((name) => name !== 'archive'),
+  'posts',
+  'posts',
+  'comments',
+]
 
 /** @returns operation names, each repeated according to its weight in this run. */
 function chooseOperations(choose: Choices, workload: string): readonly string[] {
@@ -99,6 +104,23 @@ function withDuration(steps: readonly Step[], durationMs: number): readonly Step
     pausedMs += pausesMs[index] ?? 0
     return { ...step, atMs: step.atMs + Math.round((extraMs * pausedMs) / totalMs) }
   })
+}
+
+/** Adds anonymous readers. Only on larger clusters does a partition often hide every replica of an object. */
+function withArchive(plan: Plan, choose: Choices): Plan {
+  if (plan.nodes < 5 || !choose.oneIn(3)) return plan
+  const operations = chooseOperations(choose, 'archive')
+  const added = plan.steps
+    .filter(() => choose.oneIn(3))
+    .map(({ atMs, server, seed }, index) => ({
+      id: plan.steps.length + index,
+      operation: choose.one(operations),
+      atMs,
+      server,
+      seed,
+    }))
+  const steps = [...plan.steps, ...added].sort((a, b) => a.atMs - b.atMs)
+  return { ...plan, workloads: [...plan.workloads, 'archive'], steps }
 }
 
 export function generatePlan(seed: number, options: PlanOptions = {}): Plan {
@@ -172,7 +194,8 @@ export function generatePlan(seed: number, options: PlanOptions = {}): Plan {
     runsUntilSettled: choose.oneIn(chosen.includes('deliveries') ? 2 : 20),
     steps: editsPosts ? withSimultaneousEdits(raced, choose, servers) : raced,
   }
+  const extended = operations || options.workloads ? plan : withArchive(plan, choose)
   return duration === undefined
-    ? plan
-    : { ...plan, steps: withDuration(plan.steps, 1_000 * duration) }
+    ? extended
+    : { ...extended, steps: withDuration(extended.steps, 1_000 * duration) }
 }

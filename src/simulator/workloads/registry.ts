@@ -2,6 +2,7 @@
 
 import { accounts } from './accounts.ts'
 import { apps } from './apps.ts'
+import { archive } from './archive.ts'
 import { changes } from './changes.ts'
 import { comments } from './comments.ts'
 import { deliveries } from './deliveries.ts'
@@ -37,6 +38,7 @@ export const workloads: ReadonlyMap<string, Workload<World>> = new Map(
     changes,
     webhooks,
     heartbeats,
+    archive,
     maintenance,
     faults,
   }),

@@ -57,6 +57,7 @@ const lastWriteWinsTypes = new Map(
 
 export class RiakCluster {
   readonly replicaLog: ReplicaLog
+  hasWipedDisk = false
   readonly #options: ClusterOptions
   readonly #nodes: ClusterNode[] = []
   readonly #codec = inMemoryCodec()
@@ -109,6 +110,7 @@ export class RiakCluster {
   async wipe(node: ClusterNode): Promise<boolean> {
     const others = this.members.filter((other) => other !== node).map(({ disk }) => disk)
     if (!(await isReplicated(node.disk, others))) return false
+    this.hasWipedDisk = true
     await wipeDisk(node.disk)
     return true
   }
