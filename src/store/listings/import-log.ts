@@ -92,7 +92,7 @@ export function openImportLog(
     list: async () => mergeOverlapping(await newest(), clock.nowMs()),
 
     history: async () =>
-      (await reader.all(logKey, 'expectAbsent')).map((entry) =>
+      (await reader.all(importLogKey, 'expectAbsent')).map((entry) =>
         toLoggedImport(entry, clock.nowMs()),
       ),
 
