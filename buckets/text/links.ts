@@ -35,6 +35,7 @@ export function findLinks(alignment: Alignment): readonly Link[] {
     ...sideNames.flatMap((side) => findMovedUnits(alignment, side)),
     ...findMovedWords(alignment, changes),
     ...findLayoutConflicts(alignment),
+    ...findColumnChanges(alignment),
     ...findRepeatedUnits(alignment),
     ...findRepeatedWords(alignment, changes),
   ]
@@ -136,6 +137,42 @@ function findLayoutConflicts({ regions, texts }: Alignment): readonly Link[] {
   })
 }
 
+/** Links the rows of a table whose columns changed. After reordering, even an unchanged row has another meaning. */
+function findColumnChanges(alignment: Alignment): readonly Link[] {
+  const links: Link[] = []
+  let table: { readonly from: Region; readonly reorderedBy: readonly SideName[] } | undefined
+  let isInTable = false
+  for (const region of alignment.regions) {
+    const rows = mapThree((name) =>
+      alignment
+        .slice(name, region[name])
+        .split('\n')
+        .filter((line) => line.startsWith('|')),
+    )
+    if (Object.values(rows).every(({ length }) => length === 0))
+      [table, isInTable] = [undefined, false]
+    else if (table !== undefined) {
+      const isConflict = table.reorderedBy.some(
+        (side) => rows[otherSide(side)].join() !== rows.base.join(),
+      )
+      links.push({ from: table.from, to: region, isConflict })
+    } else if (!isInTable && rows.base.length > 0) {
+      isInTable = true
+      const header = mapThree((name) => rows[name][0]?.split('|').map((cell) => cell.trim()) ?? [])
+      const columns = new Set(header.base)
+      const reorderedBy = sideNames.filter((side) =>
+        header[side].some(
+          (cell, at) => cell !== '' && cell !== header.base[at] && columns.has(cell),
+        ),
+      )
+      const isChanged = reorderedBy.length > 0 || header.earlier.length !== header.later.length
+      if (isChanged && header.earlier.join() !== header.later.join())
+        table = { from: region, reorderedBy }
+    }
+  }
+  return links
+}
+
 const areAdjacent = (a: Region, b: Region): boolean =>
   a.base[1] === b.base[0] || b.base[1] === a.base[0]
 
@@ -161,8 +198,19 @@ function findRepeatedUnits(alignment: Alignment): readonly Link[] {
   })
 }
 
-/** Finds passages that both sides added in nearly the same words. A short passage counts only beside a new unit. */
-function findRepeatedWords({ regions }: Alignment, changes: Changes): readonly Link[] {
+/**
+ * Finds passages that both sides added in nearly the same words. A short passage counts only beside a new unit, or on both
+ * sides of a line break.
+ */
+function findRepeatedWords(alignment: Alignment, changes: Changes): readonly Link[] {
+  const { regions } = alignment
+  const changesEnd = (region: Region, side: SideName, end: 0 | -1): boolean => {
+    const unit = alignment.unitsIn(region, side).at(end)
+    return (
+      unit?.at.base !== undefined &&
+      alignment.words(unit, side).at(end) !== alignment.words(unit, 'base').at(end)
+    )
+  }
   const { earlier, later } = mapBoth((side) =>
     changes[side].map(({ added }, at) =>
       subtract(added, changes[otherSide(side)][at]?.added ?? []),
@@ -173,6 +221,11 @@ function findRepeatedWords({ regions }: Alignment, changes: Changes): readonly L
     if (!from || !to) return []
     const isNear = areAdjacent(from, to) && [from, to].some(({ base }) => rangeSize(base) === 0)
     const isRepeated = isNear ? count > 2 && containment >= 0.7 : count >= 8 && containment >= 0.8
-    return isRepeated ? { from, to, isConflict: true } : []
+    const isFirst = overlap.from < overlap.to
+    const isAtOneBreak =
+      areAdjacent(from, to) &&
+      changesEnd(from, 'earlier', isFirst ? -1 : 0) &&
+      changesEnd(to, 'later', isFirst ? 0 : -1)
+    return isRepeated || (isAtOneBreak && containment === 1) ? { from, to, isConflict: true } : []
   })
 }

@@ -53,11 +53,15 @@ export function mergeKeepingBoth(base: string, ours: string, theirs: string): Co
         hasOverlap = true
         return concatenateChanges(texts)
       }
+      // The cursor does not follow a move, so further typing would land in the wrong place.
+      hasOverlap ||= alignment.units.base.some(
+        (unit) => isMovedByThem(alignment, unit) && unit.texts.earlier !== unit.texts.base,
+      )
       const pieces = mergeUnits(alignment, (unit) => merge(unit, budgets)).flatMap((outcome) => {
         if ('pieces' in outcome) return outcome.pieces
-        const { region, isLinked } = outcome
+        const { region, links } = outcome
         // For a unit that stayed in place, `combine` decides.
-        hasOverlap ||= isLinked || region.hunks.some((hunk) => rangeSize(hunk.base) > 0)
+        hasOverlap ||= links.length > 0 || region.hunks.some((hunk) => rangeSize(hunk.base) > 0)
         return keepBoth(alignment, region, combine)
       })
       return joinPieces(alignment.texts, pieces, separator)
@@ -69,6 +73,9 @@ export function mergeKeepingBoth(base: string, ours: string, theirs: string): Co
   const text = mergeTrivially(texts) ?? combineLines(texts)
   return { text, hasOverlap }
 }
+
+const isMovedByThem = (alignment: Alignment, unit: Unit): boolean =>
+  alignment.isMoved(unit, 'later') && !alignment.isMoved(unit, 'earlier')
 
 /** Keeps every unit that either side wrote or edited, once. */
 function keepBoth(alignment: Alignment, region: Region, combine: Combine): readonly Piece[] {
@@ -91,8 +98,7 @@ function keepBoth(alignment: Alignment, region: Region, combine: Combine): reado
       return side !== redundant && !isRepeated
     }
     if (texts[otherSide(side)] === undefined) return texts[side] !== texts.base
-    const isMovedByThem = alignment.isMoved(unit, 'later') && !alignment.isMoved(unit, 'earlier')
-    return side === (isMovedByThem ? 'later' : 'earlier')
+    return side === (isMovedByThem(alignment, unit) ? 'later' : 'earlier')
   }
   return sideNames.flatMap((side) =>
     alignment

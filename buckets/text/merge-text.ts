@@ -11,6 +11,7 @@ import { align, type Alignment } from './alignment.ts'
 import {
   diffTokens,
   mapRange,
+  rangeSize,
   splitLines,
   stepsMax,
   trimCommonEnds,
@@ -93,7 +94,10 @@ function listConflicts(
   const lines = mapThree((name) => splitLines(texts[name]))
   const unitLines = mapThree((name) => lines[name].flatMap((line, at) => (isBlank(line) ? [] : at)))
   const conflicts: TextConflict[] = []
-  for (const { region, shown } of outcomes.filter((outcome) => 'shown' in outcome)) {
+  const differs = ({ earlier, later }: Both<Range>): boolean =>
+    lines.earlier.slice(...earlier).join('') !== lines.later.slice(...later).join('')
+  const unmerged = outcomes.filter((outcome) => 'shown' in outcome)
+  for (const [index, { region, shown, links }] of unmerged.entries()) {
     const ranges = mapThree((name): [number, number] => {
       const [from, to] = region[name]
       const at = (unit: number): number =>
@@ -109,15 +113,18 @@ function listConflicts(
       }
     }
     const last = conflicts.at(-1)
-    if (last?.shown === shown && sideNames.every((side) => last[side][1] >= ranges[side][0])) {
+    const between = mapThree((name): Range => [last?.[name][1] ?? 0, ranges[name][0]])
+    // One choice decides both ends of a move, unless a merged edit lies between them.
+    const isContinued =
+      unmerged[index - 1]?.links === links
+        ? !differs(between)
+        : sideNames.every((side) => rangeSize(between[side]) <= 0)
+    if (last?.shown === shown && isContinued) {
       conflicts.pop()
       conflicts.push({ ...mapThree((name): Range => [last[name][0], ranges[name][1]]), shown })
     } else conflicts.push({ ...ranges, shown })
   }
-  return conflicts.filter(
-    ({ earlier, later }) =>
-      lines.earlier.slice(...earlier).join('') !== lines.later.slice(...later).join(''),
-  )
+  return conflicts.filter(differs)
 }
 
 /** Finds lines of one text in another version of it. @returns undefined where they differ too much. */

@@ -10,6 +10,7 @@ import {
   sideNames,
   spend,
   type Both,
+  type SideHunk,
   type Three,
 } from './regions.ts'
 import { subtract } from './similarity.ts'
@@ -22,7 +23,12 @@ export function alignTokens(texts: Three<string>, budgets: Both<Budget>): readon
     return [texts]
   const tokens = mapThree((name) => joinValues(split[name]))
   const hunks = mapBoth((side) => findHunks(tokens.base, tokens[side], budgets[side]))
-  const parts = findRegions(tokens.base.length, hunks).map((region) =>
+  const isRewrapping = ({ base, side, by }: SideHunk): boolean =>
+    [...tokens.base.slice(...base), ...tokens[by].slice(...side)].every(isBlank)
+  const areIndependent = (...pair: SideHunk[]): boolean =>
+    pair.every(({ base, side }) => rangeSize(base) > 0 && rangeSize(side) > 0) &&
+    pair.some(isRewrapping)
+  const parts = findRegions(tokens.base.length, hunks, areIndependent).map((region) =>
     mapThree((name) => tokens[name].slice(...region[name]).join('')),
   )
   return repeatsAnEdit(parts) ? [texts] : parts
@@ -36,7 +42,10 @@ export function mergeTokens(texts: Three<string>, budgets: Both<Budget>): string
 function joinValues(tokens: readonly string[]): readonly string[] {
   const joined: string[] = []
   for (const [at, token] of tokens.entries()) {
-    if (tokens[at - 1] === ' ' && isOneValue(tokens[at - 2] ?? '', token)) {
+    if (
+      tokens[at - 1] === ' ' &&
+      isOneValue(tokens[at - 2] ?? '', token, joined.at(-2) !== tokens[at - 2])
+    ) {
       const [value = ''] = joined.splice(-2)
       joined.push(`${value} ${token}`)
     } else joined.push(token)

@@ -31,7 +31,7 @@ export type MergeUnit = (texts: Three<string>) => string | Conflict
 
 export type Outcome = { readonly region: Region } & (
   | { readonly pieces: readonly Piece[] }
-  | (Conflict & { readonly isLinked: boolean })
+  | (Conflict & { readonly links: readonly Link[] })
 )
 
 /** @returns the outcome of each region, in order. */
@@ -67,7 +67,7 @@ function mergeGroup(
   if (pieces) return regions.map((region, at) => ({ region, pieces: pieces[at] ?? [] }))
   const showsEarlier = results.some((result) => 'shown' in result && result.shown === 'earlier')
   const shown = findDeleter(alignment, regions, links) ?? (showsEarlier ? 'earlier' : 'later')
-  return regions.map((region) => ({ region, shown, isLinked: links.length > 0 }))
+  return regions.map((region) => ({ region, shown, links }))
 }
 
 interface Group {

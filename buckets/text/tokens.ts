@@ -29,7 +29,8 @@ const marker = /^[ \t>]*(?:#{1,6} +|[-*+] +)?(?:\d{1,9}[.)] +|\| *\d{1,3} *(?=\|
 const word = new RegExp(`[${ideographs}]|\\d+(?:[-.,:/]\\d+){1,8}|[\\d_${letters}]+`, 'gu')
 const token = new RegExp(`[${spaces}]+|[${cjkPunctuation}]|[^${spaces}${cjkPunctuation}]+`, 'g')
 const blank = new RegExp(`^[${spaces}]*$`)
-const abbreviation = /\b(?:[A-Z]|Mrs?|Ms|Dr|Prof|St)\.$/
+const abbreviation = /\b(?:[A-Z]|Mrs?|Ms|Dr|Prof|St|[ap]\.m)\.$/
+const dayAndMonth = /\d\. (?:Jan|Feb|Mär|Apr|Mai|Jun|Jul|Aug|Sep|Okt|Nov|Dez)/
 const sentenceEnd = /[.!?]["'\u2019\u201d)\]*_]{0,4}(?=[ \t\n]+[^ \t\n\d])|[。！？]+[」』）”]*/g
 
 export const isBlank = (text: string): boolean => blank.test(text)
@@ -53,8 +54,14 @@ export function parseLines(text: string): SplitText {
 export function parseSentences(line: string): SplitText {
   const start = findMarker(line).length
   const ends = [...line.matchAll(sentenceEnd)].map((match) => match.index + match[0].length)
-  const isEnd = (at: number): boolean =>
-    at > start && !abbreviation.test(line.slice(Math.max(0, at - 6), at))
+  const isEnd = (at: number): boolean => {
+    const before = line.slice(Math.max(0, at - 6), at)
+    return (
+      at > start &&
+      !abbreviation.test(before) &&
+      !dayAndMonth.test(line.slice(Math.max(0, at - 2), at + 4))
+    )
+  }
   const cuts = [0, start, ...ends.filter(isEnd)]
   return collectUnits(cuts.flatMap((from, at) => splitPadding(line.slice(from, cuts[at + 1]))))
 }
@@ -89,14 +96,22 @@ export function findWords(unit: string): readonly string[] {
 const number = /^[("'*_$€£¥+-]{0,3}\d/
 const name = new RegExp(`^[(["'“*_]{0,3}[${capitals}]`)
 const unitOfMeasure = new RegExp(`^[\\d${letters}%°€$£µ]`)
+const magnitude = /^(?:hundred|thousand|[mb]illion)\b/
+const connector = /^(?:of|de[lnr]?|d[aiu]|v[ao]n|[ap]\.?m\.?)$/
 
-/** Whether two successive tokens form one name, date or quantity, such as "Jane Roe", "May 3, 2026" or "5 mg". */
-export function isOneValue(left: string, right: string): boolean {
-  if (/[.,;:!?]$/.test(left) && !abbreviation.test(left)) {
-    return left.endsWith(',')
-      ? number.test(left) && /^\d{4}\b/.test(right)
-      : left.endsWith('.') && name.test(left) && number.test(right)
-  }
-  if (number.test(left)) return unitOfMeasure.test(right)
-  return name.test(left) && (name.test(right) || number.test(right))
+/**
+ * Whether two successive tokens form one name, date or quantity, such as "San Diego", "3rd of May" or "5 mg".
+ *
+ * @param isContinued - `left` already belongs to the token before it.
+ */
+export function isOneValue(left: string, right: string, isContinued: boolean): boolean {
+  if ((isContinued && connector.test(left)) || dayAndMonth.test(`${left} ${right}`)) return true
+  if (left.endsWith(',')) return number.test(left) && /^\d{4}\b/.test(right)
+  if (/[.;:!?]$/.test(left) && !abbreviation.test(left))
+    return left.endsWith('.') && name.test(left) && number.test(right)
+  if (number.test(left) || magnitude.test(left)) return unitOfMeasure.test(right)
+  return (
+    magnitude.test(right) ||
+    (name.test(left) && [name, number, connector].some((kind) => kind.test(right)))
+  )
 }

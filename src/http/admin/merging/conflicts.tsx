@@ -190,7 +190,7 @@ function SideText({ conflict, side }: { conflict: ConflictView; side: ConflictSi
   const messages = useAdminMessages().conflicts
   if (side.isUnreadable) return <em>{messages.unreadable}</em>
   const text = sideText(conflict, side)
-  if (base !== null && !base.isUnreadable && base !== side) {
+  if (base !== null && !base.isUnreadable && base !== side && base.text + text !== '') {
     const blocks = diffTexts(sideText(conflict, base), text)
     return <Pieces pieces={blocks.flatMap(({ pieces }) => pieces)} />
   }
@@ -228,18 +228,19 @@ function listResolutions(
   if (isDeletion(conflict)) {
     return [later, ['shown', messages.keepPost], ['hidden', fill(messages.deletePost, theirs)]]
   }
-  const isSameAuthor = hidden.by === shown.by
+  // A deletion is shown rather than a later move.
+  const byAge =
+    hidden.savedAt > shown.savedAt
+      ? ([messages.keepAsIs, messages.otherVersion] as const)
+      : ([messages.keepNewer, messages.useOlder] as const)
+  const [keep, replace] =
+    hidden.by === shown.by
+      ? byAge
+      : [fill(messages.keepVersionBy, ours), fill(messages.useVersionBy, theirs)]
   return [
     later,
-    ['shown', isSameAuthor ? messages.keepNewer : fill(messages.keepVersionBy, ours)],
-    ...(hidden.isUnreadable
-      ? []
-      : [
-          [
-            'hidden',
-            isSameAuthor ? messages.useOlder : fill(messages.useVersionBy, theirs),
-          ] as const,
-        ]),
+    ['shown', keep],
+    ...(hidden.isUnreadable ? [] : [['hidden', replace] as const]),
     ...(canKeepBoth(conflict) ? [['both', messages.keepBoth] as const] : []),
     ...(allowsCustomText(conflict) ? [['own', messages.writeNew] as const] : []),
   ]

@@ -47,13 +47,6 @@ describe.each([
       '| 1 | Cork | due |\n| 2 | Oslo | paid |\n| 3 | Lima | due |',
     ],
     [
-      'swapped sentences and one of them',
-      'Oslo has not paid. Lima has not paid.',
-      'Lima has not paid. Oslo has not paid.',
-      'Oslo has paid. Lima has not paid.',
-      'Lima has not paid. Oslo has paid.',
-    ],
-    [
       'a last word and an appended sentence',
       'We sail at dawn.',
       'We sail at noon.',
@@ -83,8 +76,11 @@ describe.each([
     ],
     ['the same insertion and an edit above it', ...essays('s/b', 's/n/b', 'S/n/b', 'S/n/b')],
     [
-      'a move and an edit of one paragraph',
-      ...essays('a/s/b/c/d', 'a/b/c/s/d', 'a/S/b/c/d', 'a/b/c/S/d'),
+      'a new line break and the word before it',
+      'we need a small boat for\nthe long trip',
+      'we need a small\nboat for the long trip',
+      'we need a large boat for\nthe long trip',
+      'we need a large\nboat for the long trip',
     ],
     ['the same move', ...essays('a/s/b/c/d', 'a/b/c/s/d', 'a/b/c/S/d', 'a/b/c/S/d')],
     ['a split and an edit', ...essays('a b s/d', 'a b/s/d', 'a b S/d', 'a b/S/d')],
@@ -96,6 +92,36 @@ describe.each([
   })
 
   test.each([
+    [
+      'a day and its month',
+      'Open on the 3rd of March.',
+      'Open on the 31st of March.',
+      'Open on the 3rd of April.',
+    ],
+    [
+      'a German date',
+      'Bis zum 3. März offen.',
+      'Bis zum 31. März offen.',
+      'Bis zum 3. April offen.',
+    ],
+    [
+      'an amount and its currency',
+      'We got 2 million euros.',
+      'We got 3 million euros.',
+      'We got 2 million yen.',
+    ],
+    [
+      'one word inserted at a line break',
+      'We voted\nto close it.',
+      'We voted not\nto close it.',
+      'We voted\nnot to close it.',
+    ],
+    [
+      'swapped columns and a new row',
+      '| min | max |\n|-|-|\n| a | b |',
+      '| max | min |\n|-|-|\n| b | a |',
+      '| min | max |\n|-|-|\n| a | b |\n| c | d |',
+    ],
     ['a decimal', 'Take 1.5 mg daily.', 'Take 2.5 mg daily.', 'Take 1.75 mg daily.'],
     ['a quantity and its unit', 'Take 5 mg daily.', 'Take 500 mg daily.', 'Take 5 g daily.'],
     ['a date', 'We meet on 2026-03-28.', 'We meet on 2026-02-28.', 'We meet on 2026-03-31.'],
@@ -175,6 +201,25 @@ describe.each([
   })
 })
 
+test('an edit follows a moved paragraph, and notifies an author who is typing in it', () => {
+  const [base = '', edited = '', moved = '', text] = essays(
+    'a/s/b/c/d',
+    'a/S/b/c/d',
+    'a/b/c/s/d',
+    'a/b/c/S/d',
+  )
+  expect(mergeText(base, edited, moved)).toEqual({ text, conflicts: [] })
+  expect(mergeText(base, moved, edited)).toEqual({ text, conflicts: [] })
+  expect(mergeKeepingBoth(base, moved, edited)).toEqual({ text, hasOverlap: false })
+  expect(mergeKeepingBoth(base, edited, moved)).toEqual({ text, hasOverlap: true })
+})
+
+test('two moves of a paragraph are one conflict, so that resolving it cannot drop the paragraph', () => {
+  expect(
+    mergeText(essay('a/s/b/c/d'), essay('a/b/c/s/d'), essay('a/b/c/d/s')).conflicts,
+  ).toHaveLength(1)
+})
+
 describe('generated edits', () => {
   const pairs = Array.from({ length: 400 }, (_, seed) => generatePair(seed)).filter(
     (pair) => !isAmbiguous(pair),
@@ -244,4 +289,13 @@ test('a new word is in the merged text or a conflict, and in a merged working co
     ),
     { numRuns: 500 },
   )
+})
+
+test('an edit follows a sentence that changed places with a similar one', () => {
+  const merged = mergeText(
+    'Oslo has not paid. Lima has not paid.',
+    'Lima has not paid. Oslo has not paid.',
+    'Oslo has paid. Lima has not paid.',
+  )
+  expect(merged).toEqual({ text: 'Lima has not paid. Oslo has paid.', conflicts: [] })
 })
