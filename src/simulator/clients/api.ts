@@ -2,6 +2,8 @@
 
 import { z } from 'zod'
 
+import { relationsSchema } from '../../../buckets/post-fields.ts'
+import type { Relation } from '../../../buckets/relations.ts'
 import { initialBody } from '../model/text.ts'
 import type { Client, HeaderMap, HttpRequest } from './client.ts'
 
@@ -20,6 +22,9 @@ export interface PostFields extends Omit<PostEntry, 'id'> {
   readonly pinned: boolean
   readonly language: string
   readonly math: boolean
+  readonly type: string
+  readonly data: Readonly<Record<string, unknown>>
+  readonly relations: readonly Relation[]
 }
 
 export interface Post extends PostFields {
@@ -62,6 +67,9 @@ export const postSchema: z.ZodType<Post> = entry.extend({
   pinned: z.boolean(),
   language: z.string(),
   math: z.boolean(),
+  type: z.string().default(''),
+  data: z.record(z.string(), z.unknown()).default({}),
+  relations: relationsSchema.default([]),
 })
 
 export const commentSchema: z.ZodType<Comment> = z.object({

@@ -1,4 +1,4 @@
-/** Drafts and published posts are created with competing slugs, and some are retracted while their creation is retried. */
+/** Drafts and published posts are created with competing slugs, and some are renamed or retracted while their creation is retried. */
 
 import type { Actor } from '../clients/actor.ts'
 import { createPostRequest, postSchema, savePostRequest, type PostFields } from '../clients/api.ts'
@@ -6,7 +6,7 @@ import { Write } from '../model/history.ts'
 import { PostModel, signature } from './post-model.ts'
 import { defineWorkload, type Workload } from './workload.ts'
 
-const weights = { createDraft: 2, createPublished: 2, toggleStatus: 1 }
+const weights = { createDraft: 2, createPublished: 2, toggleStatus: 1, rename: 2 }
 const titles = ['alder', 'birch', 'cedar', 'elm', 'fir', 'hazel', 'larch', 'oak']
 
 interface NewPost {
@@ -21,9 +21,12 @@ export const newPosts: Workload = defineWorkload(weights, ({ token }) => {
   /** The title of each post that anybody tried to publish. */
   const publishedTitles: string[] = []
 
-  async function create(actor: Actor, status: PostFields['status']): Promise<void> {
+  async function create(
+    actor: Actor,
+    status: PostFields['status'],
+    title = actor.choose.one(titles),
+  ): Promise<void> {
     const { word, choose } = actor
-    const title = choose.one(titles)
     const isDraft = status === 'draft'
     if (!isDraft) publishedTitles.push(title)
     const fields = { title, status, body: signature(word), tags: [`t${choose.below(3)}`] }
@@ -46,6 +49,21 @@ export const newPosts: Workload = defineWorkload(weights, ({ token }) => {
     operations: {
       createDraft: (actor) => create(actor, 'draft'),
       createPublished: (actor) => create(actor, 'published'),
+      /** A new draft then requests the former slug. */
+      async rename(actor) {
+        if (created.length === 0) return
+        const { model, title } = actor.choose.recent(created)
+        const base = model.chooseBase(actor)
+        const change = { slug: `renamed-${actor.word}` }
+        actor.trace(`${model.name} moves to ${change.slug}`)
+        const response = await actor.send(
+          model.recordSave(actor.label, base, change),
+          savePostRequest('PATCH', token, base.post, change),
+          { what: 'a save by PATCH' },
+        )
+        if (response !== undefined) model.observe(actor.server, response)
+        await create(actor, 'draft', title)
+      },
       async toggleStatus(actor) {
         if (created.length === 0) return
         const { model, title } = actor.choose.recent(created)
@@ -73,7 +91,7 @@ export const newPosts: Workload = defineWorkload(weights, ({ token }) => {
           continue
         const isThere =
           (await observer.find(`/posts/${publicSlug}`))?.text.includes(model.signature) === true
-        const rule = 'a draft never takes the URL of a published post'
+        const rule = 'a draft never takes the current or former URL of a published post'
         observer.report.require(
           isThere,
           'durability',

@@ -28,7 +28,8 @@ export interface Version {
   readonly server: Server
 }
 
-const fullText = ({ title, body }: PostFields): string => `${title}\n${body}`
+const fullText = ({ title, body, data, relations }: PostFields): string =>
+  `${title}\n${body}\n${JSON.stringify([data, relations])}`
 
 export class PostModel {
   readonly id: string
@@ -85,7 +86,7 @@ export class PostModel {
     return write
   }
 
-  /** A PUT states every field. One that repeats a retracted value of its base may count as a new retraction. */
+  /** A PUT states every field. If its base is unreadable, a retracted value counts as a new retraction. */
   recordPut(label: string, fields: PostFields): void {
     const retracts = aspects.filter(([, holds]) => !holds(fields)).map(([aspect]) => aspect)
     this.history.add(label, { retracts })

@@ -1,6 +1,7 @@
 /** Authors edit, retract and restore the same few posts, through the API and the editor, often from a stale version. */
 
 import { toVersion } from '../../../buckets/seen.ts'
+import { formatRelation } from '../../../buckets/relations.ts'
 import type { Actor } from '../clients/actor.ts'
 import {
   conflictsSchema,
@@ -32,6 +33,9 @@ const weights = {
   rename: 2,
   pin: 1,
   link: 1,
+  editRelation: 3,
+  setCustomField: 2,
+  removeType: 2,
   unpublish: 2,
   delete: 1,
   withdraw: 1,
@@ -54,7 +58,7 @@ function editorRequest(
   change: Change,
   button?: string,
 ): HttpRequest {
-  const { title, body, slug, tags, status, ...flags } = { ...base, ...change }
+  const { title, body, slug, tags, status, type, relations, ...flags } = { ...base, ...change }
   return {
     to: `POST /admin/posts/${base.id}`,
     headers: { ...session, accept: 'application/json' },
@@ -63,7 +67,8 @@ function editorRequest(
       body,
       slug,
       tags: tags.join(', '),
-      kind: 'post',
+      kind: type || 'post',
+      relations: relations.map(formatRelation).join('\n'),
       author: administrator,
       comments: flags.commentsClosed ? 'closed' : '',
       unlisted: flags.unlisted ? 'yes' : '',
@@ -110,15 +115,18 @@ async function checkReversible(
   const current = (await observer.find(`/api/posts/${model.id}`, token))?.parse(postSchema)
   if (current === undefined) return
   const open = { status: 'published', unlisted: false, commentsClosed: false }
-  const post = (await observer.request(savePostRequest('PATCH', token, current, open))).parse(
-    postSchema,
-  )
-  const isOpen = post.status === 'published' && !post.unlisted && !post.commentsClosed
-  observer.report.require(
-    isOpen,
-    'retraction',
+  const requireOpen = async (request: HttpRequest, rule: string): Promise<void> => {
+    const post = (await observer.request(request)).parse(postSchema)
+    const isOpen = post.status === 'published' && !post.unlisted && !post.commentsClosed
+    observer.report.require(isOpen, 'retraction', rule, model.name)
+  }
+  await requireOpen(
+    savePostRequest('PATCH', token, current, open),
     'an author who has seen a retraction can reverse it',
-    model.name,
+  )
+  await requireOpen(
+    savePostRequest('PUT', token, current, { ...current, summary: 'Edited.' }),
+    'a stale PUT does not repeat the retractions of its base',
   )
 }
 
@@ -137,7 +145,8 @@ export const posts: Workload = defineWorkload(weights, async (fixture) => {
   }
 
   function chooseRequest({ choose }: Actor, base: Post, change: Change): HttpRequest {
-    if (choose.oneIn(4)) return editorRequest(session, base, change)
+    // The site does not define the content type, so the editor has no inputs for its fields.
+    if (choose.oneIn(4) && !change.type) return editorRequest(session, base, change)
     if (choose.oneIn(3)) return savePostRequest('PUT', token, base, { ...base, ...change })
     if (change.status === 'deleted') return savePostRequest('DELETE', token, base)
     return savePostRequest('PATCH', token, base, change)
@@ -207,6 +216,20 @@ export const posts: Workload = defineWorkload(weights, async (fixture) => {
       link: saving(({ body }, { choose }) => ({
         body: body.replace('Paragraph 4.', `$& [link](/posts/post-${choose.below(3)})`),
       })),
+      editRelation: saving((_base, { choose, word }) => ({
+        relations: choose.oneIn(4)
+          ? []
+          : [{ type: 'cites', to: 'post:source', properties: { note: word } }],
+      })),
+      setCustomField: saving(({ data }, { choose, word }) => ({
+        type: 'note',
+        data: { ...data, [choose.one(['a', 'b'])]: word },
+      })),
+      removeType: saving(({ type, data }, _actor, { text }) => {
+        // These values stay in the post if the removal of the type becomes a conflict.
+        text.resolve(JSON.stringify(data))
+        return type === '' ? undefined : { type: '', data: {} }
+      }),
       unpublish: saving((base, actor) =>
         base.status === 'published'
           ? { status: 'draft', ...(actor.choose.oneIn(2) && insertWord(base, actor)) }
@@ -296,7 +319,7 @@ function describe({ id: _id, revision, body, ...fields }: Partial<Post>): string
   const shown = Object.entries(fields)
     .filter(([, value]) => value !== false || revision === undefined)
     .map(([name, value]) =>
-      typeof value === 'boolean' ? `${name}=${String(value)}` : String(value),
+      typeof value === 'string' ? value : `${name}=${JSON.stringify(value)}`,
     )
   const paragraphs = body?.split('\n\n').flatMap((text, index) => {
     const words = findMarkers(text)
