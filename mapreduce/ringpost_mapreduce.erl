@@ -354,6 +354,7 @@ comment_rows(#{<<"schema">> := Schema, <<"id">> := Id, <<"postId">> := PostId,
                <<"moderation">> := Moderation} = Comment) ->
     1 = int_in(Schema, 1, 1),
     maybe_member(<<"decisions">>, Comment, fun single_decision/1, none),
+    maybe_member(<<"edits">>, Comment, fun single_edit/1, none),
     null_or(fun text/1, Parent),
     {TextClock, TextHash, TextJson} = text_register(Text),
     {Decided, Judged, ModerationClock, ModerationJson} = moderation(Moderation),
@@ -400,13 +401,20 @@ comment_status(Status) ->
 
 %% A register with concurrent decisions, or one that undoes an import, is left to the store.
 single_decision(#{<<"status">> := Status, <<"by">> := By, <<"clock">> := Clock,
-                  <<"causal">> := Causal} = Register) when map_size(Causal) =:= 3 ->
-    #{<<"id">> := Id, <<"replaced">> := Replaced, <<"floor">> := Floor} = Causal,
+                  <<"causal">> := Causal} = Register) ->
     false = maps:is_key(<<"returnsTo">>, Register),
     comment_status(Status),
     maybe_member(<<"judged">>, Register, fun hash/1, none),
-    texts([By, Id | list(Replaced)]),
-    {clock(Clock), clock(Floor)}.
+    {text(By), clock(Clock), single_write(Causal)}.
+
+%% A register with concurrent edits is left to the store too.
+single_edit(#{<<"body">> := Body, <<"clock">> := Clock, <<"causal">> := Causal} = Register)
+  when map_size(Register) =:= 3 ->
+    {text(Body), clock(Clock), single_write(Causal)}.
+
+single_write(#{<<"id">> := Id, <<"replaced">> := Replaced, <<"floor">> := Floor} = Causal)
+  when map_size(Causal) =:= 3 ->
+    {texts([Id | list(Replaced)]), clock(Floor)}.
 
 %% ---- rows
 

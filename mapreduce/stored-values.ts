@@ -240,7 +240,8 @@ export function readComment(bytes: Uint8Array): CommentValue | undefined {
     isSortableTime(comment['createdAtMs']) &&
     isTextRegister(comment['text']) &&
     isModeration(comment['moderation']) &&
-    (comment['decisions'] === undefined || isSingleDecision(comment['decisions']))
+    (comment['decisions'] === undefined || isSingleDecision(comment['decisions'])) &&
+    (comment['edits'] === undefined || isSingleEdit(comment['edits']))
   return isValid ? (comment as unknown as CommentValue) : undefined
 }
 
@@ -276,8 +277,18 @@ function isSingleDecision(register: unknown): boolean {
   if (!isJsonObject(register) || !isDecision(register)) return false
   const { judged, returnsTo, causal } = register
   return (
-    (judged === undefined || isHash(judged)) &&
-    returnsTo === undefined &&
+    (judged === undefined || isHash(judged)) && returnsTo === undefined && isSingleWrite(causal)
+  )
+}
+
+/** A register with concurrent edits is left to the store too. */
+function isSingleEdit(register: unknown): boolean {
+  if (!isJsonObject(register) || Object.keys(register).length !== 3) return false
+  return isText(register['body']) && isClock(register['clock']) && isSingleWrite(register['causal'])
+}
+
+function isSingleWrite(causal: unknown): boolean {
+  return (
     isJsonObject(causal) &&
     Object.keys(causal).length === 3 &&
     isText(causal['id']) &&

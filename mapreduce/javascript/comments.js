@@ -10,6 +10,8 @@ export const pieces = [
   readComment,
   isDecision,
   checkSingleDecision,
+  checkSingleEdit,
+  checkSingleWrite,
   countKeys,
   commentRows,
   quote,
@@ -39,6 +41,7 @@ function readComment(text) {
   must(isObject(decision) && countKeys(decision) === 4)
   must(isDecision(decision) && isHash(decision.judged))
   if (comment.decisions !== undefined) checkSingleDecision(comment.decisions)
+  if (comment.edits !== undefined) checkSingleEdit(comment.edits)
   return comment
 }
 
@@ -50,7 +53,16 @@ function isDecision(decision) {
 function checkSingleDecision(register) {
   must(isObject(register) && isDecision(register) && register.returnsTo === undefined)
   must(register.judged === undefined || isHash(register.judged))
-  var causal = register.causal
+  checkSingleWrite(register.causal)
+}
+
+function checkSingleEdit(register) {
+  must(isObject(register) && countKeys(register) === 3)
+  must(isText(register.body) && isClock(register.clock))
+  checkSingleWrite(register.causal)
+}
+
+function checkSingleWrite(causal) {
   must(isObject(causal) && countKeys(causal) === 3 && isText(causal.id))
   must(isListOf(causal.replaced, isText) && isClock(causal.floor))
 }
