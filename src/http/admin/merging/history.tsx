@@ -277,12 +277,16 @@ export async function restoreRevision(context: AdminFormContext): Promise<Respon
     author: _byline,
     pinned: _pinned,
     unlisted: _unlisted,
-    commentsClosed: _commentsClosed,
+    commentsClosed,
     status,
     ...text
   } = pickEditableFields(old.fields)
-  // The status stays as it is now, unless the post is deleted.
-  const input: PostInput = { ...text, ...(post.status === 'deleted' ? { status } : {}) }
+  // The status stays as it is now, unless the post is deleted. Closed comments stay closed.
+  const input: PostInput = {
+    ...text,
+    ...(commentsClosed === true && { commentsClosed }),
+    ...(post.status === 'deleted' ? { status } : {}),
+  }
   const was = readBaseRevisions(form)
   const saved = await web.blog.posts.save(post.id, input, {
     ifMatch: was.length === 0 ? '*' : was,
