@@ -107,7 +107,10 @@ function renderSettings(context: AdminContext, state: SettingsState): Promise<Re
             })}
           </Notice>
         )}
-        <UnsavedText text={skipped.map(([, text]) => text).join('\n\n')} />
+        <UnsavedText
+          label={context.locale.admin.conflicts.submittedText}
+          text={skipped.map(([, text]) => text).join('\n\n')}
+        />
         <form method="post" action={path}>
           <Hidden seen={state.seen} seenOrigins={state.seenOrigins.join(' ')} />
           {settingNames.map((name) => {

@@ -122,12 +122,18 @@ export function homeOutagePage(web: AppContext, error: unknown): Page {
 }
 
 /** Shows unsaved text for copying, after its post or comment has been removed. */
-export function UnsavedText({ text }: { readonly text: string }): Child {
+export function UnsavedText({
+  text,
+  label,
+}: {
+  readonly text: string
+  readonly label?: string
+}): Child {
   if (text === '') return null
   return (
     <>
       <p>
-        <label for="typed">{useMessages().editComment.unsaved}</label>
+        <label for="typed">{label ?? useMessages().editComment.unsaved}</label>
       </p>
       <textarea id="typed" rows={8} dir="auto" readonly>
         {/* Browsers drop the first line break of a text area. */}

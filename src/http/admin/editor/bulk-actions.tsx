@@ -43,8 +43,8 @@ type Change = Pick<PostInput, 'status' | 'publishedAt' | 'webOnly'> & {
 interface Outcome {
   readonly changed: number
   readonly failed: number
-  /** The number of posts left unchanged because of a retraction that the user had not seen. */
-  readonly skipped?: number
+  /** The ids of the posts left unchanged because of a retraction that the user had not seen. */
+  readonly skipped?: readonly string[]
   /** The status that the bulk action set. Absent after tagging, renaming and undoing. */
   readonly status?: Change['status'] | undefined
   /** The action, if it did not set a status. */
@@ -155,14 +155,14 @@ async function changeEach(
   const { web, signedIn } = context
   const undo: Outcome['undo'][number][] = []
   let failed = 0
-  let skipped = 0
+  const skipped: string[] = []
   let scheduled = 0
   await mapConcurrent(changes, limits.storeConcurrency, async ([id, change, seen]) => {
     const target = confirmed
       ? confirmed.find((each) => each.post.id === id)
       : await readTarget(context, [id, change, seen])
     if (target === undefined) return failed++
-    if (target.isSkipped) return skipped++
+    if (target.isSkipped) return skipped.push(id)
     const { post } = target
     if (
       change.status === 'published' &&
@@ -357,14 +357,17 @@ export async function applyBulkAction(context: AdminFormContext): Promise<Respon
 export function BulkActionNotice({
   context,
   view,
+  skippedTitles = [],
 }: {
   context: AdminContext
   view: ListView
+  skippedTitles?: readonly string[]
 }): Child {
   const sealed = context.c.req.query('done')
   const outcome = verifyOutcome(context, sealed)
   if (outcome === undefined) return null
-  const { changed, failed, undo, renamed, skipped = 0, scheduled = 0, isMore = false } = outcome
+  const { changed, failed, undo, renamed, scheduled = 0, isMore = false } = outcome
+  const skipped = outcome.skipped?.length ?? 0
   const { locale } = context
   const { posts: messages, moderation } = locale.admin
   // Scheduled posts are not public yet, so the notice must not call them published.
@@ -389,6 +392,13 @@ export function BulkActionNotice({
             : messages.undoIncomplete
           : null}
       </p>
+      {skippedTitles.length === 0 ? null : (
+        <ul>
+          {skippedTitles.map((title) => (
+            <li dir="auto">{title}</li>
+          ))}
+        </ul>
+      )}
       {undo.length === 0 && renamed === undefined ? null : (
         <form method="post" action={listPath(view)} class="acts">
           <Button name="undo" value={sealed} label={moderation.undo} />
@@ -396,6 +406,14 @@ export function BulkActionNotice({
       )}
     </div>
   )
+}
+
+export async function readSkippedTitles(context: AdminContext): Promise<readonly string[]> {
+  const ids = verifyOutcome(context, context.c.req.query('done'))?.skipped ?? []
+  const posts = await mapConcurrent(ids, limits.storeConcurrency, (id) =>
+    readChangeable(context, id),
+  )
+  return posts.flatMap((post) => (post ? post.title || post.slug : []))
 }
 
 /** The bulk action buttons. @param props.ids - the ids of all selectable posts on the page. */

@@ -54,7 +54,7 @@ import {
   statusFilters,
 } from './find-posts.ts'
 import { KnownTags } from './editor-page.tsx'
-import { BulkActionNotice, BulkActionBar, RenameTag } from './bulk-actions.tsx'
+import { readSkippedTitles, BulkActionNotice, BulkActionBar, RenameTag } from './bulk-actions.tsx'
 import { mapCheckboxes, getDisplayStatus } from './post-form.ts'
 import { draftName } from './autosave-notices.tsx'
 import {
@@ -71,6 +71,7 @@ const autosavesListed = 20
 type StatusFilter = (typeof statusFilters)[number]
 
 interface PostListProps {
+  readonly skippedTitles: readonly string[]
   readonly context: AdminContext
   readonly view: ListView
   readonly page: AdminPostPage
@@ -434,6 +435,7 @@ async function showList(context: AdminContext, view: ListView): Promise<Response
     script: web.assets.listingScript.path,
     children: (
       <PostList
+        skippedTitles={await readSkippedTitles(context)}
         {...{
           context,
           view,

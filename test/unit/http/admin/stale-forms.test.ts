@@ -61,7 +61,7 @@ describe('bulk actions on posts', () => {
     const fields = { 'post[]': post.id, do: 'published' }
     const publish = await open('/admin/posts', 'post[]', fields)
     for (const input of saves) await blog.posts.save(post.id, input, byBen)
-    expect(plainText(await publish())).toContain('1 post was skipped')
+    expect(await publish()).toMatch(/1 post was skipped[^<]*<\/p><ul><li dir="auto">\w/)
     const { status } = (await blog.posts.read(post.id))!
     expect(status).toBe(saves.at(-1)!.status)
   })
