@@ -83,8 +83,10 @@ function findMovedWords(alignment: Alignment, changes: Changes): readonly Link[]
       if (!from || !to) return []
       if (same.has(key)) return { from, to, isConflict: false }
       const count = contestedCounts.get(key) ?? 0
-      // One side split or joined a line that the other side moved.
-      const isTorn = areAdjacent(from, to) && (vacated.has(from) || vacated.has(to))
+      // One side split or joined a line that the other side moved, or inserted a line between its parts.
+      const isTorn =
+        areAdjacent(from, to) &&
+        (Math.abs(move.to - move.from) > 1 || vacated.has(from) || vacated.has(to))
       const isDeleted = 2 * count > move.count && !sources.has(move.from)
       return { from, to, isConflict: count > 0 || isTorn, deletedBy: isDeleted ? other : undefined }
     })
@@ -176,13 +178,14 @@ function findColumnChanges(alignment: Alignment): readonly Link[] {
 const areAdjacent = (a: Region, b: Region): boolean =>
   a.base[1] === b.base[0] || b.base[1] === a.base[0]
 
-/** Finds new units that both sides inserted, at different positions. */
+/** Finds new units that both sides wrote, at different positions. */
 function findRepeatedUnits(alignment: Alignment): readonly Link[] {
-  const regions = alignment.regions.filter(({ hunks }) => hunks.length > 0)
+  const { regions } = alignment
   const existing = new Set(alignment.texts.base.words.map((words) => words.join(' ')))
   const listNew = (region: Region, side: SideName): Words =>
     alignment
       .unitsIn(region, side)
+      .filter(({ texts }) => texts[side] !== texts.base && texts.earlier !== texts.later)
       .map((unit) => alignment.words(unit, side).join(' '))
       .filter((text) => text !== '' && !existing.has(text))
   const { earlier, later } = mapBoth((side) =>
@@ -211,9 +214,15 @@ function findRepeatedWords(alignment: Alignment, changes: Changes): readonly Lin
       alignment.words(unit, side).at(end) !== alignment.words(unit, 'base').at(end)
     )
   }
+  // Words that both sides added in one region are merged there, unless one side moved a unit out of it.
+  const isDivided = regions.map((region) =>
+    alignment
+      .unitsIn(region, 'base')
+      .some((unit) => alignment.isMoved(unit, 'earlier') !== alignment.isMoved(unit, 'later')),
+  )
   const { earlier, later } = mapBoth((side) =>
     changes[side].map(({ added }, at) =>
-      subtract(added, changes[otherSide(side)][at]?.added ?? []),
+      isDivided[at] ? added : subtract(added, changes[otherSide(side)][at]?.added ?? []),
     ),
   )
   return findOverlaps(earlier, later, () => 1).flatMap(({ count, containment, ...overlap }) => {

@@ -112,7 +112,8 @@ function mergeRegion(alignment: Alignment, region: Region, merge: MergeUnit): Pi
       const isDeletion = region.hunks.every(
         (hunk) => rangeSize(hunk.side) === 0 && rangeSize(hunk.base) > 0,
       )
-      return isDeletion ? [] : laterWins
+      // An edit here may have joined a line that moves away with its neighbour.
+      return isDeletion && !units.base.some(isEdited) ? [] : laterWins
     }
   }
   const pieces: Piece[] = []
@@ -136,9 +137,11 @@ function isSameUnit(earlier: Unit, later: Unit | undefined): boolean {
   )
 }
 
-function isEditedAndDeleted({ texts: { base, earlier, later } }: Unit): boolean {
-  return (earlier === undefined || later === undefined) && (earlier ?? later ?? base) !== base
-}
+const isEdited = ({ texts }: Unit): boolean =>
+  sideNames.some((side) => (texts[side] ?? texts.base) !== texts.base)
+
+const isEditedAndDeleted = (unit: Unit): boolean =>
+  isEdited(unit) && sideNames.some((side) => unit.at[side] === undefined)
 
 /** If one side only split, joined or rewrapped successive lines, they are merged as one unit. */
 function mergeRewrapped(

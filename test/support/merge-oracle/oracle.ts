@@ -164,6 +164,20 @@ export function isAmbiguous({ base, sides }: EditPair): boolean {
       )
       return find(other.items, item) && isChangedByOther(item) && ours !== theirs
     })
-    return isReplaced || hasTwins || hasDiverged
+    // If a line is edited and another line takes on its former text, the other line looks like the original.
+    const isImitated = base.some((old) => {
+      const edited = find(items, old)
+      const isCopy = (item: Item): boolean =>
+        countDifferences(old, item) === 0 &&
+        countDifferences(old, find(base, item) ?? edited ?? old) > 0
+      return (
+        old.values.length > 1 &&
+        edited &&
+        countDifferences(old, edited) > 0 &&
+        isChangedByOther(old) &&
+        items.some(isCopy)
+      )
+    })
+    return isImitated || isReplaced || hasTwins || hasDiverged
   })
 }
