@@ -320,7 +320,10 @@ class FailureGossip {
     if (atMs <= this.#publishedMs || now - this.#writtenMs < gossipIntervalMs) return
     // A failed write counts too, so a degraded store gets at most one attempt a minute.
     this.#writtenMs = now
-    const markMs = this.#options.clock.nowMs() - Math.round(age)
+    // The watermark must move even if a fast clock has left it in the future.
+    const nowMs = this.#options.clock.nowMs()
+    const knownMs = this.#knownMs ?? 0
+    const markMs = knownMs > nowMs ? knownMs + 1 : nowMs - Math.round(age)
     await this.#options.watermark.raise(markMs)
     this.#publishedMs = atMs
     this.#knownMs = Math.max(this.#knownMs ?? 0, markMs)

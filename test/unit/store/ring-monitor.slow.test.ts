@@ -259,6 +259,20 @@ describe('sharing node failures between servers', () => {
     expect([one.isSettled(), other.isSettled()]).toEqual([true, true])
   })
 
+  test('a failure reaches other servers after a server with a fast clock has reported one', async () => {
+    const { riak, open, advance } = setUp()
+    const [fast, one, other] = [await open({ skewMs: 86_400_000 }), await open(), await open()]
+    const unmet = new QuorumUnmetError({ operation: 'read', required: 2, answered: 1 })
+    for (const { blog } of [fast, one]) {
+      riak.faults.inject({ call: 'get', type: 'slugs' }, { kind: 'fail', error: unmet })
+      await expect(blog.posts.bySlug('x')).rejects.toBe(unmet)
+      await advance(2 * minuteMs)
+      expect(other.isSettled()).toBe(false)
+      await advance(7 * minuteMs)
+      expect(other.isSettled()).toBe(true)
+    }
+  })
+
   test('a server writes at most once a minute, and only for failures that it observed', async () => {
     const { riak, ring, open, advance } = setUp()
     await open()
