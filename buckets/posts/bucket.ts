@@ -40,9 +40,6 @@ import { contentIndexField, contentIndexTerms } from './content-index.ts'
 import { isReservedName } from '../../src/kernel/reserved-names.ts'
 import { clearPartial, mergePartial } from '../partial.ts'
 
-/** The number of ancestors stored in a post. Older ones are found by reading `revisions`. */
-export const ancestorsMax = 500
-
 export function mergePosts(a: PostValue, b: PostValue): PostValue {
   return joinPosts(a, b, new Set())
 }
@@ -127,7 +124,7 @@ export function fitHeads(
 /** Prepares a value for storage: truncates the ancestors, and strips all content from an erased post. */
 export function trimPost(value: PostValue): PostValue {
   if (value.erased !== undefined) return erasedPost(value.id, value.erased)
-  const ancestors = newestAncestors(value.ancestors, ancestorsMax)
+  const ancestors = newestAncestors(value.ancestors, limits.postAncestorsMax)
   return ancestors === value.ancestors ? value : { ...value, ancestors }
 }
 

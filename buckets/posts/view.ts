@@ -10,6 +10,7 @@
  */
 
 import { assert } from '../../src/kernel/errors.ts'
+import { limits } from '../../src/kernel/limits.ts'
 import { systemActors } from '../../src/kernel/reserved-names.ts'
 import { compareText } from '../../src/kernel/text.ts'
 import { isSameJson } from '../canonical-json.ts'
@@ -144,8 +145,6 @@ export function mergeRevision(merged: View): Revision {
 
 /** Beyond this recursion depth, the newest merge base is used on its own. */
 const depthMax = 8
-/** The search for a merge base ends once this many revisions have been read. */
-const baseReadsMax = 2_000
 
 const emptyBase: Side = {
   fields: defaultFields,
@@ -252,7 +251,7 @@ class HeadMerger {
   #planBase(left: readonly string[], right: string, depth: number): (() => Side) | undefined {
     const { ids, stubs, certain } = findMergeBases(this.#graph, left, [right])
     const isComplete = stubs.length === 0
-    if (!isComplete && this.#bases.size <= baseReadsMax) {
+    if (!isComplete && this.#bases.size <= limits.mergeBaseReadsMax) {
       for (const id of stubs) this.missing.add(id)
       return () => emptyBase
     }

@@ -11,6 +11,10 @@ export const limits = {
   postBytesMax: 1_048_576,
   /** Listings are split into segments of this size. */
   segmentBytesMax: 65_536,
+  /** The number of ancestors stored in a post. Older ones are found by reading `revisions`. */
+  postAncestorsMax: 500,
+  /** The search for a merge base ends once this many revisions have been read. */
+  mergeBaseReadsMax: 2_000,
   /** As UTF-8. */
   postBodyBytesMax: 921_600,
   titleCharsMax: 300,

@@ -3,8 +3,9 @@
 import { authors } from '../../buckets/authors/bucket.ts'
 import { bucketTypes } from '../../buckets/bucket-types.ts'
 import { resolveSiblings } from '../../buckets/bucket.ts'
-import { ancestorsMax, classifyRevision, posts } from '../../buckets/posts/bucket.ts'
+import { classifyRevision, posts } from '../../buckets/posts/bucket.ts'
 import { sites, storedSettings } from '../../buckets/sites/bucket.ts'
+import { limits } from '../kernel/limits.ts'
 import { equalBytes } from '../kernel/bytes.ts'
 import { formatLocation, type Location } from '../kernel/location.ts'
 import type { Clock } from '../kernel/ports.ts'
@@ -134,7 +135,11 @@ async function isSameHistory(
 
 function lacksRevisions(at: Location, { current, copied }: Versions): boolean {
   const post = at.type === posts.type ? resolveSiblings(posts, current).value : undefined
-  if (post === undefined || post.erased !== undefined || post.ancestors.length >= ancestorsMax)
+  if (
+    post === undefined ||
+    post.erased !== undefined ||
+    post.ancestors.length >= limits.postAncestorsMax
+  )
     return false
   const heads = resolveSiblings(posts, copied).value?.heads ?? []
   return heads.some(({ id }) => classifyRevision(post, id) === undefined)

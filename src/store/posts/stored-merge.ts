@@ -12,6 +12,7 @@ import type { PostValue, Revision } from '../../../buckets/posts/schema.ts'
 import { mergeRevision, view, type View } from '../../../buckets/posts/view.ts'
 import { mergeTextLegacy } from '../../../buckets/text/legacy-merge.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
+import { limits } from '../../kernel/limits.ts'
 import type { History } from './history.ts'
 
 interface Merged {
@@ -30,7 +31,9 @@ export async function storeMerge(
   { value, view: merged, bases }: Merged,
 ): Promise<PostValue | undefined> {
   if (merged.heads.length === 1) return undefined
-  const legacy = view(value, bases, 'authors', mergeTextLegacy)
+  // Where the search for a base stops at its limit depends on what this server has cached.
+  const isRepeatable = bases.size <= limits.mergeBaseReadsMax
+  const legacy = isRepeatable ? view(value, bases, 'authors', mergeTextLegacy) : undefined
   if (legacy?.fields.body === merged.fields.body && isSameJson(legacy.conflicts, merged.conflicts))
     return undefined
   const revision = mergeRevision(merged)

@@ -2,8 +2,9 @@
 
 import { z } from 'zod'
 
-import { ancestorsMax, classifyRevision, posts } from '../../../buckets/posts/bucket.ts'
+import { classifyRevision, posts } from '../../../buckets/posts/bucket.ts'
 import { sites, siteSchema, storedSettings, type SiteValue } from '../../../buckets/sites/bucket.ts'
+import { limits } from '../../kernel/limits.ts'
 import type { ReadTuning } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { settingsKey } from './sites.ts'
@@ -54,7 +55,8 @@ async function findMissing(
   for (const { id, revision } of seen.saves) {
     const post = (await objects.read(posts, id, 'merge', tuning))?.value
     if (post === undefined) return `post ${id}`
-    const hasFullHistory = post.erased === undefined && post.ancestors.length < ancestorsMax
+    const hasFullHistory =
+      post.erased === undefined && post.ancestors.length < limits.postAncestorsMax
     if (
       hasFullHistory &&
       revision.split('.').some((head) => classifyRevision(post, head) === undefined)

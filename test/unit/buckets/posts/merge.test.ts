@@ -15,7 +15,6 @@ import {
   mergePosts,
   newPost,
   posts,
-  ancestorsMax,
 } from '../../../../buckets/posts/bucket.ts'
 import { isReference, type PostValue } from '../../../../buckets/posts/schema.ts'
 import { limits } from '../../../../src/kernel/limits.ts'
@@ -185,7 +184,7 @@ describe('preparing a post for storage', () => {
     }
     const parsed = posts.parse(posts.encode(value))
     const read = parsed.kind === 'value' ? parsed.value : undefined
-    expect(read?.ancestors).toHaveLength(ancestorsMax)
+    expect(read?.ancestors).toHaveLength(limits.postAncestorsMax)
     expect(read?.ancestors[0]?.id).toBe(all.at(-2)!.id)
     expect(classifyRevision(read!, all.at(-502)!.id)).toBe('ancestor')
     expect(classifyRevision(read!, all.at(-503)!.id)).toBeUndefined()
