@@ -151,6 +151,8 @@ async function dropsRecentEdit(
   const isOwnRoot = (saved?: RevisionView): boolean =>
     saved?.parents.length === 0 && saved.by === holder.name
   if ([...history.values()].some(isOwnRoot)) {
+    // A pending post shows only one of its heads.
+    if (post.isPending) return true
     const merged = await walkHistory(web.blog.posts, post.id, [post.revision], {
       limit: ancestorsMax,
     })
