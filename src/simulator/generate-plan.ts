@@ -7,6 +7,7 @@
 
 import { Choices } from './model/choices.ts'
 import type { Plan, Step } from './model/plan.ts'
+import { varyPlan } from './vary-plan.ts'
 import { faultGroups } from './workloads/faults.ts'
 import { workloads } from './workloads/registry.ts'
 import { smallestRingSize } from './world/ring-size.ts'
@@ -45,7 +46,7 @@ const candidates = [
 function chooseOperations(choose: Choices, workload: string): readonly string[] {
   const operations = Object.entries(workloads.get(workload)?.weights ?? {}).flatMap(
     ([name, weight]) =>
-      Array<string>(weight * choose.one([0, 1, 1, 3])).fill(`${workload}.${name}`),
+      Array<string>(weight && weight * choose.one([0, 1, 1, 3])).fill(`${workload}.${name}`),
   )
   return operations.length > 0 ? operations : chooseOperations(choose, workload)
 }
@@ -190,12 +191,23 @@ export function generatePlan(seed: number, options: PlanOptions = {}): Plan {
     scenario,
     workloads: operations
       ? [...chosen, 'faults']
-      : [...new Set([...(editsPosts ? ['posts'] : []), ...chosen, 'maintenance', 'faults'])],
-    runsUntilSettled: choose.oneIn(chosen.includes('deliveries') ? 2 : 20),
+      : [
+          ...new Set([
+            ...(editsPosts ? ['posts'] : []),
+            ...chosen,
+            ...(options.workloads ? [] : ['surfaces']),
+            'maintenance',
+            'faults',
+          ]),
+        ],
+    runsUntilSettled: choose.oneIn(
+      chosen.includes('deliveries') || chosen.includes('notifications') ? 2 : 20,
+    ),
     steps: editsPosts ? withSimultaneousEdits(raced, choose, servers) : raced,
   }
   const extended = operations || options.workloads ? plan : withArchive(plan, choose)
+  const varied = (options.faults ?? operations) ? extended : varyPlan(extended, choose)
   return duration === undefined
-    ? extended
-    : { ...extended, steps: withDuration(extended.steps, 1_000 * duration) }
+    ? varied
+    : { ...varied, steps: withDuration(varied.steps, 1_000 * duration) }
 }

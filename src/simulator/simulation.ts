@@ -5,13 +5,15 @@ import './world/synchronous-zlib.ts'
 import { createHash } from 'node:crypto'
 import { setImmediate } from 'node:timers/promises'
 
+import { limits } from '../kernel/limits.ts'
 import type { Log } from '../kernel/ports.ts'
 import { convergenceMsMax, sideEffectsMsMax } from './convergence.ts'
+import { labelKnownFailure } from './known-failures.ts'
 import type { Names } from './model/names.ts'
 import type { Outcome } from './model/outcome.ts'
 import type { Plan } from './model/plan.ts'
 import { Scenario } from './scenario.ts'
-import { listActiveFaults, skewMsMax } from './workloads/faults.ts'
+import { getSetupAgeMs, listActiveFaults } from './workloads/faults.ts'
 import { workloads } from './workloads/registry.ts'
 import type { Workload } from './workloads/workload.ts'
 import type { ServerOptions } from './world/blog-server.ts'
@@ -75,12 +77,22 @@ class Simulation {
     const { scheduler, network, cluster } = this.#world
     const onCrash = (error: unknown): void => this.#scenario.report.addCrash(error)
     process.on('uncaughtException', onCrash)
+    // A process runs one plan at a time.
+    const productionLimits = { ...limits }
+    Object.assign(limits, this.#plan.limits)
     await scheduler.run(() => this.#runScenario(custom)).catch(onCrash)
+    Object.assign(limits, productionLimits)
     // Node.js reports unhandled rejections only once the event loop turns.
     await setImmediate()
     process.off('uncaughtException', onCrash)
+    const { summary, recording } = this.#scenario.summarise(
+      cluster.names,
+      cluster.replicaLog.objects,
+    )
+    const violations = summary.violations.map((each) => labelKnownFailure(this.#plan, each))
     return {
-      ...this.#scenario.summarise(cluster.names, cluster.replicaLog.objects),
+      summary: { ...summary, violations },
+      recording,
       trace: this.#lines,
       posts: this.#scenario.report.names.all,
       hash: this.#hash.update(String(network.checksum)).digest('hex').slice(0, 12),
@@ -96,8 +108,8 @@ class Simulation {
     const builtIn = [...workloads].filter(([name]) => plan.workloads.includes(name))
     await this.#world.start(custom?.onOpen)
     await this.#scenario.setUp(custom ? [['scenario', custom], ...builtIn] : builtIn)
-    // The setup is in the past even by a slow clock. The varying part moves the run across the product's time windows.
-    this.#world.scheduler.epochMs += 2 * skewMsMax + (plan.seed % 10) * 60_000
+    // The varying part moves the run across the product's time windows.
+    this.#world.scheduler.epochMs += getSetupAgeMs(plan.steps) + (plan.seed % 10) * 60_000
     await this.#performSteps()
     if (this.#scenario.report.violations.some(({ rule }) => rule === stopAt)) return
     const checkpointsMs = [

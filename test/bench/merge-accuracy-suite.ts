@@ -6,8 +6,12 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 
 import { mergeText } from '../../buckets/text/merge-text.ts'
-import { generatePair, type EditPair } from '../support/merge-oracle/edits.ts'
-import { classify, isAmbiguous, type Verdict } from '../support/merge-oracle/oracle.ts'
+import { generatePair, type EditPair } from '../../src/simulator/model/merge-oracle/edits.ts'
+import {
+  classify,
+  isAmbiguous,
+  type Verdict,
+} from '../../src/simulator/model/merge-oracle/oracle.ts'
 import type { Suite } from './suite.ts'
 
 const pairCount = 20_000

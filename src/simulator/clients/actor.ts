@@ -136,7 +136,9 @@ export class Actor extends Client {
     const record = async (server: Server): Promise<T | undefined> => {
       const startMs = scheduler.nowMs
       write.requests.push(server.nextRequestId())
+      write.wallClocksMs.push(server.wallClockMs ?? 0)
       const { value, result, detail } = await attempt(server).catch(toFailedDelivery)
+      write.wallClocksMs.push(server.wallClockMs ?? 0)
       write.isAcknowledged ||= value !== undefined
       write.serverClock = mergeClocks(write.serverClock, server.causalClock)
       this.trace(`${server.name} ${detail}`)

@@ -32,7 +32,7 @@ export interface Post extends PostFields {
   readonly revision: string
 }
 
-type NewPost = Partial<PostFields> & { readonly publishedAt?: string }
+type NewPost = Partial<PostFields> & { readonly publishedAt?: string; readonly kind?: 'page' }
 
 export interface Comment {
   readonly id: string
@@ -43,6 +43,7 @@ export interface Comment {
 
 export interface Conflicts {
   readonly ids: readonly string[]
+  readonly fields: readonly string[]
   /** Both sides of every open conflict. */
   readonly text: string
 }
@@ -86,9 +87,20 @@ export const commentsSchema: z.ZodType<readonly Comment[]> = z
 const side = z.object({ text: z.string() })
 
 export const conflictsSchema: z.ZodType<Conflicts> = z
-  .object({ conflicts: z.array(z.object({ id: z.string(), hidden: side, shown: side })) })
+  .object({
+    conflicts: z.array(
+      z.object({
+        id: z.string(),
+        field: z.string(),
+        part: z.string().optional(),
+        hidden: side,
+        shown: side,
+      }),
+    ),
+  })
   .transform(({ conflicts }) => ({
     ids: conflicts.map(({ id }) => id),
+    fields: conflicts.map(({ field, part }) => part ?? field),
     text: conflicts.map(({ hidden, shown }) => `${hidden.text} | ${shown.text}`).join('\n'),
   }))
 

@@ -19,6 +19,8 @@ export interface HttpRequest {
 }
 
 const createdSchema = z.object({ id: z.string() })
+const items = z.array(z.unknown()).optional()
+const pageSchema = z.object({ posts: items, comments: items, next: z.string().nullish() })
 
 export class UnexpectedResponse extends Error {}
 
@@ -30,7 +32,12 @@ export class HttpResponse {
   readonly clock: CausalClock
   readonly #to: string
 
-  constructor(to: string, response: Response, text: string, clock: CausalClock) {
+  constructor(
+    to: string,
+    response: Pick<Response, 'status' | 'headers'>,
+    text: string,
+    clock: CausalClock,
+  ) {
     this.#to = to
     this.status = response.status
     this.headers = response.headers
@@ -87,8 +94,20 @@ export class Client {
     this.report = report
   }
 
-  get(path: string, headers: HeaderMap = {}): Promise<HttpResponse> {
-    return this.request({ to: `GET ${path}`, headers })
+  /** A `limit` of 100 or more stands for the complete list. Small segments make its pages shorter, so this joins them. */
+  async get(path: string, headers: HeaderMap = {}): Promise<HttpResponse> {
+    const response = await this.request({ to: `GET ${path}`, headers })
+    if (response.status !== 200 || !/^\/api\/(?!changes).*limit=100/.test(path)) return response
+    const { next, ...page } = response.parse(pageSchema)
+    if (!next) return response
+    const rest = await this.get(
+      `${path.replace(/&cursor=.*/, '')}&cursor=${encodeURIComponent(next)}`,
+      headers,
+    )
+    if (!rest.isSuccess) return rest
+    const joined = rest.parse(pageSchema)
+    for (const list of ['posts', 'comments'] as const) joined[list]?.unshift(...(page[list] ?? []))
+    return new HttpResponse(`GET ${path}`, rest, JSON.stringify(joined), rest.clock)
   }
 
   /** @throws ServerDown */

@@ -25,6 +25,11 @@ export class Observer extends Client {
     this.#views = views
   }
 
+  /** An observer of the same round on another server. */
+  through(server: Server, isSettled: boolean = this.isSettled): Observer {
+    return new Observer(server, { report: this.report, isSettled, views: this.#views })
+  }
+
   /** Follows permanent redirects. @returns undefined if the resource is absent, or hidden from this client. */
   async find(path: string, headers?: HeaderMap): Promise<HttpResponse | undefined> {
     const response = await this.get(path, headers)

@@ -23,6 +23,8 @@ export class Write<Aspect extends string = string> {
   readonly requests: RequestId[] = []
   /** The causal clocks of the servers that handled it, when they responded. */
   serverClock: CausalClock = []
+  /** What those servers' wall clocks showed before and after each request. */
+  readonly wallClocksMs: number[] = []
   isAcknowledged = false
 
   constructor(label: string, effect: Effect<Aspect> = {}) {

@@ -18,11 +18,20 @@ export interface Step {
   readonly repeat?: { readonly afterMs: number; readonly server: number }
 }
 
+const limitNames = [
+  'segmentBytesMax',
+  'postAncestorsMax',
+  'mergeBaseReadsMax',
+  'sweepPageKeys',
+] as const
+
 export interface Plan extends Topology {
   /** Runs the same steps with other ids and latencies. */
   readonly variant?: number | undefined
   /** The module that defines the workload `scenario`, relative to the working directory. */
   readonly scenario?: string | undefined
+  /** Replaces values of `kernel/limits.ts`, so that a short run reaches them. */
+  readonly limits?: Partial<Record<(typeof limitNames)[number], number>> | undefined
   readonly workloads: readonly string[]
   /** Runs until the cluster is settled even if the first checks pass. Newsletters and index verification wait for that. */
   readonly runsUntilSettled: boolean
@@ -31,10 +40,10 @@ export interface Plan extends Topology {
 
 export const getWorkload = ({ operation }: Step): string => operation.replace(/\..*/, '')
 
-/** Keeps the given steps and their workloads. `maintenance` and `scenario` always stay, for their checks. */
+/** Keeps the given steps and their workloads. `maintenance`, `surfaces` and `scenario` always stay, for their checks. */
 export function selectSteps(plan: Plan, ids: readonly number[]): Plan {
   const steps = plan.steps.filter(({ id }) => ids.includes(id))
-  const used = new Set(['maintenance', 'scenario', ...steps.map(getWorkload)])
+  const used = new Set(['maintenance', 'surfaces', 'scenario', ...steps.map(getWorkload)])
   return { ...plan, steps, workloads: plan.workloads.filter((name) => used.has(name)) }
 }
 
@@ -50,6 +59,7 @@ export const planSchema: z.ZodType<Plan> = z.object({
   quorums: z.object({ r: quorum, w: quorum, pr: quorum, pw: quorum }).optional(),
   variant: count.optional(),
   scenario: z.string().optional(),
+  limits: z.partialRecord(z.enum(limitNames), z.int().positive()).optional(),
   workloads: z.array(z.string()),
   runsUntilSettled: z.boolean(),
   steps: z.array(

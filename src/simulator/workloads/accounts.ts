@@ -28,8 +28,8 @@ const weights = {
   usePasskey: 1,
   removePasskey: 1,
   createToken: 1,
-  useToken: 1,
-  revokeToken: 1,
+  useToken: 4,
+  revokeToken: 3,
 }
 
 type Aspect =
@@ -55,6 +55,7 @@ interface Account {
   readonly sessions: Credential[]
 }
 
+const initialTokens = 6
 const passkey = { id: 'cGFzc2tleQ', publicKey: 'a2V5', agent: '', counter: 0 }
 const tokenSchema = z.object({ id: z.string(), token: z.string() })
 
@@ -148,6 +149,17 @@ export const accounts: Workload = defineWorkload(weights, async (fixture) => {
     await addAccount(fixture, 'user-c'),
   ]
   const tokens: (Credential & { readonly id: string })[] = []
+  // Only the first use of a token in an hour is a write, so a race with a revocation needs unused ones.
+  for (let index = 0; index < initialTokens; index++) {
+    const name = `token-${index}`
+    const request = {
+      to: 'POST /api/tokens',
+      headers: fixture.token,
+      json: { name, scope: 'read' },
+    }
+    const { id, token } = (await fixture.client.request(request)).parse(tokenSchema)
+    tokens.push({ id, name, headers: bearer(token), history: new History() })
+  }
 
   const onAccount =
     (operate: (actor: Actor, account: Account) => Promise<unknown>) =>
@@ -246,8 +258,7 @@ export const accounts: Workload = defineWorkload(weights, async (fixture) => {
         })
       },
       async useToken(actor) {
-        if (tokens.length === 0) return
-        const { name, headers, history } = actor.choose.recent(tokens)
+        const { name, headers, history } = actor.choose.one(tokens)
         const { status } = await actor.get('/api/settings', headers)
         const isExplained = status !== 401 || history.mayBeRetracted('credential works')
         actor.report.require(
@@ -258,8 +269,7 @@ export const accounts: Workload = defineWorkload(weights, async (fixture) => {
         )
       },
       async revokeToken(actor) {
-        if (tokens.length === 0) return
-        const { id, history } = actor.choose.recent(tokens)
+        const { id, history } = actor.choose.one(tokens)
         const write = history.add(actor.label, { retracts: ['credential works'] })
         await actor.send(write, { to: `DELETE /api/tokens/${id}`, headers: fixture.token })
       },

@@ -31,7 +31,7 @@ async function listPaths(observer: Observer, token: HeaderMap | undefined): Prom
         ),
         ...['approved', 'pending', 'spam'].map((status) => `/api/comments?status=${status}&`),
       ]
-    : ['/api/posts?view=summary&']
+    : ['/api/posts?view=summary&', '/api/posts?view=summary&kind=page&']
   for (const list of queue) {
     const { posts, comments } = (await observer.get(`${list}limit=100`, token)).parse(listSchema)
     for (const { id } of comments) paths.add(`/api/comments/${id}`)

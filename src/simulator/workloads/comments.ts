@@ -49,6 +49,10 @@ interface KnownComment extends CommentModel {
   readonly cookies?: HeaderMap
 }
 
+/** Without an idempotency key, a retry is recognised for ten minutes by the servers' clocks. A later one is a new comment. */
+const isRetriedLate = ({ requests, wallClocksMs }: Write): boolean =>
+  requests.length > 1 && Math.max(...wallClocksMs) - Math.min(...wallClocksMs) >= 600_000
+
 export const comments: Workload = defineWorkload(weights, async ({ client, token, settings }) => {
   const post = await createPost(client, token, 'discussed')
   const pagePath = `/posts/${post.slug}`
@@ -215,8 +219,8 @@ export const comments: Workload = defineWorkload(weights, async ({ client, token
         const queue = await observer.get(`/api/comments?status=${status}&limit=100`, token)
         visible.push(...queue.parse(commentsSchema))
       }
-      const page = (await observer.get(pagePath)).assertSuccess().text
-      for (const model of models) {
+      const page = await readCommentPages(observer, pagePath)
+      for (const model of models.filter(({ creation }) => !isRetriedLate(creation))) {
         checkComment(
           observer,
           model,
@@ -249,6 +253,13 @@ export const comments: Workload = defineWorkload(weights, async ({ client, token
     },
   }
 })
+
+/** Follows the links to more comments. */
+async function readCommentPages(observer: Observer, path: string): Promise<string> {
+  const { text } = (await observer.get(path)).assertSuccess()
+  const next = /class="more"><a href="([^"#]*\?comments=[^"#]*)/.exec(text)?.[1]
+  return next === undefined ? text : text + (await readCommentPages(observer, next))
+}
 
 /** @param found - in the thread and in the moderation queue. */
 function checkComment(
@@ -315,9 +326,15 @@ async function checkRepeated(
   // A thread has no email addresses.
   const path = '/api/comments?status=approved&find=Anna&limit=100'
   const { text } = (await observer.get(path, token)).assertSuccess()
-  for (const [value, { label, isAcknowledged }] of repeated) {
+  for (const [value, write] of repeated) {
+    const { label, isAcknowledged } = write
     const count = text.split(`"${value}"`).length - 1
-    report.require(count <= 1, 'uniqueness', 'a comment appears once', label)
+    report.require(
+      count <= 1 || isRetriedLate(write),
+      'uniqueness',
+      'a comment appears once',
+      label,
+    )
     report.require(
       count > 0 || !isAcknowledged,
       'durability',

@@ -1,14 +1,18 @@
 /** Faults of the network, of processes, disks and clocks, and changes of membership. */
 
 import type { Actor } from '../clients/actor.ts'
+import type { Step } from '../model/plan.ts'
 import type { Fault } from '../model/timeline.ts'
 import type { Host } from '../world/host.ts'
 import type { World } from '../world/world.ts'
 import { defineWorkload, type Workload } from './workload.ts'
 
 const downtimeMsMax = 30_000
-export const skewMsMax = 90_000
+const skewMsMax = 90_000
+const daysBehindMax = 2
 const messageLossMs = 3_000
+const slownessMs = 20_000
+const dayMs = 86_400_000
 
 const weights = {
   partition: 8,
@@ -23,6 +27,10 @@ const weights = {
   skewClock: 4,
   join: 1,
   leave: 1,
+  partitionReplicas: 0,
+  slowNodes: 0,
+  jumpClock: 0,
+  skipTime: 0,
 }
 
 /** The faults that `--faults` selects by each name. */
@@ -33,8 +41,16 @@ export const faultGroups: Readonly<Record<string, readonly string[]>> = {
   crash: ['crashNode', 'crashServer'],
   wipe: ['wipeDisk'],
   skew: ['skewClock'],
+  jump: ['jumpClock'],
+  slow: ['slowNodes'],
   membership: ['join', 'leave'],
   none: [],
+}
+
+/** How old the setup must be, so that no slow clock takes its posts for scheduled ones. */
+export function getSetupAgeMs(steps: readonly Step[]): number {
+  const hasJump = steps.some(({ operation }) => operation === 'faults.jumpClock')
+  return 2 * skewMsMax + (hasJump ? daysBehindMax * dayMs : 0)
 }
 
 export function listActiveFaults({ hosts, network }: World): readonly Fault[] {
@@ -94,6 +110,23 @@ export const faults: Workload<World> = defineWorkload(weights, ({ world }) => {
       partition: (actor) =>
         split(actor, [...actor.choose.some(nodes()), actor.server.name], names(world.hosts)),
       partitionNodes: (actor) => split(actor, actor.choose.some(nodes()), nodes()),
+      partitionReplicas(actor) {
+        const replicas = cluster.replicaLog.latestNodes
+        // The server keeps one replica of the object that was written last, or none.
+        const unreachable = replicas.slice(
+          replicas.length < nodes().length ? actor.choose.below(2) : 1,
+        )
+        const side = nodes().filter((name) => !unreachable.includes(name))
+        split(actor, [...side, actor.server.name], names(world.hosts))
+      },
+      async slowNodes({ choose, trace }) {
+        const delayMs = choose.one([50, 150, 400])
+        const slow = nodes()
+        for (const name of slow) network.delayMessages(name, '*', delayMs)
+        trace(`every message from a node takes ${delayMs} ms longer`)
+        await scheduler.sleep(slownessMs)
+        for (const name of slow) network.delayMessages(name, '*', 0)
+      },
       partitionOneWay({ choose, trace }) {
         const from = choose.some(nodes())
         const to = choose.some(names(world.hosts).filter((name) => !from.includes(name)))
@@ -133,6 +166,22 @@ export const faults: Workload<World> = defineWorkload(weights, ({ world }) => {
         const { host } = choose.oneIn(5) ? choose.one(cluster.members) : findServer(actor)
         host.skewMs = choose.below(2 * skewMsMax) - skewMsMax
         trace(`the clock of ${host.name} is off by ${host.skewMs} ms`)
+      },
+      jumpClock(actor) {
+        const { choose, trace } = actor
+        const { host } = choose.oneIn(5) ? choose.one(cluster.members) : findServer(actor)
+        const days = choose.one([-daysBehindMax, 2, 7])
+        const durationMs = choose.one([5_000, 20_000, 70_000])
+        host.skewMs = days * dayMs
+        world.hasClockJumped ||= host.name === actor.server.name
+        trace(`the clock of ${host.name} is off by ${days} days for ${durationMs} ms`)
+        scheduler.after(durationMs, () => (host.skewMs = 0))
+      },
+      /** Simulating idle hours would take minutes, so only the wall clocks advance. */
+      skipTime({ choose, trace }) {
+        const minutes = choose.one([5, 20, 90, 26 * 60])
+        scheduler.epochMs += minutes * 60_000
+        trace(`${minutes} minutes pass`)
       },
       join({ trace }) {
         // A new host would bridge the current partition.

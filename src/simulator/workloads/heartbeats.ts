@@ -34,5 +34,20 @@ export const heartbeats: Workload<World> = defineWorkload(
       const names = listed.map(({ name }) => name).join()
       observer.requireEqual('running servers are listed', 'ring/servers', names, running.join())
     },
+    async finish(observer) {
+      for (const { name, blog } of world.servers)
+        blog.monitoring.servers.register({ name, version })
+      await world.scheduler.sleep(2_000)
+      const listed = await observer.store(({ monitoring }) => monitoring.servers.list())
+      for (const { name } of world.servers) {
+        const isListed = listed.some((each) => each.name === name)
+        observer.report.require(
+          isListed,
+          'durability',
+          'servers that start at the same moment are listed',
+          name,
+        )
+      }
+    },
   }),
 )

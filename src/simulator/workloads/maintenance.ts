@@ -14,7 +14,11 @@ import { defineWorkload, type Workload } from './workload.ts'
 const weights = { rebuildIndexes: 1, startIndexJob: 1, export: 1, importExport: 1, readHomePage: 2 }
 const tags = ['t0', 't1', 't2']
 
-const postsSchema = z.object({ posts: z.array(postSchema) })
+const postsSchema = z.object({
+  posts: z.array(
+    postSchema.and(z.object({ kind: z.string(), publishedAt: z.string().nullable() })),
+  ),
+})
 const tagsSchema = z.object({ tags: z.array(z.object({ tag: z.string(), count: z.number() })) })
 
 const describeEntries = (entries: readonly PostEntry[]): string =>
@@ -33,7 +37,16 @@ async function exportBlog({ backups }: Blog): Promise<readonly ExportRecord[]> {
 
 async function checkIndexes(observer: Observer, token: HeaderMap): Promise<void> {
   const published = await observer.get('/api/posts?status=published&limit=100', token)
-  const listed = published.parse(postsSchema).posts.filter(({ unlisted }) => !unlisted)
+  const publicPosts = published
+    .parse(postsSchema)
+    .posts.filter(({ unlisted, kind }) => !unlisted && kind === 'post')
+  // These get a rule of their own, so that they do not hide other differences.
+  const postdated = publicPosts.filter(
+    ({ publishedAt }) => Date.parse(publishedAt ?? '') > (observer.server.wallClockMs ?? Infinity),
+  )
+  for (const { id } of postdated)
+    observer.report.require(false, 'convergence', 'no public post is dated in the future', id)
+  const listed = publicPosts.filter((post) => !postdated.includes(post))
   const compare = async (rule: string, path: string, expected: readonly Post[]): Promise<void> => {
     const entries = (await observer.find(`${path}&limit=100`))?.parse(listingSchema) ?? []
     observer.requireEqual(rule, path, describeEntries(entries), describeEntries(expected))

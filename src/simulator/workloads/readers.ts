@@ -18,8 +18,8 @@ const weights = {
   recordDelivery: 3,
   drop: 2,
   restore: 2,
-  enableReplyEmail: 1,
-  disableReplyEmail: 1,
+  enableReplyEmail: 3,
+  disableReplyEmail: 2,
   comment: 3,
   erase: 1,
 }
@@ -43,7 +43,7 @@ export const readers: Workload<World> = defineWorkload(
   async ({ client, token, session, world }) => {
     const post = await createPost(client, token, 'guestbook')
     const commentsPath = `/api/posts/${post.id}/comments`
-    const all = ['a', 'b', 'c', 'd'].map((letter): Reader => {
+    const all = ['a', 'b', 'c', 'd', 'e', 'f'].map((letter): Reader => {
       const name = `reader-${letter}@example.org`
       return { name, key: hashEmail(name), history: new History(), comments: new Map() }
     })
@@ -62,7 +62,9 @@ export const readers: Workload<World> = defineWorkload(
         operate: (actor: Actor, write: Write, reader: Reader) => Promise<unknown>,
       ) =>
       async (actor: Actor): Promise<void> => {
-        const reader = actor.choose.one(all)
+        // An erasure decides every other race, so half of the readers are never erased.
+        const isErasure = effect.retracts?.includes('email address is stored')
+        const reader = actor.choose.one(isErasure ? all.slice(0, all.length / 2) : all)
         actor.trace(reader.name)
         await operate(actor, reader.history.add(actor.label, effect), reader)
       }

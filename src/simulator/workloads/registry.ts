@@ -7,14 +7,19 @@ import { changes } from './changes.ts'
 import { comments } from './comments.ts'
 import { deliveries } from './deliveries.ts'
 import { faults } from './faults.ts'
+import { fields } from './fields.ts'
 import { heartbeats } from './heartbeats.ts'
 import { maintenance } from './maintenance.ts'
 import { media } from './media.ts'
+import { merges } from './merges.ts'
 import { newPosts } from './new-posts.ts'
+import { notifications } from './notifications.ts'
 import { posts } from './posts.ts'
 import { publishing } from './publishing.ts'
 import { readers } from './readers.ts'
 import { site } from './site.ts'
+import { surfaces } from './surfaces.ts'
+import { undo } from './undo.ts'
 import { webhooks } from './webhooks.ts'
 import type { World } from '../world/world.ts'
 import type { Workload } from './workload.ts'
@@ -34,12 +39,17 @@ export const workloads: ReadonlyMap<string, Workload<World>> = new Map(
     readers,
     deliveries,
     publishing,
+    notifications,
+    fields,
+    merges,
+    undo,
     workingCopies,
     changes,
     webhooks,
     heartbeats,
     archive,
     maintenance,
+    surfaces,
     faults,
   }),
 )

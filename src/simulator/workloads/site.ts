@@ -4,6 +4,7 @@ import { z } from 'zod'
 
 import type { Actor } from '../clients/actor.ts'
 import { History, Write } from '../model/history.ts'
+import type { Server } from '../world/system.ts'
 import { administrator, defineWorkload, siteTitle, type Workload } from './workload.ts'
 
 const weights = {
@@ -33,7 +34,7 @@ const acknowledged = (writes: ReadonlyMap<string, Write>): string[] =>
 
 export const site: Workload = defineWorkload(
   weights,
-  async ({ client, token, session, settings }) => {
+  async ({ client, token, session, settings, world }) => {
     const other = { name: 'other', history: new History<'other site is served'>() }
     await client.store(({ otherSites }) =>
       otherSites.add({ name: other.name, url: 'https://other.example.org' }, administrator),
@@ -46,7 +47,8 @@ export const site: Workload = defineWorkload(
     const redirects = new Map<string, Write>()
     /** By URL. */
     const uploads = new Map<string, string>()
-    let views = 0
+    /** The server that counted each view. */
+    const views: Server[] = []
 
     const record = (writes: Map<string, Write>, { word, label }: Actor): Write => {
       const write = new Write(label)
@@ -136,7 +138,7 @@ export const site: Workload = defineWorkload(
         },
         countView: (actor) =>
           actor.store((blog) => {
-            views++
+            views.push(actor.server)
             blog.views.count('UTC')
             return Promise.resolve()
           }),
@@ -186,14 +188,24 @@ export const site: Workload = defineWorkload(
             url,
           )
         }
-        if (views === 0) return
-        const counted =
-          (await observer.store((blog) => blog.views.report('UTC', 1))).days[0]?.views ?? 0
+        if (views.length === 0) return
+        const { days } = await observer.store((blog) => blog.views.report('UTC', 3))
+        const counted = days.reduce((sum, day) => sum + day.views, 0)
+        // These servers have no journal, and a wrong clock counts a view on another day.
+        const durable = views.filter(
+          ({ hasRestarted }) => !hasRestarted && !world.hasClockJumped,
+        ).length
         report.require(
-          counted <= views,
+          counted >= durable,
+          'durability',
+          'no view is lost',
+          `${counted} of ${durable}`,
+        )
+        report.require(
+          counted <= views.length,
           'uniqueness',
           'no view is counted twice',
-          `${counted} of ${views}`,
+          `${counted} of ${views.length}`,
         )
       },
     }

@@ -29,7 +29,7 @@ export interface WorkloadRun<Operation extends string = string> {
 
 /** A `Workload<World>` needs the simulator. Any other also runs against real processes. */
 export interface Workload<W extends System = System> {
-  /** The relative frequency of each operation. */
+  /** The relative frequency of each operation. Those with 0 are scheduled by `vary-plan.ts` and `--faults` only. */
   readonly weights: Readonly<Record<string, number>>
   readonly setUp: (fixture: Fixture<W>) => Promise<WorkloadRun> | WorkloadRun
 }

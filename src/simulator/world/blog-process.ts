@@ -44,6 +44,7 @@ export interface BlogPorts extends Pick<Process, 'clock' | 'random' | 'log'> {
   readonly nodes: readonly string[]
   readonly quorums: Quorums | undefined
   readonly services: ExternalServices
+  readonly runsWorkers: boolean
   readonly file: (name: string) => AtomicFile
   /** Called before anything uses the store. */
   readonly onOpen: (blog: Blog) => void
@@ -82,7 +83,7 @@ export async function startBlogProcess(ports: BlogPorts): Promise<BlogProcess> {
     webhookClient: services.webhookClient(clock),
   })
   await app.start()
-  startWorkers(ports, { blog, app })
+  if (ports.runsWorkers) startWorkers(ports, { blog, app })
   return { blog, app }
 }
 

@@ -9,7 +9,10 @@ import type { Network } from './network.ts'
 import { mountFile } from './storage.ts'
 import { blogUrl, ServerDown, type Server } from './system.ts'
 
-export interface ServerOptions extends Pick<BlogPorts, 'nodes' | 'services' | 'quorums'> {
+export interface ServerOptions extends Pick<
+  BlogPorts,
+  'nodes' | 'services' | 'quorums' | 'runsWorkers'
+> {
   readonly index: number
   readonly host: Host
   readonly network: Network
@@ -38,6 +41,10 @@ export class BlogServer implements Server {
 
   set causalClock(clock: CausalClock) {
     this.host.causalClock = clock
+  }
+
+  get wallClockMs(): number {
+    return this.host.wallClockMs
   }
 
   /** The store of the latest process, which may have crashed. */

@@ -46,6 +46,11 @@ export class Host {
     return this.#process !== undefined
   }
 
+  get wallClockMs(): number {
+    const { epochMs, nowMs } = this.#options.scheduler
+    return epochMs + nowMs + this.skewMs
+  }
+
   get isPaused(): boolean {
     return this.#deferred !== undefined
   }
@@ -69,7 +74,7 @@ export class Host {
     const spawned: Process = {
       host: this,
       clock: {
-        nowMs: () => scheduler.epochMs + scheduler.nowMs + this.skewMs,
+        nowMs: () => this.wallClockMs,
         monotonicMs: () => scheduler.nowMs,
         after,
         afterTurn: (task) => void after(0, task),

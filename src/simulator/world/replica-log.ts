@@ -34,6 +34,7 @@ interface TrackedObject extends Omit<ObjectHistory, 'coordinators'> {
 export class ReplicaLog {
   readonly #scheduler: Scheduler
   readonly #objects = new Map<string, TrackedObject>()
+  #latest: TrackedObject | undefined
 
   constructor(scheduler: Scheduler) {
     this.#scheduler = scheduler
@@ -45,6 +46,11 @@ export class ReplicaLog {
       states,
       coordinators: [...actors.values()],
     }))
+  }
+
+  /** The nodes that hold the object that was written last. */
+  get latestNodes(): readonly string[] {
+    return [...new Set(this.#latest?.states.at(-1)?.replicas.map(({ node }) => node))]
   }
 
   record(node: string, change: DiskChange): void {
@@ -73,6 +79,7 @@ export class ReplicaLog {
       replicas: new Map(),
     }
     this.#objects.set(name, object)
+    this.#latest = object
     return object
   }
 }

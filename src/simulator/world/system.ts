@@ -14,6 +14,8 @@ export interface Server {
   readonly name: string
   /** Covers every request that can have influenced this server. */
   causalClock: CausalClock
+  /** Its wall clock, if that is simulated. */
+  readonly wallClockMs?: number
   /** A restart empties the server's caches. */
   readonly hasRestarted: boolean
   /** Advances the causal clock for a request that is about to start. */
@@ -31,6 +33,8 @@ export abstract class System<S extends Server = Server> {
   readonly servers: S[] = []
   /** When connectivity last changed: a partition, a crash, a lost message, or the recovery from one. */
   disruptedAtMs: number = -Infinity
+  /** Whether a server's clock has been off by days. */
+  hasClockJumped = false
 
   /** Whether the availability guarantee currently applies to requests on this server. */
   abstract mustBeAvailable(server: S): boolean

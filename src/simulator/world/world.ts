@@ -56,23 +56,23 @@ export class World extends System<BlogServer> {
 
   /** @param onOpen - receives each server's store, again after every restart. */
   async start(onOpen: ServerOptions['onOpen'] = () => undefined): Promise<void> {
-    const { network, services, cluster } = this
-    await cluster.form(this.#topology.nodes)
-    const nodes = cluster.members.map(({ host }) => host.name)
+    await this.cluster.form(this.#topology.nodes)
     for (let index = 0; index < this.#topology.servers; index++) {
-      const host = this.#createHost(`s${index}`)
-      const server = new BlogServer({
-        index,
-        host,
-        network,
-        nodes,
-        services,
-        onOpen,
-        quorums: this.#topology.quorums,
-      })
+      const server = this.#createServer(`s${index}`, { index, onOpen, runsWorkers: true })
       this.servers.push(server)
       await server.start()
     }
+  }
+
+  /** Starts a server with an empty data folder, for reading only. It has no workers, which could repair what a check looks for. */
+  async startFreshServer(): Promise<BlogServer> {
+    const server = this.#createServer('fresh', {
+      index: 0,
+      onOpen: () => undefined,
+      runsWorkers: false,
+    })
+    await server.start()
+    return server
   }
 
   mustBeAvailable(server: BlogServer): boolean {
@@ -93,6 +93,20 @@ export class World extends System<BlogServer> {
     for (const node of this.cluster.members) await this.cluster.start(node)
     for (const server of this.servers) await server.start()
     await this.cluster.finishTransfers()
+  }
+
+  #createServer(
+    name: string,
+    options: Pick<ServerOptions, 'index' | 'onOpen' | 'runsWorkers'>,
+  ): BlogServer {
+    return new BlogServer({
+      ...options,
+      host: this.#createHost(name),
+      network: this.network,
+      nodes: this.cluster.members.map(({ host }) => host.name),
+      services: this.services,
+      quorums: this.#topology.quorums,
+    })
   }
 
   #createHost(name: string): Host {

@@ -1,6 +1,6 @@
 /** Generates two concurrent edits of a document. */
 
-import { Choices } from '../../../src/simulator/model/choices.ts'
+import { Choices } from '../choices.ts'
 import {
   createBlock,
   createId,

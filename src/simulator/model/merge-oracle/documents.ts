@@ -1,6 +1,6 @@
 /** Generated documents in which every line and sentence has an identity. */
 
-import type { Choices } from '../../../src/simulator/model/choices.ts'
+import type { Choices } from '../choices.ts'
 
 /** A sentence of prose, or a line of any other text. */
 export interface Item {

@@ -1,0 +1,50 @@
+/** Classes of violations that the product still has. Each has a plan of its name in `test/simulator/known-failures`. */
+
+import type { Plan } from './model/plan.ts'
+import type { Violation } from './model/report.ts'
+
+interface KnownFailure {
+  readonly name: string
+  /** Matches an operation of the plan. */
+  readonly fault: RegExp
+  /** Matches the violated rule. */
+  readonly symptom: RegExp
+}
+
+export const knownFailures: readonly KnownFailure[] = [
+  {
+    name: 'sitemap-after-partition',
+    fault: /skipTime|jumpClock/,
+    symptom: /^every sitemap equals/,
+  },
+  {
+    name: 'late-comment-not-emailed',
+    fault: /partition|isolateServer|skewClock/,
+    symptom: /^a moderator is notified/,
+  },
+  {
+    name: 'late-post-not-announced',
+    fault: /skipTime/,
+    symptom: /^(?:every subscriber gets every post|a linked site gets a webmention)/,
+  },
+  {
+    name: 'post-dated-by-fast-clock',
+    fault: /jumpClock/,
+    symptom: /^(?:no public post is dated in the future|an anonymous feed client converges)/,
+  },
+  {
+    name: 'wrong-clock',
+    fault: /jumpClock/,
+    symptom:
+      /^(?:a (?:moderator|commenter) is notified|a linked site gets|every subscriber gets|a signup gets)/,
+  },
+]
+
+/** Labels a violation that matches a known class. It still fails the run. */
+export function labelKnownFailure({ steps }: Plan, violation: Violation): Violation {
+  const known = knownFailures.find(
+    ({ fault, symptom }) =>
+      steps.some(({ operation }) => fault.test(operation)) && symptom.test(violation.rule),
+  )
+  return known === undefined ? violation : { ...violation, known: known.name }
+}

@@ -1,0 +1,74 @@
+/** Adds to some plans the conditions that short, independent faults never produce. */
+
+import type { Choices } from './model/choices.ts'
+import { getWorkload, type Plan, type Step } from './model/plan.ts'
+
+/** Nodes and servers have detected a partition after this long. */
+const detectionMs = 15_000
+/** Long enough for every worker that polls once a minute. */
+const pollingMs = 70_000
+
+/** Inserts a step before the one at `index`, and delays the rest by `pauseMs`. */
+function insertStep(
+  steps: readonly Step[],
+  choose: Choices,
+  { index, operation, pauseMs = 0 }: { index: number; operation: string; pauseMs?: number },
+): readonly Step[] {
+  const { atMs = 0, server = 0 } = steps[index] ?? steps.at(-1) ?? {}
+  const id = 1 + Math.max(...steps.map((step) => step.id))
+  return [
+    ...steps.slice(0, index),
+    { id, operation, atMs, server, seed: choose.below(1_000_000) },
+    ...steps.slice(index).map((step) => ({ ...step, atMs: step.atMs + pauseMs })),
+  ]
+}
+
+/**
+ * Sends each operation to only one of two servers. Otherwise nearly every retraction is followed by a reversal on its own side
+ * of the partition, which excuses any outcome of the merge.
+ */
+function pinOperations(steps: readonly Step[], choose: Choices): readonly Step[] {
+  const servers = [...new Set(steps.map(({ server }) => server))].slice(0, 2)
+  const pinned = new Map(steps.map(({ operation }) => [operation, choose.one(servers)]))
+  return steps.map((step) => {
+    const server = pinned.get(step.operation) ?? step.server
+    return { ...step, server, ...(step.repeat && { repeat: { ...step.repeat, server } }) }
+  })
+}
+
+/** One partition replaces all faults from an early step on, and lasts until the recovery: sometimes for hours. */
+function withLastingPartition({ steps }: Plan, choose: Choices): readonly Step[] {
+  const index = choose.below(Math.ceil(steps.length / 4))
+  const requests = steps.slice(index).filter((step) => getWorkload(step) !== 'faults')
+  const during = choose.oneIn(3) ? requests : pinOperations(requests, choose)
+  const partitioned = insertStep([...steps.slice(0, index), ...during], choose, {
+    index,
+    operation: choose.one(['faults.partition', 'faults.partitionReplicas']),
+    pauseMs: detectionMs,
+  })
+  if (!choose.oneIn(3)) return partitioned
+  return insertStep(partitioned, choose, {
+    index: index + 1 + choose.below(during.length),
+    operation: 'faults.skipTime',
+    pauseMs: pollingMs,
+  })
+}
+
+export function varyPlan(plan: Plan, choose: Choices): Plan {
+  let steps = choose.oneIn(2) ? withLastingPartition(plan, choose) : plan.steps
+  const insert = (operation: string, pauseMs = 0): void => {
+    steps = insertStep(steps, choose, { index: choose.below(steps.length), operation, pauseMs })
+  }
+  if (steps === plan.steps && choose.oneIn(3))
+    insert('faults.partitionReplicas', choose.one([0, detectionMs]))
+  if (choose.oneIn(8)) insert('faults.slowNodes')
+  if (choose.oneIn(8)) insert('faults.jumpClock')
+  if (!choose.oneIn(4)) return { ...plan, steps }
+  const limits = {
+    segmentBytesMax: choose.one([1_024, 4_096]),
+    postAncestorsMax: choose.one([2, 8]),
+    mergeBaseReadsMax: choose.one([4, 2_000]),
+    sweepPageKeys: choose.one([8, 1_000]),
+  }
+  return { ...plan, steps, limits }
+}
