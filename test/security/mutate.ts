@@ -12,7 +12,7 @@ function findNodeAt(node: ts.Node, start: number, file: ts.SourceFile): ts.Node 
   )
 }
 
-function findUndeclaredNames(
+export function findUndeclaredNames(
   fileName: string,
   code: string,
   from: number,

@@ -1,0 +1,181 @@
+/** Bugs that the simulator should find. See the README in this folder. */
+
+export interface Mutant {
+  /** As for `--workloads`. */
+  readonly workloads: readonly string[]
+  readonly file: string
+  /** An expression that occurs once in the file. Whitespace is ignored. */
+  readonly find: string
+  /** The expression with the bug, in which `$&` is the original. */
+  readonly replace: string
+}
+
+/** Reads only the newest sibling of the objects whose `<bucket type>/<key>` matches. */
+const lastWriteWins = (pattern: RegExp, ...workloads: string[]): Mutant => ({
+  workloads,
+  file: 'src/store/objects/read-merge-write.ts',
+  find: 'resolveSiblings(bucket, fetched.siblings)',
+  replace: `${pattern}.test(bucket.type + '/' + key)
+    ? {
+        ...resolveSiblings(bucket, fetched.siblings.toSorted((a, b) => a.lastModifiedMs - b.lastModifiedMs).slice(-1)),
+        isUniform: fetched.siblings.length === 1,
+      }
+    : $&`,
+})
+
+/** One for each row of the table in `buckets/README.md`, unless its values are immutable or the latest write wins. */
+const records = {
+  posts: lastWriteWins(/^posts\//, 'posts'),
+  drafts: lastWriteWins(/^drafts\//, 'writing'),
+  comments: lastWriteWins(/^comments\//, 'comments'),
+  slugs: lastWriteWins(/^slugs\//, 'surfaces'),
+  threads: lastWriteWins(/^threads\//, 'surfaces'),
+  listings: lastWriteWins(/^indexes\/(?!ring)/, 'surfaces'),
+  servers: lastWriteWins(/^indexes\/ring\/servers/, 'heartbeats'),
+  tokens: lastWriteWins(/^tokens\//, 'accounts'),
+  authors: lastWriteWins(/^authors\//, 'accounts'),
+  settings: lastWriteWins(/^sites\/settings/, 'site'),
+  erasures: lastWriteWins(/^sites\/(?:recent-)?erasures/, 'readers'),
+  readers: lastWriteWins(/^sites\/readers\//, 'readers'),
+  subscribers: lastWriteWins(/^sites\/subscribers\//, 'readers'),
+  newsletter: lastWriteWins(/^sites\/newsletter/, 'notifications'),
+  deliveries: lastWriteWins(/^sites\/deliveries\//, 'deliveries'),
+  webhooks: lastWriteWins(/^sites\/webhooks$/, 'webhooks'),
+  'other-sites': lastWriteWins(/^sites\/others/, 'site'),
+  views: lastWriteWins(/^sites\/views\//, 'site'),
+  'working-copies': lastWriteWins(/^sites\/together\/\w+\/copy/, 'workingCopies'),
+  'shared-documents': lastWriteWins(/^sites\/together\/\w+\/(?!copy|snapshot|windows)/, 'writing'),
+  presence: lastWriteWins(/^sites\/together\/\w+\/windows/, 'writing'),
+  'change-feed': lastWriteWins(/^sites\/changes\//, 'changes'),
+  media: lastWriteWins(/^media\//, 'media'),
+}
+
+/** The latest write wins in a single field. */
+const fields = {
+  tags: {
+    workloads: ['fields'],
+    file: 'buckets/posts/merge-fields.ts',
+    find: 'mergeSets(base.fields[name], earlier.fields[name], later.fields[name])',
+    replace: 'isSameJson(theirs, old) ? ours : theirs',
+  },
+  postponement: {
+    workloads: ['fields'],
+    file: 'buckets/posts/merge-visibility.ts',
+    find: 'chooseDate(base, sides)',
+    replace: 'undefined',
+  },
+  unsubscribing: {
+    workloads: ['readers'],
+    file: 'buckets/subscribers/subscriber.ts',
+    find: 'strictness[value]',
+    replace: '0',
+  },
+  revocation: {
+    workloads: ['accounts'],
+    file: 'buckets/bucket.ts',
+    find: 'bucket.merge(merged, other)',
+    replace: `(({ revokedAtMs, ...token }) =>
+      bucket.type === 'tokens' && token.seenAtMs > revokedAtMs ? token : $&)($&)`,
+  },
+  unpublishing: {
+    workloads: ['posts'],
+    file: 'buckets/posts/merge-visibility.ts',
+    find: 'chooseDeletion(base, sides) ?? chooseDraft(base, sides)',
+    replace: 'undefined',
+  },
+  title: {
+    workloads: ['fields'],
+    file: 'buckets/posts/merge-fields.ts',
+    find: 'show(later, earlier)',
+    replace: "name === 'title' ? show(later) : $&",
+  },
+  'reply-opt-out': {
+    workloads: ['readers'],
+    file: 'buckets/subscribers/reader.ts',
+    find: 'wants ? 0 : 1',
+    replace: '0',
+  },
+}
+
+/** Bugs that a release had. */
+const regressions = {
+  'unseen-conflict-resolved': {
+    workloads: ['posts'],
+    file: 'src/store/posts/conflict-views.ts',
+    find: 'canResolve === true',
+    replace: 'true',
+  },
+  'same-text-lost': {
+    workloads: ['comments'],
+    file: 'src/store/comments/duplicates.ts',
+    find: '[text.email.toLowerCase(), text.url, account,]',
+    replace: '[]',
+  },
+  'relation-lost': {
+    workloads: ['posts'],
+    file: 'buckets/posts/merge-fields.ts',
+    find: 'show(later, earlier)',
+    replace: "field === 'relations' ? show(later) : $&",
+  },
+  'custom-field-lost': {
+    workloads: ['posts'],
+    file: 'buckets/posts/merge-fields.ts',
+    find: 'findContestedType(base, earlier, later)',
+    replace: 'undefined',
+  },
+  'comment-edit-lost': {
+    workloads: ['comments'],
+    file: 'buckets/comments/bucket.ts',
+    find: 'mergeEdits(a, b)',
+    replace: '{}',
+  },
+  'base-beyond-history': {
+    workloads: ['fields'],
+    file: 'buckets/posts/view.ts',
+    find: 'isStale ? mergeWithoutBase(merged(), side()) : mergeWithoutBase(side(), merged())',
+    replace: 'side()',
+  },
+  'stale-undo': {
+    workloads: ['undo'],
+    file: 'src/http/admin/editor/bulk-actions.tsx',
+    find: 'await reversesUnseenStatus(context.web.blog.posts, post, status, seen)',
+    replace: 'false',
+  },
+  'stale-settings': {
+    workloads: ['site'],
+    file: 'src/store/site/sites.ts',
+    find: 'assertRetractionsSeen(last, delta, seen)',
+    replace: 'undefined',
+  },
+  'stale-approval': {
+    workloads: ['comments'],
+    file: 'src/store/comments/comments.ts',
+    find: 'reversesUnseenDecision(value, status, ifMatch)',
+    replace: 'false',
+  },
+  'partial-value-served': {
+    workloads: ['archive'],
+    file: 'buckets/partial.ts',
+    find: '{ ...value, isPartial }',
+    replace: 'value',
+  },
+  'comment-on-unreadable-post': {
+    workloads: ['archive'],
+    file: 'src/http/comments/admission.ts',
+    find: '!isOpen',
+    replace: 'false',
+  },
+  'former-url-taken': {
+    workloads: ['newPosts'],
+    file: 'src/store/posts/former-slugs.ts',
+    find: 'untilMs !== 0',
+    replace: 'false',
+  },
+}
+
+/** By group and name. The runner reports each group's share separately. */
+export const mutants: Readonly<Record<string, Readonly<Record<string, Mutant>>>> = {
+  records,
+  fields,
+  regressions,
+}
