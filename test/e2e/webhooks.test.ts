@@ -25,7 +25,10 @@ test('a delivery interrupted by kill -9 is repeated with the same id and body', 
   await once(receiver.listen(0, '127.0.0.1'), 'listening')
   onTestFinished(() => receiver.close().closeAllConnections())
   const host = `127.0.0.1:${(receiver.address() as AddressInfo).port}`
-  const start = async () => remember(await serve({ ...env(), RINGPOST_WEBHOOK_HOSTS: host }))
+  const start = async () =>
+    remember(
+      await serve({ ...env(), RINGPOST_WEBHOOK_HOSTS: host, RINGPOST_URL: 'https://blog.example' }),
+    )
 
   const first = await start()
   const token = await createToken(first.env, 'admin')
