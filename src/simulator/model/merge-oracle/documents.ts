@@ -87,7 +87,9 @@ const placeholder = /\{([^{}#]+)\}/g
 
 /** The possible values of each placeholder. */
 export function listOptions(template: string): readonly (readonly string[])[] {
-  return [...template.matchAll(placeholder)].map(([, name]) => vocabulary[name!]!.split(' '))
+  return [...template.matchAll(placeholder)].map(
+    ([, name = '']) => vocabulary[name]?.split(' ') ?? [],
+  )
 }
 
 export const createId = (choose: Choices): string => String(choose.below(2 ** 32))
@@ -114,7 +116,7 @@ export const renumber = (items: readonly Item[]): Item[] =>
 export function renderItem({ template, values, number }: Item): string {
   let next = 0
   return template
-    .replace(placeholder, () => values[next++]!)
+    .replace(placeholder, () => values[next++] ?? '')
     .replace('{#}', String(number))
     .replace('[_]', '[ ]')
 }

@@ -65,8 +65,8 @@ export function generatePair(seed: number): EditPair {
 
 function edit(choose: Choices, genre: Genre, version: Version): Version {
   const { items, moved } = version
-  const at = choose.below(items.length)
-  const item = items[at]!
+  const item = choose.one(items)
+  const at = items.indexOf(item)
   const isBody = ({ template }: Item): boolean => genre.templates.includes(template)
   const isWholeBlock = isFlat(genre) || !isBody(item) || choose.oneIn(2)
   const selected = isWholeBlock ? items.filter(({ block }) => block === item.block) : [item]
@@ -79,15 +79,18 @@ function edit(choose: Choices, genre: Genre, version: Version): Version {
       return into.toSpliced(choose.one(starts), 0, ...added)
     }
     const neighbour = choose.one(into.filter(isBody))
-    return into.toSpliced(into.indexOf(neighbour) + choose.below(2), 0, {
-      ...added[0]!,
-      block: neighbour.block,
-    })
+    return into.toSpliced(
+      into.indexOf(neighbour) + choose.below(2),
+      0,
+      ...added.map((each) => ({ ...each, block: neighbour.block })),
+    )
   }
   const operation = choose.one(operations)
   if (operation === 'reword' && item.values.length > 0) {
     const slot = choose.below(item.values.length)
-    const options = listOptions(item.template)[slot]!.filter((value) => value !== item.values[slot])
+    const options = (listOptions(item.template)[slot] ?? []).filter(
+      (value) => value !== item.values[slot],
+    )
     return {
       moved,
       items: items.with(at, { ...item, values: item.values.with(slot, choose.one(options)) }),

@@ -38,7 +38,9 @@ function mergeItems({ base, sides }: EditPair): readonly Item[] | undefined {
     if (a && b) {
       const result = {
         ...a,
-        values: a.values.map((value, at) => (value === old?.values[at] ? b.values[at]! : value)),
+        values: a.values.map((value, at) =>
+          value === old?.values[at] ? (b.values[at] ?? value) : value,
+        ),
       }
       const before = old ? tokenise(old) : []
       const isContested = tokenise(a).some(
@@ -92,9 +94,8 @@ function mergeRelation<T>(
 function listGaps(pair: EditPair, left: Item, right: Item): readonly string[] {
   const gaps = mergeRelation(pair, (items) => {
     const at = position(items, left)
-    return at >= 0 && items[at + 1]?.id === right.id
-      ? gapBetween(pair.genre, items[at]!, items[at + 1]!)
-      : undefined
+    const [first, second] = [items[at], items[at + 1]]
+    return first && second?.id === right.id ? gapBetween(pair.genre, first, second) : undefined
   })
   const splitsAndJoins = mergeRelation(pair, (items) => {
     const [a, b] = [find(items, left), find(items, right)]
@@ -133,7 +134,7 @@ export function isAmbiguous({ base, sides }: EditPair): boolean {
       ? a.values.filter((value, at) => value !== b.values[at]).length
       : Infinity
   return sides.some(({ items, moved }, index) => {
-    const other = sides[1 - index]!
+    const other = sides[index === 0 ? 1 : 0]
     const isChangedByOther = (item: Item): boolean => {
       const theirs = find(other.items, item)
       return !theirs || countDifferences(item, theirs) > 0
