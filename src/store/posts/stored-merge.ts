@@ -7,7 +7,7 @@
  */
 
 import { isSameJson } from '../../../buckets/canonical-json.ts'
-import { addRevision, droppedHeads } from '../../../buckets/posts/bucket.ts'
+import { addRevision, droppedHeads, trimPost } from '../../../buckets/posts/bucket.ts'
 import type { PostValue, Revision } from '../../../buckets/posts/schema.ts'
 import { mergeRevision, view, type View } from '../../../buckets/posts/view.ts'
 import { mergeTextLegacy } from '../../../buckets/text/legacy-merge.ts'
@@ -31,8 +31,11 @@ export async function storeMerge(
   { value, view: merged, bases }: Merged,
 ): Promise<PostValue | undefined> {
   if (merged.heads.length === 1) return undefined
-  // Where the search for a base stops at its limit depends on what this server has cached.
-  const isRepeatable = bases.size <= limits.mergeBaseReadsMax
+  // A retried save has two clocks. Beyond the history that the post stores, each server uses the one that it has cached,
+  // which decides the order of merge bases and where the search for them stops.
+  const stored = new Set([...value.heads, ...trimPost(value).ancestors].map(({ id }) => id))
+  const isRepeatable =
+    bases.size <= limits.mergeBaseReadsMax && [...bases.keys()].every((id) => stored.has(id))
   const legacy = isRepeatable ? view(value, bases, 'authors', mergeTextLegacy) : undefined
   if (legacy?.fields.body === merged.fields.body && isSameJson(legacy.conflicts, merged.conflicts))
     return undefined
