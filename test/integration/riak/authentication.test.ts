@@ -97,6 +97,7 @@ describe('client with credentials and Riak security disabled', () => {
     node.isOn = true
     const responses = Promise.all(Array.from({ length: 20 }, () => riak.get(at)))
     await expect(responses).resolves.toHaveLength(20)
-    expect(node.signIns.length).toBeGreaterThan(0)
+    // The open connection may serve every request before a new one has signed in.
+    await expect.poll(() => node.signIns.length, { timeout: 10_000 }).toBeGreaterThan(0)
   })
 })
