@@ -3,7 +3,7 @@
  * request derives the same id, so it creates no duplicate.
  */
 
-import { createHash, hash } from 'node:crypto'
+import { createHash, createHmac, hash } from 'node:crypto'
 
 import type { Clock, Random } from './ports.ts'
 
@@ -49,6 +49,11 @@ export function isHash(text: string): boolean {
 /** Returns hex; strings are hashed as UTF-8. Uses `node:crypto`, which is ten times faster than pure JavaScript. */
 export function sha256(data: string | Uint8Array): string {
   return hash('sha256', data, 'hex')
+}
+
+/** Returns hex. */
+export function hmacSha256(secret: string, text: string): string {
+  return createHmac('sha256', secret).update(text).digest('hex')
 }
 
 /** Incremental SHA-256. */

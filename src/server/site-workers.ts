@@ -5,6 +5,7 @@ import {
   type RenderedPosts,
   createSubscriberEmails,
   outwardLinks,
+  postPath,
 } from '../http/app.tsx'
 import { createReplyEmails } from '../http/comments/reply-emails.ts'
 import { sleep } from '../kernel/async.ts'
@@ -30,7 +31,6 @@ import { isIP } from 'node:net'
 import { isPublic } from '../../buckets/post-fields.ts'
 import { createMentionSender } from '../mail/mentions/sender.ts'
 import { isPublicAddress } from '../runtime/public-downloads.ts'
-import { postPath } from '../http/urls/links.ts'
 import { createWebhookClient } from '../runtime/webhook-client.ts'
 import { createWebhookDispatcher } from '../webhooks/dispatcher.ts'
 import { createAkismetCheck } from '../spam/akismet-check.ts'

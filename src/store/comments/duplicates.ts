@@ -5,14 +5,12 @@
  * older server stores there is deleted by the next sweep.
  */
 
-import { createHmac } from 'node:crypto'
-
 import { commentClock, isDuplicate, moderate, textHash } from '../../../buckets/comments/bucket.ts'
 import { isRetracted } from '../../../buckets/comments/decisions.ts'
 import type { CommentValue } from '../../../buckets/comments/schema.ts'
 import { isAsSubmitted } from '../../../buckets/comments/submissions.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
-import { derivedId } from '../../kernel/ids.ts'
+import { derivedId, hmacSha256 } from '../../kernel/ids.ts'
 import { isSameData } from '../../kernel/json.ts'
 import { systemActors } from '../../kernel/reserved-names.ts'
 import { compareText } from '../../kernel/text.ts'
@@ -48,11 +46,7 @@ export function contentId(options: Options, submission: Submission): string {
   const details = listSenderDetails(submission)
   const parts = submission.parent === null ? [] : [submission.parent]
   if (idSecret !== undefined && details.some((detail) => detail !== ''))
-    parts.push(
-      createHmac('sha256', idSecret)
-        .update(JSON.stringify(['commenter', ...details]))
-        .digest('hex'),
-    )
+    parts.push(hmacSha256(idSecret, JSON.stringify(['commenter', ...details])))
   const id = legacyId(options, submission)
   return parts.length === 0 ? id : derivedId(id, ...parts)
 }

@@ -284,7 +284,7 @@ export async function restoreRevision(context: AdminFormContext): Promise<Respon
   // The status stays as it is now, unless the post is deleted. Closed comments stay closed.
   const input: PostInput = {
     ...text,
-    ...(commentsClosed === true && { commentsClosed }),
+    ...(commentsClosed && { commentsClosed }),
     ...(post.status === 'deleted' ? { status } : {}),
   }
   const was = readBaseRevisions(form)
