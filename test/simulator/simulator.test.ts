@@ -102,7 +102,7 @@ describe('ringpost simulate', () => {
   test('counts the writes that strict quorums reject, over a range of seeds', async () => {
     const { code, unavailable, runs } = await simulate(
       '--seeds',
-      '2',
+      '3',
       '--from',
       '5',
       ...partitioned,
@@ -112,6 +112,7 @@ describe('ringpost simulate', () => {
     expect(runs.map(({ seed, violations }) => [seed, violations])).toEqual([
       [5, []],
       [6, []],
+      [7, []],
     ])
     expect(unavailable).toBeGreaterThan(10)
     expect(code).toBe(0)
