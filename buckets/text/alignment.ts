@@ -115,10 +115,12 @@ export class Alignment {
   }
 
   /** Whether a hunk replaces units one for one, so that the other side's neighbouring change keeps its position. */
-  #isRewording({ base, side, by }: SideHunk, neighbour: SideHunk): boolean {
+  #isRewording(hunk: SideHunk, neighbour: SideHunk): boolean {
+    const { base, side, by } = hunk
     const [before, after] = [this.units.base.slice(...base), this.units[by].slice(...side)]
     if (before.length === 0 || before.length !== after.length) return false
     if ([...before, ...after].some((unit) => this.isMoved(unit, by))) return false
+    if ([hunk, neighbour].some((each) => this.#matchings[each.by].isDoubtful(each))) return false
     if (rangeSize(neighbour.base) > 0) return true
     // An insertion may belong to a block that was replaced with another.
     const keepsSpacing = ([0, 1] as const).every(
@@ -127,6 +129,7 @@ export class Alignment {
     const isSimilar = (unit: Unit, at: number): boolean =>
       unit.texts.base === after[at]?.texts[by] ||
       sharesHalf(this.words(unit, 'base'), this.texts[by].words[side[0] + at])
-    return keepsSpacing && (before.length === 1 || before.every(isSimilar))
+    const isInsertion = rangeSize(neighbour.side) > 0
+    return keepsSpacing && ((isInsertion && before.length === 1) || before.every(isSimilar))
   }
 }

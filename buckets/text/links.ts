@@ -13,7 +13,7 @@ import {
   type SideName,
 } from './regions.ts'
 import { findOverlaps, subtract, type Overlap, type Words } from './similarity.ts'
-import { describeLayout } from './tokens.ts'
+import { describeLayout, findWords, parseSentences } from './tokens.ts'
 
 export interface Link {
   readonly from: Region
@@ -48,7 +48,12 @@ function findMovedUnits(alignment: Alignment, side: SideName): readonly Link[] {
     if (!from || !to || !alignment.isMoved(unit, side)) return []
     const theirs = alignment.findRegion(unit, other)
     if (theirs === undefined) return { from, to, isConflict: true, deletedBy: other }
-    return { from, to, isConflict: alignment.isMoved(unit, other) && theirs !== to }
+    if (alignment.isMoved(unit, other)) return { from, to, isConflict: theirs !== to }
+    // With another position and other words, it may be a new unit, to which the other side's edit does not apply.
+    const isReworded = alignment.words(unit, side).join() !== alignment.words(unit, 'base').join()
+    const { texts } = unit
+    const isContested = texts[other] !== texts.base && texts[other] !== texts[side]
+    return { from, to, isConflict: isReworded && isContested }
   })
 }
 
@@ -66,12 +71,12 @@ function findMovedWords(alignment: Alignment, changes: Changes): readonly Link[]
     const other = otherSide(side)
     const sources = new Set(moves[other].map(({ from }) => from))
     const same = new Set(moves[other].map(({ from, to }) => `${from} ${to}`))
-    // The moved words that the other side removed too.
+    // The moved words that the other side removed too, and did not put in the same place.
     const contested = findOverlaps(
       changes[side].map(({ removed }, at) =>
         subtract(removed, subtract(removed, changes[other][at]?.removed ?? [])),
       ),
-      changes[side].map(({ added }) => added),
+      changes[side].map(({ added }, at) => subtract(added, changes[other][at]?.added ?? [])),
       weigh,
     )
     const contestedCounts = new Map(
@@ -81,8 +86,9 @@ function findMovedWords(alignment: Alignment, changes: Changes): readonly Link[]
     return moves[side].flatMap((move) => {
       const [from, to, key] = [regions[move.from], regions[move.to], `${move.from} ${move.to}`]
       if (!from || !to) return []
-      if (same.has(key)) return { from, to, isConflict: false }
       const count = contestedCounts.get(key) ?? 0
+      // Both moved the same passage, and one may have reworded it.
+      if (same.has(key) && count < 3) return { from, to, isConflict: false }
       // One side split or joined a line that the other side moved, or inserted a line between its parts.
       const isTorn =
         areAdjacent(from, to) &&
@@ -178,25 +184,37 @@ function findColumnChanges(alignment: Alignment): readonly Link[] {
 const areAdjacent = (a: Region, b: Region): boolean =>
   a.base[1] === b.base[0] || b.base[1] === a.base[0]
 
-/** Finds new units that both sides wrote, at different positions. */
+/** Finds new lines or sentences that both sides wrote, at different positions. */
 function findRepeatedUnits(alignment: Alignment): readonly Link[] {
   const { regions } = alignment
   const existing = new Set(alignment.texts.base.words.map((words) => words.join(' ')))
+  const listSentences = (text = ''): Words =>
+    parseSentences(text).units.map((sentence) => findWords(sentence).join(' '))
   const listNew = (region: Region, side: SideName): Words =>
     alignment
       .unitsIn(region, side)
       .filter(({ texts }) => texts[side] !== texts.base && texts.earlier !== texts.later)
-      .map((unit) => alignment.words(unit, side).join(' '))
-      .filter((text) => text !== '' && !existing.has(text))
+      .filter((unit) => !existing.has(alignment.words(unit, side).join(' ')))
+      .flatMap(({ texts }) => subtract(listSentences(texts[side]), listSentences(texts.base)))
+      .filter((text) => text !== '')
+  const countSentences = (region: Region, name: SideName | 'base'): number =>
+    alignment.unitsIn(region, name).flatMap(({ texts }) => listSentences(texts[name])).length
+  const added = mapBoth((side) => regions.map((region) => listNew(region, side)))
+  const isLonger = mapBoth((side) =>
+    regions.map(
+      (region, at) =>
+        added[side][at]?.length !== 0 &&
+        countSentences(region, side) > countSentences(region, 'base'),
+    ),
+  )
   const { earlier, later } = mapBoth((side) =>
-    regions.map((region) => subtract(listNew(region, side), listNew(region, otherSide(side)))),
+    added[side].map((sentences, at) => subtract(sentences, added[otherSide(side)][at] ?? [])),
   )
   return findOverlaps(earlier, later, (unit) => unit.length).flatMap((overlap) => {
     const [from, to] = [regions[overlap.from], regions[overlap.to]]
     if (!from || !to) return []
     // Two distant lines may well be changed to the same text, such as "Status: done".
-    const isRewording =
-      rangeSize(from.earlier) <= rangeSize(from.base) && rangeSize(to.later) <= rangeSize(to.base)
+    const isRewording = !isLonger.earlier[overlap.from] && !isLonger.later[overlap.to]
     return isRewording && !areAdjacent(from, to) ? [] : { from, to, isConflict: true }
   })
 }

@@ -8,13 +8,21 @@
 
 import {
   matchUnambiguous,
+  listIndexes,
   listSpansBetween,
   longestIncreasingSubsequence,
   type Pair,
   type Budget,
   type Hunk,
 } from './hunks.ts'
-import { countItems, findOverlaps, sharesHalf, type Overlap, type Weigh } from './similarity.ts'
+import {
+  countItems,
+  findOverlaps,
+  measureSimilarity,
+  sharesHalf,
+  type Overlap,
+  type Weigh,
+} from './similarity.ts'
 import type { Units } from './tokens.ts'
 
 /** An edited unit keeps at least this much of its words. */
@@ -32,6 +40,8 @@ export class Matching {
   readonly moved: ReadonlySet<number>
   /** Everything between the units that stayed in place. A hunk without units changes only whitespace. */
   readonly hunks: readonly Hunk[]
+  /** Indexes of units that stay unmatched because their match has a rival. */
+  readonly #doubtful: Readonly<Record<keyof Hunk, ReadonlySet<number>>>
   readonly #base: Units
   readonly #side: Units
   readonly #baseCounts: ReadonlyMap<string, number>
@@ -45,11 +55,26 @@ export class Matching {
     this.#matchUnique()
     this.#matchSimilar(weigh)
     this.#matchRepeated(budget)
-    for (const [from, to] of this.#pairs().filter((pair) => this.#isDisplaced(...pair)))
-      this.#remove(from, to)
+    const doubtful = [
+      ...this.#pairs().filter((pair) => this.#isDisplaced(...pair)),
+      ...this.#findMisattached(),
+    ]
+    for (const [from, to] of doubtful) this.#remove(from, to)
+    this.#doubtful = {
+      base: new Set(doubtful.map(([from]) => from)),
+      side: new Set(doubtful.map(([, to]) => to)),
+    }
     this.moved = findMoved(this.#pairs())
     this.hunks = this.#between(this.#pairs().filter(([from]) => !this.moved.has(from))).filter(
       (hunk) => this.#isChange(hunk),
+    )
+  }
+
+  /** Whether a hunk deletes or inserts a unit that may only have moved, or not have changed at all. */
+  isDoubtful({ base, side }: Hunk): boolean {
+    return (
+      listIndexes(base).some((at) => this.#doubtful.base.has(at)) ||
+      listIndexes(side).some((at) => this.#doubtful.side.has(at))
     )
   }
 
@@ -103,16 +128,43 @@ export class Matching {
    * may be new, although the base was "Fire / Status: open".
    */
   #isDisplaced(from: number, to: number): boolean {
-    const hasRival = ({ words }: Units, at: number, predecessor: number | undefined): boolean =>
-      predecessor !== undefined &&
-      predecessor + 1 !== at &&
-      sharesHalf(words[at], words[predecessor + 1]) &&
-      !sharesHalf(words[at], words[at - 1]) &&
-      !sharesHalf(words[at], words[at + 1])
+    const hasRival = ({ words }: Units, at: number, predecessor: number | undefined): boolean => {
+      if (predecessor === undefined || predecessor + 1 === at) return false
+      const [unit, rival] = [words[at], words[predecessor + 1]]
+      // In a list of similar items, every item would be a rival.
+      const isCommon = [words[at - 1], words[at + 1]].some(
+        (neighbour) =>
+          sharesHalf(unit, neighbour) &&
+          measureSimilarity(unit, neighbour) > 0.6 * measureSimilarity(unit, rival),
+      )
+      return sharesHalf(unit, rival) && !isCommon
+    }
     return (
       hasRival(this.#side, to, this.toSide.get(from - 1)) ||
       hasRival(this.#base, from, this.toBase.get(to - 1))
     )
+  }
+
+  /**
+   * Finds repeated units that were matched by what precedes them, although they open the paragraph of another copy, as
+   * when one of two sections with the same heading has moved.
+   */
+  #findMisattached(): readonly Pair[] {
+    const [base, side] = [this.#base, this.#side]
+    const opensParagraph = ({ gaps }: Units, at: number): boolean =>
+      at === 0 || /\n.*\n/s.test(gaps[at] ?? '')
+    const isRepeated = (from: number): boolean =>
+      (this.#baseCounts.get(base.units[from] ?? '') ?? 0) > 1
+    return this.#pairs().flatMap(([from, to]) => {
+      if (isRepeated(from)) return []
+      const rivals: Pair[] = []
+      for (; !opensParagraph(base, from) && !opensParagraph(side, to); from--, to--) {
+        if (!isRepeated(from - 1) || base.units[from - 1] !== side.units[to - 1]) return []
+        const matched = this.toBase.get(to - 1) ?? from - 1
+        if (matched !== from - 1) rivals.push([matched, to - 1])
+      }
+      return rivals
+    })
   }
 
   #isChange({ base, side }: Hunk): boolean {

@@ -103,9 +103,12 @@ function mergeRegion(alignment: Alignment, region: Region, merge: MergeUnit): Pi
   const units = mapThree((name) => alignment.unitsIn(region, name))
   const changedBy = sideNames.filter((side) => region.hunks.some(({ by }) => by === side))
   const [side = 'later'] = changedBy
+  const listInnerGaps = (name: SideName): string =>
+    alignment.texts[name].gaps.slice(region[name][0] + 1, region[name][1]).join('|')
   const isSame =
     units.earlier.length === units.later.length &&
-    units.earlier.every((unit, at) => isSameUnit(unit, units.later[at]))
+    units.earlier.every((unit, at) => isSameUnit(unit, units.later[at])) &&
+    listInnerGaps('earlier') === listInnerGaps('later')
   if (!isSame) {
     if (units.base.some(isEditedAndDeleted)) return laterWins
     if (changedBy.length === 2) {

@@ -1,7 +1,7 @@
 /** Joins merged lines or sentences with the whitespace that their authors put between them. */
 
 import type { Unit } from './alignment.ts'
-import type { Range } from './hunks.ts'
+import { rangeSize, type Range } from './hunks.ts'
 import { mapThree, mergeTrivially, type Region, type SideName, type Three } from './regions.ts'
 import type { Units } from './tokens.ts'
 
@@ -57,7 +57,12 @@ function findGap(texts: Three<Units>, left: Piece, right: Piece): string | undef
   }
   const written = mergeAt((name) => {
     const at = left.ranges[name]?.[1]
-    return at === right.ranges[name]?.[0] ? at : undefined
+    if (at !== undefined && at === right.ranges[name]?.[0]) return at
+    // If both sides replaced the units beside a gap, they still share its base.
+    const isShared = name === 'base' && left.region !== right.region
+    return isShared && [left, right].every(({ region }) => rangeSize(region.base) > 0)
+      ? left.region.base[1]
+      : undefined
   })
   if (written !== undefined) return written
   // The pieces are new neighbours. A paragraph break after the first or before the second is kept.

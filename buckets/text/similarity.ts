@@ -82,6 +82,11 @@ export function subtract(words: Words, others: Words): Words {
   })
 }
 
+/** The unweighted Dice coefficient, from 0 to 1. */
+export function measureSimilarity(a: Words = [], b: Words = []): number {
+  return (2 * (a.length - subtract(a, b).length)) / Math.max(1, a.length + b.length)
+}
+
 /** Whether at least half of the shorter passage's words are in the other. */
 export function sharesHalf(a: Words = [], b: Words = []): boolean {
   const shared = a.length - subtract(a, b).length

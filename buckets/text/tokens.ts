@@ -27,7 +27,12 @@ const spaces = ' \t\r\n\u3000'
 /** Indentation, the Markdown marks of a heading, quote or list item, and the number of a table row. */
 const marker = /^[ \t>]*(?:#{1,6} +|[-*+] +)?(?:\d{1,9}[.)] +|\| *\d{1,3} *(?=\|))?(?:\[[ xX]\] +)?/
 const word = new RegExp(`[${ideographs}]|\\d+(?:[-.,:/]\\d+){1,8}|[\\d_${letters}]+`, 'gu')
-const token = new RegExp(`[${spaces}]+|[${cjkPunctuation}]|[^${spaces}${cjkPunctuation}]+`, 'g')
+const digits = '0-9\uff10-\uff19'
+/** A full-width comma or colon between digits belongs to the number. */
+const token = new RegExp(
+  `[${spaces}]+|[${cjkPunctuation}]|(?:[^${spaces}${cjkPunctuation}]+|(?<=[${digits}])[，：](?=[${digits}]))+`,
+  'g',
+)
 const blank = new RegExp(`^[${spaces}]*$`)
 const abbreviation = /\b(?:[A-Z]|Mrs?|Ms|Dr|Prof|St|[ap]\.m)\.$/
 const dayAndMonth = /\d\. (?:Jan|Feb|Mär|Apr|Mai|Jun|Jul|Aug|Sep|Okt|Nov|Dez)/
@@ -97,6 +102,9 @@ const number = /^[("'*_$€£¥+-]{0,3}\d/
 const name = new RegExp(`^[(["'“*_]{0,3}[${capitals}]`)
 const unitOfMeasure = new RegExp(`^[\\d${letters}%°€$£µ]`)
 const magnitude = /^(?:hundred|thousand|[mb]illion)\b/
+const tens = /^(?:twenty|thirty|forty|fifty|sixty|seventy|eighty|ninety)$/i
+const weekday = /^(?:[A-Z][a-z]{2,5}(?:day|tag)|Mittwoch),$/
+const rangeMark = /^(?:to|bis|[-–—x×])$/
 const connector = /^(?:of|de[lnr]?|d[aiu]|v[ao]n|[ap]\.?m\.?)$/
 
 /**
@@ -106,10 +114,14 @@ const connector = /^(?:of|de[lnr]?|d[aiu]|v[ao]n|[ap]\.?m\.?)$/
  */
 export function isOneValue(left: string, right: string, isContinued: boolean): boolean {
   if ((isContinued && connector.test(left)) || dayAndMonth.test(`${left} ${right}`)) return true
+  if (tens.test(left) || (weekday.test(left) && (number.test(right) || name.test(right))))
+    return true
+  if (isContinued && rangeMark.test(left)) return number.test(right)
   if (left.endsWith(',')) return number.test(left) && /^\d{4}\b/.test(right)
   if (/[.;:!?]$/.test(left) && !abbreviation.test(left))
     return left.endsWith('.') && name.test(left) && number.test(right)
-  if (number.test(left) || magnitude.test(left)) return unitOfMeasure.test(right)
+  if (number.test(left) || magnitude.test(left))
+    return unitOfMeasure.test(right) || rangeMark.test(right)
   return (
     magnitude.test(right) ||
     (name.test(left) && [name, number, connector].some((kind) => kind.test(right)))

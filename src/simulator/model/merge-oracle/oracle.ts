@@ -140,13 +140,40 @@ export function isAmbiguous({ base, sides }: EditPair): boolean {
       return !theirs || countDifferences(item, theirs) > 0
     }
     const inserted = items.filter((item) => !find(base, item))
+    const listNeighbours = (list: readonly Item[], item: Item): string =>
+      [-1, 1].map((step) => list[position(list, item) + step]?.id).join()
     // Replacing a line with nearly the same one looks like editing or moving it.
     const isReplaced = base.some(
       (old) =>
         old.values.length > 1 &&
         !find(items, old) &&
-        isChangedByOther(old) &&
-        inserted.some((item) => countDifferences(old, item) <= 1),
+        inserted.some(
+          (item) =>
+            countDifferences(old, item) <= 1 && (isChangedByOther(old) || find(other.items, item)),
+        ),
+    )
+    // In the same position, a deletion and an insertion also look like two rewordings, or more that include the other side's.
+    const isReplacedInPlace = base.some((old) => {
+      const theirs = find(other.items, old)
+      if (find(items, old) || !theirs) return false
+      return inserted.some(
+        (item) =>
+          item.template === old.template &&
+          listNeighbours(items, item) === listNeighbours(base, old) &&
+          (isChangedByOther(old)
+            ? theirs.values.every((value, at) => [old.values[at], item.values[at]].includes(value))
+            : other.moved.includes(old.id) && countDifferences(old, item) <= 2),
+      )
+    })
+    // Two insertions of the same text at one position look like a common one.
+    const isCoincidence = inserted.some((item) =>
+      other.items.some(
+        (theirs) =>
+          !find(items, theirs) &&
+          !find(base, theirs) &&
+          countDifferences(item, theirs) === 0 &&
+          listNeighbours(items, item) === listNeighbours(other.items, theirs),
+      ),
     )
     // Nothing shows which of two identical neighbours was inserted, deleted or moved.
     const hasTwins = [base, items].some((list) =>
@@ -160,9 +187,7 @@ export function isAmbiguous({ base, sides }: EditPair): boolean {
     )
     // A common insertion that ends up with two wordings between different neighbours looks like two insertions.
     const hasDiverged = inserted.some((item) => {
-      const [ours, theirs] = [items, other.items].map((list) =>
-        [-1, 1].map((step) => list[position(list, item) + step]?.id).join(),
-      )
+      const [ours, theirs] = [items, other.items].map((list) => listNeighbours(list, item))
       return find(other.items, item) && isChangedByOther(item) && ours !== theirs
     })
     // If a line is edited and another line takes on its former text, the other line looks like the original.
@@ -179,6 +204,13 @@ export function isAmbiguous({ base, sides }: EditPair): boolean {
         items.some(isCopy)
       )
     })
-    return isImitated || isReplaced || hasTwins || hasDiverged
+    return [
+      isImitated,
+      isReplaced,
+      isReplacedInPlace,
+      isCoincidence,
+      hasTwins,
+      hasDiverged,
+    ].includes(true)
   })
 }

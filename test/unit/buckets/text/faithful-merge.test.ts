@@ -128,6 +128,35 @@ describe.each([
       '- fix the gate\n- sweep',
       '- fix the kettle\n- fix the gate\n- sweep',
     ],
+    ['a weekday and its date', 'On Friday, 2 May.', 'On Sunday, 2 May.', 'On Friday, 9 May.'],
+    ['a range', 'Wait 5 to 9 days.', 'Wait 8 to 9 days.', 'Wait 5 to 6 days.'],
+    ['a number in words', 'We sold forty two.', 'We sold sixty two.', 'We sold forty nine.'],
+    ['a time with a full-width colon', '九号8：15出发。', '九号9：15出发。', '九号8：40出发。'],
+    [
+      'a number with a full-width comma',
+      '共３，４００人。',
+      '共６，４００人。',
+      '共３，９００人。',
+    ],
+    [
+      'a ticked item and a similar one elsewhere in its place',
+      '- [ ] book the early ferry home\n- [ ] sweep\n- [ ] cook',
+      '- [x] book the early ferry home\n- [ ] sweep\n- [ ] cook',
+      '- [ ] sweep\n- [ ] cook\n- [ ] book the late ferry home',
+    ],
+    [
+      'one of two equal headings, and a move of its section',
+      '# Log\nrain all day\n\n# Log\nsun at last\n\nThe end.',
+      '# Storm\nrain all day\n\n# Log\nsun at last\n\nThe end.',
+      '# Log\nsun at last\n\nThe end.\n\n# Log\nrain all day',
+    ],
+    ['one sentence added to two paragraphs', ...essays('a/b/c', 'a n/b/c', 'a/b/c n')],
+    [
+      'a split before a line, and its replacement',
+      'We left.\nIt rained.',
+      'We left.\n\nIt rained.',
+      'We left.\nBuy tickets early!',
+    ],
     ['a decimal', 'Take 1.5 mg daily.', 'Take 2.5 mg daily.', 'Take 1.75 mg daily.'],
     ['a quantity and its unit', 'Take 5 mg daily.', 'Take 500 mg daily.', 'Take 5 g daily.'],
     ['a date', 'We meet on 2026-03-28.', 'We meet on 2026-02-28.', 'We meet on 2026-03-31.'],
@@ -228,9 +257,13 @@ test('two moves of a paragraph are one conflict, so that resolving it cannot dro
 })
 
 describe('generated edits', () => {
-  const pairs = Array.from({ length: 400 }, (_, seed) => generatePair(seed)).filter(
-    (pair) => !isAmbiguous(pair),
-  )
+  /** Pairs that exercise rare rules: repeated headings, and unchanged lines with a doubtful match. */
+  const rareSeeds = [
+    102_863, 105_244, 111_094, 115_342, 133_224, 136_198, 144_387, 303_174, 305_132, 307_844,
+  ]
+  const pairs = [...Array(400).keys(), ...rareSeeds]
+    .map((seed) => generatePair(seed))
+    .filter((pair) => !isAmbiguous(pair))
 
   test('never merge wrongly, and mostly without a conflict', () => {
     const verdicts = pairs.map((pair) => {
