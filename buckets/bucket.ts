@@ -52,11 +52,6 @@ export interface Bucket<T> extends BucketType {
   parse(bytes: Uint8Array): Parsed<T>
   encode(value: T): Uint8Array
   merge(a: T, b: T): T
-  /**
-   * What a tombstone sibling means (only `erase` writes one). With `deletion`, the object was deleted but concurrent
-   * siblings are kept. With `nothing`, the tombstone is ignored and the object is rebuilt.
-   */
-  readonly tombstone: 'deletion' | 'nothing'
   indexes(value: T): readonly BucketIndex[]
   /** Set if reads should try to complete partial values (`partial.ts`). */
   clearPartial?(value: T): T

@@ -174,6 +174,5 @@ export const authors: Bucket<AuthorValue> = {
   ...authorType,
   ...jsonCodec('author', authorSchema),
   merge: mergeAuthors,
-  tombstone: 'deletion',
   indexes: () => [],
 }

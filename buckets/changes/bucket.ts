@@ -99,7 +99,6 @@ export const feedHeads: Bucket<FeedHead> = {
       auditedMs: Math.max(a.auditedMs, b.auditedMs),
       importedMs: Math.max(a.importedMs, b.importedMs),
     }),
-  tombstone: 'nothing',
   indexes: () => [],
 }
 
@@ -114,7 +113,6 @@ export const feedRecords: Bucket<FeedRecord> = {
       sequence: Math.max(a.sequence, b.sequence),
       state: later(a.state, b.state),
     }),
-  tombstone: 'nothing',
   indexes: ({ feed, source, sequence, state }) =>
     [
       feedTerm(feed, isPostSource(source) ? 'posts' : 'comments', state.sourceClock, source),

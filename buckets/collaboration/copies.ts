@@ -161,7 +161,6 @@ export const copies: Bucket<CopyValue> = {
   ...siteType,
   ...jsonCodec('working copy', copySchema),
   merge: mergeCopies,
-  tombstone: 'deletion',
   indexes: ({ writers, atMs, postId }) =>
     writers.map((account) => ({
       field: copyWriterField,
@@ -173,6 +172,5 @@ export const snapshots: Bucket<SnapshotValue> = {
   ...siteType,
   ...jsonCodec('snapshot', snapshotSchema),
   merge: largerJson,
-  tombstone: 'deletion',
   indexes: () => [],
 }

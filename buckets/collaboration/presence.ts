@@ -64,6 +64,5 @@ export const presence: Bucket<PresenceValue> = {
   ...siteType,
   ...jsonCodec('open windows', schema),
   merge: mergePresence,
-  tombstone: 'deletion',
   indexes: () => [],
 }

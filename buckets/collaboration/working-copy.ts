@@ -119,6 +119,5 @@ export const workingCopyBucket: Bucket<WorkingCopyValue> = {
   ...siteType,
   ...jsonCodec('working copy', schema),
   merge: mergeWorkingCopies,
-  tombstone: 'deletion',
   indexes: () => [],
 }

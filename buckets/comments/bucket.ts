@@ -153,7 +153,6 @@ export const comments: Bucket<CommentValue> = {
   ...jsonCodec('comment', commentSchema.transform(withoutErased)),
   encode: (value) => canonicalBytes(withoutErased(value)),
   merge: mergeComments,
-  tombstone: 'deletion',
   indexes: (value) => [
     { field: 'changed_int', value: String(commentClock(value)) },
     { field: 'id_bin', value: value.id },

@@ -306,7 +306,6 @@ export const drafts: Bucket<DraftValue> = {
   ),
   encode: (value) => canonicalBytes(trimmedDraft(value)),
   merge: mergeDrafts,
-  tombstone: 'deletion',
   indexes: (value) => {
     const [newest] = activeAutosaves(value)
     if (newest === undefined) return []

@@ -90,7 +90,6 @@ export const erasures: Bucket<ErasureValue> = {
   ...siteType,
   ...jsonCodec('erasure', erasureSchema),
   merge: mergeErasures,
-  tombstone: 'nothing',
   indexes: (value) => (isVerified(value) ? [] : [unverifiedIndex]),
 }
 
@@ -112,7 +111,6 @@ export const recentErasures: Bucket<RecentErasuresValue> = {
   ),
   merge: (a, b) =>
     withUnknown(a, b, { schema: 1, ids: sortedUnique([...a.ids, ...b.ids]).slice(-recentMax) }),
-  tombstone: 'nothing',
   indexes: () => [],
 }
 

@@ -75,7 +75,6 @@ export const importSteps: Bucket<ImportLogValue> = {
   ...siteType,
   ...jsonCodec('import log', schema),
   merge: largerJson,
-  tombstone: 'deletion',
   indexes: () => [],
 }
 

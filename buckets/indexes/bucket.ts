@@ -141,7 +141,6 @@ export const postListings: Bucket<Listing<PostRow>> = {
   ...listingCodec('post listing', postRowSchema),
   merge: mergeListings,
   clearPartial,
-  tombstone: 'nothing',
   indexes: () => [],
 }
 
@@ -151,6 +150,5 @@ export const catalogs: Bucket<Listing<CatalogRow>> = {
   ...listingCodec('catalog', catalogRowSchema),
   merge: mergeListings,
   clearPartial,
-  tombstone: 'nothing',
   indexes: () => [],
 }

@@ -141,7 +141,6 @@ export const media: Bucket<MediaValue> = {
   ...mediaType,
   ...jsonCodec('media', mediaSchema),
   merge: mergeMedia,
-  tombstone: 'deletion',
   indexes: (value) => [{ field: libraryField, value: libraryTerm(value) }],
 }
 
@@ -183,6 +182,5 @@ export const shortNames: Bucket<ShortNameValue> = {
   ...jsonCodec('short name', shortNameSchema),
   merge: (a, b) =>
     withUnknown(a, b, { schema: 1, hashes: sortedUnique([...a.hashes, ...b.hashes]) }),
-  tombstone: 'deletion',
   indexes: () => [],
 }

@@ -257,7 +257,6 @@ export const posts: Bucket<PostValue> = {
   encode: (value) => canonicalBytes(trimPost(value)),
   merge: mergePosts,
   clearPartial,
-  tombstone: 'deletion',
   indexes: (value) => [
     { field: 'changed_int', value: String(postClock(value)) },
     ...adminListTerms(value).map((term) => ({ field: adminListField, value: term })),

@@ -238,7 +238,6 @@ export const revisions: Bucket<Revision> = {
   ...revisionType,
   ...jsonCodec('revision', revisionSchema),
   merge: joinRevisions,
-  tombstone: 'nothing',
   indexes: () => [],
 }
 

@@ -86,6 +86,5 @@ export const quarantine: Bucket<QuarantineValue> = {
   ...quarantineType,
   ...quarantineCodec,
   merge: mergeQuarantine,
-  tombstone: 'nothing',
   indexes: () => [],
 }

@@ -183,7 +183,6 @@ export const sites: Bucket<SiteValue> = {
   ...siteType,
   ...jsonCodec('site', siteSchema),
   merge: mergeSites,
-  tombstone: 'nothing',
   indexes: () => [],
 }
 
@@ -247,6 +246,5 @@ export const otherSites: Bucket<OtherSitesValue> = {
   ...siteType,
   ...jsonCodec('other sites', otherSitesSchema),
   merge: mergeOtherSites,
-  tombstone: 'nothing',
   indexes: () => [],
 }

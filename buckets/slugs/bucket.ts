@@ -100,6 +100,5 @@ export const slugs: Bucket<SlugValue> = {
   ...jsonCodec('slug', slugSchema),
   merge: mergeSlugs,
   clearPartial,
-  tombstone: 'nothing',
   indexes: () => [],
 }

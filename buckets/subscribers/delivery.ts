@@ -41,6 +41,5 @@ export const deliveries: Bucket<DeliveryValue> = {
       attempted: Math.max(a.attempted, b.attempted),
       sent: Math.max(a.sent, b.sent),
     }),
-  tombstone: 'deletion',
   indexes: () => [],
 }

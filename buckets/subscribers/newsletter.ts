@@ -132,6 +132,5 @@ export const newsletters: Bucket<NewsletterValue> = {
   ...siteType,
   ...jsonCodec('newsletter', schema),
   merge: mergeNewsletters,
-  tombstone: 'nothing',
   indexes: () => [],
 }

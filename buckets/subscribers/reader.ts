@@ -95,7 +95,6 @@ export const readers: Bucket<ReaderValue> = {
   ...siteType,
   ...jsonCodec('reader', schema),
   merge: mergeReaders,
-  tombstone: 'deletion',
   indexes: () => [],
 }
 

@@ -231,7 +231,6 @@ export const subscribers: Bucket<SubscriberValue> = {
   ...siteType,
   ...jsonCodec('subscriber', schema),
   merge: mergeSubscribers,
-  tombstone: 'deletion',
   indexes: indexTerms,
 }
 

@@ -42,7 +42,6 @@ export const threads: Bucket<Listing<ThreadRow>> = {
   ...codec,
   merge: mergeListings,
   clearPartial,
-  tombstone: 'nothing',
   // Index jobs need not read empty threads.
   indexes: (value) =>
     value.kind === 'directory' && value.entries.length + value.segments.length > 0

@@ -162,7 +162,6 @@ export const tokens: Bucket<TokenValue> = {
   ...tokenType,
   ...jsonCodec('token', tokenSchema),
   merge: mergeTokens,
-  tombstone: 'deletion',
   indexes: (value) => [{ field: kindField, value: kindTerm(value) }, ...sessionIndex(value)],
 }
 

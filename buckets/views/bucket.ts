@@ -62,7 +62,6 @@ export const viewDays: Bucket<DayValue> = {
   ...siteType,
   ...jsonCodec('views', daySchema),
   merge: mergeDays,
-  tombstone: 'nothing',
   indexes: () => [],
 }
 

@@ -139,7 +139,6 @@ export const webhookRegistry: Bucket<WebhookRegistry> = {
     const webhooks = all.filter(({ id }) => !deletedIds.has(id))
     return withUnknown(a, b, { schema: 1, webhooks, deleted })
   },
-  tombstone: 'nothing',
   indexes: () => [],
 }
 
@@ -147,7 +146,6 @@ export const webhookOutboxes: Bucket<Outbox> = {
   ...siteType,
   ...jsonCodec('webhook outbox', outboxSchema),
   merge: (a, b) => later(a, b),
-  tombstone: 'deletion',
   indexes: () => [],
 }
 
@@ -155,6 +153,5 @@ export const webhookTests: Bucket<DeliveryLog> = {
   ...siteType,
   ...jsonCodec<DeliveryLog>('webhook tests', logSchema),
   merge: (a, b) => later(a, b),
-  tombstone: 'deletion',
   indexes: () => [],
 }

@@ -50,7 +50,6 @@ export const sentMentions: Bucket<SentMentionsValue> = {
   ...siteType,
   ...jsonCodec('sent mentions', schema),
   merge: (a, b) => later(a, b),
-  tombstone: 'deletion',
   indexes: ({ dueMs }) =>
     dueMs === undefined ? [] : [{ field: mentionsDueField, value: String(dueMs) }],
 }
