@@ -100,8 +100,8 @@ const folders = {
   'src/store/site': ['blog', 'objects'],
   'src/store/posts': ['blog', 'objects', 'listings'],
   'src/store/queries': ['blog', 'objects', 'listings', 'posts'],
-  'src/store/collaboration': ['blog', 'objects', 'posts'],
-  'src/store/working-copies': ['blog', 'objects', 'posts', 'collaboration'],
+  'src/store/presence': ['blog', 'objects', 'posts'],
+  'src/store/working-copies': ['blog', 'objects', 'posts', 'presence'],
   'src/store/subscribers': ['blog', 'objects', 'posts'],
   'src/store/comments': ['blog', 'objects', 'listings', 'posts'],
   'src/store/erasing': ['blog', 'objects', 'media', 'listings', 'accounts', 'posts', 'comments'],
@@ -117,6 +117,16 @@ const folders = {
     'posts',
     'comments',
     'backups',
+  ],
+  // Support for the data of earlier releases. No other folder may import it: `open-blog.ts` connects it.
+  'src/store/legacy': [
+    'blog',
+    'objects',
+    'listings',
+    'posts',
+    'presence',
+    'backups',
+    'maintenance',
   ],
 
   'src/search/text': [],

@@ -16,9 +16,9 @@ export interface OpenWindow {
   readonly account: string
   readonly count: number
   readonly atMs: number
-  /** The id of the working copy it shows (`working-copy.ts`), or empty if it is not collaborating. */
+  /** The id of the legacy shared document that it shows, or empty. */
   readonly text: string
-  /** A Yjs relative position in that working copy, in base64. May be empty. */
+  /** A Yjs relative position in the document that it shows, in base64. May be empty. */
   readonly caret: string
   readonly isClosed: boolean
 }
@@ -46,9 +46,10 @@ const schema: z.ZodType<PresenceValue> = z.looseObject({
   ),
 })
 
-/** The key prefix of a post's presence record and working copies. */
+/** The key prefix of a post's presence record, working copy and legacy shared documents. */
 export const collaborationPrefix = (postId: string): string => `together/${postId}`
 export const presenceKey = (postId: string): string => `${collaborationPrefix(postId)}/windows`
+export const isPresenceKey = (key: string): boolean => key.endsWith('/windows')
 
 export function mergePresence(a: PresenceValue, b: PresenceValue): PresenceValue {
   const windows = { ...a.windows }

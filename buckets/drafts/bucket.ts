@@ -51,7 +51,7 @@ export interface DraftVersion {
   readonly isSettled?: true
   /** An archived autosave, shown only in its author's list of earlier autosaves. */
   readonly isAside?: true
-  /** The working copy snapshot that the body is based on (see `CollaborationInfo`). */
+  /** The editor snapshot that the body is based on (see `CollaborationInfo`). */
   readonly mark?: string
 }
 

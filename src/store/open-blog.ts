@@ -21,7 +21,6 @@ import { openBackups } from './backups/backups.ts'
 import { openChangeLog } from './changes/change-log.ts'
 import { openComments } from './comments/comments.ts'
 import { PostDeriver } from './posts/deriver.ts'
-import { ContentBackfill } from './queries/content-backfill.ts'
 import { openPostQueries } from './queries/post-queries.ts'
 import { openAdminPostList } from './posts/admin-post-list.ts'
 import { openDrafts } from './posts/drafts.ts'
@@ -55,7 +54,9 @@ import { openNewsletter } from './subscribers/newsletter.ts'
 import { openSubscribers } from './subscribers/subscribers.ts'
 import { openTokens } from './accounts/tokens.ts'
 import { sharedRing, openRing, type OpenedRing } from './ring/ring-monitor.ts'
-import { openCollaboration } from './collaboration/collaboration.ts'
+import { openCollaboration } from './legacy/collaboration.ts'
+import { ContentBackfill } from './legacy/content-backfill.ts'
+import { backfillIndexes } from './legacy/index-backfill.ts'
 import { openWorkingCopies } from './working-copies/working-copies.ts'
 import { openChangeFeed } from './maintenance/change-feed.ts'
 import { openMaintenance } from './maintenance/maintenance.ts'
@@ -211,6 +212,8 @@ export function assembleBlog(options: BlogOptions): Blog {
       derived,
       centres,
       settle,
+      backfill: (rederiver, pace, shouldStop) =>
+        backfillIndexes({ ...core, ...lists, source, rederiver }, pace, shouldStop),
       eraseAgain: (pace) => erasures.reapply(pace),
       reconcileSubscribers: (pace) => subscribers.reconcile(pace),
     })
@@ -263,7 +266,7 @@ export function assembleBlog(options: BlogOptions): Blog {
     source,
     history,
     slugs,
-    backfill,
+    waitForContentIndex: () => backfill.waitUntilUsable(),
     tagSources: { tags: () => pages.tags(), redirects: settings.cachedTagRedirects },
   })
   const newsletter = openNewsletter({

@@ -7,13 +7,13 @@ import {
   getBodyText,
   fromBase64,
   newDoc,
-} from '../../../buckets/collaboration/working-copy.ts'
+} from '../../../buckets/legacy/shared-document.ts'
 import type {
   Blog,
   EditorSyncResult,
   PostView,
-  WorkingCopyUpdate,
-  WorkingCopyRequest,
+  SharedDocumentUpdate,
+  SharedDocumentRequest,
   EditorSyncRequest,
 } from '../../store/blog/blog.ts'
 
@@ -46,7 +46,7 @@ export class SharedWindow {
     return meeting
   }
 
-  report(): EditorSyncRequest & { readonly shared: WorkingCopyRequest } {
+  report(): EditorSyncRequest & { readonly shared: SharedDocumentRequest } {
     const since = Y.encodeStateVector(this.#stored.sv)
     const isInStep = this.#sent && Y.snapshotContainsUpdate(this.#stored, this.#sent)
     const keys = this.#typed.splice(0)
@@ -69,7 +69,7 @@ export class SharedWindow {
     }
   }
 
-  take(news: WorkingCopyUpdate | undefined): void {
+  take(news: SharedDocumentUpdate | undefined): void {
     const { change, stamp = '', basis } = news ?? {}
     if (change !== undefined) {
       Y.applyUpdate(this.doc, fromBase64(change.update))

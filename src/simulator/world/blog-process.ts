@@ -3,8 +3,8 @@
 // The server imports these lazily. Loading a module is real I/O, so it has to happen before the run.
 import '../../http/apps/micropub/micropub.ts'
 import '../../mail/mentions/send-webmention.ts'
-import '../../store/collaboration/erase-writers.ts'
-import '../../store/collaboration/working-copy.ts'
+import '../../store/legacy/erase-writers.ts'
+import '../../store/legacy/shared-document.ts'
 import '../../store/working-copies/replica.ts'
 
 import { openMentions } from '../../server/site-workers.ts'

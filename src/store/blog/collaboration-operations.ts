@@ -1,4 +1,4 @@
-/** `Blog` operations for collaborative editing. All Yjs data is base64-encoded. */
+/** `Blog` operations on the shared documents of earlier releases (`../legacy/README.md`). All Yjs data is base64-encoded. */
 
 import type { PostView } from './post-view.ts'
 
@@ -12,12 +12,12 @@ export interface EditorSyncRequest {
   readonly isClosed: boolean
   /** The revisions that its form is based on. */
   readonly was: readonly string[]
-  /** Absent if the window has not joined a working copy. */
-  readonly shared?: WorkingCopyRequest | undefined
+  /** Absent if the window has not joined a shared document. */
+  readonly shared?: SharedDocumentRequest | undefined
 }
 
-export interface WorkingCopyRequest {
-  /** The working copy's id, which is its initial revision. */
+export interface SharedDocumentRequest {
+  /** The shared document's id, which is its initial revision. */
   readonly text: string
   /** The window's state vector. */
   readonly has: string
@@ -33,16 +33,16 @@ export interface WorkingCopyRequest {
   readonly joining?: { readonly body: string; readonly mark: string } | undefined
 }
 
-export interface WorkingCopyUpdate {
+export interface SharedDocumentUpdate {
   readonly stamp: string
-  /** The working copy has reached its size limit, so the windows continue independently. */
+  /** The shared document has reached its size limit, so the windows continue independently. */
   readonly isFull: boolean
-  /** The working copy has no unsaved changes. */
+  /** The shared document has no unsaved changes. */
   readonly isSaved: boolean
   /** The missing updates and a snapshot of the stored state. Omitted if the window already has this stamp. */
   readonly change?: { readonly update: string; readonly snapshot: string }
   /**
-   * The last saved post. If `isIncluded` is false, it could not be merged in, and replaces the working copy, which has
+   * The last saved post. If `isIncluded` is false, it could not be merged in, and replaces the shared document, which has
    * no unsaved changes.
    */
   readonly basis?: { readonly post: PostView; readonly isIncluded: boolean }
@@ -62,21 +62,21 @@ export interface EditorSyncResult {
     readonly text: string
     readonly caret: string
   }[]
-  /** The working copy to join. Absent if only one account is editing or there is no initial revision. */
+  /** The shared document to join. Absent if only one account is editing or there is no initial revision. */
   readonly offer: string | undefined
-  readonly shared: WorkingCopyUpdate | undefined
+  readonly shared: SharedDocumentUpdate | undefined
 }
 
-export interface WorkingCopySave {
+export interface SharedDocumentSave {
   /** Accounts that contributed since the previous save. */
   readonly writers: readonly string[]
-  /** Open conflicts between earlier saves of this working copy, which already contains both sides. */
+  /** Open conflicts between earlier saves of this shared document, which already contains both sides. */
   readonly resolves: readonly string[]
 }
 
 export interface Collaboration {
   /**
-   * Handles a window's sync request. Any working copy state in the response has already been stored.
+   * Handles a window's sync request. Any shared document state in the response has already been stored.
    *
    * @param authorize - throws unless the account may edit the post. Called before any write.
    * @returns undefined if the post does not exist.
@@ -87,13 +87,13 @@ export interface Collaboration {
     authorize: (post: PostView) => void,
   ): Promise<EditorSyncResult | undefined>
   /**
-   * Returns the metadata for saving a working copy based on `baseRevisions`.
+   * Returns the metadata for saving a shared document based on `baseRevisions`.
    *
-   * @param snapshotRef - `<working copy>.<snapshot>`, the state that the form's body equals or is based on.
+   * @param snapshotRef - `<shared document>.<snapshot>`, the state that the form's body equals or is based on.
    */
   prepareSave(
     postId: string,
     snapshotRef: string,
     baseRevisions: readonly string[],
-  ): Promise<WorkingCopySave>
+  ): Promise<SharedDocumentSave>
 }

@@ -32,7 +32,7 @@ import { openBackgroundJobs } from './background-jobs.ts'
 import { createIndexRun } from './expectations.ts'
 import type { IndexJobsOptions } from './index-compare.ts'
 import { NightlyIndexScheduler } from './index-scheduler.ts'
-import { openRederiver } from './rederiver.ts'
+import { openRederiver, type Rederiver } from './rederiver.ts'
 import { RowJobs } from './row-jobs.ts'
 import { openSweeper } from './sweeper.ts'
 import { rebuildIndexes } from './index-rebuild.ts'
@@ -49,6 +49,8 @@ export interface MaintenanceOptions extends StoreCore, Lists {
   readonly settle: () => Promise<void>
   /** Erases data that an old disk has reintroduced. @returns the number of objects written. */
   readonly eraseAgain: (pace: Pace) => Promise<number>
+  /** Adds the index entries that earlier releases did not write. */
+  readonly backfill: (rederiver: Rederiver, pace: Pace, shouldStop: () => boolean) => Promise<void>
   readonly reconcileSubscribers: (pace: Pace) => Promise<void>
 }
 
@@ -84,6 +86,7 @@ export function openMaintenance(options: MaintenanceOptions): Maintenance {
   const sweeper = openSweeper({
     ...options,
     rederiver,
+    backfill: (pace, shouldStop) => options.backfill(rederiver, pace, shouldStop),
     jobs,
     watermark: new Watermark(objects, centres.localKey('sweep/mark')),
     lateSinceMs: () => centres.lateSinceMs(),

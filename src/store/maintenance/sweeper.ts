@@ -14,7 +14,6 @@
  * changes more than an hour old.
  */
 
-import { authorKeys } from '../../../buckets/names.ts'
 import type { LRUCache } from 'lru-cache'
 
 import {
@@ -24,17 +23,14 @@ import {
   type StoppablePace,
 } from '../../kernel/background-pace.ts'
 import { limits } from '../../kernel/limits.ts'
-import { logStoreError, ignoreStoreError, ignoreUnsettled } from '../../kernel/errors.ts'
+import { logStoreError } from '../../kernel/errors.ts'
 import type { IndexJobs, Sweeper } from '../blog/blog.ts'
-import type { CatalogCounts } from '../listings/catalog-counts.ts'
-import { toBatches, mapConcurrent, jittered, recurring, sleep } from '../../kernel/async.ts'
+import { jittered, recurring } from '../../kernel/async.ts'
 import { Watermark } from '../objects/watermark.ts'
-import { fullyDerivedKey, listingBackfillKey } from '../backups/import-runs.ts'
+import { fullyDerivedKey } from '../backups/import-runs.ts'
 import type { SourceType, Rederiver } from './rederiver.ts'
-import { pageChanges, pageKeys } from '../../riak/index-pages.ts'
+import { pageChanges } from '../../riak/index-pages.ts'
 import type { StoreCore } from '../objects/core.ts'
-import type { PostSource } from '../posts/post-source.ts'
-import { unindexedSources } from './unindexed.ts'
 
 /** Every `…EveryMs` a sweep checks again the objects that changed in the last `…WindowMs`. */
 const sweepEveryMs = 60_000
@@ -42,12 +38,14 @@ export const sweepWindowMs = 3_600_000
 const deepSweepEveryMs = 3_600_000
 const deepSweepWindowMs = 86_400_000
 
-export interface SweeperOptions extends BackfillOptions {
+export interface SweeperOptions extends StoreCore {
+  readonly rederiver: Rederiver
+  /** Runs once, before the first sweep. */
+  readonly backfill: (pace: Pace, shouldStop: () => boolean) => Promise<void>
   /** `<type>/<key>` → the `changed_int` that this server has derived. */
   readonly derived: LRUCache<string, number>
   /** Names of damaged listings: rebuilt after the sweep. */
   readonly lost: readonly Set<string>[]
-  readonly counts: CatalogCounts
   readonly jobs: IndexJobs
   /** Everything that changed before this stored time has been derived. */
   readonly watermark: Watermark
@@ -93,7 +91,7 @@ export function openSweeper(options: SweeperOptions): Sweeper {
     const startMs = clock.nowMs()
     if (!isIndexed) {
       background = proportionalPace(clock)
-      await backfillIndexes(options, run, background.pace)
+      await options.backfill(background.pace, run.shouldStop)
       isIndexed = !isStopping
     }
     watermarkMs ??= sanitiseWatermark(await watermark.read(), startMs)
@@ -190,79 +188,7 @@ async function sweep(
   return { seen, healed, failed, newestMs }
 }
 
-/** Backfills index entries at startup. Without them, older posts are missing from the admin post list. */
-async function backfillIndexes(
-  options: SweeperOptions,
-  { shouldStop }: SweepRun,
-  pace: Pace,
-): Promise<void> {
-  const { rederiver, counts } = options
-  await backfillListings(options, shouldStop)
-  for (const type of sources) {
-    const unindexed = await unindexedSources(options, type, pace)
-    for (const page of toBatches(unindexed, limits.sweepPageKeys)) {
-      if (shouldStop()) return
-      await rederiver.run(type, page, shouldStop)
-    }
-  }
-  // A blog without tags has no tag catalog, but that cannot be confirmed while nodes are down.
-  const counted = await counts.findLegacyCounts().catch(ignoreUnsettled)
-  for (const batch of toBatches(counted ?? [], limits.sweepBatch)) {
-    if (shouldStop()) return
-    await mapConcurrent(batch, limits.storeConcurrency, (name) => counts.recount(name))
-  }
-}
-
 /** A watermark in the future comes from a wrong clock, so sweep the last day instead. */
 function sanitiseWatermark(watermarkMs: number, nowMs: number): number {
   return watermarkMs > nowMs + limits.sweepOverlapMs ? nowMs - deepSweepWindowMs : watermarkMs
-}
-
-// A one-time migration. Posts written by older versions are missing from author and relation listings. Every post is
-// read, and those that lack a listing are rederived.
-
-export interface BackfillOptions extends StoreCore {
-  readonly source: PostSource
-  readonly rederiver: Rederiver
-}
-
-async function backfillListings(
-  options: BackfillOptions,
-  shouldStop: () => boolean,
-): Promise<void> {
-  const { objects, riak, site, clock, source, rederiver } = options
-  const mark = new Watermark(objects, listingBackfillKey)
-  if ((await mark.read()) > 0) return
-  let isComplete = true
-  const isDue = async (id: string): Promise<boolean> => {
-    try {
-      const read = await source.read(id, 'page')
-      if (read?.merged === undefined) return false
-      // A post keeps its membership of a combined author page even if an older version removed the entry.
-      return (
-        !source.isComplete(read.merged) || authorKeys(read.merged.view.fields.author).length > 1
-      )
-    } catch (error) {
-      ignoreStoreError(error)
-      isComplete = false
-      return false
-    }
-  }
-  for await (const page of pageKeys(riak, { type: 'posts', bucket: site })) {
-    for (const keys of toBatches(page, limits.sweepBatch)) {
-      if (shouldStop()) return
-      const startedMs = clock.monotonicMs()
-      const due = await mapConcurrent(keys, limits.storeConcurrency, isDue)
-      const done = await rederiver.run(
-        'posts',
-        keys.filter((_, at) => due[at]),
-      )
-      isComplete &&= done.every(({ isWritten }) => isWritten !== undefined)
-      // Limit the duty cycle to 50%, as sweeps do.
-      const pauseMs = Math.min(clock.monotonicMs() - startedMs, limits.sweepPauseMsMax)
-      if (pauseMs >= 1) await sleep(clock, pauseMs)
-    }
-  }
-  // After any failure, the migration runs again at the next startup.
-  if (isComplete) await mark.raise(clock.nowMs())
 }

@@ -6,7 +6,6 @@ import { unsettled } from '../objects/cluster-state.ts'
 import { unknownCursor } from '../objects/keys.ts'
 import { findOwner } from '../posts/post-reads.ts'
 import type { Slugs } from '../posts/slugs.ts'
-import type { ContentBackfill } from './content-backfill.ts'
 import { matchesPost, selectView } from './post-filter.ts'
 import { scanContentIndex, scanListing, scanStatusIndex, type QueryContext } from './scans.ts'
 import { readStablePage } from './stable-paging.ts'
@@ -14,7 +13,8 @@ import { resolveTagFilter, type TagSources } from './tag-filter.ts'
 
 interface PostQueryOptions extends Omit<QueryContext, 'query' | 'tuning'> {
   readonly slugs: Slugs
-  readonly backfill: ContentBackfill
+  /** @returns whether the content index is complete. @throws OperationError `BLOG_UNSETTLED` until it is usable. */
+  readonly waitForContentIndex: () => Promise<boolean>
   readonly tagSources: TagSources
 }
 
@@ -29,7 +29,7 @@ export function openPostQueries(options: PostQueryOptions): PostQueries {
       if (status !== undefined) return readStablePage(context, scanStatusIndex(context, status))
       const ofKind = { ...context, query: { ...query, kind } }
       if (kind === 'post' && type === undefined) return readStablePage(ofKind, scanListing(ofKind))
-      const isComplete = await options.backfill.waitUntilUsable()
+      const isComplete = await options.waitForContentIndex()
       const page = await readStablePage(ofKind, scanContentIndex(ofKind))
       return isComplete ? page : { ...page, isIncomplete: true }
     },

@@ -13,7 +13,7 @@ import {
 import { ErasedPostError, ignoreStoreError } from '../../kernel/errors.ts'
 import { createLruCache } from '../../kernel/promise-cache.ts'
 import type { WorkingCopies } from '../blog/blog.ts'
-import { openRooms, type RoomOptions } from '../collaboration/rooms.ts'
+import { openRooms, type RoomOptions } from '../presence/rooms.ts'
 import { paginateByIndex } from '../objects/index-pagination.ts'
 import { keysUnder, removeObjects } from '../objects/remove.ts'
 import { isErased, type MergedPost } from '../posts/post-source.ts'
@@ -178,6 +178,7 @@ export function openWorkingCopies(options: Options): InternalWorkingCopies {
     async eraseWriters(isErasedAccount) {
       const isAffected = (name: string): boolean => name !== '' && isErasedAccount(name)
       const keys = await keysUnder(options, copies.type, 'together')
+      await rooms.eraseAccounts(keys, isErasedAccount)
       for (const key of keys.filter(isCopyKey)) {
         const value = (await objects.read(copies, key, 'edit'))?.value
         if (value === undefined) continue

@@ -162,6 +162,7 @@ describe('bucket types', () => {
       'collaboration',
       'erasures',
       'imports',
+      'legacy',
       'subscribers',
       'views',
       'webhooks',

@@ -8,11 +8,11 @@ import {
   getBodyText,
   fromBase64,
   isPlainTextUpdate,
-  mergeWorkingCopies,
+  mergeSharedDocuments,
   createSeedDoc,
-  workingCopyBucket,
-  type WorkingCopyValue,
-} from '../../../buckets/collaboration/working-copy.ts'
+  sharedDocuments,
+  type SharedDocumentValue,
+} from '../../../buckets/legacy/shared-document.ts'
 import { wordPatches } from '../../../buckets/text/patches.ts'
 import { mergeLaws } from '../../support/laws.ts'
 
@@ -35,7 +35,7 @@ const siblings = fc
   .map(([keystrokes, picks]) => {
     const docs = [10, 11, 12].map((clientID) => Object.assign(createSeedDoc(first), { clientID }))
     const seed = Y.encodeStateVector(createSeedDoc(first))
-    const values = keystrokes.map(({ side, at, typed, heard }, count): WorkingCopyValue => {
+    const values = keystrokes.map(({ side, at, typed, heard }, count): SharedDocumentValue => {
       const doc = docs[side] as Y.Doc
       if (heard !== null) Y.applyUpdate(doc, Y.encodeStateAsUpdate(docs[heard] as Y.Doc))
       const text = getBodyText(doc)
@@ -46,20 +46,20 @@ const siblings = fc
       const older = heard === null ? {} : { older: { clocks: { [heard]: at }, bytes: at } }
       return { schema: 1, update, stamp: String(count), writers, atMs: count, ...older }
     })
-    type Three = [WorkingCopyValue, WorkingCopyValue, WorkingCopyValue]
+    type Three = [SharedDocumentValue, SharedDocumentValue, SharedDocumentValue]
     return picks.map((pick) => values[pick % values.length]) as Three
   })
 
 /** Compares the resulting document, because Yjs may encode the same content as different structs. */
-function documentState(value: WorkingCopyValue): unknown {
+function documentState(value: SharedDocumentValue): unknown {
   const doc = createSeedDoc(first)
   Y.applyUpdate(doc, fromBase64(value.update))
   const state = toBase64(Y.encodeSnapshot(Y.snapshot(doc)))
   return { ...value, update: [getBodyText(doc).toJSON(), state] }
 }
 
-describe('working copy siblings', () => {
-  const merge = mergeWorkingCopies
+describe('shared document siblings', () => {
+  const merge = mergeSharedDocuments
 
   test('obey the merge laws and round-trip through the codec', () => {
     fc.assert(
@@ -69,7 +69,7 @@ describe('working copy siblings', () => {
         expect(merge(a, b)).toEqual(merge(b, a))
         expect(documentState(merge(a, merge(b, c)))).toEqual(documentState(all))
         expect(documentState(merge(all, b))).toEqual(documentState(all))
-        expect(workingCopyBucket.parse(workingCopyBucket.encode(all))).toEqual({
+        expect(sharedDocuments.parse(sharedDocuments.encode(all))).toEqual({
           kind: 'value',
           value: all,
         })

@@ -1,16 +1,16 @@
 /**
- * Working copies in the store. A partition is modelled as two stores, and healing copies objects across as siblings.
+ * Shared documents in the store. A partition is modelled as two stores, and healing copies objects across as siblings.
  */
 
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 
-import { emptyUpdate } from '../../../buckets/collaboration/working-copy.ts'
+import { emptyUpdate } from '../../../buckets/legacy/shared-document.ts'
 import type { Clock } from '../../../src/kernel/ports.ts'
 import type { RiakKv } from '../../../src/riak/riak-kv.ts'
 import type { Blog, PostView } from '../../../src/store/blog/blog.ts'
 import { keysUnder } from '../../../src/store/objects/remove.ts'
-import { workingCopyBytesMax } from '../../../src/store/collaboration/working-copy.ts'
-import { workingCopyIdleMs } from '../../../src/store/collaboration/collaboration.ts'
+import { sharedDocumentBytesMax } from '../../../src/store/legacy/shared-document.ts'
+import { sharedDocumentIdleMs } from '../../../src/store/legacy/collaboration.ts'
 import { interceptRiak, lost, type Hooks } from '../../support/intercept-riak.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { realClock } from '../../support/real-clock.ts'
@@ -31,7 +31,7 @@ const clock: Clock = {
   ...machine,
   nowMs: () => machine.nowMs() + aheadMs,
   monotonicMs: () => machine.monotonicMs() + aheadMs,
-  after: (ms, task) => machine.after(ms === workingCopyIdleMs / 10 ? 20 : ms, task),
+  after: (ms, task) => machine.after(ms === sharedDocumentIdleMs / 10 ? 20 : ms, task),
 }
 
 let left: Side
@@ -96,7 +96,7 @@ const edit = ({ blog }: Side, change: (text: string) => string) =>
     return blog.posts.save(id, { body: change(now?.body ?? '') }, options)
   })
 
-describe('a working copy', () => {
+describe('a shared document', () => {
   test('converges after a partition and contains a save applied on both sides once', async () => {
     await sync([ann, left], [ben, right])
     ann.typeBehind('blue', ' and wide')
@@ -176,7 +176,7 @@ describe('a working copy', () => {
     await ann.save(left.blog)
     const { revisions = [] } = (await left.blog.posts.revisions(id, { limit: 1 })) ?? {}
     expect(revisions).toMatchObject([{ by: 'ann', with: ['ben'] }])
-    aheadMs += workingCopyIdleMs
+    aheadMs += sharedDocumentIdleMs
     await expect.poll(() => storedUpdate(left)).toBe(emptyUpdate)
 
     ben.typeBehind('white', ' and cold')
@@ -210,14 +210,14 @@ describe('a working copy', () => {
     expect(cho.text.toJSON()).toBe(ann.text.toJSON().replace('white', 'white?'))
 
     await ann.save(left.blog)
-    aheadMs += workingCopyIdleMs
+    aheadMs += sharedDocumentIdleMs
     for (const part of ['', '-older'])
       await expect.poll(() => storedUpdate(left, part)).toBe(emptyUpdate)
   })
 
   test('reports isFull and stops storing at its size limit', async () => {
     await sync([ann, left])
-    ann.typeBehind('blue', 'e'.repeat(workingCopyBytesMax))
+    ann.typeBehind('blue', 'e'.repeat(sharedDocumentBytesMax))
     expect((await ann.exchange(left.blog))?.shared).toMatchObject({ isFull: true })
     expect(await storedUpdate(left)).toBeUndefined()
   })

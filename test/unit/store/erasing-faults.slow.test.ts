@@ -3,7 +3,7 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 
 import { hashEmail } from '../../../buckets/subscribers/reader.ts'
-import { emptyUpdate, workingCopyBucket } from '../../../buckets/collaboration/working-copy.ts'
+import { emptyUpdate, sharedDocuments } from '../../../buckets/legacy/shared-document.ts'
 import { OperationError } from '../../../src/kernel/errors.ts'
 import type { Blog, ExportRecord, ErasureTarget } from '../../../src/store/blog/blog.ts'
 import { by, fillErasable, word } from '../../support/erasable-blog.ts'
@@ -153,7 +153,7 @@ describe('an erased person', () => {
       bucket: 'blog',
       key: `together/${postId}/${post.revision}`,
     })
-    expect(stored?.siblings.map(({ value }) => workingCopyBucket.parse(value))).toMatchObject([
+    expect(stored?.siblings.map(({ value }) => sharedDocuments.parse(value))).toMatchObject([
       { value: { update: emptyUpdate } },
     ])
     expect(await blog.drafts.read(postId, 'ben')).toMatchObject({

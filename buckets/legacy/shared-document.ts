@@ -1,11 +1,11 @@
 /**
- * The working copy of a post body during collaborative editing: a Yjs update with all edits since one revision.
+ * A shared document, in which earlier releases shared a post's body: a Yjs update with all edits since one revision.
  *
- *     sites/<site>/together/<post id>/<revision id>         WorkingCopyValue
+ *     sites/<site>/together/<post id>/<revision id>         SharedDocumentValue
  *     sites/<site>/together/<post id>/<revision id>-older   the same type: archived edits of a long session
  *
  * The revision's body is not stored here, because every server derives the same initial document from it
- * (`createSeedDoc`). Siblings are merged with `Y.mergeUpdates`. This module is loaded only when authors collaborate.
+ * (`createSeedDoc`). Siblings are merged with `Y.mergeUpdates`. This module is loaded only when one is needed.
  *
  * Source: Nicolaescu, Jahns, Derntl, Klamma 2016, "Near Real-Time Peer-to-Peer Shared Editing on Extensible Data
  * Types".
@@ -18,7 +18,7 @@ import { siteType } from '../bucket-types.ts'
 import { jsonCodec, timeMsSchema, type Bucket } from '../bucket.ts'
 import { withUnknown } from '../lattice.ts'
 
-export interface WorkingCopyValue {
+export interface SharedDocumentValue {
   readonly schema: 1
   /** Base64. */
   readonly update: string
@@ -78,7 +78,7 @@ export function isPlainTextUpdate(update: string): boolean {
 
 const clientId = z.string().regex(/^\d+$/)
 
-const schema: z.ZodType<WorkingCopyValue> = z.looseObject({
+const schema: z.ZodType<SharedDocumentValue> = z.looseObject({
   schema: z.literal(1),
   update: z.string().refine(isPlainTextUpdate, 'is not a plain-text Yjs update'),
   stamp: z.string(),
@@ -99,7 +99,10 @@ export function mergeArchiveSummaries(
   return { clocks, bytes: Math.max(a?.bytes ?? 0, b.bytes) }
 }
 
-export function mergeWorkingCopies(a: WorkingCopyValue, b: WorkingCopyValue): WorkingCopyValue {
+export function mergeSharedDocuments(
+  a: SharedDocumentValue,
+  b: SharedDocumentValue,
+): SharedDocumentValue {
   const writers = { ...a.writers }
   for (const [client, account] of Object.entries(b.writers)) {
     if (account >= (writers[client] ?? '')) writers[client] = account
@@ -115,9 +118,9 @@ export function mergeWorkingCopies(a: WorkingCopyValue, b: WorkingCopyValue): Wo
   })
 }
 
-export const workingCopyBucket: Bucket<WorkingCopyValue> = {
+export const sharedDocuments: Bucket<SharedDocumentValue> = {
   ...siteType,
-  ...jsonCodec('working copy', schema),
-  merge: mergeWorkingCopies,
+  ...jsonCodec('shared document', schema),
+  merge: mergeSharedDocuments,
   indexes: () => [],
 }

@@ -15,13 +15,13 @@ import { idOfKey } from '../objects/keys.ts'
 import { keysUnder } from '../objects/remove.ts'
 import type { History } from '../posts/history.ts'
 import type { PostAbsence, MergedPost } from '../posts/post-source.ts'
-import { openRooms, type Room, type RoomOptions } from './rooms.ts'
-import type { WorkingCopy } from './working-copy.ts'
+import { openRooms, type Room, type RoomOptions } from '../presence/rooms.ts'
+import type { SharedDocument } from './shared-document.ts'
 
-/** Maximum number of working copies held in memory. */
-const workingCopiesMax = 32
-/** A saved working copy is dropped after being idle for this long. */
-export const workingCopyIdleMs = 600_000
+/** Maximum number of shared documents held in memory. */
+const documentsMax = 32
+/** A saved shared document is dropped after being idle for this long. */
+export const sharedDocumentIdleMs = 600_000
 
 export interface CollaborationOptions extends RoomOptions {
   readonly history: History
@@ -39,12 +39,12 @@ export function openCollaboration(options: CollaborationOptions): InternalCollab
   const { clock, source, history, log } = options
   const rooms = openRooms(options)
   /** By `<post>/<first revision>`. */
-  const workingCopies = createLruCache<WorkingCopy>(workingCopiesMax)
+  const documents = createLruCache<SharedDocument>(documentsMax)
 
   function forget(postId: string): void {
     rooms.delete(postId)
-    for (const key of Array.from(workingCopies.keys()))
-      if (key.startsWith(postId)) workingCopies.delete(key)
+    for (const key of Array.from(documents.keys()))
+      if (key.startsWith(postId)) documents.delete(key)
   }
   options.onErased(forget)
 
@@ -58,32 +58,32 @@ export function openCollaboration(options: CollaborationOptions): InternalCollab
     return keys.map(idOfKey).filter(isHash)
   }
 
-  async function load(post: MergedPost, id: string): Promise<WorkingCopy> {
+  async function load(post: MergedPost, id: string): Promise<SharedDocument> {
     const first = isHash(id) ? await history.snapshot(post.value, id) : undefined
     if (first === undefined) throw unsettled(`revision ${id}`)
-    const { WorkingCopy } = await import('./working-copy.ts')
-    return new WorkingCopy(options, post, first)
+    const { SharedDocument } = await import('./shared-document.ts')
+    return new SharedDocument(options, post, first)
   }
 
-  async function getWorkingCopy(post: MergedPost, id: string): Promise<WorkingCopy> {
+  async function getSharedDocument(post: MergedPost, id: string): Promise<SharedDocument> {
     const key = `${post.value.id}/${id}`
-    const known = workingCopies.get(key)
+    const known = documents.get(key)
     if (known !== undefined) return known
     const loaded = await load(post, id)
-    if (!workingCopies.has(key)) workingCopies.set(key, loaded)
-    return workingCopies.get(key) ?? loaded
+    if (!documents.has(key)) documents.set(key, loaded)
+    return documents.get(key) ?? loaded
   }
 
   /**
-   * Chooses deterministically, so that all servers agree: an open working copy, preferably with unsaved changes, or
+   * Chooses deterministically, so that all servers agree: an open shared document, preferably with unsaved changes, or
    * else a new one.
    */
-  async function chooseWorkingCopy(room: Room, post: MergedPost): Promise<string | undefined> {
+  async function chooseSharedDocument(room: Room, post: MergedPost): Promise<string | undefined> {
     const windows = rooms.listOpen(room).map(([, window]) => window)
     if (new Set(windows.map(({ account }) => account)).size < 2) return undefined
     let saved: string | undefined
     for (const id of [...new Set(windows.map(({ text }) => text))].filter(isHash).sort()) {
-      const status = await getWorkingCopy(post, id)
+      const status = await getSharedDocument(post, id)
         .then((text) => text.status(post))
         .catch(ignoreStoreError)
       if (status?.isCurrent !== true) continue
@@ -106,13 +106,13 @@ export function openCollaboration(options: CollaborationOptions): InternalCollab
 
   const cleanupTask = recurring(
     clock,
-    () => workingCopyIdleMs / 10,
+    () => sharedDocumentIdleMs / 10,
     async () => {
       const isIdle = (room: Room): boolean =>
-        clock.monotonicMs() - room.usedAtMs >= workingCopyIdleMs
+        clock.monotonicMs() - room.usedAtMs >= sharedDocumentIdleMs
       for (const room of rooms.list().filter(isIdle)) {
         const isDone = await cleanUp(room).catch((error: unknown) =>
-          log.write('warn', 'failed to drop an idle working copy', { error: String(error) }),
+          log.write('warn', 'failed to drop an idle shared document', { error: String(error) }),
         )
         if (isDone !== false && isIdle(room)) forget(room.postId)
       }
@@ -137,10 +137,10 @@ export function openCollaboration(options: CollaborationOptions): InternalCollab
         text: joined?.text ?? '',
         caret: joined?.caret ?? '',
       })
-      const text = shared && (await getWorkingCopy(post, shared.text))
+      const text = shared && (await getSharedDocument(post, shared.text))
       const [update, offer] = await Promise.all([
         shared && text?.exchange(post, { ...report, shared }),
-        chooseWorkingCopy(room, post),
+        chooseSharedDocument(room, post),
       ])
       const others = rooms
         .listOpen(room)
@@ -153,7 +153,7 @@ export function openCollaboration(options: CollaborationOptions): InternalCollab
     async prepareSave(postId, snapshotRef, baseRevisions) {
       const { post } = await enter(postId)
       if (post === undefined) return { writers: [], resolves: [] }
-      return (await getWorkingCopy(post, snapshotRef.split('.')[0] ?? '')).aboutSave(
+      return (await getSharedDocument(post, snapshotRef.split('.')[0] ?? '')).aboutSave(
         post,
         snapshotRef,
         baseRevisions,
@@ -173,10 +173,12 @@ export function openCollaboration(options: CollaborationOptions): InternalCollab
     },
 
     async eraseWriters(isErased) {
+      rooms.forgetAccounts(isErased)
       const keys = await keysUnder(options, presence.type, 'together')
-      if (keys.length === 0) return
+      const documentKeys = keys.filter((key) => isHash(idOfKey(key)))
+      if (documentKeys.length === 0) return
       const { eraseWritersAt } = await import('./erase-writers.ts')
-      for (const key of keys) {
+      for (const key of documentKeys) {
         if (await eraseWritersAt(options, key, isErased)) forget(key.split('/')[1] ?? '')
       }
     },

@@ -1,7 +1,7 @@
 /**
- * Applies each save of a post to a working copy exactly once, however many servers see it.
+ * Applies each save of a post to a shared document exactly once, however many servers see it.
  *
- *     revision state = parent states ∪ its snapshot, if it was saved from this working copy
+ *     revision state = parent states ∪ its snapshot, if it was saved from this shared document
  *                      + the diff to its body, under a client id hashed from all of these
  *
  * Every server computes the same update for a revision, and Yjs updates are idempotent. A revision whose snapshot
@@ -19,16 +19,16 @@ import {
   fromBase64,
   newDoc,
   createSeedDoc,
-} from '../../../buckets/collaboration/working-copy.ts'
+} from '../../../buckets/legacy/shared-document.ts'
 import { wordPatches, type Patch } from '../../../buckets/text/patches.ts'
 import { systemActors } from '../../kernel/reserved-names.ts'
 
-/** Maximum number of saves applied to one working copy. */
+/** Maximum number of saves applied to one shared document. */
 const appliedSavesMax = 1_000
 
 /** A snapshot, held encoded because Yjs mutates snapshots when merging them. */
 export type State = Uint8Array
-/** `unrelated` means that the revision does not descend from the working copy's initial revision. */
+/** `unrelated` means that the revision does not descend from the shared document's initial revision. */
 type RevisionState = State | 'unrelated' | 'waiting'
 
 export const encodeState = (doc: Y.Doc): State => Y.encodeSnapshot(Y.snapshot(doc))
@@ -72,7 +72,7 @@ export class SavedStates {
   readonly #doc: Y.Doc
   readonly #first: Pick<Revision, 'id' | 'clock'>
   readonly #known = new Map<string, State | 'unrelated'>()
-  /** Revisions saved from this working copy, and merges of them. */
+  /** Revisions saved from this shared document, and merges of them. */
   readonly #savedHere = new Set<string>()
   /** Snapshot references of the saves that are waiting for updates. */
   #awaited: string[] = []
@@ -90,7 +90,7 @@ export class SavedStates {
     return revisions.every((id) => this.#known.get(id) instanceof Uint8Array)
   }
 
-  /** Whether both sides of the conflict were saved from this working copy, which then contains both. */
+  /** Whether both sides of the conflict were saved from this shared document, which then contains both. */
   hasBothSides({ field, hidden, shown }: OpenConflict): boolean {
     return field === 'body' && this.#savedHere.has(hidden) && this.#savedHere.has(shown)
   }
@@ -143,7 +143,7 @@ export class SavedStates {
     }
     if (mark !== undefined || parents.includes('unrelated'))
       return this.#applyEdit(start, revision.id, () => body)
-    // A merge revision shows only one side of a conflict. The working copy keeps both, even across later saves.
+    // A merge revision shows only one side of a conflict. The shared document keeps both, even across later saves.
     if (isMerge) return start
     const before = await saves.view(revision.parents)
     if (before === undefined) return 'waiting'
@@ -193,7 +193,7 @@ export class SavedStates {
     baseRevisions: readonly string[],
     { body, mark }: { readonly body: string; readonly mark: string },
   ): { readonly snapshot: string; readonly patches: readonly Patch[] } | undefined {
-    // Text from another working copy may also arrive through a save, and would be duplicated.
+    // Text from another shared document may also arrive through a save, and would be duplicated.
     if (mark !== '' && this.#matchingRef(mark) === undefined) return undefined
     const candidates = [
       ...baseRevisions.map((id) => this.#known.get(id)),

@@ -1,6 +1,7 @@
 /** Caches each post that is open in an editor, and tracks who has it open on any server. */
 
 import {
+  isPresenceKey,
   mergePresence,
   presence,
   presenceKey,
@@ -44,6 +45,8 @@ export interface RoomOptions extends StoreCore {
 
 type Heartbeat = Omit<OpenWindow, 'atMs'> & { readonly window: string }
 
+type IsErasedAccount = (account: string) => boolean
+
 interface Rooms {
   enter(postId: string): Promise<Room>
   poll(room: Room): Promise<void>
@@ -51,7 +54,18 @@ interface Rooms {
   listOpen(room: Room): readonly (readonly [window: string, OpenWindow])[]
   list(): readonly Room[]
   delete(postId: string): void
+  /** Removes these accounts' windows from memory, so that no poll stores them again. */
+  forgetAccounts(isErasedAccount: IsErasedAccount): void
+  /** Also removes them from the presence records among `keys`. */
+  eraseAccounts(keys: readonly string[], isErasedAccount: IsErasedAccount): Promise<void>
   readonly stop: () => Promise<void>
+}
+
+/** @returns `value` itself if it has no window of these accounts. */
+function withoutAccounts(value: PresenceValue, isErasedAccount: IsErasedAccount): PresenceValue {
+  const all = Object.entries(value.windows)
+  const others = all.filter(([, { account }]) => !isErasedAccount(account))
+  return others.length === all.length ? value : { ...value, windows: Object.fromEntries(others) }
 }
 
 export function openRooms(options: RoomOptions): Rooms {
@@ -134,7 +148,21 @@ export function openRooms(options: RoomOptions): Rooms {
     if (isDue || isClosed || before === undefined) void poll(room).catch(ignoreStoreError)
   }
 
+  function forgetAccounts(isErasedAccount: IsErasedAccount): void {
+    for (const room of rooms.values()) room.windows = withoutAccounts(room.windows, isErasedAccount)
+  }
+
   return {
+    forgetAccounts,
+    async eraseAccounts(keys, isErasedAccount) {
+      forgetAccounts(isErasedAccount)
+      for (const key of keys.filter(isPresenceKey)) {
+        const found = await objects.read(presence, key, 'edit')
+        if (found?.value === undefined) continue
+        const others = withoutAccounts(found.value, isErasedAccount)
+        if (others !== found.value) await objects.put(presence, key, others, found)
+      }
+    },
     enter,
     poll,
     recordPresence,

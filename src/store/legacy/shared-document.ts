@@ -1,5 +1,5 @@
 /**
- * A server's in-memory instance of a working copy, the Yjs document that editors share.
+ * A server's in-memory instance of a shared document, the Yjs document in which earlier releases shared a post's body.
  *
  *     requests ──▶ one round for all waiters: read ─▶ apply updates and saves ─▶ put ─▶ respond
  *
@@ -25,17 +25,17 @@ import {
   mergeArchiveSummaries,
   emptyUpdate,
   createSeedDoc,
-  workingCopyBucket,
+  sharedDocuments,
   type ArchiveSummary,
-  type WorkingCopyValue,
-} from '../../../buckets/collaboration/working-copy.ts'
+  type SharedDocumentValue,
+} from '../../../buckets/legacy/shared-document.ts'
 import { sleep } from '../../kernel/async.ts'
 import { InvalidInputError } from '../../kernel/errors.ts'
 import { createLruCache } from '../../kernel/promise-cache.ts'
 import type {
-  WorkingCopyUpdate,
-  WorkingCopyRequest,
-  WorkingCopySave,
+  SharedDocumentUpdate,
+  SharedDocumentRequest,
+  SharedDocumentSave,
   EditorSyncRequest,
 } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
@@ -45,8 +45,8 @@ import type { MergedPost } from '../posts/post-source.ts'
 import { hasAll, SavedStates, encodeState, type State } from './saved-states.ts'
 
 /** Limit on the Yjs-encoded updates, so that their base64 form fits in one object. */
-export const workingCopyBytesMax = 720_000
-/** How long an unsaved working copy is retained after its last use. */
+export const sharedDocumentBytesMax = 720_000
+/** How long an unsaved shared document is retained after its last use. */
 const unsavedRetentionMs = 2_592_000_000
 /** Polling interval for other servers' updates. */
 const readEveryMs = 250
@@ -65,7 +65,7 @@ type Core = Pick<StoreCore, 'objects' | 'clock'> & {
   readonly history: History
 }
 type SyncRequest = Pick<EditorSyncRequest, 'account' | 'was'> & {
-  readonly shared: WorkingCopyRequest
+  readonly shared: SharedDocumentRequest
 }
 
 interface Waiter {
@@ -88,7 +88,7 @@ interface Summary {
   readonly update: Uint8Array
 }
 
-export class WorkingCopy {
+export class SharedDocument {
   readonly #core: Core
   readonly #first: Revision
   readonly #key: string
@@ -130,21 +130,21 @@ export class WorkingCopy {
   }
 
   /** @throws InvalidInputError if the request is not a valid Yjs text update. */
-  exchange(post: MergedPost, report: SyncRequest): Promise<WorkingCopyUpdate> {
+  exchange(post: MergedPost, report: SyncRequest): Promise<SharedDocumentUpdate> {
     validateRequest(report.shared)
     return this.#enqueue(post, report, () => this.#buildUpdate(report))
   }
 
-  /** `isCurrent`: includes the latest saves. `isLarge`: should be replaced by a new working copy once saved. */
+  /** `isCurrent`: includes the latest saves. `isLarge`: should be replaced by a new shared document once saved. */
   status(post: MergedPost): Promise<Record<'isCurrent' | 'isSaved' | 'isLarge', boolean>> {
     return this.#enqueue(post, undefined, () => ({
       isCurrent: this.#saves.includes(this.#post.view.heads) && !this.#isFull(),
       isSaved: this.#isSaved,
-      isLarge: this.#bytes() > workingCopyBytesMax / 8,
+      isLarge: this.#bytes() > sharedDocumentBytesMax / 8,
     }))
   }
 
-  aboutSave(post: MergedPost, mark: string, was: readonly string[]): Promise<WorkingCopySave> {
+  aboutSave(post: MergedPost, mark: string, was: readonly string[]): Promise<SharedDocumentSave> {
     return this.#enqueue(post, undefined, () => {
       const accounts = this.#saves.clientsSince(was, mark).flatMap((id) => this.#writers[id] ?? [])
       const joined = post.view.conflicts.filter((conflict) => this.#saves.hasBothSides(conflict))
@@ -155,7 +155,7 @@ export class WorkingCopy {
   /** Empties the stored value if it is fully saved or long abandoned. Concurrent writes survive. */
   async drop(post: MergedPost): Promise<void> {
     const { objects, clock } = this.#core
-    const found = await objects.readSource(workingCopyBucket, this.#key, 'edit')
+    const found = await objects.readSource(sharedDocuments, this.#key, 'edit')
     if (found?.value === undefined || found.value.update === emptyUpdate) return
     const older = await this.#readOlder()
     Y.applyUpdate(this.#doc, fromBase64(found.value.update))
@@ -165,10 +165,10 @@ export class WorkingCopy {
     const isSaved = this.#isSaved && hasAll(this.#doc, clocksIn(found.value.older))
     if (!isSaved && atMs - found.value.atMs < unsavedRetentionMs) return
     const empty = { schema: 1, update: emptyUpdate, stamp: '', writers: {}, atMs } as const
-    if (older !== undefined) await objects.put(workingCopyBucket, this.#olderKey, empty, older)
+    if (older !== undefined) await objects.put(sharedDocuments, this.#olderKey, empty, older)
     const { isClosed } = found.value
     await objects.put(
-      workingCopyBucket,
+      sharedDocuments,
       this.#key,
       { ...empty, ...(isClosed && { isClosed }) },
       found,
@@ -177,7 +177,7 @@ export class WorkingCopy {
 
   /** Reads the stored text. `accounts` is empty if all of it is saved. `stamp` identifies the stored updates. */
   async readUnsaved(): Promise<UnsavedText & { stamp: string }> {
-    const found = await this.#core.objects.readSource(workingCopyBucket, this.#key, 'edit')
+    const found = await this.#core.objects.readSource(sharedDocuments, this.#key, 'edit')
     const values = [found, await this.#readOlder()].flatMap((each) => each?.value ?? [])
     const stamp = hashId(values.map(({ update }) => update))
     return { ...(await this.unsavedWithout(values, () => false)), stamp }
@@ -188,7 +188,7 @@ export class WorkingCopy {
    * have unsaved changes.
    */
   async unsavedWithout(
-    values: readonly WorkingCopyValue[],
+    values: readonly SharedDocumentValue[],
     isErased: (account: string) => boolean,
   ): Promise<UnsavedText> {
     for (const { update } of values) Y.applyUpdate(this.#doc, fromBase64(update))
@@ -245,7 +245,7 @@ export class WorkingCopy {
   async #round(reports: readonly SyncRequest[]): Promise<void> {
     if (this.#isFull()) return
     const { objects, clock } = this.#core
-    const found = await objects.readSource(workingCopyBucket, this.#key, 'merge')
+    const found = await objects.readSource(sharedDocuments, this.#key, 'merge')
     const stored = found?.value
     if (stored?.isClosed === true) {
       this.#isClosed = true
@@ -280,10 +280,10 @@ export class WorkingCopy {
     const value = { ...stored, ...this.#valueWith(this.#summarise().update) }
     const older = this.#older === undefined ? {} : { older: this.#older }
     // Siblings are merged by the next round's read.
-    await objects.putWithoutReturn(workingCopyBucket, this.#key, { ...value, ...older }, found)
+    await objects.putWithoutReturn(sharedDocuments, this.#key, { ...value, ...older }, found)
   }
 
-  #valueWith(update: Uint8Array): WorkingCopyValue {
+  #valueWith(update: Uint8Array): SharedDocumentValue {
     const { stamp } = this.#summarise()
     const atMs = this.#core.clock.nowMs()
     return { schema: 1, update: toBase64(update), stamp, writers: this.#writers, atMs }
@@ -298,8 +298,8 @@ export class WorkingCopy {
     return hasAll(this.#doc, clocksIn(this.#older))
   }
 
-  async #readOlder(): Promise<MergedObject<WorkingCopyValue> | undefined> {
-    const found = await this.#core.objects.readSource(workingCopyBucket, this.#olderKey, 'merge')
+  async #readOlder(): Promise<MergedObject<SharedDocumentValue> | undefined> {
+    const found = await this.#core.objects.readSource(sharedDocuments, this.#olderKey, 'merge')
     if (found?.value !== undefined) Y.applyUpdate(this.#doc, fromBase64(found.value.update))
     return found
   }
@@ -308,8 +308,8 @@ export class WorkingCopy {
     const { objects, clock } = this.#core
     const found = await this.#readOlder()
     const all = Y.encodeStateAsUpdate(this.#doc, Y.encodeStateVector(new Map(this.#seedVector)))
-    if (all.length <= workingCopyBytesMax) {
-      await objects.putWithoutReturn(workingCopyBucket, this.#olderKey, this.#valueWith(all), found)
+    if (all.length <= sharedDocumentBytesMax) {
+      await objects.putWithoutReturn(sharedDocuments, this.#olderKey, this.#valueWith(all), found)
     }
     // Merge, because anything that the read missed is still stored.
     const clocks = Object.fromEntries(Y.snapshot(this.#doc).sv)
@@ -360,10 +360,10 @@ export class WorkingCopy {
    * effect.
    */
   #isFull(): boolean {
-    return this.#isClosed || this.#bytes() > workingCopyBytesMax
+    return this.#isClosed || this.#bytes() > sharedDocumentBytesMax
   }
 
-  #buildUpdate({ shared, was }: SyncRequest): WorkingCopyUpdate {
+  #buildUpdate({ shared, was }: SyncRequest): SharedDocumentUpdate {
     if (this.#isFull()) return { stamp: '', isFull: true, isSaved: false }
     const { stamp, state } = this.#summarise()
     const status = { stamp, isFull: false, isSaved: this.#isSaved }
@@ -398,7 +398,7 @@ function decodeVector(base64: string): ReadonlyMap<number, number> {
   return base64 === '' ? new Map() : Y.decodeStateVector(fromBase64(base64))
 }
 
-function validateRequest({ has, typed }: WorkingCopyRequest): void {
+function validateRequest({ has, typed }: SharedDocumentRequest): void {
   try {
     for (const vector of [has, typed?.since ?? '']) decodeVector(vector)
     if (typed === undefined || isPlainTextUpdate(typed.update)) return
