@@ -93,6 +93,7 @@ const folders = {
   'src/store/blog': [],
   'src/store/objects': ['blog'],
   'src/store/ring': ['blog', 'objects'],
+  'src/store/follower': ['blog', 'objects', 'ring'],
   'src/store/listings': ['blog', 'objects'],
   'src/store/accounts': ['blog', 'objects'],
   'src/store/media': ['blog', 'objects'],

@@ -25,6 +25,7 @@ import { openPostQueries } from './queries/post-queries.ts'
 import { openAdminPostList } from './posts/admin-post-list.ts'
 import { openDrafts } from './posts/drafts.ts'
 import { openErasures } from './erasing/erasures.ts'
+import { openFollower } from './follower/follower.ts'
 import { EmptyThreads } from './posts/empty-threads.ts'
 import { ErasedPosts } from './posts/erased-posts.ts'
 import { History } from './posts/history.ts'
@@ -125,6 +126,7 @@ export function assembleBlog(options: BlogOptions): Blog {
   >()
   const derived = createLruCache<number>(limits.sweepRemembered)
 
+  const follower = openFollower({ ...core, centres })
   const lists = openLists(core)
   const { catalogs, listings, threads } = lists
 
@@ -366,6 +368,7 @@ export function assembleBlog(options: BlogOptions): Blog {
     otherSites: others,
     changes,
     changeLog,
+    follower,
     webhooks: openWebhooks(core, centres, changeLog),
     localState: openLocalState({
       ...core,

@@ -29,6 +29,7 @@ import type { AdminPostList, Drafts } from './authoring-operations.ts'
 import type { ChangeLog } from './change-operations.ts'
 import type { Webhooks } from './webhook-operations.ts'
 import type { Erasures } from './erasure-operations.ts'
+import type { ChangeFollower } from './follower-operations.ts'
 import type { BackgroundIndexJobs } from './index-job-operations.ts'
 import type { Media } from './media-operations.ts'
 import type { Monitoring, Ring } from './monitoring-operations.ts'
@@ -48,6 +49,7 @@ export type * from './revision-views.ts'
 export type * from './backup-operations.ts'
 export type * from './authoring-operations.ts'
 export type * from './erasure-operations.ts'
+export type * from './follower-operations.ts'
 export type * from './media-operations.ts'
 export type * from './monitoring-operations.ts'
 export type * from './post-view.ts'
@@ -468,6 +470,7 @@ export interface Blog {
   ): Promise<void>
   readonly changes: ChangeFeed
   readonly changeLog: ChangeLog
+  readonly follower: ChangeFollower
   readonly webhooks: Webhooks
   readonly localState: LocalState
   /** Subscribes to the writes of all servers. With `poll: false`, remote writes are reported only while pages are read. */

@@ -1,0 +1,35 @@
+/**
+ * The range of `changed_int` that holds the most recently changed objects.
+ *
+ * A write may arrive with an old timestamp (clock skew, handoff, replication), so the range is bounded by the number of
+ * objects instead of by time. It also includes everything stamped since shortly before the previous scan.
+ */
+
+export const recentObjects = 100
+/** For writes that were in flight during the previous scan. */
+const overlapMs = 10_000
+
+export class RecentRange {
+  readonly #objects: number
+  #fromMs: number
+
+  /** @param startMs - where the first scan begins: the index can only be read in ascending order. */
+  constructor(startMs: number, objects = recentObjects) {
+    this.#fromMs = startMs - overlapMs
+    this.#objects = objects
+  }
+
+  get fromMs(): number {
+    return this.#fromMs
+  }
+
+  /** Adjusts the range after a scan from `fromMs` that found these timestamps, in ascending order. */
+  update(scan: {
+    readonly fromMs: number
+    readonly startedMs: number
+    readonly timestamps: readonly number[]
+  }): void {
+    const oldestMs = scan.timestamps.at(-this.#objects) ?? Math.min(scan.fromMs, this.#fromMs)
+    this.#fromMs = Math.min(oldestMs, scan.startedMs - overlapMs)
+  }
+}

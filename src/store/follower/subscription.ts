@@ -1,0 +1,247 @@
+/**
+ * Decides which range of `changed_int` a consumer must see. These rules exist nowhere else.
+ *
+ *     always                      from the checkpoint, with an overlap; the last hour; the newest 100 objects
+ *     while the cluster heals     rechecks that range
+ *     once after a fault          rechecks that range, and the day before the fault ended
+ *     after replication stalled   rechecks from the start of the outage, for some hours
+ *     after an import or restore  everything, if the consumer includes imports
+ *
+ * Invariant: the checkpoint advances only after a complete pass over a healthy cluster, and only to the timestamp of a
+ * change that was delivered. Neither a fault nor an idle period with a wrong clock can move it past a write.
+ */
+
+import { pacedPages, unpaced, type Pace } from '../../kernel/background-pace.ts'
+import { limits } from '../../kernel/limits.ts'
+import { createLruCache } from '../../kernel/promise-cache.ts'
+import { dayMs } from '../../kernel/time-zone.ts'
+import { pageChanges } from '../../riak/index-pages.ts'
+import type {
+  CatchUpOptions,
+  ChangeConsumer,
+  ChangedKey,
+  ChangeSubscription,
+  Checkpoint,
+  SourceType,
+} from '../blog/blog.ts'
+import type { StoreCore } from '../objects/core.ts'
+import { importEndedKey, readLatest, restoredAtKey } from '../objects/watermark.ts'
+import type { DataCentres } from '../ring/data-centres.ts'
+import { RecentRange, recentObjects } from './recent-range.ts'
+
+/** Every pass covers at least this long, for writes from slow clocks. */
+export const lookbackMs = 3_600_000
+/** The pause after a repeated recheck is this multiple of its duration. */
+const recheckPauseFactor = 10
+const rememberedMax = 10_000
+
+export interface FollowerContext extends StoreCore {
+  readonly centres: DataCentres
+}
+
+interface Pass {
+  readonly fromMs: number
+  /** Entries from this time on are delivered as rechecks. */
+  readonly recheckFromMs: number
+  readonly skipsDelivered: boolean
+  readonly pace: Pace
+}
+
+interface Delivered {
+  readonly isHandled: boolean
+  readonly newest: readonly ChangedKey[]
+}
+
+export class Subscription implements ChangeSubscription {
+  readonly #context: FollowerContext
+  readonly #consumer: ChangeConsumer
+  readonly #recent: Record<SourceType, RecentRange>
+  /** Whether the cluster was healthy when each entry was handled. If not, the entry is delivered once more. */
+  readonly #delivered = createLruCache<boolean>(rememberedMax)
+  /** When the last complete pass over a healthy cluster began. Monotonic, like the following time. */
+  #healthyPassMs = -Infinity
+  #nextRecheckMs = -Infinity
+
+  constructor(context: FollowerContext, consumer: ChangeConsumer) {
+    this.#context = context
+    this.#consumer = consumer
+    const nowMs = context.clock.nowMs()
+    this.#recent = { posts: new RecentRange(nowMs), comments: new RecentRange(nowMs) }
+  }
+
+  isRecheckDue(): boolean {
+    return this.#uncheckedFaultAgeMs() !== undefined || this.#isLateRecheckDue()
+  }
+
+  async catchUpRecent(): Promise<void> {
+    const notBeforeMs = (await this.#consumer.notBeforeMs?.()) ?? 0
+    for (const type of this.#consumer.types) {
+      const fromMs = Math.max(notBeforeMs, this.#recent[type].fromMs)
+      await this.#scan(type, {
+        fromMs,
+        recheckFromMs: Infinity,
+        skipsDelivered: true,
+        pace: unpaced,
+      })
+    }
+  }
+
+  async catchUp({ recheck, pace = unpaced }: CatchUpOptions = {}): Promise<{
+    readonly isComplete: boolean
+  }> {
+    const { clock, cluster } = this.#context
+    const { types, checkpoint, comparesEntries = false } = this.#consumer
+    const [startedMs, nowMs] = [clock.monotonicMs(), clock.nowMs()]
+    const [wasSettled, wasHealthy] = [cluster.isSettled(), this.#isHealthy()]
+    const [before, importedMs, notBeforeMs = 0] = await pace(() =>
+      Promise.all([checkpoint.read(), this.#readImportedMs(), this.#consumer.notBeforeMs?.()]),
+    )
+    const { sinceMs, recheckFromMs } = this.#plan(before, importedMs, recheck)
+
+    let isHandled = true
+    let newestMs = 0
+    for (const type of types) {
+      const isSmall = comparesEntries && sinceMs > 0 && (await pace(() => this.#fitsOnePage(type)))
+      const fromMs = Math.max(
+        notBeforeMs,
+        isSmall ? 0 : Math.min(sinceMs, this.#recent[type].fromMs),
+      )
+      const skipsDelivered = !comparesEntries
+      const scanned = await this.#scan(type, { fromMs, recheckFromMs, skipsDelivered, pace })
+      isHandled &&= scanned.isHandled
+      newestMs = Math.max(newestMs, scanned.newest.at(-1)?.changedMs ?? 0)
+      const changes = scanned.newest.filter(({ changedMs }) => changedMs < recheckFromMs)
+      if (recheck === 'newest' && changes.length > 0) {
+        if (!(await this.#consumer.handle({ type, changes, isRecheck: true }))) isHandled = false
+      }
+    }
+    if (recheckFromMs < Infinity && recheck !== 'all' && recheck !== 'day') {
+      const endedMs = clock.monotonicMs()
+      this.#nextRecheckMs = endedMs + (endedMs - startedMs) * recheckPauseFactor
+    }
+    if (isHandled && wasHealthy && this.#isHealthy()) {
+      const throughMs = Math.min(newestMs, nowMs - this.#replicationLagMs())
+      if (throughMs > before.throughMs || importedMs > (before.importedMs ?? 0)) {
+        const after = { throughMs: Math.max(throughMs, before.throughMs), importedMs }
+        await pace(() => checkpoint.save(after))
+      }
+      this.#healthyPassMs = Math.max(this.#healthyPassMs, startedMs)
+    }
+    return { isComplete: isHandled && wasSettled && cluster.isSettled() }
+  }
+
+  #plan(
+    checkpoint: Checkpoint,
+    importedMs: number,
+    recheck: CatchUpOptions['recheck'],
+  ): { readonly sinceMs: number; readonly recheckFromMs: number } {
+    const { clock, cluster, centres } = this.#context
+    const nowMs = clock.nowMs()
+    // A checkpoint in the future comes from a wrong clock, and says nothing about progress.
+    const isFuture = checkpoint.throughMs > nowMs + limits.sweepOverlapMs
+    const resumeMs = (isFuture ? nowMs - dayMs : checkpoint.throughMs) - limits.sweepOverlapMs
+    const lateMs = centres.lateSinceMs() ?? Infinity
+    const usualMs = Math.min(resumeMs, nowMs - lookbackMs, lateMs)
+
+    const faultAgeMs = this.#uncheckedFaultAgeMs()
+    const isHealingRecheckDue = cluster.isHealing() && clock.monotonicMs() >= this.#nextRecheckMs
+    const recheckFromMs = Math.min(
+      recheck === 'all' ? 0 : Infinity,
+      recheck === 'day' ? nowMs - dayMs : Infinity,
+      isHealingRecheckDue ? Math.max(usualMs, nowMs - dayMs) : Infinity,
+      faultAgeMs === undefined ? Infinity : Math.min(usualMs, nowMs - faultAgeMs - dayMs),
+      this.#isLateRecheckDue() ? lateMs : Infinity,
+    )
+    const isImported = importedMs > Math.max(0, checkpoint.importedMs ?? resumeMs)
+    const isWhole = isImported || (faultAgeMs !== undefined && this.#consumer.comparesEntries)
+    return { sinceMs: isWhole === true ? 0 : Math.min(usualMs, recheckFromMs), recheckFromMs }
+  }
+
+  /** Delivers one range of one type. */
+  async #scan(type: SourceType, pass: Pass): Promise<Delivered> {
+    const { riak, site, clock } = this.#context
+    const startedMs = clock.nowMs()
+    const pages = pageChanges(riak, { type, bucket: site }, Math.floor(pass.fromMs))
+    let isHandled = true
+    let newest: readonly ChangedKey[] = []
+    for await (const page of pacedPages(pass.pace, pages)) {
+      newest = [...newest, ...page].slice(-recentObjects)
+      const older = page.filter(({ changedMs }) => changedMs < pass.recheckFromMs)
+      const unseen = older.filter((each) => !pass.skipsDelivered || !this.#isDelivered(type, each))
+      const rechecked = page.filter(({ changedMs }) => changedMs >= pass.recheckFromMs)
+      if (!(await this.#deliver(type, unseen, false))) isHandled = false
+      if (!(await this.#deliver(type, rechecked, true))) isHandled = false
+    }
+    const timestamps = newest.map(({ changedMs }) => changedMs)
+    if (isHandled) this.#recent[type].update({ fromMs: pass.fromMs, startedMs, timestamps })
+    return { isHandled, newest }
+  }
+
+  async #deliver(
+    type: SourceType,
+    changes: readonly ChangedKey[],
+    isRecheck: boolean,
+  ): Promise<boolean> {
+    if (changes.length === 0) return true
+    const wasHealthy = this.#isHealthy()
+    let isHandled = false
+    try {
+      isHandled = await this.#consumer.handle({ type, changes, isRecheck })
+      return isHandled
+    } finally {
+      const isHealthy = wasHealthy && this.#isHealthy()
+      for (const change of changes) {
+        if (isHandled) this.#delivered.set(formatEntry(type, change), isHealthy)
+        else this.#delivered.delete(formatEntry(type, change))
+      }
+    }
+  }
+
+  #isDelivered(type: SourceType, change: ChangedKey): boolean {
+    const wasHealthy = this.#delivered.get(formatEntry(type, change))
+    return wasHealthy === true || (wasHealthy === false && !this.#isHealthy())
+  }
+
+  /** Whether reads are current and index queries complete. */
+  #isHealthy(): boolean {
+    return !this.#context.cluster.mayReadOldValues()
+  }
+
+  /** The age of a fault that has ended since the last pass over a healthy cluster. */
+  #uncheckedFaultAgeMs(): number | undefined {
+    const { clock, cluster } = this.#context
+    const ageMs = cluster.failureAgeMs() ?? Infinity
+    const uncheckedMs =
+      this.#healthyPassMs === -Infinity ? dayMs : clock.monotonicMs() - this.#healthyPassMs
+    return this.#isHealthy() && ageMs < uncheckedMs ? ageMs : undefined
+  }
+
+  #isLateRecheckDue(): boolean {
+    const { clock, centres } = this.#context
+    return centres.lateSinceMs() !== undefined && clock.monotonicMs() >= this.#nextRecheckMs
+  }
+
+  /** Writes in another data centre this long ago may not have arrived. Beyond a day, `lateSinceMs` covers them. */
+  #replicationLagMs(): number {
+    const agesMs = this.#context.centres.others().map(({ ageMs }) => Math.ceil(ageMs))
+    return Math.min(Math.max(0, ...agesMs), dayMs)
+  }
+
+  /** An import stamps posts with the current time, but comments with their original dates. */
+  #readImportedMs(): Promise<number> {
+    const { types, includesImports = false } = this.#consumer
+    if (!includesImports) return Promise.resolve(0)
+    const keys = types.includes('comments') ? [importEndedKey, restoredAtKey] : [restoredAtKey]
+    return readLatest(this.#context.objects, keys)
+  }
+
+  async #fitsOnePage(type: SourceType): Promise<boolean> {
+    const { riak, site } = this.#context
+    const first = await pageChanges(riak, { type, bucket: site }, 0).next()
+    return first.done === true || first.value.length < limits.sweepPageKeys
+  }
+}
+
+function formatEntry(type: SourceType, { key, changedMs }: ChangedKey): string {
+  return `${type}/${key}@${changedMs}`
+}

@@ -1,0 +1,123 @@
+/** The rules by which the change follower delivers changes to a consumer. */
+
+import { beforeEach, expect, test } from 'vitest'
+
+import { limits } from '../../../src/kernel/limits.ts'
+import { dayMs } from '../../../src/kernel/time-zone.ts'
+import type { Blog, ChangeConsumer } from '../../../src/store/blog/blog.ts'
+import { ServerGroup } from '../../support/server-group.ts'
+
+const hourMs = 3_600_000
+let group: ServerGroup
+let blog: Blog
+
+beforeEach(async () => {
+  group = new ServerGroup()
+  blog = await group.openBlog()
+})
+
+function follow(options: Partial<ChangeConsumer> = {}, server = blog) {
+  const delivered: string[] = []
+  const state = { isHandling: true }
+  const checkpoint = server.follower.storedCheckpoint('sweep/mark')
+  const subscription = server.follower.follow({
+    types: ['posts'],
+    checkpoint,
+    handle({ changes, isRecheck }) {
+      delivered.push(...changes.map(({ key }) => (isRecheck ? `recheck ${key}` : key)))
+      return Promise.resolve(state.isHandling)
+    },
+    ...options,
+  })
+  const catchUp = async (): Promise<string[]> => {
+    await group.run(subscription.catchUp())
+    return delivered.splice(0)
+  }
+  return { state, subscription, catchUp, checkpoint }
+}
+
+test('delivers each change once on a healthy cluster', async () => {
+  const first = await group.publish(blog, 'First')
+  const { catchUp } = follow()
+  expect(await catchUp()).toEqual([first])
+  const second = await group.publish(blog, 'Second')
+  expect([await catchUp(), await catchUp()]).toEqual([[second], []])
+})
+
+test('resumes from the stored checkpoint on another server, however late', async () => {
+  await group.publish(blog, 'Old')
+  group.clock.advance(dayMs)
+  const seen = await group.publish(blog, 'Seen')
+  await follow().catchUp()
+  const missed = await group.publish(blog, 'Missed')
+  group.clock.advance(30 * dayMs)
+  expect(await follow({}, await group.openBlog()).catchUp()).toEqual([seen, missed])
+})
+
+test('delivers a batch again until the consumer has handled it', async () => {
+  const id = await group.publish(blog, 'Boats')
+  const { state, catchUp, checkpoint } = follow()
+  state.isHandling = false
+  expect(await catchUp()).toEqual([id])
+  expect((await checkpoint.read()).throughMs).toBe(0)
+  state.isHandling = true
+  expect([await catchUp(), await catchUp()]).toEqual([[id], []])
+})
+
+test('delivers a write from a slow clock that is among the newest', async () => {
+  const { catchUp } = follow()
+  await group.publish(blog, 'Current')
+  await catchUp()
+  const late = await group.publish(await group.openBlog(-30 * dayMs), 'Late')
+  expect(await catchUp()).toEqual([late])
+})
+
+test('holds the checkpoint during a fault, and rechecks once after the cluster has settled', async () => {
+  const { catchUp, checkpoint, subscription } = follow()
+  const before = await group.publish(blog, 'Before')
+  await catchUp()
+  const held = await checkpoint.read()
+  group.riak.setHealth(1, 2)
+  group.clock.advance(2 * hourMs)
+  const during = await group.publish(blog, 'During')
+  expect([await catchUp(), await catchUp()]).toEqual([[during], []])
+  expect([await checkpoint.read(), subscription.isRecheckDue()]).toEqual([held, false])
+
+  group.riak.setHealth(2, 2)
+  group.clock.advance(limits.unsettledMs)
+  expect(subscription.isRecheckDue()).toBe(true)
+  expect([await catchUp(), await catchUp()]).toEqual([
+    [`recheck ${before}`, `recheck ${during}`],
+    [],
+  ])
+  expect((await checkpoint.read()).throughMs).toBeGreaterThan(held.throughMs)
+})
+
+test('keeps delivering after a server whose clock is a year ahead has saved the checkpoint', async () => {
+  const fast = await group.openBlog(365 * dayMs)
+  await group.publish(fast, 'Future')
+  await follow({}, fast).catchUp()
+  const id = await group.publish(blog, 'Present')
+  group.clock.advance(5 * hourMs)
+  expect(await follow().catchUp()).toContain(id)
+})
+
+test.each([true, false])(
+  'delivers restored posts if includesImports is %s',
+  async (includesImports) => {
+    await group.publish(blog, 'Current')
+    await follow({ includesImports }).catchUp()
+    const restored = await group.publish(await group.openBlog(-30 * dayMs), 'Restored')
+    await group.run(blog.backups.noteRestored())
+    expect((await follow({ includesImports }).catchUp()).includes(restored)).toBe(includesImports)
+    expect(await follow({ includesImports }).catchUp()).not.toContain(restored)
+  },
+)
+
+test('never delivers changes from before notBeforeMs', async () => {
+  await group.publish(blog, 'Old')
+  group.clock.advance(60_000)
+  const startMs = group.clock.nowMs()
+  const id = await group.publish(blog, 'New')
+  expect(await follow({ notBeforeMs: () => Promise.resolve(startMs) }).catchUp()).toEqual([id])
+})
