@@ -13,11 +13,6 @@ interface KnownFailure {
 
 export const knownFailures: readonly KnownFailure[] = [
   {
-    name: 'sitemap-after-partition',
-    fault: /skipTime|jumpClock/,
-    symptom: /^every sitemap equals/,
-  },
-  {
     name: 'late-comment-not-emailed',
     fault: /partition|isolateServer|skewClock/,
     symptom: /^a moderator is notified/,

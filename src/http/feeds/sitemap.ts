@@ -6,7 +6,7 @@
  */
 
 import { limits } from '../../kernel/limits.ts'
-import type { PostEntry, PostView } from '../../store/blog/blog.ts'
+import type { PostEntry } from '../../store/blog/blog.ts'
 import type { Page } from '../cache/cached-page.ts'
 import { isoSeconds } from '../i18n/locale.ts'
 import { monthPath, pagePath, postPath, tagPath } from '../urls/links.ts'
@@ -16,99 +16,41 @@ import type { LayoutData } from '../page-data/layout-data.ts'
 import type { AppContext } from '../context/app-context.ts'
 import { feedHeaders } from './atom.ts'
 import { xmlText as x } from './feed-source.ts'
-import { OperationError } from '../../kernel/errors.ts'
-import { proportionalPace, type Pace } from '../../kernel/background-pace.ts'
-import { toBatches, waitAtMost } from '../../kernel/async.ts'
 import { compareText } from '../../kernel/text.ts'
 
-/* Static pages appear in no listing, so they are found by one full scan of all posts and then by incremental scans. */
+type StaticPage = Pick<PostEntry, 'id' | 'slug' | 'kind' | 'updatedAt'>
 
-/** How long a request waits for the initial scan. */
-const sitemapWaitMs = 10_000
-
-type SitePage = Pick<PostView, 'id' | 'slug' | 'kind' | 'updatedAt'> & {
-  /** Epoch ms of its publication. */
-  readonly shownFromMs: number
+interface StaticPages {
+  readonly pages: readonly StaticPage[]
+  /** When the next scheduled post or page is due. */
+  readonly nextPublicationMs: number
+  readonly isIncomplete: boolean
 }
 
-interface SitemapState {
-  readonly pages: Map<string, SitePage>
-  /** All changes before this epoch time have been scanned. */
-  sinceMs: number
-  /** The time of the last restore that the scan covers. */
-  restoredMs?: number
-  resetAtMs?: number
-  /** Recently changed posts and their change times. Scans overlap, and the next one skips these. */
-  recentChanges: ReadonlyMap<string, number>
-  reading?: Promise<void>
-}
-
-const stateByBlog = new WeakMap<AppContext['blog'], SitemapState>()
-
-/** @returns published and scheduled pages. @throws OperationError `BLOG_TIMEOUT` during a long initial scan. */
-async function sitePages(web: AppContext): Promise<readonly SitePage[]> {
-  const { blog, clock } = web
-  const state: SitemapState = stateByBlog.get(blog) ?? {
-    pages: new Map(),
-    sinceMs: 0,
-    recentChanges: new Map(),
+/** Static pages appear in no listing, so they come from the content index. @throws StoreError */
+async function listStaticPages({ blog: { listings } }: AppContext): Promise<StaticPages> {
+  // This query comes first, so that a page that becomes due meanwhile is found by one of the two.
+  const scheduled = await listings.query({ status: 'scheduled', limit: 1 })
+  const nextDate = scheduled.posts[0]?.publishedAt
+  const pages = new Map<string, StaticPage>()
+  let { isIncomplete } = scheduled
+  let cursor: string | undefined
+  do {
+    const result = await listings.query({ kind: 'page', limit: limits.apiLimitMax, cursor })
+    for (const { id, slug, kind, updatedAt } of result.posts)
+      pages.set(id, { id, slug, kind, updatedAt })
+    isIncomplete ||= result.isIncomplete
+    cursor = result.next ?? undefined
+  } while (cursor !== undefined)
+  return {
+    pages: [...pages.values()].sort((a, b) => compareText(a.slug, b.slug)),
+    nextPublicationMs: typeof nextDate === 'string' ? Date.parse(nextDate) : Infinity,
+    isIncomplete,
   }
-  stateByBlog.set(blog, state)
-  state.reading ??= scanChanges(web, state, proportionalPace(clock).pace).finally(() => {
-    delete state.reading
-  })
-  let failure: unknown = new OperationError('BLOG_TIMEOUT', 'The sitemap is still being built.')
-  const waited = await waitAtMost(clock, sitemapWaitMs, state.reading, (error) => {
-    failure = error
-  })
-  if (waited.kind === 'trailing') throw failure
-  return [...state.pages.values()].sort((a, b) => compareText(a.slug, b.slug))
 }
 
-async function scanChanges(
-  { blog, clock }: AppContext,
-  state: SitemapState,
-  pace: Pace,
-): Promise<void> {
-  const startMs = clock.nowMs()
-  const recentChanges = new Map<string, number>()
-  const { lateSinceMs = Infinity } = blog.ring.state()
-  const resetAtMs = await blog.localState.resetAtMs()
-  if (resetAtMs > (state.resetAtMs ?? 0)) {
-    state.resetAtMs = resetAtMs
-    state.pages.clear()
-    state.recentChanges = new Map()
-    state.sinceMs = 0
-  }
-  const restoredMs = await blog.postScan.restoredAtMs()
-  if (restoredMs > (state.restoredMs ?? 0)) state.sinceMs = 0
-  const sinceMs = Math.min(state.sinceMs - limits.sweepOverlapMs, lateSinceMs)
-  for await (const changes of blog.postScan.changedSince(sinceMs)) {
-    const changedMs = new Map(changes.map((each) => [each.id, each.changedMs]))
-    for (const [id, atMs] of changedMs) {
-      if (state.recentChanges.get(id) !== atMs) continue
-      recentChanges.set(id, atMs)
-      changedMs.delete(id)
-    }
-    for (const ids of toBatches([...changedMs.keys()], limits.sweepBatch)) {
-      const found = await pace(() => blog.postScan.readMany(ids))
-      for (const { post } of found.values()) {
-        const isPublished = post.status === 'published' && post.unlisted !== true
-        if (post.kind !== 'page' || !isPublished) state.pages.delete(post.id)
-        else state.pages.set(post.id, asPage(post))
-        const atMs = changedMs.get(post.id) ?? 0
-        if (atMs >= startMs - limits.sweepOverlapMs) recentChanges.set(post.id, atMs)
-      }
-    }
-  }
-  state.sinceMs = startMs
-  state.restoredMs = Math.max(state.restoredMs ?? 0, restoredMs)
-  state.recentChanges = recentChanges
-}
-
-function asPage({ id, slug, kind, updatedAt, publishedAt }: PostView): SitePage {
-  return { id, slug, kind, updatedAt, shownFromMs: Date.parse(publishedAt ?? updatedAt) }
-}
+/** How long a sitemap that may lack pages is cached. Rendering it reads every static page. */
+const incompleteFreshMs = 10_000
 
 /** The protocol allows 50,000 URLs per file. The margin covers posts that are added after counting. */
 const urlsPerFile = 45_000
@@ -118,7 +60,7 @@ const namespace = 'http://www.sitemaps.org/schemas/sitemap/0.9'
 const urlsMax = 50_000
 
 function xmlPage(
-  { nextPublicationMs: expiresAtMs }: Pick<LayoutData, 'nextPublicationMs'>,
+  { nextPublicationMs, freshMs }: Pick<LayoutData, 'nextPublicationMs'> & Pick<Page, 'freshMs'>,
   lines: readonly string[],
   dependsOn: readonly string[],
   isMissing: boolean = false,
@@ -129,7 +71,8 @@ function xmlPage(
     isMissing,
     body: ['<?xml version="1.0" encoding="utf-8"?>', ...lines, ''].join('\n'),
     dependsOn,
-    expiresAtMs,
+    expiresAtMs: nextPublicationMs,
+    freshMs,
   }
 }
 
@@ -197,16 +140,13 @@ async function listSiteUrls(web: AppContext) {
   const { listings } = web.blog
   const layout = await web.layoutCache.load()
   const { newest, settings } = layout
-  const [tags, months, all, allPages] = await Promise.all([
+  const [tags, months, all, { pages, nextPublicationMs, isIncomplete }] = await Promise.all([
     listings.tags(),
     listings.months(settings.timeZone),
     listings.page({ kind: 'all' }, { limit: 1 }),
-    sitePages(web),
+    listStaticPages(web),
   ])
-  const nowMs = web.clock.nowMs()
-  const pages = allPages.filter(({ shownFromMs }) => shownFromMs <= nowMs)
-  const later = [layout.nextPublicationMs ?? Infinity, ...allPages.map((page) => page.shownFromMs)]
-  const nextMs = Math.min(...later.filter((each) => each > nowMs))
+  const nextMs = Math.min(layout.nextPublicationMs ?? Infinity, nextPublicationMs)
   const isEmpty = newest.length === 0
   const [changed] = newest.map(({ updatedAt }) => updatedAt).toSorted((a, b) => (a > b ? -1 : 1))
   const paths = [
@@ -230,6 +170,7 @@ async function listSiteUrls(web: AppContext) {
     months,
     dependsOn: ['tags', 'months', 'settings', 'listing:all'],
     nextPublicationMs: nextMs === Infinity ? undefined : nextMs,
+    freshMs: isIncomplete ? incompleteFreshMs : undefined,
     isEmpty: isEmpty && pages.length === 0,
   }
 }

@@ -1,6 +1,6 @@
 /** The sitemap stays complete with many posts, pages or tags. */
 
-import { describe, expect, test } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 import { limits } from '../../../../src/kernel/limits.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 
@@ -48,6 +48,48 @@ describe('the sitemap', () => {
     }
     await write('One more', { slug: 'one-more', kind: 'page' })
     expect((await readAllUrls(app)).flat()).toContain('/pages/one-more')
+  })
+
+  test('reads no posts to find the static pages', async () => {
+    const app = openTestApp()
+    const write = (title: string, kind: 'post' | 'page') =>
+      app.blog.posts.create({ title, kind, status: 'published' }, { by: 'ann' })
+    await write('Contact', 'page')
+    await write('Boats', 'post')
+    const scans = [
+      vi.spyOn(app.blog.postScan, 'changedSince'),
+      vi.spyOn(app.blog.postScan, 'readMany'),
+    ]
+    expect(await readUrls(app, '/sitemap-site.xml')).toContain('/pages/contact')
+    for (const scan of scans) expect(scan).not.toHaveBeenCalled()
+  })
+
+  test('lists a scheduled page as soon as it is due, even if the sitemap was cached', async () => {
+    const app = openTestApp()
+    await app.blog.posts.create({ title: 'Boats', status: 'published' }, { by: 'ann' })
+    const dueMs = (Math.floor(app.clock.nowMs() / 1_000) + 20) * 1_000
+    const publishedAt = new Date(dueMs).toISOString().replace('.000', '')
+    await app.blog.posts.create(
+      { title: 'Offer', kind: 'page', status: 'published', publishedAt },
+      { by: 'ann' },
+    )
+    app.clock.advance(dueMs - app.clock.nowMs() - 1)
+    expect(await readUrls(app, '/sitemap-site.xml')).not.toContain('/pages/offer')
+    app.clock.advance(1)
+    expect(await readUrls(app, '/sitemap-site.xml')).toContain('/pages/offer')
+  })
+
+  test('is cached only briefly if the index may lack pages', async () => {
+    const app = openTestApp()
+    for (const kind of ['post', 'page'] as const)
+      await app.blog.posts.create({ title: 'Contact', kind, status: 'published' }, { by: 'ann' })
+    app.clock.advance(60_000)
+    const partial = { posts: [], next: null, unread: [], isIncomplete: true, expiresAtMs: 0 }
+    const query = vi.spyOn(app.blog.listings, 'query').mockResolvedValue(partial)
+    expect(String(await readUrls(app, '/sitemap-site.xml'))).not.toContain('/pages/')
+    query.mockRestore()
+    app.clock.advance(10_001)
+    expect(String(await readUrls(app, '/sitemap-site.xml'))).toContain('/pages/')
   })
 
   test('splits a large year into several files without gaps or duplicates', async () => {
