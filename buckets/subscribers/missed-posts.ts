@@ -1,4 +1,4 @@
-/** Posts that a subscriber's watermark has passed although the mail server had not accepted them. Pure. */
+/** Posts whose outcome a subscriber's watermark does not show: failed ones, and those sent during a fault. Pure. */
 
 import { z } from 'zod'
 
@@ -13,7 +13,7 @@ export interface MissedPost {
   readonly failures: number
   /** Null: no retry is scheduled. */
   readonly retryMs: number | null
-  /** A retry was accepted. The record stays, so that a concurrent resend sends no duplicate. */
+  /** The email was accepted. The record stays, so that neither a resend nor a requeued post causes a duplicate. */
   readonly isSent: boolean
 }
 

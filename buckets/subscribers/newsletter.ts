@@ -10,7 +10,15 @@ import { z } from 'zod'
 
 import { siteType } from '../bucket-types.ts'
 import { jsonCodec, registerSchema, timeMsSchema, type Bucket } from '../bucket.ts'
-import { firstTime, lastTime, later, unionBy, withUnknown, type Register } from '../lattice.ts'
+import {
+  firstTime,
+  largerJson,
+  lastTime,
+  later,
+  unionBy,
+  withUnknown,
+  type Register,
+} from '../lattice.ts'
 import { mergeRetractable, retractableSchema, type Retractable } from '../retractable.ts'
 
 export interface Announcement {
@@ -29,6 +37,35 @@ export interface Announcement {
   readonly publishedMs?: number
   /** When its delivery period last restarted: by a resend, or because a slow delivery was still making progress. */
   readonly renewedMs?: number
+  /** One for each time that the post was queued. Absent if an older version announced it. */
+  readonly gaps?: readonly QueueGap[]
+  /** Replaces `atMs` as the post's position in the queue, because watermarks may have passed that (`isOvertaken`). */
+  readonly requeuedMs?: number
+}
+
+/** The positions that a subscriber's watermark passes to reach a post. The server that queued it knew no post there. */
+export interface QueueGap {
+  /** Exclusive. */
+  readonly afterMs: number
+  /** Inclusive: the post's own position. */
+  readonly untilMs: number
+}
+
+export function queuePosition({ atMs, requeuedMs }: Announcement): number {
+  return requeuedMs ?? atMs
+}
+
+/**
+ * Whether another post was queued behind this one by a server that did not know it, as across a partition. Sending that
+ * post moves watermarks past this one.
+ */
+export function isOvertaken(post: Announcement, all: readonly Announcement[]): boolean {
+  const position = queuePosition(post)
+  return all.some(
+    ({ id, gaps = [] }) =>
+      id !== post.id &&
+      gaps.some(({ afterMs, untilMs }) => afterMs < position && position <= untilMs),
+  )
 }
 
 /** What the sending server hands over to the next round, which may run on another server. */
@@ -92,6 +129,10 @@ const schema: z.ZodType<NewsletterValue> = z.looseObject({
       isPlaceholder: z.literal(true).exactOptional(),
       publishedMs: timeMsSchema.exactOptional(),
       renewedMs: timeMsSchema.exactOptional(),
+      gaps: z
+        .array(z.looseObject({ afterMs: timeMsSchema, untilMs: timeMsSchema }))
+        .exactOptional(),
+      requeuedMs: timeMsSchema.exactOptional(),
     }),
   ),
   sending: registerSchema(sendingSchema).exactOptional(),
@@ -104,6 +145,8 @@ function mergeAnnouncements(a: Announcement, b: Announcement): Announcement {
   if (a.isPlaceholder !== b.isPlaceholder) return a.isPlaceholder ? b : a
   const publishedMs = firstTime(a.publishedMs, b.publishedMs)
   const renewedMs = lastTime(a.renewedMs, b.renewedMs)
+  const requeuedMs = lastTime(a.requeuedMs, b.requeuedMs)
+  const gapKey = ({ afterMs, untilMs }: QueueGap): string => `${afterMs}/${untilMs}`
   return withUnknown<Announcement>(a, b, {
     id: a.id,
     // Use the earlier time, so that a subscriber who got the post from either side does not get it again.
@@ -111,6 +154,8 @@ function mergeAnnouncements(a: Announcement, b: Announcement): Announcement {
     isMailed: a.isMailed && b.isMailed,
     ...(publishedMs !== undefined && { publishedMs }),
     ...(renewedMs !== undefined && { renewedMs }),
+    ...(a.gaps && b.gaps && { gaps: unionBy(a.gaps, b.gaps, gapKey, largerJson) }),
+    ...(requeuedMs !== undefined && { requeuedMs }),
   })
 }
 

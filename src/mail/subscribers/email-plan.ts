@@ -29,9 +29,13 @@ export function planEmail(
   stalledMs: number,
   nowMs: number,
 ): EmailPlan {
-  const { importedMs = 0, legacyRejectedMs, state } = subscriber
+  const { importedMs = 0, legacyRejectedMs, missed = [], state } = subscriber
   const ahead = due.filter(({ atMs }) => atMs > subscriber.toldMs)
-  const owed = ahead.filter(({ publishedMs = Infinity }) => publishedMs >= importedMs)
+  // A requeued post is ahead of subscribers who have already had it.
+  const owed = ahead.filter(
+    ({ id, publishedMs = Infinity }) =>
+      publishedMs >= importedMs && !missed.some((post) => post.id === id),
+  )
   const current = owed.filter(({ isExpired }) => !isExpired)
   const preferred = current.filter(({ atMs }) => state === 'weekly' || atMs > stalledMs)
   const posts = firstEmail(subscriber, preferred.length > 0 ? preferred : current)

@@ -220,6 +220,11 @@ export class PostRound {
     const hasFailedAlone =
       delivery.reply !== '' &&
       (subscriber.missed ?? []).some((post) => !post.isSent && post.failures > 0)
+    const mayBeRequeued =
+      blog.newsletter.isUnsettled() ||
+      schedule[state].some(
+        ({ id, requeuedMs }) => requeuedMs !== undefined && posts.some((post) => post.id === id),
+      )
     await this.#breaker.attempt(
       {
         announcedMs: plan.isRetry ? 0 : plan.toldMs,
@@ -228,7 +233,7 @@ export class PostRound {
       },
       () => deliver(template(reader), email),
       async (failure) => {
-        await this.#recordOutcome(reader, plan, failure)
+        await this.#recordOutcome(reader, plan, failure, mayBeRequeued)
         const included = plan.posts.filter((_post, at) => found[at] !== undefined)
         this.#count(included, plan, failure === undefined)
         this.#count(plan.skipped, plan, false)
@@ -238,10 +243,16 @@ export class PostRound {
     return true
   }
 
-  #recordOutcome(reader: string, plan: EmailPlan, failure: Failure | undefined): Promise<void> {
+  /** @param mayBeRequeued - the watermark alone would not prevent a duplicate. */
+  #recordOutcome(
+    reader: string,
+    plan: EmailPlan,
+    failure: Failure | undefined,
+    mayBeRequeued: boolean,
+  ): Promise<void> {
     const isSent = failure === undefined
     const retryMs = isSent ? null : this.#options.clock.nowMs() + limits.mailRetryMs
-    const recorded = isSent && !plan.isRetry ? [] : plan.posts
+    const recorded = isSent && !plan.isRetry && !mayBeRequeued ? [] : plan.posts
     return this.#saveProgress(reader, {
       toldMs: plan.toldMs,
       missed: [...plan.skipped, ...recorded.map((post) => ({ ...post, isSent, retryMs }))],

@@ -3,7 +3,9 @@
  *
  *     the newest of the listing `all` ─▶ not announced yet? ─▶ its history: public for the first time? ─▶ announced
  *
- * Invariant: a post is classified by its first public revision, so no later save makes an old post new.
+ * Invariants:
+ * - A post is classified by its first public revision, so no later save makes an old post new.
+ * - A post that subscribers' watermarks may have passed unseen is queued again, behind all others.
  */
 
 import { byClock, nextClock } from '../../../buckets/lattice.ts'
@@ -12,7 +14,12 @@ import { isListed, type PostFields } from '../../../buckets/post-fields.ts'
 import { withPublication } from '../../../buckets/posts/edit.ts'
 import type { PostValue, Revision } from '../../../buckets/posts/schema.ts'
 import { writeRetractable } from '../../../buckets/retractable.ts'
-import { newsletterKey, newsletters } from '../../../buckets/subscribers/newsletter.ts'
+import {
+  isOvertaken,
+  newsletterKey,
+  newsletters,
+  queuePosition,
+} from '../../../buckets/subscribers/newsletter.ts'
 import type { Announcement, NewsletterValue } from '../../../buckets/subscribers/newsletter.ts'
 import { reversesUnseen, toRegistersVersion } from '../../../buckets/seen.ts'
 import { mapConcurrent } from '../../kernel/async.ts'
@@ -83,13 +90,11 @@ export function openNewsletter(options: NewsletterOptions): InternalNewsletter {
       await objects.putUnion(newsletters, newsletterKey, { ...next, posts }, before)
     })
 
+  /** Stores new announcements, and requeues those that were overtaken. */
   const add = (announcements: readonly Omit<Announcement, 'atMs'>[]): Promise<void> =>
     change((stored) => {
-      const firstMs = Math.max(clock.nowMs(), ...stored.posts.map(({ atMs }) => atMs + 1))
-      const posts = announcements.map((announcement, at) => ({
-        ...announcement,
-        atMs: firstMs + at,
-      }))
+      const added = [...listOvertaken(stored), ...announcements]
+      const posts = enqueue(stored, added, clock.nowMs())
       return newsletters.merge(stored, { ...initialState, posts })
     })
 
@@ -140,7 +145,11 @@ export function openNewsletter(options: NewsletterOptions): InternalNewsletter {
     postWork: new Lease({ objects, clock, holder, key: 'mail/posts' }),
     questionWork: new Lease({ objects, clock, holder, key: 'mail/questions' }),
     isUnsettled: () => !cluster.isSettled(),
-    hasNews: async () => (await unannounced(await read())).length > 0,
+
+    async hasNews() {
+      const stored = await read()
+      return listOvertaken(stored).length > 0 || (await unannounced(stored)).length > 0
+    },
 
     async post(id) {
       const post = (await readListed(id))?.post
@@ -163,7 +172,7 @@ export function openNewsletter(options: NewsletterOptions): InternalNewsletter {
         if (announced?.isMailed === false) return { kind: 'none' }
         if (announced !== undefined) {
           // Publishing again resumes a delivery that a retraction has interrupted.
-          const left = await subscribers.countWaiting(announced)
+          const left = await subscribers.countWaiting(asQueued(announced))
           return {
             kind: 'email',
             recipients: { each: left.each + left.retrying, weekly: left.weekly },
@@ -182,7 +191,7 @@ export function openNewsletter(options: NewsletterOptions): InternalNewsletter {
       return {
         isOn: isOn.value,
         version: toRegistersVersion([isOn]),
-        posts: posts.toSorted((a, b) => a.atMs - b.atMs),
+        posts: posts.map(asQueued).sort((a, b) => a.atMs - b.atMs),
         ...(sending && { sending: sending.value }),
         ...(nodeWait?.value && { nodeWait: nodeWait.value }),
       }
@@ -237,7 +246,7 @@ export function openNewsletter(options: NewsletterOptions): InternalNewsletter {
           ...(isMailed && { publishedMs: Math.max(first.savedAtMs, dateMs(first.fields)) }),
         })
       }
-      if (announcements.length > 0) await add(announcements)
+      if (announcements.length > 0 || listOvertaken(stored).length > 0) await add(announcements)
     },
 
     async skipAnnouncement(post) {
@@ -248,6 +257,47 @@ export function openNewsletter(options: NewsletterOptions): InternalNewsletter {
         await add([{ id: post.id, isMailed: false, ...(isPlaceholder && { isPlaceholder }) }])
     },
   }
+}
+
+/** The announcement as senders use it: `atMs` is its current position. */
+function asQueued({ gaps: _gaps, ...post }: Announcement): Announcement {
+  return { ...post, atMs: queuePosition(post) }
+}
+
+/** Posts from before the newsletter was last switched on stay where they are. */
+function listOvertaken({ isOn, posts }: NewsletterValue): readonly Announcement[] {
+  return posts
+    .filter((post) => isOn.value && post.isMailed && queuePosition(post) >= isOn.clock)
+    .filter((post) => isOvertaken(post, posts))
+    .sort((a, b) => a.atMs - b.atMs)
+}
+
+/** Gives each post a position behind all known ones. One that has a position already is requeued. */
+function enqueue(
+  { isOn, posts: known }: NewsletterValue,
+  posts: readonly (Omit<Announcement, 'atMs'> & { readonly atMs?: number })[],
+  nowMs: number,
+): readonly Announcement[] {
+  const listPositions = (post: Announcement): readonly number[] => [
+    queuePosition(post),
+    ...(post.gaps ?? []).map(({ untilMs }) => untilMs),
+  ]
+  let lastMs = Math.max(nowMs - 1, isOn.clock - 1, ...known.flatMap(listPositions))
+  // Only emailed posts move watermarks. A server that found no newsletter object has switched it on itself, and must
+  // not claim the positions before that.
+  let afterMs = Math.max(
+    isOn.clock - 1,
+    ...known.filter(({ isMailed }) => isMailed).flatMap(listPositions),
+  )
+  return posts.map(({ atMs, ...post }) => {
+    const untilMs = ++lastMs
+    if (!post.isMailed) return { ...post, atMs: untilMs }
+    const gaps = [{ afterMs, untilMs }]
+    afterMs = untilMs
+    return atMs === undefined
+      ? { ...post, atMs: untilMs, gaps }
+      : { ...post, atMs, gaps, requeuedMs: untilMs, renewedMs: nowMs }
+  })
 }
 
 /** @param first - the revision with which the post became public. */

@@ -59,6 +59,8 @@ describe('announced posts', () => {
       isPlaceholder: fc.constant(true as const),
       publishedMs: time,
       renewedMs: time,
+      gaps: fc.record({ afterMs: time, untilMs: time }).map((gap) => [gap]),
+      requeuedMs: time,
     },
     { requiredKeys: ['id', 'atMs', 'isMailed'] },
   )

@@ -1,5 +1,10 @@
 import { describe, expect, test, vi } from 'vitest'
 
+import {
+  newsletterKey,
+  newsletters,
+  type NewsletterValue,
+} from '../../../buckets/subscribers/newsletter.ts'
 import { hashEmail } from '../../../buckets/subscribers/reader.ts'
 import { joinText } from '../../../src/http/apps/micropub/entry-text.ts'
 import {
@@ -44,6 +49,91 @@ async function resend(): Promise<number> {
   await lab.other.newsletter.renew(post.id)
   return lab.other.subscribers.resend(post)
 }
+
+describe('a post that was announced on the other side of a partition', () => {
+  const location = { type: newsletters.type, bucket: 'blog', key: newsletterKey }
+  const readStored = async () => (await lab.riak.get(location))!
+  const overwrite = async (sibling: Awaited<ReturnType<typeof readStored>>['siblings'][number]) =>
+    lab.riak.put(location, sibling, { context: (await readStored()).context })
+
+  /** Announces Bread, hides that, and sends Soup. @returns the function that heals the partition. */
+  async function overtake(whilePartitioned?: () => Promise<unknown>) {
+    const id = await start(3)
+    const [before] = (await readStored()).siblings
+    await lab.blog.newsletter.announce()
+    await whilePartitioned?.()
+    const [minority] = (await readStored()).siblings
+    await overwrite(before!)
+    const setStatus = (status: 'draft' | 'published') =>
+      lab.blog.posts.save(id, { status }, { ifMatch: '*', mode: 'change', by: 'ada' })
+    await setStatus('draft')
+    await lab.publish('Soup')
+    await lab.run()
+    expect(recipients('Soup')).toHaveLength(3)
+    await setStatus('published')
+    return () => lab.riak.put(location, minority!)
+  }
+
+  test.each([0, 10])(
+    'is sent once after %i days, although watermarks have passed it',
+    async (days) => {
+      const heal = await overtake()
+      lab.clock.advance(days * day)
+      await heal()
+      await lab.run(3)
+      expect([recipients('Bread'), recipients('Soup')]).toEqual([lab.emails, lab.emails])
+    },
+  )
+
+  test('is not sent again to subscribers who got it on that side', async () => {
+    const heal = await overtake(async () => {
+      const spies = [lab.blog, lab.other].map(({ newsletter }) =>
+        vi.spyOn(newsletter, 'isUnsettled').mockReturnValue(true),
+      )
+      await lab.run(2, hour)
+      expect(recipients()).toEqual(lab.emails)
+      for (const spy of spies) spy.mockRestore()
+    })
+    await heal()
+    await lab.run(3)
+    expect(recipients()).toEqual(lab.emails)
+  })
+
+  test('can be resent if its delivery fails', async () => {
+    const heal = await overtake()
+    await heal()
+    fail = () => rejected
+    await lab.run(7, day)
+    recover()
+    const post = (await lab.blog.newsletter.read()).posts.at(-1)!
+    await lab.other.newsletter.renew(post.id)
+    expect(await lab.other.subscribers.resend(post)).toBe(3)
+    await lab.run(3, hour)
+    expect(recipients()).toEqual(lab.emails)
+  })
+
+  test('is not sent if the newsletter was switched off in between', async () => {
+    const heal = await overtake()
+    await lab.blog.newsletter.setEnabled(false, 'ada')
+    await heal()
+    lab.clock.advance(day)
+    await lab.blog.newsletter.setEnabled(true, 'ada')
+    await lab.run(2)
+    expect(recipients()).toEqual([])
+  })
+
+  test('is not confused with a post that an older version has sent', async () => {
+    await start(3)
+    await lab.run()
+    const [sibling] = (await readStored()).siblings
+    const value: NewsletterValue = JSON.parse(Buffer.from(sibling!.value).toString())
+    const posts = value.posts.map(({ gaps: _gaps, ...post }) => post)
+    await overwrite({ ...sibling!, value: newsletters.encode({ ...value, posts }) })
+    await lab.publish('Soup')
+    await lab.run(3)
+    expect([recipients('Bread'), recipients('Soup')]).toEqual([lab.emails, lab.emails])
+  })
+})
 
 describe('the delivery record', () => {
   test('counts sent, pending and failed emails through retries, and outlives the announcement', async () => {
