@@ -44,7 +44,7 @@ export function enqueue(
     outbox =
       change.changedMs < before.skipBeforeMs
         ? { ...outbox, needsResync: true }
-        : enqueueSiteChanged(enqueueChange(outbox, webhook, change), webhook, change, nowMs)
+        : enqueueSiteChanged(enqueueChange(outbox, webhook, change, page), webhook, change, nowMs)
   }
   // During a fault, a resync could read stale content.
   if (page.hasMore || !page.isSettled) return outbox
@@ -57,8 +57,13 @@ export function enqueue(
   return { ...outbox, skipBeforeMs: 0 }
 }
 
-function enqueueChange(outbox: Outbox, webhook: StoredWebhook, change: ChangeEntry): Outbox {
-  const { id, postId, eventId } = change
+function enqueueChange(
+  outbox: Outbox,
+  webhook: StoredWebhook,
+  change: ChangeEntry,
+  { isSettled }: ChangePage,
+): Outbox {
+  const { id, postId, eventId, nextRepeatMs = 0 } = change
   const isRepeatedCreation = change.action === 'created' && outbox.creations.includes(id)
   const action = isRepeatedCreation ? 'updated' : change.action
   let { creations } = outbox
@@ -68,9 +73,8 @@ function enqueueChange(outbox: Outbox, webhook: StoredWebhook, change: ChangeEnt
   if (!webhook.events.includes(type)) return { ...outbox, creations }
 
   const event = {
-    // The feed repeats a change if clients may have fetched stale content. The cursor gives that repeat a new id, so
-    // that the receiver does not discard it.
-    id: `msg_${derivedId(webhook.id, type, eventId, outbox.cursor)}`,
+    // A repeat keeps its id, except the planned repeats of a scheduled post: a slow server may have responded with 404.
+    id: `msg_${derivedId(webhook.id, eventId, String(nextRepeatMs))}`,
     type,
     timestampMs: change.changedMs,
     data: { type: change.type, id, postId, action, eventId },
@@ -81,7 +85,14 @@ function enqueueChange(outbox: Outbox, webhook: StoredWebhook, change: ChangeEnt
   const consistent = outbox.pending.filter(
     ({ data }) => data['id'] !== id || (data['action'] === 'deleted') === (action === 'deleted'),
   )
-  return { ...outbox, pending: [...consistent, event], creations }
+  const isQueued = consistent.some((queued) => queued.id === event.id)
+  return {
+    ...outbox,
+    pending: isQueued ? consistent : [...consistent, event],
+    creations,
+    // The receiver may fetch stale content now, and discard the repeat as a duplicate.
+    needsResync: outbox.needsResync || !isSettled,
+  }
 }
 
 /** Replaces the queued `site.changed` event with a later one. */

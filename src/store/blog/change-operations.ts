@@ -14,6 +14,8 @@ export interface ChangeEntry {
   readonly eventId: string
   /** When the object was saved or became due, in epoch ms by the writer's clock. */
   readonly changedMs: number
+  /** When the feed will repeat this change of a scheduled post, in epoch ms. */
+  readonly nextRepeatMs?: number
 }
 
 export interface ChangeRequest {

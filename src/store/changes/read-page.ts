@@ -95,7 +95,7 @@ function cursorExpired(): OperationError {
 }
 
 function toEntry({ source, sequence, state }: FeedRecord, passedSequence: number): ChangeEntry {
-  const { version, createdSequence, eventId, changedMs } = state
+  const { version, createdSequence, eventId, changedMs, dueMs } = state
   const isCreated = createdSequence > passedSequence || createdSequence === sequence
   const visibleAction = isCreated ? 'created' : 'updated'
   return {
@@ -104,5 +104,6 @@ function toEntry({ source, sequence, state }: FeedRecord, passedSequence: number
     action: version === null ? 'deleted' : visibleAction,
     eventId,
     changedMs,
+    ...(version !== null && dueMs !== null && { nextRepeatMs: dueMs }),
   }
 }

@@ -103,9 +103,10 @@ export class Reconciler {
   async #scanDeep(): Promise<void> {
     const { clock } = this.#context
     const [phase, startedMs] = [this.#phase(), clock.monotonicMs()]
-    // A node can lack data for days, so that phase repeats the records only once.
+    // Only a reliable cluster confirms records, so every earlier scan would repeat them all. A node can lack data for
+    // days, so that phase repeats them once.
     const shouldRepeat =
-      phase === 'incomplete' ? this.#lastDeepScan?.phase !== phase : phase !== 'degraded'
+      phase === 'reliable' || (phase === 'incomplete' && this.#lastDeepScan?.phase !== phase)
     if (shouldRepeat) await this.#scanner.repeatUnconfirmed()
     else await this.#scanner.releaseInterrupted()
     await this.#scanSources(phase === 'reliable')

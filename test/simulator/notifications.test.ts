@@ -1,0 +1,70 @@
+/** What sitemaps, emails and webhooks report after faults, on a simulated cluster. */
+
+import { expect, onTestFinished, test } from 'vitest'
+
+import { startCluster, type TestCluster } from '../../src/testing/index.ts'
+
+const [minuteMs, hourMs] = [60_000, 3_600_000]
+
+async function setUp(nodes: number) {
+  const cluster = await startCluster({ nodes, servers: 2 })
+  onTestFinished(() => cluster.stop())
+  const [a, b] = cluster.servers
+  // Without a tag catalog, an unsettled cluster cannot confirm that there are no tags.
+  const post = await a.createPost({ title: 'Old', body: 'Text.', tags: ['boats'] })
+  await cluster.advance(5_000)
+  return { cluster, a, b, post }
+}
+
+/** Lets wall time pass on every host without simulating it. */
+function skipTime(cluster: TestCluster<2>, ms: number): void {
+  for (const host of [...cluster.servers, ...cluster.nodes]) cluster.skewClock(host, ms)
+}
+
+test('a post from the minority side of a long partition reaches each subscriber once', async () => {
+  const { cluster, a, b } = await setUp(5)
+  const emails = ['ana@example.org', 'ben@example.org']
+  for (const email of emails)
+    await a.blog.subscribers.importOne({ email, state: 'each', createdMs: undefined })
+  await a.blog.newsletter.setEnabled(true, 'ana')
+  await cluster.partition([a, 'n3', 'n4'], [b, 'n0', 'n1', 'n2'])
+  const minority = await a.createPost({ title: 'Minority', body: 'Text.' })
+  await cluster.advance(2 * minuteMs)
+  await b.createPost({ title: 'Majority', body: 'Text.' })
+  await cluster.advance(2 * minuteMs)
+  skipTime(cluster, hourMs)
+  await cluster.waitFor(() => cluster.emails.length === 2, 5 * minuteMs)
+  await cluster.heal()
+  await cluster.waitFor(() => cluster.emails.length >= 4, 15 * minuteMs)
+  await cluster.advance(2 * minuteMs)
+  expect(cluster.emails.map(({ subject, to }) => `${subject} ${to}`).sort()).toEqual(
+    ['Majority', 'Minority'].flatMap((subject) => emails.map((to) => `${subject} ${to}`)),
+  )
+  expect(await b.blog.deliveries.read(minority.id)).toEqual({ sent: 2, pending: 0, failed: 0 })
+})
+
+test('an outage and a join repeat each webhook event once, with its id, and cause one resync', async () => {
+  const { cluster, a } = await setUp(4)
+  const url = 'https://hooks.example.org'
+  const received = cluster.receiveWebhooks(url)
+  await a.blog.webhooks.create({ url })
+  await cluster.advance(10_000)
+  await cluster.kill('n3')
+  await cluster.advance(2 * minuteMs)
+  const posts = 5
+  for (let n = 0; n < posts; n++) await a.createPost({ title: `Post ${n}`, body: 'Text.' })
+  await cluster.waitFor(() => received.length >= posts, 2 * minuteMs)
+  await cluster.restart('n3')
+  await cluster.advance(2 * minuteMs)
+  await cluster.join()
+  await cluster.settle()
+  await cluster.advance(2 * minuteMs)
+
+  const resyncs = received.filter(({ body }) => body.includes('site.resync'))
+  const ids = received
+    .filter((each) => !resyncs.includes(each))
+    .map(({ headers }) => headers['webhook-id'])
+  const counts = [...new Set(ids)].map((id) => ids.filter((each) => each === id).length)
+  expect(counts).toEqual(Array.from({ length: posts }, () => 2))
+  expect(resyncs).toHaveLength(1)
+})
