@@ -1,9 +1,4 @@
-/**
- * `/admin/settings`.
- *
- * The form holds a hash of each field as it was shown, and only changed fields are saved: two people who change different
- * fields at the same time both keep their change.
- */
+/** `/admin/settings`. Only changed fields are saved (`common/changed-fields.tsx`). */
 
 import { languageOptions } from '../../kernel/languages.ts'
 import { listTimeZones } from '../../kernel/time-zone.ts'
@@ -16,10 +11,8 @@ import {
   type SettingName as AnyName,
 } from '../../store/blog/settings-text.ts'
 import { localiseDefaults } from '../page-data/layout-data.ts'
-import { shortHash } from '../../kernel/ids.ts'
-import { UnseenRetractionError } from '../../kernel/errors.ts'
-import { fillWith, fill } from '../i18n/messages.ts'
-import { UnsavedText } from '../pages/error-pages.tsx'
+import { ignoreStoreError, UnseenRetractionError } from '../../kernel/errors.ts'
+import { fillWith } from '../i18n/messages.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from './common/admin-page.tsx'
 import {
   TextArea,
@@ -32,6 +25,15 @@ import {
   Checkbox,
   Hidden,
 } from './common/field.tsx'
+import {
+  findChanges,
+  hashFields,
+  readShownHashes,
+  ShownHashFields,
+  SkippedFields,
+  type FieldTexts,
+  type ShownHashes,
+} from './common/changed-fields.tsx'
 import { Notice, linkTo } from './common/components.tsx'
 import { readSeen } from './common/seen.ts'
 
@@ -50,21 +52,18 @@ const rows: Readonly<Partial<Record<SettingName, number>>> = {
   commentOrigins: 3,
 }
 
-/** Hash of a field's text. Browsers send CR LF at line ends. */
-function hashField(text: string): string {
-  return shortHash(text.replace(/\r\n?/g, '\n')).slice(0, 16)
-}
+/** The store decides which stale changes of these settings apply, because a stricter value must always win. */
+const checkedByStore: readonly SettingName[] = ['commentDays', 'commentOrigins']
 
-type Submitted = readonly (readonly [name: SettingName, text: string])[]
+type Submitted = FieldTexts<SettingName>
 
 interface SettingsState {
   readonly values: ReadonlyMap<SettingName, string>
-  /** Hashes of the fields as they were first shown. */
-  readonly hashes: ReadonlyMap<SettingName, string>
+  readonly hashes: ShownHashes
   /** The comment origins as they were first shown. Each is added or removed separately. */
   readonly seenOrigins: readonly string[]
   readonly seen: string | undefined
-  /** Changes that would have reversed a retraction that the form did not display. */
+  /** Changes that would have replaced a value that the form did not display. */
   readonly skipped?: Submitted
   readonly errors?: FieldErrors
   readonly isSaved?: boolean
@@ -100,38 +99,24 @@ function renderSettings(context: AdminContext, state: SettingsState): Promise<Re
           <Notice>{fillWith(messages.saved, { blog: linkTo('/') })}</Notice>
         ) : null}
         {hasErrors ? <Notice isBad>{messages.validationFailed}</Notice> : null}
-        {skipped.length === 0 ? null : (
-          <Notice isBad>
-            {fill(messages.skipped, {
-              names: skipped.map(([name]) => settings[name].label).join(context.locale.comma),
-            })}
-          </Notice>
-        )}
-        <UnsavedText
-          label={context.locale.admin.conflicts.submittedText}
-          text={skipped.map(([, text]) => text).join('\n\n')}
-        />
+        <SkippedFields fields={skipped.map(([name, text]) => [settings[name].label, text])} />
         <form method="post" action={path}>
           <Hidden seen={state.seen} seenOrigins={state.seenOrigins.join(' ')} />
+          <ShownHashFields hashes={hashes} />
           {settingNames.map((name) => {
             const field = { ...settings[name], ...fieldProps(name) }
             const choices = choicesFor[name]?.(field.value)
-            return (
-              <>
-                <input type="hidden" name={`was-${name}`} value={hashes.get(name) ?? ''} />
-                {name === 'views' || name === 'webmentions' ? (
-                  // Browsers omit unchecked checkboxes, so the hidden field supplies the value `off`.
-                  <Checkbox {...field} value="on" isOn={field.value === 'on'}>
-                    <input type="hidden" name={name} value="off" />
-                  </Checkbox>
-                ) : choices !== undefined ? (
-                  <Select {...field} of={choices} chosen={field.value} />
-                ) : rows[name] === undefined ? (
-                  <Field {...field} isRequired={name === 'title'} />
-                ) : (
-                  <TextArea {...field} rows={rows[name]} />
-                )}
-              </>
+            return name === 'views' || name === 'webmentions' ? (
+              // Browsers omit unchecked checkboxes, so the hidden field supplies the value `off`.
+              <Checkbox {...field} value="on" isOn={field.value === 'on'}>
+                <input type="hidden" name={name} value="off" />
+              </Checkbox>
+            ) : choices !== undefined ? (
+              <Select {...field} of={choices} chosen={field.value} />
+            ) : rows[name] === undefined ? (
+              <Field {...field} isRequired={name === 'title'} />
+            ) : (
+              <TextArea {...field} rows={rows[name]} />
             )
           })}
           <Submit label={messages.save} />
@@ -141,16 +126,18 @@ function renderSettings(context: AdminContext, state: SettingsState): Promise<Re
   })
 }
 
+async function readDisplayedSettings({ web }: AdminContext): Promise<SiteSettings> {
+  const { locale } = await web.layoutCache.load()
+  return localiseDefaults(await web.blog.settings(), locale)
+}
+
 export async function show(context: AdminContext, skipped: Submitted = []): Promise<Response> {
-  const { blog, layoutCache } = context.web
-  const { locale } = await layoutCache.load()
-  const seen = await blog.settingsVersion()
-  const settings = localiseDefaults(await blog.settings(), locale)
+  const seen = await context.web.blog.settingsVersion()
+  const settings = await readDisplayedSettings(context)
   const values = new Map(settingNames.map((name) => [name, formatSetting(settings, name)]))
-  const hashes = new Map([...values].map(([name, text]) => [name, hashField(text)]))
   return renderSettings(context, {
     values,
-    hashes,
+    hashes: hashFields([...values]),
     seenOrigins: settings.commentOrigins,
     seen,
     skipped,
@@ -164,8 +151,13 @@ export async function save(context: AdminFormContext): Promise<Response> {
     const text = form.getAll(name).at(-1)
     return text === undefined ? [] : [[name, text] as const]
   })
-  const hashes = new Map(settingNames.map((name) => [name, form.get(`was-${name}`) ?? '']))
-  const changed = submitted.filter(([name, text]) => hashField(text) !== hashes.get(name))
+  const hashes = readShownHashes(form, settingNames)
+  const current = await readDisplayedSettings(context).catch(ignoreStoreError)
+  const changes = findChanges(submitted, hashes, (name) =>
+    current === undefined || checkedByStore.includes(name)
+      ? undefined
+      : formatSetting(current, name),
+  )
   const seenOrigins = parseOrigins(form.get('seenOrigins') ?? '')
   const seen = readSeen(form)
   /** @returns the fields that were saved. */
@@ -185,8 +177,11 @@ export async function save(context: AdminFormContext): Promise<Response> {
     }
   }
   try {
-    const saved = await saveFields(changed)
-    const skipped = changed.filter((field) => !saved.includes(field))
+    const saved = await saveFields(changes.accepted)
+    const skipped = [
+      ...changes.skipped,
+      ...changes.accepted.filter((field) => !saved.includes(field)),
+    ]
     return skipped.length > 0 ? await show(context, skipped) : c.redirect(`${path}?done=saved`, 303)
   } catch (error) {
     return renderSettings(context, {

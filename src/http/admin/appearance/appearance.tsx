@@ -26,8 +26,15 @@ import { buildNavigation } from '../../pages/layout.tsx'
 import { postPage } from '../../pages/post.tsx'
 import { blocksInOrder } from '../../pages/sidebar.tsx'
 import { contentHash, contentSecurityPolicy } from '../../request/security.ts'
+import type { AdminMessages } from '../../i18n/messages.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import { formatValidationError } from '../common/field.tsx'
+import {
+  findChanges,
+  hashFields,
+  SkippedFields,
+  type FieldTexts,
+} from '../common/changed-fields.tsx'
 import { Notice } from '../common/components.tsx'
 import { AppearanceForm, appearancePath } from './appearance-page.tsx'
 
@@ -97,29 +104,54 @@ function readThemeForm(form: URLSearchParams): ThemeSettings {
   }
 }
 
-/**
- * Applies only the fields that the form changed, so that concurrent edits of different fields both survive.
- *
- * @param shown - the theme as the form displayed it (`themeWithDefaults`).
- */
-function withChanges(
-  current: ThemeSettings,
-  shown: ThemeSettings,
-  submitted: ThemeSettings,
-): ThemeSettings {
-  const names = new Set([...Object.keys(shown), ...Object.keys(submitted)]) as Set<
-    keyof ThemeSettings
-  >
-  const changed = [...names].filter(
-    (name) => canonicalJson(shown[name] ?? null) !== canonicalJson(submitted[name] ?? null),
+type ThemeField = keyof ThemeSettings
+
+function formatField(theme: ThemeSettings, name: ThemeField): string {
+  const value = theme[name] ?? ''
+  return typeof value === 'string' ? value : canonicalJson(value)
+}
+
+interface ThemeChange {
+  readonly theme: ThemeSettings
+  readonly skipped?: FieldTexts<ThemeField>
+}
+
+/** Applies only the fields that the form changed. @param was - the theme as the form displayed it, as JSON. */
+function applyForm(settings: SiteSettings, was: string, submitted: ThemeSettings): ThemeChange {
+  const shown = parseThemeJson(was) ?? {}
+  const names = Object.keys({ ...shown, ...submitted }) as ThemeField[]
+  const format = (theme: ThemeSettings) =>
+    names.map((name) => [name, formatField(theme, name)] as const)
+  const current = themeWithDefaults(settings)
+  const { accepted, skipped } = findChanges(format(submitted), hashFields(format(shown)), (name) =>
+    was === '' ? undefined : formatField(current, name),
   )
-  const unchanged = Object.entries(current).filter(
-    ([name]) => !changed.includes(name as keyof ThemeSettings),
-  )
-  const updates = changed.flatMap((name) =>
-    name in submitted ? [[name, submitted[name]] as const] : [],
-  )
-  return Object.fromEntries([...unchanged, ...updates])
+  const isAccepted = (name: string): boolean => accepted.some(([each]) => each === name)
+  const theme = Object.fromEntries([
+    ...Object.entries(settings.look).filter(([name]) => !isAccepted(name)),
+    ...Object.entries(submitted).filter(([name]) => isAccepted(name)),
+  ])
+  return { theme, skipped }
+}
+
+/** Replaces field names with their labels, and omits the text of lists, which is JSON. */
+function labelFields(
+  fields: FieldTexts<ThemeField>,
+  messages: AdminMessages['appearance'],
+): FieldTexts<string> {
+  const labels: Readonly<Record<ThemeField, string>> = {
+    ...messages,
+    preset: messages.theme,
+    punctuation: messages.plainPunctuation,
+    blocks: messages.widgets,
+    logo: messages.logo.label,
+    icon: messages.icon.label,
+    card: messages.card.label,
+  }
+  return fields.map(([name, text]) => [
+    labels[name],
+    name === 'blocks' || name === 'menu' ? '' : text,
+  ])
 }
 
 function themeFile(theme: ThemeSettings): string {
@@ -157,9 +189,13 @@ interface FormState {
   /** The submitted theme, if it was not saved. */
   readonly submitted?: ThemeSettings
   readonly was?: string
+  readonly skipped?: FieldTexts<ThemeField>
 }
 
-async function show(context: AdminContext, { notice, isBad, submitted, was }: FormState = {}) {
+async function show(
+  context: AdminContext,
+  { notice, isBad, submitted, was, skipped = [] }: FormState = {},
+) {
   const { web, c, locale } = context
   const { menu, appearance: messages } = locale.admin
   const done: Readonly<Record<string, string>> = {
@@ -171,7 +207,7 @@ async function show(context: AdminContext, { notice, isBad, submitted, was }: Fo
   const policy = contentSecurityPolicy({ scripts: [], hasOwnScript: true })
   return adminPage(context, {
     title: menu.appearance.label,
-    status: isBad === true ? 422 : 200,
+    status: isBad === true ? 422 : skipped.length > 0 ? 409 : 200,
     script: web.assets.appearanceScript.path,
     scriptMessages: ['uploading', 'imagePicker'],
     headers: { 'content-security-policy': `${policy}; frame-src 'self'` },
@@ -179,6 +215,7 @@ async function show(context: AdminContext, { notice, isBad, submitted, was }: Fo
     children: (
       <>
         <Notice isBad={isBad === true}>{notice ?? done[c.req.query('done') ?? '']}</Notice>
+        <SkippedFields fields={labelFields(skipped, messages)} />
         <AppearanceForm
           settings={{ ...settings, look: theme }}
           was={was ?? JSON.stringify(theme)}
@@ -193,13 +230,15 @@ async function show(context: AdminContext, { notice, isBad, submitted, was }: Fo
 async function changeTheme(
   context: AdminContext,
   done: 'saved' | 'theme',
-  change: (current: ThemeSettings) => ThemeSettings,
+  change: (current: SiteSettings) => ThemeChange,
   sent: Pick<FormState, 'submitted' | 'was'> = {},
 ): Promise<Response> {
   const { web, c, signedIn } = context
-  const { look: theme } = await web.blog.settings()
+  const settings = await web.blog.settings()
   try {
-    await web.blog.changeSettings({ look: change(theme) }, signedIn.name)
+    const { theme, skipped = [] } = change(settings)
+    await web.blog.changeSettings({ look: theme }, signedIn.name)
+    if (skipped.length > 0) return await show(context, { skipped })
     return c.redirect(`${appearancePath}?done=${done}`, 303)
   } catch (error) {
     return show(context, {
@@ -216,8 +255,7 @@ export function save(context: AdminFormContext): Promise<Response> {
   if (context.form.has('up') || context.form.has('down')) {
     return show(context, { notice: context.locale.admin.appearance.moved, submitted, was })
   }
-  const shown = parseThemeJson(was) ?? {}
-  return changeTheme(context, 'saved', (current) => withChanges(current, shown, submitted), {
+  return changeTheme(context, 'saved', (current) => applyForm(current, was, submitted), {
     submitted,
     was,
   })
@@ -314,7 +352,7 @@ async function exportTheme({ web }: AdminContext): Promise<Response> {
 export function importTheme(context: AdminContext): Promise<Response> {
   return context.web.uploads.receive(context.c.req.raw, async ([file]) => {
     const text = Buffer.from(file?.bytes ?? []).toString()
-    return changeTheme(context, 'theme', (current) => withTheme(current, text))
+    return changeTheme(context, 'theme', ({ look }) => ({ theme: withTheme(look, text) }))
   })
 }
 

@@ -18,6 +18,15 @@ import {
   ButtonForm,
   type FieldErrors,
 } from '../common/field.tsx'
+import {
+  findChanges,
+  hashFields,
+  readShownHashes,
+  ShownHashFields,
+  SkippedFields,
+  type FieldTexts,
+  type ShownHashes,
+} from '../common/changed-fields.tsx'
 import { Notice } from '../common/components.tsx'
 import { supportsPasskeys, creationOptions, verifyCreation } from '../passkeys/webauthn.ts'
 import { browserName } from './browser-name.ts'
@@ -28,8 +37,13 @@ import { PasskeyForm } from '../passkeys/passkey-form.tsx'
 export const passwordPath = '/admin/account/password'
 export const sessionsPath = '/admin/account/sessions'
 
+const profileFields = ['displayName', 'email', 'url'] as const
+type Profile = FieldTexts<(typeof profileFields)[number]>
+
 interface RejectedForm extends FormErrors {
-  readonly submitted?: Readonly<Record<'displayName' | 'email' | 'url', string>>
+  readonly submitted?: Profile
+  readonly hashes?: ShownHashes
+  readonly skipped?: Profile
 }
 
 /** The success message selected by `?done=`. */
@@ -47,16 +61,21 @@ function successMessage({ c, locale }: AdminContext): string | undefined {
 export async function show(context: AdminContext, rejected: RejectedForm = {}): Promise<Response> {
   const { web, signedIn, locale } = context
   const { account } = signedIn
-  const { errors = new Map<string, string>(), submitted, status = 200 } = rejected
+  const {
+    errors = new Map<string, string>(),
+    submitted = [],
+    skipped = [],
+    status = 200,
+  } = rejected
   // The rest of the page is still useful if these reads fail.
   const [sessions, passkeys] = await Promise.all([
     web.blog.sessions.list(account).catch(() => undefined),
     web.blog.passkeys.list(account.name).catch(() => undefined),
   ])
   const { account: messages, roles } = locale.admin
-  const { displayName, email, url } = account
-  const fieldProps = createFieldProps(
-    { displayName, email, url, ...submitted, current: '', old: '' },
+  const stored = profileFields.map((name) => [name, account[name]] as const)
+  const fieldProps = createFieldProps<string>(
+    { ...Object.fromEntries([...stored, ...submitted]), current: '', old: '' },
     errors,
   )
   const getsCommentMail = web.config.sendsMail === true && hasRole(signedIn.role, 'editor')
@@ -67,6 +86,7 @@ export async function show(context: AdminContext, rejected: RejectedForm = {}): 
       <>
         <Notice>{successMessage(context)}</Notice>
         {errors.size === 0 ? null : <Notice isBad>{messages.validationFailed}</Notice>}
+        <SkippedFields fields={skipped.map(([name, text]) => [messages[name], text])} />
         <p>
           {fillWith(messages.usernameAndRole, {
             name: <strong>{account.name}</strong>,
@@ -75,6 +95,7 @@ export async function show(context: AdminContext, rejected: RejectedForm = {}): 
         </p>
         <form method="post" action={accountPath}>
           <h2>{messages.profile}</h2>
+          <ShownHashFields hashes={rejected.hashes ?? hashFields(stored)} />
           <Field {...fieldProps('displayName')} label={messages.displayName} autocomplete="name" />
           <Field
             {...fieldProps('email')}
@@ -168,19 +189,34 @@ function SessionList({
 }
 
 export async function saveProfile(context: AdminFormContext): Promise<Response> {
-  const { web, c, signedIn, field } = context
-  const submitted = { displayName: field('displayName'), email: field('email'), url: field('url') }
-  const { email, ...others } = submitted
-  const isNewEmail = email !== signedIn.account.email
+  const { web, c, signedIn, form, field } = context
+  const submitted = profileFields.map((name) => [name, field(name)] as const)
+  const hashes = readShownHashes(form, profileFields)
+  const { accepted, skipped } = findChanges(submitted, hashes, (name) => signedIn.account[name])
+  const changed = accepted.filter(
+    ([name, text]) => name !== 'email' || text !== signedIn.account.email,
+  )
+  const isNewEmail = changed.some(([name]) => name === 'email')
   // Changing the email address requires the password, because the address can be used to reset it.
   const failure = isNewEmail ? await checkCurrentPassword(context, 'current') : undefined
   // defence: email-change-requires-password
-  if (failure !== undefined) return show(context, { ...failure, submitted })
+  if (failure !== undefined) return show(context, { ...failure, submitted, hashes })
   try {
-    await web.blog.authors.change(signedIn.name, isNewEmail ? submitted : others, signedIn.name)
-    return c.redirect(`${accountPath}?done=profile`, 303)
+    const account = await web.blog.authors.change(
+      signedIn.name,
+      Object.fromEntries(changed),
+      signedIn.name,
+    )
+    if (skipped.length === 0 || account === undefined)
+      return c.redirect(`${accountPath}?done=profile`, 303)
+    return await show({ ...context, signedIn: { ...signedIn, account } }, { skipped, status: 409 })
   } catch (error) {
-    return show(context, { errors: toFieldErrors(error, context.locale), submitted, status: 422 })
+    return show(context, {
+      errors: toFieldErrors(error, context.locale),
+      submitted,
+      hashes,
+      status: 422,
+    })
   }
 }
 

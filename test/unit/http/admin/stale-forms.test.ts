@@ -132,6 +132,7 @@ test('a stale library page does not restore a removed crosspost', async () => {
 test.each([
   ['about', 'Main Street', ['Main Stret', '']],
   ['tagline', 'Main Street', ['Main Stret', '']],
+  ['about', 'I live at 1 Main Street. Hello!', ['I live at 1 Main Street. Helo!', 'Helo!']],
   ['comments', 'open', ['closed', 'open', 'closed']],
   ['commentDays', '60', [30, 7]],
   ['commentOrigins', 'https://a.example', [[], ['https://a.example'], []]],
@@ -153,6 +154,64 @@ test.each([
     expect(await blog.settings()).not.toMatchObject({ [name]: later.at(-1) })
   },
 )
+
+test('a stale settings form clears a field that was edited since, and can be sent twice', async () => {
+  const { blog, open } = await setUp()
+  await blog.changeSettings({ about: 'Main Stret' }, 'ben')
+  const save = await open('/admin/settings', 'was-title', { about: '', title: 'New' })
+  await blog.changeSettings({ about: 'Main Street' }, 'ben')
+  expect(await save()).not.toContain(skipped)
+  expect(await save()).not.toContain(skipped)
+  expect(await blog.settings()).toMatchObject({ about: '', title: 'New' })
+})
+
+test('a stale appearance form skips cleared CSS and a hidden widget, and saves its other fields', async () => {
+  const { blog, open } = await setUp()
+  await blog.changeSettings({ look: { css: 'p{color:red}' } }, 'ben')
+  const fields = { css: 'p{color:blue}', 'block-tags-title': 'Topics', home: 'list' }
+  const load = () => open('/admin/appearance', 'id="look"', fields)
+  const save = await load()
+  const blocks = [{ id: 'about', isHidden: true }]
+  await blog.changeSettings({ look: { blocks } }, 'ben')
+  const page = await save()
+  expect((await blog.settings()).look).toEqual({ blocks, home: 'list' })
+  expect(page).toContain(skipped)
+  expect(page).toContain(`${fields.css}</textarea>`)
+  const saveReloaded = await load()
+  expect(await saveReloaded()).not.toContain(skipped)
+  expect((await blog.settings()).look.css).toBe(fields.css)
+})
+
+describe('a stale profile form', () => {
+  async function withClearedProfile(fields: Fields) {
+    const { blog, open, submit } = await setUp()
+    await blog.authors.change('ana', { url: 'https://a.example/', email: 'ana@a.example' }, 'ana')
+    const save = await open('/admin/account', 'name="displayName"', fields)
+    await blog.authors.change('ana', { url: '', email: '' }, 'ana')
+    return { page: await save(), submit, read: () => blog.authors.read('ana') }
+  }
+  const expected = { displayName: 'Anna', url: '', email: '' }
+
+  test('saves only the fields that it changed', async () => {
+    const { page, read } = await withClearedProfile({ displayName: 'Anna' })
+    expect(await read()).toMatchObject(expected)
+    expect(page).not.toContain(skipped)
+  })
+
+  test('skips a field that was cleared since', async () => {
+    const fields = { displayName: 'Anna', url: 'https://a.example/ana' }
+    const { page, read } = await withClearedProfile(fields)
+    expect(await read()).toMatchObject(expected)
+    expect(page).toContain(skipped)
+  })
+
+  test('is still stale after a validation error', async () => {
+    const { page, submit, read } = await withClearedProfile({ displayName: 'A'.repeat(1000) })
+    expect(page).toContain('aria-invalid')
+    await submit('/admin/account', { ...readForm(page, 'name="displayName"'), displayName: 'Anna' })
+    expect(await read()).toMatchObject(expected)
+  })
+})
 
 describe('a form that predates a retraction', () => {
   async function expectSkipped(
