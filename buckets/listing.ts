@@ -17,9 +17,10 @@
 
 import { compareText } from '../src/kernel/text.ts'
 import { hashId } from './canonical-json.ts'
-import { joinedByKey, largerJson, later, timeMsMax, unionBy, withUnknown } from './lattice.ts'
+import { joinedByKey, largerJson, later, timeMsMax, unionBy } from './lattice.ts'
+import { keyed, largerString, same, struct } from './merge-rules.ts'
 import type { Directory, Entry, Listing, Segment, SegmentRef } from './listing-schema.ts'
-import { mergePartial } from './partial.ts'
+import { partialIfBoth } from './partial.ts'
 
 export const tombstoneRetentionMs: number = 30 * 24 * 3_600_000
 
@@ -60,24 +61,24 @@ export function mergeListings<D>(a: Listing<D>, b: Listing<D>): Listing<D> {
 }
 
 export function mergeDirectories<D>(a: Directory<D>, b: Directory<D>): Directory<D> {
-  const merged = withUnknown<Directory<D>>(a, b, {
-    schema: 1,
-    kind: 'directory',
-    floor: a.floor >= b.floor ? a.floor : b.floor,
-    segments: unionBy(a.segments, b.segments, (ref) => ref.from, joinRefs),
-    entries: mergeEntries(a.entries, b.entries),
-  })
-  return mergePartial(a, b, merged)
+  return struct<Directory<D>>({
+    schema: same,
+    isPartial: partialIfBoth,
+    kind: same,
+    floor: largerString,
+    segments: keyed('from', joinRefs),
+    entries: mergeEntries,
+  })(a, b)
 }
 
 export function mergeSegments<D>(a: Segment<D>, b: Segment<D>): Segment<D> {
-  const merged = withUnknown<Segment<D>>(a, b, {
-    schema: 1,
-    kind: 'segment',
-    from: a.from >= b.from ? a.from : b.from,
-    entries: mergeEntries(a.entries, b.entries),
-  })
-  return mergePartial(a, b, merged)
+  return struct<Segment<D>>({
+    schema: same,
+    isPartial: partialIfBoth,
+    kind: same,
+    from: largerString,
+    entries: mergeEntries,
+  })(a, b)
 }
 
 /** Adds or updates entries. */

@@ -5,6 +5,8 @@
 
 import { z } from 'zod'
 
+import type { Merge } from './merge-rules.ts'
+
 export interface MaybePartial {
   readonly schema: 1
   readonly isPartial?: true
@@ -21,7 +23,10 @@ export function markPartial<T extends MaybePartial>(value: T, isPartial: boolean
   return isPartial ? { ...value, isPartial } : (complete as T)
 }
 
-/** A merge is complete if either side is. */
+/** The merge rule of `isPartial`: the result is complete if either side is. */
+export const partialIfBoth: Merge<true | undefined> = (a, b) => a && b
+
+/** Applies that rule to a value that was not merged by `struct`. */
 export function mergePartial<T extends MaybePartial>(a: T, b: T, merged: T): T {
   return markPartial(merged, a.isPartial === true && b.isPartial === true)
 }

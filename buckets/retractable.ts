@@ -19,6 +19,7 @@ import { z } from 'zod'
 
 import { clockSchema, timeDigits } from './bucket.ts'
 import { later, nextClock, sortedUnique, unionBy } from './lattice.ts'
+import type { Merge } from './merge-rules.ts'
 
 interface Clocked {
   readonly clock: number
@@ -122,6 +123,13 @@ export function mergeRetractable<W extends Clocked>(
   if (latest.id === floorId) return write
   const causal = { id: latest.id, replaced, floor, ...(heads.length > 1 ? { heads } : {}) }
   return { ...write, clock: latest.write.clock, causal }
+}
+
+/** `mergeRetractable` as a field's rule (`merge-rules.ts`). */
+export function retractable<W extends Clocked>(
+  strictness: (write: W) => number,
+): Merge<Retractable<W>> {
+  return (a, b) => mergeRetractable(a, b, strictness)
 }
 
 /** The concurrent writes that the register holds, oldest first. */

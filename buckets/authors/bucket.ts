@@ -10,12 +10,14 @@ import { fold } from '../../src/kernel/text.ts'
 import { limits } from '../../src/kernel/limits.ts'
 import { authorType } from '../bucket-types.ts'
 import { jsonCodec, registerSchema, timeMsSchema, type Bucket } from '../bucket.ts'
-import { later, unionBy, withUnknown, type Register } from '../lattice.ts'
-import { mergeRetractable, readHeads, retractableSchema, type Retractable } from '../retractable.ts'
+import { later, type Register } from '../lattice.ts'
+import { keyed, largerString, optional, same, struct, type Merge } from '../merge-rules.ts'
+import { readHeads, retractable, retractableSchema, type Retractable } from '../retractable.ts'
 import {
   emailSchema,
+  mergeEmails,
   mergeGenerations,
-  mergePasswordAndEmail,
+  mergePasswords,
   passwordSchema,
   type Credentials,
 } from './credentials.ts'
@@ -127,7 +129,10 @@ export function mergeAuthors(a: AuthorValue, b: AuthorValue): AuthorValue {
   if (accountId(a) === accountId(b)) return mergeRegisters(a, b)
   const [first, second] = accountId(a) < accountId(b) ? [a, b] : [b, a]
   const duplicate = { id: accountId(second), createdAtMs: second.createdAtMs }
-  return { ...first, ...mergeDuplicateLists([first, second, { rivals: [duplicate] }]) }
+  return {
+    ...first,
+    rivals: mergeDuplicates(mergeDuplicates(first.rivals, second.rivals), [duplicate]),
+  }
 }
 
 /** Accounts created by early versions have no id and count as the oldest. */
@@ -135,40 +140,27 @@ export function accountId(value: AuthorValue): string {
   return value.id ?? ''
 }
 
-function mergeRegisters(a: AuthorValue, b: AuthorValue): AuthorValue {
-  const { sessions = b.sessions, passkeys = b.passkeys } = a
-  return withUnknown<AuthorValue>(a, b, {
-    schema: 1,
-    name: a.name >= b.name ? a.name : b.name,
-    ...(a.id === undefined ? {} : { id: a.id }),
-    createdAtMs: Math.min(a.createdAtMs, b.createdAtMs),
-    role: mergeRetractable(a.role, b.role, ({ value }) => roleStrictness[value]),
-    ...mergePasswordAndEmail(a, b),
-    displayName: later(a.displayName, b.displayName),
-    url: later(a.url, b.url),
-    ...(sessions === undefined
-      ? {}
-      : { sessions: mergeGenerations(sessions, b.sessions ?? sessions) }),
-    ...(passkeys === undefined
-      ? {}
-      : { passkeys: mergePasskeys(passkeys, b.passkeys ?? passkeys) }),
-    ...mergeDuplicateLists([a, b]),
-  })
+const mergeDuplicates = keyed('id', struct<DuplicateAccount>({ id: same, createdAtMs: Math.min }))
+
+/** Like `optional`, but merges a value that only one side has with itself, which normalises it. */
+function normalised<T>(merge: Merge<T>): Merge<T | undefined> {
+  return (a, b) => optional(merge)(a ?? b, b ?? a)
 }
 
-function mergeDuplicateLists(
-  values: readonly Pick<AuthorValue, 'rivals'>[],
-): Pick<AuthorValue, 'rivals'> {
-  const all = values.reduce<readonly DuplicateAccount[]>(
-    (sum, { rivals = [] }) => unionBy(sum, rivals, ({ id }) => id, mergeDuplicates),
-    [],
-  )
-  return all.length === 0 ? {} : { rivals: all }
-}
-
-function mergeDuplicates(a: DuplicateAccount, b: DuplicateAccount): DuplicateAccount {
-  return withUnknown(a, b, { id: a.id, createdAtMs: Math.min(a.createdAtMs, b.createdAtMs) })
-}
+const mergeRegisters = struct<AuthorValue>({
+  schema: same,
+  name: largerString,
+  id: optional(same),
+  createdAtMs: Math.min,
+  role: retractable<RoleWrite>(({ value }) => roleStrictness[value]),
+  password: mergePasswords,
+  email: mergeEmails,
+  displayName: later,
+  url: later,
+  sessions: normalised(mergeGenerations),
+  passkeys: normalised(mergePasskeys),
+  rivals: mergeDuplicates,
+})
 
 export const authors: Bucket<AuthorValue> = {
   ...authorType,

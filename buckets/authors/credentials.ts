@@ -12,9 +12,11 @@ import { z } from 'zod'
 import { registerSchema } from '../bucket.ts'
 import { hashId } from '../canonical-json.ts'
 import type { Register } from '../lattice.ts'
+import type { Merge } from '../merge-rules.ts'
 import {
   mergeRetractable,
   readHeads,
+  retractable,
   retractableSchema,
   writeRetractable,
   type Retractable,
@@ -62,17 +64,11 @@ export const emailSchema: z.ZodType<Credentials['email']> = retractableSchema<Em
   text.and(z.looseObject({ passwordIds: ids.exactOptional() })),
 )
 
-export function mergePasswordAndEmail(
-  a: Credentials,
-  b: Credentials,
-): Pick<Credentials, 'password' | 'email'> {
-  return {
-    password: mergeRetractable(a.password, b.password, ({ isImposed }) =>
-      isImposed === true ? 2 : 1,
-    ),
-    email: mergeRetractable(a.email, b.email, () => 1),
-  }
-}
+export const mergePasswords: Merge<Credentials['password']> = retractable<PasswordWrite>(
+  ({ isImposed }) => (isImposed === true ? 2 : 1),
+)
+
+export const mergeEmails: Merge<Credentials['email']> = retractable<EmailWrite>(() => 1)
 
 /** Concurrent generations revoke each other: they merge into one that neither side has issued. */
 export function mergeGenerations(a: Generation, b: Generation): Generation {

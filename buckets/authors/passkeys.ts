@@ -3,7 +3,8 @@
 import { z } from 'zod'
 
 import { timeMsSchema } from '../bucket.ts'
-import { largerJson, sortedUnique, unionBy, withUnknown } from '../lattice.ts'
+import { largerJson } from '../lattice.ts'
+import { keyed, optional, same, stringSet, struct } from '../merge-rules.ts'
 
 export interface Passkey {
   /** The credential's id, base64url. */
@@ -48,21 +49,21 @@ export const passkeySetSchema: z.ZodType<PasskeySet> = z.looseObject({
   removed: z.array(z.string()),
 })
 
-function mergePasskey(a: Passkey, b: Passkey): Passkey {
-  return withUnknown(a, b, {
-    id: a.id,
-    publicKey: largerJson(a.publicKey, b.publicKey),
-    agent: largerJson(a.agent, b.agent),
-    addedAtMs: Math.min(a.addedAtMs, b.addedAtMs),
-    usedAtMs: Math.max(a.usedAtMs, b.usedAtMs),
-    counter: Math.max(a.counter, b.counter),
-  })
-}
+const mergePasskey = struct<Passkey>({
+  id: same,
+  publicKey: largerJson,
+  agent: largerJson,
+  addedAtMs: Math.min,
+  usedAtMs: Math.max,
+  counter: Math.max,
+  passwordIds: optional(largerJson),
+})
+
+const mergeSets = struct<PasskeySet>({ live: keyed('id', mergePasskey), removed: stringSet })
 
 export function mergePasskeys(a: PasskeySet, b: PasskeySet): PasskeySet {
-  const removed = sortedUnique([...a.removed, ...b.removed])
-  const all = unionBy(a.live, b.live, ({ id }) => id, mergePasskey)
-  return withUnknown(a, b, { live: all.filter(({ id }) => !removed.includes(id)), removed })
+  const merged = mergeSets(a, b)
+  return { ...merged, live: merged.live.filter(({ id }) => !merged.removed.includes(id)) }
 }
 
 /** The field to write in order to remove all passkeys of an account. */

@@ -10,7 +10,8 @@ import { z } from 'zod'
 
 import { siteType } from '../bucket-types.ts'
 import { clockSchema, jsonCodec, timeDigits, type Bucket } from '../bucket.ts'
-import { largerJson, later, withUnknown } from '../lattice.ts'
+import { largerJson, later } from '../lattice.ts'
+import { same, struct } from '../merge-rules.ts'
 
 export interface FeedHead {
   readonly schema: 1
@@ -92,27 +93,25 @@ export function isPostSource(source: string): boolean {
 export const feedHeads: Bucket<FeedHead> = {
   ...siteType,
   ...jsonCodec('change feed head', headSchema),
-  merge: (a, b) =>
-    withUnknown(a, b, {
-      schema: 1,
-      sequence: Math.max(a.sequence, b.sequence),
-      auditedMs: Math.max(a.auditedMs, b.auditedMs),
-      importedMs: Math.max(a.importedMs, b.importedMs),
-    }),
+  merge: struct<FeedHead>({
+    schema: same,
+    sequence: Math.max,
+    auditedMs: Math.max,
+    importedMs: Math.max,
+  }),
   indexes: () => [],
 }
 
 export const feedRecords: Bucket<FeedRecord> = {
   ...siteType,
   ...jsonCodec('change feed record', recordSchema),
-  merge: (a, b) =>
-    withUnknown(a, b, {
-      schema: 1,
-      feed: largerJson(a.feed, b.feed),
-      source: largerJson(a.source, b.source),
-      sequence: Math.max(a.sequence, b.sequence),
-      state: later(a.state, b.state),
-    }),
+  merge: struct<FeedRecord>({
+    schema: same,
+    feed: largerJson,
+    source: largerJson,
+    sequence: Math.max,
+    state: later,
+  }),
   indexes: ({ feed, source, sequence, state }) =>
     [
       feedTerm(feed, isPostSource(source) ? 'posts' : 'comments', state.sourceClock, source),

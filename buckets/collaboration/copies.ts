@@ -12,7 +12,8 @@ import { z } from 'zod'
 
 import { siteType } from '../bucket-types.ts'
 import { jsonCodec, newestFirstTerm, timeMsSchema, type Bucket } from '../bucket.ts'
-import { largerJson, sortedUnique, unionBy, withUnknown } from '../lattice.ts'
+import { largerJson, sortedUnique, unionBy } from '../lattice.ts'
+import { emptyIfDifferent, or, same, stringSet, struct } from '../merge-rules.ts'
 import { collaborationPrefix } from './presence.ts'
 
 const snapshotReasons = [
@@ -137,22 +138,21 @@ export function mergeSnapshotEntries(
   )
 }
 
-function mergeCopies(a: CopyValue, b: CopyValue): CopyValue {
-  const identify = ({ epoch, since, update, checkpoint }: StoredDocument): string =>
-    `${epoch} ${since} ${update} ${checkpoint}`
-  return withUnknown(a, b, {
-    schema: 1,
-    postId: largerJson(a.postId, b.postId),
-    owner: a.owner === b.owner ? a.owner : '',
-    documents: unionBy(a.documents, b.documents, identify, largerJson),
-    snapshots: mergeSnapshotEntries(a.snapshots, b.snapshots),
-    atMs: Math.max(a.atMs, b.atMs),
-    version: a.version === b.version ? a.version : '',
-    isChanged: a.isChanged || b.isChanged,
-    writers: sortedUnique([...a.writers, ...b.writers]),
-    files: sortedUnique([...a.files, ...b.files]),
-  })
-}
+const identify = ({ epoch, since, update, checkpoint }: StoredDocument): string =>
+  `${epoch} ${since} ${update} ${checkpoint}`
+
+const mergeCopies = struct<CopyValue>({
+  schema: same,
+  postId: largerJson,
+  owner: emptyIfDifferent,
+  documents: (a, b) => unionBy(a, b, identify, largerJson),
+  snapshots: mergeSnapshotEntries,
+  atMs: Math.max,
+  version: emptyIfDifferent,
+  isChanged: or,
+  writers: stringSet,
+  files: stringSet,
+})
 
 /** Indexes working copies by the accounts that have unsaved changes in them, newest first. */
 export const copyWriterField = 'writer_bin'

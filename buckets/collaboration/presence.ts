@@ -10,7 +10,7 @@ import { z } from 'zod'
 
 import { siteType } from '../bucket-types.ts'
 import { jsonCodec, timeMsSchema, type Bucket } from '../bucket.ts'
-import { largerJson, withUnknown } from '../lattice.ts'
+import { highest, map, same, struct, type Merge } from '../merge-rules.ts'
 
 export interface OpenWindow {
   readonly account: string
@@ -51,15 +51,10 @@ export const collaborationPrefix = (postId: string): string => `together/${postI
 export const presenceKey = (postId: string): string => `${collaborationPrefix(postId)}/windows`
 export const isPresenceKey = (key: string): boolean => key.endsWith('/windows')
 
-export function mergePresence(a: PresenceValue, b: PresenceValue): PresenceValue {
-  const windows = { ...a.windows }
-  for (const [id, theirs] of Object.entries(b.windows)) {
-    const ours = windows[id] ?? theirs
-    if (ours.count === theirs.count) windows[id] = largerJson(ours, theirs)
-    else if (ours.count < theirs.count) windows[id] = theirs
-  }
-  return withUnknown(a, b, { schema: 1, windows })
-}
+export const mergePresence: Merge<PresenceValue> = struct<PresenceValue>({
+  schema: same,
+  windows: map(highest<OpenWindow>(({ count }) => count)),
+})
 
 export const presence: Bucket<PresenceValue> = {
   ...siteType,

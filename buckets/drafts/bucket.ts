@@ -17,14 +17,8 @@ import {
   type Bucket,
 } from '../bucket.ts'
 import { canonicalBytes, hashId } from '../canonical-json.ts'
-import {
-  joinHeads,
-  largerJson,
-  newestAncestors,
-  sortedUnique,
-  withUnknown,
-  type Lineage,
-} from '../lattice.ts'
+import { joinHeads, largerJson, newestAncestors, sortedUnique, type Lineage } from '../lattice.ts'
+import { largerString, map, optional, same, struct, type Merge } from '../merge-rules.ts'
 import {
   defaultFields,
   normaliseFields,
@@ -100,21 +94,16 @@ const fingerprintsMax = 1_000
 const fingerprint = (id: string): string => hashId(id).slice(0, 12)
 
 /** Merges autosaves like post revisions, dropping the versions that were replaced. */
-export function mergeDrafts(a: DraftValue, b: DraftValue): DraftValue {
-  const replaced = { ...a.replaced }
-  for (const [key, clock] of Object.entries(b.replaced ?? {}))
-    replaced[key] = Math.max(clock, replaced[key] ?? 0)
-  const stale = [...a.heads, ...b.heads]
-    .map(({ id }) => id)
-    .filter((id) => fingerprint(id) in replaced)
-  return withUnknown(a, b, {
-    schema: 1,
-    postId: a.postId >= b.postId ? a.postId : b.postId,
-    author: a.author >= b.author ? a.author : b.author,
-    ...joinHeads(a, b, joinVersions, new Set(stale)),
-    ...((a.replaced ?? b.replaced) && { replaced }),
-  })
-}
+export const mergeDrafts: Merge<DraftValue> = struct<DraftValue, 'heads' | 'ancestors'>(
+  { schema: same, postId: largerString, author: largerString, replaced: map(Math.max) },
+  (a, b) => {
+    const replaced = { ...a.replaced, ...b.replaced }
+    const stale = [...a.heads, ...b.heads]
+      .map(({ id }) => id)
+      .filter((id) => fingerprint(id) in replaced)
+    return joinHeads(a, b, joinVersions, new Set(stale))
+  },
+)
 
 type DraftIdentity = Pick<DraftValue, 'postId' | 'author'>
 
@@ -277,15 +266,20 @@ export function trimmedDraft(value: DraftValue): DraftValue {
   return { ...value, ancestors, replaced: Object.fromEntries(newest) }
 }
 
-function joinVersions(a: DraftVersion, b: DraftVersion): DraftVersion {
-  return withUnknown<DraftVersion>(a, b, {
-    ...largerJson(pickContent(a), pickContent(b)),
-    clock: Math.min(a.clock, b.clock),
-    savedAtMs: Math.min(a.savedAtMs, b.savedAtMs),
-  })
-}
+type Content = Pick<DraftVersion, 'id' | 'parents' | 'fields' | 'basedOn'>
 
-function pickContent(version: DraftVersion): Omit<DraftVersion, 'clock' | 'savedAtMs'> {
+const joinVersions = struct<DraftVersion, keyof Content>(
+  {
+    clock: Math.min,
+    savedAtMs: Math.min,
+    isSettled: optional(same),
+    isAside: optional(same),
+    mark: optional(largerJson),
+  },
+  (a, b) => largerJson(pickContent(a), pickContent(b)),
+)
+
+function pickContent(version: DraftVersion): Content {
   const { id, parents, fields, basedOn } = version
   return { id, parents, fields, basedOn }
 }

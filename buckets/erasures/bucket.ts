@@ -10,7 +10,8 @@ import { z } from 'zod'
 
 import { siteType } from '../bucket-types.ts'
 import { hashSchema, jsonCodec, timeMsSchema, type Bucket } from '../bucket.ts'
-import { largerJson, sortedUnique, withUnknown } from '../lattice.ts'
+import { largerJson } from '../lattice.ts'
+import { bounded, map, or, same, stringSet, struct } from '../merge-rules.ts'
 
 /** `applied`: carried out with all nodes up. `verified`: checked again later for concurrent writes. */
 export const erasureStages = { recorded: 0, applied: 1, verified: 2 } as const
@@ -59,27 +60,21 @@ const erasureSchema: z.ZodType<ErasureValue> = z.looseObject({
 const filesMax = 5_000
 
 /** Progress only grows. The remaining fields never change. */
-function mergeErasures(a: ErasureValue, b: ErasureValue): ErasureValue {
-  const counts = { ...a.counts }
-  for (const [name, count] of Object.entries(b.counts)) {
-    counts[name] = Math.max(count, counts[name] ?? 0)
-  }
-  return withUnknown<ErasureValue>(a, b, {
-    schema: 1,
-    id: largerJson(a.id, b.id),
-    atMs: Math.max(a.atMs, b.atMs),
-    by: largerJson(a.by, b.by),
-    kind: largerJson(a.kind, b.kind),
-    target: largerJson(a.target, b.target),
-    withPosts: a.withPosts || b.withPosts,
-    counts,
-    stage: Math.max(a.stage, b.stage),
-    accounts: sortedUnique([...a.accounts, ...b.accounts]),
-    identities: sortedUnique([...a.identities, ...b.identities]),
-    files: sortedUnique([...a.files, ...b.files]).slice(0, filesMax),
-    fileReferences: sortedUnique([...a.fileReferences, ...b.fileReferences]).slice(0, filesMax),
-  })
-}
+const mergeErasures = struct<ErasureValue>({
+  schema: same,
+  id: largerJson,
+  atMs: Math.max,
+  by: largerJson,
+  kind: largerJson,
+  target: largerJson,
+  withPosts: or,
+  counts: map(Math.max),
+  stage: Math.max,
+  accounts: stringSet,
+  identities: stringSet,
+  files: bounded(filesMax, stringSet),
+  fileReferences: bounded(filesMax, stringSet),
+})
 
 export const isApplied = ({ stage }: ErasureValue): boolean => stage >= erasureStages.applied
 export const isVerified = ({ stage }: ErasureValue): boolean => stage >= erasureStages.verified
@@ -109,8 +104,10 @@ export const recentErasures: Bucket<RecentErasuresValue> = {
     'recent erasures',
     z.looseObject({ schema: z.literal(1), ids: z.array(z.string()) }),
   ),
-  merge: (a, b) =>
-    withUnknown(a, b, { schema: 1, ids: sortedUnique([...a.ids, ...b.ids]).slice(-recentMax) }),
+  merge: struct<RecentErasuresValue>({
+    schema: same,
+    ids: (a, b) => stringSet(a, b).slice(-recentMax),
+  }),
   indexes: () => [],
 }
 

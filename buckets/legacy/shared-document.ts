@@ -16,7 +16,15 @@ import { z } from 'zod'
 
 import { siteType } from '../bucket-types.ts'
 import { jsonCodec, timeMsSchema, type Bucket } from '../bucket.ts'
-import { withUnknown } from '../lattice.ts'
+import {
+  emptyIfDifferent,
+  largerString,
+  map,
+  optional,
+  same,
+  struct,
+  type Merge,
+} from '../merge-rules.ts'
 
 export interface SharedDocumentValue {
   readonly schema: 1
@@ -63,11 +71,11 @@ export function createSeedDoc(body: string): Y.Doc {
 /** Whether an update contains only plain-text edits of the body, such as a textarea produces. */
 export function isPlainTextUpdate(update: string): boolean {
   try {
-    return Y.decodeUpdate(fromBase64(update)).structs.every((struct) => {
-      if (!(struct instanceof Y.Item)) return !(struct instanceof Y.GC)
-      const { content, parentSub } = struct
+    return Y.decodeUpdate(fromBase64(update)).structs.every((item) => {
+      if (!(item instanceof Y.Item)) return !(item instanceof Y.GC)
+      const { content, parentSub } = item
       // Until the update is applied, `parent` holds the name of the shared type.
-      const parent: unknown = struct.parent
+      const parent: unknown = item.parent
       const isInBody = parentSub === null && (parent === null || parent === textName)
       return isInBody && content instanceof Y.ContentString && !content.str.includes('\r')
     })
@@ -88,35 +96,20 @@ const schema: z.ZodType<SharedDocumentValue> = z.looseObject({
   isClosed: z.literal(true).exactOptional(),
 })
 
-export function mergeArchiveSummaries(
-  a: ArchiveSummary | undefined,
-  b: ArchiveSummary,
-): ArchiveSummary {
-  const clocks = { ...a?.clocks }
-  for (const [client, clock] of Object.entries(b.clocks)) {
-    clocks[client] = Math.max(clock, clocks[client] ?? 0)
-  }
-  return { clocks, bytes: Math.max(a?.bytes ?? 0, b.bytes) }
-}
+export const mergeArchiveSummaries: Merge<ArchiveSummary> = struct<ArchiveSummary>({
+  clocks: map(Math.max),
+  bytes: Math.max,
+})
 
-export function mergeSharedDocuments(
-  a: SharedDocumentValue,
-  b: SharedDocumentValue,
-): SharedDocumentValue {
-  const writers = { ...a.writers }
-  for (const [client, account] of Object.entries(b.writers)) {
-    if (account >= (writers[client] ?? '')) writers[client] = account
-  }
-  const updates = [a.update, b.update].sort().map(fromBase64)
-  return withUnknown(a, b, {
-    schema: 1,
-    update: a.update === b.update ? a.update : toBase64(Y.mergeUpdates(updates)),
-    stamp: a.stamp === b.stamp ? a.stamp : '',
-    writers,
-    atMs: Math.max(a.atMs, b.atMs),
-    ...(b.older === undefined ? {} : { older: mergeArchiveSummaries(a.older, b.older) }),
-  })
-}
+export const mergeSharedDocuments: Merge<SharedDocumentValue> = struct<SharedDocumentValue>({
+  schema: same,
+  update: (a, b) => (a === b ? a : toBase64(Y.mergeUpdates([a, b].sort().map(fromBase64)))),
+  stamp: emptyIfDifferent,
+  writers: map<string>(largerString),
+  atMs: Math.max,
+  older: optional(mergeArchiveSummaries),
+  isClosed: optional(same),
+})
 
 export const sharedDocuments: Bucket<SharedDocumentValue> = {
   ...siteType,

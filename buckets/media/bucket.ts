@@ -18,8 +18,18 @@ import {
   registerSchema,
   type Bucket,
 } from '../bucket.ts'
-import { largerJson, sortedUnique, withUnknown, type Register } from '../lattice.ts'
-import { mergeRetractable, retractableSchema, type Retractable } from '../retractable.ts'
+import { largerJson, type Register } from '../lattice.ts'
+import {
+  bounded,
+  highest,
+  largerString,
+  optional,
+  same,
+  stringSet,
+  struct,
+  type Merge,
+} from '../merge-rules.ts'
+import { retractable, retractableSchema, type Retractable } from '../retractable.ts'
 import { sha256 } from '../../src/kernel/ids.ts'
 import { toShortHash } from './urls.ts'
 
@@ -76,53 +86,34 @@ const mediaSchema: z.ZodType<MediaValue> = z.looseObject({
   uploadKeys: z.array(z.string()).optional(),
 })
 
-/** Merges file metadata, keeping all names and the time of the first upload. */
-export function mergeMedia(a: MediaValue, b: MediaValue): MediaValue {
-  // A version with another chunk size may have stored the same bytes. Hash, length and chunks belong
-  // together, so take all of them from one side.
-  const layout = layoutKey(a) >= layoutKey(b) ? a : b
-  const added = earlierUpload(a.added, b.added)
-  // Both names resolve to the file, so either will do.
-  const shortName = [a.shortName, b.shortName].filter((name) => name !== undefined).sort()[0]
-  const pixels = a.pixels && b.pixels ? largerJson(a.pixels, b.pixels) : (a.pixels ?? b.pixels)
-  const formerly = sortedUnique([...(a.formerly ?? []), ...(b.formerly ?? [])])
-  const deleted =
-    a.deleted && b.deleted
-      ? mergeRetractable(a.deleted, b.deleted, ({ value }) => Number(value))
-      : (a.deleted ?? b.deleted)
-  const uploadKeys = sortedUnique([...(a.uploadKeys ?? []), ...(b.uploadKeys ?? [])]).slice(
-    0,
-    uploadKeysMax,
-  )
-  return withUnknown(a, b, {
-    schema: 1,
-    hash: layout.hash,
-    byteLength: layout.byteLength,
-    chunkCount: layout.chunkCount,
-    chunkBytes: layout.chunkBytes,
-    contentType: a.contentType >= b.contentType ? a.contentType : b.contentType,
-    names: sortedUnique([...a.names, ...b.names]),
-    ...(shortName === undefined ? {} : { shortName }),
-    ...(added === undefined ? {} : { added }),
-    ...(pixels === undefined ? {} : { pixels }),
-    ...(formerly.length === 0 ? {} : { formerly }),
-    ...(deleted === undefined ? {} : { deleted }),
-    ...(uploadKeys.length === 0 ? {} : { uploadKeys }),
-  })
+/** A version with another chunk size may have stored the same bytes, so these fields come from one side. */
+type Layout = Pick<MediaValue, 'hash' | 'byteLength' | 'chunkCount' | 'chunkBytes'>
+
+function mergeLayouts(a: Layout, b: Layout): Layout {
+  const { hash, byteLength, chunkCount, chunkBytes } = layoutKey(a) >= layoutKey(b) ? a : b
+  return { hash, byteLength, chunkCount, chunkBytes }
 }
 
-function layoutKey(value: MediaValue): string {
+function layoutKey(value: Layout): string {
   return [value.hash, value.byteLength, value.chunkCount, value.chunkBytes].join(' ')
 }
 
-function earlierUpload(
-  a: MediaAdded | undefined,
-  b: MediaAdded | undefined,
-): MediaAdded | undefined {
-  if (a === undefined || b === undefined) return a ?? b
-  if (a.atMs !== b.atMs) return a.atMs < b.atMs ? a : b
-  return largerJson(a, b)
-}
+/** Merges file metadata, keeping all names and the time of the first upload. */
+export const mergeMedia: Merge<MediaValue> = struct<MediaValue, keyof Layout>(
+  {
+    schema: same,
+    contentType: largerString,
+    names: stringSet,
+    // Both names resolve to the file, so either will do.
+    shortName: optional((a, b) => (a <= b ? a : b)),
+    added: optional(highest<MediaAdded>(({ atMs }) => -atMs)),
+    pixels: optional(largerJson),
+    formerly: stringSet,
+    deleted: optional(retractable<Register<boolean>>(({ value }) => Number(value))),
+    uploadKeys: bounded(uploadKeysMax, stringSet),
+  },
+  mergeLayouts,
+)
 
 export const libraryField = 'added_bin'
 
@@ -180,7 +171,6 @@ export function shortHashForPath(path: string): string {
 export const shortNames: Bucket<ShortNameValue> = {
   ...mediaType,
   ...jsonCodec('short name', shortNameSchema),
-  merge: (a, b) =>
-    withUnknown(a, b, { schema: 1, hashes: sortedUnique([...a.hashes, ...b.hashes]) }),
+  merge: struct<ShortNameValue>({ schema: same, hashes: stringSet }),
   indexes: () => [],
 }

@@ -10,7 +10,8 @@ import { z } from 'zod'
 import { quarantineType } from '../bucket-types.ts'
 import { jsonCodec, timeMsSchema, type Bucket, type JsonCodec } from '../bucket.ts'
 import { sha256 } from '../../src/kernel/ids.ts'
-import { largerBytes, withUnknown } from '../lattice.ts'
+import { largerBytes } from '../lattice.ts'
+import { largerString, same, struct, type Merge } from '../merge-rules.ts'
 
 /** Bytes, and where they were found. */
 export interface QuarantineValue extends Location {
@@ -58,18 +59,16 @@ export const quarantineCodec: JsonCodec<QuarantineValue> = {
 }
 
 /** Merges copies of the same unreadable bytes: the time of the first copy is kept. */
-export function mergeQuarantine(a: QuarantineValue, b: QuarantineValue): QuarantineValue {
-  return withUnknown(a, b, {
-    schema: 1,
-    type: a.type >= b.type ? a.type : b.type,
-    bucket: a.bucket >= b.bucket ? a.bucket : b.bucket,
-    key: a.key >= b.key ? a.key : b.key,
-    contentType: a.contentType >= b.contentType ? a.contentType : b.contentType,
-    reason: a.reason >= b.reason ? a.reason : b.reason,
-    copiedAtMs: Math.min(a.copiedAtMs, b.copiedAtMs),
-    bytes: largerBytes(a.bytes, b.bytes),
-  })
-}
+export const mergeQuarantine: Merge<QuarantineValue> = struct<QuarantineValue>({
+  schema: same,
+  type: largerString,
+  bucket: largerString,
+  key: largerString,
+  contentType: largerString,
+  reason: largerString,
+  copiedAtMs: Math.min,
+  bytes: largerBytes,
+})
 
 /** A hash of location and bytes, so that copying them twice stores them once. */
 export function quarantineKey(

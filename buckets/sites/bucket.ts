@@ -8,20 +8,21 @@
 import { z } from 'zod'
 import { siteType } from '../bucket-types.ts'
 import { jsonCodec, registerSchema, clockSchema, type Bucket } from '../bucket.ts'
+import { effectiveClock, later, type Register } from '../lattice.ts'
 import {
-  effectiveClock,
-  largerJson,
-  later,
-  unionBy,
-  withUnknown,
-  lastTime,
-  type Register,
-} from '../lattice.ts'
-import { isPartialSchema, mergePartial } from '../partial.ts'
-import { mergeRetractable, retractableSchema, type Retractable } from '../retractable.ts'
-import { buildOriginsField, storedOriginsSchema, type StoredOrigins } from './comment-origins.ts'
+  highest,
+  keyed,
+  optional,
+  same,
+  struct,
+  type FieldRules,
+  type Merge,
+} from '../merge-rules.ts'
+import { retractable, retractableSchema, type Retractable } from '../retractable.ts'
+import { isPartialSchema, partialIfBoth } from '../partial.ts'
+import { mergeOrigins, storedOriginsSchema, type StoredOrigins } from './comment-origins.ts'
 import {
-  mergeContentTypes,
+  mergeContentType,
   storedContentTypesSchema,
   type StoredContentType,
 } from './content-types.ts'
@@ -80,7 +81,7 @@ export interface SiteValue {
 }
 
 const text = registerSchema(z.string())
-const retractable = <T>(value: z.ZodType<T>): z.ZodType<Register<T>> =>
+const retractableSetting = <T>(value: z.ZodType<T>): z.ZodType<Register<T>> =>
   retractableSchema(registerSchema(value))
 const linkSchema: z.ZodType<SiteLink> = z.looseObject({ name: z.string(), url: z.string() })
 
@@ -95,19 +96,19 @@ export type StoredSetting = Exclude<
 const settings = {
   title: z.exactOptional(text),
   tagline: z.exactOptional(text),
-  about: z.exactOptional(retractable(z.string())),
+  about: z.exactOptional(retractableSetting(z.string())),
   colophon: z.exactOptional(text),
   stuff: z.exactOptional(links),
   menu: z.exactOptional(links),
-  aboutPicture: z.exactOptional(retractable(z.string())),
+  aboutPicture: z.exactOptional(retractableSetting(z.string())),
   language: z.exactOptional(text),
   timeZone: z.exactOptional(text),
   spamSince: z.exactOptional(registerSchema<number | null>(z.int().nullable())),
   spamBefore: z.exactOptional(registerSchema<number>(z.int().min(0))),
-  comments: z.exactOptional(retractable<'open' | 'closed'>(z.enum(['open', 'closed']))),
-  commentDays: z.exactOptional(retractable<number | null>(z.int().nullable())),
-  webmentions: z.exactOptional(retractable<'on' | 'off'>(z.enum(['on', 'off']))),
-  views: z.exactOptional(retractable<'on' | 'off'>(z.enum(['on', 'off']))),
+  comments: z.exactOptional(retractableSetting<'open' | 'closed'>(z.enum(['open', 'closed']))),
+  commentDays: z.exactOptional(retractableSetting<number | null>(z.int().nullable())),
+  webmentions: z.exactOptional(retractableSetting<'on' | 'off'>(z.enum(['on', 'off']))),
+  views: z.exactOptional(retractableSetting<'on' | 'off'>(z.enum(['on', 'off']))),
   look: z.exactOptional(registerSchema<ThemeSettings>(themeSettingsSchema)),
 } satisfies Record<StoredSetting, unknown>
 
@@ -124,8 +125,20 @@ export const siteSchema: z.ZodType<SiteValue> = z.looseObject({
     .exactOptional(),
 })
 
-/** The settings that can retract something, with the strictness of a value (`../retractable.ts`). */
-const strictnessBySetting: Partial<Record<StoredSetting, (value: unknown) => number>> = {
+type Strictness = (value: unknown) => number
+
+/** How each setting merges. One that can retract something gives the strictness of a value (`../retractable.ts`). */
+const ruleBySetting: Readonly<Record<StoredSetting, Strictness | 'latest'>> = {
+  title: 'latest',
+  tagline: 'latest',
+  colophon: 'latest',
+  stuff: 'latest',
+  menu: 'latest',
+  language: 'latest',
+  timeZone: 'latest',
+  spamSince: 'latest',
+  spamBefore: 'latest',
+  look: 'latest',
   comments: (value) => Number(value === 'closed'),
   commentDays: (days) => (typeof days === 'number' ? 1 / (1 + Math.abs(days)) : 0),
   webmentions: (value) => Number(value === 'off'),
@@ -135,49 +148,39 @@ const strictnessBySetting: Partial<Record<StoredSetting, (value: unknown) => num
 }
 
 /** Whether the setting must be written with `writeRetractable`. */
-export const isRetractable = (name: StoredSetting): boolean => name in strictnessBySetting
+export const isRetractable = (name: StoredSetting): boolean => getStrictness(name) !== undefined
 
-export const getStrictness = (name: StoredSetting): ((value: unknown) => number) | undefined =>
-  strictnessBySetting[name]
+export function getStrictness(name: StoredSetting): Strictness | undefined {
+  const rule = ruleBySetting[name]
+  return rule === 'latest' ? undefined : rule
+}
 
 export const isRetraction = (name: StoredSetting, value: unknown): boolean =>
-  (strictnessBySetting[name]?.(value) ?? 0) > 0
+  (getStrictness(name)?.(value) ?? 0) > 0
 
-function mergeSetting(name: StoredSetting, a: Register<unknown>, b: Register<unknown>) {
-  const strictness = strictnessBySetting[name]
-  if (strictness === undefined) return later(a, b)
+function settingRule(name: StoredSetting): Merge<Register<unknown>> {
+  const strictness = getStrictness(name)
+  if (strictness === undefined) return later
   // Undoing an import may return a setting to its default, which retracts nothing.
-  return mergeRetractable(a, b, (write) =>
-    effectiveClock(write) > 0 ? strictness(write.value) : 0,
-  )
+  return retractable((write) => (effectiveClock(write) > 0 ? strictness(write.value) : 0))
 }
+
+const settingRules = Object.fromEntries(
+  storedSettings.map((name) => [name, optional(settingRule(name))]),
+) as FieldRules<Pick<SiteValue, StoredSetting>>
 
 /** Merges each setting separately: a retraction wins over concurrent writes, otherwise the latest write wins. */
-export function mergeSites(a: SiteValue, b: SiteValue): SiteValue {
-  const merged = storedSettings.flatMap((name) => {
-    const [ours, theirs]: readonly (Register<unknown> | undefined)[] = [a[name], b[name]]
-    const latest = ours && theirs ? mergeSetting(name, ours, theirs) : (ours ?? theirs)
-    return latest === undefined ? [] : [[name, latest] as const]
-  })
-  const kinds = mergeContentTypes(a.kinds ?? [], b.kinds ?? [])
-  const tagAddresses = unionBy(
-    a.tagAddresses ?? [],
-    b.tagAddresses ?? [],
-    ({ at }) => at,
-    (one, other) => {
-      const age = (one.clock ?? 0) - (other.clock ?? 0)
-      return age === 0 ? largerJson(one, other) : age > 0 ? one : other
-    },
-  )
-  const value = withUnknown<SiteValue>(a, b, {
-    schema: 1,
-    ...Object.fromEntries(merged),
-    ...(kinds.length === 0 ? {} : { kinds }),
-    ...buildOriginsField(a.commentOrigins?.entries, b.commentOrigins?.entries),
-    ...(tagAddresses.length === 0 ? {} : { tagAddresses }),
-  })
-  return mergePartial(a, b, value)
-}
+export const mergeSites: Merge<SiteValue> = struct<SiteValue>({
+  schema: same,
+  isPartial: partialIfBoth,
+  ...settingRules,
+  kinds: keyed('name', mergeContentType),
+  commentOrigins: mergeOrigins,
+  tagAddresses: keyed(
+    'at',
+    highest<TagRedirect>(({ clock = 0 }) => clock),
+  ),
+})
 
 export const sites: Bucket<SiteValue> = {
   ...siteType,
@@ -228,19 +231,16 @@ export function isListed({ url, removed }: OtherSiteValue): boolean {
   return url.isRemoval !== true && (removed === undefined || url.clock > removed)
 }
 
-function mergeSite(a: OtherSiteValue, b: OtherSiteValue): OtherSiteValue {
-  const removed = lastTime(a.removed, b.removed)
-  return withUnknown<OtherSiteValue>(a, b, {
-    name: a.name,
-    url: mergeRetractable(a.url, b.url, ({ isRemoval }) => Number(isRemoval === true)),
-    ...(removed === undefined ? {} : { removed }),
-  })
-}
+const mergeSite = struct<OtherSiteValue>({
+  name: same,
+  url: retractable<OtherSiteValue['url']>(({ isRemoval }) => Number(isRemoval === true)),
+  removed: optional(Math.max),
+})
 
-export function mergeOtherSites(a: OtherSitesValue, b: OtherSitesValue): OtherSitesValue {
-  const sites = unionBy(a.sites, b.sites, ({ name }) => name, mergeSite)
-  return withUnknown<OtherSitesValue>(a, b, { schema: 1, sites })
-}
+export const mergeOtherSites: Merge<OtherSitesValue> = struct<OtherSitesValue>({
+  schema: same,
+  sites: keyed('name', mergeSite),
+})
 
 export const otherSites: Bucket<OtherSitesValue> = {
   ...siteType,

@@ -3,8 +3,9 @@
 import { z } from 'zod'
 
 import { registerSchema, timeDigits } from '../bucket.ts'
-import { effectiveClock, unionBy, withUnknown, type Register } from '../lattice.ts'
-import { mergeRetractable, retractableSchema } from '../retractable.ts'
+import { effectiveClock, largerJson, unionBy, type Register } from '../lattice.ts'
+import { optional, same, struct, type Merge } from '../merge-rules.ts'
+import { retractable, retractableSchema } from '../retractable.ts'
 
 export interface StoredOrigin {
   readonly origin: string
@@ -43,13 +44,18 @@ export function buildOriginsField(
   return { commentOrigins: { clock, entries } }
 }
 
-function mergeOrigin(a: StoredOrigin, b: StoredOrigin): StoredOrigin {
+/** The merge rule of the `commentOrigins` field. */
+export const mergeOrigins: Merge<StoredOrigins | undefined> = (a, b) =>
+  buildOriginsField(a?.entries, b?.entries).commentOrigins ??
+  optional(largerJson<StoredOrigins>)(a, b)
+
+const mergeOrigin = struct<StoredOrigin>({
+  origin: same,
   // Undoing an import returns to the default, which retracts nothing.
-  const allowed = mergeRetractable(a.allowed, b.allowed, (write) =>
+  allowed: retractable<StoredOrigin['allowed']>((write) =>
     Number(write.value === null && effectiveClock(write) > 0),
-  )
-  return withUnknown<StoredOrigin>(a, b, { origin: a.origin, allowed })
-}
+  ),
+})
 
 export function findOrigin(
   stored: StoredOrigins | undefined,

@@ -7,8 +7,9 @@
 import { z } from 'zod'
 
 import { registerSchema } from '../bucket.ts'
-import { effectiveClock, unionBy, withUnknown, type Register } from '../lattice.ts'
-import { mergeRetractable, retractableSchema, type Retractable } from '../retractable.ts'
+import { effectiveClock, type Register } from '../lattice.ts'
+import { same, struct, type Merge } from '../merge-rules.ts'
+import { retractable, retractableSchema, type Retractable } from '../retractable.ts'
 
 /** A custom field, described in JSON Schema. Arrays contain strings. */
 export interface ContentTypeField {
@@ -96,23 +97,12 @@ export const storedContentTypesSchema: z.ZodType<readonly StoredContentType[]> =
 )
 
 /** Deleting a content type wins over a concurrent edit; undoing its import is an ordinary write. */
-export function mergeContentTypes(
-  a: readonly StoredContentType[],
-  b: readonly StoredContentType[],
-): readonly StoredContentType[] {
-  return unionBy(
-    a,
-    b,
-    ({ name }) => name,
-    (one, other) =>
-      withUnknown<StoredContentType>(one, other, {
-        name: one.name,
-        schema: mergeRetractable(one.schema, other.schema, (write) =>
-          Number(write.value === null && effectiveClock(write) > 0),
-        ),
-      }),
-  )
-}
+export const mergeContentType: Merge<StoredContentType> = struct<StoredContentType>({
+  name: same,
+  schema: retractable<Register<StoredSchema | null>>((write) =>
+    Number(write.value === null && effectiveClock(write) > 0),
+  ),
+})
 
 export const toStoredSchema = (schema: ContentTypeSchema): StoredSchema => ({
   ...schema,

@@ -11,9 +11,10 @@ import { limits } from '../../src/kernel/limits.ts'
 import { compareText } from '../../src/kernel/text.ts'
 import { slugType } from '../bucket-types.ts'
 import { jsonCodec, timeMsSchema, type Bucket } from '../bucket.ts'
-import { largerJson, unionBy, withUnknown } from '../lattice.ts'
+import { largerJson } from '../lattice.ts'
+import { keyed, same, struct, type Merge } from '../merge-rules.ts'
 import { firstCharacters } from '../names.ts'
-import { clearPartial, isPartialSchema, mergePartial, type MaybePartial } from '../partial.ts'
+import { clearPartial, isPartialSchema, partialIfBoth, type MaybePartial } from '../partial.ts'
 
 export interface Claim {
   readonly postId: string
@@ -41,10 +42,11 @@ const slugSchema: z.ZodType<SlugValue> = z.looseObject({
 })
 
 /** Merges the claims to one slug, keeping one per post. */
-export function mergeSlugs(a: SlugValue, b: SlugValue): SlugValue {
-  const claims = unionBy(a.claims, b.claims, (claim) => claim.postId, joinClaims)
-  return mergePartial(a, b, withUnknown(a, b, { schema: 1, claims }))
-}
+export const mergeSlugs: Merge<SlugValue> = struct<SlugValue>({
+  schema: same,
+  isPartial: partialIfBoth,
+  claims: keyed('postId', joinClaims),
+})
 
 export function fromClaims(claims: readonly Claim[]): SlugValue {
   const none: SlugValue = { schema: 1, claims: [] }

@@ -11,7 +11,7 @@ import { z } from 'zod'
 
 import { siteType } from '../bucket-types.ts'
 import { jsonCodec, type Bucket } from '../bucket.ts'
-import { withUnknown } from '../lattice.ts'
+import { same, struct } from '../merge-rules.ts'
 
 export interface DeliveryCounts {
   /** Subscribers whose first attempt was made or skipped. */
@@ -35,11 +35,6 @@ export const deliveryKey = (postId: string): string => `deliveries/${postId}`
 export const deliveries: Bucket<DeliveryValue> = {
   ...siteType,
   ...jsonCodec('delivery', schema),
-  merge: (a, b) =>
-    withUnknown<DeliveryValue>(a, b, {
-      schema: 1,
-      attempted: Math.max(a.attempted, b.attempted),
-      sent: Math.max(a.sent, b.sent),
-    }),
+  merge: struct<DeliveryValue>({ schema: same, attempted: Math.max, sent: Math.max }),
   indexes: () => [],
 }

@@ -13,8 +13,9 @@ import { sha256 } from '../../src/kernel/ids.ts'
 import { normaliseEmail } from '../../src/kernel/text.ts'
 import { siteType } from '../bucket-types.ts'
 import { clockSchema, jsonCodec, registerSchema, timeMsSchema, type Bucket } from '../bucket.ts'
-import { lastTime, later, sortedUnique, unionBy, withUnknown, type Register } from '../lattice.ts'
-import { mergeRetractable, retractableSchema, type Retractable } from '../retractable.ts'
+import { later, type Register } from '../lattice.ts'
+import { keyed, optional, same, stringSet, struct, type Merge } from '../merge-rules.ts'
+import { retractable, retractableSchema, type Retractable } from '../retractable.ts'
 
 /** The `by` of the opt-out that an erasure writes. It is not a valid account name. */
 export const byErasure = '(erasure)'
@@ -70,26 +71,17 @@ const schema: z.ZodType<ReaderValue> = z.looseObject({
 /** An opt-out wins over every choice that has not seen it. */
 const strictness = (wants: boolean): number => (wants ? 0 : 1)
 
-export function mergeReaders(a: ReaderValue, b: ReaderValue): ReaderValue {
-  const wants =
-    a.wants && b.wants
-      ? mergeRetractable(a.wants, b.wants, ({ value }) => strictness(value))
-      : (a.wants ?? b.wants)
-  const askedMs = lastTime(a.askedMs, b.askedMs)
-  const mergeChoices = (one: PostChoice, other: PostChoice): PostChoice =>
-    mergeRetractable(one, other, ({ wants }) => strictness(wants))
-  const news = a.news && b.news ? later(a.news, b.news) : (a.news ?? b.news)
-  const posts = unionBy(a.posts ?? [], b.posts ?? [], ({ id }) => id, mergeChoices)
-  const erasures = sortedUnique([...(a.erasures ?? []), ...(b.erasures ?? [])])
-  return withUnknown<ReaderValue>(a, b, {
-    schema: 1,
-    ...(wants && { wants }),
-    ...(askedMs === undefined ? {} : { askedMs }),
-    ...(posts.length === 0 ? {} : { posts }),
-    ...(news && { news }),
-    ...(erasures.length === 0 ? {} : { erasures }),
-  })
-}
+export const mergeReaders: Merge<ReaderValue> = struct<ReaderValue>({
+  schema: same,
+  wants: optional(retractable<Register<boolean>>(({ value }) => strictness(value))),
+  askedMs: optional(Math.max),
+  posts: keyed(
+    'id',
+    retractable<PostChoice>(({ wants }) => strictness(wants)),
+  ),
+  news: optional(later),
+  erasures: stringSet,
+})
 
 export const readers: Bucket<ReaderValue> = {
   ...siteType,

@@ -19,16 +19,9 @@ import {
 } from '../bucket.ts'
 import type { Bucket } from '../bucket.ts'
 import { hashId } from '../canonical-json.ts'
-import {
-  firstTime,
-  largerJson,
-  lastTime,
-  later,
-  sortedUnique,
-  withUnknown,
-  type Register,
-} from '../lattice.ts'
-import { mergeRetractable, retractableSchema, type Retractable } from '../retractable.ts'
+import { largerJson, later, type Register } from '../lattice.ts'
+import { optional, same, stringSet, struct } from '../merge-rules.ts'
+import { retractable, retractableSchema, type Retractable } from '../retractable.ts'
 import { mergeMissedPosts, missedPostSchema, type MissedPost } from './missed-posts.ts'
 import { byErasure } from './reader.ts'
 
@@ -111,13 +104,6 @@ const schema: z.ZodType<SubscriberValue> = z.looseObject({
   erasures: z.array(z.string()).exactOptional(),
 })
 
-function latest<T>(
-  a: Register<T> | undefined,
-  b: Register<T> | undefined,
-): Register<T> | undefined {
-  return a && b ? later(a, b) : (a ?? b)
-}
-
 /**
  * Removes personal data for an erasure. The subscription is retained, so that a concurrent unsubscribe still applies.
  */
@@ -148,38 +134,28 @@ export function subscriptionState({ subscription }: SubscriberValue): Subscripti
 
 /** A value that has not seen every erasure contributes no personal data. */
 export function mergeSubscribers(a: SubscriberValue, b: SubscriberValue): SubscriberValue {
-  const erasures = sortedUnique([...(a.erasures ?? []), ...(b.erasures ?? [])])
-  if (erasures.length === 0) return mergeFields(a, b)
+  const erasures = stringSet(a.erasures, b.erasures)
   const surviving = (value: SubscriberValue): SubscriberValue =>
     erasures.every((id) => value.erasures?.includes(id) === true)
       ? value
       : withoutPersonalData(value)
-  return { ...mergeFields(surviving(a), surviving(b)), erasures }
+  return mergeFields(surviving(a), surviving(b))
 }
 
-function mergeFields(a: SubscriberValue, b: SubscriberValue): SubscriberValue {
-  const createdMs = firstTime(a.createdMs, b.createdMs)
-  const subscription =
-    a.subscription && b.subscription
-      ? mergeRetractable(a.subscription, b.subscription, ({ value }) => strictness[value])
-      : (a.subscription ?? b.subscription)
-  const importedMs = lastTime(a.importedMs, b.importedMs)
-  const question = latest(a.question, b.question)
-  const delivery = latest(a.delivery, b.delivery)
-  const askedMs = [...new Set([...a.askedMs, ...b.askedMs])].sort((one, other) => other - one)
-  return withUnknown<SubscriberValue>(a, b, {
-    schema: 1,
-    email: a.email === '' || b.email === '' ? a.email + b.email : largerJson(a.email, b.email),
-    toldMs: Math.max(a.toldMs, b.toldMs),
-    askedMs: askedMs.slice(0, confirmationsMax),
-    ...(createdMs === undefined ? {} : { createdMs }),
-    ...(subscription && { subscription }),
-    ...(question && { question }),
-    ...(delivery && { delivery }),
-    ...((a.missed ?? b.missed) && { missed: mergeMissedPosts(a.missed, b.missed) }),
-    ...(importedMs !== undefined && { importedMs }),
-  })
-}
+const mergeFields = struct<SubscriberValue>({
+  schema: same,
+  email: (a, b) => (a === '' || b === '' ? a + b : largerJson(a, b)),
+  toldMs: Math.max,
+  askedMs: (a, b) =>
+    [...new Set([...a, ...b])].sort((one, other) => other - one).slice(0, confirmationsMax),
+  createdMs: optional(Math.min),
+  subscription: optional(retractable<Register<Subscription>>(({ value }) => strictness[value])),
+  question: optional(later),
+  delivery: optional(later),
+  missed: mergeMissedPosts,
+  importedMs: optional(Math.max),
+  erasures: stringSet,
+})
 
 /** Indexes subscribers by state, newest first. */
 export const subscriberField = 'subscriber_bin'

@@ -9,8 +9,17 @@ import { z } from 'zod'
 import { compareText } from '../../src/kernel/text.ts'
 import { tokenType } from '../bucket-types.ts'
 import { clockSchema, jsonCodec, timeMsSchema, type Bucket, type BucketIndex } from '../bucket.ts'
-import { firstTime, largerJson, lastTime, later } from '../lattice.ts'
-import { sortedUnique, unionBy, withUnknown } from '../lattice.ts'
+import { largerJson, later } from '../lattice.ts'
+import {
+  bounded,
+  highest,
+  keyed,
+  largerString,
+  optional,
+  same,
+  stringSet,
+  struct,
+} from '../merge-rules.ts'
 import { accessSchema, mergeAccesses, type StoredAccess } from './accesses.ts'
 
 export type Scope = 'read' | 'write' | 'admin'
@@ -88,60 +97,30 @@ export function isErasedToken({ createdAtMs }: TokenValue): boolean {
 
 const scopeRank: Readonly<Record<Scope, number>> = { read: 0, write: 1, admin: 2 }
 
+const newestFirst = (a: KnownRevision, b: KnownRevision): number =>
+  b.clock - a.clock || compareText(a.post, b.post)
+
+const mergeFields = struct<TokenValue>({
+  schema: same,
+  kind: largerString,
+  name: largerString,
+  scope: highest<Scope>((scope) => -scopeRank[scope]),
+  createdAtMs: Math.min,
+  expiresAtMs: optional(Math.min),
+  revokedAtMs: optional(Math.min),
+  account: optional(largerJson),
+  generation: optional(largerJson),
+  agent: optional(largerJson),
+  seenAtMs: optional(Math.max),
+  app: optional(largerJson),
+  redemptions: bounded(2, stringSet),
+  known: bounded(knownRevisionsMax, keyed('post', later, newestFirst)),
+  accesses: mergeAccesses,
+})
+
 /** Merges tokens. An erasure or revocation on either side wins, as does the narrower scope. */
 export function mergeTokens(a: TokenValue, b: TokenValue): TokenValue {
-  if (isErasedToken(a) || isErasedToken(b)) return erasedToken
-  const expiresAtMs = firstTime(a.expiresAtMs, b.expiresAtMs)
-  const revokedAtMs = firstTime(a.revokedAtMs, b.revokedAtMs)
-  return withUnknown<TokenValue>(a, b, {
-    schema: 1,
-    kind: a.kind >= b.kind ? a.kind : b.kind,
-    name: a.name >= b.name ? a.name : b.name,
-    scope: scopeRank[a.scope] <= scopeRank[b.scope] ? a.scope : b.scope,
-    createdAtMs: Math.min(a.createdAtMs, b.createdAtMs),
-    ...(expiresAtMs === undefined ? {} : { expiresAtMs }),
-    ...(revokedAtMs === undefined ? {} : { revokedAtMs }),
-    ...mergeSessionFields(a, b),
-    ...mergeAppFields(a, b),
-  })
-}
-
-function mergeAppFields(a: TokenValue, b: TokenValue): Partial<TokenValue> {
-  const redemptions = sortedUnique([...(a.redemptions ?? []), ...(b.redemptions ?? [])]).slice(0, 2)
-  const known = unionBy(
-    a.known ?? [],
-    b.known ?? [],
-    ({ post }) => post,
-    later,
-    (one, other) => other.clock - one.clock || compareText(one.post, other.post),
-  ).slice(0, knownRevisionsMax)
-  const accesses = mergeAccesses(a.accesses, b.accesses)
-  return {
-    ...pickLarger('app', a.app, b.app),
-    ...(redemptions.length === 0 ? {} : { redemptions }),
-    ...(known.length === 0 ? {} : { known }),
-    ...(accesses.length === 0 ? {} : { accesses }),
-  }
-}
-
-/** Merges the session fields, of which only the time of last use ever changes. */
-function mergeSessionFields(a: TokenValue, b: TokenValue): Partial<TokenValue> {
-  const seenAtMs = lastTime(a.seenAtMs, b.seenAtMs)
-  return {
-    ...pickLarger('account', a.account, b.account),
-    ...pickLarger('generation', a.generation, b.generation),
-    ...pickLarger('agent', a.agent, b.agent),
-    ...(seenAtMs === undefined ? {} : { seenAtMs }),
-  }
-}
-
-function pickLarger<Name extends 'account' | 'generation' | 'agent' | 'app'>(
-  name: Name,
-  a: TokenValue[Name],
-  b: TokenValue[Name],
-): Pick<TokenValue, Name> {
-  const value = a === undefined || b === undefined ? (a ?? b) : largerJson(a, b)
-  return (value === undefined ? {} : { [name]: value }) as Pick<TokenValue, Name>
+  return isErasedToken(a) || isErasedToken(b) ? erasedToken : mergeFields(a, b)
 }
 
 /** Neither revoked nor expired. */

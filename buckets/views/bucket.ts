@@ -14,7 +14,7 @@ import { z } from 'zod'
 
 import { siteType } from '../bucket-types.ts'
 import { jsonCodec, type Bucket } from '../bucket.ts'
-import { largerJson, unionBy, withUnknown } from '../lattice.ts'
+import { highest, keyed, same, struct, type Merge } from '../merge-rules.ts'
 
 /** Names with their view counts, in descending order. */
 export type Ranking = readonly (readonly [name: string, views: number])[]
@@ -47,15 +47,13 @@ const daySchema: z.ZodType<DayValue> = z.looseObject({
   ),
 })
 
-function laterTally(a: Tally, b: Tally): Tally {
-  if (a.total === b.total) return largerJson(a, b)
-  return a.total > b.total ? a : b
-}
-
-export function mergeDays(a: DayValue, b: DayValue): DayValue {
-  const tallies = unionBy(a.tallies, b.tallies, ({ id }) => id, laterTally)
-  return withUnknown<DayValue>(a, b, { schema: 1, tallies })
-}
+export const mergeDays: Merge<DayValue> = struct<DayValue>({
+  schema: same,
+  tallies: keyed(
+    'id',
+    highest<Tally>(({ total }) => total),
+  ),
+})
 
 /** Reuses the `sites` bucket type, so that existing clusters need no new type. */
 export const viewDays: Bucket<DayValue> = {

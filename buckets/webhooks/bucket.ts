@@ -10,7 +10,8 @@ import { z } from 'zod'
 
 import { siteType } from '../bucket-types.ts'
 import { clockSchema, jsonCodec, type Bucket } from '../bucket.ts'
-import { largerJson, later, unionBy, withUnknown } from '../lattice.ts'
+import { largerJson, later } from '../lattice.ts'
+import { keyed, same, struct } from '../merge-rules.ts'
 
 /** Immutable. */
 export interface StoredWebhook {
@@ -129,15 +130,19 @@ const outboxSchema: z.ZodType<Outbox> = logSchema.extend({
   pausedUntilMs: clockSchema.exactOptional(),
 })
 
+const mergeSets = struct<WebhookRegistry>({
+  schema: same,
+  webhooks: keyed('id', largerJson<StoredWebhook>),
+  deleted: keyed('id', later<WebhookRegistry['deleted'][number]>),
+})
+
 export const webhookRegistry: Bucket<WebhookRegistry> = {
   ...siteType,
   ...jsonCodec('webhooks', registrySchema),
   merge(a, b) {
-    const deleted = unionBy(a.deleted, b.deleted, ({ id }) => id, later)
-    const deletedIds = new Set(deleted.map(({ id }) => id))
-    const all = unionBy(a.webhooks, b.webhooks, ({ id }) => id, largerJson)
-    const webhooks = all.filter(({ id }) => !deletedIds.has(id))
-    return withUnknown(a, b, { schema: 1, webhooks, deleted })
+    const merged = mergeSets(a, b)
+    const deletedIds = new Set(merged.deleted.map(({ id }) => id))
+    return { ...merged, webhooks: merged.webhooks.filter(({ id }) => !deletedIds.has(id)) }
   },
   indexes: () => [],
 }

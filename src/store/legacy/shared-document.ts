@@ -313,7 +313,8 @@ export class SharedDocument {
     }
     // Merge, because anything that the read missed is still stored.
     const clocks = Object.fromEntries(Y.snapshot(this.#doc).sv)
-    this.#setOlder(mergeArchiveSummaries(this.#older, { clocks, bytes: all.length }))
+    const moved = { clocks, bytes: all.length }
+    this.#setOlder(mergeArchiveSummaries(this.#older ?? moved, moved))
     this.#movedAtMs = clock.monotonicMs()
   }
 
