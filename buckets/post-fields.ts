@@ -34,8 +34,8 @@ function isEmptyList(value: DataValue): boolean {
 }
 
 /**
- * Plain-text post fields. Adding one here and to `textFields` makes it available in the store, API, editor, history and
- * exports. Pages and feeds must render it explicitly.
+ * Plain-text post fields. Adding one here and to `textFields` makes it available in the store, API, editor, history,
+ * search and exports. Pages and feeds must render it explicitly.
  *
  * New fields must be optional, because existing posts lack them.
  */

@@ -17,6 +17,7 @@ import { join } from 'node:path'
 
 import { sha256, Sha256 } from '../kernel/ids.ts'
 import { toShortHash, findMediaUrls } from '../../buckets/media/urls.ts'
+import { joinPostText } from '../../buckets/post-text.ts'
 import { media as mediaBucket, type MediaValue } from '../../buckets/media/bucket.ts'
 import { StoreError, assert } from '../kernel/errors.ts'
 import { limits } from '../kernel/limits.ts'
@@ -290,7 +291,7 @@ async function writeMarkdown(run: ExportRun): Promise<void> {
       if (step.kind === 'rest') break
       const folder = choosePostFolder(step.id, step.view, folders)
       if (step.view !== undefined && step.view.status !== 'deleted') {
-        run.link(step.view.body)
+        run.link(joinPostText(step.view))
         await run.add(`${folder}/index.md`, encodeLines([formatPostFile(step.view)]))
       }
       await run.add(`records/${folder}.ndjson`, encodeLines(takeRecords(steps)))

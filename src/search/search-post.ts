@@ -1,5 +1,6 @@
 /** Converts posts to search documents. */
 
+import { joinPostText } from '../../buckets/post-text.ts'
 import { limits } from '../kernel/limits.ts'
 import type { PostUpdate, PostView } from '../store/blog/blog.ts'
 import type { ExcerptSource } from './engine.ts'
@@ -32,12 +33,8 @@ export function toExcerptSource(post: PostView): ExcerptSource {
 }
 
 /** The text that is searched, and from which excerpts are taken. */
-function searchedText({ summary, body, data = {} }: PostView): string {
-  // Only string values of custom fields are indexed, because numbers alone are not useful search terms.
-  const fields = Object.values(data)
-    .flat()
-    .filter((value) => typeof value === 'string')
-  return [summary, body, ...fields].filter(Boolean).join('\n\n').slice(0, searchTextCharsMax)
+function searchedText(post: PostView): string {
+  return joinPostText(post).slice(0, searchTextCharsMax)
 }
 
 /** Groups posts so that searches do not wait long behind a `put`. */

@@ -4,6 +4,7 @@ import { copies, copyKey } from '../../../buckets/collaboration/copies.ts'
 import { drafts as draftBucket } from '../../../buckets/drafts/bucket.ts'
 import { findMediaUrls, toShortHash } from '../../../buckets/media/urls.ts'
 import type { PostFields } from '../../../buckets/post-fields.ts'
+import { joinPostText } from '../../../buckets/post-text.ts'
 import { posts as postBucket } from '../../../buckets/posts/bucket.ts'
 import { isReference, revisions as revisionBucket } from '../../../buckets/posts/schema.ts'
 import { mapConcurrent } from '../../kernel/async.ts'
@@ -22,13 +23,9 @@ const matchesMax = 100
 export const extractFileIds = (text: string): readonly string[] =>
   findMediaUrls(text).map(({ mark }) => mark)
 
-/** Ids of the uploaded files whose URLs appear in a post's text or custom fields. */
-export function referencedFiles({
-  body,
-  summary,
-  data = {},
-}: Pick<PostFields, 'body' | 'summary' | 'data'>): readonly string[] {
-  return extractFileIds(`${body}\n${summary}\n${JSON.stringify(data)}`)
+/** Ids of the uploaded files whose URLs appear in a post's text. */
+export function referencedFiles(fields: PostFields): readonly string[] {
+  return extractFileIds(joinPostText(fields))
 }
 
 /** Ids of the uploaded files in the heads of a post or an autosave. */

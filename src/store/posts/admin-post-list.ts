@@ -10,6 +10,7 @@ import {
 import { isPublic } from '../../../buckets/post-fields.ts'
 import { isReference } from '../../../buckets/posts/schema.ts'
 import { tagDisplayNames } from '../../../buckets/names.ts'
+import { listPostTexts } from '../../../buckets/post-text.ts'
 import type {
   Blog,
   BoundedCount,
@@ -147,6 +148,9 @@ function withoutBody(post: PostView): Omit<PostView, 'body' | 'aliases'> {
 }
 
 export function matchesSearch(post: PostView, terms: readonly string[]): boolean {
-  const { id, title, slug, summary, author, body } = post
-  return containsAll([id, title, slug, summary, ...tagDisplayNames(post), author, body], terms)
+  const { id, title, slug, author } = post
+  return containsAll(
+    [id, title, slug, ...tagDisplayNames(post), author, ...listPostTexts(post)],
+    terms,
+  )
 }

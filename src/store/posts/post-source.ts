@@ -11,6 +11,7 @@
 
 import { nextClock, type Lineage } from '../../../buckets/lattice.ts'
 import { pickPostFields } from '../../../buckets/post-fields.ts'
+import { listPostTexts } from '../../../buckets/post-text.ts'
 import {
   addMemberships,
   dropSupersededHeads,
@@ -248,11 +249,9 @@ export class PostSource {
 
 /** Whether the post fits in one object even with worst-case JSON escaping. */
 function isSmall(value: PostValue): boolean {
-  const chars = value.heads.reduce(
-    (sum, head) =>
-      sum + (isReference(head) ? 0 : head.fields.body.length + head.fields.summary.length),
-    0,
-  )
+  const chars = value.heads
+    .flatMap((head) => (isReference(head) ? [] : listPostTexts(head.fields)))
+    .reduce((sum, text) => sum + text.length, 0)
   return chars * 6 < limits.postBytesMax / 4 && value.heads.length < 10
 }
 

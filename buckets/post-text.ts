@@ -1,0 +1,57 @@
+/** Defines a post's text: what is searched, and where a link counts as a use of an uploaded file. */
+
+import {
+  textFieldNames,
+  type FlagName,
+  type PostFields,
+  type TextFieldName,
+} from './post-fields.ts'
+
+type OtherFieldName = Exclude<keyof PostFields, TextFieldName | FlagName>
+
+/** Declared text fields always hold text, and flags never do. Every other field must be listed here. */
+const holdsText: Readonly<Record<OtherFieldName, boolean>> = {
+  body: true,
+  data: true,
+  // Search indexes the title and tags separately, and they cannot contain links.
+  title: false,
+  tags: false,
+  tagNames: false,
+  slug: false,
+  status: false,
+  kind: false,
+  language: false,
+  author: false,
+  publishedAt: false,
+  aliases: false,
+  relations: false,
+  carries: false,
+  withdrawn: false,
+  feedId: false,
+  revisedAt: false,
+  webOnly: false,
+  inReview: false,
+  type: false,
+}
+
+const fieldsWithText = [
+  ...textFieldNames,
+  ...(Object.keys(holdsText) as OtherFieldName[]).filter((name) => holdsText[name]),
+]
+
+/** The non-empty strings in the text fields, the body and the custom fields, in that order. */
+export function listPostTexts(fields: PostFields): readonly string[] {
+  return fieldsWithText.flatMap((name) => listStrings(fields[name]))
+}
+
+/** The same strings as one text, separated by blank lines. */
+export function joinPostText(fields: PostFields): string {
+  return listPostTexts(fields).join('\n\n')
+}
+
+function listStrings(value: unknown): readonly string[] {
+  if (typeof value === 'string') return value === '' ? [] : [value]
+  return typeof value === 'object' && value !== null
+    ? Object.values(value).flatMap(listStrings)
+    : []
+}
