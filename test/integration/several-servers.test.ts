@@ -5,7 +5,7 @@
 
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { posts as postBucket } from '../../buckets/posts/bucket.ts'
-import { isSiblingLimit } from '../../src/store/objects/merged-object.ts'
+import { isSiblingLimit } from '../../src/store/objects/sibling-stats.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
 import type { Blog } from '../../src/store/blog/blog.ts'
 import { blogOn, memoryRiak } from '../support/open-blog.ts'

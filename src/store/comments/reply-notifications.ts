@@ -29,7 +29,8 @@ import type {
 import { unsettled } from '../objects/cluster-state.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { postOfKey } from '../objects/keys.ts'
-import type { PostAbsence, PostSource } from '../posts/post-source.ts'
+import type { PostAbsence } from '../posts/post-absence.ts'
+import type { PostSource } from '../posts/post-source.ts'
 import { toCommentView, type CommentSource } from './comment-source.ts'
 
 /** Maximum number of comments processed per minute. */

@@ -41,7 +41,7 @@ import type {
 import type { StoreCore } from '../objects/core.ts'
 import type { MergedObject } from '../objects/merged-object.ts'
 import type { History } from '../posts/history.ts'
-import type { MergedPost } from '../posts/post-source.ts'
+import type { MergedPost } from '../posts/merged-post.ts'
 import { hasAll, SavedStates, encodeState, type State } from './saved-states.ts'
 
 /** Limit on the Yjs-encoded updates, so that their base64 form fits in one object. */

@@ -18,7 +18,8 @@ import type { LocalWriteListener, StoreCore } from '../objects/core.ts'
 import { Watermark, restoredAtKey } from '../objects/watermark.ts'
 import { postOfKey } from '../objects/keys.ts'
 import { postChange } from '../posts/deriver.ts'
-import { toPostUpdate, type PostSource } from '../posts/post-source.ts'
+import { toPostUpdate } from '../posts/merged-post.ts'
+import type { PostSource } from '../posts/post-source.ts'
 import { ChangeWindow } from './change-window.ts'
 
 /** At this interval, nine in ten changes are reported within a second. */

@@ -10,7 +10,7 @@
  * Invariants: unparsable values are stored in `quarantine` before a put replaces them. Retries send identical bytes and
  * context, except that a put rejected for too many siblings is merged with them first.
  *
- * See `quorums.ts` for quorums and `../posts/post-source.ts` for the write order of posts.
+ * See `quorums.ts` for quorums and `../posts/ordered-puts.ts` for the write order of posts.
  */
 
 import { resolveSiblings, type Bucket } from '../../../buckets/bucket.ts'
@@ -26,14 +26,12 @@ import type { ClusterState } from './cluster-state.ts'
 import {
   assertReadable,
   fromSingleSibling,
-  isParsedFrom,
   isSame,
-  ParsedValueCache,
-  SiblingStats,
-  isSiblingLimit,
   type MergedObject,
   type Stored,
 } from './merged-object.ts'
+import { isParsedFrom, ParsedValueCache } from './parsed-value-cache.ts'
+import { SiblingStats, isSiblingLimit } from './sibling-stats.ts'
 import { confirmPartial, type PrimaryQuorum } from './partial-values.ts'
 import {
   primaryVnodes,

@@ -28,7 +28,8 @@ import {
   paginateByIndex,
   type IndexPosition,
 } from '../objects/index-pagination.ts'
-import type { PostSource, ReadPost, MergedPost } from './post-source.ts'
+import type { MergedPost } from './merged-post.ts'
+import type { PostSource, ReadPost } from './post-source.ts'
 import type { StoreCore } from '../objects/core.ts'
 
 export interface AdminPostListOptions extends StoreCore {

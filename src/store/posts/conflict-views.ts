@@ -19,7 +19,7 @@ import { systemActors } from '../../kernel/reserved-names.ts'
 import type { IncomingSave, ConflictSide, ConflictView, RevisionView } from '../blog/blog.ts'
 import { unavailableConflictPrefix } from '../blog/revision-views.ts'
 import type { History } from './history.ts'
-import type { MergedPost } from './post-source.ts'
+import type { MergedPost } from './merged-post.ts'
 
 /** Maximum number of merges traversed to find a change's author. */
 const mergesMax = 20

@@ -37,7 +37,8 @@ import { currentMemberships, relationsByListing, slugOfListing } from '../listin
 import type { ClusterState } from '../objects/cluster-state.ts'
 import type { EmptyThreads } from './empty-threads.ts'
 import type { SavePlan } from './post-save.ts'
-import { toPostUpdate, type PostSource, type MergedPost } from './post-source.ts'
+import { toPostUpdate, type MergedPost } from './merged-post.ts'
+import type { PostSource } from './post-source.ts'
 import type { PostWriter, PostWriteResult } from './post-writer.ts'
 import { uniqueSlug, type ClaimOptions, type Slugs } from './slugs.ts'
 

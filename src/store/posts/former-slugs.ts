@@ -5,7 +5,8 @@ import { closedClaims, type Claim, type SlugValue } from '../../../buckets/slugs
 import { isId } from '../../kernel/ids.ts'
 import type { PostView } from '../blog/blog.ts'
 import { unsettled } from '../objects/cluster-state.ts'
-import type { MergedPost, PostSource } from './post-source.ts'
+import type { MergedPost } from './merged-post.ts'
+import type { PostSource } from './post-source.ts'
 
 /** Maximum number of posts that are read to find the owner of a former slug or an alias. */
 export const claimantsMax = 8

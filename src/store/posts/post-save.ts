@@ -33,7 +33,8 @@ import type { MergeOutcome, SaveOptions } from '../blog/blog.ts'
 import type { CheckedPost } from '../blog/post-input.ts'
 import type { ClusterState } from '../objects/cluster-state.ts'
 import type { History } from './history.ts'
-import type { PostSource, MergedPost } from './post-source.ts'
+import type { MergedPost } from './merged-post.ts'
+import type { PostSource } from './post-source.ts'
 
 export type SavePlan =
   /** A repeated save, or one without a change. */

@@ -2,7 +2,7 @@
  * Feeds the search index: lists changed posts, reads their current state, and forwards posts that this server reads
  * anyway.
  *
- * A post that is not found may still exist. Absence is not confirmed here (see `post-source.ts`).
+ * A post that is not found may still exist. Absence is not confirmed here (see `post-absence.ts`).
  */
 
 import { mapConcurrent, type Listeners } from '../../kernel/async.ts'
@@ -12,7 +12,8 @@ import { pageChanges } from '../../riak/index-pages.ts'
 import type { PostUpdate, PostScan, ReadTuning } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { Watermark, restoredAtKey } from '../objects/watermark.ts'
-import { toPostUpdate, type PostSource, type MergedPost } from './post-source.ts'
+import { toPostUpdate, type MergedPost } from './merged-post.ts'
+import type { PostSource } from './post-source.ts'
 
 export interface PostScanOptions extends StoreCore {
   readonly source: PostSource

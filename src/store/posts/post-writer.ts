@@ -6,7 +6,8 @@
 import { ErasedPostError, ignoreStoreError, ignoreUnsettled } from '../../kernel/errors.ts'
 import type { LocalWriteListener } from '../objects/core.ts'
 import type { ErasedPosts } from './erased-posts.ts'
-import { isErased, type PostSource, type MergedPost } from './post-source.ts'
+import type { MergedPost } from './merged-post.ts'
+import { isErased, type PostSource } from './post-source.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
 import { markPartial } from '../../../buckets/partial.ts'
 import {

@@ -38,7 +38,7 @@ import { listIncomingSaves } from './conflict-views.ts'
 import { postChange, type PostDeriver } from './deriver.ts'
 import { openPostReads, type PostReadsOptions } from './post-reads.ts'
 import { planSave, planUnseenSave } from './post-save.ts'
-import type { MergedPost } from './post-source.ts'
+import type { MergedPost } from './merged-post.ts'
 import type { PostWriter, PostWriteResult } from './post-writer.ts'
 
 /** A save waits longer for the slug claim, because the response contains the slug. */

@@ -8,7 +8,8 @@ import { isJsonObject } from '../../kernel/json.ts'
 import type { Sibling } from '../../riak/riak-kv.ts'
 import type { PostSiblings, ReadTuning, SiblingView } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
-import type { PostAbsence, PostSource } from './post-source.ts'
+import type { PostAbsence } from './post-absence.ts'
+import type { PostSource } from './post-source.ts'
 
 /** Values beyond this total size are omitted. */
 const valueBytesMax = 8_388_608

@@ -26,7 +26,8 @@ import type { ReadTuning } from '../blog/blog.ts'
 import { unsettled } from '../objects/cluster-state.ts'
 import type { Objects } from '../objects/read-merge-write.ts'
 import { isReserved } from './former-slugs.ts'
-import type { MergedPost, PostSource } from './post-source.ts'
+import type { MergedPost } from './merged-post.ts'
+import type { PostSource } from './post-source.ts'
 
 /** The highest numeric suffix (`slug-2`, …) tried before falling back to the post id. */
 const slugNumbersMax = 50

@@ -13,7 +13,8 @@ import { createLruCache } from '../../kernel/promise-cache.ts'
 import type { Blog } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { isAlreadyStored } from '../objects/merged-object.ts'
-import { isErased, type MergedPost, type PostSource } from '../posts/post-source.ts'
+import type { MergedPost } from '../posts/merged-post.ts'
+import { isErased, type PostSource } from '../posts/post-source.ts'
 
 /** Limits on the open posts that a server tracks, and on the windows per post. */
 const openPostsMax = 200

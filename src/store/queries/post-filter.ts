@@ -6,7 +6,7 @@ import { writerKey } from '../../../buckets/posts/bucket.ts'
 import { parseSearchTerms } from '../../kernel/text.ts'
 import type { PostEntry, PostQuery, PostView } from '../blog/blog.ts'
 import { matchesFilter, matchesSearch } from '../posts/admin-post-list.ts'
-import type { MergedPost } from '../posts/post-source.ts'
+import type { MergedPost } from '../posts/merged-post.ts'
 import type { TagFilter } from './tag-filter.ts'
 
 export interface ResolvedQuery extends Omit<PostQuery, 'tag'> {

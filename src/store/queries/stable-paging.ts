@@ -25,7 +25,7 @@ import { ignoreStoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { PostQueryPage, PostView } from '../blog/blog.ts'
 import { unsettled } from '../objects/cluster-state.ts'
-import type { MergedPost } from '../posts/post-source.ts'
+import type { MergedPost } from '../posts/merged-post.ts'
 import { matchesPost } from './post-filter.ts'
 import type { QueryContext, Row, Scan } from './scans.ts'
 

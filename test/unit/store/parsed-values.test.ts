@@ -3,11 +3,8 @@ import type { Bucket } from '../../../buckets/bucket.ts'
 import { slugs } from '../../../buckets/slugs/bucket.ts'
 import { causalContext } from '../../../src/riak/client/requests.ts'
 import type { Fetched, Sibling } from '../../../src/riak/riak-kv.ts'
-import {
-  isParsedFrom,
-  ParsedValueCache,
-  type MergedObject,
-} from '../../../src/store/objects/merged-object.ts'
+import type { MergedObject } from '../../../src/store/objects/merged-object.ts'
+import { isParsedFrom, ParsedValueCache } from '../../../src/store/objects/parsed-value-cache.ts'
 
 const bucket: Bucket<unknown> = slugs
 const other: Bucket<unknown> = { ...slugs }

@@ -1,0 +1,101 @@
+/**
+ * Writes a post and its revisions in an order in which no revision is lost.
+ *
+ *     revisions ◀──1── heads that the new value no longer has
+ *     posts     ◀──2── the new value, in the place of what was read
+ *     revisions ◀──2── the new head, at the same time
+ */
+
+import { listPostTexts } from '../../../buckets/post-text.ts'
+import { droppedHeads, fitHeads, posts as postBucket } from '../../../buckets/posts/bucket.ts'
+import { isReference } from '../../../buckets/posts/schema.ts'
+import type { Revision, PostValue } from '../../../buckets/posts/schema.ts'
+import { limits } from '../../kernel/limits.ts'
+import type { Log } from '../../kernel/ports.ts'
+import type { WriteTuning } from '../blog/blog.ts'
+import type { MergedObject } from '../objects/merged-object.ts'
+import type { Objects } from '../objects/read-merge-write.ts'
+import type { History } from './history.ts'
+
+export interface PutOptions {
+  /** This save's new revisions, which are also stored in `revisions`. */
+  readonly fresh: readonly Revision[]
+  readonly tuning?: WriteTuning | undefined
+}
+
+export class OrderedPuts {
+  readonly #objects: Objects
+  readonly #history: History
+  readonly #log: Log
+  readonly #pendingCopies = new Set<Promise<void>>()
+
+  constructor(options: { objects: Objects; history: History; log: Log }) {
+    this.#objects = options.objects
+    this.#history = options.history
+    this.#log = options.log
+  }
+
+  /** Waits for pending writes to the revision history, which can outlast a save whose post write failed. */
+  async idle(): Promise<void> {
+    await Promise.all(this.#pendingCopies)
+  }
+
+  async put(
+    id: string,
+    next: PostValue,
+    before: MergedObject<PostValue> | undefined,
+    options: PutOptions,
+  ): Promise<MergedObject<PostValue>> {
+    const fitted = isSmall(next) ? { value: next, referenced: [] } : fitHeads(next)
+    const retainedIds = new Set(fitted.value.heads.map((head) => head.id))
+    const isDropped = (revision: Revision): boolean => !retainedIds.has(revision.id)
+    await Promise.all([
+      this.#history.acknowledgeAll(id, [
+        ...(before?.value === undefined ? [] : droppedHeads([before.value], fitted.value)),
+        ...fitted.referenced,
+      ]),
+      ...options.fresh
+        .filter(isDropped)
+        .map((revision) => this.#storeRevision(id, revision, options.tuning)),
+    ])
+    const [stored] = await Promise.all([
+      this.#objects.put(postBucket, id, fitted.value, before, options.tuning),
+      ...options.fresh
+        .filter((revision) => !isDropped(revision))
+        .map((revision) => this.#copyRevision(id, revision)),
+    ])
+    return stored
+  }
+
+  /** The post also holds this revision, so after a failure the next save can store it. */
+  #copyRevision(id: string, revision: Revision): Promise<void> {
+    const copy = this.#storeRevision(id, revision, undefined).catch(this.#logRevisionFailure(id))
+    this.#pendingCopies.add(copy)
+    return copy.finally(() => this.#pendingCopies.delete(copy))
+  }
+
+  #storeRevision(id: string, revision: Revision, tuning: WriteTuning | undefined): Promise<void> {
+    return this.#history.acknowledge(id, revision, { isNew: true, tuning })
+  }
+
+  #logRevisionFailure(postId: string): (error: unknown) => undefined {
+    return (error) => {
+      this.#log.write(
+        'warn',
+        'failed to copy a revision to the history; the next save will retry',
+        {
+          postId,
+          error: String(error),
+        },
+      )
+    }
+  }
+}
+
+/** Whether the post fits in one object even with worst-case JSON escaping. */
+function isSmall(value: PostValue): boolean {
+  const chars = value.heads
+    .flatMap((head) => (isReference(head) ? [] : listPostTexts(head.fields)))
+    .reduce((sum, text) => sum + text.length, 0)
+  return chars * 6 < limits.postBytesMax / 4 && value.heads.length < 10
+}
