@@ -139,8 +139,9 @@ export class SearchEngine {
     else if (this.#compaction !== undefined) this.#waiting.push(() => this.handle(request, respond))
     else if (request.kind === 'put') respond(this.#put(request.posts))
     else {
-      const { markMs, isWhole, resetAtMs } = request
-      respond(encodeSnapshot(this.#index, { site: this.#site, markMs, isWhole, resetAtMs }))
+      const { markMs, importedMs, isWhole, resetAtMs } = request
+      const facts = { site: this.#site, markMs, importedMs, isWhole, resetAtMs }
+      respond(encodeSnapshot(this.#index, facts))
     }
   }
 

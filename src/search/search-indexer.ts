@@ -1,23 +1,28 @@
 /**
  * Keeps the search index up to date with the store, and saves it.
  *
- *     startup          load the snapshot and read changes since its watermark; without a snapshot, read all posts,
+ *     startup          load the snapshot and follow changes from its checkpoint; without a snapshot, read all posts,
  *                      throttled to half the time under traffic, saving periodically
- *     a write          index the post from the change feed, which includes other servers' writes while there is traffic
- *     every half hour  rescan from the watermark in case a change was missed, then save
+ *     a write          index the post from its event; other servers' writes have events while there is traffic
+ *     every half hour  catch up from the checkpoint in case an event was missed, then save
+ *     after a fault    catch up, which rereads the posts that may have late writes
  *     a cache reset    stop the thread and ignore the snapshot
  *     thread exit      start again
  *
- * Posts are read in order of modification, so an interrupted build resumes without rereading indexed posts.
- *
- * Invariant: every change up to the watermark is in the index.
+ * An interrupted build resumes without rereading indexed posts.
  */
 
 import { toBatches, waitAtMost } from '../kernel/async.ts'
 import { StoreError } from '../kernel/errors.ts'
 import { limits } from '../kernel/limits.ts'
 import type { Clock, Log, Threads, Timer, AtomicFile } from '../kernel/ports.ts'
-import type { Blog, PostUpdate } from '../store/blog/blog.ts'
+import type {
+  Blog,
+  ChangeBatch,
+  ChangeSubscription,
+  Checkpoint,
+  PostUpdate,
+} from '../store/blog/blog.ts'
 import { PaceStopped, proportionalPace, type StoppablePace } from '../kernel/background-pace.ts'
 import type { IndexState } from './engine.ts'
 import { batchSearchPosts, toSearchPost } from './search-post.ts'
@@ -27,6 +32,8 @@ import { startSearchThread, type SearchThread } from './search-thread.ts'
 const searchSaveMs = 1_800_000
 /** The save interval during the initial build. */
 const searchSaveBuildingMs = 60_000
+/** How often an idle indexer checks whether a fault has ended. */
+const faultCheckMs = 60_000
 /** The bounds of the exponential backoff after an error. */
 const searchRetryMsMin = 1_000
 const searchRetryMsMax = 60_000
@@ -36,7 +43,7 @@ const outageRetryMsMax = 4_000
 const defaultPendingChangesMax = 1_000
 
 export interface SearchIndexerDeps {
-  readonly blog: Pick<Blog, 'site' | 'postScan' | 'listings' | 'changes'> &
+  readonly blog: Pick<Blog, 'site' | 'postScan' | 'listings' | 'changes' | 'follower'> &
     Partial<Pick<Blog, 'localState'>>
   readonly clock: Clock
   readonly log: Log
@@ -77,7 +84,7 @@ export class SearchIndexer {
   /** Posts that are still to be read. */
   #unread = 0
   #totalPosts: number | undefined
-  #watermarkMs = 0
+  #checkpoint: Checkpoint = { throughMs: 0 }
   /** The last cache reset before the index was built. Undefined while the index is empty. */
   #resetAtMs: number | undefined
   /** The saved index predates a cache reset. */
@@ -86,7 +93,7 @@ export class SearchIndexer {
   #isSaved = true
   /** Changed posts that wait to be indexed, by id. */
   readonly #pending = new Map<string, PostUpdate>()
-  /** Whether changes were missed, which requires a rescan from the watermark. */
+  /** Whether changes were missed, which requires catching up from the checkpoint. */
   #isBehind = false
   #pace: StoppablePace | undefined
   #running: Promise<void> | undefined
@@ -198,11 +205,21 @@ export class SearchIndexer {
   async #runThread(thread: SearchThread): Promise<void> {
     let retryMs: number = searchRetryMsMin
     let isLoaded = false
+    const changes = this.#deps.blog.follower.follow({
+      types: ['posts'],
+      includesImports: true,
+      comparesEntries: true,
+      checkpoint: {
+        read: () => Promise.resolve(this.#checkpoint),
+        save: (checkpoint) => Promise.resolve(void (this.#checkpoint = checkpoint)),
+      },
+      handle: (batch) => this.#indexBatch(thread, batch),
+    })
     while (!this.#mustStop() && !thread.hasEnded()) {
       try {
         if (!isLoaded) await this.#load(thread)
         isLoaded = true
-        await this.#followChanges(thread)
+        await this.#followChanges(thread, changes)
       } catch (error) {
         if (error instanceof PaceStopped || thread.hasEnded()) return
         this.#isBehind = true
@@ -217,7 +234,7 @@ export class SearchIndexer {
   }
 
   async #load(thread: SearchThread): Promise<void> {
-    this.#watermarkMs = 0
+    this.#checkpoint = { throughMs: 0 }
     this.#index = emptyState
     this.#unread = 0
     this.#isBehind = true
@@ -233,7 +250,7 @@ export class SearchIndexer {
         this.#warn('the search snapshot is unusable; rebuilding the index', unusable)
       }
       this.#resetAtMs = facts && (facts.resetAtMs ?? 0)
-      this.#watermarkMs = facts?.markMs ?? 0
+      this.#checkpoint = { throughMs: facts?.markMs ?? 0, importedMs: facts?.importedMs }
       this.#isComplete = facts?.isWhole ?? false
     }
     this.#isSaved = true
@@ -242,18 +259,19 @@ export class SearchIndexer {
   }
 
   /** Keeps the index up to date, and saves it from time to time, until the thread ends. */
-  async #followChanges(thread: SearchThread): Promise<void> {
+  async #followChanges(thread: SearchThread, changes: ChangeSubscription): Promise<void> {
     while (!this.#mustStop() && !thread.hasEnded()) {
       const sinceSavedMs = this.#deps.clock.monotonicMs() - this.#savedAtMs
       const isDue = sinceSavedMs >= searchSaveMs
-      if (this.#isBehind || isDue) await this.#catchUp(thread)
+      if (this.#isBehind || isDue || changes.isRecheckDue()) await this.#catchUp(thread, changes)
       if (thread.hasEnded()) return
       await this.#indexPending(thread)
       if (isDue && !this.#isSaved) await this.#save(thread)
       if (isDue) this.#savedAtMs = this.#deps.clock.monotonicMs()
       if (this.#pending.size > 0 || this.#isBehind) continue
       this.#isListening = true
-      await this.#sleep(this.#savedAtMs + searchSaveMs - this.#deps.clock.monotonicMs())
+      const untilSaveMs = this.#savedAtMs + searchSaveMs - this.#deps.clock.monotonicMs()
+      await this.#sleep(Math.min(untilSaveMs, faultCheckMs))
       this.#isListening = false
     }
   }
@@ -267,49 +285,49 @@ export class SearchIndexer {
     return true
   }
 
-  async #catchUp(thread: SearchThread): Promise<void> {
-    const { blog, clock } = this.#deps
+  async #catchUp(thread: SearchThread, changes: ChangeSubscription): Promise<void> {
+    const { blog } = this.#deps
     this.#isBehind = false
     if (await this.#wasReset()) return thread.end()
-    const begunMs = clock.nowMs()
     if (!this.#isComplete)
       this.#totalPosts = (await blog.listings.page({ kind: 'all' }, { limit: 1 })).total
-    const restoredMs = await blog.postScan.restoredAtMs()
-    const sinceMs = this.#watermarkMs - limits.sweepOverlapMs
-    for await (const page of blog.postScan.changedSince(restoredMs < sinceMs ? sinceMs : 0)) {
-      await this.#readPage(thread, page)
-      const reachedMs = page.reduce((max, { changedMs }) => Math.max(max, changedMs), 0)
-      // A change with a date in the future must not hide later ones.
-      this.#watermarkMs = Math.max(this.#watermarkMs, Math.min(reachedMs, begunMs))
-      const isDue = clock.monotonicMs() - this.#savedAtMs >= searchSaveBuildingMs
-      if (!this.#isComplete && isDue) await this.#save(thread)
-      if (this.#mustStop()) return
-    }
-    this.#watermarkMs = Math.max(
-      this.#watermarkMs,
-      Math.min(restoredMs + limits.sweepOverlapMs + 1, begunMs),
-    )
+    await changes.catchUp()
     if (this.#isComplete) return
     this.#isComplete = true
     this.#deps.log.write('info', 'finished building the search index', { ...this.#index })
     await this.#save(thread)
   }
 
-  /** Reads the posts whose current version is not indexed yet. */
-  async #readPage(
-    thread: SearchThread,
-    changes: readonly { readonly id: string; readonly changedMs: number }[],
-  ): Promise<void> {
-    const unknown = await thread.request('unknown', { changes })
+  /** Reads the posts whose current version is not indexed yet, or may not be. */
+  async #indexBatch(thread: SearchThread, { changes, isRecheck }: ChangeBatch): Promise<boolean> {
+    if (this.#mustStop()) throw new PaceStopped()
+    const versions = changes.map(({ key, changedMs }) => ({ id: key, changedMs }))
+    const unknown = await thread.request('unknown', { changes: versions })
     this.#unread = unknown.length
+    await this.#readPosts(thread, unknown, (count) => (this.#unread -= count))
+    if (isRecheck) {
+      const known = new Set(changes.map(({ key }) => key))
+      for (const id of unknown) known.delete(id)
+      await this.#readPosts(thread, [...known])
+    }
+    const sinceSavedMs = this.#deps.clock.monotonicMs() - this.#savedAtMs
+    if (!this.#isComplete && sinceSavedMs >= searchSaveBuildingMs) await this.#save(thread)
+    return true
+  }
+
+  async #readPosts(
+    thread: SearchThread,
+    postIds: readonly string[],
+    onIndexed?: (count: number) => void,
+  ): Promise<void> {
     // The thread indexes one batch while the next is read. Only reads slow down pages, so only reads are throttled.
     let indexing = Promise.resolve()
     try {
-      for (const ids of toBatches(unknown, limits.searchBatchPosts)) {
+      for (const ids of toBatches(postIds, limits.searchBatchPosts)) {
         const found = await this.#pace?.pace(() => this.#deps.blog.postScan.readMany(ids))
         await indexing
         indexing = this.#put(thread, [...(found?.values() ?? [])]).then(() => {
-          this.#unread -= ids.length
+          onIndexed?.(ids.length)
         })
         indexing.catch(() => undefined)
         await this.#indexPending(thread)
@@ -350,7 +368,8 @@ export class SearchIndexer {
   async #save(thread: SearchThread): Promise<void> {
     this.#savedAtMs = this.#deps.clock.monotonicMs()
     const bytes = await thread.request('save', {
-      markMs: this.#watermarkMs,
+      markMs: this.#checkpoint.throughMs,
+      importedMs: this.#checkpoint.importedMs,
       isWhole: this.#isComplete,
       resetAtMs: this.#resetAtMs,
     })

@@ -238,6 +238,7 @@ export function assembleBlog(options: BlogOptions): Blog {
     history,
     comments: commentSource,
     centres,
+    follower,
     onChange,
     onPostSeen: searchListeners.add,
   })
@@ -262,7 +263,7 @@ export function assembleBlog(options: BlogOptions): Blog {
     skipAnnouncement: (post) => newsletter.skipAnnouncement(post),
   })
   const pages = openListings({ reader: listings.reader, catalogs: catalogs.reader, clock })
-  const backfill = new ContentBackfill({ ...core, writer })
+  const backfill = new ContentBackfill({ ...core, writer, follower })
   const queries = openPostQueries({
     ...core,
     ...listings,

@@ -69,7 +69,7 @@ type Call = (...args: readonly unknown[]) => unknown
 /** Synchronous operations, which cannot be delayed or failed. */
 const synchronous = new Set([
   ...['posts.freshId', 'comments.cursorAt', 'comments.discard', 'postScan.onSeen'],
-  ...['reports.counted', 'reports.onDue'],
+  ...['reports.counted', 'reports.onDue', 'changes.isRecheckDue'],
 ])
 const iterables = new Set(['postScan.changedSince', 'backups.walk', 'backups.mediaChunks'])
 
@@ -192,6 +192,9 @@ export function openWatchedBlog(clock: Clock): WatchedBlog {
     sessions: instrument('sessions', real.sessions),
     media: instrument('media', real.media),
     postScan: instrument('postScan', real.postScan),
+    follower: withOverrides(real.follower, {
+      follow: (consumer) => instrument('changes', real.follower.follow(consumer)),
+    }),
     backups: instrument('backups', real.backups),
     comments: withOverrides(comments, {
       setIdSecret: (secret) => real.comments.setIdSecret(secret),

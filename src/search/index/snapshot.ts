@@ -17,8 +17,9 @@ const preambleBytes = 16
 
 export interface SnapshotMetadata {
   readonly site: string
-  /** The watermark: every change up to this time is indexed. */
+  /** With `importedMs`, the change follower's checkpoint. */
   readonly markMs: number
+  readonly importedMs?: number | undefined
   /** Whether the initial build has finished. */
   readonly isWhole: boolean
   /** The last cache reset before the index was built, epoch ms. */

@@ -12,6 +12,7 @@
  * everything before it.
  */
 
+import { limits } from '../../kernel/limits.ts'
 import type { ImportRuns } from '../blog/blog.ts'
 import type { PostDeriver } from '../posts/deriver.ts'
 import { contentIndexedKey, importEndedKey, Watermark } from '../objects/watermark.ts'
@@ -25,6 +26,15 @@ export const fullyDerivedKey = 'sweep/whole'
  * key.
  */
 export const listingBackfillKey = 'relate/bylines'
+
+/** Everything that changed before this time is derived. A time in the future comes from a wrong clock, and counts as 0. */
+export async function readFullyDerivedMs({
+  objects,
+  clock,
+}: Pick<StoreCore, 'objects' | 'clock'>): Promise<number> {
+  const storedMs = await new Watermark(objects, fullyDerivedKey).read()
+  return storedMs === 0 || storedMs > clock.nowMs() + limits.sweepOverlapMs ? 0 : storedMs + 1
+}
 
 export function openImportRuns({
   riak,

@@ -34,7 +34,7 @@ export interface CheckpointStore {
 export interface ChangeConsumer {
   readonly types: readonly SourceType[]
   readonly checkpoint: CheckpointStore
-  /** Changes with an earlier timestamp are never delivered. */
+  /** Changes with an earlier timestamp are not delivered, except by `includesImports`. */
   readonly notBeforeMs?: () => Promise<number>
   /** Delivers every object after an import or restore, whose objects keep their original timestamps. */
   readonly includesImports?: boolean
@@ -70,6 +70,6 @@ export interface ChangeSubscription {
 export interface ChangeFollower {
   /** Delivers changes at least once, whenever the subscription is asked to catch up. Starts no background work. */
   follow(consumer: ChangeConsumer): ChangeSubscription
-  /** A checkpoint that the servers of one data centre share. @param key - such as `sweep/mark`. */
-  storedCheckpoint(key: string): CheckpointStore
+  /** A checkpoint that servers share, by default within one data centre. @param key - such as `sweep/mark`. */
+  storedCheckpoint(key: string, per?: 'centre' | 'site'): CheckpointStore
 }

@@ -5,7 +5,7 @@ import { InvalidInputError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Timer } from '../../kernel/ports.ts'
 import { createLruCache } from '../../kernel/promise-cache.ts'
-import type { Blog, ChangeAudience, ChangeLog, PostScan } from '../blog/blog.ts'
+import type { Blog, ChangeAudience, ChangeFollower, ChangeLog, PostScan } from '../blog/blog.ts'
 import type { DataCentres } from '../ring/data-centres.ts'
 import { FeedStore } from './feed-store.ts'
 import type { FeedContext, SourceReaders } from './observe.ts'
@@ -18,6 +18,7 @@ const listedPostsMax = 1_000
 
 interface ChangeLogOptions extends SourceReaders {
   readonly centres: DataCentres
+  readonly follower: ChangeFollower
   readonly onChange: Blog['onChange']
   readonly onPostSeen: PostScan['onSeen']
 }
@@ -66,7 +67,7 @@ export function openChangeLog(options: ChangeLogOptions): ChangeLog & { stop(): 
       mayBeKnown: async (source) => audience === 'all' || wasPublic(source),
       isStopped: () => isStopped,
     }
-    const feed = { context, reconciler: new Reconciler(context, () => centres.lateSinceMs()) }
+    const feed = { context, reconciler: new Reconciler(context, options.follower) }
     feeds.set(audience, feed)
     return feed
   }

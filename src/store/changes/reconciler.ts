@@ -4,7 +4,7 @@ import { throwLater, waitAtMost } from '../../kernel/async.ts'
 import { PaceStopped } from '../../kernel/background-pace.ts'
 import { logStoreError, StoreError } from '../../kernel/errors.ts'
 import { dayMs } from '../../kernel/time-zone.ts'
-import { importEndedKey, readLatest, restoredAtKey } from '../objects/watermark.ts'
+import type { ChangeFollower } from '../blog/blog.ts'
 import type { FeedContext } from './observe.ts'
 import { Scanner } from './scanner.ts'
 
@@ -25,7 +25,6 @@ type Scan = Promise<StoreError | undefined>
 
 export class Reconciler {
   readonly #context: FeedContext
-  readonly #lateSinceMs: () => number | undefined
   readonly #scanner: Scanner
   #recentScan: Scan = Promise.resolve(undefined)
   #isRecentScanQueued = false
@@ -34,17 +33,13 @@ export class Reconciler {
   #lastDeepScan:
     | { readonly phase: Phase; readonly endedMs: number; readonly pauseMs: number }
     | undefined
-  /** When the last deep scan of a reliable cluster began. */
-  #reliableScanMs = -Infinity
   #nextAuditMs = -Infinity
   #behindSinceMs: number | undefined
   #requestedMs = -Infinity
 
-  /** @param lateSinceMs - writes made in another data centre since this time may still arrive. */
-  constructor(context: FeedContext, lateSinceMs: () => number | undefined) {
+  constructor(context: FeedContext, follower: ChangeFollower) {
     this.#context = context
-    this.#lateSinceMs = lateSinceMs
-    this.#scanner = new Scanner(context)
+    this.#scanner = new Scanner(context, follower)
   }
 
   hint(postId: string): void {
@@ -116,25 +111,14 @@ export class Reconciler {
   }
 
   async #scanSources(isReliable: boolean): Promise<void> {
-    const { clock, cluster, store, objects } = this.#context
-    const [startedMs, nowMs] = [clock.monotonicMs(), clock.nowMs()]
-    const { auditedMs = 0, importedMs: coveredMs = 0 } = (await store.readHead()) ?? {}
-    const importedMs = await readLatest(objects, [importEndedKey, restoredAtKey])
-    const faultAgeMs = cluster.failureAgeMs() ?? Infinity
-    const isAfterFault =
-      isReliable && faultAgeMs < Math.min(dayMs, startedMs - this.#reliableScanMs)
-    // Imported objects keep their original times.
-    const isComplete = isAfterFault || importedMs > coveredMs
-    await this.#scanner.scanDeep(isComplete ? 0 : Math.min(auditedMs, nowMs) - dayMs)
+    const { clock, store } = this.#context
+    const nowMs = clock.nowMs()
+    // A merge of concurrent saves may not change `changed_int`.
+    await this.#scanner.changes.catchUp({ recheck: 'newest' })
     if (!isReliable) return
-
-    // A delayed write can merge into an object without changing its index entry.
-    const lateSinceMs = isAfterFault ? nowMs - faultAgeMs - dayMs : this.#lateSinceMs()
-    if (lateSinceMs !== undefined) await this.#scanner.audit(lateSinceMs)
-    this.#reliableScanMs = startedMs
-    await store.raiseHead({ importedMs, auditedMs: auditedMs === 0 ? nowMs : auditedMs })
-    if (auditedMs > 0 && Math.abs(nowMs - auditedMs) >= dayMs)
-      void this.#catchError(this.#auditAll())
+    const { auditedMs = 0 } = (await store.readHead()) ?? {}
+    if (auditedMs === 0) await store.raiseHead({ auditedMs: nowMs })
+    else if (Math.abs(nowMs - auditedMs) >= dayMs) void this.#catchError(this.#auditAll())
   }
 
   async #auditAll(): Promise<void> {
@@ -143,7 +127,7 @@ export class Reconciler {
     this.#nextAuditMs = clock.monotonicMs() + dayMs
     const auditedMs = clock.nowMs()
     try {
-      await this.#scanner.audit(0)
+      await this.#scanner.changes.catchUp({ recheck: 'all' })
       await store.raiseHead({ auditedMs })
     } catch (error) {
       this.#nextAuditMs = clock.monotonicMs() + auditRetryMs

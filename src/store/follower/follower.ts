@@ -8,17 +8,19 @@ export function openFollower(context: FollowerContext): ChangeFollower {
   return {
     follow: (consumer) => new Subscription(context, consumer),
 
-    storedCheckpoint(key) {
-      const marks = new Watermarks(context.objects, context.centres.localKey(key))
+    storedCheckpoint(key, per = 'centre') {
+      const { objects, centres } = context
+      const marks = new Watermarks(objects, per === 'site' ? key : centres.localKey(key))
       return {
         async read() {
           const stored = await marks.read()
           return { throughMs: stored.get('mark') ?? 0, importedMs: stored.get('imported') }
         },
-        save({ throughMs, importedMs = 0 }) {
-          const times = Object.entries({ mark: throughMs, imported: importedMs })
-          return marks.raise(new Map(times.filter(([, ms]) => ms > 0)))
-        },
+        // A watermark of 0 reads as missing, which would mean that an earlier release wrote the checkpoint.
+        save: ({ throughMs, importedMs = 0 }) =>
+          marks.raise(
+            new Map(Object.entries({ mark: throughMs, imported: Math.max(1, importedMs) })),
+          ),
       }
     },
   }

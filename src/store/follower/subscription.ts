@@ -2,8 +2,8 @@
  * Decides which range of `changed_int` a consumer must see. These rules exist nowhere else.
  *
  *     always                      from the checkpoint, with an overlap; the last hour; the newest 100 objects
- *     while the cluster heals     rechecks that range
- *     once after a fault          rechecks that range, and the day before the fault ended
+ *     while the cluster heals     rechecks the last hour
+ *     once after a fault          rechecks from the checkpoint, and the day before the fault ended
  *     after replication stalled   rechecks from the start of the outage, for some hours
  *     after an import or restore  everything, if the consumer includes imports
  *
@@ -33,6 +33,8 @@ import { RecentRange, recentObjects } from './recent-range.ts'
 export const lookbackMs = 3_600_000
 /** The pause after a repeated recheck is this multiple of its duration. */
 const recheckPauseFactor = 10
+/** An object that never becomes readable must not repeat the recheck after a fault forever. */
+const recheckAttemptsMax = 3
 const rememberedMax = 10_000
 
 export interface FollowerContext extends StoreCore {
@@ -61,6 +63,7 @@ export class Subscription implements ChangeSubscription {
   /** When the last complete pass over a healthy cluster began. Monotonic, like the following time. */
   #healthyPassMs = -Infinity
   #nextRecheckMs = -Infinity
+  #unhandledPasses = 0
 
   constructor(context: FollowerContext, consumer: ChangeConsumer) {
     this.#context = context
@@ -96,14 +99,14 @@ export class Subscription implements ChangeSubscription {
     const [before, importedMs, notBeforeMs = 0] = await pace(() =>
       Promise.all([checkpoint.read(), this.#readImportedMs(), this.#consumer.notBeforeMs?.()]),
     )
-    const { sinceMs, recheckFromMs } = this.#plan(before, importedMs, recheck)
+    const { sinceMs, recheckFromMs, isImported } = this.#plan(before, importedMs, recheck)
 
     let isHandled = true
     let newestMs = 0
     for (const type of types) {
       const isSmall = comparesEntries && sinceMs > 0 && (await pace(() => this.#fitsOnePage(type)))
       const fromMs = Math.max(
-        notBeforeMs,
+        isImported ? 0 : notBeforeMs,
         isSmall ? 0 : Math.min(sinceMs, this.#recent[type].fromMs),
       )
       const skipsDelivered = !comparesEntries
@@ -119,13 +122,17 @@ export class Subscription implements ChangeSubscription {
       const endedMs = clock.monotonicMs()
       this.#nextRecheckMs = endedMs + (endedMs - startedMs) * recheckPauseFactor
     }
-    if (isHandled && wasHealthy && this.#isHealthy()) {
+    const isHealthy = wasHealthy && this.#isHealthy()
+    if (isHandled && isHealthy) {
       const throughMs = Math.min(newestMs, nowMs - this.#replicationLagMs())
       if (throughMs > before.throughMs || importedMs > (before.importedMs ?? 0)) {
         const after = { throughMs: Math.max(throughMs, before.throughMs), importedMs }
         await pace(() => checkpoint.save(after))
       }
+    }
+    if (isHealthy && (isHandled || ++this.#unhandledPasses >= recheckAttemptsMax)) {
       this.#healthyPassMs = Math.max(this.#healthyPassMs, startedMs)
+      this.#unhandledPasses = 0
     }
     return { isComplete: isHandled && wasSettled && cluster.isSettled() }
   }
@@ -134,7 +141,7 @@ export class Subscription implements ChangeSubscription {
     checkpoint: Checkpoint,
     importedMs: number,
     recheck: CatchUpOptions['recheck'],
-  ): { readonly sinceMs: number; readonly recheckFromMs: number } {
+  ): { readonly sinceMs: number; readonly recheckFromMs: number; readonly isImported: boolean } {
     const { clock, cluster, centres } = this.#context
     const nowMs = clock.nowMs()
     // A checkpoint in the future comes from a wrong clock, and says nothing about progress.
@@ -148,13 +155,17 @@ export class Subscription implements ChangeSubscription {
     const recheckFromMs = Math.min(
       recheck === 'all' ? 0 : Infinity,
       recheck === 'day' ? nowMs - dayMs : Infinity,
-      isHealingRecheckDue ? Math.max(usualMs, nowMs - dayMs) : Infinity,
+      isHealingRecheckDue ? nowMs - lookbackMs : Infinity,
       faultAgeMs === undefined ? Infinity : Math.min(usualMs, nowMs - faultAgeMs - dayMs),
       this.#isLateRecheckDue() ? lateMs : Infinity,
     )
     const isImported = importedMs > Math.max(0, checkpoint.importedMs ?? resumeMs)
     const isWhole = isImported || (faultAgeMs !== undefined && this.#consumer.comparesEntries)
-    return { sinceMs: isWhole === true ? 0 : Math.min(usualMs, recheckFromMs), recheckFromMs }
+    return {
+      sinceMs: isWhole === true ? 0 : Math.min(usualMs, recheckFromMs),
+      recheckFromMs,
+      isImported,
+    }
   }
 
   /** Delivers one range of one type. */

@@ -9,25 +9,24 @@
 import { posts as postBucket } from '../../../buckets/posts/bucket.ts'
 import { contentIndexTerms } from '../../../buckets/posts/content-index.ts'
 import { waitAtMost } from '../../kernel/async.ts'
-import {
-  mapPaced,
-  pacedPages,
-  PaceStopped,
-  proportionalPace,
-} from '../../kernel/background-pace.ts'
+import { mapPaced, PaceStopped, proportionalPace } from '../../kernel/background-pace.ts'
 import type { Pace, StoppablePace } from '../../kernel/background-pace.ts'
 import { logStoreError, OperationError } from '../../kernel/errors.ts'
-import { pageChanges } from '../../riak/index-pages.ts'
+import { readFullyDerivedMs } from '../backups/import-runs.ts'
+import type { ChangeFollower } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { readIndexedObject } from '../objects/index-pagination.ts'
 import { isIndexed } from '../objects/merged-object.ts'
-import { contentIndexedKey, restoredAtKey, Watermark } from '../objects/watermark.ts'
+import { contentIndexedKey } from '../objects/watermark.ts'
 import type { PostWriter } from '../posts/post-writer.ts'
 
 /** How long a query waits for a run to finish. */
 const queryWaitMs = 5_000
 
-type BackfillOptions = StoreCore & { readonly writer: PostWriter }
+type BackfillOptions = StoreCore & {
+  readonly writer: PostWriter
+  readonly follower: ChangeFollower
+}
 
 export class ContentBackfill {
   readonly #options: BackfillOptions
@@ -73,25 +72,24 @@ export class ContentBackfill {
   }
 
   async #backfill(pace: Pace): Promise<void> {
-    const { objects, riak, site, clock, cluster } = this.#options
-    const startedMs = clock.nowMs()
-    const watermark = new Watermark(objects, contentIndexedKey)
-    const [indexedMs, restoredMs] = await pace(() =>
-      Promise.all([watermark.read(), new Watermark(objects, restoredAtKey).read()]),
-    )
-    if (indexedMs > 0) this.#state = 'usable'
-    // Restored posts keep their timestamps.
-    const sinceMs = restoredMs > indexedMs ? 0 : indexedMs
-    const changes = pageChanges(riak, { type: postBucket.type, bucket: site }, sinceMs)
-    let wasSettled = true
-    let scanned = 0
-    for await (const page of pacedPages(pace, changes)) {
-      await mapPaced(pace, page, ({ key }) => readIndexedObject(cluster, () => this.#index(key)))
-      wasSettled &&= cluster.isSettled()
-      scanned += page.length
-    }
-    this.#state = wasSettled && cluster.isSettled() ? 'complete' : 'usable'
-    if (this.#state === 'complete' && scanned > 0) await pace(() => watermark.raise(startedMs))
+    const { cluster, follower } = this.#options
+    const checkpoint = follower.storedCheckpoint(contentIndexedKey, 'site')
+    const { throughMs } = await pace(() => checkpoint.read())
+    if (throughMs > 0) this.#state = 'usable'
+    const changes = follower.follow({
+      types: ['posts'],
+      checkpoint,
+      includesImports: true,
+      handle: async (batch) => {
+        await mapPaced(pace, batch.changes, ({ key }) =>
+          readIndexedObject(cluster, () => this.#index(key)),
+        )
+        return true
+      },
+      // An exclusive import writes the entries itself.
+      notBeforeMs: async () => Math.min(throughMs, await readFullyDerivedMs(this.#options)),
+    })
+    this.#state = (await changes.catchUp({ pace })).isComplete ? 'complete' : 'usable'
   }
 
   async #index(id: string): Promise<void> {

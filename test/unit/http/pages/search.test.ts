@@ -182,10 +182,7 @@ describe('/search', () => {
   test('shows progress and responds with 503 to empty results while indexing', async () => {
     const fixture = setUp()
     await fixture.publish('Otter', 'river')
-    fixture.blog.failing.set(
-      'postScan.changedSince',
-      new OperationError('BLOG_UNAVAILABLE', 'away'),
-    )
+    fixture.blog.failing.set('changes.catchUp', new OperationError('BLOG_UNAVAILABLE', 'away'))
     fixture.search.start()
     const notice = 'The search index is still being built (0 of about 1 post)'
     await until('the index is there', 10_000, async () =>
