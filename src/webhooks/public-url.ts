@@ -4,8 +4,6 @@ import { isListed, type PostFields } from '../../buckets/post-fields.ts'
 import type { Clock } from '../kernel/ports.ts'
 import type { Blog } from '../store/blog/blog.ts'
 
-const revisionsSearched = 20
-
 export interface PublicUrlOptions {
   readonly blog: Pick<Blog, 'posts'>
   readonly clock: Clock
@@ -23,14 +21,6 @@ export async function findPublicUrl(
 ): Promise<string | undefined> {
   const post = await posts.read(postId)
   if (post === undefined) return undefined
-  if (isListed(post, clock.nowMs())) return postUrl(post)
-  const { revisions = [] } = (await posts.revisions(postId, { limit: revisionsSearched })) ?? {}
-  for (const { parents, savedAt } of revisions) {
-    // The parents of a merge may never have been shown on their own.
-    const [parent, ...others] = parents
-    if (parent === undefined || others.length > 0) continue
-    const fields = await posts.revision(postId, parent)
-    if (fields !== undefined && isListed(fields, Date.parse(savedAt))) return postUrl(fields)
-  }
-  return undefined
+  const listed = isListed(post, clock.nowMs()) ? post : await posts.lastListed(postId)
+  return listed && postUrl(listed)
 }

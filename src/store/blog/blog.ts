@@ -165,6 +165,8 @@ export interface Posts {
   revision(id: string, revision: string): Promise<PostFields | undefined>
   /** Like `revision`, but includes the author and time of the save. */
   revisionAt(id: string, revision: string): Promise<RevisionView | undefined>
+  /** The last past version that was listed for readers, within the latest 20 revisions. */
+  lastListed(id: string): Promise<PostFields | undefined>
   /** Lists open conflicts with both sides' content. @returns undefined if the post does not exist. */
   conflicts(id: string, options?: AuthorReadTuning): Promise<readonly ConflictView[] | undefined>
   /** Reads the stored siblings and their merge. @returns undefined if the post does not exist or was erased. */

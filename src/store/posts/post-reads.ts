@@ -20,6 +20,7 @@ import type { StoreCore } from '../objects/core.ts'
 import { readConflictViews, toRevisionView } from './conflict-views.ts'
 import { claimantsMax, resolveClaim } from './former-slugs.ts'
 import { listRevisions, type History } from './history.ts'
+import { findLastListed } from './last-listed.ts'
 import type { MergedPost } from './merged-post.ts'
 import type { PostAbsence } from './post-absence.ts'
 import { isErased, type PostSource } from './post-source.ts'
@@ -42,6 +43,7 @@ type PostReads = Pick<
   | 'revisions'
   | 'revision'
   | 'revisionAt'
+  | 'lastListed'
   | 'conflicts'
   | 'siblings'
 >
@@ -119,6 +121,11 @@ export function openPostReads(options: PostReadsOptions): PostReads {
     async revisionAt(id, revision) {
       const found = await findRevision(id, revision)
       return found && toRevisionView(found)
+    },
+
+    async lastListed(id) {
+      const result = await readAsAuthor(id)
+      return result && findLastListed(options, result.merged.value)
     },
 
     siblings: (id, tuning) => readSiblings(options, id, tuning),

@@ -1,7 +1,7 @@
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 
 import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
-import type { Blog } from '../../../src/store/blog/blog.ts'
+import type { Blog, PostInput } from '../../../src/store/blog/blog.ts'
 import { createWebhookDispatcher } from '../../../src/webhooks/dispatcher.ts'
 import { createFakeReceiver, type FakeReceiver } from '../../support/fake-receiver.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
@@ -273,6 +273,82 @@ test.each([
     ['Post created: /boats-2', '/boats-2'],
     ['Post deleted: /boats-2', '/boats-2'],
   ])
+})
+
+const published = { status: 'published' } as const
+const draft = { status: 'draft' } as const
+
+// Each save names its base by index: 0 is the first draft, and -1 is the latest version.
+test.each<[string, [base: number, PostInput][], string | undefined]>([
+  [
+    'an unpublish of the draft',
+    [
+      [0, published],
+      [0, draft],
+    ],
+    '/boats',
+  ],
+  [
+    'an edit of the draft',
+    [
+      [0, published],
+      [0, { body: 'Typo' }],
+      [-1, draft],
+    ],
+    '/boats',
+  ],
+  [
+    'an earlier edit',
+    [
+      [0, { slug: 'ships' }],
+      [0, published],
+      [-1, draft],
+    ],
+    '/ships',
+  ],
+  [
+    'a slug change',
+    [
+      [0, published],
+      [1, { slug: 'ships' }],
+      [1, { body: 'Typo' }],
+      [-1, draft],
+    ],
+    '/ships',
+  ],
+  [
+    'a slug change after an unpublish',
+    [
+      [0, published],
+      [1, draft],
+      [1, { slug: 'secret' }],
+      [3, { body: 'Typo' }],
+    ],
+    '/boats',
+  ],
+  [
+    'a publish that an unpublish overrides',
+    [
+      [0, { status: 'deleted' }],
+      [0, published],
+      [2, { body: 'Typo' }],
+    ],
+    undefined,
+  ],
+])('an event has the last public URL after concurrent saves: %s', async (_case, saves, url) => {
+  const { post } = await group.run(blog.posts.create({ title: 'Boats', ...draft }, { by: 'ann' }))
+  await addWebhook({ includePrivate: true })
+  const bases = [post.revision.split('.')]
+  for (const [base, input] of saves) {
+    await group.advance(1_001)
+    const options = { ifMatch: bases[base] ?? '*', mode: 'change', by: 'ann' } as const
+    const saved = await group.run(blog.posts.save(post.id, input, options))
+    bases.push([...saved!.own])
+  }
+  await group.run(blog.settle())
+  await deliver()
+  expect((await group.run(blog.posts.read(post.id)))?.status).not.toBe('published')
+  expect(receiver.received.map(({ data }) => data['url'])).toEqual([url])
 })
 
 test('events reveal nothing about posts that were never listed or are erased', async () => {
