@@ -189,7 +189,7 @@ type Composed = 'status' | 'publishedAt' | 'kind' | 'type' | 'data'
 export function toPostInput(
   values: PostFormValues,
   kinds: readonly ContentType[],
-  before: Pick<PostFields, 'type' | 'data'> = {},
+  before: Partial<Pick<PostFields, 'type' | 'data' | 'author'>> = {},
 ): PostInput {
   const { title, body, slug, author } = values
   const tags = parseTagList(values.tags)
@@ -198,7 +198,7 @@ export function toPostInput(
     body,
     ...mapTextFields((name) => values[name]),
     slug,
-    author,
+    author: author === before.author ? author : straightenQuotes(author),
     tags,
     // Send all names, so that respelling a tag to equal its key also takes effect.
     tagNames: tags,
@@ -210,6 +210,12 @@ export function toPostInput(
     ...mapCheckboxes((name) => values[name] !== ''),
   }
   return { ...fields, ...readContentType(values, kinds, before), ...readChangedDate(values) }
+}
+
+/** Phone keyboards type typographic quotes, but only straight ones keep a byline whole (`unquoteByline`). */
+function straightenQuotes(byline: string): string {
+  const name = /^["“”„«»]([^"“”„«»]+)["“”„«»]$/.exec(byline.trim())?.[1]
+  return name === undefined ? byline : `"${name.trim()}"`
 }
 
 /** Omits an unchanged date, so that the store can set it on first publication. */

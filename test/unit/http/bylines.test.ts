@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest'
 
 import type { Listing } from '../../../buckets/listing-schema.ts'
+import { defaultFields } from '../../../buckets/post-fields.ts'
 import { plainText } from '../../../src/http/markdown/html-fragments.ts'
+import { toFormValues, toPostInput } from '../../../src/store/blog/form-values.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { openTestApp } from '../../support/test-app.ts'
 import { createVirtualClock } from '../../support/virtual-clock.ts'
@@ -43,6 +45,18 @@ test('a byline in double quotes is one author, and is shown without them', async
   const feed = await app.get('/authors/fish-fowl-and-game/feed.atom')
   expect(await feed.text()).toContain('<name>Fish, Fowl and Game</name>')
   expect((await app.get('/authors/game')).status).toBe(404)
+})
+
+test.each([
+  ['“Fish and Game”', 'Ida', '"Fish and Game"'],
+  ['„Fish and Game“', 'Ida', '"Fish and Game"'],
+  ['« Fish and Game »', 'Ida', '"Fish and Game"'],
+  ['“Fish” and “Game”', 'Ida', '“Fish” and “Game”'],
+  ['“Fish and Game”', '“Fish and Game”', '“Fish and Game”'],
+])('the editor saves the byline %s in place of %s as %s', (typed, author, saved) => {
+  const before = { ...defaultFields, author }
+  const values = { ...toFormValues(before, 'UTC'), author: typed }
+  expect(toPostInput(values, [], before).author).toBe(saved)
 })
 
 test('the first start restores a combined author page that an older server removed', async () => {
