@@ -1,5 +1,5 @@
 /**
- * Forms with several independent fields (settings, appearance, profile) save only the fields that the user changed.
+ * Forms with several independent fields, such as the settings, save only the fields that the user changed.
  *
  * Invariant: a field never overwrites a value that its page did not display, unless the user cleared it.
  */

@@ -9,6 +9,7 @@ import {
   type ContentTypeField,
   type ContentTypeSchema,
 } from '../../../../buckets/sites/content-types.ts'
+import { canonicalJson } from '../../../../buckets/canonical-json.ts'
 import { slugify } from '../../../../buckets/names.ts'
 import { useAdminMessages, formatPlural, useLocale } from '../../i18n/locale.ts'
 import { fill, fillWith, type AdminMessages } from '../../i18n/messages.ts'
@@ -22,12 +23,17 @@ import {
   ButtonForm,
   Hidden,
 } from '../common/field.tsx'
+import {
+  findChanges,
+  hashFields,
+  SkippedFields,
+  type FieldTexts,
+} from '../common/changed-fields.tsx'
 import { Notice } from '../common/components.tsx'
 import { buildStarterTypes } from './starters.ts'
 import { limits } from '../../../kernel/limits.ts'
 import { getInputType, type FieldInputType } from '../../../store/blog/custom-fields.ts'
 import { tryParseJson } from '../../../kernel/json.ts'
-import { isDeepStrictEqual } from 'node:util'
 import { upperFirst } from '../../../kernel/text.ts'
 import { readSeen } from '../common/seen.ts'
 
@@ -35,12 +41,17 @@ export const path = '/admin/kinds'
 /** The number of empty rows for new fields. */
 const rowsToAdd = 3
 
-/** @param was - the content type as the form first showed it, as JSON. */
+interface FormState {
+  readonly errorMessage?: string
+  readonly edited?: ContentType | undefined
+  /** The content type as the form first showed it, as JSON. */
+  readonly was?: string | undefined
+  readonly skipped?: FieldTexts<string>
+}
+
 export async function show(
   context: AdminContext,
-  errorMessage?: string,
-  edited?: ContentType,
-  was?: string,
+  { errorMessage, edited, was, skipped = [] }: FormState = {},
 ): Promise<Response> {
   const { web, c, locale } = context
   const { menu, contentTypes: messages } = locale.admin
@@ -53,12 +64,13 @@ export async function show(
   const kind = edited ?? kinds.find(({ name }) => name === c.req.query('kind'))
   return adminPage(context, {
     title: kind === undefined ? menu.kinds.label : kind.schema.title,
-    status: errorMessage === undefined ? 200 : 422,
+    status: errorMessage === undefined ? (skipped.length > 0 ? 409 : 200) : 422,
     children: (
       <>
         <Notice isBad={errorMessage !== undefined}>
           {errorMessage ?? done[c.req.query('done') ?? '']}
         </Notice>
+        <SkippedFields fields={skipped} />
         {kind === undefined ? (
           <ContentTypeList kinds={kinds} seen={seen} />
         ) : (
@@ -225,11 +237,13 @@ function numberedName(kinds: readonly ContentType[]): string {
   return `kind-${number}`
 }
 
+type FormChange = ContentTypeChange & Pick<FormState, 'skipped'>
+
 /** @returns the requested change, or undefined if the content type no longer exists. */
 function readChange(
   { form, locale }: AdminFormContext,
   kinds: readonly ContentType[],
-): ContentTypeChange | undefined {
+): FormChange | undefined {
   const { presets } = locale.admin
   const name = form.get('kind') ?? ''
   const action = form.get('do')
@@ -242,30 +256,28 @@ function readChange(
   }
   const before = kinds.find((kind) => kind.name === name)
   if (before === undefined) return undefined
-  return {
-    name,
-    schema: action === 'remove' ? null : mergeFormChanges(form, before.schema, presets),
-  }
+  if (action === 'remove') return { name, schema: null }
+  return { name, ...mergeFormChanges(form, before.schema, locale.admin) }
 }
 
 export async function submit(context: AdminFormContext): Promise<Response> {
   const { web, c, form, signedIn } = context
   const change = readChange(context, (await web.blog.settings()).kinds)
-  if (change === undefined) return show(context, context.locale.admin.contentTypes.notFound)
-  const { name, schema } = change
+  if (change === undefined)
+    return show(context, { errorMessage: context.locale.admin.contentTypes.notFound })
+  const { name, schema, skipped = [] } = change
   try {
-    await web.blog.changeSettings({ kinds: [change] }, signedIn.name, { seen: readSeen(form) })
+    await web.blog.changeSettings({ kinds: [{ name, schema }] }, signedIn.name, {
+      seen: readSeen(form),
+    })
   } catch (error) {
     const isForm = form.get('do') === 'save' && schema !== null
     const edited = isForm ? { name, schema } : undefined
-    return show(
-      context,
-      formatValidationError(error, context.locale),
-      edited,
-      form.get('was') ?? undefined,
-    )
+    const errorMessage = formatValidationError(error, context.locale)
+    return show(context, { errorMessage, edited, was: form.get('was') ?? undefined })
   }
   if (schema === null) return c.redirect(`${path}?done=removed`, 303)
+  if (skipped.length > 0) return show(context, { edited: { name, schema }, skipped })
   return c.redirect(`${path}?kind=${encodeURIComponent(name)}&done=saved`, 303)
 }
 
@@ -302,29 +314,51 @@ function toRows({ schema }: ContentType): readonly Row[] {
   }))
 }
 
+/** The parts of a schema that change independently, as text. Fields are prefixed with a dot. */
+function toParts(schema: ContentTypeSchema): ReadonlyMap<string, string> {
+  return new Map([
+    ['title', schema.title],
+    ['template', schema['x-template'] ?? ''],
+    ...Object.entries(schema.properties).map(
+      ([name, field]) => [`.${name}`, canonicalJson(field)] as const,
+    ),
+  ])
+}
+
 /** Applies only the form's changes, preserving concurrent changes by others. */
 function mergeFormChanges(
   form: URLSearchParams,
   now: ContentTypeSchema,
-  messages: Pick<AdminMessages['presets'], 'perLine'>,
-): ContentTypeSchema {
+  { presets, contentTypes: messages }: AdminMessages,
+): { readonly schema: ContentTypeSchema; readonly skipped: FieldTexts<string> } {
   // `was` holds the schema that the form was rendered from.
   const shown = contentTypeSchema.safeParse(tryParseJson(form.get('was') ?? '')).data ?? now
-  const edited = readSchemaForm(form, shown, messages)
-  const pick = <T,>(current: T, base: T, submitted: T): T =>
-    isDeepStrictEqual(base, submitted) ? current : submitted
-  const names = new Set([...Object.keys(edited.properties), ...Object.keys(now.properties)])
-  const properties = [...names].flatMap((name) => {
-    const [current, base, submitted] = [now, shown, edited].map((each) => each.properties[name])
-    const field = pick(current, base, submitted)
+  const edited = readSchemaForm(form, shown, presets)
+  const [current, base, submitted] = [toParts(now), toParts(shown), toParts(edited)]
+  const parts = [...new Set([...submitted.keys(), ...base.keys()])]
+  const { accepted, skipped } = findChanges(
+    parts.map((part) => [part, submitted.get(part) ?? '']),
+    hashFields(parts.map((part) => [part, base.get(part) ?? ''])),
+    (part) => current.get(part) ?? '',
+  )
+  const pick = (part: string): ContentTypeSchema =>
+    accepted.some(([each]) => each === part) ? edited : now
+  const names = Object.keys({ ...edited.properties, ...now.properties })
+  const properties = names.flatMap((name) => {
+    const field = pick(`.${name}`).properties[name]
     return field === undefined ? [] : [[name, field] as const]
   })
-  const templateIn = (schema: ContentTypeSchema): string => schema['x-template'] ?? ''
   return {
-    ...now,
-    title: pick(now.title, shown.title, edited.title),
-    properties: Object.fromEntries(properties),
-    'x-template': pick(templateIn(now), templateIn(shown), templateIn(edited)),
+    schema: {
+      ...now,
+      title: pick('title').title,
+      properties: Object.fromEntries(properties),
+      'x-template': pick('template')['x-template'] ?? '',
+    },
+    skipped: skipped.map(([part, text]) => {
+      if (part.startsWith('.')) return [edited.properties[part.slice(1)]?.title ?? '', '']
+      return [part === 'title' ? messages.name : messages.template, text]
+    }),
   }
 }
 

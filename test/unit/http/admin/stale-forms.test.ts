@@ -182,6 +182,20 @@ test('a stale appearance form skips cleared CSS and a hidden widget, and saves i
   expect((await blog.settings()).look.css).toBe(fields.css)
 })
 
+test('a stale content type form skips a removed field and a cleared template, and saves its title', async () => {
+  const { blog, open } = await setUp()
+  const empty = { type: 'object', title: 'Staff', properties: {} } as const
+  const properties = { pay: { type: 'number', title: 'Pay' } } as const
+  const schema = { ...empty, properties, 'x-template': 'Earns {{pay}}' }
+  await blog.changeSettings({ kinds: [{ name: 'staff', schema }] }, 'ben')
+  const fields = { do: 'save', title: 'Crew', 'title-0': 'Salary', template: 'Gets {{pay}}' }
+  const save = await open('/admin/kinds?kind=staff', 'name="was"', fields)
+  await blog.changeSettings({ kinds: [{ name: 'staff', schema: empty }] }, 'ben')
+  const page = await save()
+  expect((await blog.settings()).kinds[0]?.schema).toEqual({ ...empty, title: 'Crew' })
+  expect(page).toContain(`${skipped}: Template, Salary`)
+})
+
 describe('a stale profile form', () => {
   async function withClearedProfile(fields: Fields) {
     const { blog, open, submit } = await setUp()
