@@ -14,7 +14,7 @@ export class RecentRange {
   #fromMs: number
 
   /** @param startMs - where the first scan begins: the index can only be read in ascending order. */
-  constructor(startMs: number, objects = recentObjects) {
+  constructor(startMs: number, objects: number = recentObjects) {
     this.#fromMs = startMs - overlapMs
     this.#objects = objects
   }

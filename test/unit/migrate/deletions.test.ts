@@ -31,7 +31,8 @@ const putRaw = (key: string) =>
 
 async function importSubscriber(address: string): Promise<void> {
   const end = await blog.importLog.begin('list.csv', Date.now())
-  await blog.subscribers.importOne({ email: address, state: 'each' }, { note: blog.importLog.note })
+  const row = { email: address, state: 'each', createdMs: Date.now() } as const
+  await blog.subscribers.importOne(row, { note: blog.importLog.note })
   await end()
 }
 
