@@ -359,7 +359,7 @@ module.exports = {
     {
       name: 'bucket folders do not import each other',
       severity: 'error',
-      from: { path: '^buckets/([^/]+)/', pathNot: '^buckets/imports/' },
+      from: { path: '^buckets/([^/]+)/', pathNot: '^buckets/(imports|registry)/' },
       to: { path: '^buckets/[^/]+/', pathNot: '^buckets/($1|text)/' },
     },
     {
