@@ -12,11 +12,12 @@
 
 import { z } from 'zod'
 import { limits } from '../kernel/limits.ts'
-import type { ExportRecord, ExportRecordType } from '../store/blog/blog.ts'
+import type { ExportRecord } from '../store/blog/blog.ts'
 import { hashPattern } from '../kernel/ids.ts'
 import { tryParseJson } from '../kernel/json.ts'
 import type { MediaValue } from '../../buckets/media/bucket.ts'
 import { extensionForType } from '../../buckets/media/file-types.ts'
+import { parseExportedType } from '../../buckets/registry/record-kind.ts'
 
 /** The nesting limit for a record. Valid records have at most eight levels. */
 const exportDepthMax = 64
@@ -113,17 +114,6 @@ export function formatRecordLine({ key, type, json }: ExportRecord): string {
   return `{"key":${JSON.stringify(key)},"type":"${type}","value":${json}}\n`
 }
 
-const types = [
-  'posts',
-  'revisions',
-  'drafts',
-  'comments',
-  'media',
-  'sites',
-  'counters',
-  'quarantine',
-] as const satisfies readonly ExportRecordType[]
-
 const recordSchema = z.looseObject({
   key: z.string().min(1).max(limits.keyBytesMax),
   type: z.string(),
@@ -139,7 +129,7 @@ export function readRecord(line: string): ExportRecord | string {
   const { key, type, value } = parsed.data
   // defence: record-depth-limit
   if (isDeeperThan(exportDepthMax, value)) return 'the record is nested too deeply'
-  const known = types.find((each) => each === type)
+  const known = parseExportedType(type)
   if (known === undefined) return `unknown record type ${JSON.stringify(type)}`
   return { key, type: known, json: JSON.stringify(value ?? null) }
 }

@@ -57,9 +57,12 @@ export async function compareObject(
   if (isSourceChanged && (last !== undefined || copied.length > 0))
     await assertSameHistory({ source, clock }, at, versions)
 
-  const write = (kind: Change['kind'], createContents: () => readonly Content[]): Comparison => {
+  const write = (
+    kind: Change['kind'],
+    createContents: () => readonly Content[] | Promise<readonly Content[]>,
+  ): Comparison => {
     const apply = async (): Promise<void> => {
-      await target.replace(at, stored, createContents())
+      await target.replace(at, stored, await createContents())
       await receipt.write(next)
     }
     return { ...result, change: { kind, apply } }
@@ -97,12 +100,12 @@ function isDeletionFinal(at: Location, last: Receipt | undefined, next: Receipt)
 }
 
 /** Values that cannot be merged here become siblings, which servers merge or quarantine when they read them. */
-function mergeSiblings(
+async function mergeSiblings(
   at: Location,
   local: readonly Sibling[],
   current: readonly Sibling[],
-): readonly Content[] {
-  const merged = mergeValues(at, [...local, ...current])
+): Promise<readonly Content[]> {
+  const merged = await mergeValues(at, [...local, ...current])
   if (merged !== undefined) return [merged]
   const distinct = new Map(local.map((sibling) => [hashSibling(sibling), sibling]))
   const added = current.filter((sibling) => !distinct.has(hashSibling(sibling)))

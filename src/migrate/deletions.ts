@@ -10,6 +10,12 @@ import { sortTime } from '../../buckets/listing.ts'
 import { shortNames } from '../../buckets/media/bucket.ts'
 import { posts } from '../../buckets/posts/bucket.ts'
 import { quarantine } from '../../buckets/quarantine/bucket.ts'
+import {
+  findDeletingAccount,
+  findDeletingPost,
+  findKind,
+  findPostId,
+} from '../../buckets/registry/lookup.ts'
 import { hashEmail } from '../../buckets/subscribers/reader.ts'
 import {
   subscribers,
@@ -33,37 +39,38 @@ interface Deletion {
   readonly nowMs: number
 }
 
-/** @param id - the part of the key that the rule's pattern captures. */
-type Rule = (deletion: Deletion, id: string) => Promise<boolean>
+type Rule = (deletion: Deletion) => Promise<boolean>
 
-/** Every reason why the store removes an object (`removeObjects`), by `<bucket type>/<key>`. */
-const rules: readonly (readonly [RegExp, Rule])[] = [
-  [/^(?:revisions|drafts|sites\/(?:together|mentions|deliveries))\/([^/]+)/, isPostErased],
-  [/^quarantine\//, isQuarantinedPostErased],
+const keyPart = ({ at }: Deletion, index: number): string => at.key.split('/')[index] ?? ''
+
+/** Every reason why the store deletes an object other than an erasure rule of `delete`, by kind. */
+export const deletionRules: Readonly<Record<string, Rule>> = {
+  'quarantined-value': isQuarantinedPostErased,
   // These are derived from posts, which are checked themselves.
-  [/^(?:slugs|indexes\/(?:tag|author))\//, (deletion) => hasErasure(deletion)],
-  [/^(?:authors|drafts\/[^/]+)\/(.+)/, (deletion, name) => isNameErased(deletion, [name])],
-  [/^authors\//, (deletion) => isAccountErased(deletion, parseCopy(deletion, authors)?.id)],
-  [/^tokens\//, isSessionErased],
-  [/^media\/(\w{64})/, (deletion, hash) => isFileErased(deletion, [hash])],
-  [
-    /^media\/short\//,
-    (deletion) => isFileErased(deletion, parseCopy(deletion, shortNames)?.hashes),
-  ],
-  [/^sites\/together\/(\w+)\/snapshot-/, isSnapshotRemoved],
-  [/^sites\/subscribers\//, isSubscriberRemoved],
-  [/^sites\/webhooks\/([^/]+)\//, isWebhookDeleted],
+  slug: (deletion) => hasErasure(deletion),
+  'named-listing': (deletion) => hasErasure(deletion),
+  account: async (deletion) =>
+    (await isNameErased(deletion, [deletion.at.key])) ||
+    isAccountErased(deletion, parseCopy(deletion, authors)?.id),
+  token: isSessionErased,
+  file: (deletion) => isFileErased(deletion, [deletion.at.key]),
+  'file-bytes': (deletion) => isFileErased(deletion, [keyPart(deletion, 0)]),
+  'file-short-name': (deletion) => isFileErased(deletion, parseCopy(deletion, shortNames)?.hashes),
+  snapshot: (deletion) => isSnapshotRemoved(deletion, keyPart(deletion, 1)),
+  subscriber: isSubscriberRemoved,
+  'webhook-outbox': (deletion) => isWebhookDeleted(deletion, keyPart(deletion, 1)),
+  'webhook-tests': (deletion) => isWebhookDeleted(deletion, keyPart(deletion, 1)),
   // The steps of an import are removed when it is undone, or displaced by later imports.
-  [/^sites\/imports\//, (deletion) => isWrittenSince(deletion, catalogs.type, importLogKey)],
-]
+  'import-steps': (deletion) => isWrittenSince(deletion, catalogs.type, importLogKey),
+}
 
 export async function isDeletionRecorded(deletion: Deletion): Promise<boolean> {
-  const { type, key } = deletion.at
-  for (const [pattern, rule] of rules) {
-    const match = pattern.exec(`${type}/${key}`)
-    if (match !== null && (await rule(deletion, match[1] ?? ''))) return true
-  }
-  return false
+  const postId = findDeletingPost(deletion.at)
+  if (postId !== undefined && (await isPostErased(deletion, postId))) return true
+  const account = findDeletingAccount(deletion.at)
+  if (account !== undefined && (await isNameErased(deletion, [account]))) return true
+  const kind = findKind(deletion.at)
+  return kind !== undefined && (await deletionRules[kind.name]?.(deletion)) === true
 }
 
 /** Reads the newest records first, because one of them usually matches. */
@@ -113,7 +120,8 @@ async function isPostErased(deletion: Deletion, id: string): Promise<boolean> {
 }
 
 async function isQuarantinedPostErased(deletion: Deletion): Promise<boolean> {
-  const id = parseCopy(deletion, quarantine)?.key.split('/')[0]
+  const original = parseCopy(deletion, quarantine)
+  const id = original && findPostId(original)
   return id !== undefined && isPostErased(deletion, id)
 }
 

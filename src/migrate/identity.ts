@@ -125,7 +125,7 @@ async function isSameHistory(
   const { current, copied, copiedModifiedMs: modifiedMs = 0 } = versions
   const deletion = { source, at, copied, modifiedMs, nowMs: clock.nowMs() }
   if (current.length > 0) {
-    if (lacksRevisions(at, versions) || hasRegressed(at, versions)) return false
+    if (lacksRevisions(at, versions) || (await hasRegressed(at, versions))) return false
     return !isOtherAccount(at, versions) || isDeletionRecorded(deletion)
   }
   if (copied.length > 0) return isDeletionRecorded(deletion)
@@ -154,10 +154,15 @@ function isOtherAccount(at: Location, { current, copied }: Versions): boolean {
 }
 
 /** Requires both an earlier timestamp and less content, because clocks can be set back and values can be pruned. */
-function hasRegressed(at: Location, { current, copied, copiedModifiedMs = 0 }: Versions): boolean {
+async function hasRegressed(
+  at: Location,
+  { current, copied, copiedModifiedMs = 0 }: Versions,
+): Promise<boolean> {
   if (current.some(({ lastModifiedMs }) => lastModifiedMs >= copiedModifiedMs)) return false
-  const [now, before, both] = [current, copied, [...current, ...copied]].map(
-    (siblings) => mergeValues(at, siblings)?.value,
+  const [now, before, both] = await Promise.all(
+    [current, copied, [...current, ...copied]].map(
+      async (siblings) => (await mergeValues(at, siblings))?.value,
+    ),
   )
   if (now === undefined || before === undefined || both === undefined) return false
   return equalBytes(both, before) && !equalBytes(both, now)

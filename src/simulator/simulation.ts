@@ -10,6 +10,7 @@ import type { Log } from '../kernel/ports.ts'
 import { convergenceMsMax, sideEffectsMsMax } from './convergence.ts'
 import { labelKnownFailure } from './known-failures.ts'
 import type { Names } from './model/names.ts'
+import { checkStoredKeys } from './model/stored-keys.ts'
 import type { Outcome } from './model/outcome.ts'
 import type { Plan } from './model/plan.ts'
 import { Scenario } from './scenario.ts'
@@ -85,6 +86,7 @@ class Simulation {
     // Node.js reports unhandled rejections only once the event loop turns.
     await setImmediate()
     process.off('uncaughtException', onCrash)
+    checkStoredKeys(cluster.replicaLog.keys, this.#scenario.report)
     const { summary, recording } = this.#scenario.summarise(
       cluster.names,
       cluster.replicaLog.objects,

@@ -8,10 +8,13 @@ import { spawnSync } from 'node:child_process'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, onTestFinished, test } from 'vitest'
+import { bucketTypes } from '../../buckets/bucket-types.ts'
+import { matchKinds } from '../../buckets/registry/lookup.ts'
 import { readEnvironment } from '../../src/bootstrap/environment.ts'
 import { systemMachine } from '../../src/bootstrap/machine.ts'
 import { systemTerminal } from '../../src/terminal/terminal.ts'
-import { openStore } from '../../src/commands/store/open-store.ts'
+import { openStore, type OpenStore } from '../../src/commands/store/open-store.ts'
+import { pageKeys } from '../../src/riak/index-pages.ts'
 import type { Blog, PostView } from '../../src/store/blog/blog.ts'
 import {
   accounts,
@@ -34,7 +37,7 @@ const golden = (name: string): string =>
   fileURLToPath(new URL(`../golden/blog/${name}`, import.meta.url))
 
 /** A copy of the packed data folder, opened as every command opens its store. */
-async function openFolder(packed: string): Promise<Blog> {
+async function openPackedStore(packed: string): Promise<OpenStore> {
   const { path, remove } = freshFolder('stored-blog')
   expect(spawnSync('tar', ['-xzf', golden(packed), '-C', path]).status).toBe(0)
   const store = await openStore({
@@ -47,8 +50,10 @@ async function openFolder(packed: string): Promise<Blog> {
     await store.close()
     remove()
   })
-  return store.blog
+  return store
 }
+
+const openFolder = async (packed: string): Promise<Blog> => (await openPackedStore(packed)).blog
 
 async function postAt(blog: Blog, slug: string): Promise<PostView> {
   const found = await blog.posts.bySlug(slug)
@@ -175,3 +180,17 @@ describe('an export that an earlier version wrote', () => {
     },
   )
 })
+
+test.each(['format-2.tar.gz', 'd67d9d79.tar.gz'])(
+  'every key in %s has one kind',
+  async (packed) => {
+    const { riak, blog } = await openPackedStore(packed)
+    const stored: { type: string; key: string }[] = []
+    for (const { type } of bucketTypes) {
+      for await (const keys of pageKeys(riak, { type, bucket: blog.site }))
+        stored.push(...keys.map((key) => ({ type, key })))
+    }
+    expect(stored).not.toEqual([])
+    expect(stored.filter((at) => matchKinds(at).length !== 1)).toEqual([])
+  },
+)

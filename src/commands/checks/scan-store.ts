@@ -7,19 +7,9 @@
  * half the newest objects (ids sort by time), half random ones. Values are read last.
  */
 
-import { authors } from '../../../buckets/authors/bucket.ts'
 import { bucketTypes } from '../../../buckets/bucket-types.ts'
-import { writtenByNewer, type Parsed } from '../../../buckets/bucket.ts'
-import { comments } from '../../../buckets/comments/bucket.ts'
-import { drafts } from '../../../buckets/drafts/bucket.ts'
-import { catalogs, postListings } from '../../../buckets/indexes/bucket.ts'
-import { posts } from '../../../buckets/posts/bucket.ts'
-import { revisions } from '../../../buckets/posts/schema.ts'
-import { quarantine } from '../../../buckets/quarantine/bucket.ts'
-import { sites, otherSites } from '../../../buckets/sites/bucket.ts'
-import { slugs } from '../../../buckets/slugs/bucket.ts'
-import { threads } from '../../../buckets/threads/bucket.ts'
-import { tokens } from '../../../buckets/tokens/bucket.ts'
+import { resolveSiblings, writtenByNewer } from '../../../buckets/bucket.ts'
+import { findKind, loadBucket } from '../../../buckets/registry/lookup.ts'
 import { mapConcurrent } from '../../kernel/async.ts'
 import { StoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
@@ -77,29 +67,6 @@ const scannedTypes: readonly string[] = bucketTypes
   .filter((type) => type !== 'counters')
 const typeConcurrency = 4
 
-interface Parser {
-  parse(bytes: Uint8Array): Parsed<unknown>
-}
-
-const parsers: Readonly<Record<string, (key: string) => Parser>> = {
-  posts: () => posts,
-  comments: () => comments,
-  drafts: () => drafts,
-  revisions: () => revisions,
-  slugs: () => slugs,
-  threads: () => threads,
-  indexes: (key) => (isListing(key) ? postListings : catalogs),
-  authors: () => authors,
-  tokens: () => tokens,
-  sites: (key) => (key === 'others' ? otherSites : sites),
-  quarantine: () => quarantine,
-}
-
-/** Whether an index object is a listing or a segment of one, not a catalog. */
-function isListing(key: string): boolean {
-  return /^(?:all|pinned|tag|month|author|in)(?:$|\/)/.test(key)
-}
-
 export async function scanStore(
   context: Pick<CheckContext, 'riak' | 'site' | 'clock' | 'random' | 'isFullScan'>,
 ): Promise<readonly TypeFacts[]> {
@@ -127,7 +94,7 @@ export async function scanStore(
   const readAll = (
     candidates: readonly Candidate[],
     head: boolean,
-    inspect: (candidate: Candidate, siblings: readonly Sibling[]) => void,
+    inspect: (candidate: Candidate, siblings: readonly Sibling[]) => Promise<void>,
   ) =>
     mapConcurrent(candidates, readConcurrency, async ([key, facts]) => {
       if (isAfter(limits.checkScanMs)) return
@@ -136,7 +103,7 @@ export async function scanStore(
           { type: facts.type, bucket: site, key },
           { r: 'quorum', head },
         )
-        inspect([key, facts], object?.siblings ?? [])
+        await inspect([key, facts], object?.siblings ?? [])
       } catch (error) {
         if (!(error instanceof StoreError)) throw error
         facts.failure ??= error.message
@@ -149,13 +116,14 @@ export async function scanStore(
     await readAll(
       interleave(selected.map(({ candidates }) => candidates)),
       true,
-      ([key, facts], siblings) => {
+      async ([key, facts], siblings) => {
         const count = siblings.length
         facts.checked++
         if (count > 1) facts.siblings.push({ key, count })
         if (siblings.some(({ isTombstone }) => isTombstone)) facts.tombstones.push(key)
         // An object with many siblings is reported without reading its value.
-        if (facts.type in parsers && count > 0 && count <= limits.siblingsNote)
+        if (count === 0 || count > limits.siblingsNote) return
+        if ((await loadBucket(findKind({ type: facts.type, key }))) !== undefined)
           readable.push([key, facts])
       },
     )
@@ -164,8 +132,9 @@ export async function scanStore(
   const values = interleave(
     isFullScan ? byType : byType.map((item) => item.slice(0, checkValuesMax)),
   )
-  await readAll(values, false, ([key, facts], siblings) => {
-    const reason = unreadableReason(facts.type, key, siblings)
+  await readAll(values, false, async ([key, facts], siblings) => {
+    const bucket = await loadBucket(findKind({ type: facts.type, key }))
+    const reason = bucket && resolveSiblings(bucket, siblings).unreadable[0]?.reason
     if (reason !== undefined) facts.unreadable.push({ key, reason })
   })
   for (const { facts } of lists) facts.siblings.sort((a, b) => b.count - a.count)
@@ -209,21 +178,6 @@ function interleave<T>(lists: readonly (readonly T[])[]): T[] {
     for (const item of lists) if (at < item.length) all.push(item[at] as T)
   }
   return all
-}
-
-function unreadableReason(
-  type: string,
-  key: string,
-  siblings: readonly Sibling[],
-): string | undefined {
-  const parser = parsers[type]?.(key)
-  if (parser === undefined) return undefined
-  for (const { value, isTombstone } of siblings) {
-    if (isTombstone) continue
-    const parsed = parser.parse(value)
-    if (parsed.kind === 'unreadable') return parsed.reason
-  }
-  return undefined
 }
 
 /** From this count on, the finding warns about Riak's limit of 100 siblings. */

@@ -34,6 +34,7 @@ interface TrackedObject extends Omit<ObjectHistory, 'coordinators'> {
 export class ReplicaLog {
   readonly #scheduler: Scheduler
   readonly #objects = new Map<string, TrackedObject>()
+  readonly #keys = new Map<string, Set<string>>()
   #latest: TrackedObject | undefined
 
   constructor(scheduler: Scheduler) {
@@ -48,6 +49,11 @@ export class ReplicaLog {
     }))
   }
 
+  /** Every key that a node has stored in a site's bucket, by bucket type. */
+  get keys(): ReadonlyMap<string, ReadonlySet<string>> {
+    return this.#keys
+  }
+
   /** The nodes that hold the object that was written last. */
   get latestNodes(): readonly string[] {
     return [...new Set(this.#latest?.states.at(-1)?.replicas.map(({ node }) => node))]
@@ -56,9 +62,11 @@ export class ReplicaLog {
   record(node: string, change: DiskChange): void {
     if (latin1(change.key.subarray(0, 1)) !== 'o') return
     const key = new KeyReader(change.key)
-    const [type, _bucket] = [latin1(key.part()), key.part()]
+    const [type, bucket, name] = [latin1(key.part()), latin1(key.part()), latin1(key.rest())]
+    // Buckets such as `~doctor` belong to no site.
+    if (!bucket.startsWith('~')) this.#keys.set(type, (this.#keys.get(type) ?? new Set()).add(name))
     if (!observedTypes.has(type)) return
-    const { actors, replicas, states } = this.#track(`${type}/${latin1(key.rest())}`)
+    const { actors, replicas, states } = this.#track(`${type}/${name}`)
     const vnode = `${node} ${latin1(change.key)}`
     if (change.kind === 'del') replicas.delete(vnode)
     else {

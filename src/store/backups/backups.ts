@@ -28,16 +28,16 @@ import {
   quarantine as quarantineBucket,
   quarantineKey,
 } from '../../../buckets/quarantine/bucket.ts'
-import { sites as siteBucket, othersKey, otherSites } from '../../../buckets/sites/bucket.ts'
+import { loadBucket, matchKind } from '../../../buckets/registry/lookup.ts'
+import type { CustomExportName } from '../../../buckets/registry/record-kind.ts'
+import { sites as siteBucket } from '../../../buckets/sites/bucket.ts'
 import { isEmailHash, hashEmail } from '../../../buckets/subscribers/reader.ts'
 import {
   isErasedSubscriber,
   subscriberObjectKey,
   subscribers,
-  subscribersPrefix,
   subscriptionHash,
 } from '../../../buckets/subscribers/subscriber.ts'
-import { retryWhileBusy } from '../../kernel/async.ts'
 import { ignoreUnsettled, InvalidInputError } from '../../kernel/errors.ts'
 import { systemActors } from '../../kernel/reserved-names.ts'
 import { sha256, isId } from '../../kernel/ids.ts'
@@ -45,7 +45,6 @@ import type {
   RestoreOutcome,
   Backups,
   ExportRecord,
-  ExportRecordType,
   RecordImportSteps,
 } from '../blog/backup-operations.ts'
 import type { PostView } from '../blog/post-view.ts'
@@ -85,33 +84,20 @@ export interface BackupOptions extends StoreCore {
 }
 
 export function openBackups(options: BackupOptions): Backups {
-  const { objects, clock, counter } = options
+  const { objects, clock } = options
   const scan = new ExportScan(options)
   const exportWatermark = new Watermark(objects, 'export/mark')
   return {
     count: () => scan.count(),
 
-    async *walk(request) {
-      yield* scan.steps(request)
-      const killed = await counter.read()
-      if (killed === undefined) {
-        const reason = 'the spam counter is unavailable'
-        yield {
-          kind: 'gap',
-          gap: { type: 'counters', key: spamCounterKey, kind: 'absent', reason },
-        }
-        return
-      }
-      const { spamBefore } = await retryWhileBusy(clock, () => options.settings.settings())
-      const json = JSON.stringify({ counted: killed.killed, total: killed.killed + spamBefore })
-      yield { kind: 'copy', copy: { type: 'counters', key: spamCounterKey, json } }
-    },
+    walk: (request) => scan.steps(request),
 
     mediaChunks: (value) => options.media.chunks(value),
 
-    restore: (record, recordSteps) => selectRestorer(record).restore(options, record, recordSteps),
+    restore: async (record, recordSteps) =>
+      (await selectRestorer(record)).restore(options, record, recordSteps),
 
-    compare: (record) => selectRestorer(record).compare(options, record),
+    compare: async (record) => (await selectRestorer(record)).compare(options, record),
 
     undoRestore: (steps, isDryRun) => undoImportSteps(options, steps, isDryRun),
 
@@ -143,14 +129,12 @@ export function openBackups(options: BackupOptions): Backups {
   }
 }
 
-const spamCounterKey = 'spam-killed'
-
 function toOutcome(isNew: boolean, isWritten: boolean): RestoreOutcome {
   if (isNew) return 'created'
   return isWritten ? 'updated' : 'unchanged'
 }
 
-/** Restores one type of object. `compare` is the dry run. */
+/** Restores one kind of record. `compare` is the dry run. */
 interface Restorer {
   readonly restore: (
     options: BackupOptions,
@@ -160,30 +144,31 @@ interface Restorer {
   readonly compare: (options: BackupOptions, record: ExportRecord) => Promise<RestoreOutcome>
 }
 
-const restorers: Readonly<Record<ExportRecordType | 'subscribers' | 'otherSites', Restorer>> = {
-  posts: {
+const restorers: Readonly<Record<CustomExportName, Restorer>> = {
+  post: {
     restore: restorePost,
     compare: compareByMerge(postBucket, undefined, (stored, value) => {
       const earlier = headsBeforeUndone(stored, value)
       return earlier && toOutcome(earlier.length === 0, true)
     }),
   },
-  revisions: { restore: restoreRevision, compare: compareByMerge(revisionBucket) },
-  comments: { restore: restoreComment, compare: compareByMerge(commentBucket, mergeComment) },
-  drafts: { restore: restoreDraft, compare: compareByMerge(draftBucket) },
-  sites: { restore: restoreSettings, compare: compareByMerge(siteBucket, mergeSettings) },
-  otherSites: { restore: restoreOtherSites, compare: compareByMerge(otherSites) },
-  subscribers: {
+  revision: { restore: restoreRevision, compare: compareByMerge(revisionBucket) },
+  comment: { restore: restoreComment, compare: compareByMerge(commentBucket, mergeComment) },
+  autosave: { restore: restoreDraft, compare: compareByMerge(draftBucket) },
+  settings: { restore: restoreSettings, compare: compareByMerge(siteBucket, mergeSettings) },
+  'working-copy': { restore: restoreWorkingCopy, compare: compareByMerge(copies) },
+  snapshot: { restore: restoreSnapshot, compare: compareByMerge(snapshots) },
+  subscriber: {
     restore: restoreSubscriber,
     compare: compareByMerge(subscribers, mergeImportedSubscriber),
   },
-  counters: {
+  'spam-counter': {
     restore: restoreCounter,
     compare: async (options, record) =>
       toOutcome(false, (await requiredSpamOffset(options, record)) !== undefined),
   },
-  quarantine: { restore: restoreQuarantine, compare: () => Promise.resolve('unchanged') },
-  media: {
+  'quarantined-value': { restore: restoreQuarantine, compare: () => Promise.resolve('unchanged') },
+  file: {
     restore: (_options, record) =>
       Promise.reject(
         invalidRecord(record, 'a media record must be restored with its file content'),
@@ -192,12 +177,29 @@ const restorers: Readonly<Record<ExportRecordType | 'subscribers' | 'otherSites'
   },
 }
 
-function selectRestorer({ type, key }: ExportRecord): Restorer {
-  if (type !== 'sites') return restorers[type]
-  if (isCopyKey(key)) return { restore: restoreWorkingCopy, compare: compareByMerge(copies) }
-  if (isSnapshotKey(key)) return { restore: restoreSnapshot, compare: compareByMerge(snapshots) }
-  if (key.startsWith(`${subscribersPrefix}/`)) return restorers.subscribers
-  return key === othersKey ? restorers.otherSites : restorers.sites
+async function selectRestorer(record: ExportRecord): Promise<Restorer> {
+  const kind = matchKind(record)?.kind
+  if (kind?.export === 'custom') return restorers[kind.name]
+  const bucket = kind?.export === 'merge' ? await loadBucket(kind) : undefined
+  if (bucket === undefined)
+    throw invalidRecord(record, 'this version restores no record with this key')
+  return {
+    restore: (options) => restoreByMerge(options, bucket, record, parse(bucket, record)),
+    compare: compareByMerge(bucket),
+  }
+}
+
+/** Skips a record whose key names an erased post or account. */
+async function restoreByMerge<T>(
+  options: BackupOptions,
+  bucket: Bucket<T>,
+  record: ExportRecord,
+  value: T,
+): Promise<RestoreOutcome> {
+  const { post, account } = matchKind(record) ?? {}
+  if (post !== undefined && (await options.source.isErased(post))) return 'unchanged'
+  if (account !== undefined && (await isErasedAccount(options, account))) return 'unchanged'
+  return mergeOutcome(await options.objects.mergeInto(bucket, record.key, value))
 }
 
 function compareByMerge<T>(
@@ -282,23 +284,18 @@ async function restoreComment(
 }
 
 async function restoreDraft(options: BackupOptions, record: ExportRecord): Promise<RestoreOutcome> {
-  const { objects, source } = options
   const value = parse(draftBucket, record)
   if (record.key !== `${value.postId}/${value.author}`)
     throw invalidRecord(record, 'the autosave does not match the key')
-  if (await source.isErased(value.postId)) return 'unchanged'
-  if (await isErasedAccount(options, value.author)) return 'unchanged'
-  return mergeOutcome(await objects.mergeInto(draftBucket, record.key, value))
+  return restoreByMerge(options, draftBucket, record, value)
 }
 
-/** Whether the record's post, or any of these accounts, has been erased. */
-async function involvesErased(
+async function hasErasedAccount(
   options: BackupOptions,
-  { key }: ExportRecord,
   accounts: readonly string[],
 ): Promise<boolean> {
   for (const account of accounts) if (await isErasedAccount(options, account)) return true
-  return options.source.isErased(getPostIdFromKey(key))
+  return false
 }
 
 async function restoreWorkingCopy(
@@ -306,15 +303,13 @@ async function restoreWorkingCopy(
   record: ExportRecord,
 ): Promise<RestoreOutcome> {
   const value = parse(copies, record)
-  if (value.postId !== getPostIdFromKey(record.key))
+  if (!isCopyKey(record.key) || value.postId !== getPostIdFromKey(record.key))
     throw invalidRecord(record, 'the working copy does not match the key')
-  if (await involvesErased(options, record, [value.owner, ...value.writers])) return 'unchanged'
+  if (await hasErasedAccount(options, [value.owner, ...value.writers])) return 'unchanged'
   const entries = []
   for (const entry of value.snapshots)
-    if (!(await involvesErased(options, record, entry.writers))) entries.push(entry)
-  return mergeOutcome(
-    await options.objects.mergeInto(copies, record.key, { ...value, snapshots: entries }),
-  )
+    if (!(await hasErasedAccount(options, entry.writers))) entries.push(entry)
+  return restoreByMerge(options, copies, record, { ...value, snapshots: entries })
 }
 
 async function restoreSnapshot(
@@ -322,15 +317,9 @@ async function restoreSnapshot(
   record: ExportRecord,
 ): Promise<RestoreOutcome> {
   const value = parse(snapshots, record)
-  if (await involvesErased(options, record, value.writers)) return 'unchanged'
-  return mergeOutcome(await options.objects.mergeInto(snapshots, record.key, value))
-}
-
-async function restoreOtherSites(
-  { objects }: BackupOptions,
-  record: ExportRecord,
-): Promise<RestoreOutcome> {
-  return mergeOutcome(await objects.mergeInto(otherSites, othersKey, parse(otherSites, record)))
+  if (!isSnapshotKey(record.key)) throw invalidRecord(record, 'invalid key for a snapshot')
+  if (await hasErasedAccount(options, value.writers)) return 'unchanged'
+  return restoreByMerge(options, snapshots, record, value)
 }
 
 async function restoreSettings(
@@ -338,7 +327,6 @@ async function restoreSettings(
   record: ExportRecord,
   recordSteps?: RecordImportSteps,
 ): Promise<RestoreOutcome> {
-  if (record.key !== 'settings') throw invalidRecord(record, 'unexpected key for site settings')
   return (await settings.restore(parse(siteBucket, record), recordSteps)) ? 'updated' : 'unchanged'
 }
 
@@ -369,8 +357,7 @@ async function requiredSpamOffset(
   record: ExportRecord,
 ): Promise<number | undefined> {
   const total = parseCounterRecord(record)
-  if (total === undefined || record.key !== spamCounterKey)
-    throw invalidRecord(record, 'invalid counter record')
+  if (total === undefined) throw invalidRecord(record, 'invalid counter record')
   const local = await counter.read()
   const { spamBefore } = await settings.settings()
   return local === undefined || local.killed + spamBefore >= total

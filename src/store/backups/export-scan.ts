@@ -7,14 +7,14 @@
  *     comments  A/1 A/2   C/1   E/1   (post E was created after the keys of posts were read: it is read by its id)
  *                    │
  *                    ▼
- *     A: revisions, post, drafts, comments ─▶ C ─▶ D ─▶ E ─▶ settings, counters, media, quarantine
+ *     A: revisions, post, drafts, comments ─▶ C ─▶ D ─▶ E ─▶ the other kinds, in the registry's order
  *
  * Invariant: every object referenced by an index or an exported object is exported or reported as a gap. Callers check
  * that the index is complete (`../objects/cluster-state.ts`) and write the files (`src/export`).
  */
 
-import type { Bucket } from '../../../buckets/bucket.ts'
-import { copies, isCopyKey, snapshotKey, snapshots } from '../../../buckets/collaboration/copies.ts'
+import type { Bucket, BucketType } from '../../../buckets/bucket.ts'
+import { copies, snapshotKey, snapshots } from '../../../buckets/collaboration/copies.ts'
 import { comments as commentBucket } from '../../../buckets/comments/bucket.ts'
 import type { CommentValue } from '../../../buckets/comments/schema.ts'
 import { drafts as draftBucket, type DraftValue } from '../../../buckets/drafts/bucket.ts'
@@ -27,30 +27,36 @@ import {
   type PostValue,
 } from '../../../buckets/posts/schema.ts'
 import { quarantine as quarantineBucket } from '../../../buckets/quarantine/bucket.ts'
-import { sites as siteBucket, othersKey, otherSites } from '../../../buckets/sites/bucket.ts'
-import { subscribers, subscribersPrefix } from '../../../buckets/subscribers/subscriber.ts'
+import { recordKinds } from '../../../buckets/registry/kinds.ts'
+import { findKind, getPatterns, isExported, loadBucket } from '../../../buckets/registry/lookup.ts'
+import {
+  parseExportedType,
+  type CustomExportName,
+  type RecordKind,
+} from '../../../buckets/registry/record-kind.ts'
+import { subscribers } from '../../../buckets/subscribers/subscriber.ts'
 import { prefetch, peekable, retryWhileBusy, type Peekable } from '../../kernel/async.ts'
-import { ignoreUnsettled } from '../../kernel/errors.ts'
+import { assert, ignoreUnsettled } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
+import type { Location } from '../../kernel/location.ts'
 import { compareText } from '../../kernel/text.ts'
 import { pageKeys } from '../../riak/index-pages.ts'
 import type { RiakKv } from '../../riak/riak-kv.ts'
 import type { PostView } from '../blog/blog.ts'
-import type {
-  ExportRecord,
-  ExportGap,
-  ExportScanStep,
-  ExportRecordType,
-} from '../blog/backup-operations.ts'
+import type { ExportRecord, ExportGap, ExportScanStep } from '../blog/backup-operations.ts'
+import { spamCounterKey, type SpamCounter } from '../comments/spam-counter.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { postOfKey } from '../objects/keys.ts'
 import { isTimeoutOrUnmetQuorum } from '../objects/quorums.ts'
 import type { MergedObject } from '../objects/merged-object.ts'
 import { type PostSource } from '../posts/post-source.ts'
+import type { StoredSite } from '../site/sites.ts'
 import { toQuarantineRecord, withoutAddresses, withoutVisitor } from './export-records.ts'
 
 export interface ExportScanOptions extends StoreCore {
   readonly source: PostSource
+  readonly settings: StoredSite
+  readonly counter: SpamCounter
 }
 
 /** The result of reading an object that an index or another object references. */
@@ -64,9 +70,24 @@ interface FetchedObject<T> {
 
 type Request = { readonly addresses: boolean }
 
+type Scanner = (kind: RecordKind, request: Request) => AsyncGenerator<ExportScanStep>
+
 export class ExportScan {
   readonly #options: ExportScanOptions
   readonly #riak: Pick<RiakKv, 'queryIndex'>
+  readonly #scanners: Readonly<Record<CustomExportName, Scanner | { with: CustomExportName }>> = {
+    post: (_kind, request) => this.#posts(request),
+    revision: { with: 'post' },
+    autosave: { with: 'post' },
+    comment: { with: 'post' },
+    settings: (kind) => this.#storedValues(kind),
+    'working-copy': () => this.#workingCopies(),
+    snapshot: { with: 'working-copy' },
+    subscriber: () => this.#subscribers(),
+    file: () => this.#files(),
+    'quarantined-value': (_kind, request) => this.#quarantine(request),
+    'spam-counter': () => this.#spamCounter(),
+  }
 
   constructor(options: ExportScanOptions) {
     const { riak, clock } = options
@@ -81,9 +102,20 @@ export class ExportScan {
   }
 
   async *steps(request: Request): AsyncGenerator<ExportScanStep> {
-    const posts = peekable(this.#scan(postBucket))
-    const drafts = peekable(this.#scan(draftBucket))
-    const comments = peekable(this.#scan(commentBucket))
+    for (const kind of recordKinds) {
+      if (kind.owner === 'person' && !request.addresses) continue
+      if (kind.export === 'merge') yield* this.#storedValues(kind)
+      else if (kind.export === 'custom') {
+        const scanner = this.#scanners[kind.name]
+        if (typeof scanner === 'function') yield* scanner(kind, request)
+      }
+    }
+  }
+
+  async *#posts(request: Request): AsyncGenerator<ExportScanStep> {
+    const posts = peekable(this.#scan(postBucket, anyKind))
+    const drafts = peekable(this.#scan(draftBucket, anyKind))
+    const comments = peekable(this.#scan(commentBucket, anyKind))
     try {
       for (;;) {
         const keys = await Promise.all([posts.peek(), drafts.peek(), comments.peek()])
@@ -98,13 +130,6 @@ export class ExportScan {
       await Promise.all([posts.end(), drafts.end(), comments.end()])
     }
     yield { kind: 'rest' }
-    yield* this.#settings()
-    yield* this.#workingCopies()
-    if (request.addresses) yield* this.#subscribers()
-    for await (const fetched of this.#scan(mediaBucket, isManifestKey)) {
-      if (!isDeletedFile(fetched.found?.value)) yield* this.#object('media', mediaBucket, fetched)
-    }
-    if (request.addresses) yield* this.#quarantine()
   }
 
   /** One post, with its revisions, drafts and comments. */
@@ -131,9 +156,9 @@ export class ExportScan {
     )
     // The autosave of a post that was never saved has no post object.
     if (!isNew || fetched.found !== undefined || fetched.failure !== undefined) {
-      yield* this.#object('posts', postBucket, fetched)
+      yield* this.#object(postBucket, fetched)
     }
-    for (const draft of drafts) yield* this.#object('drafts', draftBucket, draft)
+    for (const draft of drafts) yield* this.#object(draftBucket, draft)
     yield* this.#comments(id, scans.comments, request)
   }
 
@@ -161,7 +186,7 @@ export class ExportScan {
       for await (const fetched of this.#readAll(revisionBucket, keys)) {
         const revision: Revision | undefined = fetched.found?.value
         // Revisions are never deleted alone, so a tombstone is a gap as well.
-        yield* this.#object('revisions', revisionBucket, fetched, { isNeeded: true })
+        yield* this.#object(revisionBucket, fetched, { isNeeded: true })
         if (revision !== undefined) frontier.push(...revision.parents)
       }
     }
@@ -182,7 +207,7 @@ export class ExportScan {
       const value = found?.value && trim(found.value)
       if (value && value.parent !== null) parentKeys.add(`${postId}/${value.parent}`)
       const trimmed = found && value ? { key, found: { ...found, value } } : fetched
-      return this.#object('comments', commentBucket, trimmed, { addresses })
+      return this.#object(commentBucket, trimmed, { addresses })
     }
     for await (const comment of takeForPost(scan, postId)) yield* exportComment(comment)
     // The scan may have seen a reply but missed a parent written during the export.
@@ -194,16 +219,46 @@ export class ExportScan {
     }
   }
 
-  async *#settings(): AsyncGenerator<ExportScanStep> {
-    const fetched = await this.#fetch(siteBucket, 'settings')
-    if (fetched.found !== undefined) yield* this.#object('sites', siteBucket, fetched)
-    const others = await this.#fetch(otherSites, othersKey)
-    if (others.found !== undefined) yield* this.#object('sites', otherSites, others)
+  /** Every record of a kind, as it is stored. A kind with fixed keys needs no key listing. */
+  async *#storedValues(kind: RecordKind): AsyncGenerator<ExportScanStep> {
+    const bucket = await loadBucket(kind)
+    assert(bucket !== undefined, `${kind.name} needs a schema to be exported`)
+    const isFixed = getPatterns(kind).every(({ isLiteral }) => isLiteral)
+    const objects = isFixed
+      ? this.#readAll(bucket, kind.keys)
+      : this.#scan(bucket, (each) => each === kind)
+    for await (const fetched of objects) {
+      // Riak may still list a deleted key.
+      if (fetched.found !== undefined || fetched.failure !== undefined)
+        yield* this.#object(bucket, fetched)
+    }
+  }
+
+  async *#files(): AsyncGenerator<ExportScanStep> {
+    for await (const fetched of this.#scan(mediaBucket)) {
+      if (!isDeletedFile(fetched.found?.value)) yield* this.#object(mediaBucket, fetched)
+    }
+  }
+
+  async *#spamCounter(): AsyncGenerator<ExportScanStep> {
+    const { counter, clock, settings } = this.#options
+    const at = { type: 'counters', key: spamCounterKey } as const
+    const killed = (await counter.read())?.killed
+    if (killed === undefined) {
+      yield {
+        kind: 'gap',
+        gap: { ...at, kind: 'absent', reason: 'the spam counter is unavailable' },
+      }
+      return
+    }
+    const { spamBefore } = await retryWhileBusy(clock, () => settings.settings())
+    const json = JSON.stringify({ counted: killed, total: killed + spamBefore })
+    yield { kind: 'copy', copy: { ...at, json } }
   }
 
   /** Yields the working copies that differ from the saved post or have snapshots. Each follows its snapshots. */
   async *#workingCopies(): AsyncGenerator<ExportScanStep> {
-    for await (const copy of this.#scan(copies, isCopyKey)) {
+    for await (const copy of this.#scan(copies)) {
       // Riak may still list the key of an erased post's working copy.
       if (copy.found === undefined && copy.failure === undefined) continue
       const value = copy.found?.value
@@ -212,9 +267,9 @@ export class ExportScan {
       for await (const snapshot of this.#readAll(snapshots, keys)) {
         // The snapshot may have been evicted since.
         if (snapshot.found !== undefined || snapshot.failure !== undefined)
-          yield* this.#object('sites', snapshots, snapshot)
+          yield* this.#object(snapshots, snapshot)
       }
-      yield* this.#object('sites', copies, copy)
+      yield* this.#object(copies, copy)
     }
   }
 
@@ -223,25 +278,25 @@ export class ExportScan {
    * not send them.
    */
   async *#subscribers(): AsyncGenerator<ExportScanStep> {
-    const isSubscriber = (key: string): boolean => key.startsWith(`${subscribersPrefix}/`)
-    for await (const { key, found, ...rest } of this.#scan(subscribers, isSubscriber)) {
+    for await (const { key, found, ...rest } of this.#scan(subscribers)) {
       if (found?.value === undefined) {
-        yield* this.#object('sites', subscribers, { key, found, ...rest }, { addresses: false })
+        yield* this.#object(subscribers, { key, found, ...rest }, { addresses: false })
       } else if (
         found.value.erasures !== undefined ||
         (found.value.subscription !== undefined && found.value.email !== '')
       ) {
         const { question: _question, delivery: _delivery, missed: _missed, ...value } = found.value
-        yield { kind: 'copy', copy: toExportRecord('sites', subscribers, key, value) }
+        yield { kind: 'copy', copy: toExportRecord(subscribers, key, value) }
       }
     }
   }
 
-  /** Unreadable bytes in quarantine, of exported bucket types. */
-  async *#quarantine(): AsyncGenerator<ExportScanStep> {
-    for await (const { key, found } of this.#scan(quarantineBucket)) {
+  /** Unreadable bytes in quarantine, except those of omitted kinds. They may contain addresses. */
+  async *#quarantine({ addresses }: Request): AsyncGenerator<ExportScanStep> {
+    if (!addresses) return
+    for await (const { key, found } of this.#scan(quarantineBucket, anyKind)) {
       const value = found?.value
-      if (value !== undefined && exportedTypes.test(value.type)) {
+      if (value !== undefined && isExportedKey(value)) {
         yield { kind: 'copy', copy: toQuarantineRecord(key, value) }
       }
     }
@@ -249,11 +304,11 @@ export class ExportScan {
 
   /** Yields an object's record, and gaps for missing or unreadable data. */
   *#object<T>(
-    type: ExportRecordType,
     bucket: Bucket<T>,
     { key, found, failure }: FetchedObject<T>,
     { isNeeded = false, addresses = true }: { isNeeded?: boolean; addresses?: boolean } = {},
   ): Generator<ExportScanStep> {
+    const type = getExportedType(bucket)
     const gap = (kind: ExportGap['kind'], reason: string): ExportScanStep => ({
       kind: 'gap',
       gap: { type, key, kind, reason },
@@ -271,20 +326,22 @@ export class ExportScan {
       yield { kind: 'copy', copy: toQuarantineRecord(undefined, copy) }
     }
     if (found.value !== undefined) {
-      yield { kind: 'copy', copy: toExportRecord(type, bucket, key, found.value) }
+      yield { kind: 'copy', copy: toExportRecord(bucket, key, found.value) }
     } else if (isNeeded && found.unreadable.length === 0) {
       yield gap('absent', 'only a tombstone was found')
     }
   }
 
+  /** Reads the objects of the wanted kinds, by default those that the bucket parses. */
   #scan<T>(
     bucket: Bucket<T>,
-    isWanted: (key: string) => boolean = () => true,
+    isWanted = (kind: RecordKind | undefined): boolean => kind?.bucket === bucket,
   ): AsyncGenerator<FetchedObject<T>> {
     const riak = this.#riak
     const location = this.#bucket(bucket.type)
     const keys = async function* (): AsyncGenerator<string> {
-      for await (const page of pageKeys(riak, location)) yield* page.filter(isWanted)
+      for await (const page of pageKeys(riak, location))
+        yield* page.filter((key) => isWanted(findKind({ type: bucket.type, key })))
     }
     return prefetch(keys(), limits.storeConcurrency, (key) => this.#fetch(bucket, key))
   }
@@ -309,17 +366,24 @@ export class ExportScan {
   }
 }
 
-const exportedTypes = /^(?:posts|revisions|drafts|comments|media|sites)$/
+/** For a bucket type with a single kind. An unexpected key is reported instead of skipped. */
+const anyKind = (): boolean => true
+
+function getExportedType(bucket: BucketType): ExportRecord['type'] {
+  const type = parseExportedType(bucket.type)
+  assert(type !== undefined, `the export format must include the bucket type ${bucket.type}`)
+  return type
+}
+
+function isExportedKey(at: Location): boolean {
+  const kind = findKind(at)
+  return kind === undefined ? parseExportedType(at.type) !== undefined : isExported(kind)
+}
 
 const decoder = new TextDecoder()
 
-function toExportRecord<T>(
-  type: ExportRecordType,
-  bucket: Bucket<T>,
-  key: string,
-  value: T,
-): ExportRecord {
-  return { type, key, json: decoder.decode(bucket.encode(value)) }
+function toExportRecord<T>(bucket: Bucket<T>, key: string, value: T): ExportRecord {
+  return { type: getExportedType(bucket), key, json: decoder.decode(bucket.encode(value)) }
 }
 
 /** Consumes the scan's next objects while they belong to this post. */
@@ -333,9 +397,4 @@ async function* takeForPost<T>(
     scan.take()
     yield next
   }
-}
-
-/** Keys with a slash are chunks of a file. */
-function isManifestKey(key: string): boolean {
-  return !key.includes('/')
 }

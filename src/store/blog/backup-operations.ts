@@ -3,6 +3,7 @@
 import type { MediaValue } from '../../../buckets/media/bucket.ts'
 import type { PostFields } from '../../../buckets/post-fields.ts'
 import type { ImportStep, PostStep } from '../../../buckets/imports/bucket.ts'
+import type { ExportedType } from '../../../buckets/registry/record-kind.ts'
 import type { PostView } from './post-view.ts'
 
 export type { ImportStep, PostStep }
@@ -20,15 +21,7 @@ export interface ImportUndoCounts {
 }
 
 /** The exported bucket types: all source data except accounts, tokens and sessions. */
-export type ExportRecordType =
-  | 'posts'
-  | 'revisions'
-  | 'drafts'
-  | 'comments'
-  | 'media'
-  | 'sites'
-  | 'counters'
-  | 'quarantine'
+export type ExportRecordType = ExportedType
 
 /** One stored object, its siblings merged. */
 export interface ExportRecord {

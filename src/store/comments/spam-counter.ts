@@ -12,6 +12,8 @@ import { limits } from '../../kernel/limits.ts'
 import type { Location } from '../../kernel/location.ts'
 import type { StoreCore } from '../objects/core.ts'
 
+export const spamCounterKey = 'spam-killed'
+
 export class SpamCounter {
   readonly #core: StoreCore
   readonly #location: Location
@@ -19,7 +21,7 @@ export class SpamCounter {
 
   constructor(core: StoreCore) {
     this.#core = core
-    this.#location = { type: counterType.type, bucket: core.site, key: 'spam-killed' }
+    this.#location = { type: counterType.type, bucket: core.site, key: spamCounterKey }
   }
 
   /** @param before - undefined for a new comment. */

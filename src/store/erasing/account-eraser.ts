@@ -2,7 +2,7 @@
 
 import { authors as authorBucket, type AuthorValue } from '../../../buckets/authors/bucket.ts'
 import { withoutPasskeys } from '../../../buckets/authors/passkeys.ts'
-import { drafts as draftBucket } from '../../../buckets/drafts/bucket.ts'
+import { listKindsDeletedWith } from '../../../buckets/registry/lookup.ts'
 import { writeRetractable } from '../../../buckets/retractable.ts'
 import {
   erasedToken,
@@ -16,7 +16,7 @@ import { pageKeys } from '../../riak/index-pages.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { isAlreadyStored } from '../objects/merged-object.ts'
 import { removeObjects } from '../objects/remove.ts'
-import { findDrafts, type NameFilter, type PersonOptions } from './find-person.ts'
+import { findAccountKeys, type NameFilter, type PersonOptions } from './find-person.ts'
 
 export interface AccountEraserOptions extends PersonOptions {
   /** Removes the accounts from collaborative documents. */
@@ -54,7 +54,8 @@ export async function deleteAccounts(
   belongsToPerson: NameFilter,
 ): Promise<void> {
   await eraseTokens(options, ({ name }) => belongsToPerson(name))
-  await removeObjects(options, draftBucket.type, await findDrafts(options, belongsToPerson))
+  for (const type of new Set(listKindsDeletedWith('person').map(({ bucket }) => bucket.type)))
+    await removeObjects(options, type, await findAccountKeys(options, type, belongsToPerson))
   await options.eraseWriters(belongsToPerson)
   await removeObjects(options, authorBucket.type, names)
 }

@@ -8,8 +8,8 @@
 import { accountName, type AuthorValue } from '../../../buckets/authors/bucket.ts'
 import { validEmail } from '../../../buckets/authors/credentials.ts'
 import { comments as commentBucket } from '../../../buckets/comments/bucket.ts'
-import { drafts as draftBucket } from '../../../buckets/drafts/bucket.ts'
 import { posts as postBucket, adminListField } from '../../../buckets/posts/bucket.ts'
+import { findDeletingAccount } from '../../../buckets/registry/lookup.ts'
 import { hashEmail } from '../../../buckets/subscribers/reader.ts'
 import { mapPaced, unpaced, type Pace } from '../../kernel/background-pace.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
@@ -17,7 +17,6 @@ import { pageKeys, pageEntries } from '../../riak/index-pages.ts'
 import type { AccountSource } from '../accounts/account-source.ts'
 import type { Lists } from '../listings/lists.ts'
 import type { StoreCore } from '../objects/core.ts'
-import { idOfKey } from '../objects/keys.ts'
 import { reachableCommentKeys, type Lookups } from './lookups.ts'
 
 export interface PersonOptions extends StoreCore, Lists {
@@ -83,14 +82,18 @@ export async function findComments(
   return [...found]
 }
 
-/** @returns keys of the form `<post>/<author>`. */
-export async function findDrafts(
+/** The keys of one bucket type that are deleted with the person's accounts. */
+export async function findAccountKeys(
   { riak, site }: StoreCore,
+  type: string,
   belongsToPerson: NameFilter,
 ): Promise<readonly string[]> {
   const found: string[] = []
-  for await (const keys of pageKeys(riak, { type: draftBucket.type, bucket: site })) {
-    found.push(...keys.filter((key) => belongsToPerson(idOfKey(key))))
+  for await (const keys of pageKeys(riak, { type, bucket: site })) {
+    for (const key of keys) {
+      const account = findDeletingAccount({ type, key })
+      if (account !== undefined && belongsToPerson(account)) found.push(key)
+    }
   }
   return found
 }

@@ -25,6 +25,7 @@ import {
   revisions as revisionBucket,
 } from '../../../buckets/posts/schema.ts'
 import { quarantine as quarantineBucket } from '../../../buckets/quarantine/bucket.ts'
+import { findPostId } from '../../../buckets/registry/lookup.ts'
 import { slugs as slugBucket } from '../../../buckets/slugs/bucket.ts'
 import { threads as threadBucket } from '../../../buckets/threads/bucket.ts'
 import { aliasKey, heldThreadName, publicThreadName } from '../../../mapreduce/rows.ts'
@@ -259,7 +260,8 @@ async function emptyQuarantine(core: StoreCore, isErased: IsErased): Promise<num
   for await (const keys of pageKeys(riak, { type: quarantineBucket.type, bucket: site })) {
     const matches = await mapConcurrent(keys, limits.storeConcurrency, async (key) => {
       const copy = (await objects.read(quarantineBucket, key, 'edit'))?.value
-      return copy !== undefined && isErased(postOfKey(copy.key))
+      const postId = copy && findPostId(copy)
+      return postId !== undefined && isErased(postId)
     })
     const erasedKeys = keys.filter((_, at) => matches[at])
     await removeObjects(core, quarantineBucket.type, erasedKeys)

@@ -1,5 +1,6 @@
 /** Determines what an erasure would remove. Writes nothing. */
 
+import { draftType } from '../../../buckets/bucket-types.ts'
 import { accountId } from '../../../buckets/authors/bucket.ts'
 import { sortedUnique } from '../../../buckets/lattice.ts'
 import type { ErasureValue } from '../../../buckets/erasures/bucket.ts'
@@ -15,7 +16,7 @@ import {
   accountIdentities,
   findAccounts,
   findComments,
-  findDrafts,
+  findAccountKeys,
   findPosts,
   hashIdentity,
   isEmail,
@@ -120,7 +121,9 @@ async function inspectPerson(
       ? []
       : ((await lookups.attempt(() => find(options, (name) => names.includes(name)))) ?? [])
   const comments = await findComments(options, lookups, { identities })
-  const drafts = await findByName(findDrafts)
+  const drafts = await findByName((core, isErased) =>
+    findAccountKeys(core, draftType.type, isErased),
+  )
   const posts = await findByName(findPosts)
   const erasedPosts = withPosts ? posts : []
   const postTotals = await countPosts(options, lookups, erasedPosts)

@@ -3,10 +3,10 @@
  *
  * Riak keeps a tombstone until all replicas have it, then reaps it (`delete_mode`, 3 s by default). An old disk or
  * backup can resurrect the object, so nothing may rely on its absence.
- *
- * Each reason for a removal needs a rule in `src/migrate/deletions.ts`.
  */
 
+import { findKind } from '../../../buckets/registry/lookup.ts'
+import { assert } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { mapConcurrent } from '../../kernel/async.ts'
 import { pageIndex } from '../../riak/index-pages.ts'
@@ -19,6 +19,10 @@ export async function removeObjects(
   type: string,
   keys: readonly string[],
 ): Promise<void> {
+  for (const key of keys) {
+    const kind = findKind({ type, key })
+    assert(kind?.deletion !== 'never', `the registry must allow the deletion of ${kind?.name}`)
+  }
   await mapConcurrent(keys, limits.storeConcurrency, (key) =>
     riak.delete({ type, bucket: site, key }),
   )

@@ -3,12 +3,9 @@
  * revisions and autosaves stored since. The erasure itself is in `../erasing`.
  */
 
-import { drafts } from '../../../buckets/drafts/bucket.ts'
 import { posts as postBucket } from '../../../buckets/posts/bucket.ts'
-import { revisions, type PostValue } from '../../../buckets/posts/schema.ts'
-import { presence, collaborationPrefix } from '../../../buckets/collaboration/presence.ts'
-import { deliveries, deliveryKey } from '../../../buckets/subscribers/delivery.ts'
-import { mentionsPrefix, sentMentions } from '../../../buckets/webmentions/bucket.ts'
+import type { PostValue } from '../../../buckets/posts/schema.ts'
+import { listPostRanges } from '../../../buckets/registry/lookup.ts'
 import { mapConcurrent } from '../../kernel/async.ts'
 import { createLruCache } from '../../kernel/promise-cache.ts'
 import { limits } from '../../kernel/limits.ts'
@@ -48,27 +45,15 @@ export class ErasedPosts {
     return !isClean || removed > 0
   }
 
-  /** Deletes the post's dependent objects. @returns how many there were. */
+  /** Deletes the records that the registry declares as deleted with their post. @returns how many there were. */
   async clean(id: string): Promise<number> {
     this.#history.forget(id)
     let removed = 0
-    const dependents = [
-      [revisions.type, id],
-      [drafts.type, id],
-      [presence.type, collaborationPrefix(id)],
-    ] as const
-    for (const [type, prefix] of dependents) {
-      const keys = await keysUnder(this.#core, type, prefix)
-      removed += await this.#countStored(type, keys)
-      await removeObjects(this.#core, type, keys)
-    }
-    // Webmention records reveal the pages that the post linked to.
-    const records = [
-      [sentMentions.type, mentionsPrefix + id],
-      [deliveries.type, deliveryKey(id)],
-    ] as const
-    for (const [type, key] of records) {
-      if ((await this.#countStored(type, [key])) > 0) await removeObjects(this.#core, type, [key])
+    for (const { type, key, isPrefix } of listPostRanges(id)) {
+      const keys = isPrefix ? await keysUnder(this.#core, type, key) : [key]
+      const stored = await this.#countStored(type, keys)
+      if (isPrefix || stored > 0) await removeObjects(this.#core, type, keys)
+      removed += stored
     }
     if (removed > 0 || this.#known.get(id) !== true) this.#notifyErased(id)
     this.#known.set(id, true)

@@ -2,85 +2,26 @@ import { readdirSync, readFileSync } from 'node:fs'
 
 import { describe, expect, test } from 'vitest'
 
-import { authors } from '../../../buckets/authors/bucket.ts'
 import { canonicalJson, hashId } from '../../../buckets/canonical-json.ts'
 import { comments } from '../../../buckets/comments/bucket.ts'
-import { drafts } from '../../../buckets/drafts/bucket.ts'
 import { nextClock, timeMsMax, withUnknown } from '../../../buckets/lattice.ts'
-import { catalogs, postListings } from '../../../buckets/indexes/bucket.ts'
-import { media, shortNames } from '../../../buckets/media/bucket.ts'
 import {
   hasValidHash,
   makeRevision,
-  revisions,
   isReference,
   type Revision,
 } from '../../../buckets/posts/schema.ts'
 import { posts } from '../../../buckets/posts/bucket.ts'
 import { quarantine } from '../../../buckets/quarantine/bucket.ts'
 import { bucketTypes, bucketTypesForRiakAdmin } from '../../../buckets/bucket-types.ts'
-import { resolveSiblings, type Bucket } from '../../../buckets/bucket.ts'
-import { sites, otherSites } from '../../../buckets/sites/bucket.ts'
-import { readers } from '../../../buckets/subscribers/reader.ts'
+import { resolveSiblings } from '../../../buckets/bucket.ts'
 import { slugs } from '../../../buckets/slugs/bucket.ts'
-import { threads } from '../../../buckets/threads/bucket.ts'
-import { tokens } from '../../../buckets/tokens/bucket.ts'
 import { revisionOf } from '../../support/histories.ts'
 
 const utf8 = new TextEncoder()
 const golden = 'test/golden/schema.v1'
 
-const buckets: Readonly<Record<string, Bucket<never>>> = {
-  posts,
-  revisions,
-  comments,
-  'comments-checked': comments,
-  'comments-answer': comments,
-  drafts,
-  slugs,
-  tokens,
-  'tokens-session': tokens,
-  authors,
-  'authors-account': authors,
-  sites,
-  'sites-others': otherSites,
-  'sites-reader': readers,
-  media,
-  'media-short-name': shortNames,
-  threads,
-  'indexes-directory': postListings,
-  'indexes-segment': postListings,
-  'indexes-catalog': catalogs,
-} as never
-
 describe('values of schema version 1', () => {
-  test('every bucket type has a stored example', () => {
-    expect(
-      readdirSync(golden)
-        .map((name) => name.replace('.json', ''))
-        .sort(),
-    ).toEqual(Object.keys(buckets).sort())
-  })
-
-  test.each(Object.entries(buckets))('%s round-trips byte for byte', (name, bucket) => {
-    const stored = readFileSync(`${golden}/${name}.json`, 'utf8').trimEnd()
-    const parsed = bucket.parse(utf8.encode(stored))
-    expect(parsed.kind).toBe('value')
-    if (parsed.kind !== 'value') return
-    expect(new TextDecoder().decode(bucket.encode(parsed.value))).toBe(stored)
-    expect(bucket.merge(parsed.value, parsed.value)).toEqual(parsed.value)
-  })
-
-  test.each(Object.entries(buckets))('%s preserves unknown fields', (name, bucket) => {
-    const stored = JSON.parse(readFileSync(`${golden}/${name}.json`, 'utf8')) as object
-    const parsed = bucket.parse(utf8.encode(JSON.stringify({ ...stored, later: { x: 1 } })))
-    if (parsed.kind !== 'value') throw new Error(parsed.reason)
-    const merged = bucket.merge(parsed.value, parsed.value)
-    expect(JSON.parse(new TextDecoder().decode(bucket.encode(merged)))).toMatchObject({
-      later: { x: 1 },
-    })
-  })
-
   test('stored revision ids still match their content hash', () => {
     const stored = JSON.parse(readFileSync(`${golden}/posts.json`, 'utf8')) as never
     const parsed = posts.parse(utf8.encode(canonicalJson(stored)))
@@ -155,7 +96,7 @@ describe('bucket types', () => {
 
   test('each have a folder, except counters and revisions', () => {
     const folders = readdirSync('buckets', { withFileTypes: true })
-      .filter((entry) => entry.isDirectory() && entry.name !== 'text')
+      .filter((entry) => entry.isDirectory() && !['text', 'registry'].includes(entry.name))
       .map((entry) => entry.name)
     const storedInSites = [
       'changes',

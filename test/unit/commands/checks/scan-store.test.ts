@@ -83,6 +83,17 @@ describe('scanStore', () => {
     ).toEqual([])
   })
 
+  test('reports a subscriber whose fields are corrupt', async () => {
+    const riak = memoryRiak()
+    const key = `subscribers/${'a'.repeat(64)}`
+    const value = Buffer.from('{"schema":1,"email":42}')
+    await riak.put({ type: 'sites', bucket: 'blog', key }, { ...content, value })
+    const result = await scanType(riak, true, createVirtualClock(), 'sites')
+    expect(result?.unreadable).toEqual([
+      { key, reason: expect.stringContaining('email') as string },
+    ])
+  })
+
   test('checks every object with --all', async () => {
     expect(await scanType(await seedStore(900), true)).toMatchObject({ keys: 900, checked: 900 })
   })

@@ -1,0 +1,188 @@
+/** What holds for every kind in the registry, apart from the store. See also `test/unit/store/record-kinds.test.ts`. */
+
+import { readdirSync } from 'node:fs'
+
+import fc from 'fast-check'
+import { describe, expect, test } from 'vitest'
+
+import { bucketTypes } from '../../../buckets/bucket-types.ts'
+import type { Bucket } from '../../../buckets/bucket.ts'
+import { KeyPattern } from '../../../buckets/registry/key-pattern.ts'
+import { recordKinds } from '../../../buckets/registry/kinds.ts'
+import {
+  findDeletingAccount,
+  findDeletingPost,
+  getErasureRule,
+  getPatterns,
+  isExported,
+  loadBucket,
+  matchKinds,
+} from '../../../buckets/registry/lookup.ts'
+import { exportedTypes } from '../../../buckets/registry/record-kind.ts'
+import { deletionRules } from '../../../src/migrate/deletions.ts'
+import { mergeLaws } from '../../support/laws.ts'
+import { examplesFolder, listExamples, storedExamples } from '../../support/stored-examples.ts'
+
+const kinds = await Promise.all(
+  recordKinds.map(async (kind) => ({ name: kind.name, kind, bucket: await loadBucket(kind) })),
+)
+
+describe('a key pattern', () => {
+  test.each([
+    ['deliveries/:post', 'deliveries/P', { post: 'P' }],
+    ['deliveries/:post', 'deliveries/P/more', undefined],
+    ['deliveries/:post', 'deliveries/', undefined],
+    [':post/:account', 'P/a/b', { post: 'P', account: 'a/b' }],
+    [':hash-older', `${'a'.repeat(64)}-older`, {}],
+    [':hash', 'copy', undefined],
+    ['tag/*', 'tag/a/b\nc', {}],
+    ['a.b', 'a-b', undefined],
+  ])('%s matches %j as %j', (pattern, key, parts) => {
+    expect(new KeyPattern(pattern).match(key)).toEqual(parts)
+  })
+})
+
+describe('the registry', () => {
+  test('declares every bucket that the buckets folder exports', async () => {
+    const declared = new Set<unknown>(kinds.map(({ bucket }) => bucket))
+    const undeclared: string[] = []
+    for (const file of readdirSync('buckets', { recursive: true, encoding: 'utf8' })) {
+      if (!file.endsWith('.ts')) continue
+      const exports = (await import(`${process.cwd()}/buckets/${file}`)) as object
+      for (const [name, value] of Object.entries(exports) as [string, unknown][]) {
+        const isBucket = value instanceof Object && 'props' in value && 'merge' in value
+        if (isBucket && !declared.has(value)) undeclared.push(`${name} in buckets/${file}`)
+      }
+    }
+    expect(undeclared).toEqual([])
+  })
+
+  test('has unique names', () => {
+    expect(new Set(kinds.map(({ name }) => name)).size).toBe(kinds.length)
+  })
+
+  test('uses exactly the bucket types that are created on a cluster', () => {
+    expect(new Set(recordKinds.map(({ bucket }) => bucket.type))).toEqual(
+      new Set(bucketTypes.map(({ type }) => type)),
+    )
+  })
+
+  test('exports exactly the bucket types of the export format', () => {
+    expect(new Set(recordKinds.filter(isExported).map(({ bucket }) => bucket.type))).toEqual(
+      new Set(exportedTypes),
+    )
+  })
+
+  test('has a kind for every file of stored examples', () => {
+    expect(storedExamples.map(({ file }) => file).sort()).toEqual(
+      readdirSync(examplesFolder).sort(),
+    )
+    expect(storedExamples.filter((example) => matchKinds(example).length !== 1)).toEqual([])
+  })
+
+  test('agrees with the migration on which kinds need a deletion rule', () => {
+    const needsRule = recordKinds.filter((kind) => {
+      if (kind.deletion !== 'erasure') return kind.deletion === 'routine'
+      return (
+        getErasureRule(kind, 'post') !== 'delete' && getErasureRule(kind, 'person') !== 'delete'
+      )
+    })
+    expect(Object.keys(deletionRules).sort()).toEqual(needsRule.map(({ name }) => name).sort())
+  })
+})
+
+describe.each(kinds)('the declaration of $name', ({ kind }) => {
+  const [post, person] = [getErasureRule(kind, 'post'), getErasureRule(kind, 'person')]
+  const sampleKeys = kind.keys.map((pattern) => ({
+    type: kind.bucket.type,
+    key: pattern.replace(/:[a-z]+|\*/g, (name) => (name === ':hash' ? 'f'.repeat(64) : 'x')),
+  }))
+
+  test('has a stored example', () => {
+    expect(listExamples(kind)).not.toEqual([])
+  })
+
+  test('shares no key with another kind', () => {
+    for (const at of sampleKeys)
+      expect(matchKinds(at).map((match) => match.kind.name)).toEqual([kind.name])
+  })
+
+  test('does not keep a key that names an erased post or account', () => {
+    const patterns = kind.keys.join(' ')
+    expect(post === 'keep' && patterns.includes(':post')).toBe(false)
+    expect(person === 'keep' && patterns.includes(':account')).toBe(false)
+  })
+
+  test('has keys that erasure deletes if and only if its rule is delete', () => {
+    for (const at of sampleKeys) {
+      expect(findDeletingPost(at) !== undefined).toBe(post === 'delete')
+      expect(findDeletingAccount(at) !== undefined).toBe(person === 'delete')
+    }
+    // The keys of a post are found by their prefix.
+    const startsWithPost = getPatterns(kind).every(({ text, prefix }) =>
+      `${text}/`.startsWith(`${prefix}:post/`),
+    )
+    expect(post !== 'delete' || startsWithPost).toBe(true)
+    expect(kind.deletion === 'never' && [post, person].includes('delete')).toBe(false)
+  })
+})
+
+function parse(bucket: Bucket<unknown>, text: string): object {
+  const parsed = bucket.parse(new TextEncoder().encode(text))
+  if (parsed.kind !== 'value') throw new Error(parsed.reason)
+  return parsed.value as object
+}
+
+const format = (bucket: Bucket<unknown>, value: unknown): string =>
+  new TextDecoder().decode(bucket.encode(value))
+
+/** Variants of a value that differ in a few numbers, flags, strings, elements and fields. */
+function vary(value: unknown): fc.Arbitrary<unknown> {
+  const sometimes = (
+    changed: fc.Arbitrary<unknown>,
+    usual: fc.Arbitrary<unknown> = fc.constant(value),
+  ) => fc.oneof({ arbitrary: usual, weight: 3 }, { arbitrary: changed, weight: 1 })
+  if (typeof value === 'number') return sometimes(fc.constantFrom(value + 1, value + 2))
+  if (typeof value === 'boolean') return sometimes(fc.constant(!value))
+  if (Array.isArray(value)) {
+    const all = fc.tuple(...value.map(vary))
+    return sometimes(
+      all.map((elements) => elements.slice(1)),
+      all,
+    )
+  }
+  if (typeof value !== 'object' || value === null || value instanceof Uint8Array)
+    return fc.constant(value)
+  const fields = Object.entries(value).map(([name, field]): [string, fc.Arbitrary<unknown>] => [
+    name,
+    name === 'schema' ? fc.constant(field) : vary(field),
+  ])
+  return fc.record(Object.fromEntries(fields), { noNullPrototype: true })
+}
+
+const parsedExamples = kinds.flatMap(({ kind, bucket }) =>
+  bucket === undefined ? [] : listExamples(kind).map((example) => ({ ...example, bucket })),
+)
+
+describe.each(parsedExamples)('the stored example $file', ({ bucket, text }) => {
+  const value = parse(bucket, text)
+
+  test('round-trips byte for byte', () => {
+    expect(format(bucket, value)).toBe(text)
+    expect(bucket.merge(value, value)).toEqual(value)
+  })
+
+  test('preserves unknown fields', () => {
+    const newer = parse(bucket, format(bucket, { ...value, later: { x: 1 } }))
+    const merged = parse(bucket, format(bucket, bucket.merge(newer, newer)))
+    expect(merged).toMatchObject({ later: { x: 1 } })
+  })
+
+  describe('has variants whose merge', () => {
+    const variants = vary(value)
+      .map((variant) => bucket.parse(bucket.encode(variant)))
+      .filter((parsed) => parsed.kind === 'value')
+      .map((parsed) => parsed.value)
+    mergeLaws((a, b) => bucket.merge(a, b), variants, 50)
+  })
+})
