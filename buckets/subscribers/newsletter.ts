@@ -10,16 +10,9 @@ import { z } from 'zod'
 
 import { siteType } from '../bucket-types.ts'
 import { jsonCodec, registerSchema, timeMsSchema, type Bucket } from '../bucket.ts'
-import {
-  firstTime,
-  largerJson,
-  lastTime,
-  later,
-  unionBy,
-  withUnknown,
-  type Register,
-} from '../lattice.ts'
-import { mergeRetractable, retractableSchema, type Retractable } from '../retractable.ts'
+import { largerJson, later, unionBy, type Register } from '../lattice.ts'
+import { and, keyed, optional, same, struct, type Merge } from '../merge-rules.ts'
+import { retractable, retractableSchema, type Retractable } from '../retractable.ts'
 
 export interface Announcement {
   /** The post's id. */
@@ -141,35 +134,33 @@ const schema: z.ZodType<NewsletterValue> = z.looseObject({
   ).exactOptional(),
 })
 
+const gapKey = ({ afterMs, untilMs }: QueueGap): string => `${afterMs}/${untilMs}`
+
+const mergeAnnouncementFields = struct<Announcement>({
+  id: same,
+  // Use the earlier time, so that a subscriber who got the post from either side does not get it again.
+  atMs: Math.min,
+  isMailed: and,
+  isPlaceholder: same,
+  publishedMs: optional(Math.min),
+  renewedMs: optional(Math.max),
+  gaps: optional((a, b) => unionBy(a, b, gapKey, largerJson)),
+  requeuedMs: optional(Math.max),
+})
+
 function mergeAnnouncements(a: Announcement, b: Announcement): Announcement {
   if (a.isPlaceholder !== b.isPlaceholder) return a.isPlaceholder ? b : a
-  const publishedMs = firstTime(a.publishedMs, b.publishedMs)
-  const renewedMs = lastTime(a.renewedMs, b.renewedMs)
-  const requeuedMs = lastTime(a.requeuedMs, b.requeuedMs)
-  const gapKey = ({ afterMs, untilMs }: QueueGap): string => `${afterMs}/${untilMs}`
-  return withUnknown<Announcement>(a, b, {
-    id: a.id,
-    // Use the earlier time, so that a subscriber who got the post from either side does not get it again.
-    atMs: Math.min(a.atMs, b.atMs),
-    isMailed: a.isMailed && b.isMailed,
-    ...(publishedMs !== undefined && { publishedMs }),
-    ...(renewedMs !== undefined && { renewedMs }),
-    ...(a.gaps && b.gaps && { gaps: unionBy(a.gaps, b.gaps, gapKey, largerJson) }),
-    ...(requeuedMs !== undefined && { requeuedMs }),
-  })
+  return mergeAnnouncementFields(a, b)
 }
 
-export function mergeNewsletters(a: NewsletterValue, b: NewsletterValue): NewsletterValue {
-  return withUnknown<NewsletterValue>(a, b, {
-    schema: 1,
-    // Switching off wins over a concurrent write. Clock 0 is the initial state, which nobody chose.
-    isOn: mergeRetractable(a.isOn, b.isOn, ({ value, clock }) => Number(!value && clock > 0)),
-    posts: unionBy(a.posts, b.posts, ({ id }) => id, mergeAnnouncements),
-    // `withUnknown` keeps a field that only one side has.
-    ...(a.sending && b.sending && { sending: later(a.sending, b.sending) }),
-    ...(a.nodeWait && b.nodeWait && { nodeWait: later(a.nodeWait, b.nodeWait) }),
-  })
-}
+export const mergeNewsletters: Merge<NewsletterValue> = struct<NewsletterValue>({
+  schema: same,
+  // Switching off wins over a concurrent write. Clock 0 is the initial state, which nobody chose.
+  isOn: retractable(({ value, clock }) => Number(!value && clock > 0)),
+  posts: keyed('id', mergeAnnouncements),
+  sending: optional(later),
+  nodeWait: optional(later),
+})
 
 export const newsletterKey = 'newsletter'
 
