@@ -39,6 +39,11 @@ export interface ErasurePreview extends ErasureTarget {
   readonly isPartial?: true
 }
 
+export interface PreviewOptions {
+  /** Skips the scan of all posts. `counts.files` then includes the files that other posts use, which are not erased. */
+  readonly estimatesFiles?: boolean
+}
+
 /** The audit record of an erasure. It contains none of the erased data. */
 export interface ErasureRecord {
   readonly id: string
@@ -62,7 +67,7 @@ export interface RunningErasure extends ErasureRecord {
 
 export interface Erasures {
   /** Previews an erasure without writing. @returns undefined if the target is known not to exist. */
-  preview(target: ErasureTarget): Promise<ErasurePreview | undefined>
+  preview(target: ErasureTarget, options?: PreviewOptions): Promise<ErasurePreview | undefined>
   /**
    * Permanently removes content, names, email and IP addresses, and all revisions. Idempotent.
    *
@@ -79,7 +84,7 @@ export interface Erasures {
    * Like `erase`, but returns within a few seconds. A longer erasure continues in the background and appears in
    * `running`.
    *
-   * @returns the record, which is already stored.
+   * @returns the record, which is already stored. Its files are counted only once the erasure has found them.
    */
   begin(
     target: ErasureTarget,

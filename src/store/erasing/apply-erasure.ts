@@ -60,6 +60,7 @@ export class ErasureAttempt {
   readonly #store: EraserOptions
   readonly #options: AttemptOptions
   readonly #lookups = new Lookups()
+  #hasSeenOutage = false
 
   constructor(store: EraserOptions, record: ErasureValue, options: AttemptOptions) {
     this.#store = store
@@ -80,8 +81,11 @@ export class ErasureAttempt {
     return wasReachable && (await this.#isComplete())
   }
 
+  /** Stays false after an outage has ended, because steps such as deleting the files were skipped. */
   async #isComplete(): Promise<boolean> {
-    return this.#lookups.failure === undefined && isFullyReachable(this.#store)
+    this.#hasSeenOutage ||=
+      this.#lookups.failure !== undefined || !(await isFullyReachable(this.#store))
+    return !this.#hasSeenOutage
   }
 
   async #save(progress: Partial<ErasureValue>): Promise<void> {

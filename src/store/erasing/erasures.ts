@@ -1,9 +1,10 @@
 /**
  * Permanently erases posts, comments and people.
  *
- *     preview ──▶ store the record ──▶ first attempt ──▶ further attempts by any server, until verified
+ *     plan ──▶ store the record ──▶ first attempt ──▶ further attempts by any server, until verified
  *
- * Invariant: an erasure is acknowledged only after its record is stored. `docs/erasing.md` lists what is removed.
+ * Invariants: an erasure is acknowledged only after its record is stored, and only an attempt scans the blog for files
+ * to delete. `docs/erasing.md` lists what is removed.
  */
 
 import { erasureStages, isApplied, type ErasureValue } from '../../../buckets/erasures/bucket.ts'
@@ -21,7 +22,7 @@ import { ErasureAttempt, type EraserOptions } from './apply-erasure.ts'
 import { createRecord, listRecords, updateRecord } from './erasure-log.ts'
 import { isOutage } from './lookups.ts'
 import { purgeErasedData } from './post-eraser.ts'
-import { noCounts, planErasure } from './preview.ts'
+import { noCounts, planErasure, previewErasure } from './preview.ts'
 import { reapplyErasures, scheduleErasures, type ErasureScheduler } from './resume-erasures.ts'
 
 export interface StoredErasures extends Erasures {
@@ -71,7 +72,7 @@ export function openErasures(options: EraserOptions): StoredErasures {
       fileReferences: [],
     }
     await createRecord(options, record)
-    return { record, preview: plan.preview }
+    return { ...plan, record }
   }
 
   async function attemptFirst(
@@ -108,11 +109,16 @@ export function openErasures(options: EraserOptions): StoredErasures {
   }
 
   return {
-    preview: async (target) => (await planErasure(options, target))?.preview,
+    preview: (target, request) => previewErasure(options, target, request),
 
     async erase(target, by, progress) {
       const registered = await register(target, by)
-      return registered && attemptFirst(registered, progress)
+      if (registered === undefined) return undefined
+      const record = await attemptFirst(registered, progress)
+      if (record.isPending !== true || record.counts.files > 0) return record
+      // A postponed attempt has not looked for files.
+      const files = (await registered.countFiles()) ?? 0
+      return { ...record, counts: { ...record.counts, files } }
     },
 
     async begin(target, by) {

@@ -4,12 +4,18 @@ import { draftType } from '../../../buckets/bucket-types.ts'
 import { accountId } from '../../../buckets/authors/bucket.ts'
 import { sortedUnique } from '../../../buckets/lattice.ts'
 import type { ErasureValue } from '../../../buckets/erasures/bucket.ts'
+import { toShortHash } from '../../../buckets/media/urls.ts'
 import { byErasure, readerObjectKey, readers } from '../../../buckets/subscribers/reader.ts'
 import { subscriberObjectKey, subscribers } from '../../../buckets/subscribers/subscriber.ts'
 import { ignoreUnsettled } from '../../kernel/errors.ts'
 import { isId } from '../../kernel/ids.ts'
 import { oneLine } from '../../kernel/text.ts'
-import type { ErasureCounts, ErasurePreview, ErasureTarget } from '../blog/erasure-operations.ts'
+import type {
+  ErasureCounts,
+  ErasurePreview,
+  ErasureTarget,
+  PreviewOptions,
+} from '../blog/erasure-operations.ts'
 import { postOfKey } from '../objects/keys.ts'
 import { isFullyReachable, type EraserOptions } from './apply-erasure.ts'
 import {
@@ -22,10 +28,15 @@ import {
   isEmail,
 } from './find-person.ts'
 import { findCommentKey, Lookups } from './lookups.ts'
-import { findOrphanedFiles, collectFootprint } from './post-eraser.ts'
+import { findOrphanedFiles, collectFootprint, type PostFootprint } from './post-eraser.ts'
 
 export interface ErasurePlan {
+  /** Counts no files, because that takes a scan of all posts. */
   readonly preview: ErasurePreview
+  /** How many files the erased posts link to. */
+  readonly filesMax: number
+  /** Scans all posts. @returns how many of those files nothing else uses, or undefined if an outage prevents it. */
+  readonly countFiles: () => Promise<number | undefined>
   /** The fields that the erasure record needs to find the target again. */
   readonly scope: Pick<ErasureValue, 'target' | 'identities' | 'accounts'>
 }
@@ -33,6 +44,7 @@ export interface ErasurePlan {
 interface Findings extends Partial<ErasurePreview> {
   readonly exists: boolean
   readonly scope?: ErasurePlan['scope']
+  readonly footprint?: PostFootprint
 }
 
 export const noCounts: ErasureCounts = {
@@ -45,6 +57,18 @@ export const noCounts: ErasureCounts = {
 }
 const titleCharsMax = 80
 
+export async function previewErasure(
+  options: EraserOptions,
+  target: ErasureTarget,
+  { estimatesFiles = false }: PreviewOptions = {},
+): Promise<ErasurePreview | undefined> {
+  const plan = await planErasure(options, target)
+  if (plan === undefined || plan.filesMax === 0) return plan?.preview
+  const files = estimatesFiles ? plan.filesMax : await plan.countFiles()
+  if (files === undefined) return { ...plan.preview, isPartial: true }
+  return { ...plan.preview, counts: { ...plan.preview.counts, files } }
+}
+
 /** @returns undefined only if the target is known not to exist. During an outage it may be on an unreachable node. */
 export async function planErasure(
   options: EraserOptions,
@@ -53,7 +77,9 @@ export async function planErasure(
   if (target.kind === 'person' ? target.id.trim() === '' : !isId(target.id)) return undefined
   const lookups = new Lookups()
   const inspect = { post: inspectPost, comment: inspectComment, person: inspectPerson }[target.kind]
-  const { exists, scope, title = target.id, ...found } = await inspect(options, lookups, target)
+  const findings = await inspect(options, lookups, target)
+  const { exists, scope, footprint, title = target.id, ...found } = findings
+  const { ids = [], fileReferences = [] } = footprint ?? {}
   const isPartial = lookups.failure !== undefined || !(await isFullyReachable(options))
   if (!exists && !isPartial) return undefined
   const defaults = { counts: noCounts, accounts: [], postsLeft: 0, isRepeated: false }
@@ -66,6 +92,9 @@ export async function planErasure(
       ...(isPartial && { isPartial }),
     },
     scope: scope ?? { target: target.id, identities: [], accounts: [] },
+    filesMax: new Set(fileReferences.map(toShortHash)).size,
+    countFiles: async () =>
+      (await lookups.attempt(() => findOrphanedFiles(options, fileReferences, ids)))?.length,
   }
 }
 
@@ -87,19 +116,16 @@ async function inspectPost(
   { id }: ErasureTarget,
 ): Promise<Findings> {
   const read = await options.source.read(id, 'edit').catch(ignoreUnsettled)
-  const { counts } = await countPosts(options, lookups, [id])
+  const footprint = await collectFootprint(options, lookups, [id])
+  const counts = { ...noCounts, ...footprint.counts }
+  const hasData = footprint.fileReferences.length > 0 || Object.values(counts).some(Boolean)
   return {
-    exists: read !== undefined || Object.values(counts).some((count) => count > 0),
+    exists: read !== undefined || hasData,
+    footprint,
     title: read === undefined ? id : (read.merged?.view.fields.title ?? ''),
     counts,
     isRepeated: read?.found.value?.erased !== undefined,
   }
-}
-
-async function countPosts(options: EraserOptions, lookups: Lookups, ids: readonly string[]) {
-  const { counts, comments, fileReferences } = await collectFootprint(options, lookups, ids)
-  const files = await lookups.attempt(() => findOrphanedFiles(options, fileReferences, ids))
-  return { comments, counts: { ...counts, files: files?.length ?? 0, accounts: 0 } }
 }
 
 async function inspectPerson(
@@ -126,17 +152,19 @@ async function inspectPerson(
   )
   const posts = await findByName(findPosts)
   const erasedPosts = withPosts ? posts : []
-  const postTotals = await countPosts(options, lookups, erasedPosts)
+  const footprint = await collectFootprint(options, lookups, erasedPosts)
   const { subscriptions, choices } = await countEmailSettings(options, identities)
   return {
     exists: accounts.length + comments.length + subscriptions + choices > 0,
     scope: { target, identities, accounts: accounts.map(accountId).filter((each) => each !== '') },
     accounts: names,
+    footprint,
     counts: {
-      ...postTotals.counts,
-      comments: new Set([...comments, ...postTotals.comments]).size,
+      ...noCounts,
+      ...footprint.counts,
+      comments: new Set([...comments, ...footprint.comments]).size,
       drafts:
-        postTotals.counts.drafts +
+        footprint.counts.drafts +
         drafts.filter((key) => !erasedPosts.includes(postOfKey(key))).length,
       accounts: accounts.length,
       ...(subscriptions === 0 ? {} : { subscriptions }),

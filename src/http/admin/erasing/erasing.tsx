@@ -79,11 +79,12 @@ const names = [
   'subscriptions',
 ] as const
 
-function formatCounts(counts: ErasureCounts, locale: Locale): string {
+function formatCounts(counts: ErasureCounts, locale: Locale, isEstimate = false): string {
   const messages = locale.admin.erasing
+  const forms = isEstimate ? { ...messages.counts, files: messages.filesAtMost } : messages.counts
   const parts = names
     .filter((name) => (counts[name] ?? 0) > 0)
-    .map((name) => formatPlural(locale, messages.counts[name], counts[name] ?? 0))
+    .map((name) => formatPlural(locale, forms[name], counts[name] ?? 0))
   return parts.length === 0 ? messages.nothingMore : parts.join(locale.comma)
 }
 
@@ -122,7 +123,7 @@ function Confirm({
       <h2>{isRepeated ? messages.erasedBefore[kind] : title}</h2>
       <p>
         {fillWith(accounts.length === 0 ? messages.erases : messages.erasesAccounts, {
-          what: <strong>{formatCounts(counts, locale)}</strong>,
+          what: <strong>{formatCounts(counts, locale, true)}</strong>,
           accounts: accounts.join(', '),
         })}
       </p>
@@ -261,13 +262,17 @@ export async function submit(context: AdminFormContext): Promise<Response> {
   const target = { kind, id: field('id'), withPosts }
   const isSure = isConfirmed(field('sure'), locale)
   if (action !== 'erase' || !isSure) return find(context, target, '', action === 'erase')
-  const found = await web.blog.erasures.preview(target)
+  const found = kind === 'person' ? await preview(context, target) : undefined
   if (found?.accounts.includes(signedIn.name) === true)
     return show(context, { formError: messages.ownAccount })
   const started = await web.blog.erasures.begin(target, signedIn.name)
   if (started === undefined) return show(context, { formError: messages.noLongerExists })
   return c.redirect(`${erasingPath}?done=${started.record.id}`, 303)
 }
+
+/** An exact count of the files would take a scan of all posts. */
+const preview = ({ web }: AdminContext, target: ErasureTarget) =>
+  web.blog.erasures.preview(target, { estimatesFiles: true })
 
 async function find(
   context: AdminContext,
@@ -276,7 +281,7 @@ async function find(
   isUnconfirmed = false,
 ): Promise<Response> {
   const messages = context.locale.admin.erasing
-  const found = target && (await context.web.blog.erasures.preview(target))
+  const found = target && (await preview(context, target))
   if (found === undefined) return show(context, { formError: messages.notFound, submitted })
   if (found.accounts.includes(context.signedIn.name))
     return show(context, { formError: messages.ownAccount })

@@ -137,6 +137,27 @@ describe('/admin/erasing', () => {
     expect(await links('/admin/comments')).toEqual([])
   })
 
+  test('reads other posts only after it has recorded the erasure of a post with a file', async () => {
+    const upload = { bytes: Buffer.from('a'), name: 'a.txt', contentType: 'text/plain', by: 'ann' }
+    const { file } = await blog.media.put(upload)
+    const body = `[A file](/media/${file.hash}/a.txt)`
+    const { id } = (await blog.posts.create({ title: 'Files', body }, { by: 'ann' })).post
+    await blog.settle()
+    const [get, put] = [vi.spyOn(riak, 'get'), vi.spyOn(riak, 'put')]
+
+    const confirmation = await page(await request(`/admin/erasing?post=${id}`))
+    expect(confirmation).toContain('1 post, 1 revision, up to 1 file')
+    const sent = await request('/admin/erasing', { do: 'erase', kind: 'post', id, sure: 'erase' })
+    const recorded = put.mock.calls.findIndex(([{ key }]) => key.startsWith('erasures/'))
+    const scanned = get.mock.calls.findIndex(([at]) => at.type === 'posts' && at.key === postId)
+    expect(get.mock.invocationCallOrder[scanned]).toBeGreaterThan(
+      put.mock.invocationCallOrder[recorded] ?? Infinity,
+    )
+    expect(await page(await request(sent.headers.get('location') ?? ''))).toContain(
+      'Erased: 1 post, 1 revision, 1 file.',
+    )
+  })
+
   test('does not erase the current user’s account', async () => {
     const sent = { do: 'erase', kind: 'person', id: 'ann', sure: 'erase' }
     expect(await page(await request('/admin/erasing', sent))).toContain(
