@@ -24,19 +24,20 @@ function mayHaveBeenPublic(post: Publication, nowMs: number): boolean {
 }
 
 /** @throws OperationError `BLOG_UNSETTLED` if the post is unreachable. */
-async function readClaimant(source: PostSource, id: string): Promise<PostView | undefined> {
+async function readClaimant(source: PostSource, id: string): Promise<MergedPost | undefined> {
   const read = await source.read(id, 'page')
   const post = read?.merged?.post
   if (read === undefined ? !(await source.canTrustAbsence()) : post?.isUnconfirmed === true)
     throw unsettled(`post ${id}`)
-  return post
+  return read?.merged
 }
 
-/** The claims of the other posts that have owned the slug, most recent first. Every post has owned its id. */
+/** The ended claims of the other posts, most recent first and rejected ones last. Every post has owned its id. */
 function listFormerClaims({ slug, value }: SlugLookup, ownId: string): readonly Claim[] {
   const id = slug.toUpperCase()
   return [...closedClaims(value), ...(isId(id) ? [{ postId: id, sinceMs: 0, untilMs: 1 }] : [])]
-    .filter(({ postId, untilMs }) => postId !== ownId && untilMs !== 0)
+    .filter(({ postId }) => postId !== ownId)
+    .sort((a, b) => (b.untilMs ?? 0) - (a.untilMs ?? 0))
     .slice(0, claimantsMax)
 }
 
@@ -47,10 +48,17 @@ async function findPublicOwner(
   sinceMs: number,
 ): Promise<PostView | undefined> {
   for (const claim of claims) {
-    const post = await readClaimant(source, claim.postId)
-    if (post === undefined || !mayHaveBeenPublic(post, nowMs)) continue
+    const claimant = await readClaimant(source, claim.postId)
+    if (claimant === undefined || !mayHaveBeenPublic(claimant.post, nowMs)) continue
+    const { post, value } = claimant
+    // A claim records only the latest period, so a rejected one can hide an earlier period of ownership.
+    const owned =
+      claim.untilMs === 0
+        ? value.slugs.findLast((held) => held.slug === slug && (held.untilMs ?? 0) > 0)
+        : claim
+    if (owned === undefined) continue
     // Older versions record a rejected claim like a former slug.
-    const wasRejected = claim.sinceMs > sinceMs && post.slug.replace(/-\d{1,2}$/, '') === slug
+    const wasRejected = owned.sinceMs > sinceMs && post.slug.replace(/-\d{1,2}$/, '') === slug
     if (!wasRejected) return post
   }
   return undefined
@@ -58,12 +66,12 @@ async function findPublicOwner(
 
 /**
  * Returns the id of the post that a slug resolves to. A draft can have the latest claim to another post's former slug
- * after a partition, or if an older version saved it. Posts are read only if several have owned the slug.
+ * after a partition, or if an older version saved it. Posts are read only if several have claimed the slug.
  */
 export async function resolveClaim(lookup: SlugLookup, latest: Claim): Promise<string> {
   const former = listFormerClaims(lookup, latest.postId)
   if (former.length === 0) return latest.postId
-  const post = await readClaimant(lookup.source, latest.postId)
+  const post = (await readClaimant(lookup.source, latest.postId))?.post
   if (post !== undefined && mayHaveBeenPublic(post, lookup.nowMs)) return post.id
   const owner = await findPublicOwner(lookup, former, latest.sinceMs)
   return owner === undefined || owner.status === 'deleted' ? latest.postId : owner.id

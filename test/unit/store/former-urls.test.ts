@@ -67,6 +67,20 @@ describe('the former slug of a public post', () => {
       expect(await a.posts.bySlug('post')).toMatchObject(redirect)
     },
   )
+
+  test('redirects after a partition in which a retry of its creation lost the slug to a draft', async () => {
+    const { a, b, heal } = await partitionedBlogs(60_000)
+    const create = (on: Blog): Promise<PostView> =>
+      on.posts
+        .create({ title: 'Post', status: 'published' }, { by: 'ben', id: '0'.repeat(26) })
+        .then(({ post }) => post)
+    await savePost(a, await create(a), { slug: 'renamed' })
+    await createPost(b, { status: 'draft' })
+    expect((await create(b)).slug).toBe('post-2')
+    await heal()
+    expect(await a.posts.findOwnerId({ slug: 'post' })).toBe('0'.repeat(26))
+    expect(await a.posts.bySlug('post')).toMatchObject({ kind: 'moved' })
+  })
 })
 
 test('the former slug of a draft is free', async () => {
