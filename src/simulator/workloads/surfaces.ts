@@ -1,5 +1,6 @@
 /** Everything that an anonymous reader can request. At the end, each server must show what one without caches shows. */
 
+import { limits } from '../../kernel/limits.ts'
 import { commentsSchema, createPost, listingSchema, savePostRequest } from '../clients/api.ts'
 import { Client } from '../clients/client.ts'
 import type { Observer } from '../clients/observer.ts'
@@ -9,6 +10,7 @@ import { defineWorkload, type Workload } from './workload.ts'
 
 const weights = { browse: 4, addPage: 1, unlistPage: 1 }
 const derivationMs = 3_000
+const settlingMs = limits.unsettledMs + 2 * limits.ringPollMs
 
 const pathsBySurface = {
   page: [
@@ -52,7 +54,8 @@ export const surfaces: Workload<World> = defineWorkload(
     async function readWithoutCaches(observer: Observer): Promise<ReadonlyMap<string, string>> {
       const server = await world.startFreshServer()
       // A server that starts cannot tell the age of a failure that a fast clock has dated, so it is unsettled at first.
-      const fresh = observer.through(server, observer.isSettled && !world.hasClockJumped)
+      if (observer.isSettled && world.hasClockJumped) await world.scheduler.sleep(settlingMs)
+      const fresh = observer.through(server)
       try {
         const views = new Map<string, string>()
         for (const path of allPaths) views.set(path, await readSurface(fresh, path))

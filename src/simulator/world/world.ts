@@ -79,8 +79,10 @@ export class World extends System<BlogServer> {
     // Fixed quorums opt out of the guarantee.
     if (this.#topology.quorums !== undefined) return false
     return this.cluster.members.some(
-      ({ host }) =>
+      ({ host, riak }) =>
         host.isRunning &&
+        // A node that has handed off its last partition, or has not received one yet, cannot store anything.
+        riak?.membership.ring().owners.includes(riak.name) === true &&
         server.nodes.includes(host.name) &&
         this.network.isConnected(server.host.name, host.name),
     )
