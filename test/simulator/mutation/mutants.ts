@@ -173,9 +173,74 @@ const regressions = {
   },
 }
 
+/** Written without sight of the workloads. Do not tune a workload to them: they estimate what it finds unprepared. */
+const blind = {
+  'repeated-unpublish-treated-as-retry': {
+    workloads: ['posts'],
+    file: 'buckets/posts/edit.ts',
+    find: 'edit.nonce',
+    replace: '[author, edit.base, input]',
+  },
+  'one-sided-conflict-dropped': {
+    workloads: ['posts'],
+    file: 'buckets/posts/merge-fields.ts',
+    find: 'isOnBoth || !isIn(base, conflict.id)',
+    replace: 'isOnBoth',
+  },
+  'unreachable-merge-base-substituted': {
+    workloads: ['posts'],
+    file: 'src/store/posts/history.ts',
+    find: 'gone.length === 0 || !(await this.canTrustAbsence())',
+    replace: 'gone.length === 0',
+  },
+  'moderation-skipped-on-stale-read': {
+    workloads: ['comments'],
+    file: 'src/store/comments/comments.ts',
+    find: 'isSame && !mayBeOld && !isNewRetraction',
+    replace: 'isSame && !isNewRetraction',
+  },
+  'comment-retry-entry-not-removed': {
+    workloads: ['comments'],
+    file: 'src/store/comments/comment-deriver.ts',
+    find: '[...commentRows(value), ...tombstones]',
+    replace: 'commentRows(value)',
+  },
+  'concurrent-session-revocation-lost': {
+    workloads: ['accounts'],
+    file: 'buckets/authors/credentials.ts',
+    find: 'values.length === 1',
+    replace: 'values.length >= 1',
+  },
+  'partial-settings-stored-as-complete': {
+    workloads: ['site'],
+    file: 'src/store/site/sites.ts',
+    find: 'markPartial(mergeSites(found?.value ?? unknownSettings, delta), isPartial)',
+    replace: 'mergeSites(found?.value ?? { schema: 1 }, delta)',
+  },
+  'upload-retry-restores-deleted-file': {
+    workloads: ['media'],
+    file: 'src/store/media/media.ts',
+    find: 'isDeletedFile(known) && !isRetry && by !== systemActors.importer',
+    replace: 'isDeletedFile(known) && by !== systemActors.importer',
+  },
+  'late-autosave-keeps-predecessor': {
+    workloads: ['writing'],
+    file: 'buckets/drafts/bucket.ts',
+    find: 'version.parents.every(isProven)',
+    replace: 'true',
+  },
+  'conditional-read-before-write': {
+    workloads: ['posts'],
+    file: 'src/store/objects/read-merge-write.ts',
+    find: 'isPage && known',
+    replace: 'known',
+  },
+}
+
 /** By group and name. The runner reports each group's share separately. */
 export const mutants: Readonly<Record<string, Readonly<Record<string, Mutant>>>> = {
   records,
   fields,
   regressions,
+  blind,
 }
