@@ -168,7 +168,7 @@ const regressions = {
   'former-url-taken': {
     workloads: ['newPosts'],
     file: 'src/store/posts/former-slugs.ts',
-    find: 'untilMs !== 0',
+    find: 'postId !== ownId',
     replace: 'false',
   },
 }
