@@ -404,6 +404,16 @@ module.exports = {
       from: { path: '^src/simulator/model/' },
       to: { path: '^(buckets|mapreduce|src/(?!simulator/|kernel/))' },
     },
+    {
+      name: 'recurring work is a row of src/kernel/job-table.ts',
+      severity: 'error',
+      // Neither the embedded node nor the `migrate` command runs on a site's server.
+      from: {
+        path: '^src/',
+        pathNot: '^src/(kernel/(job-runner|lease-keeper)\\.ts|embedded/|migrate/lock\\.ts)',
+      },
+      to: { path: '^src/kernel/recurring\\.ts' },
+    },
     { name: 'no cycles', severity: 'error', from: {}, to: { circular: true } },
     { name: 'no unresolved imports', severity: 'error', from: {}, to: { couldNotResolve: true } },
     {

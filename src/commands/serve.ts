@@ -155,6 +155,7 @@ async function startServer(
     ...first,
     ...others,
     list,
+    jobRunner: blog.jobRunner,
     trustProxy,
     clock,
     log,

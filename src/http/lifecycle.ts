@@ -2,8 +2,6 @@
 
 import type { Hono } from 'hono'
 
-import { recurring } from '../kernel/async.ts'
-import { logStoreError } from '../kernel/errors.ts'
 import { PageSnapshots } from './cache/page-snapshots.ts'
 import { PageRevalidator } from './cache/page-revalidator.ts'
 import type { Env } from './request/env.ts'
@@ -22,6 +20,7 @@ function createSnapshots(
   const files = [assets.stylesheet, assets.commentScript, assets.icon].map(({ path }) => path)
   const snapshots = new PageSnapshots({
     cache,
+    jobRunner: blog.jobRunner,
     clock,
     log,
     file: copies.file,
@@ -56,6 +55,7 @@ function createRevalidator(
   const headers = { 'accept-encoding': 'gzip' }
   return new PageRevalidator({
     cache,
+    jobRunner: blog.jobRunner,
     clock,
     log,
     isStoreReachable: async () => (await blog.health()).answers,
@@ -74,8 +74,6 @@ function createRevalidator(
   })
 }
 
-const stateSyncIntervalMs = 15_000
-
 export function createLifecycle(
   deps: SiteDeps,
   parts: AppParts,
@@ -84,18 +82,14 @@ export function createLifecycle(
   const snapshots = createSnapshots(deps, parts, async (request) => route(request))
   const revalidator = createRevalidator(parts, snapshots, route)
   const { localState } = deps.blog
-  const stateSync = recurring(
-    deps.clock,
-    () => stateSyncIntervalMs,
-    () =>
-      localState.sync().catch((error: unknown) => {
-        logStoreError(deps.log, 'debug', 'the local state could not be updated', error)
-      }),
-  )
+  const stateSync = deps.blog.jobRunner.define('sync-local-state', {
+    clock: deps.clock,
+    run: () => localState.sync(),
+  })
   return {
     start: async () => {
       if (deps.stateFile !== undefined) await localState.load(deps.stateFile)
-      stateSync.start(0)
+      stateSync.start()
       if (!parts.web.isAdditionalSite) parts.metrics.start()
       await snapshots?.start()
       revalidator.start()

@@ -1,8 +1,8 @@
-/** Concurrency, scheduling and retry helpers. All timing goes through the `Clock` port. */
+/** Concurrency and retry helpers. All timing goes through the `Clock` port. */
 
 import { OperationError, StoreError, type StoreErrorCode } from './errors.ts'
 import { limits } from './limits.ts'
-import type { Clock, Random, Timer } from './ports.ts'
+import type { Clock, Random } from './ports.ts'
 
 /** Maps items with bounded concurrency, preserving their order. Rejects with the first error. */
 export async function mapConcurrent<T, R>(
@@ -131,53 +131,6 @@ export function limitConcurrency(
       if (next) next()
       else running -= 1
     }
-  }
-}
-
-/** A periodic background task. */
-export interface Recurring {
-  /** Idempotent. @param delayMs - the delay before the first run. */
-  start(delayMs?: number): void
-  /** Runs the task immediately, unless it is already running. */
-  runNow(): void
-  isRunning(): boolean
-  /** Resolves when the current run has finished. */
-  stop(): Promise<void>
-}
-
-/** @param pauseMs - the delay after each run. @param work - must not reject. */
-export function recurring(
-  clock: Clock,
-  pauseMs: () => number,
-  work: () => Promise<void>,
-): Recurring {
-  let timer: Timer | undefined
-  let currentRun: Promise<void> | undefined
-  let isStarted = false
-  const schedule = (delayMs: number): void => {
-    timer?.cancel()
-    timer = clock.after(delayMs, () => {
-      currentRun = work().finally(() => {
-        currentRun = undefined
-        if (isStarted) schedule(pauseMs())
-      })
-    })
-  }
-  return {
-    start(delayMs = pauseMs()) {
-      if (isStarted) return
-      isStarted = true
-      schedule(delayMs)
-    },
-    runNow() {
-      if (isStarted && currentRun === undefined) schedule(0)
-    },
-    isRunning: () => currentRun !== undefined,
-    async stop() {
-      isStarted = false
-      timer?.cancel()
-      await currentRun
-    },
   }
 }
 

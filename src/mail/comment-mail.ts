@@ -10,8 +10,8 @@ import { limits } from '../kernel/limits.ts'
 import type { Blog, QueuedComment } from '../store/blog/blog.ts'
 import { composeModeratorEmail } from './moderator-email.ts'
 import { EmailDeferred, EmailRejected, type Mailer } from './mailer.ts'
-import { withLease, type BackgroundWorker, type Round, type WorkerPorts } from '../kernel/worker.ts'
-import { createMailWorker } from './mail-worker.ts'
+import { warnOnError, type JobGroup, type JobRun } from '../kernel/job-runner.ts'
+import type { Clock, Log } from '../kernel/ports.ts'
 import { sendConcurrently } from './concurrent-send.ts'
 
 /** Notifications lag by this much, because other servers may still be storing earlier comments. */
@@ -21,13 +21,16 @@ export const moderatorEmailIntervalMs = 900_000
 /** The maximum number of comments of each status per email. */
 const mailCommentsMax = 20
 
-export interface CommentMailOptions extends WorkerPorts {
+export interface CommentMailOptions {
+  readonly clock: Clock
+  readonly log: Log
   readonly blog: Pick<
     Blog,
     | 'replyNotifications'
     | 'authors'
     | 'comments'
     | 'health'
+    | 'jobRunner'
     | 'moderationEmailJob'
     | 'ring'
     | 'settings'
@@ -45,14 +48,14 @@ interface CommentBatch {
   readonly comments: readonly QueuedComment[]
 }
 
-export function createCommentMail(options: CommentMailOptions): BackgroundWorker {
+export function createCommentMail(options: CommentMailOptions): JobGroup {
   const { blog, mailer, url, clock, log } = options
   const { replyNotifications, moderationEmailJob } = blog
 
   /** @returns the moderator's new watermark. */
   const notifyModerator = async (
     email: string,
-    { sinceMs, untilMs, comments, signal }: CommentBatch & Pick<Round, 'signal'>,
+    { sinceMs, untilMs, comments, signal }: CommentBatch & Pick<JobRun, 'signal'>,
   ): Promise<number> => {
     const progress = await replyNotifications.newsOf(email)
     const toldMs = Math.max(sinceMs, progress.toldMs)
@@ -85,7 +88,8 @@ export function createCommentMail(options: CommentMailOptions): BackgroundWorker
     return batchEndMs
   }
 
-  const notifyModerators = async ({ rest, isOver, signal }: Round): Promise<void> => {
+  /** @returns undefined if there is nothing to send. */
+  const findBatch = async (): Promise<(CommentBatch & { emails: string[] }) | undefined> => {
     const sinceMs = await moderationEmailJob.doneMs()
     // Waits for the comments of another data centre, unless it is unreachable.
     const { otherCentres = [] } = blog.ring.state()
@@ -95,38 +99,43 @@ export function createCommentMail(options: CommentMailOptions): BackgroundWorker
       // Comments from before the first poll are not reported. During an outage, the watermark may only appear to be
       // missing.
       if ((await blog.health()).isSettled) await moderationEmailJob.done(untilMs)
-      return
+      return undefined
     }
     const comments = await listCommentsSince(blog, sinceMs)
-    if (writtenBetween(comments, sinceMs, untilMs).length === 0) return
-    const moderators = await listModerators(blog)
-    if (moderators.length === 0) return
-    await withLease(moderationEmailJob, clock, async () => {
-      // Another server may have sent the emails meanwhile.
-      if ((await moderationEmailJob.doneMs()) !== sinceMs) return
-      let watermarkMs = untilMs
-      const recipients = new Set(moderators.map(({ email }) => email))
-      const send = async (email: string): Promise<boolean> => {
-        recipients.delete(email)
-        const toldMs = await notifyModerator(email, { sinceMs, untilMs, comments, signal })
-        watermarkMs = Math.min(watermarkMs, toldMs)
-        return false
-      }
-      await sendConcurrently({
-        clock,
-        concurrency: () => 1,
-        isOver,
-        due: () => [...recipients],
-        send,
-      })
-      if (recipients.size > 0) return
-      if (watermarkMs > sinceMs) await moderationEmailJob.done(watermarkMs)
-      rest(watermarkMs === untilMs ? moderatorEmailIntervalMs : limits.mailRetryMs)
-    })
+    if (writtenBetween(comments, sinceMs, untilMs).length === 0) return undefined
+    const emails = (await listModerators(blog)).map(({ email }) => email)
+    return emails.length === 0 ? undefined : { sinceMs, untilMs, comments, emails }
   }
 
-  const failure = 'moderator notifications failed and will be retried'
-  return createMailWorker(options, failure, notifyModerators)
+  const notifyModerators = async ({ rest, isOver, signal }: JobRun): Promise<void> => {
+    const batch = await findBatch()
+    if (batch === undefined) return
+    const { sinceMs, untilMs, comments, emails } = batch
+    let watermarkMs = untilMs
+    const recipients = new Set(emails)
+    const send = async (email: string): Promise<boolean> => {
+      recipients.delete(email)
+      const toldMs = await notifyModerator(email, { sinceMs, untilMs, comments, signal })
+      watermarkMs = Math.min(watermarkMs, toldMs)
+      return false
+    }
+    await sendConcurrently({
+      clock,
+      concurrency: () => 1,
+      isOver,
+      due: () => [...recipients],
+      send,
+    })
+    if (recipients.size > 0) return
+    if (watermarkMs > sinceMs) await moderationEmailJob.done(watermarkMs)
+    rest(watermarkMs === untilMs ? moderatorEmailIntervalMs : limits.mailRetryMs)
+  }
+
+  return blog.jobRunner.define('email-moderators', {
+    isDue: async () => (await findBatch()) !== undefined,
+    run: notifyModerators,
+    onError: warnOnError(log, 'moderator notifications failed and will be retried'),
+  })
 }
 
 function writtenBetween(

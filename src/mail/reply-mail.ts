@@ -20,8 +20,8 @@ import type {
 } from '../store/blog/blog.ts'
 import type { ReplyTemplates, EmailMessage } from './email-message.ts'
 import { EmailDeferred, EmailRejected, type Mailer } from './mailer.ts'
-import { withLease, type BackgroundWorker, type Round, type WorkerPorts } from '../kernel/worker.ts'
-import { createMailWorker } from './mail-worker.ts'
+import { warnOnError, type JobGroup, type JobRun, type JobRunner } from '../kernel/job-runner.ts'
+import type { Clock, Log } from '../kernel/ports.ts'
 import { sendConcurrently } from './concurrent-send.ts'
 import { isAboutMailbox } from './smtp-replies.ts'
 
@@ -31,7 +31,10 @@ const trackedRecipientsMax = 2_000
 export const replyEmailsPerHour = 10
 export const replyRateWindowMs = 3_600_000
 
-export interface ReplyMailOptions extends WorkerPorts {
+export interface ReplyMailOptions {
+  readonly clock: Clock
+  readonly log: Log
+  readonly jobRunner: JobRunner
   readonly notifications: ReplyNotifications
   readonly templates: ReplyTemplates
   readonly mailer: Mailer
@@ -61,7 +64,7 @@ export function shouldNotify(
   return wants === true && !isRemoved && !isOwn && stoppedMs <= seenOptOut
 }
 
-export function createReplyMail(options: ReplyMailOptions): BackgroundWorker {
+export function createReplyMail(options: ReplyMailOptions): JobGroup {
   const { notifications, templates, mailer, clock, log } = options
   /** Emails per recipient in the last hour. This only prevents floods, so it is not persisted. */
   const recentCounts = createLruCache<{ readonly sinceMs: number; count: number }>(
@@ -147,8 +150,7 @@ export function createReplyMail(options: ReplyMailOptions): BackgroundWorker {
     })
   }
 
-  const pass = async ({ isOver, signal }: Round): Promise<void> => {
-    if ((await notifications.due()).length === 0) return
+  const pass = async ({ isOver, signal }: JobRun): Promise<void> => {
     const send = async (key: string): Promise<boolean> => {
       await processComment(key, signal).catch((error: unknown) => {
         // A corrupt comment must not block the others.
@@ -160,12 +162,14 @@ export function createReplyMail(options: ReplyMailOptions): BackgroundWorker {
     }
     // Query again, because another server may have sent them meanwhile.
     const due = (): Promise<readonly string[]> => notifications.due()
-    await withLease(notifications.work, clock, () =>
-      sendConcurrently({ clock, concurrency: () => 1, isOver, due, send }),
-    )
+    await sendConcurrently({ clock, concurrency: () => 1, isOver, due, send })
   }
 
-  const failure = 'reply notifications failed and will be retried'
-  // Send the confirmation email immediately after a comment.
-  return createMailWorker({ ...options, onDue: (wake) => notifications.onDue(wake) }, failure, pass)
+  return options.jobRunner.define('email-replies', {
+    isDue: async () => (await notifications.due()).length > 0,
+    run: pass,
+    // Send the confirmation email immediately after a comment.
+    onDue: (wake) => notifications.onDue(wake),
+    onError: warnOnError(log, 'reply notifications failed and will be retried'),
+  })
 }

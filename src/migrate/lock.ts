@@ -6,10 +6,11 @@
  */
 
 import { siteType } from '../../buckets/bucket-types.ts'
-import { recurring, sleep } from '../kernel/async.ts'
+import { sleep } from '../kernel/async.ts'
 import { equalBytes, utf8 } from '../kernel/bytes.ts'
 import { ignoreStoreError } from '../kernel/errors.ts'
 import type { Clock } from '../kernel/ports.ts'
+import { recurring } from '../kernel/recurring.ts'
 import type { RiakKv, Sibling } from '../riak/riak-kv.ts'
 import { MigrationError } from './errors.ts'
 import { allReplicas, readObject, type RawObject } from './raw-objects.ts'

@@ -21,7 +21,7 @@ import {
   type MailAccount,
   type Mailer,
 } from '../mail/mailer.ts'
-import type { BackgroundWorker } from '../kernel/worker.ts'
+import { combineJobs, type JobGroup } from '../kernel/job-runner.ts'
 import { createPostMail } from '../mail/subscribers/post-mail.ts'
 import { createConfirmationMail } from '../mail/subscribers/confirmation-mail.ts'
 import type { Blog } from '../store/blog/blog.ts'
@@ -56,9 +56,10 @@ export function openWorkers(
   environment: Environment,
   machine: Machine,
   site: WorkerSite,
-): BackgroundWorker {
-  const { clock, random, log } = machine
+): JobGroup {
+  const { clock, log } = machine
   const { blog, spamCheck: check } = site
+  const { jobRunner } = blog
   const { mail, centre, sendingCentre = centre } = environment
   // A lease cannot exclude a data centre to which it has not replicated yet.
   const isSender = centre === sendingCentre
@@ -71,7 +72,7 @@ export function openWorkers(
     webhook: () => blog.webhooks.backlog(),
   }
   const workers = [
-    createReportWorker({ reports: blog.reports, check, clock, random, log }),
+    createReportWorker({ reports: blog.reports, check, clock, jobRunner, log }),
     ...(isSender && mail !== undefined ? openMail(mail, machine, site) : []),
     isSender ? mentions : undefined,
     isSender
@@ -80,22 +81,17 @@ export function openWorkers(
           client,
           postUrl: (post) => site.url + postPath(post),
           clock,
-          random,
           log,
         })
       : undefined,
-    createBacklogSampler({ ...machine, site: blog.site, counters, metrics: site.metrics }),
+    createBacklogSampler({ jobRunner, log, site: blog.site, counters, metrics: site.metrics }),
   ].filter((worker) => worker !== undefined)
-  let isStopped = false
+  const jobs = combineJobs(workers)
   return {
-    start: () => workers.forEach((worker) => worker.start()),
-    async stop() {
-      isStopped = true
+    ...jobs,
+    stop() {
       check.stop()
-      await Promise.all(workers.map((worker) => worker.stop()))
-    },
-    async once() {
-      for (const worker of workers) if (!isStopped) await worker.once()
+      return jobs.stop()
     },
   }
 }
@@ -105,28 +101,24 @@ async function countMentions({ mentions, monitoring }: Blog): Promise<number> {
   return isEnabled ? monitoring.webmentionBacklog() : 0
 }
 
-function openMail(
-  mail: MailAccount,
-  { clock, random, log }: Machine,
-  site: WorkerSite,
-): BackgroundWorker[] {
+function openMail(mail: MailAccount, { clock, log }: Machine, site: WorkerSite): JobGroup[] {
   const { blog, url } = site
   const { replyNotifications } = blog
   const { recordEmail } = site.metrics
-  const shared = { mailer: observeMailer(openMailer(mail), recordEmail), clock, random, log }
+  const shared = { mailer: observeMailer(openMailer(mail), recordEmail), clock, log }
   const templates = createSubscriberEmails(site)
   const bulk = {
     blog,
     templates,
     openMailer: () => observeMailer(openBulkMailer(mail), recordEmail),
     clock,
-    random,
     log,
   }
   return [
     createCommentMail({ ...shared, blog, url }),
     createReplyMail({
       ...shared,
+      jobRunner: blog.jobRunner,
       notifications: replyNotifications,
       templates: createReplyEmails(site),
     }),
@@ -168,19 +160,18 @@ const privateName = /^[^.]*$|\.(?:localhost|local|internal|lan|home\.arpa|test|e
 
 /** @returns undefined if the blog is not publicly reachable, because receivers could not verify its mentions. */
 export function openMentions(
-  machine: Pick<Machine, 'clock' | 'random' | 'log' | 'downloads'>,
+  machine: Pick<Machine, 'clock' | 'log' | 'downloads'>,
   { blog, url, rendered }: Pick<WorkerSite, 'blog' | 'url' | 'rendered'>,
-): BackgroundWorker | undefined {
+): JobGroup | undefined {
   const host = new URL(url).hostname.replace(/^\[|[\].]$/g, '')
   if (isIP(host) === 0 ? privateName.test(host) : !isPublicAddress(host)) return undefined
-  const { clock, random, log, downloads: web } = machine
+  const { clock, log, downloads: web } = machine
   return createMentionSender({
     blog,
     web,
     isPublic,
     findLinks: (post) => outwardLinks(rendered, url, post),
     clock,
-    random,
     log,
   })
 }

@@ -9,40 +9,23 @@
  */
 
 import { logStoreError } from '../kernel/errors.ts'
-import { limits } from '../kernel/limits.ts'
-import type { Clock, Random, Log } from '../kernel/ports.ts'
+import type { Clock, Log } from '../kernel/ports.ts'
+import type { JobGroup, JobRun, JobRunner } from '../kernel/job-runner.ts'
 import type { DueReport, SpamReports } from '../store/blog/blog.ts'
 import type { SpamCheck, Submission } from './spam-check.ts'
-import { jittered, recurring } from '../kernel/async.ts'
 
 /** How often expired IP addresses and user agents are deleted. */
 const purgeIntervalMs = 3_600_000
-/** How often to poll for reports that other servers have not sent. */
-export const spamReportsEveryMs = 10_000
-
-export interface ReportWorker {
-  /** Idempotent. */
-  start(): void
-  stop(): Promise<void>
-  /** Runs a single pass. An alternative to `start`. */
-  once(): Promise<void>
-}
 
 export function createReportWorker(options: {
   readonly reports: SpamReports
   readonly check: SpamCheck
   readonly clock: Clock
-  readonly random: Random
+  readonly jobRunner: JobRunner
   readonly log: Log
-}): ReportWorker {
-  const { reports, check, clock, random, log } = options
-  let isStarted = false
-  /** How many decisions were announced. If it grows during a pass, another one follows. */
-  let announced = 0
+}): JobGroup {
+  const { reports, check, clock, jobRunner, log } = options
   let purgeAtMs = 0
-  let unsubscribe: (() => void) | undefined
-
-  const canSend = (): boolean => isStarted && check.state() === 'well'
 
   /** @returns whether Akismet has accepted it. */
   const send = async (key: string): Promise<boolean> => {
@@ -55,64 +38,36 @@ export function createReportWorker(options: {
   }
 
   /** Sends what is due. It also counts waiting reports while none can be sent, for the metrics. */
-  const sendDue = async (): Promise<void> => {
+  const sendDue = async ({ isOver }: JobRun): Promise<void> => {
     for (;;) {
       const { due, isMore } = await reports.waiting()
       let accepted = 0
       for (const key of due) {
-        if (!canSend()) return
+        if (isOver() || check.state() !== 'well') return
         if (await send(key)) accepted++
       }
       if (!isMore || accepted === 0) return
     }
   }
 
-  const purgeVisitors = async (): Promise<void> => {
+  const purgeVisitors = async ({ isOver }: JobRun): Promise<void> => {
     if (clock.monotonicMs() < purgeAtMs) return
-    while (isStarted && (await reports.forget()) > 0);
+    while (!isOver() && (await reports.forget()) > 0);
     purgeAtMs = clock.monotonicMs() + purgeIntervalMs
   }
 
-  const pass = async (): Promise<void> => {
-    try {
-      let known
-      do {
-        known = announced
-        await sendDue()
-      } while (known !== announced && canSend())
-      await purgeVisitors()
-    } catch (error) {
+  return jobRunner.define('report-spam', {
+    async run(run) {
+      await sendDue(run)
+      await purgeVisitors(run)
+    },
+    onDue: (wake) => reports.onDue(wake),
+    onError(error) {
       if (check.state() === 'unset')
         logStoreError(log, 'debug', 'comment maintenance is delayed by a store error', error)
       else logStoreError(log, 'warn', 'Akismet reports are delayed by a store error', error)
-    }
-  }
-
-  const passes = recurring(clock, () => jittered(random, spamReportsEveryMs), pass)
-
-  return {
-    start() {
-      if (isStarted) return
-      isStarted = true
-      unsubscribe = reports.onDue(() => {
-        announced++
-        passes.runNow()
-      })
-      passes.start(jittered(random, limits.sweepFirstMs))
     },
-
-    async stop() {
-      isStarted = false
-      unsubscribe?.()
-      await passes.stop()
-    },
-
-    async once() {
-      isStarted = true
-      await pass()
-      isStarted = false
-    },
-  }
+  })
 }
 
 function toSubmission(report: DueReport): Submission {

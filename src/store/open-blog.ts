@@ -7,6 +7,8 @@ import { Listeners, KeyedQueue } from '../kernel/async.ts'
 import type { Clock, Random, CheckPasswordStrength, Log, Passwords } from '../kernel/ports.ts'
 import { siteNamePattern } from '../kernel/site-names.ts'
 import { parseUrl } from '../kernel/text.ts'
+import { createJobRunner } from '../kernel/job-runner.ts'
+import { freshId } from '../kernel/ids.ts'
 import type { RiakKv } from '../riak/riak-kv.ts'
 import { AccountSource } from './accounts/account-source.ts'
 import { openApps } from './accounts/apps.ts'
@@ -40,6 +42,7 @@ import { PostSource } from './posts/post-source.ts'
 import { PostWriter } from './posts/post-writer.ts'
 import { openPostScan } from './posts/post-scan.ts'
 import { openPosts } from './posts/posts.ts'
+import { Lease } from './objects/lease.ts'
 import { Objects } from './objects/read-merge-write.ts'
 import { ClusterState } from './objects/cluster-state.ts'
 import { openPasskeys } from './accounts/passkeys.ts'
@@ -114,7 +117,21 @@ export function assembleBlog(options: BlogOptions): Blog {
   const parsedBytes = isAlone || firstBlog ? limits.smallParseCacheBytesMax : undefined
   const objects = new Objects({ riak, site, clock, log, cluster, parsedBytes })
   const queue = new KeyedQueue()
-  const core: StoreCore = { riak, site, clock, random, log, cluster, objects, queue }
+  const holder = freshId(clock, random)
+  const jobRunner = createJobRunner({
+    clock,
+    random,
+    log,
+    openLease: ({ key, per, takeoverMs }): Lease =>
+      new Lease({
+        objects,
+        clock,
+        holder,
+        takeoverMs,
+        key: per === 'site' ? key : centres.localKey(key),
+      }),
+  })
+  const core: StoreCore = { riak, site, clock, random, log, cluster, objects, queue, jobRunner }
 
   const monitoring = shared ?? openRing(core, { centre, isSingleNode })
   const { centres, noteChange } = monitoring
@@ -204,22 +221,21 @@ export function assembleBlog(options: BlogOptions): Blog {
       centres.lateSinceMs() !== undefined || centres.others().some(({ isSilent }) => isSilent),
   })
 
-  const { jobs, backgroundJobs, sweeper, indexScheduler, moderationEmailJob, replyLease } =
-    openMaintenance({
-      ...core,
-      ...lists,
-      source,
-      commentSource,
-      slugs,
-      derivers: { posts: deriver, comments: commentDeriver },
-      derived,
-      centres,
-      settle,
-      backfill: (rederiver, pace, shouldStop) =>
-        backfillIndexes({ ...core, ...lists, source, rederiver }, pace, shouldStop),
-      eraseAgain: (pace) => erasures.reapply(pace),
-      reconcileSubscribers: (pace) => subscribers.reconcile(pace),
-    })
+  const { jobs, backgroundJobs, sweeper, indexScheduler } = openMaintenance({
+    ...core,
+    ...lists,
+    source,
+    commentSource,
+    slugs,
+    derivers: { posts: deriver, comments: commentDeriver },
+    derived,
+    centres,
+    settle,
+    backfill: (rederiver, pace, shouldStop) =>
+      backfillIndexes({ ...core, ...lists, source, rederiver }, pace, shouldStop),
+    eraseAgain: (pace) => erasures.reapply(pace),
+    reconcileSubscribers: (pace) => subscribers.reconcile(pace),
+  })
 
   const changes = openChangeFeed({
     ...core,
@@ -248,7 +264,7 @@ export function assembleBlog(options: BlogOptions): Blog {
     posts: source,
     source: commentSource,
     absence,
-    work: replyLease,
+    work: jobRunner.lease('email-replies'),
   })
   const posts = openPosts({
     ...core,
@@ -347,6 +363,7 @@ export function assembleBlog(options: BlogOptions): Blog {
     importRuns: openImportRuns({ ...core, deriver, flushListings, isAlone }),
     jobs,
     backgroundJobs,
+    jobRunner,
     sweeper: {
       ...sweeper,
       start() {
@@ -359,7 +376,7 @@ export function assembleBlog(options: BlogOptions): Blog {
       },
     },
     indexScheduler,
-    moderationEmailJob,
+    moderationEmailJob: jobRunner.lease('email-moderators'),
     replyNotifications: answers,
     subscribers,
     newsletter,

@@ -2,7 +2,7 @@
 
 import type { Outbox, PendingEvent, StoredWebhook } from '../../buckets/webhooks/bucket.ts'
 import { derivedId } from '../kernel/ids.ts'
-import { backoffMs, type Backoff } from '../kernel/worker.ts'
+import { backoffMs, type Backoff } from '../kernel/backoff.ts'
 import type { ChangeEntry, ChangePage } from '../store/blog/blog.ts'
 import { recentAttemptsMax, siteChangedType } from '../store/blog/webhook-operations.ts'
 import type { SendResult } from './send-event.ts'

@@ -7,22 +7,14 @@ import type {
   StoredWebhook,
 } from '../../buckets/webhooks/bucket.ts'
 import { ignoreStoreError, StoreError } from '../kernel/errors.ts'
-import type { WebhookClient } from '../kernel/ports.ts'
-import {
-  backoffMs,
-  createWorker,
-  type BackgroundWorker,
-  type Backoff,
-  type Round,
-  type WorkerPorts,
-} from '../kernel/worker.ts'
+import type { Clock, Log, WebhookClient } from '../kernel/ports.ts'
+import { warnOnError, type JobGroup, type JobRun } from '../kernel/job-runner.ts'
+import { backoffMs, type Backoff } from '../kernel/backoff.ts'
 import type { Blog, OpenOutbox } from '../store/blog/blog.ts'
 import { countFreeSlots, enqueue, findDue, recordAttempt, restart } from './outbox.ts'
 import { findPublicUrl, type PublicUrlOptions } from './public-url.ts'
 import { sendEvent } from './send-event.ts'
 
-const defaultPollMs = 1_000
-export const storeBackoff: Backoff = { firstMs: 1_000, maxMs: 15_000 }
 /** The pause between requests to a receiver that is down or overloaded. */
 const receiverBackoff: Backoff = { firstMs: 1_000, maxMs: 60_000 }
 const unavailableStatuses: ReadonlySet<number | null> = new Set([null, 429, 502, 503, 504])
@@ -30,28 +22,34 @@ const unavailableStatuses: ReadonlySet<number | null> = new Set([null, 429, 502,
 const batchMs = 1_000
 const pageSize = 100
 
-export interface SenderOptions extends WorkerPorts, PublicUrlOptions {
-  readonly blog: Pick<Blog, 'webhooks' | 'changeLog' | 'posts'>
+export interface SenderOptions extends PublicUrlOptions {
+  readonly clock: Clock
+  readonly log: Log
+  readonly blog: Pick<Blog, 'webhooks' | 'changeLog' | 'jobRunner' | 'posts'>
   readonly client: WebhookClient
   /** How often each webhook reads the feed. */
   readonly feedPollMs?: number
 }
 
-/** @param isOnce - no further round follows soon, so `site.changed` is sent as soon as the feed has been read. */
+/**
+ * @param deadlineMs - monotonic. Set if no further run follows soon, so that `site.changed` is sent as soon as the feed
+ *   has been read.
+ */
 export function createSender(
   options: SenderOptions,
   webhook: StoredWebhook,
-  holdsLease: () => boolean,
-  isOnce: boolean,
-): BackgroundWorker {
-  const { blog, clock, log, feedPollMs = defaultPollMs } = options
+  deadlineMs: number = Infinity,
+): JobGroup {
+  const { blog, clock, log, feedPollMs } = options
   const { dispatch } = blog.webhooks
   const audience = webhook.includePrivate ? 'all' : 'public'
+  const isOnce = deadlineMs < Infinity
   const breaker = { failures: 0, openUntilMs: -Infinity }
 
   const exists = async (): Promise<boolean> =>
     (await dispatch.targets()).some(({ id }) => id === webhook.id)
-  const mayContinue = (round: Round): boolean => !round.isOver() && holdsLease()
+  const mayContinue = (round: JobRun): boolean =>
+    !round.isOver() && clock.monotonicMs() < deadlineMs
 
   /** @returns whether the feed has more changes. */
   async function readFeed(outbox: OpenOutbox): Promise<boolean> {
@@ -87,7 +85,7 @@ export function createSender(
     return url === undefined ? event : { ...event, data: { ...event.data, url } }
   }
 
-  async function sendBatch(before: Outbox, round: Round, isFlush: boolean): Promise<Outbox> {
+  async function sendBatch(before: Outbox, round: JobRun, isFlush: boolean): Promise<Outbox> {
     const endMs = clock.monotonicMs() + batchMs
     let outbox = before
     while (clock.monotonicMs() < endMs && clock.monotonicMs() >= breaker.openUntilMs) {
@@ -103,7 +101,7 @@ export function createSender(
     return outbox
   }
 
-  async function deliver(round: Round): Promise<void> {
+  async function deliver(round: JobRun): Promise<void> {
     let hasWork = true
     while (hasWork && mayContinue(round) && (await exists())) {
       const outbox = await dispatch.openOutbox(webhook.id)
@@ -120,10 +118,9 @@ export function createSender(
     }
   }
 
-  const schedule = { firstPollMs: 0, pollMs: () => feedPollMs, backoff: storeBackoff }
-  return createWorker(
-    { ...options, ...schedule },
-    'sending webhooks failed and will be retried',
-    deliver,
-  )
+  return blog.jobRunner.define('send-webhook', {
+    everyMs: feedPollMs,
+    run: deliver,
+    onError: warnOnError(log, 'sending webhooks failed and will be retried'),
+  })
 }

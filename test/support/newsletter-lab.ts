@@ -7,7 +7,6 @@ import type { Blog } from '../../src/store/blog/blog.ts'
 import type { MemoryRiakKv } from './memory-riak/memory-riak-kv.ts'
 import { blogOn, memoryRiak, recordingLog } from './open-blog.ts'
 import { patientClock } from './patient-clock.ts'
-import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 import { createVirtualClock, type VirtualClock } from './virtual-clock.ts'
 
 export interface NewsletterLab {
@@ -49,7 +48,6 @@ export async function openNewsletterLab(
       openMailer,
       rate,
       log: recordingLog(),
-      random: seededRandom(1),
       templates: {
         confirmation: () => Promise.reject(new Error('only posts are sent')),
         posts(posts) {

@@ -11,9 +11,10 @@
  */
 
 import { z } from 'zod'
-import { recurring, toBatches, type Recurring } from '../../kernel/async.ts'
+import { toBatches } from '../../kernel/async.ts'
 import { utf8 } from '../../kernel/bytes.ts'
 import type { Disk, DiskChange, Log } from '../../kernel/ports.ts'
+import { recurring, type Recurring } from '../../kernel/recurring.ts'
 import type { ClusterTimers } from '../ring/cluster-timers.ts'
 import { PeerError, type Peers, service } from '../peers/peers.ts'
 import type { Ring } from '../ring/ring.ts'

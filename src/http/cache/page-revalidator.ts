@@ -5,13 +5,12 @@
  * invalidated, restored from disk or incomplete, and those that were cached before or during a gap in the feed.
  */
 
-import { recurring, type Recurring } from '../../kernel/async.ts'
 import { StoreError } from '../../kernel/errors.ts'
 import type { Clock, Log } from '../../kernel/ports.ts'
+import type { Job, JobRunner } from '../../kernel/job-runner.ts'
 import type { PageCache } from './page-cache.ts'
 import type { PageCacheEntry } from './segmented-lru.ts'
 
-const intervalMs = 15_000
 const pagesPerRound = 100
 const roundMsMax = 10_000
 /** Without the change feed, pages are re-rendered at this age, which means every second round. */
@@ -19,6 +18,7 @@ const unverifiedMsMax = 25_000
 
 interface RevalidatorOptions {
   readonly cache: Pick<PageCache, 'entries' | 'evict'>
+  readonly jobRunner: JobRunner
   readonly clock: Clock
   readonly log: Log
   readonly isStoreReachable: () => Promise<boolean>
@@ -38,26 +38,25 @@ const queuePosition = (entry: PageCacheEntry): number =>
 
 export class PageRevalidator {
   readonly #options: RevalidatorOptions
-  readonly #rounds: Recurring
+  readonly #rounds: Job
   /** The change feed has had no gap since this monotonic time. */
   #feedCompleteSinceMs = Infinity
   #isStopped = false
 
   constructor(options: RevalidatorOptions) {
     this.#options = options
-    this.#rounds = recurring(
-      options.clock,
-      () => intervalMs,
-      () =>
-        this.#round().catch((error: unknown) => {
-          const level = error instanceof StoreError ? 'debug' : 'error'
-          options.log.write(level, 'cached pages could not be revalidated', { error })
-        }),
-    )
+    this.#rounds = options.jobRunner.define('revalidate-pages', {
+      clock: options.clock,
+      run: () => this.#round(),
+      onError(error) {
+        const level = error instanceof StoreError ? 'debug' : 'error'
+        options.log.write(level, 'cached pages could not be revalidated', { error })
+      },
+    })
   }
 
   start(): void {
-    if (!this.#isStopped) this.#rounds.start(0)
+    if (!this.#isStopped) this.#rounds.start()
   }
 
   /** Does not wait for a render in progress: the store may be unresponsive. */

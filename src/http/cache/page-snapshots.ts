@@ -14,8 +14,9 @@ import { promisify } from 'node:util'
 import { gunzip } from 'node:zlib'
 import { z } from 'zod'
 
-import { limitConcurrency, recurring, type Recurring } from '../../kernel/async.ts'
+import { limitConcurrency } from '../../kernel/async.ts'
 import type { Clock, Log, AtomicFile } from '../../kernel/ports.ts'
+import type { Job, JobRunner } from '../../kernel/job-runner.ts'
 import type { PageCache, PageSnapshot } from './page-cache.ts'
 
 const snapshotsMax = 100
@@ -23,10 +24,6 @@ const snapshotsMax = 100
 const totalBytesMax = 4_194_304
 /** The maximum size of one page, uncompressed. */
 const snapshotBytesMax = 16_777_216
-/** The delay between startup and the first save. */
-const firstSaveDelayMs = 5_000
-/** How often the home page is requested, so that it has a snapshot. */
-export const pageSnapshotIntervalMs = 60_000
 /** Older snapshots are discarded, because the post may have been deleted. */
 export const pageSnapshotAgeMsMax = 604_800_000
 
@@ -53,6 +50,7 @@ export interface PageSnapshotsOptions {
     PageCache,
     'getSnapshot' | 'hasValid' | 'isCachedOrRendering' | 'protectedKeys' | 'restore'
   >
+  readonly jobRunner: JobRunner
   readonly clock: Clock
   readonly log: Log
   readonly file: AtomicFile
@@ -91,18 +89,17 @@ export class PageSnapshots {
   /** The fingerprint of the file's current content. */
   #written = ''
   readonly #enqueueWrite = limitConcurrency(1)
-  readonly #schedule: Recurring
+  readonly #schedule: Job
   readonly #startedAtMs: number
   #isStopped = false
 
   constructor(options: PageSnapshotsOptions) {
     this.#options = options
     this.#startedAtMs = options.clock.nowMs()
-    this.#schedule = recurring(
-      options.clock,
-      () => pageSnapshotIntervalMs,
-      () => this.#refresh(),
-    )
+    this.#schedule = options.jobRunner.define('save-page-snapshots', {
+      clock: options.clock,
+      run: () => this.#refresh(),
+    })
   }
 
   /** Loads the snapshots into the cache, then saves new ones every minute. Never throws. */
@@ -123,7 +120,7 @@ export class PageSnapshots {
         error: String(error),
       })
     }
-    if (!this.#isStopped) this.#schedule.start(firstSaveDelayMs)
+    if (!this.#isStopped) this.#schedule.start()
   }
 
   /** Removes the snapshots of invalidated pages. @param write - `later` defers the write to the next `collect`. */

@@ -2,8 +2,6 @@
 
 import { Counter, Histogram, Registry, collectDefaultMetrics } from 'prom-client'
 
-import { recurring } from '../../kernel/async.ts'
-import { ignoreStoreError } from '../../kernel/errors.ts'
 import type { CacheCounts } from '../cache/page-cache.ts'
 import type { AppContext } from '../context/app-context.ts'
 import { addDeliveryMetrics, type DeliveryMetrics } from './delivery-metrics.ts'
@@ -11,8 +9,6 @@ import { addGauges, addSampled, otherSites } from './gauges.ts'
 import { addRiakMetrics } from './riak-metrics.ts'
 import { searchGauges, storeGauges } from './site-gauges.ts'
 
-const reachabilityCheckMs = 5_000
-const verificationPollMs = 60_000
 /** Measurements that query the store stop this long after the last scrape. */
 const scrapeIdleMs = 600_000
 
@@ -61,19 +57,21 @@ export function createMetrics(deps: MetricsDeps, firstSite: MeasuredSite): Metri
   let scrapedMs = -Infinity
   let verifiedAtMs: number | undefined
   const isScraped = (): boolean => clock.monotonicMs() - scrapedMs < scrapeIdleMs
-  const checkReachability = (): Promise<void> => {
-    if (blog.monitoring.status().reachableNodes === 0) failedChecks.inc()
-    return Promise.resolve()
-  }
-  // Read from the store, because another server may have verified the indexes since this one last checked.
-  const pollVerification = async (): Promise<void> => {
-    if (!isScraped()) return
-    verifiedAtMs =
-      (await blog.indexScheduler.verifiedAtMs().catch(ignoreStoreError)) ?? verifiedAtMs
-  }
   const tasks = [
-    recurring(clock, () => reachabilityCheckMs, checkReachability),
-    recurring(clock, () => verificationPollMs, pollVerification),
+    blog.jobRunner.define('check-reachability', {
+      clock,
+      run() {
+        if (blog.monitoring.status().reachableNodes === 0) failedChecks.inc()
+      },
+    }),
+    // Read from the store, because another server may have verified the indexes since this one last checked.
+    blog.jobRunner.define('read-verification-time', {
+      clock,
+      isDue: isScraped,
+      async run() {
+        verifiedAtMs = (await blog.indexScheduler.verifiedAtMs()) ?? verifiedAtMs
+      },
+    }),
   ]
   const site = { site: blog.site }
   addServerGauges(registry, deps)

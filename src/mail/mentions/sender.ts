@@ -13,13 +13,8 @@ import { systemActors } from '../../kernel/reserved-names.ts'
 import type { FetchFailure, PublicWeb } from '../../kernel/ports.ts'
 import { sha256 } from '../../kernel/ids.ts'
 import { unique } from '../../kernel/text.ts'
-import {
-  withLease,
-  type BackgroundWorker,
-  type Round,
-  type WorkerPorts,
-} from '../../kernel/worker.ts'
-import { createMailWorker } from '../mail-worker.ts'
+import { warnOnError, type JobGroup, type JobRun } from '../../kernel/job-runner.ts'
+import type { Clock, Log } from '../../kernel/ports.ts'
 import type { Blog, MentionProgress, PostView } from '../../store/blog/blog.ts'
 
 /** The maximum number of targets per post. As many removed links may also be pending. */
@@ -31,8 +26,10 @@ const overlapMs = 120_000
 /** The first scan goes back only this far, because older posts may come from a backup. */
 const initialLookbackMs = 600_000
 
-export interface MentionOptions extends WorkerPorts {
-  readonly blog: Pick<Blog, 'mentions' | 'postScan' | 'health' | 'ring'>
+export interface MentionOptions {
+  readonly clock: Clock
+  readonly log: Log
+  readonly blog: Pick<Blog, 'mentions' | 'postScan' | 'health' | 'jobRunner' | 'ring'>
   readonly web: PublicWeb
   /** Whether readers can open the post at this time. */
   readonly isPublic: (post: PostView, nowMs: number) => boolean
@@ -50,7 +47,7 @@ function withDue(progress: MentionProgress, dueMs: number | undefined): MentionP
   return { source, version, links, waiting, tries, ...(dueMs === undefined ? {} : { dueMs }) }
 }
 
-export function createMentionSender(options: MentionOptions): BackgroundWorker {
+export function createMentionSender(options: MentionOptions): JobGroup {
   const { blog, web, isPublic, findLinks, clock, log } = options
   const { mentions } = blog
 
@@ -86,7 +83,7 @@ export function createMentionSender(options: MentionOptions): BackgroundWorker {
   }
 
   /** @returns the targets to retry. */
-  const send = async (progress: MentionProgress, round: Round): Promise<readonly string[]> => {
+  const send = async (progress: MentionProgress, round: JobRun): Promise<readonly string[]> => {
     const { sendWebmention } = await import('./send-webmention.ts')
     const { source, waiting, tries } = progress
     const remaining = await mapConcurrent(waiting, limits.mentionConcurrency, async (target) => {
@@ -101,7 +98,7 @@ export function createMentionSender(options: MentionOptions): BackgroundWorker {
     return remaining.flat()
   }
 
-  const processPost = async (post: PostView, sinceMs: number, round: Round): Promise<void> => {
+  const processPost = async (post: PostView, sinceMs: number, round: JobRun): Promise<void> => {
     if (post.startedBy === systemActors.importer || post.carries !== undefined) return
     const stored = await mentions.read(post.id)
     const isNew = post.status === 'published' && Date.parse(post.publishedAt ?? '') >= sinceMs
@@ -141,7 +138,7 @@ export function createMentionSender(options: MentionOptions): BackgroundWorker {
     return unique(ids)
   }
 
-  const pass = async (round: Round): Promise<void> => {
+  const pass = async (round: JobRun): Promise<void> => {
     const sinceMs = await mentions.sinceMs()
     if (sinceMs === undefined) return
     // Changes from another data centre arrive late, with their original times.
@@ -149,18 +146,23 @@ export function createMentionSender(options: MentionOptions): BackgroundWorker {
     const completeMs = clock.nowMs() - Math.min(Math.max(0, ...lagsMs), limits.emailRetryPeriodMs)
     const ids = await findPostsToProcess(sinceMs)
     if (ids.length === 0) return
-    await withLease(mentions.work, clock, async () => {
-      // An index query may miss changes during an outage, so the watermark must not advance then.
-      const { isSettled } = await blog.health()
-      for (const batch of toBatches(ids, limits.storeConcurrency)) {
-        for (const { post, isErased } of (await blog.postScan.readMany(batch)).values()) {
-          if (round.isOver()) return
-          if (isErased !== true) await processPost(post, sinceMs, round)
-        }
+    // An index query may miss changes during an outage, so the watermark must not advance then.
+    const { isSettled } = await blog.health()
+    for (const batch of toBatches(ids, limits.storeConcurrency)) {
+      for (const { post, isErased } of (await blog.postScan.readMany(batch)).values()) {
+        if (round.isOver()) return
+        if (isErased !== true) await processPost(post, sinceMs, round)
       }
-      if (isSettled) await mentions.work.done(completeMs)
-    })
+    }
+    if (isSettled) await mentions.work.done(completeMs)
   }
 
-  return createMailWorker(options, 'sending webmentions failed and will be retried', pass)
+  return blog.jobRunner.define('send-webmentions', {
+    async isDue() {
+      const sinceMs = await mentions.sinceMs()
+      return sinceMs !== undefined && (await findPostsToProcess(sinceMs)).length > 0
+    },
+    run: pass,
+    onError: warnOnError(log, 'sending webmentions failed and will be retried'),
+  })
 }

@@ -1,8 +1,7 @@
 /** Sends subscription confirmation emails (double opt-in). */
 
 import { limits } from '../../kernel/limits.ts'
-import { withLease, type BackgroundWorker, type Round } from '../../kernel/worker.ts'
-import { createMailWorker } from '../mail-worker.ts'
+import { combineJobs, warnOnError, type JobGroup, type JobRun } from '../../kernel/job-runner.ts'
 import { connectionsMax } from '../concurrent-send.ts'
 import {
   deliverAll,
@@ -13,13 +12,9 @@ import {
   type SubscriberMailOptions,
 } from './deliver.ts'
 
-/** How often expired unconfirmed addresses are purged. */
-const purgeIntervalMs = 3_600_000
-
-export function createConfirmationMail(options: SubscriberMailOptions): BackgroundWorker {
-  const { blog, templates, clock } = options
+export function createConfirmationMail(options: SubscriberMailOptions): JobGroup {
+  const { blog, templates, clock, log } = options
   const { subscribers } = blog
-  let purgedAtMs = -Infinity
   let failuresInRow = 0
   let connections = connectionsMax
 
@@ -54,7 +49,7 @@ export function createConfirmationMail(options: SubscriberMailOptions): Backgrou
     },
   }
 
-  const sendAll = async (round: Round): Promise<void> => {
+  const sendAll = async (round: JobRun): Promise<void> => {
     failuresInRow = 0
     connections = connectionsMax
     const isOver = (): boolean => round.isOver() || failuresInRow >= failuresInRowMax
@@ -62,14 +57,18 @@ export function createConfirmationMail(options: SubscriberMailOptions): Backgrou
     if (isOver()) round.rest(limits.mailRetryMs)
   }
 
-  const pass = async (round: Round): Promise<void> => {
-    if (await isAnyDue(task))
-      await withLease(blog.newsletter.questionWork, clock, () => sendAll(round))
-    if (clock.monotonicMs() - purgedAtMs < purgeIntervalMs) return
-    purgedAtMs = clock.monotonicMs()
-    await subscribers.forgetUnconfirmed()
-  }
-
-  const failure = 'subscription confirmation emails failed and will be retried'
-  return createMailWorker({ ...options, onDue: (wake) => subscribers.onAsked(wake) }, failure, pass)
+  return combineJobs([
+    blog.jobRunner.define('email-confirmations', {
+      isDue: () => isAnyDue(task),
+      run: sendAll,
+      onDue: (wake) => subscribers.onAsked(wake),
+      onError: warnOnError(log, 'subscription confirmation emails failed and will be retried'),
+    }),
+    blog.jobRunner.define('purge-unconfirmed', {
+      async run() {
+        await subscribers.forgetUnconfirmed()
+      },
+      onError: warnOnError(log, 'deleting unconfirmed subscribers failed and will be retried'),
+    }),
+  ])
 }

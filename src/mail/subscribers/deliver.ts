@@ -10,7 +10,8 @@ import {
   type BulkMailer,
   type MailRate,
 } from '../mailer.ts'
-import type { Round, WorkerPorts } from '../../kernel/worker.ts'
+import type { JobRun } from '../../kernel/job-runner.ts'
+import type { Clock, Log } from '../../kernel/ports.ts'
 import { sendConcurrently } from '../concurrent-send.ts'
 import { isAboutMailbox } from '../smtp-replies.ts'
 
@@ -20,8 +21,10 @@ export const failuresInRowMax = 5
 /** SMTP replies are truncated to this length for storage. */
 const replyCharsMax = 300
 
-export interface SubscriberMailOptions extends WorkerPorts {
-  readonly blog: Pick<Blog, 'subscribers' | 'newsletter' | 'deliveries' | 'settings'>
+export interface SubscriberMailOptions {
+  readonly clock: Clock
+  readonly log: Log
+  readonly blog: Pick<Blog, 'subscribers' | 'newsletter' | 'deliveries' | 'jobRunner' | 'settings'>
   readonly templates: SubscriberTemplates
   /** Called for each round that has something to send. */
   readonly openMailer: () => BulkMailer
@@ -76,7 +79,7 @@ function describeFailure(error: unknown): Failure {
 /** The caller holds the lease. @throws StoreError */
 export async function deliverAll(
   { blog, openMailer, clock, log }: SubscriberMailOptions,
-  { isOver, signal }: Round,
+  { isOver, signal }: JobRun,
   { due, send, connections }: DeliveryTask,
 ): Promise<void> {
   const mailer = openMailer()

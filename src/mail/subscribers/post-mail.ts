@@ -9,8 +9,7 @@
 import { StoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { NodeWait, SendingState } from '../../store/blog/blog.ts'
-import { withLease, type BackgroundWorker, type Round } from '../../kernel/worker.ts'
-import { createMailWorker } from '../mail-worker.ts'
+import { warnOnError, type JobGroup, type JobRun } from '../../kernel/job-runner.ts'
 import { maySend } from './circuit-breaker.ts'
 import { isAnyDue, type SubscriberMailOptions } from './deliver.ts'
 import { PostRound } from './post-round.ts'
@@ -19,7 +18,7 @@ import { newestDueMs, readSchedule, waitingReaders, type Schedule } from './sche
 /** While nodes are down, emails wait this long: a server on the other side of a partition would send them too. */
 const nodeWaitMs = 3_600_000
 
-export function createPostMail(options: SubscriberMailOptions): BackgroundWorker {
+export function createPostMail(options: SubscriberMailOptions): JobGroup {
   const { blog, clock, log } = options
   const { subscribers, newsletter } = blog
 
@@ -48,10 +47,8 @@ export function createPostMail(options: SubscriberMailOptions): BackgroundWorker
     })
   }
 
-  const sendDue = async (round: Round): Promise<void> => {
-    if (await newsletter.hasNews()) {
-      await withLease(newsletter.postWork, clock, () => newsletter.announce())
-    }
+  /** Stores why emails are waiting. @returns what a round needs, or undefined if none may start. */
+  const prepareRound = async () => {
     const { posts, sending = {}, nodeWait } = await newsletter.read()
     const schedule = await readSchedule(options, posts)
     const dueMs = newestDueMs(schedule)
@@ -59,32 +56,36 @@ export function createPostMail(options: SubscriberMailOptions): BackgroundWorker
       newsletter.isUnsettled() && clock.nowMs() < waitEndMs(nodeWait, newestDueMs(current))
     const isDue = await isAnyWaiting(schedule)
     if (isDue && mustWait(schedule)) {
-      return saveNodeWait(nodeWait, { untilMs: waitEndMs(nodeWait, dueMs), isStalled: true })
+      await saveNodeWait(nodeWait, { untilMs: waitEndMs(nodeWait, dueMs), isStalled: true })
+      return undefined
     }
     const ongoing = newsletter.isUnsettled() ? nodeWait : undefined
     await saveNodeWait(nodeWait, ongoing && { ...ongoing, isStalled: false })
-    if (!isDue) return endIdlePause(sending, schedule)
-    if (!maySend(sending, dueMs, clock.nowMs())) return
-    await withLease(newsletter.postWork, clock, async () => {
-      // Another server may have probed meanwhile.
-      const { sending: state = {} } = await newsletter.read()
-      if (!maySend(state, dueMs, clock.nowMs())) return
-      await new PostRound(options, round, state, mustWait).run()
-    })
+    if (!isDue) await endIdlePause(sending, schedule)
+    return isDue && maySend(sending, dueMs, clock.nowMs()) ? { sending, mustWait } : undefined
   }
 
-  const pass = async (round: Round): Promise<void> => {
-    if (!(await newsletter.read()).isOn) return
-    try {
-      await sendDue(round)
-    } catch (error) {
-      if (!(error instanceof StoreError) || !newsletter.isUnsettled()) throw error
-      // Index queries can fail while a node is down. The next poll tries again, with no backoff.
-      const { nodeWait, posts } = await newsletter.read()
-      if (!posts.some(({ isMailed }) => isMailed) && !(await newsletter.hasNews())) return
-      await saveNodeWait(nodeWait, { untilMs: waitEndMs(nodeWait, 0), isStalled: true })
-    }
+  /** Index queries can fail while a node is down. The next poll tries again, with no backoff. */
+  const waitForNodes = async (error: unknown): Promise<void> => {
+    if (!(error instanceof StoreError) || !newsletter.isUnsettled()) throw error
+    const { nodeWait, posts } = await newsletter.read()
+    if (!posts.some(({ isMailed }) => isMailed) && !(await newsletter.hasNews())) return
+    await saveNodeWait(nodeWait, { untilMs: waitEndMs(nodeWait, 0), isStalled: true })
   }
 
-  return createMailWorker(options, 'newsletter delivery failed and will be retried', pass)
+  const hasWork = async (): Promise<boolean> =>
+    (await newsletter.hasNews()) || (await prepareRound()) !== undefined
+
+  const sendDue = async (run: JobRun): Promise<void> => {
+    if (await newsletter.hasNews()) await newsletter.announce()
+    const round = await prepareRound()
+    if (round !== undefined) await new PostRound(options, run, round.sending, round.mustWait).run()
+  }
+
+  return blog.jobRunner.define('email-newsletter', {
+    isDue: async () =>
+      (await newsletter.read()).isOn && (await hasWork().catch(waitForNodes)) === true,
+    run: (run) => sendDue(run).catch(waitForNodes),
+    onError: warnOnError(log, 'newsletter delivery failed and will be retried'),
+  })
 }

@@ -15,7 +15,8 @@ import type {
   Subscriber,
 } from '../../store/blog/blog.ts'
 import type { EmailMessage } from '../email-message.ts'
-import { backoffMs, type Round } from '../../kernel/worker.ts'
+import { type JobRun } from '../../kernel/job-runner.ts'
+import { backoffMs } from '../../kernel/backoff.ts'
 import { CircuitBreaker } from './circuit-breaker.ts'
 import { deliverAll, type Deliver, type Failure, type SubscriberMailOptions } from './deliver.ts'
 import { planEmail, type EmailPlan } from './email-plan.ts'
@@ -40,7 +41,7 @@ const renewAfterMs = 86_400_000
 
 export class PostRound {
   readonly #options: SubscriberMailOptions
-  readonly #round: Round
+  readonly #round: JobRun
   readonly #mustWait: (schedule: Schedule) => boolean
   readonly #breaker: CircuitBreaker
   readonly #schedules: PromiseCache<Schedule>
@@ -61,7 +62,7 @@ export class PostRound {
   /** @param mustWait - whether sending has to wait for nodes that are down. */
   constructor(
     options: SubscriberMailOptions,
-    round: Round,
+    round: JobRun,
     state: SendingState,
     mustWait: (schedule: Schedule) => boolean,
   ) {

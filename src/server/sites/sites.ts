@@ -12,11 +12,12 @@
 import type { IncomingMessage } from 'node:http'
 import { z } from 'zod'
 
-import { recurring, waitAtMost, type Recurring } from '../../kernel/async.ts'
+import { waitAtMost } from '../../kernel/async.ts'
 import { logStoreError } from '../../kernel/errors.ts'
 import type { Clock, Log, AtomicFile } from '../../kernel/ports.ts'
 import { parseHostName, isBareHost } from '../../kernel/site-names.ts'
 import { trimmedParts } from '../../kernel/text.ts'
+import type { Job, JobRunner } from '../../kernel/job-runner.ts'
 import type { ServedSites } from '../../http/app.tsx'
 import type { OtherSite, OtherSites } from '../../store/blog/blog.ts'
 import type { FetchHandler } from '../http-server.ts'
@@ -25,8 +26,6 @@ import { SiteMaintenanceScheduler, type SiteMaintenanceOptions } from './mainten
 
 /** How long startup waits for the site list. */
 const sitesFirstMs = 1_000
-/** How often the list of sites is read. */
-export const sitesPollMs = 5_000
 
 export interface SiteOpener {
   readonly open: (site: OtherSite) => Promise<OpenSite>
@@ -36,6 +35,8 @@ export interface SiteOpener {
 
 export interface SitesOptions extends SiteOpener {
   readonly list: SiteList
+  /** The primary site's. */
+  readonly jobRunner: JobRunner
   /** Called regularly with the sites that are not open. */
   readonly discardPageCopies?: (closed: readonly OtherSite[]) => Promise<void>
   /** The primary site's app and URL. */
@@ -53,7 +54,7 @@ export class Sites implements FetchHandler {
   readonly #options: SitesOptions
   readonly #active: ActiveSites
   readonly #maintenance: SiteMaintenanceScheduler
-  readonly #poller: Recurring
+  readonly #poller: Job
   /** Rebuilt on the first request after the list changes. */
   #router: { readonly others: readonly OtherSite[]; readonly find: HostRouter } | undefined
   #isStopped = false
@@ -62,8 +63,7 @@ export class Sites implements FetchHandler {
     this.#options = options
     this.#active = new ActiveSites(options)
     this.#maintenance = new SiteMaintenanceScheduler(options)
-    const poll = () => this.#poll()
-    this.#poller = recurring(options.clock, () => sitesPollMs, poll)
+    this.#poller = options.jobRunner.define('poll-sites', { run: () => this.#poll() })
   }
 
   get #others(): readonly OtherSite[] {

@@ -87,13 +87,10 @@ export async function startBlogProcess(ports: BlogPorts): Promise<BlogProcess> {
   return { blog, app }
 }
 
-function startWorkers(
-  { clock, random, log, services }: BlogPorts,
-  { blog, app }: BlogProcess,
-): void {
+function startWorkers({ clock, log, services }: BlogPorts, { blog, app }: BlogProcess): void {
   const source = { blog, url: blogUrl, secret: sessionSecret, rendered: app.parts.web.rendered }
   const mailer = services.mailer(clock)
-  const shared = { clock, random, log, blog, mailer }
+  const shared = { clock, log, blog, mailer, jobRunner: blog.jobRunner }
   const bulk = { ...shared, templates: createSubscriberEmails(source), openMailer: () => mailer }
   const workers = [
     blog.sweeper,

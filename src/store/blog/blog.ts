@@ -40,6 +40,7 @@ import type { DeliveryRecords, Newsletter, Subscribers } from './subscriber-oper
 import type { Collaboration } from './collaboration-operations.ts'
 import type { WorkingCopies } from './working-copy-operations.ts'
 import type { SeenVersion, AuthorReadTuning, ReadTuning, WriteTuning } from './tuning.ts'
+import type { JobRunner } from '../../kernel/job-runner.ts'
 
 export type * from './account-operations.ts'
 export type * from './change-operations.ts'
@@ -428,6 +429,7 @@ export interface Blog {
   readonly erasures: Erasures
   readonly importRuns: ImportRuns
   readonly importLog: ImportLog
+  readonly jobRunner: JobRunner
   readonly sweeper: Sweeper
   readonly indexScheduler: IndexScheduler
   /** The lease for emailing moderators. */

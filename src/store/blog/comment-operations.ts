@@ -11,6 +11,7 @@ import type { ModeratorNotificationState } from '../../../buckets/subscribers/re
 import type { RecordImportSteps } from './backup-operations.ts'
 import type { ReadTuning, WriteTuning } from './tuning.ts'
 import type { MentionProgress } from '../../../buckets/webmentions/bucket.ts'
+import type { LeasedJob } from '../../kernel/lease-keeper.ts'
 
 export type CommentStatus = 'approved' | 'pending' | 'spam' | 'deleted'
 
@@ -317,17 +318,7 @@ export interface SpamReports {
 
 // Email notifications.
 
-/** A job that one server at a time runs under a lease. During a partition, each side may run it. */
-export interface LeasedJob {
-  /** Time of the last completion in epoch ms, or 0. */
-  doneMs(): Promise<number>
-  /** Acquires or renews the lease. @returns whether this server holds it. */
-  acquire(): Promise<boolean>
-  /** Records completion. @param atMs - defaults to now. */
-  done(atMs?: number): Promise<void>
-  /** Releases the lease without recording completion. */
-  release(): Promise<void>
-}
+export type { LeasedJob }
 
 /** A comment with the fields that determine who is notified. */
 export interface MailedComment extends CommentView {

@@ -17,8 +17,6 @@ export const webhookEventTypes: readonly string[] = [...defaultEventTypes, siteC
 
 /** The number of attempts in a webhook's log. */
 export const recentAttemptsMax = 50
-/** Another server takes over delivery if the lease is not renewed for this long. */
-export const webhookTakeoverMs = 10_000
 
 export interface WebhookInput {
   readonly url: string

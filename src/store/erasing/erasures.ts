@@ -11,6 +11,7 @@ import { erasureStages, isApplied, type ErasureValue } from '../../../buckets/er
 import { waitAtMost } from '../../kernel/async.ts'
 import { unpaced, type Pace } from '../../kernel/background-pace.ts'
 import { freshId } from '../../kernel/ids.ts'
+import type { Job } from '../../kernel/job-runner.ts'
 import type {
   ErasurePreview,
   ErasureRecord,
@@ -23,12 +24,12 @@ import { createRecord, listRecords, updateRecord } from './erasure-log.ts'
 import { isOutage } from './lookups.ts'
 import { purgeErasedData } from './post-eraser.ts'
 import { noCounts, planErasure, previewErasure } from './preview.ts'
-import { reapplyErasures, scheduleErasures, type ErasureScheduler } from './resume-erasures.ts'
+import { reapplyErasures, scheduleErasures } from './resume-erasures.ts'
 
 export interface StoredErasures extends Erasures {
   /** A throttled version of `Erasures.reapply`. */
   reapply(pace?: Pace): Promise<number>
-  readonly scheduler: ErasureScheduler
+  readonly scheduler: Job
 }
 
 /** How long `begin` waits for the first attempt. */

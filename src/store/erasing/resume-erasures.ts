@@ -2,9 +2,9 @@
 
 import { accountId } from '../../../buckets/authors/bucket.ts'
 import { erasureStages, isVerified, type ErasureValue } from '../../../buckets/erasures/bucket.ts'
-import { recurring } from '../../kernel/async.ts'
-import { PaceStopped, proportionalPace, type Pace } from '../../kernel/background-pace.ts'
+import { type Pace } from '../../kernel/background-pace.ts'
 import { logStoreError } from '../../kernel/errors.ts'
+import type { Job } from '../../kernel/job-runner.ts'
 import { closeAccount, deleteAccounts, eraseTokens } from './account-eraser.ts'
 import { ErasureAttempt, isFullyReachable, type EraserOptions } from './apply-erasure.ts'
 import { listRecords, listUnverified, updateRecord } from './erasure-log.ts'
@@ -12,14 +12,8 @@ import { removeResurrectedFiles } from './orphaned-files.ts'
 import { writeTombstones } from './person-tombstones.ts'
 import { purgeErasedData } from './post-eraser.ts'
 
-const pollMs = 60_000
 /** An attempt can read every comment, so it is repeated less often while an outage lasts. */
 const outageRetryMs = 600_000
-
-export interface ErasureScheduler {
-  start(): void
-  stop(): Promise<void>
-}
 
 /**
  * Attempts every unverified erasure once a minute. The second attempt on a healthy cluster verifies it: by then, writes
@@ -32,9 +26,8 @@ export function scheduleErasures(
   options: EraserOptions,
   isRunning: (id: string) => boolean,
   onPolled: (unverified: readonly ErasureValue[]) => void,
-): ErasureScheduler {
-  const { clock, cluster, log } = options
-  let background = proportionalPace(clock)
+): Job {
+  const { clock, cluster } = options
   /** Monotonic ms of the last attempt, by erasure id. */
   const attemptedAtMs = new Map<string, number>()
 
@@ -57,30 +50,7 @@ export function scheduleErasures(
     )
   }
 
-  const polls = recurring(
-    clock,
-    () => pollMs,
-    () =>
-      poll(background.pace).catch((error: unknown) => {
-        if (error instanceof PaceStopped) return
-        logStoreError(
-          log,
-          'debug',
-          'pending erasures could not be processed; retrying later',
-          error,
-        )
-      }),
-  )
-  return {
-    start() {
-      background = proportionalPace(clock)
-      polls.start()
-    },
-    stop() {
-      background.stop()
-      return polls.stop()
-    },
-  }
+  return options.jobRunner.define('resume-erasures', { run: ({ pace }) => poll(pace) })
 }
 
 /** @param nextStage - for an erasure whose attempt reaches all nodes. @returns how many objects were written. */

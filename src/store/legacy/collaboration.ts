@@ -5,10 +5,10 @@
 
 import { hashId } from '../../../buckets/canonical-json.ts'
 import { presence, collaborationPrefix } from '../../../buckets/collaboration/presence.ts'
-import { recurring, type Recurring } from '../../kernel/async.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
 import { createLruCache } from '../../kernel/promise-cache.ts'
 import { isHash, isId } from '../../kernel/ids.ts'
+import type { Job } from '../../kernel/job-runner.ts'
 import type { Blog, Collaboration, WorkingCopies } from '../blog/blog.ts'
 import { unsettled } from '../objects/cluster-state.ts'
 import { idOfKey } from '../objects/keys.ts'
@@ -31,7 +31,7 @@ export interface CollaborationOptions extends RoomOptions {
 }
 
 interface InternalCollaboration
-  extends Collaboration, Pick<Recurring, 'stop'>, Pick<WorkingCopies, 'recoverLegacyText'> {
+  extends Collaboration, Pick<Job, 'stop'>, Pick<WorkingCopies, 'recoverLegacyText'> {
   /** Removes the names and unsaved input of erased accounts from all posts. */
   eraseWriters(isErased: (account: string) => boolean): Promise<void>
 }
@@ -105,10 +105,8 @@ export function openCollaboration(options: CollaborationOptions): InternalCollab
     return true
   }
 
-  const cleanupTask = recurring(
-    clock,
-    () => sharedDocumentIdleMs / 10,
-    async () => {
+  const cleanupTask = options.jobRunner.define('drop-legacy-documents', {
+    async run() {
       const isIdle = (room: Room): boolean =>
         clock.monotonicMs() - room.usedAtMs >= sharedDocumentIdleMs
       for (const room of rooms.list().filter(isIdle)) {
@@ -118,7 +116,7 @@ export function openCollaboration(options: CollaborationOptions): InternalCollab
         if (isDone !== false && isIdle(room)) forget(room.postId)
       }
     },
-  )
+  })
 
   return {
     async sync(postId, report, authorize) {

@@ -8,7 +8,7 @@
 import { catalogs } from '../../../buckets/indexes/bucket.ts'
 import { encodeJob, parseJob, type IndexJob } from '../../../buckets/indexes/jobs.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
-import { recurring, sleep, waitAtMost } from '../../kernel/async.ts'
+import { sleep, waitAtMost } from '../../kernel/async.ts'
 import { PaceStopped, proportionalPace } from '../../kernel/background-pace.ts'
 import { StoreError, ignoreStoreError } from '../../kernel/errors.ts'
 import { freshId } from '../../kernel/ids.ts'
@@ -16,7 +16,6 @@ import type { BackgroundIndexJobs } from '../blog/index-job-operations.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { createIndexRun, type IndexRun } from './expectations.ts'
 
-const heartbeatMs = 1_000
 /** A running job without an update for this long has lost its server. Also the tolerated clock skew. */
 export const jobTimeoutMs = 30_000
 /** How long a new job waits for a concurrent start on another server to become visible. */
@@ -96,7 +95,7 @@ function runJob(options: BackgroundJobsOptions, job: IndexJob, startClock: numbe
   let updates = 0
 
   // Heartbeats continue until the outcome is stored, so that an outage at the end does not lose it.
-  const heartbeat = recurring(clock, () => heartbeatMs, storeStatus)
+  const heartbeat = options.jobRunner.define('report-index-job', { run: storeStatus })
   async function storeStatus(): Promise<void> {
     const status = { ...job, ...run.progress, updatedAtMs: clock.nowMs(), ...outcome }
     const update = encodeJob(status, startClock, ++updates)

@@ -10,9 +10,11 @@
  * miss changes, the feed is not current and pages are cached for only seconds.
  */
 
-import { mapConcurrent, recurring, type Recurring, Listeners } from '../../kernel/async.ts'
+import { mapConcurrent, Listeners } from '../../kernel/async.ts'
 import { logStoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
+import type { Job } from '../../kernel/job-runner.ts'
+import { jobTable } from '../../kernel/job-table.ts'
 import type { Blog, ChangeFeed, PostUpdate, StoreChange } from '../blog/blog.ts'
 import type { LocalWriteListener, StoreCore } from '../objects/core.ts'
 import { Watermark, restoredAtKey } from '../objects/watermark.ts'
@@ -23,7 +25,7 @@ import type { PostSource } from '../posts/post-source.ts'
 import { ChangeWindow } from './change-window.ts'
 
 /** At this interval, nine in ten changes are reported within a second. */
-const pollIntervalMs = 800
+const pollIntervalMs = jobTable['poll-changes'].everyMs
 /** The feed is current for this long after a poll starts. */
 const currentMs = 3_000
 const keepAliveMs = 60_000
@@ -43,7 +45,7 @@ export interface ChangeFeedOptions extends StoreCore {
   readonly readSettings: () => Promise<unknown>
 }
 
-interface OpenedChangeFeed extends ChangeFeed, Pick<Recurring, 'stop'> {
+interface OpenedChangeFeed extends ChangeFeed, Pick<Job, 'stop'> {
   readonly invalidateAll: () => void
   /** Polls until the listener is removed, and reports every post individually, even in bulk changes and erasures. */
   readonly watch: (listener: (change: StoreChange) => void) => () => void
@@ -127,19 +129,16 @@ export function openChangeFeed(options: ChangeFeedOptions): OpenedChangeFeed {
         pollListeners.emit()
       }))
 
-  const pollTask = recurring(
-    clock,
-    () => pollIntervalMs,
-    async () => {
-      if (watchers.size > 0 || clock.monotonicMs() <= activeUntilMs) await pollOnce()
-    },
-  )
+  const pollTask = options.jobRunner.define('poll-changes', {
+    isDue: () => watchers.size > 0 || clock.monotonicMs() <= activeUntilMs,
+    run: pollOnce,
+  })
 
   /** Keeps polling for another minute. */
   function keepAlive(nowMs: number): void {
     if (nowMs > activeUntilMs && !isStopped) {
-      pollTask.start(0)
-      pollTask.runNow()
+      pollTask.start()
+      pollTask.wake()
     }
     activeUntilMs = nowMs + keepAliveMs
   }
@@ -182,7 +181,7 @@ export function openChangeFeed(options: ChangeFeedOptions): OpenedChangeFeed {
 
     watch(listener) {
       watchers.add(listener)
-      if (!isStopped) pollTask.start(0)
+      if (!isStopped) pollTask.start()
       return () => watchers.delete(listener)
     },
 

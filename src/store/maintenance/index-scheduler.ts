@@ -21,28 +21,19 @@ import type {
   IndexSchedulerState,
   LeasedJob,
 } from '../blog/blog.ts'
-import {
-  PaceStopped,
-  proportionalPace,
-  type Pace,
-  type StoppablePace,
-} from '../../kernel/background-pace.ts'
-import { jittered, recurring, type Recurring } from '../../kernel/async.ts'
+import { type Pace } from '../../kernel/background-pace.ts'
 import { dayMs } from '../../kernel/time-zone.ts'
+import type { Job } from '../../kernel/job-runner.ts'
 import type { StoreCore } from '../objects/core.ts'
 
-const checkIntervalMs = 60_000
 /** Start of the nightly window, as an offset from midnight UTC. */
 const nightStartMs = 7_200_000
 /** Random delay, so that not all servers and blogs begin at the same time. */
 const nightJitterMs = 7_200_000
 /** Minimum uptime before a daytime verification. */
 export const firstVerifyDelayMs = 600_000
-/** Delay before retrying a failed verification. */
-export const verifyRetryMs = 600_000
 
 export interface IndexSchedulerOptions extends StoreCore {
-  readonly lease: LeasedJob
   /** @returns the number of differences, and the first `returnedMax` of them. */
   readonly verify: (
     pace: Pace,
@@ -57,45 +48,51 @@ const loggedDifferencesMax = 5
 
 export class NightlyIndexScheduler implements IndexScheduler {
   readonly #options: IndexSchedulerOptions
-  readonly #task: Recurring
-  #pace: StoppablePace | undefined
+  readonly #job: Job
+  readonly #lease: LeasedJob
   #startedMs = 0
   /** Whether the cluster was unsettled at the last check. */
   #wasUnsettled = false
   /** When nodes recovered (epoch ms), if the listings have not been verified since. */
   #recoveredMs: number | undefined
   #nightMs = Infinity
-  #retryMs = -Infinity
   #verifiedMs: number | undefined
   #last: Omit<IndexSchedulerState, 'isRunning' | 'verifiedAtMs'> = {}
 
   constructor(options: IndexSchedulerOptions) {
-    const { clock, random } = options
+    const { jobRunner, log } = options
     this.#options = options
-    const nextInterval = (): number => jittered(random, checkIntervalMs)
-    this.#task = recurring(clock, nextInterval, () => this.#tick())
+    this.#lease = jobRunner.lease('verify-indexes')
+    this.#job = jobRunner.define('verify-indexes', {
+      isDue: () => this.#check(),
+      // Also paced as a whole, so that an interruption need not wait for a running request.
+      run: ({ pace }) => pace(() => this.#run(pace)),
+      onError: (error) =>
+        logStoreError(log, 'warn', 'index verification failed and will be retried', error),
+    })
   }
 
   start(): void {
     const { clock } = this.#options
     this.#startedMs = clock.monotonicMs()
     this.#nightMs = this.#nextNight(clock.nowMs())
-    this.#task.start()
+    this.#job.start()
   }
 
-  async stop(): Promise<void> {
-    this.#pace?.stop()
-    await this.#task.stop()
+  stop(): Promise<void> {
+    // Shutdown does not wait for a request to an unresponsive store.
+    void this.#job.stop()
+    return Promise.resolve()
   }
 
   async verifiedAtMs(): Promise<number | undefined> {
-    const verifiedMs = await this.#options.lease.doneMs()
+    const verifiedMs = await this.#lease.doneMs()
     return verifiedMs === 0 ? undefined : verifiedMs
   }
 
   state(): IndexSchedulerState {
     return {
-      isRunning: this.#task.isRunning(),
+      isRunning: this.#job.isRunning(),
       ...(this.#verifiedMs === undefined || this.#verifiedMs === 0
         ? {}
         : { verifiedAtMs: this.#verifiedMs }),
@@ -103,56 +100,43 @@ export class NightlyIndexScheduler implements IndexScheduler {
     }
   }
 
-  async #tick(): Promise<void> {
-    const { clock, log, cluster } = this.#options
+  async #check(): Promise<boolean> {
+    const { clock, cluster } = this.#options
     if (!cluster.isSettled()) {
       this.#wasUnsettled = true
-      return
+      return false
     }
     if (this.#wasUnsettled) this.#recoveredMs = clock.nowMs()
     this.#wasUnsettled = false
-    if (clock.monotonicMs() < this.#retryMs) return
-    this.#pace = proportionalPace(clock)
-    const { pace } = this.#pace
-    try {
-      // Also paced as a whole, so that `stop` need not wait for a running request.
-      await pace(() => this.#runIfDue(pace))
-    } catch (error) {
-      if (error instanceof PaceStopped) return
-      const event = 'index verification failed and will be retried'
-      logStoreError(log, 'warn', event, error)
-      this.#retryMs = clock.monotonicMs() + verifyRetryMs
-    }
+    if (await this.#isDue()) return true
+    this.#finishNight()
+    return false
   }
 
-  async #runIfDue(pace: Pace): Promise<void> {
-    const { clock, lease } = this.#options
-    if (await this.#isDue()) {
-      if (!(await lease.acquire())) return
-      // Another server may have done it while we waited for the lease.
-      this.#verifiedMs = await lease.doneMs()
-      if (await this.#isDue()) await this.#verifyAndRepair(this.#renewing(pace))
-      else {
-        // The other server's result supersedes ours.
-        this.#last = {}
-        await lease.release()
-      }
-    }
-    // Done for this night, by this or another server.
-    const now = clock.nowMs()
+  async #run(pace: Pace): Promise<void> {
+    // Another server may have done it while this one waited for the lease. Its result then supersedes ours.
+    this.#verifiedMs = await this.#lease.doneMs()
+    if (await this.#isDue()) await this.#verifyAndRepair(pace)
+    else this.#last = {}
+    this.#finishNight()
+  }
+
+  /** This or another server has done tonight's verification. */
+  #finishNight(): void {
+    const now = this.#options.clock.nowMs()
     if (now >= this.#nightMs) this.#nightMs = this.#nextNight(now)
   }
 
   /** Reads the time of the last verification from the store once, then remembers it. */
   async #isDue(): Promise<boolean> {
-    const { clock, lease } = this.#options
+    const { clock } = this.#options
     const now = clock.nowMs()
     // The wall clock was set back.
     if (this.#nightMs - now > 2 * dayMs) this.#nightMs = this.#nextNight(now)
     const isWarm = clock.monotonicMs() - this.#startedMs >= firstVerifyDelayMs
     const isNight = now >= this.#nightMs
     if (!isWarm && !isNight && this.#recoveredMs === undefined) return false
-    this.#verifiedMs ??= await lease.doneMs()
+    this.#verifiedMs ??= await this.#lease.doneMs()
     const verified = this.#verifiedMs
     if (this.#recoveredMs !== undefined && verified < this.#recoveredMs) return true
     this.#recoveredMs = undefined
@@ -161,11 +145,11 @@ export class NightlyIndexScheduler implements IndexScheduler {
   }
 
   async #verifyAndRepair(pace: Pace): Promise<void> {
-    const { clock, log, lease, cluster, verify, heal } = this.#options
+    const { clock, log, cluster, verify, heal } = this.#options
     const startedMs = clock.monotonicMs()
     const { count, first } = await verify(pace, loggedDifferencesMax)
     // Nodes went down during the run, and may hold whatever seems to be missing.
-    if (!cluster.isSettled()) return lease.release()
+    if (!cluster.isSettled()) return
     if (count > 0) {
       log.write('warn', 'listings differ from their sources; repairing', {
         count,
@@ -178,20 +162,7 @@ export class NightlyIndexScheduler implements IndexScheduler {
     this.#verifiedMs = clock.nowMs()
     this.#recoveredMs = undefined
     log.write('info', 'the listings were verified', { ...this.#last })
-    await lease.done()
-  }
-
-  /** Renews the lease between pieces of work. */
-  #renewing(pace: Pace): Pace {
-    const { clock, lease } = this.#options
-    let renewMs = clock.monotonicMs() + limits.leaseMs / 3
-    return async (work) => {
-      if (clock.monotonicMs() >= renewMs) {
-        await lease.acquire()
-        renewMs = clock.monotonicMs() + limits.leaseMs / 3
-      }
-      return pace(work)
-    }
+    await this.#lease.done()
   }
 
   /** A random moment of the next night, which may still be today. */

@@ -15,15 +15,13 @@ import type { LRUCache } from 'lru-cache'
 
 import { latestJobKey } from '../../../buckets/indexes/jobs.ts'
 import { unpaced, type Pace } from '../../kernel/background-pace.ts'
-import { freshId } from '../../kernel/ids.ts'
 import { limits } from '../../kernel/limits.ts'
-import type { IndexJobs, IndexScheduler, LeasedJob, Sweeper } from '../blog/blog.ts'
+import type { IndexJobs, IndexScheduler, Sweeper } from '../blog/blog.ts'
 import type { CommentDeriver } from '../comments/comment-deriver.ts'
 import type { CommentSource } from '../comments/comment-source.ts'
 import type { Lists } from '../listings/lists.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { Watermark } from '../objects/watermark.ts'
-import { Lease } from '../objects/lease.ts'
 import type { PostDeriver } from '../posts/deriver.ts'
 import type { PostSource } from '../posts/post-source.ts'
 import type { Slugs } from '../posts/slugs.ts'
@@ -59,12 +57,10 @@ export interface Maintenance {
   readonly backgroundJobs: ReturnType<typeof openBackgroundJobs>
   readonly sweeper: Sweeper
   readonly indexScheduler: IndexScheduler
-  readonly moderationEmailJob: LeasedJob
-  readonly replyLease: LeasedJob
 }
 
 export function openMaintenance(options: MaintenanceOptions): Maintenance {
-  const { objects, clock, random, log, centres, derivers } = options
+  const { objects, clock, log, centres, derivers } = options
   const rederiver = openRederiver({ ...derivers, clock, log })
   const indexes: IndexJobsOptions = {
     ...options,
@@ -91,11 +87,8 @@ export function openMaintenance(options: MaintenanceOptions): Maintenance {
     watermark: new Watermark(objects, centres.localKey('sweep/mark')),
     lateSinceMs: () => centres.lateSinceMs(),
   })
-  const holder = freshId(clock, random)
   const scheduler = new NightlyIndexScheduler({
     ...options,
-    // The key is versioned: a run by an older server, which checks less, must not postpone this version's first run.
-    lease: new Lease({ objects, clock, holder, key: centres.localKey('keeper/lease-2') }),
     async verify(pace, returnedMax) {
       const written = await options.eraseAgain(pace)
       if (written > 0) log.write('warn', 'erased data reappeared and was erased again', { written })
@@ -106,15 +99,10 @@ export function openMaintenance(options: MaintenanceOptions): Maintenance {
     },
     heal: async (pace) => (await rebuildIndexes(indexes, createIndexRun(pace))).written,
   })
-  // The leases span all data centres, which share the same moderators and readers.
-  const moderationEmailJob = new Lease({ objects, clock, holder, key: 'mail/lease' })
-  const answering = new Lease({ objects, clock, holder, key: 'mail/answers' })
   return {
     jobs,
     backgroundJobs,
     sweeper,
     indexScheduler: scheduler,
-    moderationEmailJob,
-    replyLease: answering,
   }
 }

@@ -16,24 +16,18 @@
 
 import type { LRUCache } from 'lru-cache'
 
-import {
-  PaceStopped,
-  proportionalPace,
-  type Pace,
-  type StoppablePace,
-} from '../../kernel/background-pace.ts'
+import type { Pace } from '../../kernel/background-pace.ts'
 import { limits } from '../../kernel/limits.ts'
 import { logStoreError } from '../../kernel/errors.ts'
 import type { IndexJobs, Sweeper } from '../blog/blog.ts'
-import { jittered, recurring } from '../../kernel/async.ts'
+import type { JobRun } from '../../kernel/job-runner.ts'
 import { Watermark } from '../objects/watermark.ts'
 import { fullyDerivedKey } from '../backups/import-runs.ts'
 import type { SourceType, Rederiver } from './rederiver.ts'
 import { pageChanges } from '../../riak/index-pages.ts'
 import type { StoreCore } from '../objects/core.ts'
 
-/** Every `…EveryMs` a sweep checks again the objects that changed in the last `…WindowMs`. */
-const sweepEveryMs = 60_000
+/** A sweep checks again the objects that changed in the last `…WindowMs`. */
 export const sweepWindowMs = 3_600_000
 const deepSweepEveryMs = 3_600_000
 const deepSweepWindowMs = 86_400_000
@@ -69,14 +63,13 @@ interface SweepRun {
 const sources: readonly SourceType[] = ['posts', 'comments']
 
 export function openSweeper(options: SweeperOptions): Sweeper {
-  const { clock, random, log, objects, cluster, lost, jobs, watermark, lateSinceMs } = options
+  const { clock, log, objects, cluster, lost, jobs, watermark, lateSinceMs } = options
   const fullyDerived = new Watermark(objects, fullyDerivedKey)
   let watermarkMs: number | undefined
   /** Read once: it can only change while no server runs. */
   let fullyDerivedMs: number | undefined
   let deepAtMs = clock.monotonicMs() + deepSweepEveryMs
   let isStopping = false
-  let background: StoppablePace | undefined
   let isIndexed = false
   let repairedCount = 0
 
@@ -87,11 +80,10 @@ export function openSweeper(options: SweeperOptions): Sweeper {
     },
   }
 
-  const pass = async (): Promise<void> => {
+  const pass = async ({ pace }: JobRun): Promise<void> => {
     const startMs = clock.nowMs()
     if (!isIndexed) {
-      background = proportionalPace(clock)
-      await options.backfill(background.pace, run.shouldStop)
+      await options.backfill(pace, run.shouldStop)
       isIndexed = !isStopping
     }
     watermarkMs ??= sanitiseWatermark(await watermark.read(), startMs)
@@ -121,24 +113,20 @@ export function openSweeper(options: SweeperOptions): Sweeper {
     }
   }
 
-  const nextInterval = (): number => jittered(random, sweepEveryMs)
-  const passes = recurring(clock, nextInterval, () =>
-    pass().catch((error: unknown) => {
-      if (error instanceof PaceStopped) return
-      logStoreError(log, 'warn', 'a sweep failed and will be retried', error)
-    }),
-  )
+  const job = options.jobRunner.define('repair-changes', {
+    run: pass,
+    onError: (error) => logStoreError(log, 'warn', 'a sweep failed and will be retried', error),
+  })
 
   return {
     start() {
       isStopping = false
-      passes.start(jittered(random, limits.sweepFirstMs))
+      job.start()
     },
 
     async stop() {
       isStopping = true
-      background?.stop()
-      await passes.stop()
+      await job.stop()
     },
 
     async sweepOnce(sinceMs) {

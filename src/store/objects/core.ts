@@ -2,6 +2,7 @@ import type { Clock, Random, Log } from '../../kernel/ports.ts'
 import type { RiakKv } from '../../riak/riak-kv.ts'
 import type { ClusterState } from './cluster-state.ts'
 import type { KeyedQueue } from '../../kernel/async.ts'
+import type { JobRunner } from '../../kernel/job-runner.ts'
 import type { Objects } from './read-merge-write.ts'
 
 /** The dependencies shared by the store's modules. Created once by `openBlog`. */
@@ -16,6 +17,7 @@ export interface StoreCore {
   readonly objects: Objects
   /** Serialises this server's writes to each object. */
   readonly queue: KeyedQueue
+  readonly jobRunner: JobRunner
 }
 
 /**

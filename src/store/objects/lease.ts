@@ -30,7 +30,7 @@ export class Lease implements LeasedJob {
     readonly holder: string
     readonly key: string
     /** Takes over early after observing no renewal for this long. Unlike a short expiry, this tolerates clock skew. */
-    readonly takeoverMs?: number
+    readonly takeoverMs?: number | undefined
   }) {
     this.#takeoverMs = options.takeoverMs ?? Infinity
     this.#objects = options.objects

@@ -13,10 +13,10 @@
 
 import { QuorumUnmetError, StoreError, logStoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
-import type { Timer } from '../../kernel/ports.ts'
 import type { PreflistEntry } from '../../riak/riak-kv.ts'
 import type { Ring, RingState } from '../blog/blog.ts'
-import { mapConcurrent, jittered, waitAtMost, throwLater } from '../../kernel/async.ts'
+import { mapConcurrent, waitAtMost, throwLater } from '../../kernel/async.ts'
+import type { Job } from '../../kernel/job-runner.ts'
 import { Watermark, Watermarks } from '../objects/watermark.ts'
 import { isRetryableError } from '../objects/quorums.ts'
 import { DataCentres } from './data-centres.ts'
@@ -57,7 +57,7 @@ export class RingMonitor implements Ring {
   readonly #options: RingMonitorOptions
   readonly #view = new RingView()
   readonly #gossip: FailureGossip
-  #timer: Timer | undefined
+  readonly #job: Job
   #isStarted = false
   /** False if Riak rejects preflist requests (2.0). They are retried later. */
   #hasPreflists = true
@@ -72,6 +72,7 @@ export class RingMonitor implements Ring {
   constructor(options: RingMonitorOptions) {
     this.#options = options
     this.#gossip = new FailureGossip(options)
+    this.#job = options.jobRunner.define('probe-ring', { run: () => this.#tick() })
   }
 
   /** Resolves after the first probe or after `ringFirstWaitMs`. Idempotent. */
@@ -80,13 +81,16 @@ export class RingMonitor implements Ring {
     this.#isStarted = true
     const { clock, cluster } = this.#options
     cluster.attachMonitor(() => this.#refresh())
-    await waitAtMost(clock, ringFirstWaitMs, this.#tick(), throwLater)
+    const first = this.#job.once().then(() => {
+      if (this.#isStarted) this.#job.start()
+    })
+    await waitAtMost(clock, ringFirstWaitMs, first, throwLater)
   }
 
   /** Does not wait for a probe in progress. */
   stop(): void {
     this.#isStarted = false
-    this.#timer?.cancel()
+    void this.#job.stop()
   }
 
   state(): RingState {
@@ -114,7 +118,7 @@ export class RingMonitor implements Ring {
   }
 
   async #tick(): Promise<void> {
-    const { clock, random, log, centres, disks } = this.#options
+    const { log, centres, disks } = this.#options
     await this.#probe()
     const tasks = {
       trouble: () => this.#gossip.exchange(),
@@ -127,11 +131,6 @@ export class RingMonitor implements Ring {
         logStoreError(log, 'debug', 'cluster watermarks are unavailable', error, { of })
       })
     }
-    if (!this.#isStarted) return
-    const inMs = jittered(random, limits.ringPollMs)
-    this.#timer = clock.after(inMs, () => {
-      this.#tick().catch(throwLater)
-    })
   }
 
   /**

@@ -7,16 +7,20 @@ import {
   mentionsPrefix,
   sentMentions,
 } from '../../../buckets/webmentions/bucket.ts'
-import { freshId } from '../../kernel/ids.ts'
 import { pageIndex } from '../../riak/index-pages.ts'
 import type { SentMentions } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
-import { Lease } from '../objects/lease.ts'
 import { settingsKey } from './sites.ts'
 
-export function openSentMentions({ riak, site, objects, clock, random }: StoreCore): SentMentions {
+export function openSentMentions({
+  riak,
+  site,
+  objects,
+  clock,
+  jobRunner,
+}: StoreCore): SentMentions {
   return {
-    work: new Lease({ objects, clock, holder: freshId(clock, random), key: 'mentions/lease' }),
+    work: jobRunner.lease('send-webmentions'),
 
     async sinceMs() {
       const setting = (await objects.read(sites, settingsKey, 'expectAbsent'))?.value?.webmentions

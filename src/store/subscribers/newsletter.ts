@@ -25,13 +25,11 @@ import { reversesUnseen, toRegistersVersion } from '../../../buckets/seen.ts'
 import { mapConcurrent } from '../../kernel/async.ts'
 import { limits } from '../../kernel/limits.ts'
 import { systemActors } from '../../kernel/reserved-names.ts'
-import { freshId } from '../../kernel/ids.ts'
 import { UnseenRetractionError } from '../../kernel/errors.ts'
 import type { Listings, PostView, StoreChange } from '../blog/blog.ts'
 import type { EmailForecast, Newsletter } from '../blog/subscriber-operations.ts'
 import { unsettled } from '../objects/cluster-state.ts'
 import type { StoreCore } from '../objects/core.ts'
-import { Lease } from '../objects/lease.ts'
 import type { History } from '../posts/history.ts'
 import type { PostSource } from '../posts/post-source.ts'
 import type { StoredSubscribers } from './subscribers.ts'
@@ -72,7 +70,6 @@ const isListedPost = (fields: PostFields, atMs: number): boolean =>
 
 export function openNewsletter(options: NewsletterOptions): InternalNewsletter {
   const { clock, cluster, objects, listings, source, history, subscribers } = options
-  const holder = freshId(clock, options.random)
 
   const read = async (): Promise<NewsletterValue> => {
     const stored = (await objects.readSource(newsletters, newsletterKey, 'edit'))?.value
@@ -142,8 +139,8 @@ export function openNewsletter(options: NewsletterOptions): InternalNewsletter {
 
   return {
     // The leases span all data centres, which share the same subscribers.
-    postWork: new Lease({ objects, clock, holder, key: 'mail/posts' }),
-    questionWork: new Lease({ objects, clock, holder, key: 'mail/questions' }),
+    postWork: options.jobRunner.lease('email-newsletter'),
+    questionWork: options.jobRunner.lease('email-confirmations'),
     isUnsettled: () => !cluster.isSettled(),
 
     async hasNews() {

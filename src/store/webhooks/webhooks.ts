@@ -4,7 +4,7 @@ import type { StoredWebhook } from '../../../buckets/webhooks/bucket.ts'
 import { Listeners } from '../../kernel/async.ts'
 import { ignoreStoreError, InvalidInputError, OperationError } from '../../kernel/errors.ts'
 import { reason } from '../../kernel/faults.ts'
-import { derivedId, freshId, isId, sha256 } from '../../kernel/ids.ts'
+import { derivedId, isId, sha256 } from '../../kernel/ids.ts'
 import { Issues } from '../../kernel/input-issues.ts'
 import { limits } from '../../kernel/limits.ts'
 import { parseUrl } from '../../kernel/text.ts'
@@ -12,14 +12,12 @@ import type { ChangeLog } from '../blog/blog.ts'
 import {
   defaultEventTypes,
   webhookEventTypes,
-  webhookTakeoverMs,
   type CreatedWebhook,
   type WebhookInput,
   type Webhooks,
   type WebhookView,
 } from '../blog/webhook-operations.ts'
 import type { StoreCore } from '../objects/core.ts'
-import { Lease } from '../objects/lease.ts'
 import type { DataCentres } from '../ring/data-centres.ts'
 import { Outboxes } from './outboxes.ts'
 import { Registry } from './registry.ts'
@@ -32,7 +30,7 @@ export function openWebhooks(
   centres: DataCentres,
   changeLog: ChangeLog,
 ): Webhooks {
-  const { objects, cluster, queue, clock, random } = core
+  const { cluster, queue, clock, random } = core
   const registry = new Registry(core)
   const outboxes = new Outboxes(core, centres)
   const created = new Listeners()
@@ -108,13 +106,7 @@ export function openWebhooks(
     },
 
     dispatch: {
-      lease: new Lease({
-        objects,
-        clock,
-        holder: freshId(clock, random),
-        key: centres.localKey('webhooks/lease'),
-        takeoverMs: webhookTakeoverMs,
-      }),
+      lease: core.jobRunner.lease('send-webhook'),
       targets,
       onCreated: created.add,
       openOutbox: (id) => outboxes.open(id),

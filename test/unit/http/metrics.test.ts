@@ -3,11 +3,11 @@ import { expect, onTestFinished, test } from 'vitest'
 import { createApp } from '../../../src/http/app.tsx'
 import { OperationError } from '../../../src/kernel/errors.ts'
 import { limits } from '../../../src/kernel/limits.ts'
+import { localJobRunner } from '../../support/job-runner.ts'
 import { observeMailer } from '../../../src/mail/email-results.ts'
 import { EmailDeferred, MailboxMissing } from '../../../src/mail/mailer.ts'
 import type { RiakKv } from '../../../src/riak/riak-kv.ts'
 import { createBacklogSampler } from '../../../src/server/backlog-sampler.ts'
-import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
 import { fakeRing, onRing } from '../../support/fake-ring.ts'
 import { openMemoryNode } from '../../support/memory-riak/memory-node.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
@@ -129,9 +129,8 @@ test('backlogs are counted only while scraped, summed over additional sites, and
       site,
       counters: { webhook },
       metrics,
-      clock,
       log,
-      random: seededRandom(1),
+      jobRunner: localJobRunner(clock),
     }).once()
   const samples = async () => (await scrape()).match(/(?<=^ringpost_delivery_backlog).*/gm)
   const others = '{site="~others",queue="webhook"} 4'

@@ -3,13 +3,11 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 
 import { pageRetryMs, pageStaleMs } from '../../../src/http/cache/page-cache.ts'
-import {
-  pageSnapshotIntervalMs,
-  pageSnapshotAgeMsMax,
-} from '../../../src/http/cache/page-snapshots.ts'
+import { pageSnapshotAgeMsMax } from '../../../src/http/cache/page-snapshots.ts'
 import { pagePromotionMs } from '../../../src/http/cache/segmented-lru.ts'
 import { OperationError } from '../../../src/kernel/errors.ts'
 import { limits } from '../../../src/kernel/limits.ts'
+import { jobTable } from '../../../src/kernel/job-table.ts'
 import { memoryFile, type MemoryFile } from '../../support/open-search.ts'
 import { until } from '../../support/program.ts'
 import { fillSampleBlog } from '../../support/sample-blog.ts'
@@ -60,7 +58,7 @@ const readKeys = (snapshotFile: MemoryFile): readonly string[] => {
 
 const waitForSave = (app: TestApp): Promise<unknown> => {
   const before = file.replacements
-  app.clock.advance(pageSnapshotIntervalMs)
+  app.clock.advance(jobTable['save-page-snapshots'].everyMs)
   return until('the snapshots are saved', 30_000, () => file.replacements > before)
 }
 
@@ -124,7 +122,7 @@ describe('a server restarted during a store outage', () => {
     await requestRepeatedly(before, '/posts/short')
     await before.close()
     const between = await startDuringOutage()
-    between.clock.advance(pageSnapshotIntervalMs)
+    between.clock.advance(jobTable['save-page-snapshots'].everyMs)
     await between.close()
     const after = await startDuringOutage()
     expect((await after.get('/')).headers.get('ringpost-stale')).toBe('1')
@@ -215,12 +213,12 @@ describe('page snapshots', () => {
   test('are rewritten after a disk error, but not when unchanged', async () => {
     const app = await startServer()
     file.failure = new Error('ENOSPC')
-    app.clock.advance(pageSnapshotIntervalMs)
+    app.clock.advance(jobTable['save-page-snapshots'].everyMs)
     await until('the failure is logged', 5_000, () => app.logged.join().includes('ENOSPC'))
     file.failure = undefined
     await waitForSave(app)
     const { replacements } = file
-    app.clock.advance(pageSnapshotIntervalMs)
+    app.clock.advance(jobTable['save-page-snapshots'].everyMs)
     await app.close()
     expect(file.replacements).toBe(replacements)
   })

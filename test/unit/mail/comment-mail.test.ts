@@ -4,11 +4,10 @@ import { limits } from '../../../src/kernel/limits.ts'
 import type { EmailMessage } from '../../../src/mail/email-message.ts'
 import { createCommentMail, moderatorEmailIntervalMs } from '../../../src/mail/comment-mail.ts'
 import { EmailDeferred, EmailRejected } from '../../../src/mail/mailer.ts'
-import type { BackgroundWorker } from '../../../src/kernel/worker.ts'
+import type { JobGroup } from '../../../src/kernel/job-runner.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
-import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
 import { uncheckedRecord } from '../../support/spam-checks.ts'
 import { createVirtualClock, type VirtualClock } from '../../support/virtual-clock.ts'
 
@@ -21,14 +20,14 @@ const password = 'a good long password'
 let clock: VirtualClock
 let riak: MemoryRiakKv
 let blog: Blog
-let mail: BackgroundWorker
+let mail: JobGroup
 let sent: Sent[]
 let isDown: boolean
 /** The SMTP error to return for each recipient. */
 const failures = new Map<string, Error>()
 let postId: string
 
-const createWorker = (target: Blog): BackgroundWorker =>
+const createWorker = (target: Blog): JobGroup =>
   createCommentMail({
     blog: target,
     mailer: {
@@ -43,7 +42,6 @@ const createWorker = (target: Blog): BackgroundWorker =>
     },
     url: 'https://blog.example',
     clock,
-    random: seededRandom(7),
     log: recordingLog(),
   })
 
@@ -54,7 +52,7 @@ async function comment(body: string, verdict: 'pending' | 'approved' = 'pending'
   return added!.comment.id
 }
 
-async function pollAfter(ms: number, by: BackgroundWorker = mail): Promise<void> {
+async function pollAfter(ms: number, by: JobGroup = mail): Promise<void> {
   clock.advance(ms)
   await by.once()
 }

@@ -10,11 +10,10 @@ import {
 } from '../../../src/mail/reply-mail.ts'
 import type { EmailMessage } from '../../../src/mail/email-message.ts'
 import { EmailDeferred, EmailRejected, smtpReplyTimeoutMs } from '../../../src/mail/mailer.ts'
-import { stopGraceMs, type BackgroundWorker } from '../../../src/kernel/worker.ts'
+import { stopGraceMs, type JobGroup } from '../../../src/kernel/job-runner.ts'
 import type { Blog, ReaderChoice } from '../../../src/store/blog/blog.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
-import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
 import { uncheckedRecord } from '../../support/spam-checks.ts'
 import { createVirtualClock, type VirtualClock } from '../../support/virtual-clock.ts'
 
@@ -29,7 +28,7 @@ interface Sent extends EmailMessage {
 let clock: VirtualClock
 let riak: MemoryRiakKv
 let blog: Blog
-let mail: BackgroundWorker
+let mail: JobGroup
 let sent: Sent[]
 let isDown: boolean
 let isHanging: boolean
@@ -40,7 +39,7 @@ const failures = new Map<string, Error>()
 let tries: number
 let postId: string
 
-const createWorker = (target: Blog): BackgroundWorker =>
+const createWorker = (target: Blog): JobGroup =>
   createReplyMail({
     notifications: target.replyNotifications,
     templates: createReplyEmails({ blog: target, url: 'https://blog.example', secret }),
@@ -64,7 +63,7 @@ const createWorker = (target: Blog): BackgroundWorker =>
       verify: () => Promise.resolve(),
     },
     clock,
-    random: seededRandom(7),
+    jobRunner: target.jobRunner,
     log: recordingLog(),
   })
 
@@ -91,7 +90,7 @@ async function comment(options: CommentOptions = {}): Promise<string> {
 }
 
 /** Advances one poll interval and returns the emails sent. */
-async function nextMails(by: BackgroundWorker = mail): Promise<readonly Sent[]> {
+async function nextMails(by: JobGroup = mail): Promise<readonly Sent[]> {
   sent = []
   clock.advance(limits.mailPollMs)
   await by.once()

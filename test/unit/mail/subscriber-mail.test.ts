@@ -6,7 +6,7 @@ import { createSubscriberEmails } from '../../../src/http/subscribers/emails.ts'
 import { limits } from '../../../src/kernel/limits.ts'
 import type { EmailMessage } from '../../../src/mail/email-message.ts'
 import { MailboxMissing, EmailDeferred, EmailRejected } from '../../../src/mail/mailer.ts'
-import type { BackgroundWorker } from '../../../src/kernel/worker.ts'
+import type { JobGroup } from '../../../src/kernel/job-runner.ts'
 import type { SubscriberMailOptions } from '../../../src/mail/subscribers/deliver.ts'
 import { createPostMail } from '../../../src/mail/subscribers/post-mail.ts'
 import { createConfirmationMail } from '../../../src/mail/subscribers/confirmation-mail.ts'
@@ -14,7 +14,6 @@ import type { Blog, ExportRecord, Frequency, PostInput } from '../../../src/stor
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
 import { patientClock } from '../../support/patient-clock.ts'
-import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
 import { createVirtualClock, type VirtualClock } from '../../support/virtual-clock.ts'
 
 const [ana, ben] = ['ana@example.org', 'ben@example.org']
@@ -34,7 +33,6 @@ function optionsFor(target: Blog): SubscriberMailOptions {
   const shared = { blog: target, clock, log: recordingLog() }
   return {
     ...shared,
-    random: seededRandom(7),
     templates: createSubscriberEmails({
       blog: target,
       rendered: createRenderedPosts(shared),
@@ -52,7 +50,7 @@ function optionsFor(target: Blog): SubscriberMailOptions {
 }
 
 /** Advances the clock, runs a round and returns `to: subject` for each email. */
-async function pollAfter(ms: number, mail: BackgroundWorker = createPostMail(optionsFor(blog))) {
+async function pollAfter(ms: number, mail: JobGroup = createPostMail(optionsFor(blog))) {
   accepted = []
   clock.advance(ms)
   await mail.once()

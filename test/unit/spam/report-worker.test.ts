@@ -1,32 +1,29 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 
 import { visitorRetentionMs } from '../../../src/store/comments/spam-reports.ts'
-import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
-import {
-  createReportWorker,
-  spamReportsEveryMs,
-  type ReportWorker,
-} from '../../../src/spam/report-worker.ts'
+import { createReportWorker } from '../../../src/spam/report-worker.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
 import { until } from '../../support/program.ts'
 import { scriptedCheck, uncheckedRecord, type ScriptedCheck } from '../../support/spam-checks.ts'
 import { createVirtualClock, type VirtualClock } from '../../support/virtual-clock.ts'
+import type { JobGroup } from '../../../src/kernel/job-runner.ts'
+import { jobTable } from '../../../src/kernel/job-table.ts'
 
 let clock: VirtualClock
 let riak: MemoryRiakKv
 let blog: Blog
 let check: ScriptedCheck
 let postId: string
-let workers: ReportWorker[]
+let workers: JobGroup[]
 
-function startWorker(on: Blog = blog, by: ScriptedCheck = check): ReportWorker {
+function startWorker(on: Blog = blog, by: ScriptedCheck = check): JobGroup {
   const worker = createReportWorker({
     reports: on.reports,
     check: by,
     clock,
-    random: seededRandom(workers.length + 1),
+    jobRunner: on.jobRunner,
     log: recordingLog(),
   })
   workers.push(worker)
@@ -110,7 +107,7 @@ describe('the Akismet report worker', () => {
       startWorker()
       await decide('one')
       for (let n = 0; n < 30; n++) {
-        clock.advance(spamReportsEveryMs)
+        clock.advance(jobTable['report-spam'].everyMs)
         await new Promise((turn) => setImmediate(turn))
       }
       expect(check.asked).toEqual([])
@@ -136,7 +133,7 @@ describe('the Akismet report worker', () => {
     await decide('one')
     riak.setHealth(0, 1)
     startWorker()
-    clock.advance(spamReportsEveryMs * 3)
+    clock.advance(jobTable['report-spam'].everyMs * 3)
     await new Promise((turn) => setImmediate(turn))
     expect(check.asked).toEqual([])
     riak.setHealth(1, 1)
@@ -185,7 +182,7 @@ test.each([
       reports: blog.reports,
       check,
       clock,
-      random: seededRandom(1),
+      jobRunner: blog.jobRunner,
       log,
     }).once()
     expect(log.lines.filter(({ event }) => event.includes('Akismet'))).toHaveLength(count)

@@ -1,12 +1,10 @@
 import { afterEach, describe, expect, test } from 'vitest'
 
 import { limits } from '../../../src/kernel/limits.ts'
-import {
-  firstVerifyDelayMs,
-  verifyRetryMs,
-} from '../../../src/store/maintenance/index-scheduler.ts'
+import { firstVerifyDelayMs } from '../../../src/store/maintenance/index-scheduler.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import { OperationError } from '../../../src/kernel/errors.ts'
+import { jobTable } from '../../../src/kernel/job-table.ts'
 import type { RiakKv } from '../../../src/riak/riak-kv.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { interceptRiak } from '../../support/intercept-riak.ts'
@@ -249,7 +247,7 @@ describe('the index scheduler', () => {
     expect(count()).toBe(0)
     expect(events()).toContain('index verification failed and will be retried')
     clearFault()
-    await advance(clock, verifyRetryMs + 5 * 60_000)
+    await advance(clock, jobTable['verify-indexes'].backoff.firstMs + 5 * 60_000)
     expect(count()).toBe(1)
   })
 

@@ -1,6 +1,5 @@
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 
-import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
 import type { Blog, PostInput } from '../../../src/store/blog/blog.ts'
 import { createWebhookDispatcher } from '../../../src/webhooks/dispatcher.ts'
 import { createFakeReceiver, type FakeReceiver } from '../../support/fake-receiver.ts'
@@ -28,7 +27,6 @@ const openDispatcher = () =>
     client: receiver,
     postUrl: ({ slug }) => `/${slug}`,
     clock: group.clock,
-    random: seededRandom(1),
     log,
   })
 const addWebhook = (input = {}) => group.run(blog.webhooks.create({ url, ...input }))

@@ -1,7 +1,9 @@
 import { describe, expect, test } from 'vitest'
 
-import { openSiteList, Sites, sitesPollMs } from '../../../../src/server/sites/sites.ts'
+import { openSiteList, Sites } from '../../../../src/server/sites/sites.ts'
 import { OperationError } from '../../../../src/kernel/errors.ts'
+import { jobTable } from '../../../../src/kernel/job-table.ts'
+import { localJobRunner } from '../../../support/job-runner.ts'
 import type { OtherSite } from '../../../../src/store/blog/blog.ts'
 import { recordingLog } from '../../../support/open-blog.ts'
 import { createVirtualClock } from '../../../support/virtual-clock.ts'
@@ -33,6 +35,7 @@ function setUp() {
     )
     const sites = new Sites({
       list,
+      jobRunner: localJobRunner(clock),
       first,
       firstUrl: 'https://blog.example',
       trustProxy: 0,
@@ -56,7 +59,7 @@ function setUp() {
     return [response.status, await response.text()]
   }
   /** Advances the clock and waits for the site list poll to finish. */
-  const look = async (ms: number = sitesPollMs): Promise<void> => {
+  const look = async (ms: number = jobTable['poll-sites'].everyMs): Promise<void> => {
     clock.advance(ms)
     for (let turn = 0; turn < 5; turn++) await new Promise((done) => setImmediate(done))
   }

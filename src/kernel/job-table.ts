@@ -1,0 +1,118 @@
+/** Every background job of a server. `job-runner.ts` runs them, and only them. */
+
+import type { Backoff } from './backoff.ts'
+import { limits } from './limits.ts'
+
+export interface LeaseRule {
+  /** The key of the stored lease. Earlier releases use the same keys. Rows with one key run on one server. */
+  readonly key: string
+  /** Whether one server runs the job for the whole site, or one in each data centre. */
+  readonly per: 'site' | 'centre'
+  /** Whether the holder keeps the lease between runs, for as long as work is due. By default it is taken for each run. */
+  readonly isKept?: true
+  /** Another server takes over after this long without a renewal. By default a lease expires after `limits.leaseMs`. */
+  readonly takeoverMs?: number | undefined
+}
+
+export interface JobRow {
+  /** Without a lease, each server runs the job. */
+  readonly lease?: LeaseRule
+  /** The pause between runs. */
+  readonly everyMs: number
+  /** The delay before the first run. Defaults to `everyMs`. */
+  readonly firstMs?: number
+  /** The pause after a check that found nothing due. Defaults to `everyMs`. */
+  readonly idleMs?: number
+  /** Disables jitter, which shortens pauses by up to a quarter so that servers do not run in lockstep. */
+  readonly isExact?: true
+  /** Skips runs after a failure. Without it, the next run is on schedule. */
+  readonly backoff?: Backoff
+}
+
+const perSite = (key: string): LeaseRule => ({ key, per: 'site' })
+const perCentre = (key: string): LeaseRule => ({ key, per: 'centre' })
+const kept = (lease: LeaseRule, takeoverMs?: number): LeaseRule => ({
+  ...lease,
+  isKept: true,
+  takeoverMs,
+})
+const minute = 60_000
+const soon = limits.sweepFirstMs
+
+// Comments written before the very first poll are not reported, so it is early.
+const mail = {
+  everyMs: limits.mailPollMs,
+  firstMs: soon,
+  backoff: { firstMs: limits.mailRetryMs, maxMs: limits.mailBackoffMsMax },
+}
+const webhook = { firstMs: 0, backoff: { firstMs: 1_000, maxMs: 15_000 } }
+const webhookLease = kept(perCentre('webhooks/lease'), 10_000)
+// The key is versioned: a run by an older server, which checks less, must not postpone this version's first run.
+const verifyLease = perCentre('keeper/lease-2')
+const tenMinutes = { firstMs: 10 * minute, maxMs: 10 * minute }
+
+export const jobTable: JobTable = {
+  // Repair
+  'repair-changes': { everyMs: minute, firstMs: soon },
+  'verify-indexes': { everyMs: minute, lease: verifyLease, backoff: tenMinutes },
+  'report-index-job': { everyMs: 1_000, isExact: true },
+  'resume-erasures': { everyMs: minute, isExact: true },
+  'drop-legacy-documents': { everyMs: minute, isExact: true },
+  // Caches
+  'poll-changes': { everyMs: 800, firstMs: 0, isExact: true },
+  'revalidate-pages': { everyMs: 15_000, firstMs: 0, isExact: true },
+  'save-page-snapshots': { everyMs: minute, firstMs: 5_000, isExact: true },
+  'sync-local-state': { everyMs: 15_000, firstMs: 0, isExact: true },
+  'poll-sites': { everyMs: 5_000, isExact: true },
+  // Deliveries
+  'email-moderators': { ...mail, lease: perSite('mail/lease') },
+  'email-replies': { ...mail, lease: perSite('mail/answers') },
+  'email-confirmations': { ...mail, lease: perSite('mail/questions') },
+  'email-newsletter': { ...mail, lease: perSite('mail/posts') },
+  'purge-unconfirmed': { ...mail, everyMs: 60 * minute },
+  'send-webmentions': { ...mail, lease: perSite('mentions/lease') },
+  'poll-webhooks': { ...webhook, everyMs: 2_500, idleMs: minute },
+  'send-webhook': { ...webhook, everyMs: 1_000, lease: webhookLease },
+  'report-spam': { everyMs: 10_000, firstMs: soon },
+  // Monitoring
+  'probe-ring': { everyMs: limits.ringPollMs },
+  'write-heartbeat': { everyMs: minute, firstMs: 0 },
+  'check-reachability': { everyMs: 5_000, isExact: true },
+  'read-verification-time': { everyMs: minute, isExact: true },
+  'count-backlog': { everyMs: minute },
+}
+
+type JobTable = Readonly<
+  Record<LocalJobName, JobRow & { readonly lease?: never }> &
+    Record<LeasedJobName, JobRow & { readonly lease: LeaseRule }>
+>
+
+export type JobName = LocalJobName | LeasedJobName
+
+export type LeasedJobName =
+  | 'verify-indexes'
+  | 'email-moderators'
+  | 'email-replies'
+  | 'email-confirmations'
+  | 'email-newsletter'
+  | 'send-webmentions'
+  | 'send-webhook'
+
+type LocalJobName =
+  | 'repair-changes'
+  | 'report-index-job'
+  | 'resume-erasures'
+  | 'drop-legacy-documents'
+  | 'poll-changes'
+  | 'revalidate-pages'
+  | 'save-page-snapshots'
+  | 'sync-local-state'
+  | 'poll-sites'
+  | 'purge-unconfirmed'
+  | 'poll-webhooks'
+  | 'report-spam'
+  | 'probe-ring'
+  | 'write-heartbeat'
+  | 'check-reachability'
+  | 'read-verification-time'
+  | 'count-backlog'

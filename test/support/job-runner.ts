@@ -1,0 +1,15 @@
+import { createJobRunner, type JobRunner } from '../../src/kernel/job-runner.ts'
+import type { Clock } from '../../src/kernel/ports.ts'
+import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
+
+/** A runner without a store, for jobs that need no lease. */
+export function localJobRunner(clock: Clock): JobRunner {
+  return createJobRunner({
+    clock,
+    random: seededRandom(1),
+    log: { write: () => undefined },
+    openLease({ key }) {
+      throw new Error(`the lease ${key} needs a store: use the job runner of a blog`)
+    },
+  })
+}
