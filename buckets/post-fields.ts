@@ -35,7 +35,7 @@ function isEmptyList(value: DataValue): boolean {
 
 /**
  * Plain-text post fields. Adding one here and to `textFields` makes it available in the store, API, editor, history,
- * search and exports. Pages and feeds must render it explicitly.
+ * search and exports. The compiler and `text-fields.test.ts` report the remaining steps.
  *
  * New fields must be optional, because existing posts lack them.
  */
@@ -45,20 +45,8 @@ export interface TextFields {
 
 export type TextFieldName = keyof TextFields
 
-interface TextField {
-  /** The label in the editor. */
-  readonly label: string
-  /** The help text in the editor. */
-  readonly hint: string
-  readonly charsMax: number
-}
-
-export const textFields: Readonly<Record<TextFieldName, TextField>> = {
-  summary: {
-    label: 'Summary',
-    hint: 'For lists, feeds and search engines. Leave it empty to use the first words.',
-    charsMax: limits.summaryCharsMax,
-  },
+export const textFields: Readonly<Record<TextFieldName, { readonly charsMax: number }>> = {
+  summary: { charsMax: limits.summaryCharsMax },
 }
 
 export const textFieldNames: readonly TextFieldName[] = Object.keys(

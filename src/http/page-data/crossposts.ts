@@ -10,7 +10,12 @@
  * record with `posts.read`.
  */
 
-import { isListed, type Crosspost } from '../../../buckets/post-fields.ts'
+import {
+  isListed,
+  mapTextFields,
+  pickTextFields,
+  type Crosspost,
+} from '../../../buckets/post-fields.ts'
 import { mapConcurrent, Listeners } from '../../kernel/async.ts'
 import { StoreError } from '../../kernel/errors.ts'
 import { PromiseCache, createLruCache } from '../../kernel/promise-cache.ts'
@@ -127,6 +132,7 @@ export function openCrossposts({ clock, library }: Deps): Crossposts {
     const kind = kinds?.find(({ name }) => name === type)
     return {
       ...local,
+      ...mapTextFields((name) => local[name] || pickTextFields(original)[name]),
       ...mergeMetadata(local, original),
       body: original.body,
       math: original.math === true,

@@ -27,6 +27,7 @@ import {
   importTags,
 } from '../text/plain-text.ts'
 import { slugify } from '../../../buckets/names.ts'
+import { mapTextFields, textFields, type TextFieldName } from '../../../buckets/post-fields.ts'
 import {
   derivePostPaths,
   isOpaqueName,
@@ -174,7 +175,7 @@ function buildPost(
       origin: source.path,
       title,
       body: withExternalLink(withEnclosure(titled.body, findEnclosure(fields)), fields),
-      summary: readSummary(metadata, notes),
+      ...mapTextFields((field) => readTextField(field, metadata, notes)),
       ...importTags([...readTags(metadata), ...inlineTags, language ?? ''], notes),
       slug: urls.slug || slugify(title) || id.toLowerCase(),
       isSlugExplicit: urls.isExplicit,
@@ -320,24 +321,40 @@ function deriveTitle(path: string, body: string, notes: Note[]): Titled {
   return { title, body }
 }
 
-function readSummary(metadata: MetadataTable, notes: Note[]): string {
-  for (const name of [
-    'summary',
-    'description',
-    'excerpt',
-    'abstract',
-    'lead',
-    'teaser',
-    'subtitle',
-    'subhead',
-  ]) {
-    const value = metadata.get(name)
+interface TextFieldKeys {
+  /** Front matter keys, in order of preference. */
+  readonly keys: readonly string[]
+  /** The field's name in the import report. */
+  readonly plural: string
+}
+
+const textFieldKeys: Readonly<Record<TextFieldName, TextFieldKeys>> = {
+  summary: {
+    keys: [
+      'summary',
+      'description',
+      'excerpt',
+      'abstract',
+      'lead',
+      'teaser',
+      'subtitle',
+      'subhead',
+    ],
+    plural: 'summaries',
+  },
+}
+
+function readTextField(field: TextFieldName, metadata: MetadataTable, notes: Note[]): string {
+  const { charsMax } = textFields[field]
+  const { keys, plural } = textFieldKeys[field]
+  for (const key of keys) {
+    const value = metadata.get(key)
     if (typeof value !== 'string') continue
     const text = stripInlineHtml(value)
-    if (Array.from(text).length > limits.summaryCharsMax) {
-      notes.push({ kind: 'summaries shortened', text: `the ${name} was shortened` })
+    if (Array.from(text).length > charsMax) {
+      notes.push({ kind: `${plural} shortened`, text: `the ${key} was shortened` })
     }
-    return truncate(text, limits.summaryCharsMax)
+    return truncate(text, charsMax)
   }
   return ''
 }

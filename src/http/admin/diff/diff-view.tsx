@@ -12,13 +12,7 @@ import {
   useDates,
 } from '../../i18n/locale.ts'
 import type { PostView } from '../../../store/blog/blog.ts'
-import {
-  isFlag,
-  postFieldNames,
-  isTextField,
-  textFields,
-  type TextFieldName,
-} from '../../../../buckets/post-fields.ts'
+import { isFlag, postFieldNames } from '../../../../buckets/post-fields.ts'
 import type { PostFieldName, PostFields } from '../../../../buckets/posts/schema.ts'
 import { formatRelation } from '../../../../buckets/relations.ts'
 import { tagDisplayNames } from '../../../../buckets/names.ts'
@@ -263,26 +257,10 @@ export function FieldDifferences({ before, after }: Record<'before' | 'after', P
 
 /** All comparable fields, including optional ones. */
 type ChangedName = PostFieldName | 'relations' | 'data'
-/** Causes a type error if a field has no label in `locales/en.json`. */
-type Names = Readonly<Record<Exclude<ChangedName, TextFieldName>, string>>
-
-/** Returns a text field's label and hint, falling back to those in its declaration. */
-export function textFieldLabels(
-  name: TextFieldName,
-  admin: AdminMessages,
-): { readonly label: string; readonly hint: string } {
-  const known: Readonly<Record<string, AdminMessages['textFields']['summary']>> = admin.textFields
-  return known[name] ?? textFields[name]
-}
-
-function lookUpLabel(names: Names, name: ChangedName): string {
-  if (!isTextField(name)) return names[name]
-  return (names as Readonly<Record<string, string>>)[name] ?? textFields[name].label
-}
 
 /** The field's name as a heading. */
 function fieldTitle(name: ChangedName, { diff }: AdminMessages): string {
-  return lookUpLabel(diff.titles, name)
+  return diff.titles[name]
 }
 
 /** The field's name for use in a sentence, such as "the title". @param kind - the post's content type, if defined. */
@@ -295,8 +273,7 @@ export function conflictName(
   if (fieldName === 'relations') return diff.fields.relations
   if (fieldName === 'tagNames') return diff.fields.tags
   const name = customFieldName(part)
-  if (name === undefined)
-    return lookUpLabel(diff.fields, postFieldNames.find((each) => each === part) ?? field)
+  if (name === undefined) return diff.fields[postFieldNames.find((each) => each === part) ?? field]
   return fill(diff.field, { name: kind?.schema.properties[name]?.title ?? name })
 }
 
@@ -305,5 +282,5 @@ export function formatFieldList(
   { list, admin }: Pick<AdminLocale, 'list' | 'admin'>,
   fields: readonly ChangedName[],
 ): string {
-  return list(fields.map((field) => lookUpLabel(admin.diff.fields, field)))
+  return list(fields.map((field) => admin.diff.fields[field]))
 }

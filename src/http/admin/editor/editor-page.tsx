@@ -30,7 +30,6 @@ import {
 } from '../common/field.tsx'
 import { getPostId } from '../common/post-access.ts'
 import { hasRole } from '../common/signed-in.ts'
-import { textFieldLabels } from '../diff/diff-view.tsx'
 import { LanguageField, MathField } from './content-fields.tsx'
 import {
   dataName,
@@ -269,7 +268,7 @@ export function EditorPage({ context, ...state }: EditorState & { context: Admin
       />
     ),
     ...mapTextFields((name) => {
-      const { label, hint } = textFieldLabels(name, admin)
+      const { label, hint } = admin.textFields[name]
       return <TextArea {...fieldProps(name)} label={label} hint={hint} rows={3} />
     }),
     language: <LanguageField {...form} />,
