@@ -21,6 +21,16 @@ function skipTime(cluster: TestCluster<2>, ms: number): void {
   for (const host of [...cluster.servers, ...cluster.nodes]) cluster.skewClock(host, ms)
 }
 
+test('a site without static pages serves its sitemap while a node is down', async () => {
+  const { cluster, b } = await setUp(4)
+  await cluster.kill('n3')
+  await cluster.advance(minuteMs)
+  expect((await b.blog.health()).isSettled).toBe(false)
+  const response = await b.fetch('/sitemap-site.xml')
+  expect(response.status).toBe(200)
+  expect(await response.text()).toContain('/tags/boats')
+})
+
 test('a post from the minority side of a long partition reaches each subscriber once', async () => {
   const { cluster, a, b } = await setUp(5)
   const emails = ['ana@example.org', 'ben@example.org']

@@ -5,6 +5,7 @@
  * `lastmod` is included only if it is known without reading all posts. A wrong value would make crawlers miss changes.
  */
 
+import { ignoreUnsettled } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { PostEntry } from '../../store/blog/blog.ts'
 import type { Page } from '../cache/cached-page.ts'
@@ -36,11 +37,14 @@ async function listStaticPages({ blog: { listings } }: AppContext): Promise<Stat
   let { isIncomplete } = scheduled
   let cursor: string | undefined
   do {
-    const result = await listings.query({ kind: 'page', limit: limits.apiLimitMax, cursor })
-    for (const { id, slug, kind, updatedAt } of result.posts)
+    // An unsettled cluster cannot confirm that a site has no static pages. Its other URLs are still listed.
+    const result = await listings
+      .query({ kind: 'page', limit: limits.apiLimitMax, cursor })
+      .catch(ignoreUnsettled)
+    for (const { id, slug, kind, updatedAt } of result?.posts ?? [])
       pages.set(id, { id, slug, kind, updatedAt })
-    isIncomplete ||= result.isIncomplete
-    cursor = result.next ?? undefined
+    isIncomplete ||= result?.isIncomplete ?? true
+    cursor = result?.next ?? undefined
   } while (cursor !== undefined)
   return {
     pages: [...pages.values()].sort((a, b) => compareText(a.slug, b.slug)),
