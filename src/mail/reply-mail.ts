@@ -5,7 +5,8 @@
  *                       └─────▶ it replies to a confirmed commenter ────▶ notification
  *
  * Invariants: an unconfirmed address receives only the confirmation email. A comment leaves the outbox once the mail
- * server has accepted or rejected both emails. Until then, only the outstanding email is retried.
+ * server has accepted or rejected both emails. Until then, only the outstanding email is retried. A possibly stale read
+ * never cancels an email.
  */
 
 import { KeyedQueue } from '../kernel/async.ts'
@@ -120,7 +121,9 @@ export function createReplyMail(options: ReplyMailOptions): JobGroup {
   ): Promise<boolean> => {
     const { answered } = published
     if (answered === undefined || !answered.wantsAnswers) return true
-    if (!shouldNotify(published, await notifications.choicesOf(answered.reader))) return true
+    const choices = await notifications.choicesOf(answered.reader)
+    if (choices.wants === undefined && notifications.mayBeStale()) return false
+    if (!shouldNotify(published, choices)) return true
     const to = answered.email
     const nowMs = clock.monotonicMs()
     const previous = recentCounts.get(to)
@@ -133,6 +136,8 @@ export function createReplyMail(options: ReplyMailOptions): JobGroup {
 
   const processComment = async (key: string, signal: AbortSignal): Promise<void> => {
     const published = await notifications.read(key)
+    if (published === undefined && notifications.mayBeStale())
+      return notifications.markSent(key, clock.nowMs() + limits.mailRetryMs)
     const ageMs = (): number => clock.nowMs() - (published?.publishedMs ?? 0)
     if (published === undefined || ageMs() > limits.emailRetryPeriodMs)
       return notifications.markSent(key)

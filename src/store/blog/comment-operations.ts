@@ -365,6 +365,8 @@ export type ReaderChoice = 'mail' | 'post' | 'none'
 /** The state of reply notifications for commenters and new-comment notifications for moderators. */
 export interface ReplyNotifications {
   readonly work: LeasedJob
+  /** Whether reads may miss writes, such as an approval or an opt-in on the other side of a partition. */
+  mayBeStale(): boolean
   /** Keys of up to a few dozen published comments with notifications due, oldest first. */
   due(): Promise<readonly string[]>
   /** @returns undefined if the comment or its post is no longer public. */

@@ -75,6 +75,7 @@ export function openReplyNotifications(
 
   return {
     work: options.work,
+    mayBeStale: () => !cluster.isSettled(),
 
     async due() {
       const nowMs = clock.nowMs()

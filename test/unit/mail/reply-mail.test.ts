@@ -361,6 +361,27 @@ test('comments older than the retry period trigger no email', async () => {
   expect(await nextMails()).toEqual([])
 })
 
+test('a reply is emailed to a commenter whose confirmation arrives after a partition', async () => {
+  const parent = await comment({ email: ana, wantsAnswers: true })
+  const [request] = await nextMails()
+  const mayBeStale = vi.spyOn(blog.replyNotifications, 'mayBeStale').mockReturnValue(true)
+  await comment({ email: ben, parent })
+  expect(await nextMails()).toEqual([])
+  await choose(request, 'mail')
+  mayBeStale.mockRestore()
+  clock.advance(limits.mailRetryMs)
+  expect(subjects(await nextMails())).toEqual([notification])
+})
+
+test('a reply is emailed although a stale read showed it as unpublished', async () => {
+  await comment({ email: ben, parent: await addConfirmedComment() })
+  vi.spyOn(blog.replyNotifications, 'mayBeStale').mockReturnValue(true)
+  vi.spyOn(blog.replyNotifications, 'read').mockResolvedValueOnce(undefined)
+  expect(await nextMails()).toEqual([])
+  clock.advance(limits.mailRetryMs)
+  expect(subjects(await nextMails())).toEqual([notification])
+})
+
 test('only one of several servers sends a reply notification', async () => {
   const parent = await addConfirmedComment()
   const other = createWorker(await blogOn(riak, { clock }))
