@@ -222,6 +222,26 @@ export function scheduleNotification(
   return { ...value, tellAtMs: nowMs }
 }
 
+/**
+ * Whether moderators have yet to hear of a reader's comment that is published or held. Nobody is emailed about an
+ * imported comment, or one that a person has moderated.
+ */
+export function awaitsModeratorEmail(value: CommentValue): boolean {
+  const { by } = value.moderation
+  const status = effectiveStatus(value)
+  return (
+    value.moderatorsEmailed === undefined &&
+    value.account === undefined &&
+    (by === systemActors.check || by === systemActors.server) &&
+    (status === 'pending' || status === 'approved')
+  )
+}
+
+/** Every release preserves the field in merges (`withUnknown`). It does not change `changed_int`. */
+export function withModeratorsEmailed(value: CommentValue): CommentValue {
+  return awaitsModeratorEmail(value) ? { ...value, moderatorsEmailed: true } : value
+}
+
 /** Removes the notification state, so that a restored export sends no email. */
 export function withoutNotificationState(value: CommentValue): CommentValue {
   const {
@@ -229,6 +249,7 @@ export function withoutNotificationState(value: CommentValue): CommentValue {
     seenOptOut: _optOut,
     tellAtMs: _time,
     mailed: _mailed,
+    moderatorsEmailed: _emailed,
     ...rest
   } = value
   return rest

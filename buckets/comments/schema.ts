@@ -149,6 +149,8 @@ export interface CommentValue {
   readonly tellAtMs?: number | null
   /** The notification that is already handled while the other is still pending. */
   readonly mailed?: CommentEmailKind
+  /** No email to moderators is outstanding. See `awaitsModeratorEmail`. */
+  readonly moderatorsEmailed?: true
   /** The clock of the erasure, if this value is a tombstone (`erasedComment`). */
   readonly erased?: number
 }
@@ -222,5 +224,6 @@ export const commentSchema: z.ZodType<CommentValue> = z.looseObject({
   seenErasures: z.array(z.string()).exactOptional(),
   tellAtMs: timeMsSchema.nullable().exactOptional(),
   mailed: z.enum(['question', 'answer']).exactOptional(),
+  moderatorsEmailed: z.literal(true).exactOptional(),
   erased: clockSchema.optional(),
 }) as z.ZodType<CommentValue>

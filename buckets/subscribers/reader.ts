@@ -1,5 +1,5 @@
 /**
- * Notification state per email address: reply notification preferences and, for moderators, the new-comment watermark.
+ * Notification state per email address: reply notification preferences and, for moderators, the new comments sent.
  *
  *     sites/<site>/readers/<hash of the address>   ReaderValue
  *
@@ -29,10 +29,16 @@ export interface PostChoice {
 
 /** The progress of new-comment notifications to a moderator. */
 export interface ModeratorNotificationState {
-  /** The watermark: the moderator has been notified of comments up to this time (ms). */
+  /** The time of the newest comment sent (ms). Earlier releases send only later ones. */
   readonly toldMs: number
-  /** An email covering comments up to `untilMs` that the mail server did not accept. It is retried at `againMs`. */
-  readonly letter?: { readonly untilMs: number; readonly againMs: number }
+  /** Ids of the comments sent to this moderator that other moderators may still be waiting for. */
+  readonly sent?: readonly string[]
+  /** An email with the comments `ids` that the mail server first deferred at `untilMs`. It is retried at `againMs`. */
+  readonly letter?: {
+    readonly untilMs: number
+    readonly againMs: number
+    readonly ids?: readonly string[]
+  }
 }
 
 export interface ReaderValue {
@@ -62,7 +68,14 @@ const schema: z.ZodType<ReaderValue> = z.looseObject({
   news: registerSchema(
     z.looseObject({
       toldMs: timeMsSchema,
-      letter: z.looseObject({ untilMs: timeMsSchema, againMs: timeMsSchema }).exactOptional(),
+      sent: z.array(z.string()).exactOptional(),
+      letter: z
+        .looseObject({
+          untilMs: timeMsSchema,
+          againMs: timeMsSchema,
+          ids: z.array(z.string()).exactOptional(),
+        })
+        .exactOptional(),
     }),
   ).exactOptional(),
   erasures: z.array(z.string()).exactOptional(),

@@ -45,6 +45,8 @@ const mail = {
   firstMs: soon,
   backoff: { firstMs: limits.mailRetryMs, maxMs: limits.mailBackoffMsMax },
 }
+// The takeover is slower than the renewals of earlier releases, which stay idle while the lease is kept.
+const keptForMail = (key: string): LeaseRule => kept(perSite(key), 4 * minute)
 const webhook = { firstMs: 0, backoff: { firstMs: 1_000, maxMs: 15_000 } }
 const webhookLease = kept(perCentre('webhooks/lease'), 10_000)
 // The key is versioned: a run by an older server, which checks less, must not postpone this version's first run.
@@ -65,7 +67,7 @@ export const jobTable: JobTable = {
   'sync-local-state': { everyMs: 15_000, firstMs: 0, isExact: true },
   'poll-sites': { everyMs: 5_000, isExact: true },
   // Deliveries
-  'email-moderators': { ...mail, lease: perSite('mail/lease') },
+  'email-moderators': { ...mail, lease: keptForMail('mail/lease') },
   'email-replies': { ...mail, lease: perSite('mail/answers') },
   'email-confirmations': { ...mail, lease: perSite('mail/questions') },
   'email-newsletter': { ...mail, lease: perSite('mail/posts') },

@@ -1,9 +1,9 @@
 /**
- * Emails each moderator about new comments. Every server polls, and the lease holder sends.
+ * Emails each moderator about new comments.
  *
- *     every minute ─▶ comments after the watermark? ─▶ acquire the lease ─▶ send ─▶ advance each moderator's watermark
+ *     every minute ─▶ unsent comments ─▶ one email per moderator ─▶ mark those that all moderators have received
  *
- * Invariant: a watermark advances only after the mail server accepts or rejects the email, which is retried until then.
+ * Invariant: a comment stays unsent until the mail server has accepted or rejected its email to every moderator.
  */
 
 import { limits } from '../kernel/limits.ts'
@@ -14,109 +14,78 @@ import { warnOnError, type JobGroup, type JobRun } from '../kernel/job-runner.ts
 import type { Clock, Log } from '../kernel/ports.ts'
 import { sendConcurrently } from './concurrent-send.ts'
 
-/** Notifications lag by this much, because other servers may still be storing earlier comments. */
-const mailSettleMs = 30_000
 /** The minimum interval between emails. */
 export const moderatorEmailIntervalMs = 900_000
-/** The maximum number of comments of each status per email. */
-const mailCommentsMax = 20
 
 export interface CommentMailOptions {
   readonly clock: Clock
   readonly log: Log
   readonly blog: Pick<
     Blog,
-    | 'replyNotifications'
-    | 'authors'
-    | 'comments'
-    | 'health'
-    | 'jobRunner'
-    | 'moderationEmailJob'
-    | 'ring'
-    | 'settings'
+    'authors' | 'health' | 'jobRunner' | 'moderatorEmails' | 'replyNotifications' | 'settings'
   >
   readonly mailer: Mailer
   /** The blog's public URL. */
   readonly url: string
 }
 
-interface CommentBatch {
-  /** All moderators have been notified up to this time. */
-  readonly sinceMs: number
-  /** Later comments go into the next email. */
-  readonly untilMs: number
-  readonly comments: readonly QueuedComment[]
-}
-
 export function createCommentMail(options: CommentMailOptions): JobGroup {
   const { blog, mailer, url, clock, log } = options
-  const { replyNotifications, moderationEmailJob } = blog
+  const { replyNotifications, moderatorEmails } = blog
 
-  /** @returns the moderator's new watermark. */
+  /** @returns the ids of those comments that this moderator no longer waits for. */
   const notifyModerator = async (
     email: string,
-    { sinceMs, untilMs, comments, signal }: CommentBatch & Pick<JobRun, 'signal'>,
-  ): Promise<number> => {
+    comments: readonly QueuedComment[],
+    signal: AbortSignal,
+  ): Promise<readonly string[]> => {
     const progress = await replyNotifications.newsOf(email)
-    const toldMs = Math.max(sinceMs, progress.toldMs)
-    // A retry covers the same comments as the original email.
-    const batchEndMs = progress.letter?.untilMs ?? untilMs
-    if (clock.nowMs() < (progress.letter?.againMs ?? 0)) return toldMs
-    const unsent = writtenBetween(comments, toldMs, batchEndMs)
-    if (unsent.length > 0) {
-      try {
-        const { title } = await blog.settings()
-        await mailer.send(composeModeratorEmail(unsent, { title, url }), email, signal)
-        log.write('info', 'sent a comment notification to a moderator', { comments: unsent.length })
-      } catch (error) {
-        const waitedMs = clock.nowMs() - batchEndMs
-        if (error instanceof EmailDeferred && waitedMs < limits.emailRetryPeriodMs) {
-          const againMs = clock.nowMs() + Math.max(limits.mailRetryMs, waitedMs)
-          await replyNotifications.noteNews(email, {
-            toldMs,
-            letter: { untilMs: batchEndMs, againMs },
-          })
-          return toldMs
-        }
-        if (!(error instanceof EmailRejected || error instanceof EmailDeferred)) throw error
-        log.write('warn', 'the mail server rejected an email to a moderator', {
-          error: error.message,
-        })
+    const sent = comments.map(({ id }) => id).filter((id) => progress.sent?.includes(id))
+    const unsent = comments.filter(({ id }) => !sent.includes(id))
+    // A retry covers the same comments as the original email, so it has the same id.
+    const deferred = unsent.filter(({ id }) => progress.letter?.ids?.includes(id))
+    const retry = deferred.length > 0 ? progress.letter : undefined
+    const batch = retry === undefined ? unsent : deferred
+    if (batch.length === 0 || clock.nowMs() < (retry?.againMs ?? 0)) return sent
+    const ids = batch.map(({ id }) => id)
+    const firstAttemptMs = retry?.untilMs ?? clock.nowMs()
+    try {
+      const { title } = await blog.settings()
+      await mailer.send(composeModeratorEmail(batch, { title, url }), email, signal)
+      log.write('info', 'sent a comment notification to a moderator', { comments: batch.length })
+    } catch (error) {
+      const waitedMs = clock.nowMs() - firstAttemptMs
+      if (error instanceof EmailDeferred && waitedMs < limits.emailRetryPeriodMs) {
+        const againMs = clock.nowMs() + Math.max(limits.mailRetryMs, waitedMs)
+        const letter = { untilMs: firstAttemptMs, againMs, ids }
+        await replyNotifications.noteNews(email, { toldMs: progress.toldMs, sent, letter })
+        return sent
       }
+      if (!(error instanceof EmailRejected || error instanceof EmailDeferred)) throw error
+      log.write('warn', 'the mail server rejected an email to a moderator', {
+        error: error.message,
+      })
     }
-    await replyNotifications.noteNews(email, { toldMs: batchEndMs })
-    return batchEndMs
-  }
-
-  /** @returns undefined if there is nothing to send. */
-  const findBatch = async (): Promise<(CommentBatch & { emails: string[] }) | undefined> => {
-    const sinceMs = await moderationEmailJob.doneMs()
-    // Waits for the comments of another data centre, unless it is unreachable.
-    const { otherCentres = [] } = blog.ring.state()
-    const lagsMs = otherCentres.map(({ ageMs, isSilent }) => (isSilent ? 0 : Math.ceil(ageMs)))
-    const untilMs = clock.nowMs() - mailSettleMs - Math.max(0, ...lagsMs)
-    if (sinceMs === 0) {
-      // Comments from before the first poll are not reported. During an outage, the watermark may only appear to be
-      // missing.
-      if ((await blog.health()).isSettled) await moderationEmailJob.done(untilMs)
-      return undefined
-    }
-    const comments = await listCommentsSince(blog, sinceMs)
-    if (writtenBetween(comments, sinceMs, untilMs).length === 0) return undefined
-    const emails = (await listModerators(blog)).map(({ email }) => email)
-    return emails.length === 0 ? undefined : { sinceMs, untilMs, comments, emails }
+    const newestMs = Math.max(...batch.map(({ createdAt }) => Date.parse(createdAt)))
+    const toldMs = Math.min(Math.max(progress.toldMs, newestMs), clock.nowMs())
+    await replyNotifications.noteNews(email, { toldMs, sent: [...sent, ...ids] })
+    return [...sent, ...ids]
   }
 
   const notifyModerators = async ({ rest, isOver, signal }: JobRun): Promise<void> => {
-    const batch = await findBatch()
-    if (batch === undefined) return
-    const { sinceMs, untilMs, comments, emails } = batch
-    let watermarkMs = untilMs
-    const recipients = new Set(emails)
+    const comments = await moderatorEmails.unsent()
+    if (comments.length === 0) return
+    const recipients = new Set((await listModerators(blog)).map(({ email }) => email))
+    if (recipients.size === 0) {
+      // During an outage, the accounts may only appear to be missing.
+      if ((await blog.health()).isSettled) await moderatorEmails.markSent(comments)
+      return
+    }
+    let sentToAll = comments
     const send = async (email: string): Promise<boolean> => {
       recipients.delete(email)
-      const toldMs = await notifyModerator(email, { sinceMs, untilMs, comments, signal })
-      watermarkMs = Math.min(watermarkMs, toldMs)
+      const sent = await notifyModerator(email, comments, signal)
+      sentToAll = sentToAll.filter(({ id }) => sent.includes(id))
       return false
     }
     await sendConcurrently({
@@ -127,40 +96,15 @@ export function createCommentMail(options: CommentMailOptions): JobGroup {
       send,
     })
     if (recipients.size > 0) return
-    if (watermarkMs > sinceMs) await moderationEmailJob.done(watermarkMs)
-    rest(watermarkMs === untilMs ? moderatorEmailIntervalMs : limits.mailRetryMs)
+    await moderatorEmails.markSent(sentToAll)
+    rest(sentToAll.length === comments.length ? moderatorEmailIntervalMs : limits.mailRetryMs)
   }
 
   return blog.jobRunner.define('email-moderators', {
-    isDue: async () => (await findBatch()) !== undefined,
+    isDue: () => moderatorEmails.enable(),
     run: notifyModerators,
     onError: warnOnError(log, 'moderator notifications failed and will be retried'),
   })
-}
-
-function writtenBetween(
-  comments: readonly QueuedComment[],
-  afterMs: number,
-  untilMs: number,
-): readonly QueuedComment[] {
-  return comments.filter(({ createdAt }) => {
-    const atMs = Date.parse(createdAt)
-    return atMs > afterMs && atMs <= untilMs
-  })
-}
-
-async function listCommentsSince(
-  blog: CommentMailOptions['blog'],
-  sinceMs: number,
-): Promise<readonly QueuedComment[]> {
-  const limit = mailCommentsMax
-  const [waiting, approved] = await Promise.all([
-    blog.comments.queue({ status: 'pending', limit, sinceMs }),
-    blog.comments.queue({ status: 'approved', limit, sinceMs }),
-  ])
-  // Skip comments that a signed-in user wrote or approved.
-  const unseen = approved.comments.filter(({ decision }) => decision.by === 'check')
-  return [...waiting.comments, ...unseen].filter(({ byAccount }) => byAccount !== true)
 }
 
 async function listModerators(blog: CommentMailOptions['blog']) {
@@ -173,8 +117,6 @@ async function listModerators(blog: CommentMailOptions['blog']) {
 
 /** Counts the comments that the next email to moderators will report. @throws StoreError */
 export async function countUnreportedComments(blog: CommentMailOptions['blog']): Promise<number> {
-  const sinceMs = await blog.moderationEmailJob.doneMs()
-  if (sinceMs === 0) return 0
-  const { length } = writtenBetween(await listCommentsSince(blog, sinceMs), sinceMs, Infinity)
+  const { length } = await blog.moderatorEmails.unsent()
   return length > 0 && (await listModerators(blog)).length > 0 ? length : 0
 }

@@ -13,11 +13,6 @@ interface KnownFailure {
 
 export const knownFailures: readonly KnownFailure[] = [
   {
-    name: 'late-comment-not-emailed',
-    fault: /partition|isolateServer|skewClock/,
-    symptom: /^a moderator is notified/,
-  },
-  {
     name: 'late-post-not-announced',
     fault: /skipTime/,
     symptom: /^(?:every subscriber gets every post|a linked site gets a webmention)/,

@@ -14,6 +14,7 @@ import { AccountSource } from './accounts/account-source.ts'
 import { openApps } from './accounts/apps.ts'
 import { openAuthors } from './accounts/authors.ts'
 import type { Blog, PostUpdate, StoreChange } from './blog/blog.ts'
+import { openModeratorEmails } from './comments/moderator-emails.ts'
 import { openReplyNotifications } from './comments/reply-notifications.ts'
 import { CommentDeriver } from './comments/comment-deriver.ts'
 import { openCommentQueue } from './comments/comment-queue.ts'
@@ -377,6 +378,12 @@ export function assembleBlog(options: BlogOptions): Blog {
     },
     indexScheduler,
     moderationEmailJob: jobRunner.lease('email-moderators'),
+    moderatorEmails: openModeratorEmails({
+      ...core,
+      follower,
+      posts: source,
+      source: commentSource,
+    }),
     replyNotifications: answers,
     subscribers,
     newsletter,

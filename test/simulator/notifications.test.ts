@@ -53,6 +53,28 @@ test('a post from the minority side of a long partition reaches each subscriber 
   expect(await b.blog.deliveries.read(minority.id)).toEqual({ sent: 2, pending: 0, failed: 0 })
 })
 
+test('a comment from the minority side of a week-long partition is emailed to a moderator once', async () => {
+  const { cluster, a, b, post } = await setUp(5)
+  const password = 'a long and unusual password'
+  await a.blog.authors.add(
+    { name: 'ana', role: 'admin', email: 'ana@example.org', password },
+    'ana',
+  )
+  await cluster.advance(2 * minuteMs)
+  await cluster.partition([a, 'n3', 'n4'], [b, 'n0', 'n1', 'n2'])
+  await a.blog.comments.add(post.id, { author: 'Mia', body: 'Minority' }, { verdict: 'pending' })
+  await cluster.advance(minuteMs)
+  skipTime(cluster, 7 * 24 * hourMs)
+  await b.blog.comments.add(post.id, { author: 'Max', body: 'Majority' }, { verdict: 'pending' })
+  const listQuotes = () => cluster.emails.flatMap(({ text }) => text.match(/(?<=^> ).*/gm) ?? [])
+  await cluster.waitFor(() => listQuotes().includes('Majority'), 10 * minuteMs)
+  await cluster.heal()
+  await cluster.waitFor(() => listQuotes().includes('Minority'), 20 * minuteMs)
+  await cluster.advance(2 * minuteMs)
+  expect(listQuotes()).toEqual(['Majority', 'Minority'])
+  for (const { blog } of [a, b]) expect(await blog.moderatorEmails.unsent()).toEqual([])
+})
+
 test('an outage and a join repeat each webhook event once, with its id, and cause one resync', async () => {
   const { cluster, a } = await setUp(4)
   const url = 'https://hooks.example.org'

@@ -17,7 +17,11 @@ import {
   isSnapshotKey,
   snapshots,
 } from '../../../buckets/collaboration/copies.ts'
-import { comments as commentBucket, effectiveStatus } from '../../../buckets/comments/bucket.ts'
+import {
+  comments as commentBucket,
+  effectiveStatus,
+  withModeratorsEmailed,
+} from '../../../buckets/comments/bucket.ts'
 import type { CommentValue } from '../../../buckets/comments/schema.ts'
 import { drafts as draftBucket } from '../../../buckets/drafts/bucket.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
@@ -273,7 +277,10 @@ async function restoreComment(
   const { isFresh, isWritten, ...written } = await commentSource.restore(
     record.key,
     async (stored) => {
-      const next = stored === undefined ? value : mergeComment(stored, value, clock.nowMs())
+      const next =
+        stored === undefined
+          ? withModeratorsEmailed(value)
+          : mergeComment(stored, value, clock.nowMs())
       await recordSteps?.(commentSteps(stored, next))
       return next
     },

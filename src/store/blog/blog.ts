@@ -13,6 +13,7 @@ import type { Authors, Sessions, Tokens, Apps, Passkeys } from './account-operat
 import type {
   Comments,
   SpamReports,
+  ModeratorEmails,
   ReplyNotifications,
   LeasedJob,
   SentMentions,
@@ -434,9 +435,8 @@ export interface Blog {
   readonly indexScheduler: IndexScheduler
   /** The lease for emailing moderators. */
   readonly moderationEmailJob: LeasedJob
-  /** Reply notifications for commenters. */
+  readonly moderatorEmails: ModeratorEmails
   readonly replyNotifications: ReplyNotifications
-  /** Webmentions to other sites. */
   readonly mentions: SentMentions
   readonly subscribers: Subscribers
   readonly newsletter: Newsletter

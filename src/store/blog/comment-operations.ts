@@ -387,9 +387,20 @@ export interface ReplyNotifications {
   onDue(listener: () => void): () => void
 }
 
+/** The new comments that moderators are emailed about. */
+export interface ModeratorEmails {
+  /** Starts reporting new comments if no server has. @returns false if that must wait for the cluster to settle. */
+  enable(): Promise<boolean>
+  /** Up to 500 comments that some moderator has not been emailed about. Empty before `enable`. */
+  unsent(): Promise<readonly QueuedComment[]>
+  /** Records that every moderator has been emailed about these comments. */
+  markSent(comments: readonly Pick<QueuedComment, 'id' | 'postId'>[]): Promise<void>
+}
+
 /** What the sender of webmentions (`src/mail/mentions`) stores. */
 export type { MentionProgress } from '../../../buckets/webmentions/bucket.ts'
 
+/** Webmentions to other sites. */
 export interface SentMentions {
   /** The completion time is a watermark: post changes up to it have been processed. */
   readonly work: LeasedJob

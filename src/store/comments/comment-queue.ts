@@ -77,7 +77,7 @@ export function openCommentQueue(options: QueueOptions): CommentQueue {
 }
 
 /** @returns undefined if the post cannot be read. The queue works without its title. */
-async function readTitle(posts: PostSource, id: string): Promise<QueuedPost | undefined> {
+export async function readTitle(posts: PostSource, id: string): Promise<QueuedPost | undefined> {
   const fields = (await posts.read(id, 'page').catch(ignoreStoreError))?.merged?.view.fields
   if (fields === undefined) return undefined
   const { title, slug, kind, status } = fields

@@ -25,7 +25,7 @@ test.each([
     const machine = systemMachine('error')
     const blog = await blogOn(memoryRiak())
     const queries = [
-      vi.spyOn(blog.moderationEmailJob, 'doneMs'),
+      vi.spyOn(blog.moderatorEmails, 'enable'),
       vi.spyOn(blog.replyNotifications, 'due'),
       vi.spyOn(blog.subscribers, 'due'),
       vi.spyOn(blog.newsletter, 'read'),

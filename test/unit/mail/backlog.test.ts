@@ -61,7 +61,7 @@ test('the moderator backlog counts new comments only if a moderator has an email
   )
   clock.advance(60_000)
   expect(await count('moderator_email')).toBe(1)
-  await blog.moderationEmailJob.done()
+  await blog.moderatorEmails.markSent(await blog.moderatorEmails.unsent())
   expect(await count('moderator_email')).toBe(0)
 })
 

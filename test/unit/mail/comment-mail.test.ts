@@ -1,11 +1,15 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 
+import { newComment } from '../../../buckets/comments/bucket.ts'
+import { derivedId } from '../../../src/kernel/ids.ts'
+import { systemActors } from '../../../src/kernel/reserved-names.ts'
 import { limits } from '../../../src/kernel/limits.ts'
 import type { EmailMessage } from '../../../src/mail/email-message.ts'
 import { createCommentMail, moderatorEmailIntervalMs } from '../../../src/mail/comment-mail.ts'
 import { EmailDeferred, EmailRejected } from '../../../src/mail/mailer.ts'
 import type { JobGroup } from '../../../src/kernel/job-runner.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
+import { ClusterState } from '../../../src/store/objects/cluster-state.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
 import { uncheckedRecord } from '../../support/spam-checks.ts'
@@ -15,6 +19,7 @@ interface Sent extends EmailMessage {
   readonly to: string
 }
 
+const hourMs = 3_600_000
 const password = 'a good long password'
 
 let clock: VirtualClock
@@ -51,6 +56,16 @@ async function comment(body: string, verdict: 'pending' | 'approved' = 'pending'
   const added = await blog.comments.add(postId, input, { verdict, check })
   return added!.comment.id
 }
+
+/** Stores a comment that arrives now with an earlier time, as after a partition or from a slow clock. */
+async function commentAt(atMs: number, body: string): Promise<void> {
+  const other = await blogOn(riak, { clock: { ...clock, nowMs: () => atMs } })
+  const options = { verdict: 'pending', postIsKnown: true } as const
+  await other.comments.add(postId, { author: 'Mara', body }, options)
+}
+
+const listQuotes = (): readonly string[] =>
+  sent.flatMap(({ text }) => text.match(/(?<=^> ).*/gm) ?? [])
 
 async function pollAfter(ms: number, by: JobGroup = mail): Promise<void> {
   clock.advance(ms)
@@ -105,15 +120,18 @@ describe('the moderator notification', () => {
     expect(sent).toHaveLength(2)
   })
 
-  test('costs two queries and one read per idle poll', async () => {
+  test('costs one query and reads no comments per idle poll', async () => {
     for (let count = 0; count < 30; count++) await comment(`Word ${count}.`, 'approved')
     await pollAfter(limits.mailPollMs)
-    clock.advance(moderatorEmailIntervalMs)
+    await pollAfter(moderatorEmailIntervalMs)
+    const get = vi.spyOn(riak, 'get')
     const before = riak.counts()
     await mail.once()
     const after = riak.counts()
-    expect(after['queryIndex']! - before['queryIndex']!).toBe(2)
-    expect(after['get']! - before['get']!).toBe(1)
+    expect(after['queryIndex']! - before['queryIndex']!).toBe(1)
+    expect(new Set(get.mock.calls.map(([{ key }]) => key))).toEqual(
+      new Set(['mail/lease', 'mail/comments']),
+    )
   })
 
   test('is retried until the mail server accepts it', async () => {
@@ -134,7 +152,7 @@ describe('the moderator notification', () => {
     failures.set('dee@blog.example', new EmailDeferred('451 greylisted'))
     await pollAfter(limits.mailPollMs)
     await comment('Two.')
-    // The watermarks are shared between servers.
+    // Each moderator's progress is shared between servers.
     const other = createWorker(await blogOn(riak, { clock }))
     await pollAfter(limits.mailRetryMs, other)
     failures.clear()
@@ -156,21 +174,101 @@ describe('the moderator notification', () => {
     expect(sent[0]?.text).not.toContain('One.')
   })
 
-  test('is not lost when an outage hides the watermark', async () => {
+  test('is not lost when an outage hides the time of the first poll', async () => {
     await comment('One.')
-    const { moderationEmailJob } = blog
-    const withoutNodes = createWorker({
-      ...blog,
-      moderationEmailJob: {
-        ...moderationEmailJob,
-        doneMs: () => Promise.resolve(0),
-        done: (ms) => moderationEmailJob.done(ms),
-      },
-      health: () => Promise.resolve({ answers: true, isSettled: false }),
-    })
-    await pollAfter(limits.mailPollMs, withoutNodes)
+    const other = await blogOn(riak, { clock })
+    vi.spyOn(other.moderationEmailJob, 'doneMs').mockResolvedValue(0)
+    const done = vi.spyOn(other.moderationEmailJob, 'done')
+    const isSettled = vi.spyOn(ClusterState.prototype, 'isSettled').mockReturnValue(false)
+    await pollAfter(limits.mailPollMs, createWorker(other))
+    isSettled.mockRestore()
+    expect(done).not.toHaveBeenCalled()
     await pollAfter(limits.mailPollMs)
     expect(sent).toHaveLength(1)
+  })
+
+  test('is sent by another server after the mail server was down for hours', async () => {
+    isDown = true
+    for (const body of ['One.', 'Two.', 'Three.']) {
+      await comment(body)
+      await pollAfter(2 * hourMs)
+    }
+    isDown = false
+    await pollAfter(0, createWorker(await blogOn(riak, { clock })))
+    expect(listQuotes()).toEqual(['Three.', 'Two.', 'One.'])
+  })
+
+  test('includes a comment whose time is before that of the last email, and of the first poll', async () => {
+    await comment('One.')
+    await pollAfter(limits.mailPollMs)
+    await commentAt(clock.nowMs() - hourMs / 2, 'Late.')
+    await pollAfter(moderatorEmailIntervalMs)
+    await pollAfter(moderatorEmailIntervalMs, createWorker(await blogOn(riak, { clock })))
+    expect(listQuotes()).toEqual(['One.', 'Late.'])
+  })
+
+  test('includes a late comment that a server of an earlier release has skipped', async () => {
+    clock.advance(hourMs)
+    await blog.moderationEmailJob.done()
+    await blog.replyNotifications.noteNews('ann@blog.example', { toldMs: clock.nowMs() })
+    await commentAt(clock.nowMs() - hourMs / 2, 'Late.')
+    await pollAfter(limits.mailPollMs)
+    expect(listQuotes()).toEqual(['Late.'])
+  })
+
+  test('omits the comments that an earlier release emailed before an upgrade', async () => {
+    await riak.delete({ type: 'indexes', bucket: blog.site, key: 'mail/comments' })
+    const old = await comment('Last week.')
+    clock.advance(7 * 24 * hourMs)
+    await comment('Today.')
+    await blog.moderationEmailJob.done()
+    clock.advance(1_000)
+    await comment('New.')
+    await blog.comments.edit(old, { body: 'Edited.' })
+    await pollAfter(limits.mailPollMs, createWorker(await blogOn(riak, { clock })))
+    await pollAfter(limits.mailPollMs, createWorker(await blogOn(riak, { clock })))
+    expect(listQuotes()).toEqual(['New.'])
+  })
+
+  test('omits imported and restored comments, but not one written just before them', async () => {
+    const id = await comment('Live.')
+    const [importedId, restoredId] = [derivedId('imported'), derivedId('restored')]
+    const createdAt = new Date(clock.nowMs()).toISOString().replace(/\.\d+/, '')
+    const imported = await blog.comments.importMany(postId, [
+      {
+        id: importedId,
+        parent: null,
+        email: '',
+        url: '',
+        author: 'Ivo',
+        body: 'Imported.',
+        status: 'pending',
+        createdAt,
+      },
+    ])
+    expect(imported.created).toBe(1)
+    const text = { author: 'Rae', email: '', url: '', body: 'Restored.', clock: clock.nowMs() + 1 }
+    const value = newComment(
+      { id: restoredId, postId, parent: id, createdAtMs: clock.nowMs() },
+      text,
+      { status: 'pending', by: systemActors.server },
+    )
+    const key = `${postId}/${restoredId}`
+    await blog.backups.restore({ type: 'comments', key, json: JSON.stringify(value) })
+    await blog.backups.noteRestored()
+    await pollAfter(limits.mailPollMs)
+    expect(listQuotes()).toEqual(['Live.'])
+  })
+
+  test('quotes 40 comments and counts the others', async () => {
+    for (let count = 0; count < 43; count++) await comment(`Word ${count}.`)
+    await pollAfter(limits.mailPollMs)
+    await pollAfter(moderatorEmailIntervalMs)
+    expect(sent.map(({ subject }) => subject)).toEqual([
+      '43 comments awaiting moderation: Ringpost',
+    ])
+    expect(listQuotes()).toHaveLength(40)
+    expect(sent[0]?.text).toContain('and 3 more comments.')
   })
 
   test('is sent by only one of several servers', async () => {
@@ -190,17 +288,4 @@ describe('the moderator notification', () => {
     expect(sent[0]?.text).toContain(`https://blog.example/posts/${postId}/comments/${id}`)
     expect(sent[0]?.text).not.toContain('Seen.')
   })
-})
-
-test.each([
-  [false, 0],
-  [true, 1],
-])('with a lagging data centre (unreachable: %s), %i emails are sent', async (isSilent, count) => {
-  const otherCentres = [{ name: 'south', ageMs: 120_000, isSilent }]
-  vi.spyOn(blog.ring, 'state').mockReturnValue({ isSettled: true, otherCentres })
-  await comment('One.')
-  await pollAfter(limits.mailPollMs)
-  expect(sent).toHaveLength(count)
-  await pollAfter(120_000)
-  expect(sent).toHaveLength(1)
 })
