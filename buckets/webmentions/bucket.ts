@@ -8,6 +8,7 @@
 
 import { z } from 'zod'
 
+import { sha256 } from '../../src/kernel/ids.ts'
 import { siteType } from '../bucket-types.ts'
 import { clockSchema, jsonCodec, timeMsSchema, type Bucket } from '../bucket.ts'
 import { later } from '../lattice.ts'
@@ -42,6 +43,27 @@ const schema: z.ZodType<SentMentionsValue> = z.looseObject({
   tries: z.int().min(0),
   dueMs: timeMsSchema.exactOptional(),
 })
+
+export const nothingSent: MentionProgress = {
+  source: '',
+  version: '',
+  links: [],
+  waiting: [],
+  tries: 0,
+}
+
+/** The `version` of a public post. */
+export function hashMentionedContent(post: {
+  readonly title: string
+  readonly body: string
+}): string {
+  return sha256(JSON.stringify([post.title, post.body]))
+}
+
+/** Whether a restore wrote this record to skip a version. An announced version has a `source`. */
+export function isSkipped({ source, version }: MentionProgress): boolean {
+  return source === '' && version !== ''
+}
 
 export const mentionsDueField = 'mention_due_int'
 export const mentionsPrefix = 'mentions/'

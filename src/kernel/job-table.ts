@@ -72,7 +72,7 @@ export const jobTable: JobTable = {
   'email-confirmations': { ...mail, lease: perSite('mail/questions') },
   'email-newsletter': { ...mail, lease: perSite('mail/posts') },
   'purge-unconfirmed': { ...mail, everyMs: 60 * minute },
-  'send-webmentions': { ...mail, lease: perSite('mentions/lease') },
+  'send-webmentions': { ...mail, lease: keptForMail('mentions/lease') },
   'poll-webhooks': { ...webhook, everyMs: 2_500, idleMs: minute },
   'send-webhook': { ...webhook, everyMs: 1_000, lease: webhookLease },
   'report-spam': { everyMs: 10_000, firstMs: soon },

@@ -13,11 +13,6 @@ interface KnownFailure {
 
 export const knownFailures: readonly KnownFailure[] = [
   {
-    name: 'late-post-not-announced',
-    fault: /skipTime/,
-    symptom: /^(?:every subscriber gets every post|a linked site gets a webmention)/,
-  },
-  {
     name: 'post-dated-by-fast-clock',
     fault: /jumpClock/,
     symptom: /^(?:no public post is dated in the future|an anonymous feed client converges)/,

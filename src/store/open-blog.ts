@@ -306,6 +306,7 @@ export function assembleBlog(options: BlogOptions): Blog {
     ...editing,
     recoverLegacyText: together.recoverLegacyText,
   })
+  const mentions = openSentMentions(core, source)
   const others = openOtherSites(core)
   const blog: Blog = {
     site,
@@ -357,7 +358,10 @@ export function assembleBlog(options: BlogOptions): Blog {
       settings,
       counter,
       erasures,
-      skipAnnouncement: (post) => newsletter.skipAnnouncement(post),
+      async skipAnnouncement(post) {
+        await newsletter.skipAnnouncement(post)
+        await mentions.skipAnnouncement(post)
+      },
     }),
     erasures,
     importLog: openImportLog(core, catalogs),
@@ -390,7 +394,7 @@ export function assembleBlog(options: BlogOptions): Blog {
     deliveries: openDeliveryRecords(core, newsletter, subscribers),
     ring,
     monitoring: openMonitoring(core, ring),
-    mentions: openSentMentions(core),
+    mentions,
     otherSites: others,
     changes,
     changeLog,

@@ -1,17 +1,21 @@
 /**
- * Sends webmentions. Every server polls, and the lease holder sends.
+ * Sends webmentions.
  *
- *     each minute ─▶ changed or due posts ─▶ current and former links ─▶ stored as pending ─▶ sent
+ *     each minute ─▶ the change follower, and due posts ─▶ current and former links ─▶ stored as pending ─▶ sent
  *
  * Invariant: pending targets are stored before the first request, so another server can resume after a crash. A target
  * may then be notified twice, which Webmention allows.
  */
 
+import {
+  hashMentionedContent,
+  isSkipped,
+  nothingSent,
+} from '../../../buckets/webmentions/bucket.ts'
 import { toBatches, mapConcurrent } from '../../kernel/async.ts'
 import { limits } from '../../kernel/limits.ts'
 import { systemActors } from '../../kernel/reserved-names.ts'
 import type { FetchFailure, PublicWeb } from '../../kernel/ports.ts'
-import { sha256 } from '../../kernel/ids.ts'
 import { unique } from '../../kernel/text.ts'
 import { warnOnError, type JobGroup, type JobRun } from '../../kernel/job-runner.ts'
 import type { Clock, Log } from '../../kernel/ports.ts'
@@ -21,15 +25,11 @@ import type { Blog, MentionProgress, PostView } from '../../store/blog/blog.ts'
 const linksMax = 100
 /** Retry delays: five minutes, an hour, six hours. */
 const retryDelaysMs = [300_000, 3_600_000, 21_600_000]
-/** Scans overlap by this much to allow for clock skew and slow writes. */
-const overlapMs = 120_000
-/** The first scan goes back only this far, because older posts may come from a backup. */
-const initialLookbackMs = 600_000
 
 export interface MentionOptions {
   readonly clock: Clock
   readonly log: Log
-  readonly blog: Pick<Blog, 'mentions' | 'postScan' | 'health' | 'jobRunner' | 'ring'>
+  readonly blog: Pick<Blog, 'mentions' | 'follower' | 'jobRunner'>
   readonly web: PublicWeb
   /** Whether readers can open the post at this time. */
   readonly isPublic: (post: PostView, nowMs: number) => boolean
@@ -37,7 +37,11 @@ export interface MentionOptions {
   readonly findLinks: (post: PostView) => Promise<{ source: string; links: readonly string[] }>
 }
 
-const nothingSent: MentionProgress = { source: '', version: '', links: [], waiting: [], tries: 0 }
+interface Pass {
+  /** When sending was enabled. */
+  readonly sinceMs: number
+  readonly round: JobRun
+}
 
 const isTransient = ({ isUnreachable, status = 0 }: FetchFailure): boolean =>
   isUnreachable || status === 408 || status === 429 || status >= 500
@@ -68,7 +72,7 @@ export function createMentionSender(options: MentionOptions): JobGroup {
     }
     const nowMs = clock.nowMs()
     const isShown = isPublic(post, nowMs)
-    const version = isShown ? sha256(JSON.stringify([post.title, post.body])) : ''
+    const version = isShown ? hashMentionedContent(post) : ''
     const isSame = version === before.version
     if (isSame && before.waiting.length > 0) return before
     if (isSame) return withDue(before, scheduledMs(post, nowMs))
@@ -102,7 +106,7 @@ export function createMentionSender(options: MentionOptions): JobGroup {
     if (post.startedBy === systemActors.importer || post.carries !== undefined) return
     const stored = await mentions.read(post.id)
     const isNew = post.status === 'published' && Date.parse(post.publishedAt ?? '') >= sinceMs
-    if (stored === undefined && !isNew) return
+    if ((stored === undefined || isSkipped(stored)) && !isNew) return
     const before = stored ?? nothingSent
     const progress = await planMentions(post, before)
     const { version, dueMs, waiting } = progress
@@ -124,45 +128,50 @@ export function createMentionSender(options: MentionOptions): JobGroup {
     )
   }
 
-  const findPostsToProcess = async (sinceMs: number): Promise<readonly string[]> => {
-    let doneMs = await mentions.work.doneMs()
-    if (doneMs === 0) {
-      doneMs = clock.nowMs() - initialLookbackMs
-      await mentions.work.done(doneMs)
-    }
-    const fromMs = Math.min(doneMs - overlapMs, blog.ring.state().lateSinceMs ?? Infinity)
-    const ids = [...(await mentions.due())]
-    for await (const changes of blog.postScan.changedSince(Math.max(sinceMs, fromMs))) {
-      ids.push(...changes.map(({ id }) => id))
-    }
-    return unique(ids)
-  }
-
-  const pass = async (round: JobRun): Promise<void> => {
-    const sinceMs = await mentions.sinceMs()
-    if (sinceMs === undefined) return
-    // Changes from another data centre arrive late, with their original times.
-    const lagsMs = (blog.ring.state().otherCentres ?? []).map(({ ageMs }) => Math.ceil(ageMs))
-    const completeMs = clock.nowMs() - Math.min(Math.max(0, ...lagsMs), limits.emailRetryPeriodMs)
-    const ids = await findPostsToProcess(sinceMs)
-    if (ids.length === 0) return
-    // An index query may miss changes during an outage, so the watermark must not advance then.
-    const { isSettled } = await blog.health()
-    for (const batch of toBatches(ids, limits.storeConcurrency)) {
-      for (const { post, isErased } of (await blog.postScan.readMany(batch)).values()) {
-        if (round.isOver()) return
-        if (isErased !== true) await processPost(post, sinceMs, round)
+  /** @returns false if some of the posts must be processed again. */
+  const processPosts = async (
+    ids: readonly string[],
+    { sinceMs, round }: Pass,
+  ): Promise<boolean> => {
+    let isComplete = true
+    for (const batch of toBatches(unique(ids), limits.storeConcurrency)) {
+      for (const post of await Promise.all(batch.map((id) => mentions.readPost(id)))) {
+        if (round.isOver()) return false
+        // Confirming a post does not change its clock, so the follower would not deliver it again.
+        if (post?.isUnconfirmed === true) isComplete = false
+        else if (post !== undefined) await processPost(post, sinceMs, round)
       }
     }
-    if (isSettled) await mentions.work.done(completeMs)
+    return isComplete
   }
+
+  let current: Pass
+  let floorMs = 0
+  const subscription = blog.follower.follow({
+    types: ['posts'],
+    checkpoint: blog.follower.storedCheckpoint('mentions/posts'),
+    notBeforeMs: () => Promise.resolve(Math.max(current.sinceMs, floorMs)),
+    handle: ({ changes }) =>
+      processPosts(
+        changes.map(({ key }) => key),
+        current,
+      ),
+  })
 
   return blog.jobRunner.define('send-webmentions', {
     async isDue() {
-      const sinceMs = await mentions.sinceMs()
-      return sinceMs !== undefined && (await findPostsToProcess(sinceMs)).length > 0
+      if ((await mentions.sinceMs()) === undefined) return false
+      // The first call stores the floor and releases the lease, so it comes before the lease is taken.
+      floorMs = await mentions.floorMs()
+      return true
     },
-    run: pass,
+    async run(round) {
+      const sinceMs = await mentions.sinceMs()
+      if (sinceMs === undefined) return
+      current = { sinceMs, round }
+      await subscription.catchUp()
+      await processPosts(await mentions.due(), current)
+    },
     onError: warnOnError(log, 'sending webmentions failed and will be retried'),
   })
 }

@@ -9,6 +9,7 @@ import type {
 import type { PostFields } from '../../../buckets/posts/schema.ts'
 import type { ModeratorNotificationState } from '../../../buckets/subscribers/reader.ts'
 import type { RecordImportSteps } from './backup-operations.ts'
+import type { PostView } from './post-view.ts'
 import type { ReadTuning, WriteTuning } from './tuning.ts'
 import type { MentionProgress } from '../../../buckets/webmentions/bucket.ts'
 import type { LeasedJob } from '../../kernel/lease-keeper.ts'
@@ -402,10 +403,14 @@ export type { MentionProgress } from '../../../buckets/webmentions/bucket.ts'
 
 /** Webmentions to other sites. */
 export interface SentMentions {
-  /** The completion time is a watermark: post changes up to it have been processed. */
+  /** Changes up to its completion time predate the first poll, or were processed by an earlier release. */
   readonly work: LeasedJob
   /** When sending was enabled, in epoch ms. Undefined if it is disabled. */
   sinceMs(): Promise<number | undefined>
+  /** Changes before this time, in epoch ms, are never announced. */
+  floorMs(): Promise<number>
+  /** Reads a quorum. @returns undefined if the post is missing, erased or unreadable. */
+  readPost(id: string): Promise<PostView | undefined>
   /** Ids of posts whose `dueMs` has come. */
   due(): Promise<readonly string[]>
   read(postId: string): Promise<MentionProgress | undefined>

@@ -138,8 +138,17 @@ export class PostWriter {
     })
   }
 
-  /** Merges a post from an export into the stored one, as a sibling. @throws ErasedPostError */
-  restore(imported: PostValue, recordSteps?: RecordImportSteps): Promise<PostWriteResult> {
+  /**
+   * Merges a post from an export into the stored one, as a sibling.
+   *
+   * @param beforeCreate - runs before a new post is stored, so that no background job sees the post first.
+   * @throws ErasedPostError
+   */
+  restore(
+    imported: PostValue,
+    recordSteps?: RecordImportSteps,
+    beforeCreate?: (post: MergedPost['post']) => Promise<void>,
+  ): Promise<PostWriteResult> {
     const { id } = imported
     return this.#queue.run(`posts/${id}`, async () => {
       const read = await this.#source.read(id, 'edit')
@@ -161,9 +170,11 @@ export class PostWriter {
       if (before.join() !== after.join()) {
         await recordSteps?.([{ kind: 'post', id, before: earlier ?? before, after }])
       }
+      const isFresh = known === undefined || earlier?.length === 0
+      if (isFresh) await beforeCreate?.(next.post)
       const planned = { kind: 'put', next, fresh: redo ? [redo] : [], merge: 'none' } as const
       const written = await this.#put(id, planned, found, undefined, 1)
-      return { ...written, isFresh: known === undefined || earlier?.length === 0 }
+      return { ...written, isFresh }
     })
   }
 

@@ -1,31 +1,74 @@
 /** Stores the progress of outgoing webmentions for each post. */
 
 import { nextClock } from '../../../buckets/lattice.ts'
+import { isPublic } from '../../../buckets/post-fields.ts'
 import { sites } from '../../../buckets/sites/bucket.ts'
 import {
+  hashMentionedContent,
   mentionsDueField,
   mentionsPrefix,
+  nothingSent,
   sentMentions,
+  type MentionProgress,
 } from '../../../buckets/webmentions/bucket.ts'
+import { systemActors } from '../../kernel/reserved-names.ts'
 import { pageIndex } from '../../riak/index-pages.ts'
-import type { SentMentions } from '../blog/blog.ts'
+import type { PostView, SentMentions } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
+import { readIndexedObject } from '../objects/index-pagination.ts'
+import { readLatest, restoredAtKey } from '../objects/watermark.ts'
+import type { PostSource } from '../posts/post-source.ts'
 import { settingsKey } from './sites.ts'
 
-export function openSentMentions({
-  riak,
-  site,
-  objects,
-  clock,
-  jobRunner,
-}: StoreCore): SentMentions {
-  return {
-    work: jobRunner.lease('send-webmentions'),
+/** Earlier releases scanned from this long before their completion time. */
+const overlapMs = 120_000
 
-    async sinceMs() {
-      const setting = (await objects.read(sites, settingsKey, 'expectAbsent'))?.value?.webmentions
-      // A register's clock is 1 ms later than the time of its write.
-      return setting?.value === 'on' ? setting.clock - 1 : undefined
+export interface InternalSentMentions extends SentMentions {
+  /** Records that a restored post is not announced until it is edited. The restore may enable Webmentions later. */
+  skipAnnouncement(post: PostView): Promise<void>
+}
+
+export function openSentMentions(
+  { riak, site, objects, clock, cluster, jobRunner }: StoreCore,
+  source: PostSource,
+): InternalSentMentions {
+  const work = jobRunner.lease('send-webmentions')
+
+  const sinceMs = async (): Promise<number | undefined> => {
+    const setting = (await objects.read(sites, settingsKey, 'expectAbsent'))?.value?.webmentions
+    // A register's clock is 1 ms later than the time of its write.
+    return setting?.value === 'on' ? setting.clock - 1 : undefined
+  }
+
+  const write = async (id: string, progress: MentionProgress): Promise<void> => {
+    const key = mentionsPrefix + id
+    const found = await objects.read(sentMentions, key, 'edit')
+    const at = nextClock(clock.nowMs(), [found?.value?.clock ?? 0])
+    await objects.putUnion(sentMentions, key, { ...progress, schema: 1, clock: at }, found)
+  }
+
+  return {
+    work,
+    sinceMs,
+    write,
+
+    async floorMs() {
+      const doneMs = await work.doneMs()
+      if (doneMs > 0) return doneMs - overlapMs
+      // An earlier release may have restored posts without skipping them. Later restores must not move the floor.
+      const restoredMs = await readLatest(objects, [restoredAtKey])
+      if (cluster.isSettled()) await work.done(Math.max(1, restoredMs))
+      return restoredMs - overlapMs
+    },
+
+    async readPost(id) {
+      const read = await readIndexedObject(cluster, () => source.read(id, 'edit'))
+      return typeof read === 'string' ? undefined : read.merged?.post
+    },
+
+    async skipAnnouncement(post) {
+      if (isPublic(post, clock.nowMs()) && post.startedBy !== systemActors.importer)
+        await write(post.id, { ...nothingSent, version: hashMentionedContent(post) })
     },
 
     async due() {
@@ -38,12 +81,5 @@ export function openSentMentions({
     },
 
     read: async (id) => (await objects.read(sentMentions, mentionsPrefix + id, 'edit'))?.value,
-
-    async write(id, progress) {
-      const key = mentionsPrefix + id
-      const found = await objects.read(sentMentions, key, 'edit')
-      const at = nextClock(clock.nowMs(), [found?.value?.clock ?? 0])
-      await objects.putUnion(sentMentions, key, { ...progress, schema: 1, clock: at }, found)
-    },
   }
 }

@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { afterEach, beforeEach, expect, test } from 'vitest'
 
 import { openMentions } from '../../../src/server/site-workers.ts'
 import { createRenderedPosts } from '../../../src/http/markdown/rendered-posts.ts'
@@ -96,6 +96,44 @@ test('sends no webmentions for draft, unlisted, imported or older posts, or when
   expect(await runRounds()).toEqual([])
 })
 
+test('sends webmentions for a post that arrives late, dated before the last poll', async () => {
+  await runRounds(hourMs)
+  await create()
+  await runRounds(hourMs / 4)
+  aheadMs -= hourMs / 2
+  await create({ title: 'Late' })
+  expect(await runRounds(hourMs / 2)).toEqual([`/posts/late ${one}`])
+})
+
+test('sends no webmentions after an upgrade for posts that the earlier release had passed', async () => {
+  await create()
+  aheadMs += hourMs / 2
+  await blog.mentions.work.done()
+  await create({ title: 'New' })
+  expect(await runRounds()).toEqual([`/posts/new ${one}`])
+})
+
+test('sends webmentions for a restored post only after an edit, and still for a new post', async () => {
+  const original = await blogOn(memoryRiak(clock), { clock, isSingleNode: true })
+  const restore = async (fields: PostInput): Promise<string> => {
+    const input = { title: 'Restored', body: one, status: 'published' as const, ...fields }
+    const { post } = await original.posts.create(input, { by: 'ann' })
+    for await (const step of original.backups.walk({ addresses: false }))
+      if (step.kind === 'copy') await blog.backups.restore(step.copy)
+    await blog.backups.noteRestored()
+    return post.id
+  }
+  await create()
+  const ids = [
+    await restore({}),
+    await restore({ title: 'Old', publishedAt: '2020-01-01T00:00:00Z' }),
+  ]
+  await original.stop()
+  expect(await runRounds()).toEqual([`/posts/boats ${one}`])
+  for (const id of ids) await change(id, { body: two })
+  expect(await runRounds()).toEqual([`/posts/restored ${two}`])
+})
+
 test('sends webmentions for a scheduled post when it becomes public', async () => {
   await create({ publishedAt: `${new Date(clock.nowMs() + hourMs).toISOString().slice(0, 19)}Z` })
   expect(await runRounds()).toEqual([])
@@ -141,15 +179,4 @@ test.each([
   'blog.example',
 ])('sends no webmentions from the private host %s', (host) => {
   expect(sender(blog, `http://${host}`)).toBeUndefined()
-})
-
-test('sends webmentions for a post that replicates late from another data centre', async () => {
-  const otherCentres = [{ name: 'south', ageMs: hourMs, isSilent: true }]
-  for (const { ring } of blogs)
-    vi.spyOn(ring, 'state').mockReturnValue({ isSettled: true, otherCentres })
-  await create()
-  await runRounds(hourMs)
-  aheadMs -= hourMs / 2
-  await create({ title: 'Late' })
-  expect(await runRounds(hourMs)).toEqual([`/posts/late ${one}`])
 })
