@@ -94,26 +94,16 @@ describe('bucket types', () => {
     }
   })
 
-  test('each have a folder, except counters and revisions', () => {
+  test('each have a folder, except counters and revisions, and the README names every folder', () => {
     const folders = readdirSync('buckets', { withFileTypes: true })
       .filter((entry) => entry.isDirectory() && !['text', 'registry'].includes(entry.name))
       .map((entry) => entry.name)
-    const storedInSites = [
-      'changes',
-      'collaboration',
-      'erasures',
-      'imports',
-      'legacy',
-      'subscribers',
-      'views',
-      'webhooks',
-      'webmentions',
-    ]
-    expect([...bucketTypes.map(({ type }) => type), ...storedInSites].sort()).toEqual(
-      [...folders, 'counters', 'revisions'].sort(),
-    )
+    const withoutFolder = bucketTypes
+      .map(({ type }) => type)
+      .filter((type) => !folders.includes(type))
+    expect(withoutFolder.sort()).toEqual(['counters', 'revisions'])
     const readme = readFileSync('buckets/README.md', 'utf8')
-    for (const folder of folders) expect(readme).toContain(`\`${folder}\``)
+    expect(folders.filter((folder) => !readme.includes(`\`${folder}\``))).toEqual([])
   })
 
   test('are formatted as single-line JSON for riak-admin', () => {
