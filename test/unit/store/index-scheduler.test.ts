@@ -247,7 +247,7 @@ describe('the index scheduler', () => {
     expect(count()).toBe(0)
     expect(events()).toContain('index verification failed and will be retried')
     clearFault()
-    await advance(clock, jobTable['verify-indexes'].backoff.firstMs + 5 * 60_000)
+    await advance(clock, jobTable['verify-indexes'].backoff!.firstMs + 5 * 60_000)
     expect(count()).toBe(1)
   })
 
