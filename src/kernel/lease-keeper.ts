@@ -14,7 +14,7 @@ import { recurring, type Recurring } from './recurring.ts'
 
 /** A job that one server at a time runs under a lease. During a partition, each side may run it. */
 export interface LeasedJob {
-  /** Time of the last completion in epoch ms, or 0. */
+  /** Time of the last completion in epoch ms. 0 if there is none, or if a wrong clock put it in the future. */
   doneMs(): Promise<number>
   /** Acquires or renews the lease. @returns whether this server holds it. */
   acquire(): Promise<boolean>

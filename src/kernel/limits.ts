@@ -74,6 +74,8 @@ export const limits = {
   verificationOverdueMs: 172_800_000,
   /** The lease for verifying indexes or sending email. Another server takes over when it expires. */
   leaseMs: 600_000,
+  /** A clock or a stored completion time that is off by more than this is treated as wrong. */
+  clockSkewMsMax: 600_000,
 
   // The embedded node
   /** The largest message. Riak also closes the connection for a larger one. */

@@ -5,10 +5,15 @@
  * lease expires.
  */
 
-import { catalogs, type CatalogRow } from '../../../buckets/indexes/bucket.ts'
+import { catalogs } from '../../../buckets/indexes/bucket.ts'
+import {
+  encodeCompletion,
+  encodeLease,
+  parseCompletion,
+  parseLease,
+  type LeaseRecord,
+} from '../../../buckets/indexes/coordination.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
-import type { Directory, Entry } from '../../../buckets/listing-schema.ts'
-import { emptyDirectory, putEntries } from '../../../buckets/listing.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock } from '../../kernel/ports.ts'
 import type { LeasedJob } from '../blog/blog.ts'
@@ -40,69 +45,56 @@ export class Lease implements LeasedJob {
   }
 
   async doneMs(): Promise<number> {
-    return storedTime((await this.#entries()).get('verified'))
+    const { doneMs = 0 } = parseCompletion(await this.#read()) ?? {}
+    return doneMs > this.#clock.nowMs() + limits.clockSkewMsMax ? 0 : doneMs
   }
 
   async acquire(): Promise<boolean> {
-    const held = (await this.#entries()).get('lease')
+    const held = parseLease(await this.#read())
     if (held !== undefined && this.#isHeldByOther(held) && !this.#isAbandoned(held)) return false
-    const stored = await this.#put('lease', this.#clock.nowMs() + limits.leaseMs, held)
-    return stored.get('lease')?.version === this.#holder
+    const stored = await this.#putLease(this.#clock.nowMs() + limits.leaseMs, held)
+    return stored?.holder === this.#holder
   }
 
-  async done(atMs: number = this.#clock.nowMs()): Promise<void> {
-    const entries = await this.#entries()
-    await this.#put('verified', atMs, entries.get('verified'))
+  async done(doneMs: number = this.#clock.nowMs()): Promise<void> {
+    const clock = this.#nextClock(parseCompletion(await this.#read()))
+    const completion = encodeCompletion({ writer: this.#holder, doneMs, clock })
+    await this.#objects.mergeInto(catalogs, this.#key, completion)
     await this.release()
   }
 
   async release(): Promise<void> {
-    const held = (await this.#entries()).get('lease')
+    const held = parseLease(await this.#read())
     // `done` may already have released it.
-    const isOurs = held?.version === this.#holder && storedTime(held) > 0
-    if (isOurs) await this.#put('lease', 0, held)
+    if (held?.holder === this.#holder && held.expiresAtMs > 0) await this.#putLease(0, held)
   }
 
   /** A lease that ends too far in the future comes from a wrong clock, and is ignored. */
-  #isHeldByOther(held: Entry<CatalogRow> | undefined): boolean {
-    const remainingMs = storedTime(held) - this.#clock.nowMs()
-    return held?.version !== this.#holder && remainingMs > 0 && remainingMs <= 2 * limits.leaseMs
+  #isHeldByOther({ holder, expiresAtMs }: LeaseRecord): boolean {
+    const remainingMs = expiresAtMs - this.#clock.nowMs()
+    return holder !== this.#holder && remainingMs > 0 && remainingMs <= 2 * limits.leaseMs
   }
 
-  #isAbandoned({ clock }: Entry<CatalogRow>): boolean {
+  #isAbandoned({ clock }: LeaseRecord): boolean {
     const nowMs = this.#clock.monotonicMs()
     if (this.#observed?.clock !== clock) this.#observed = { clock, atMs: nowMs }
     return nowMs - this.#observed.atMs >= this.#takeoverMs
   }
 
-  async #entries(): Promise<ReadonlyMap<string, Entry<CatalogRow>>> {
-    const found = await this.#objects.read(catalogs, this.#key, 'edit')
-    return byId(found?.value?.entries ?? [])
+  async #read() {
+    return (await this.#objects.read(catalogs, this.#key, 'edit'))?.value
   }
 
-  async #put(
-    id: 'lease' | 'verified',
-    atMs: number,
-    before: Entry<CatalogRow> | undefined,
-  ): Promise<ReadonlyMap<string, Entry<CatalogRow>>> {
-    const entry = {
-      id,
-      sort: '',
-      clock: nextClock(this.#clock.nowMs(), before === undefined ? [] : [before.clock]),
-      version: this.#holder,
-      present: true,
-      data: { count: atMs },
-    }
-    const delta = putEntries<Directory<CatalogRow>, CatalogRow>(emptyDirectory(), [entry])
-    const { value } = await this.#objects.mergeInto(catalogs, this.#key, delta)
-    return byId(value.entries)
+  /** @returns the lease that won the merge. */
+  async #putLease(
+    expiresAtMs: number,
+    before: LeaseRecord | undefined,
+  ): Promise<LeaseRecord | undefined> {
+    const lease = encodeLease({ holder: this.#holder, expiresAtMs, clock: this.#nextClock(before) })
+    return parseLease((await this.#objects.mergeInto(catalogs, this.#key, lease)).value)
   }
-}
 
-function byId(entries: readonly Entry<CatalogRow>[]): ReadonlyMap<string, Entry<CatalogRow>> {
-  return new Map(entries.map((entry) => [entry.id, entry]))
-}
-
-function storedTime(entry: Entry<CatalogRow> | undefined): number {
-  return entry?.data?.count ?? 0
+  #nextClock(before: { readonly clock: number } | undefined): number {
+    return nextClock(this.#clock.nowMs(), before === undefined ? [] : [before.clock])
+  }
 }

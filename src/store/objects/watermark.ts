@@ -1,13 +1,15 @@
 /**
  * Watermarks: monotonic numbers shared through the store, such as sweep progress or the last node failure.
  *
- * Each is the clock of an entry in an internal catalog, whose merge keeps the higher clock. A missing watermark reads
- * as 0, which does not prove that it was never set.
+ * A missing watermark reads as 0, which does not prove that it was never set.
  */
 
-import { catalogs, type CatalogRow } from '../../../buckets/indexes/bucket.ts'
-import type { Directory } from '../../../buckets/listing-schema.ts'
-import { emptyDirectory, putEntries } from '../../../buckets/listing.ts'
+import { catalogs } from '../../../buckets/indexes/bucket.ts'
+import {
+  encodeWatermarks,
+  parseWatermarks,
+  type WatermarkValues,
+} from '../../../buckets/indexes/coordination.ts'
 import type { ReadPurpose } from './quorums.ts'
 import type { Objects } from './read-merge-write.ts'
 
@@ -32,21 +34,14 @@ export class Watermarks {
   }
 
   /** @throws StoreError */
-  async read(use: ReadPurpose = 'edit'): Promise<ReadonlyMap<string, number>> {
+  async read(use: ReadPurpose = 'edit'): Promise<WatermarkValues> {
     const found = await this.#objects.read(catalogs, this.#key, use)
-    return new Map((found?.value?.entries ?? []).map(({ id, clock }) => [id, clock]))
+    return parseWatermarks(found?.value)
   }
 
   /** Raises each watermark unless it is already as high. @throws StoreError */
-  async raise(marks: ReadonlyMap<string, number>): Promise<void> {
-    const entries = [...marks].map(([id, clock]) => {
-      return { id, sort: '', clock, version: '', present: true, data: { count: 0 } }
-    })
-    await this.#objects.mergeInto(
-      catalogs,
-      this.#key,
-      putEntries<Directory<CatalogRow>, CatalogRow>(emptyDirectory(), entries),
-    )
+  async raise(marks: WatermarkValues): Promise<void> {
+    await this.#objects.mergeInto(catalogs, this.#key, encodeWatermarks(marks))
   }
 }
 

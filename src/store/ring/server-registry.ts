@@ -5,10 +5,13 @@
  * is filtered out again.
  */
 
-import { catalogs, type CatalogRow } from '../../../buckets/indexes/bucket.ts'
+import { catalogs } from '../../../buckets/indexes/bucket.ts'
+import {
+  parseHeartbeats,
+  putHeartbeat,
+  type HeartbeatRecord,
+} from '../../../buckets/indexes/coordination.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
-import type { Entry, Listing } from '../../../buckets/listing-schema.ts'
-import { emptyDirectory, putEntries } from '../../../buckets/listing.ts'
 import { throwLater, waitAtMost } from '../../kernel/async.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
 import { jobTable } from '../../kernel/job-table.ts'
@@ -24,31 +27,28 @@ const serversMax = 256
 /** How long shutdown waits for the store. */
 const unregisterWaitMs = 500
 
-/** `count` holds the wall time, because the entry's clock stays ahead after the system clock is set back. */
-const writtenAtMs = ({ data, clock }: Entry<CatalogRow>): number => data?.count ?? clock
-
 export function openServerRegistry({ objects, clock, jobRunner }: StoreCore): ServerRegistry {
-  const isRecent = (entry: Entry<CatalogRow>): boolean =>
-    Math.abs(clock.nowMs() - writtenAtMs(entry)) < retentionMs
+  const isRecent = ({ writtenAtMs }: HeartbeatRecord): boolean =>
+    Math.abs(clock.nowMs() - writtenAtMs) < retentionMs
 
-  async function write({ name, version }: ServerIdentity, present: boolean): Promise<void> {
+  async function write({ name, version }: ServerIdentity, isRunning: boolean): Promise<void> {
     const found = await objects.read(catalogs, key, 'merge')
-    const stored: Listing<CatalogRow> = found?.value ?? emptyDirectory()
-    const nowMs = clock.nowMs()
+    const heartbeats = parseHeartbeats(found?.value)
+    const writtenAtMs = clock.nowMs()
+    const previousClock = heartbeats.find((each) => each.name === name)?.clock ?? 0
     const own = {
-      id: name,
-      sort: '',
-      clock: nextClock(nowMs, [stored.entries.find(({ id }) => id === name)?.clock ?? 0]),
+      name,
       version,
-      present,
-      data: present ? { count: nowMs } : null,
+      isRunning,
+      writtenAtMs,
+      clock: nextClock(writtenAtMs, [previousClock]),
     }
-    const others = stored.entries
-      .filter((entry) => entry.id !== name && isRecent(entry))
-      .sort((a, b) => writtenAtMs(b) - writtenAtMs(a))
-    const retained = new Set(others.slice(0, serversMax - 1))
-    const entries = stored.entries.filter((entry) => retained.has(entry))
-    await objects.put(catalogs, key, putEntries({ ...stored, entries }, [own]), found)
+    const retained = heartbeats
+      .filter((each) => each.name !== name && isRecent(each))
+      .sort((a, b) => b.writtenAtMs - a.writtenAtMs)
+      .slice(0, serversMax - 1)
+      .map((each) => each.name)
+    await objects.put(catalogs, key, putHeartbeat(found?.value, own, new Set(retained)), found)
   }
 
   return {
@@ -64,14 +64,13 @@ export function openServerRegistry({ objects, clock, jobRunner }: StoreCore): Se
     },
 
     async list() {
-      const entries = (await objects.read(catalogs, key, 'edit'))?.value?.entries ?? []
-      return entries
-        .filter((entry) => entry.present && isRecent(entry))
-        .map((entry) => ({
-          name: entry.id,
-          version: entry.version,
-          seenAtMs: writtenAtMs(entry),
-          isOverdue: clock.nowMs() - writtenAtMs(entry) > overdueMs,
+      return parseHeartbeats((await objects.read(catalogs, key, 'edit'))?.value)
+        .filter((heartbeat) => heartbeat.isRunning && isRecent(heartbeat))
+        .map(({ name, version, writtenAtMs }) => ({
+          name,
+          version,
+          seenAtMs: writtenAtMs,
+          isOverdue: clock.nowMs() - writtenAtMs > overdueMs,
         }))
     },
   }
