@@ -53,6 +53,12 @@ export async function* prefetch<T, R>(
 /** Runs tasks of the same key one after another, so that reading, merging and writing are one step. */
 export class KeyedQueue {
   readonly #tails = new Map<string, Promise<void>>()
+  readonly #prepare: (() => Promise<unknown> | undefined) | undefined
+
+  /** @param prepare - called before each task, which waits for the promise that it may return. */
+  constructor(prepare?: () => Promise<unknown> | undefined) {
+    this.#prepare = prepare
+  }
 
   /** Runs `task` after all earlier tasks of this key have ended, successfully or not. */
   async run<T>(key: string, task: () => Promise<T>): Promise<T> {
@@ -64,6 +70,8 @@ export class KeyedQueue {
     this.#tails.set(key, tail)
     if (before !== undefined) await before
     try {
+      const preparing = this.#prepare?.()
+      if (preparing !== undefined) await preparing
       return await task()
     } finally {
       if (this.#tails.get(key) === tail) this.#tails.delete(key)

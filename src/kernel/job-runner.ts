@@ -3,7 +3,8 @@
  *
  *     pause ─▶ due? ─▶ lease held? ─▶ run ─▶ record the outcome ─▶ pause
  *
- * Invariant: `JobRun.isOver` is true, and stays true, once the job is stopped or its lease is lost.
+ * Invariant: `JobRun.isOver` is true, and stays true, once the job is stopped, its lease is lost, or it needs a correct
+ * clock and the clock is wrong.
  */
 
 import { jittered } from './async.ts'
@@ -63,8 +64,8 @@ export interface Job extends JobGroup {
 /** What a job has done on this server since startup. */
 export interface JobStatus {
   readonly name: JobName
-  /** `standby`: work was due, but another server held the lease. */
-  readonly state: 'stopped' | 'idle' | 'standby' | 'running'
+  /** `standby`: work was due, but another server held the lease. `paused`: the system clock is wrong. */
+  readonly state: 'stopped' | 'idle' | 'standby' | 'paused' | 'running'
   readonly lastRun?: {
     /** Epoch ms. */
     readonly endedAtMs: number
@@ -86,8 +87,16 @@ export interface JobRunner {
   statuses(): readonly JobStatus[]
 }
 
+/** Whether the system clock agrees with the cluster. */
+export interface ClockCheck {
+  /** Measures the clock if it has jumped. @returns undefined if there is nothing to wait for. */
+  verify(): Promise<unknown> | undefined
+  isCorrect(): boolean
+}
+
 export interface JobRunnerOptions {
   readonly clock: Clock
+  readonly clockCheck: ClockCheck
   readonly random: Random
   readonly log: Log
   /** Called once for each lease key. */
@@ -99,7 +108,8 @@ interface Statistics {
   /** How many definitions are started, and how many are running. */
   started: number
   running: number
-  isStandby: boolean
+  /** The state between runs. */
+  waiting: 'idle' | 'standby' | 'paused'
   lastRun: JobStatus['lastRun']
   readonly runs: Record<JobOutcome, number>
 }
@@ -116,10 +126,10 @@ export function createJobRunner(options: JobRunnerOptions): JobRunner {
   return {
     define(name, definition) {
       const { lease } = jobTable[name]
-      const shared = statistics.get(name) ?? {
+      const shared: Statistics = statistics.get(name) ?? {
         started: 0,
         running: 0,
-        isStandby: false,
+        waiting: 'idle',
         lastRun: undefined,
         runs: { succeeded: 0, failed: 0, interrupted: 0 },
       }
@@ -137,8 +147,7 @@ export function createJobRunner(options: JobRunnerOptions): JobRunner {
 }
 
 function toStatus(name: JobName, statistics: Statistics): JobStatus {
-  const { started, running, isStandby, lastRun, runs } = statistics
-  const waiting = isStandby ? 'standby' : 'idle'
+  const { started, running, waiting, lastRun, runs } = statistics
   const state = running > 0 ? 'running' : started > 0 ? waiting : 'stopped'
   return { name, state, runs: { ...runs }, ...(lastRun && { lastRun }) }
 }
@@ -311,13 +320,16 @@ class ScheduledJob implements Job {
   async #runIfDue(attempt: Attempt): Promise<JobOutcome | undefined> {
     const { isDue, run } = this.#definition
     const keeper = this.#keeper
-    const isOver = (): boolean => attempt.isOver || keeper?.isHeld() === false
-    if (isDue) this.#wasDue = await isDue()
-    if (!this.#wasDue) this.#statistics.isStandby = false
+    const clockCheck = this.#row.needsCorrectClock && this.#ports.clockCheck
+    const isPaused = (): boolean => clockCheck?.isCorrect() === false
+    const isOver = (): boolean => (attempt.isOver ||= keeper?.isHeld() === false || isPaused())
+    if (clockCheck) await clockCheck.verify()
+    this.#wasDue = !isPaused() && (isDue === undefined || (await isDue()))
+    if (!this.#wasDue || !keeper) this.#statistics.waiting = isPaused() ? 'paused' : 'idle'
     if (!this.#wasDue || attempt.isOver) return undefined
     if (keeper) {
       await keeper.join(this.#leaseUser)
-      this.#statistics.isStandby = !keeper.isHeld()
+      this.#statistics.waiting = keeper.isHeld() ? 'idle' : 'standby'
       if (isOver()) return undefined
     }
     this.#statistics.running++

@@ -27,6 +27,8 @@ export interface JobRow {
   readonly isExact?: true
   /** Skips runs after a failure. Without it, the next run is on schedule. */
   readonly backoff?: Backoff
+  /** Pauses the job and gives up its lease while the system clock is wrong, because it might send something early. */
+  readonly needsCorrectClock?: true
 }
 
 const perSite = (key: string): LeaseRule => ({ key, per: 'site' })
@@ -44,7 +46,8 @@ const mail = {
   everyMs: limits.mailPollMs,
   firstMs: soon,
   backoff: { firstMs: limits.mailRetryMs, maxMs: limits.mailBackoffMsMax },
-}
+  needsCorrectClock: true,
+} as const
 // The takeover is slower than the renewals of earlier releases, which stay idle while the lease is kept.
 const keptForMail = (key: string): LeaseRule => kept(perSite(key), 4 * minute)
 const webhook = { firstMs: 0, backoff: { firstMs: 1_000, maxMs: 15_000 } }
@@ -78,6 +81,7 @@ export const jobTable: JobTable = {
   'report-spam': { everyMs: 10_000, firstMs: soon },
   // Monitoring
   'probe-ring': { everyMs: limits.ringPollMs },
+  'check-clock': { everyMs: minute, firstMs: 0 },
   'write-heartbeat': { everyMs: minute, firstMs: 0 },
   'check-reachability': { everyMs: 5_000, isExact: true },
   'read-verification-time': { everyMs: minute, isExact: true },
@@ -114,6 +118,7 @@ type LocalJobName =
   | 'poll-webhooks'
   | 'report-spam'
   | 'probe-ring'
+  | 'check-clock'
   | 'write-heartbeat'
   | 'check-reachability'
   | 'read-verification-time'

@@ -89,6 +89,8 @@ export interface PutOptions extends CallOptions {
   readonly ifNotModified?: boolean
   /** Write only to primaries, never to fallbacks (`sloppy_quorum=false`). */
   readonly ownersOnly?: boolean
+  /** Write only to the first primary replica, whose node then coordinates the put. Fails while that node is down. */
+  readonly firstOwnerOnly?: boolean
   /**
    * Retry on another node if the connection breaks. Use it only if a duplicate sibling merges harmlessly. By default,
    * the put fails with the outcome `indefinite`.

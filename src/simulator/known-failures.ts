@@ -11,19 +11,7 @@ interface KnownFailure {
   readonly symptom: RegExp
 }
 
-export const knownFailures: readonly KnownFailure[] = [
-  {
-    name: 'post-dated-by-fast-clock',
-    fault: /jumpClock/,
-    symptom: /^(?:no public post is dated in the future|an anonymous feed client converges)/,
-  },
-  {
-    name: 'wrong-clock',
-    fault: /jumpClock/,
-    symptom:
-      /^(?:a (?:moderator|commenter) is notified|a linked site gets|every subscriber gets|a signup gets)/,
-  },
-]
+export const knownFailures: readonly KnownFailure[] = []
 
 /** Labels a violation that matches a known class. It still fails the run. */
 export function labelKnownFailure({ steps }: Plan, violation: Violation): Violation {

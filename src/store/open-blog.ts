@@ -45,6 +45,7 @@ import { openPostScan } from './posts/post-scan.ts'
 import { openPosts } from './posts/posts.ts'
 import { Lease } from './objects/lease.ts'
 import { Objects } from './objects/read-merge-write.ts'
+import { ClockMonitor } from './ring/clock-monitor.ts'
 import { ClusterState } from './objects/cluster-state.ts'
 import { openPasskeys } from './accounts/passkeys.ts'
 import { openSessions } from './accounts/sessions.ts'
@@ -94,7 +95,10 @@ export interface BlogOptions {
 }
 
 /** Cluster state shared by the blogs in one process. */
-const sharedClusterState = new WeakMap<Blog, OpenedRing & { readonly cluster: ClusterState }>()
+const sharedClusterState = new WeakMap<
+  Blog,
+  OpenedRing & { readonly cluster: ClusterState; readonly clockCheck: ClockMonitor }
+>()
 
 /** Reads and writes nothing: the store may be unreachable when the program starts. */
 export function openBlog(options: BlogOptions): Promise<Blog> {
@@ -111,16 +115,19 @@ function parseHost(url: string | undefined): string | undefined {
 
 /** Like {@link openBlog}, for a site name that is already validated. */
 export function assembleBlog(options: BlogOptions): Blog {
-  const { riak, clock, random, log, site, centre, isSingleNode = false, isAlone = false } = options
+  const { riak, random, log, site, centre, isSingleNode = false, isAlone = false } = options
   const { firstBlog } = options
   const shared = firstBlog && sharedClusterState.get(firstBlog)
+  const clockCheck = shared?.clockCheck ?? new ClockMonitor({ riak, clock: options.clock, log })
+  const { clock } = clockCheck
   const cluster = shared?.cluster ?? new ClusterState({ riak, clock, isSingleNode })
   const parsedBytes = isAlone || firstBlog ? limits.smallParseCacheBytesMax : undefined
   const objects = new Objects({ riak, site, clock, log, cluster, parsedBytes })
-  const queue = new KeyedQueue()
+  const queue = new KeyedQueue(() => clockCheck.verify())
   const holder = freshId(clock, random)
   const jobRunner = createJobRunner({
     clock,
+    clockCheck,
     random,
     log,
     openLease: ({ key, per, takeoverMs }): Lease =>
@@ -132,10 +139,23 @@ export function assembleBlog(options: BlogOptions): Blog {
         key: per === 'site' ? key : centres.localKey(key),
       }),
   })
-  const core: StoreCore = { riak, site, clock, random, log, cluster, objects, queue, jobRunner }
+  const core: StoreCore = {
+    riak,
+    site,
+    clock,
+    clockCheck,
+    random,
+    log,
+    cluster,
+    objects,
+    queue,
+    jobRunner,
+  }
 
   const monitoring = shared ?? openRing(core, { centre, isSingleNode })
   const { centres, noteChange } = monitoring
+  // An embedded node has the same clock, and additional sites share the first site's result.
+  const clockJob = isSingleNode || shared ? undefined : clockCheck.schedule(jobRunner)
   const ring = shared === undefined ? monitoring.ring : sharedRing(shared.ring)
   const { add: onChange, emit } = new Listeners<[StoreChange]>()
   onChange(noteChange)
@@ -375,9 +395,15 @@ export function assembleBlog(options: BlogOptions): Blog {
         sweeper.start()
         backfill.start()
         erasures.scheduler.start()
+        clockJob?.start()
       },
       async stop() {
-        await Promise.all([sweeper.stop(), backfill.stop(), erasures.scheduler.stop()])
+        await Promise.all([
+          sweeper.stop(),
+          backfill.stop(),
+          erasures.scheduler.stop(),
+          clockJob?.stop(),
+        ])
       },
     },
     indexScheduler,
@@ -393,7 +419,7 @@ export function assembleBlog(options: BlogOptions): Blog {
     newsletter,
     deliveries: openDeliveryRecords(core, newsletter, subscribers),
     ring,
-    monitoring: openMonitoring(core, ring),
+    monitoring: openMonitoring(core, ring, clockCheck),
     mentions,
     otherSites: others,
     changes,
@@ -439,6 +465,6 @@ export function assembleBlog(options: BlogOptions): Blog {
       await settle()
     },
   }
-  sharedClusterState.set(blog, { ...monitoring, cluster })
+  sharedClusterState.set(blog, { ...monitoring, cluster, clockCheck })
   return blog
 }

@@ -40,13 +40,16 @@ describe('ringpost simulate', () => {
     await expectPlansToPass(readdirSync(folder).map((name) => `${folder}/${name}`))
   })
 
-  test('reproduces each known failure, and labels it with its class', async () => {
-    const files = knownFailures.map(({ name }) => `test/simulator/known-failures/${name}.json`)
-    const { runs } = await simulate('--workers', '1', '--shrink-runs', '0', '--plan', ...files)
-    expect(runs.map(({ violations }) => new Set(violations.map(({ known }) => known)))).toEqual(
-      knownFailures.map(({ name }) => new Set([name])),
-    )
-  })
+  test.runIf(knownFailures.length > 0)(
+    'reproduces each known failure, and labels it with its class',
+    async () => {
+      const files = knownFailures.map(({ name }) => `test/simulator/known-failures/${name}.json`)
+      const { runs } = await simulate('--workers', '1', '--shrink-runs', '0', '--plan', ...files)
+      expect(runs.map(({ violations }) => new Set(violations.map(({ known }) => known)))).toEqual(
+        knownFailures.map(({ name }) => new Set([name])),
+      )
+    },
+  )
 
   test('finds no violation in any workload, and gives a seed the same trace hash whatever ran before it', async () => {
     const folder = createTemporaryFolder()

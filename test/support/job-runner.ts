@@ -6,6 +6,7 @@ import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 export function localJobRunner(clock: Clock): JobRunner {
   return createJobRunner({
     clock,
+    clockCheck: { verify: () => undefined, isCorrect: () => true },
     random: seededRandom(1),
     log: { write: () => undefined },
     openLease({ key }) {

@@ -9,6 +9,7 @@
  * order concurrent edits.
  */
 
+import { findMajoritySkew } from '../../kernel/clock-skew.ts'
 import { formatMs } from '../../kernel/text.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock, Random } from '../../kernel/ports.ts'
@@ -21,6 +22,8 @@ import { formatNames, note, ok, wrong, type Finding, type Findings } from './fin
 const clockSkewNoteMs = 1_000
 /** Clock skew above this is `wrong`. */
 const clockSkewWrongMs = 30_000
+const pausedEffect =
+  'a blog server on this machine sends no email or webmentions until the clocks agree'
 
 /** How far a node's clock is ahead of this machine's, ms; negative if it is behind. */
 export interface ClockFacts {
@@ -100,13 +103,16 @@ export function assessClocks(facts: readonly ClockFacts[]): Findings {
     ]
   }
   if (isLocalClockSkewed(facts)) return [assessLocalClock(facts)]
-  return skewed.map((sample) => {
+  const findings = skewed.map((sample) => {
     const message = `the clock of ${sample.node} (${sample.address}) is ${formatOffset(sample.offsetMs)} this machine’s`
     const advice =
       'check NTP on that machine with timedatectl and chronyc tracking. Riak uses the clock to timestamp values and ' +
       'prune vector clocks, and a blog server there would order edits incorrectly'
     return createSkewFinding(message, advice, leastOffsetMs(sample))
   })
+  if (findMajoritySkew(facts.map(({ offsetMs }) => offsetMs)) === undefined) return findings
+  const message = 'this machine’s clock differs from those of most nodes by more than ten minutes'
+  return [...findings, wrong(message, pausedEffect)]
 }
 
 /** The smallest offset within the measurement error. */
@@ -127,9 +133,11 @@ function assessLocalClock(facts: readonly ClockFacts[]): Finding {
   const [only] = facts
   const offsetMs = facts.reduce((sum, sample) => sum + sample.offsetMs, 0) / facts.length
   const leastMs = Math.min(...facts.map(leastOffsetMs))
-  const advice =
-    'check NTP with timedatectl and chronyc tracking; clock skew publishes posts at the wrong time and ' +
-    'orders edits incorrectly'
+  const effect =
+    leastMs > limits.clockSkewMsMax
+      ? pausedEffect
+      : 'clock skew publishes posts at the wrong time and orders edits incorrectly'
+  const advice = `check NTP with timedatectl and chronyc tracking; ${effect}`
   if (facts.length === 1 && only !== undefined) {
     const message = `the clock of ${only.node} (${only.address}) is ${formatOffset(offsetMs)} this machine’s: one of the two is wrong`
     return createSkewFinding(message, `on both machines: ${advice}`, leastMs)

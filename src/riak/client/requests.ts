@@ -117,6 +117,7 @@ export function put(
   options: kv.PutOptions,
   timeout: number,
 ): PbRequest<kv.Fetched | undefined> {
+  const isFirstOwnerOnly = options.firstOwnerOnly === true
   const message = {
     type: bytes(at.type),
     bucket: bytes(at.bucket),
@@ -131,7 +132,8 @@ export function put(
     if_not_modified: options.ifNotModified ?? false,
     if_none_match: options.ifNoneMatch ?? false,
     timeout,
-    sloppy_quorum: options.ownersOnly === true ? false : undefined,
+    sloppy_quorum: options.ownersOnly === true || isFirstOwnerOnly ? false : undefined,
+    n_val: isFirstOwnerOnly ? 1 : undefined,
   }
   return single('RpbPutReq', message, 'RpbPutResp', message.return_body ? decodeFetched : nothing)
 }

@@ -53,6 +53,8 @@ export interface ServerRegistry {
 export interface Monitoring {
   /** Sends no request: the client pings idle nodes in the background. */
   status(): StoreStatus
+  /** How far the system clock is ahead of most Riak nodes, or behind if negative. Undefined within ten minutes. */
+  clockSkewMs(): number | undefined
   /** Subscribes to the calls of the Riak client, which all sites share. @returns the unsubscribe function. */
   onRiakCall(listener: (call: CompletedCall) => void): () => void
   readonly servers: ServerRegistry

@@ -60,7 +60,7 @@ function hidden(sourceClock: number): Observation {
 }
 
 async function observePost(
-  { posts, history, clock, audience }: FeedContext,
+  { posts, history, clock, clockCheck, audience }: FeedContext,
   id: string,
   previous: FeedState | undefined,
 ): Promise<Observation | undefined> {
@@ -72,6 +72,7 @@ async function observePost(
   if (post.isUnconfirmed === true || read.merged.isBlank) return undefined
   if (post.status === 'deleted') return hidden(sourceClock)
 
+  await clockCheck.verify()
   const nowMs = clock.nowMs()
   const version = hashId([post.revision, post.isPending, post.formerSlugs ?? []])
   const dateMs = findScheduledDate(post)

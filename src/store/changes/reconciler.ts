@@ -111,7 +111,8 @@ export class Reconciler {
   }
 
   async #scanSources(isReliable: boolean): Promise<void> {
-    const { clock, store } = this.#context
+    const { clock, clockCheck, store } = this.#context
+    await clockCheck.verify()
     const nowMs = clock.nowMs()
     // A merge of concurrent saves may not change `changed_int`.
     await this.#scanner.changes.catchUp({ recheck: 'newest' })

@@ -270,7 +270,8 @@ async function addOnce(
   input: CheckedComment,
   add: AddOptions,
 ): Promise<WrittenComment> {
-  const { clock, source } = options
+  const { clock, clockCheck, source } = options
+  await clockCheck.verify()
   const now = clock.nowMs()
   const { author, email, url, body, parent } = input
   const text: CommentText = { author, email, url, body, clock: nextClock(now, []) }

@@ -133,6 +133,7 @@ export class NightlyIndexScheduler implements IndexScheduler {
     const now = clock.nowMs()
     // The wall clock was set back.
     if (this.#nightMs - now > 2 * dayMs) this.#nightMs = this.#nextNight(now)
+    if ((this.#verifiedMs ?? 0) > now) this.#verifiedMs = undefined
     const isWarm = clock.monotonicMs() - this.#startedMs >= firstVerifyDelayMs
     const isNight = now >= this.#nightMs
     if (!isWarm && !isNight && this.#recoveredMs === undefined) return false

@@ -9,6 +9,7 @@ import { dayMs } from '../../kernel/time-zone.ts'
 import type { Ring, RingState } from '../blog/blog.ts'
 import type { Monitoring, StoreStatus } from '../blog/monitoring-operations.ts'
 import type { StoreCore } from '../objects/core.ts'
+import type { ClockMonitor } from '../ring/clock-monitor.ts'
 import { openServerRegistry } from '../ring/server-registry.ts'
 
 /** One index query's worth. */
@@ -22,7 +23,11 @@ function classifyRing({ fallbacks = 0, moves = [], isSettled }: RingState): Stor
   return isSettled ? 'healthy' : 'recovering'
 }
 
-export function openMonitoring(core: StoreCore, ring: Ring): Monitoring {
+export function openMonitoring(
+  core: StoreCore,
+  ring: Ring,
+  clockMonitor: ClockMonitor,
+): Monitoring {
   const { riak, site, clock, objects } = core
   return {
     status() {
@@ -34,6 +39,8 @@ export function openMonitoring(core: StoreCore, ring: Ring): Monitoring {
         isReadOnly: refusal !== undefined,
       }
     },
+
+    clockSkewMs: () => clockMonitor.skewMs(),
 
     onRiakCall: (listener) => riak.onCall?.(listener) ?? (() => undefined),
 

@@ -2,7 +2,7 @@ import type { Clock, Random, Log } from '../../kernel/ports.ts'
 import type { RiakKv } from '../../riak/riak-kv.ts'
 import type { ClusterState } from './cluster-state.ts'
 import type { KeyedQueue } from '../../kernel/async.ts'
-import type { JobRunner } from '../../kernel/job-runner.ts'
+import type { ClockCheck, JobRunner } from '../../kernel/job-runner.ts'
 import type { Objects } from './read-merge-write.ts'
 
 /** The dependencies shared by the store's modules. Created once by `openBlog`. */
@@ -10,7 +10,10 @@ export interface StoreCore {
   readonly riak: RiakKv
   /** Name of the blog, which is the Riak bucket of every object. */
   readonly site: string
+  /** Follows the Riak nodes while the system clock is wrong. */
   readonly clock: Clock
+  /** Await `verify` before reading a time that will be stored. Tasks in `queue` already wait for it. */
+  readonly clockCheck: ClockCheck
   readonly random: Random
   readonly log: Log
   readonly cluster: ClusterState

@@ -58,7 +58,7 @@ interface RegressedCanary {
 }
 
 /** No site can have this name. */
-const bucket = '~disk-marks'
+export const canaryBucket = '~disk-marks'
 const names = Array.from({ length: canaryCount }, (_, at) => String(at))
 
 export class DiskCanaries {
@@ -179,6 +179,6 @@ export class DiskCanaries {
   #at(name: string): Location {
     const { site, centre } = this.#options
     const prefix = centre === undefined ? site : `${site}/${centre}`
-    return { type: 'default', bucket, key: `${prefix}/${name}` }
+    return { type: 'default', bucket: canaryBucket, key: `${prefix}/${name}` }
   }
 }

@@ -176,6 +176,7 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
       const email = checkEmail(issues, address)
       issues.choice('frequency', frequency, ['each', 'weekly'])
       issues.throwIfAny()
+      await core.clockCheck.verify()
       const nowMs = clock.nowMs()
       const written = await change(hashEmail(email), 'create', (stored, register) => {
         const requestsWithin = (ms: number): number =>

@@ -285,6 +285,20 @@ describe('doctor clock checks', () => {
     expect(assessClocks([at('a', 1_500, 700), at('b', 0)])).toMatchObject([{ state: 'ok' }])
   })
 
+  test.each([
+    [[-900_000, -900_000, -900_000], true],
+    [[-900_000, -900_000, 0], true],
+    [[-900_000, 0, 0], false],
+    [[-900_000, 900_000, 0], false],
+    [[-300_000, -300_000, -300_000], false],
+  ])(
+    'node clocks that are off by %j ms are reported as pausing email: %s',
+    (offsetsMs, isPaused) => {
+      const findings = assessClocks(offsetsMs.map((ms, index) => at(`n${index}`, ms)))
+      expect(JSON.stringify(findings).includes('sends no email')).toBe(isPaused)
+    },
+  )
+
   test('note two seconds of skew and fail ten minutes', () => {
     const [note] = assessClocks([at('a', 0), at('b', 2_000), at('c', 5)])
     expect(note).toMatchObject({

@@ -1,0 +1,193 @@
+/**
+ * Compares this server's clock with those of the Riak nodes, and corrects the store's time if it is wrong.
+ *
+ * A node timestamps the puts that it coordinates, so a put to a single replica reads that node's clock. The clock is
+ * wrong if it is over `limits.clockSkewMsMax` ahead of, or behind, most reachable nodes. A jump shows as a change of
+ * the wall clock against the monotonic clock, and is measured immediately, because the nodes may have jumped too.
+ *
+ * Source: OpenRiak/riak_kv src/riak_kv_put_fsm.erl (`n_val`, the choice of the coordinator).
+ */
+
+import { throwLater, waitAtMost } from '../../kernel/async.ts'
+import { findMajoritySkew } from '../../kernel/clock-skew.ts'
+import { ignoreStoreError } from '../../kernel/errors.ts'
+import type { ClockCheck, JobGroup, JobRunner } from '../../kernel/job-runner.ts'
+import { limits } from '../../kernel/limits.ts'
+import type { Location } from '../../kernel/location.ts'
+import type { Clock, Log } from '../../kernel/ports.ts'
+import type { RiakKv } from '../../riak/riak-kv.ts'
+import { canaryBucket } from './disk-canaries.ts'
+
+/** Enough to reach about seven nodes of a large cluster. No site's canaries have these keys. */
+const probes: readonly Location[] = Array.from({ length: 12 }, (_, index) => ({
+  type: 'default',
+  bucket: canaryBucket,
+  key: `~clock/${index}`,
+}))
+const probeContent = { value: Buffer.from('0'), contentType: 'text/plain' }
+/** How long a measurement is used if it found the clock correct. */
+const validMs = 3_600_000
+/** A smaller change of the wall clock is not measured immediately. */
+const jumpMsMin = 60_000
+/** How long a write waits for a measurement. */
+const waitMs = 1_000
+/** The pause after a measurement that reached no node. */
+const retryMs = 5_000
+
+export interface ClockMonitorOptions {
+  readonly riak: RiakKv
+  /** The system clock. */
+  readonly clock: Clock
+  readonly log: Log
+}
+
+/** An offset is a wall clock minus this server's monotonic clock, so it is constant until that wall clock jumps. */
+interface Measurement {
+  /** Monotonic. */
+  readonly atMs: number
+  readonly ownOffsetMs: number
+  /** How far this clock is ahead, or behind if negative. Undefined if it is correct. */
+  readonly skewMs?: number
+  /** Undefined unless the time of the nodes replaces this server's. */
+  readonly correctOffsetMs?: number
+}
+
+export class ClockMonitor implements ClockCheck {
+  /** The clock of the store: the system clock, unless that is known to be wrong. */
+  readonly clock: Clock
+  readonly #options: ClockMonitorOptions
+  #isEnabled = false
+  #last: Measurement | undefined
+  /** This server's offset when its clock was last found correct. */
+  #verifiedOffsetMs: number | undefined
+  #measuring: Promise<void> | undefined
+  /** Monotonic. */
+  #failedAtMs: number | undefined
+
+  constructor(options: ClockMonitorOptions) {
+    const { clock } = options
+    this.#options = options
+    this.clock = {
+      nowMs: () => this.#nowMs(),
+      monotonicMs: () => clock.monotonicMs(),
+      after: (delayMs, task) => clock.after(delayMs, task),
+      afterTurn: (task) => clock.afterTurn(task),
+    }
+  }
+
+  /** Unless this job is started, the monitor sends no requests and trusts the system clock, as in a CLI command. */
+  schedule(jobRunner: JobRunner): Pick<JobGroup, 'start' | 'stop'> {
+    const job = jobRunner.define('check-clock', {
+      isDue: () => this.#isMeasurementDue(),
+      run: () => this.#measure(),
+    })
+    return {
+      start: () => {
+        this.#isEnabled = true
+        job.start()
+      },
+      stop: () => {
+        this.#isEnabled = false
+        // Shutdown does not wait for a request to an unresponsive store.
+        void job.stop()
+        return Promise.resolve()
+      },
+    }
+  }
+
+  /** How far the system clock is ahead, or behind if negative. Undefined if it is correct. */
+  skewMs(): number | undefined {
+    return this.#last?.skewMs
+  }
+
+  isCorrect(): boolean {
+    return this.skewMs() === undefined && !this.#hasJumped()
+  }
+
+  verify(): Promise<unknown> | undefined {
+    if (!this.#isEnabled) return undefined
+    const { clock } = this.#options
+    const isNeeded = this.#last === undefined ? this.#failedAtMs === undefined : this.#hasJumped()
+    if (!isNeeded || clock.monotonicMs() - (this.#failedAtMs ?? -Infinity) < retryMs)
+      return undefined
+    return waitAtMost(clock, waitMs, this.#measure(), throwLater)
+  }
+
+  #isMeasurementDue(): boolean {
+    const ageMs = this.#options.clock.monotonicMs() - (this.#last?.atMs ?? -Infinity)
+    return ageMs >= validMs || !this.isCorrect()
+  }
+
+  /** Single-flight. If no node responds, the previous result stays in use. */
+  #measure(): Promise<void> {
+    this.#measuring ??= this.#readNodeOffsets()
+      .then((offsetsMs) => this.#record(offsetsMs))
+      .finally(() => (this.#measuring = undefined))
+    return this.#measuring
+  }
+
+  #nowMs(): number {
+    const { clock } = this.#options
+    if (this.#measuring === undefined && this.#hasJumped()) void this.verify()
+    const offsetMs = this.#last?.correctOffsetMs
+    return offsetMs === undefined ? clock.nowMs() : Math.round(clock.monotonicMs() + offsetMs)
+  }
+
+  #readOwnOffset(): number {
+    const { clock } = this.#options
+    return clock.nowMs() - clock.monotonicMs()
+  }
+
+  #hasJumped(): boolean {
+    if (this.#last === undefined) return false
+    return Math.abs(this.#readOwnOffset() - this.#last.ownOffsetMs) > jumpMsMin
+  }
+
+  /** @returns one offset for each node that responded. */
+  async #readNodeOffsets(): Promise<readonly number[]> {
+    const { riak, clock } = this.#options
+    const options = { firstOwnerOnly: true, timeoutMs: limits.ringProbeMs }
+    const nodes = new Set<string | undefined>()
+    const probe = async (at: Location): Promise<number | undefined> => {
+      const [preflist, found] = await Promise.all([
+        // Riak 2.0 does not support preflist requests, so it counts as one node.
+        riak.preflist(at, options).catch(ignoreStoreError),
+        riak.get(at, { ...options, r: 1 }),
+      ])
+      const node = preflist?.[0]?.node
+      if (nodes.has(node)) return undefined
+      nodes.add(node)
+      // Without the context, Riak would keep an earlier value that has a later timestamp.
+      const context = found && { context: found.context }
+      const stored = await riak.put(at, probeContent, { ...options, ...context, returnBody: true })
+      const timesMs = stored?.siblings.map(({ lastModifiedMs }) => lastModifiedMs) ?? []
+      return timesMs.length === 0 ? undefined : Math.max(...timesMs) - clock.monotonicMs()
+    }
+    const offsetsMs = await Promise.all(probes.map((at) => probe(at).catch(ignoreStoreError)))
+    return offsetsMs.filter((offsetMs) => offsetMs !== undefined)
+  }
+
+  #record(nodeOffsetsMs: readonly number[]): void {
+    const { clock, log } = this.#options
+    const atMs = clock.monotonicMs()
+    this.#failedAtMs = nodeOffsetsMs.length === 0 ? atMs : undefined
+    if (nodeOffsetsMs.length === 0) return
+    const wasWrong = this.skewMs() !== undefined
+    const ownOffsetMs = this.#readOwnOffset()
+    const skewMs = findMajoritySkew(nodeOffsetsMs.map((offsetMs) => ownOffsetMs - offsetMs))
+    if (skewMs === undefined) {
+      this.#last = { atMs, ownOffsetMs }
+      this.#verifiedOffsetMs = ownOffsetMs
+      if (wasWrong) log.write('info', 'the system clock matches the Riak nodes again', {})
+      return
+    }
+    // A single node may be the one that is wrong, unless this clock has jumped since the two agreed.
+    const jumpMs = Math.abs(ownOffsetMs - (this.#verifiedOffsetMs ?? ownOffsetMs))
+    const isCertain = nodeOffsetsMs.length > 1 || jumpMs > limits.clockSkewMsMax
+    const correction = isCertain && { correctOffsetMs: ownOffsetMs - skewMs }
+    this.#last = { atMs, ownOffsetMs, skewMs, ...correction }
+    if (wasWrong) return
+    const event = `the system clock is ${skewMs > 0 ? 'ahead of' : 'behind'} most Riak nodes; this server sends no email or webmentions until the clocks agree (check NTP)`
+    log.write('warn', event, { skewMs: Math.round(skewMs), nodes: nodeOffsetsMs.length })
+  }
+}

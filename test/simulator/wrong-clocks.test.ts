@@ -1,0 +1,67 @@
+/** A server or node whose clock is wrong by days, on a simulated cluster. */
+
+import { expect, onTestFinished, test } from 'vitest'
+
+import { startCluster } from '../../src/testing/index.ts'
+
+const [minuteMs, dayMs] = [60_000, 86_400_000]
+
+async function setUp(nodes: number) {
+  const warnings: string[] = []
+  const cluster = await startCluster({
+    nodes,
+    servers: 2,
+    log({ level, event }) {
+      if (level === 'warn') warnings.push(event)
+    },
+  })
+  onTestFinished(() => cluster.stop())
+  const [a, b] = cluster.servers
+  const reader = { email: 'ana@example.org', state: 'each', createdMs: undefined } as const
+  await a.blog.subscribers.importOne(reader)
+  await a.blog.newsletter.setEnabled(true, 'ana')
+  await cluster.advance(5_000)
+  return { cluster, a, b, warnings }
+}
+
+test('a server whose clock is ahead sends no scheduled post early, and reports it', async () => {
+  const { cluster, a, b, warnings } = await setUp(1)
+  const { updatedAt } = await a.createPost({ title: 'Draft', status: 'draft' })
+  const publishedAt = new Date(Date.parse(updatedAt) + dayMs).toISOString()
+  await a.createPost({ title: 'Embargoed', body: 'Text.', publishedAt })
+  const findState = () =>
+    b.blog.jobRunner.statuses().find(({ name }) => name === 'email-newsletter')?.state
+  cluster.skewClock(b, 3 * dayMs)
+  await cluster.advance(3 * minuteMs)
+  expect(cluster.emails).toEqual([])
+  expect(findState()).toBe('paused')
+  expect(warnings.filter((event) => event.includes('clock is ahead of'))).toHaveLength(1)
+  expect(await (await b.fetch('/metrics')).text()).toMatch(
+    /^ringpost_clock_skew_seconds 259\d{3}\b/m,
+  )
+  cluster.skewClock(b, 0)
+  await cluster.waitFor(() => findState() !== 'paused', 2 * minuteMs)
+})
+
+test.each([3, -3])(
+  'a post saved by a server that is off by %i days has the correct date',
+  async (days) => {
+    const { cluster, a, b } = await setUp(3)
+    cluster.skewClock(b, days * dayMs)
+    const posts = [await b.createPost({ title: 'One' }), await a.createPost({ title: 'Two' })]
+    const [first = NaN, second = NaN] = posts.map(({ publishedAt }) =>
+      Date.parse(publishedAt ?? ''),
+    )
+    expect(Math.abs(second - first)).toBeLessThan(minuteMs)
+  },
+)
+
+test('a minority of nodes with a wrong clock does not stop email', async () => {
+  const { cluster, a, b, warnings } = await setUp(3)
+  cluster.skewClock('n0', -3 * dayMs)
+  // A server measures the clocks when it starts.
+  for (const server of [a, b]) await cluster.restart(server)
+  await a.createPost({ title: 'News', body: 'Text.' })
+  await cluster.waitFor(() => cluster.emails.length === 1, 10 * minuteMs)
+  expect(warnings.filter((event) => event.includes('system clock'))).toEqual([])
+})
