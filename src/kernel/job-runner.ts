@@ -134,8 +134,7 @@ export function createJobRunner(options: JobRunnerOptions): JobRunner {
         runs: { succeeded: 0, failed: 0, interrupted: 0 },
       }
       statistics.set(name, shared)
-      const ports = { ...options, clock: definition.clock ?? options.clock }
-      return new ScheduledJob(ports, name, definition, shared, lease && findKeeper(lease))
+      return new ScheduledJob(options, name, definition, shared, lease && findKeeper(lease))
     },
     lease: (name) => findKeeper(jobTable[name].lease).lease,
     statuses: () =>
@@ -208,6 +207,7 @@ class Attempt {
 
 class ScheduledJob implements Job {
   readonly #ports: JobRunnerOptions
+  readonly #clock: Clock
   readonly #name: JobName
   readonly #row: JobRow
   readonly #definition: JobDefinition
@@ -234,6 +234,7 @@ class ScheduledJob implements Job {
     keeper: LeaseKeeper | undefined,
   ) {
     this.#ports = ports
+    this.#clock = definition.clock ?? ports.clock
     this.#name = name
     this.#row = jobTable[name]
     this.#definition = definition
@@ -241,7 +242,7 @@ class ScheduledJob implements Job {
     this.#keeper = keeper
     this.#leaseUser = { onAcquired: () => this.wake(), onLost: () => this.#onLeaseLost() }
     this.#schedule = recurring(
-      ports.clock,
+      this.#clock,
       () => this.#pauseMs(),
       () => this.once(),
     )
@@ -267,7 +268,7 @@ class ScheduledJob implements Job {
 
   once(): Promise<void> {
     this.#isWoken = false
-    const { clock } = this.#ports
+    const clock = this.#clock
     if (clock.monotonicMs() < this.#restUntilMs) return Promise.resolve()
     const attempt = new Attempt(clock)
     const finished = this.#attempt(attempt).finally(() => this.#attempts.delete(attempt))
@@ -295,7 +296,7 @@ class ScheduledJob implements Job {
   }
 
   async #attempt(attempt: Attempt): Promise<void> {
-    const { clock } = this.#ports
+    const clock = this.#clock
     const startedMs = clock.monotonicMs()
     let outcome: JobOutcome | undefined
     try {
@@ -308,7 +309,7 @@ class ScheduledJob implements Job {
       if (outcome !== undefined) {
         const tookMs = clock.monotonicMs() - startedMs
         this.#statistics.runs[outcome]++
-        this.#statistics.lastRun = { endedAtMs: clock.nowMs(), tookMs, outcome }
+        this.#statistics.lastRun = { endedAtMs: this.#ports.clock.nowMs(), tookMs, outcome }
       }
       const isKept = this.#row.lease?.isKept === true && this.#isStarted && this.#wasDue
       if (this.#keeper && !isKept && this.#attempts.size <= 1)
@@ -343,7 +344,7 @@ class ScheduledJob implements Job {
   }
 
   #rest(ms: number): void {
-    this.#restUntilMs = this.#ports.clock.monotonicMs() + ms
+    this.#restUntilMs = this.#clock.monotonicMs() + ms
   }
 
   #onFailure(error: unknown): void {

@@ -6,6 +6,7 @@ import type { CacheCounts } from '../cache/page-cache.ts'
 import type { AppContext } from '../context/app-context.ts'
 import { addDeliveryMetrics, type DeliveryMetrics } from './delivery-metrics.ts'
 import { addGauges, addSampled, otherSites } from './gauges.ts'
+import { addJobMetrics } from './job-metrics.ts'
 import { addRiakMetrics } from './riak-metrics.ts'
 import { searchGauges, storeGauges } from './site-gauges.ts'
 
@@ -81,6 +82,7 @@ export function createMetrics(deps: MetricsDeps, firstSite: MeasuredSite): Metri
     storeGauges(blog, () => verifiedAtMs),
   )
   if (search !== undefined) addGauges(registry, site, searchGauges(search))
+  addJobMetrics(registry, blog.jobRunner, blog.site)
   const stopObservingRiak = addRiakMetrics(registry, blog.monitoring)
   return {
     ...addDeliveryMetrics(registry, clock, blog.site),
@@ -107,7 +109,7 @@ export function createMetrics(deps: MetricsDeps, firstSite: MeasuredSite): Metri
   }
 }
 
-function addServerGauges(registry: Registry, { buildInfo, sites }: MetricsDeps): void {
+function addServerGauges(registry: Registry, { blog, buildInfo, sites }: MetricsDeps): void {
   addGauges(registry, buildInfo ?? { version: 'unknown', build: 'unknown' }, {
     ringpost_build_info: ['Always 1. The labels are the version and a hash of the code.', () => 1],
   })
@@ -115,6 +117,10 @@ function addServerGauges(registry: Registry, { buildInfo, sites }: MetricsDeps):
     registry,
     {},
     {
+      ringpost_clock_skew_seconds: [
+        'How far the system clock is ahead of most Riak nodes, or behind if negative. 0 within ten minutes.',
+        () => (blog.monitoring.clockSkewMs() ?? 0) / 1_000,
+      ],
       ringpost_sites: ['Sites hosted by this server.', () => sites?.counts().listed ?? 1],
       ringpost_sites_awake: [
         'Sites currently loaded. The others are loaded on demand.',

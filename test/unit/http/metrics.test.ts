@@ -111,6 +111,19 @@ test('the index verification time includes verifications by other servers', asyn
     .toContain('ringpost_index_verified_timestamp_seconds{site="blog"} 7')
 })
 
+test('background jobs report their runs, and the time and duration of the last one', async () => {
+  const { blog, clock, scrape } = await openServer()
+  await blog.jobRunner.define('report-spam', { run: () => clock.advance(2_000) }).once()
+  const labels = 'site="blog",name="report-spam"'
+  expect((await scrape()).split('\n').filter((line) => line.includes(labels))).toEqual([
+    `ringpost_job_runs_total{${labels},outcome="succeeded"} 1`,
+    `ringpost_job_runs_total{${labels},outcome="failed"} 0`,
+    `ringpost_job_runs_total{${labels},outcome="interrupted"} 0`,
+    `ringpost_job_last_run_timestamp_seconds{${labels}} ${clock.nowMs() / 1_000}`,
+    `ringpost_job_last_run_duration_seconds{${labels}} 2`,
+  ])
+})
+
 test('the change feed lag is the maximum of the open sites', async () => {
   const { app, metrics, scrape } = await openServer()
   const close = metrics.addSite({

@@ -11,6 +11,7 @@ import { type AdminMessages, fill, fillWith } from '../../i18n/messages.ts'
 import { adminPage, type AdminContext } from '../common/admin-page.tsx'
 import { Stats, InEnglish, Svg } from '../common/components.tsx'
 import { groupBy } from '../../../kernel/group-by.ts'
+import { BackgroundJobs, ClockWarning } from './background-jobs.tsx'
 import { IndexJobs, buildRefreshHeader } from './index-jobs.tsx'
 import { OwnershipChanges, Servers } from './scale-out.tsx'
 
@@ -123,6 +124,7 @@ export async function show(context: AdminContext): Promise<Response> {
           <p>{answers ? messages.responding : messages.notResponding}</p>
           <p>{isRebalancing ? messages.rebalancing : describeRingState(locale, state, report)}</p>
         </div>
+        <ClockWarning skewMs={web.blog.monitoring.clockSkewMs()} />
         {report === undefined ? <p>{messages.statusUnavailable}</p> : <Report report={report} />}
         {report?.isEmbedded === false ? (
           <OwnershipChanges report={report} moves={state.moves ?? []} nowMs={web.clock.nowMs()} />
@@ -132,6 +134,7 @@ export async function show(context: AdminContext): Promise<Response> {
         <Stats figures={maintenanceStats} />
         <p class="hint">{fillWith(messages.maintenanceHint, { command })}</p>
         <IndexJobs job={job} />
+        <BackgroundJobs statuses={web.blog.jobRunner.statuses()} />
       </>
     ),
   })

@@ -7,39 +7,9 @@ import type { ClusterReport, ReportedMember } from '../../context/app-context.ts
 import { useAdminMessages, useLocale } from '../../i18n/locale.ts'
 import { fill, fillWith } from '../../i18n/messages.ts'
 import { InEnglish } from '../common/components.tsx'
+import { Table, Time } from './table.tsx'
 
 const shownMovesMax = 16
-
-function Table(props: {
-  label: string
-  columns: readonly string[]
-  /** The first cell of each row is its header. */
-  rows: readonly (readonly Child[])[]
-}): Child {
-  return (
-    <section class="wide" tabindex={0} aria-label={props.label}>
-      <table class="figures">
-        <thead>
-          <tr>
-            {props.columns.map((column) => (
-              <th scope="col">{column}</th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {props.rows.map(([header, ...cells]) => (
-            <tr>
-              <th scope="row">{header}</th>
-              {cells.map((cell) => (
-                <td>{cell}</td>
-              ))}
-            </tr>
-          ))}
-        </tbody>
-      </table>
-    </section>
-  )
-}
 
 function Flagged({ name, problem }: { name: string; problem: string | false }): Child {
   return (
@@ -48,11 +18,6 @@ function Flagged({ name, problem }: { name: string; problem: string | false }): 
       {problem === false ? null : <strong class="error"> {problem}</strong>}
     </>
   )
-}
-
-function Time({ atMs }: { atMs: number }): Child {
-  const iso = new Date(atMs).toISOString()
-  return <time datetime={iso}>{useLocale().dates.exactDate(iso)}</time>
 }
 
 function Members({ members }: { members: readonly ReportedMember[] }): Child {

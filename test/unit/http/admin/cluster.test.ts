@@ -127,3 +127,23 @@ test.each([false, true])(
     expect(html.includes('not reporting')).toBe(isOverdue)
   },
 )
+
+test('the cluster page lists the last run of each started job, and warns of a wrong clock', async () => {
+  const app = openTestApp()
+  app.blog.addAccount('ann', 'admin')
+  vi.spyOn(app.blog.monitoring, 'clockSkewMs').mockReturnValue(1_200_000)
+  const job = app.blog.jobRunner.define('report-spam', {
+    clock: app.clock,
+    run: () => Promise.reject(new Error('Akismet is down')),
+    onError: () => undefined,
+  })
+  job.start()
+  await job.once()
+  const html = await (await app.get('/admin/cluster', await app.blog.signIn('ann'))).text()
+  await job.stop()
+  expect(await findHtmlErrors(html)).toEqual([])
+  expect(html).toContain('clock is 20 minutes ahead of most Riak nodes')
+  const row = /report-spam.*?<\/tr>/s.exec(html)?.[0]
+  expect(row).toMatch(/on every server.*Failed.*datetime="2026-11-23T12:00:00.000Z".*<td>1<\/td>/s)
+  expect(html).not.toContain('verify-indexes')
+})
