@@ -2,7 +2,7 @@
 
 import { z } from 'zod'
 
-import type { Actor } from '../clients/actor.ts'
+import { toFailedDelivery, type Actor } from '../clients/actor.ts'
 import { bearer, signInRequest } from '../clients/api.ts'
 import type { HeaderMap } from '../clients/client.ts'
 import type { Observer } from '../clients/observer.ts'
@@ -269,9 +269,13 @@ export const accounts: Workload = defineWorkload(weights, async (fixture) => {
         )
       },
       async revokeToken(actor) {
-        const { id, history } = actor.choose.one(tokens)
+        const { id, headers, history } = actor.choose.one(tokens)
         const write = history.add(actor.label, { retracts: ['credential works'] })
         await actor.send(write, { to: `DELETE /api/tokens/${id}`, headers: fixture.token })
+        // Its holder keeps using it, also on servers that have not heard of the revocation.
+        const request = { to: 'GET /api/settings', headers }
+        for (const server of actor.world.servers)
+          await actor.request(request, server).catch(toFailedDelivery)
       },
     },
     async check(observer) {
