@@ -1,7 +1,7 @@
 /** Side effects: each published post reaches every subscriber and the site it links to, and each signup gets its email. */
 
 import { hashEmail } from '../../../buckets/subscribers/reader.ts'
-import { createPostRequest, postSchema } from '../clients/api.ts'
+import { createPost, createPostRequest, postSchema } from '../clients/api.ts'
 import { Write } from '../model/history.ts'
 import type { World } from '../world/world.ts'
 import { administrator, defineWorkload, type Workload } from './workload.ts'
@@ -90,6 +90,19 @@ export const deliveries: Workload<World> = defineWorkload(
           require(!isDue ||
             emails.some(({ to }) => to === email), 'a signup gets its confirmation email', email)
         }
+      },
+      // Two servers add to one record only if both hold the lease, which steps rarely achieve.
+      async finish(observer) {
+        const { id } = await createPost(observer, token, 'counted', { status: 'draft' })
+        const additions = world.servers.map((server, index) =>
+          observer
+            .through(server)
+            .store((blog) => blog.deliveries.add(id, { attempted: index + 1, sent: index + 1 })),
+        )
+        await Promise.all(additions)
+        const { sent } = await observer.store((blog) => blog.deliveries.read(id))
+        const rule = 'a delivery record keeps the largest of simultaneous counts'
+        observer.report.require(sent >= world.servers.length, 'durability', rule, `${sent} sent`)
       },
     }
   },
