@@ -138,17 +138,21 @@ export function createReplyMail(options: ReplyMailOptions): JobGroup {
     const published = await notifications.read(key)
     if (published === undefined && notifications.mayBeStale())
       return notifications.markSent(key, clock.nowMs() + limits.mailRetryMs)
-    const ageMs = (): number => clock.nowMs() - (published?.publishedMs ?? 0)
-    if (published === undefined || ageMs() > limits.emailRetryPeriodMs)
+    if (
+      published === undefined ||
+      clock.nowMs() - published.publishedMs > limits.emailRetryPeriodMs
+    )
       return notifications.markSent(key)
-    const { mailed } = published
+    const { mailed, publishedMs, dueMs = publishedMs } = published
+    const lateMs = clock.nowMs() - dueMs
     const isConfirmationDone =
       mailed === 'question' ||
       (await confirmations.run(published.comment.reader, () => sendConfirmation(published, signal)))
     const isNotificationDone = mailed === 'answer' || (await sendNotification(published, signal))
     if (isConfirmationDone && isNotificationDone) return notifications.markSent(key)
-    // Exponential backoff: each delay equals the time elapsed so far, including time spent sending.
-    const atMs = clock.nowMs() + Math.max(limits.mailRetryMs, ageMs())
+    // Exponential backoff: each delay equals the time elapsed so far, except that by which this attempt was late.
+    const elapsedMs = clock.nowMs() - publishedMs - lateMs
+    const atMs = clock.nowMs() + Math.max(limits.mailRetryMs, elapsedMs)
     await notifications.markSent(key, {
       atMs,
       mailed: isConfirmationDone ? 'question' : isNotificationDone ? 'answer' : undefined,

@@ -18,10 +18,15 @@ export function createConfirmationMail(options: SubscriberMailOptions): JobGroup
   let failuresInRow = 0
   let connections = connectionsMax
 
-  /** Exponential backoff. @returns null if the email is not retried. */
-  const retryMs = (failure: Failure | undefined, askedMs: number): number | null => {
+  /**
+   * Exponential backoff. The time by which an outage delayed this attempt does not count.
+   *
+   * @param dueAfterMs - how long after the request this attempt was due.
+   * @returns null if the email is not retried.
+   */
+  const retryMs = (failure: Failure | undefined, dueAfterMs: number): number | null => {
     if (failure === undefined || failure.isMailboxMissing) return null
-    const waitedMs = Math.max(limits.mailRetryMs, clock.nowMs() - askedMs)
+    const waitedMs = Math.max(limits.mailRetryMs, dueAfterMs)
     const longestMs = failure.kind === 'unavailable' ? limits.mailBackoffMsMax : Infinity
     return clock.nowMs() + Math.min(waitedMs, longestMs)
   }
@@ -43,7 +48,7 @@ export function createConfirmationMail(options: SubscriberMailOptions): JobGroup
       failuresInRow = failure === undefined || failure.isAboutMailbox ? 0 : failuresInRow + 1
       if (failuresInRow > 0) connections = 1
       await subscribers.recordProgress(reader, {
-        question: { ...question, dueMs: retryMs(failure, askedMs) },
+        question: { ...question, dueMs: retryMs(failure, (question.dueMs ?? askedMs) - askedMs) },
       })
       return true
     },

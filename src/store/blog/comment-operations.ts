@@ -335,6 +335,8 @@ export interface PublishedComment {
   readonly comment: MailedComment
   /** Epoch ms. */
   readonly publishedMs: number
+  /** When this attempt was due, in epoch ms. */
+  readonly dueMs?: number | undefined
   /** The parent comment, if it exists. */
   readonly answered: MailedComment | undefined
   readonly postTitle: string

@@ -105,6 +105,7 @@ export function openReplyNotifications(
       return {
         comment: toMailedComment(value),
         publishedMs: moderation.clock,
+        dueMs: value.tellAtMs ?? undefined,
         answered: parentComment && toMailedComment(parentComment),
         postTitle: post.title,
         mailed: value.mailed,

@@ -291,6 +291,15 @@ describe('the subscription confirmation email', () => {
     expect(await askAfter(limits.mailRetryMs)).toBe(1)
   })
 
+  test('is retried within minutes although its first attempt was a day late', async () => {
+    receive = failFor(ben, new EmailDeferred('451 greylisted'))
+    await blog.subscribers.requestConfirmation(ben, 'each')
+    const poll = (ms: number) => pollAfter(ms, createConfirmationMail(optionsFor(blog)))
+    expect(await poll(day)).toHaveLength(0)
+    receive = () => undefined
+    expect(await poll(limits.mailRetryMs)).toHaveLength(1)
+  })
+
   test('leaves no stored address if it is ignored for a month', async () => {
     await askAfter(0)
     await blog.subscribers.requestConfirmation(ana, 'each')
