@@ -96,7 +96,9 @@ function describeError(error: unknown, file: string): string {
   const frames =
     error instanceof Error ? error.stack?.split(pathToFileURL(file).href)[1] : undefined
   const line = /^\?\d+:(\d+)/.exec(frames ?? '')?.[1]
-  return line === undefined ? String(error) : `line ${line}: ${String(error)}`
+  // The messages of `node:assert` contain empty lines.
+  const message = String(error).replace(/\n+/g, '\n').trim()
+  return line === undefined ? message : `line ${line}: ${message}`
 }
 
 export async function loadUserScenario(file: string): Promise<CustomWorkload> {

@@ -90,6 +90,7 @@ async function shrinkFailure(
   failure: Finished,
   worker: WorkerProcess,
   runsMax: number,
+  terminal: Terminal,
 ): Promise<Finished> {
   const rule = failure.result.summary.violations[0]?.rule ?? ''
   const violates = ({ summary }: WorkerResult): boolean =>
@@ -97,9 +98,15 @@ async function shrinkFailure(
   const { unrelated } = analyseFailure(failure.plan, failure.result)
   // Stopping at the first violation is several times faster, but can end in a plan that merely converges late.
   for (const options of [{ stopAt: rule }, {}]) {
-    const fails = async (candidate: Plan): Promise<boolean> =>
-      violates(await worker.run(candidate, options))
-    const plan = await shrink(failure.plan, fails, runsMax, unrelated)
+    const progress = showProgress(terminal, systemClock(), 'runs')
+    let done = 0
+    const fails = async (candidate: Plan): Promise<boolean> => {
+      const result = await worker.run(candidate, options)
+      progress.reached(++done)
+      return violates(result)
+    }
+    progress.begin(runsMax)
+    const plan = await shrink(failure.plan, fails, runsMax, unrelated).finally(() => progress.end())
     if (plan === failure.plan) break
     const result = await worker.run(plan)
     const steps = plan.steps.map(({ id }) => id)
@@ -155,17 +162,22 @@ export async function runSimulate(terminal: Terminal, flags: SimulateFlags): Pro
     }
 
     const ok = !hasFailed(featured)
+    const savePlan = async ({ plan }: Finished): Promise<void> => {
+      if (flags.savePlan !== undefined)
+        await writeOutput(flags.savePlan, `${JSON.stringify(plan)}\n`)
+    }
+    // Shrinking takes minutes, and may be interrupted.
+    await savePlan(featured)
     let shrunk: Finished = featured
     if (!ok && flags.shrinkRuns > 0 && flags.steps === undefined) {
       terminal.printStderr(`Shrinking ${featured.name} (--shrink-runs 0 skips this)`)
-      shrunk = await shrinkFailure(featured, workers[0], flags.shrinkRuns)
+      shrunk = await shrinkFailure(featured, workers[0], flags.shrinkRuns, terminal)
+      await savePlan(shrunk)
       print(
         `\n${featured.name} shrunk from ${featured.plan.steps.length} to ${pluralise(shrunk.plan.steps.length, 'step')}`,
       )
     }
     const { subject, history } = analyseFailure(shrunk.plan, shrunk.result)
-    if (flags.savePlan !== undefined)
-      await writeOutput(flags.savePlan, `${JSON.stringify(shrunk.plan)}\n`)
     if (flags.json === true) {
       const failure = ok ? null : { ...toJson(shrunk), steps: shrunk.plan.steps, history }
       terminal.print(JSON.stringify({ ok, ...sumCounts(summaries), runs: summaries, failure }))

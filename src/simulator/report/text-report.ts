@@ -5,6 +5,9 @@ import type { Counts, Summary } from '../model/outcome.ts'
 import type { Plan } from '../model/plan.ts'
 import type { Violation } from '../model/report.ts'
 
+/** A typo in a scenario fails every step in the same way. */
+const casesMax = 10
+
 export const formatSeconds = (ms: number): string => `${Number((ms / 1_000).toFixed(1))} s`
 
 export function formatTopology({ nodes, servers, steps, workloads }: Plan): string {
@@ -54,8 +57,10 @@ export function formatSummary(summary: Summary): string {
   for (const { invariant, rule, cases, known } of violations) {
     lines.push(
       `FAILED ${invariant}: expected that ${rule}${known === undefined ? '' : ` (known failure: ${known})`}`,
-      ...cases.map((detail) => `  ${detail}`),
+      ...cases.slice(0, casesMax).map((detail) => detail.replace(/^/gm, '  ')),
     )
+    if (cases.length > casesMax)
+      lines.push(`  and ${cases.length - casesMax} more; --json lists all`)
   }
   return lines.join('\n')
 }
