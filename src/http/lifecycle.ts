@@ -12,7 +12,7 @@ type Fetch = Hono<Env>['fetch']
 /** Persists pages across restarts, if a snapshot file is configured. */
 function createSnapshots(
   { copies, blog, clock, log }: SiteDeps,
-  { cache, internalRequest, web: { assets, links, crossposts } }: AppParts,
+  { cache, internalRequest, web: { assets, links } }: AppParts,
   sendRequest: (request: Request) => Promise<unknown>,
 ): PageSnapshots | undefined {
   if (copies === undefined) return undefined
@@ -37,12 +37,14 @@ function createSnapshots(
     },
   })
   const changed = (): void => snapshots.changed()
-  blog.onChange(({ kind }) => snapshots.changed(kind === 'comment' ? 'later' : 'now'), {
-    poll: false,
+  blog.events.subscribe({
+    post: changed,
+    comment: () => snapshots.changed('later'),
+    settings: changed,
+    erased: changed,
+    many: changed,
+    crosspost: changed,
   })
-  blog.changes.onMany(changed)
-  blog.erasures.onErased(changed)
-  crossposts.onChange(changed)
   return snapshots
 }
 

@@ -118,23 +118,24 @@ export function createParts(deps: SiteDeps, firstSite: AppParts | undefined): Ap
     cache.drop(listInvalidatedKeys(change), { keepAsFallback: change.kind !== 'post' })
   }
   const { library } = deps
-  deps.blog.onChange(
-    (change) => {
+  deps.blog.events.subscribe({
+    post(change) {
       invalidate(change)
-      if (change.kind === 'post') library?.tell(deps.blog.site, change.id)
+      library?.tell(deps.blog.site, change.id)
     },
-    { poll: false },
-  )
-  crossposts.onChange(invalidate)
-  changes.onMany(() => {
-    layout.drop()
-    cache.clear()
-  })
-  deps.blog.erasures.onErased((postId) => {
-    library?.tell(deps.blog.site, postId)
-    layout.drop(postId)
-    related.forget(postId)
-    cache.clear()
+    comment: invalidate,
+    settings: invalidate,
+    crosspost: ({ change }) => invalidate(change),
+    many() {
+      layout.drop()
+      cache.clear()
+    },
+    erased({ postId }) {
+      library?.tell(deps.blog.site, postId)
+      layout.drop(postId)
+      related.forget(postId)
+      cache.clear()
+    },
   })
   const measured = {
     cacheCounts: () => cache.counts(),

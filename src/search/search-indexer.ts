@@ -43,7 +43,7 @@ const outageRetryMsMax = 4_000
 const defaultPendingChangesMax = 1_000
 
 export interface SearchIndexerDeps {
-  readonly blog: Pick<Blog, 'site' | 'postScan' | 'listings' | 'changes' | 'follower'> &
+  readonly blog: Pick<Blog, 'site' | 'postScan' | 'listings' | 'changes' | 'events' | 'follower'> &
     Partial<Pick<Blog, 'localState'>>
   readonly clock: Clock
   readonly log: Log
@@ -136,10 +136,10 @@ export class SearchIndexer {
   start(): void {
     if (this.#running !== undefined || this.#isStopping) return
     this.#pace = proportionalPace(this.#deps.clock, this.#deps.requestCount)
-    const { postScan, changes } = this.#deps.blog
+    const { events } = this.#deps.blog
     this.#unsubscribers = [
-      postScan.onSeen((changed) => this.#enqueue(changed)),
-      changes.onMany(() => {
+      events.on('seen', ({ update }) => this.#enqueue(update)),
+      events.on('many', () => {
         this.#isBehind = true
         if (this.#isListening) this.#wake?.()
       }),

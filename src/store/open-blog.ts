@@ -3,7 +3,7 @@
 import { InvalidInputError, ignoreStoreError, ignoreUnsettled } from '../kernel/errors.ts'
 import { createLruCache } from '../kernel/promise-cache.ts'
 import { limits } from '../kernel/limits.ts'
-import { Listeners, KeyedQueue } from '../kernel/async.ts'
+import { KeyedQueue } from '../kernel/async.ts'
 import type { Clock, Random, CheckPasswordStrength, Log, Passwords } from '../kernel/ports.ts'
 import { siteNamePattern } from '../kernel/site-names.ts'
 import { parseUrl } from '../kernel/text.ts'
@@ -13,7 +13,7 @@ import type { RiakKv } from '../riak/riak-kv.ts'
 import { AccountSource } from './accounts/account-source.ts'
 import { openApps } from './accounts/apps.ts'
 import { openAuthors } from './accounts/authors.ts'
-import type { Blog, PostUpdate, StoreChange } from './blog/blog.ts'
+import type { Blog } from './blog/blog.ts'
 import { openModeratorEmails } from './comments/moderator-emails.ts'
 import { openReplyNotifications } from './comments/reply-notifications.ts'
 import { CommentDeriver } from './comments/comment-deriver.ts'
@@ -43,6 +43,7 @@ import { PostSource } from './posts/post-source.ts'
 import { PostWriter } from './posts/post-writer.ts'
 import { openPostScan } from './posts/post-scan.ts'
 import { openPosts } from './posts/posts.ts'
+import { EventStream } from './objects/event-stream.ts'
 import { Lease } from './objects/lease.ts'
 import { Objects } from './objects/read-merge-write.ts'
 import { ClockMonitor } from './ring/clock-monitor.ts'
@@ -70,7 +71,7 @@ import { openMaintenance } from './maintenance/maintenance.ts'
 import { openMonitoring } from './maintenance/monitoring.ts'
 import { openViews } from './views/views.ts'
 import { openWebhooks } from './webhooks/webhooks.ts'
-import type { LocalWriteListener, StoreCore } from './objects/core.ts'
+import type { StoreCore } from './objects/core.ts'
 
 export interface BlogOptions {
   readonly riak: RiakKv
@@ -139,6 +140,7 @@ export function assembleBlog(options: BlogOptions): Blog {
         key: per === 'site' ? key : centres.localKey(key),
       }),
   })
+  const events = new EventStream()
   const core: StoreCore = {
     riak,
     site,
@@ -150,6 +152,7 @@ export function assembleBlog(options: BlogOptions): Blog {
     objects,
     queue,
     jobRunner,
+    events,
   }
 
   const monitoring = shared ?? openRing(core, { centre, isSingleNode })
@@ -157,12 +160,7 @@ export function assembleBlog(options: BlogOptions): Blog {
   // An embedded node has the same clock, and additional sites share the first site's result.
   const clockJob = isSingleNode || shared ? undefined : clockCheck.schedule(jobRunner)
   const ring = shared === undefined ? monitoring.ring : sharedRing(shared.ring)
-  const { add: onChange, emit } = new Listeners<[StoreChange]>()
-  onChange(noteChange)
-  const searchListeners = new Listeners<[PostUpdate]>()
-  const { add: onOwnWrite, emit: notifyLocalWrite } = new Listeners<
-    Parameters<LocalWriteListener>
-  >()
+  for (const kind of ['post', 'comment', 'settings'] as const) events.on(kind, noteChange)
   const derived = createLruCache<number>(limits.sweepRemembered)
 
   const follower = openFollower({ ...core, centres })
@@ -171,9 +169,8 @@ export function assembleBlog(options: BlogOptions): Blog {
 
   const history = new History(objects, log, cluster)
   const source = new PostSource({ objects, history, log, ownHost: parseHost(options.url) })
-  const erasedListeners = new Listeners<[postId: string]>()
-  const erased = new ErasedPosts(core, history, erasedListeners.emit)
-  const writer = new PostWriter({ source, history, queue, clock, erased, notifyLocalWrite })
+  const erased = new ErasedPosts(core, history)
+  const writer = new PostWriter({ source, history, queue, clock, erased, events })
   const slugs = new Slugs(objects, queue)
   const absence = new PostAbsence(core)
   const emptyThreads = new EmptyThreads(objects)
@@ -184,30 +181,28 @@ export function assembleBlog(options: BlogOptions): Blog {
     listings: listings.writer,
     threads: emptyThreads,
     cluster,
-    emit,
+    events,
     log,
     derived,
-    notifySearch: searchListeners.emit,
   })
-  const desk = openAdminPostList({ ...core, source, onChange })
+  const desk = openAdminPostList({ ...core, source })
 
-  const commentSource = new CommentSource({ ...core, notifyLocalWrite })
+  const commentSource = new CommentSource(core)
   const commentDeriver = new CommentDeriver({
     ...core,
     source: commentSource,
     threads: threads.writer,
-    emit,
     derived,
     erasedPosts: erased,
   })
-  const commentQueue = openCommentQueue({ ...core, source: commentSource, posts: source, onChange })
+  const commentQueue = openCommentQueue({ ...core, source: commentSource, posts: source })
   const counter = new SpamCounter(core)
   const reports = openSpamReports(core, commentSource)
 
   const accounts = new AccountSource(core)
   const media = openMedia(core)
   const subscribers = openSubscribers(core)
-  const settings = openSite({ ...core, isSingleNode, emit })
+  const settings = openSite({ ...core, isSingleNode })
   const views = openViews(core, settings.settings)
 
   const flushListings = async (): Promise<void> => {
@@ -233,7 +228,6 @@ export function assembleBlog(options: BlogOptions): Blog {
     accountSource: accounts,
     settle,
     settingsText: async () => JSON.stringify(await settings.settings()),
-    listeners: erasedListeners,
     async eraseWriters(isErased) {
       await together.eraseWriters(isErased)
       await workingCopies.eraseWriters(isErased)
@@ -261,11 +255,6 @@ export function assembleBlog(options: BlogOptions): Blog {
   const changes = openChangeFeed({
     ...core,
     source,
-    emit,
-    onChange,
-    onOwnWrite,
-    onErased: erasedListeners.add,
-    notifySearch: searchListeners.emit,
     readSettings: () => settings.settings().catch(ignoreUnsettled),
   })
 
@@ -276,8 +265,6 @@ export function assembleBlog(options: BlogOptions): Blog {
     comments: commentSource,
     centres,
     follower,
-    onChange,
-    onPostSeen: searchListeners.add,
   })
 
   const answers = openReplyNotifications({
@@ -295,7 +282,6 @@ export function assembleBlog(options: BlogOptions): Blog {
     slugs,
     deriver,
     absence,
-    emit,
     flushListings,
     skipAnnouncement: (post) => newsletter.skipAnnouncement(post),
   })
@@ -316,11 +302,9 @@ export function assembleBlog(options: BlogOptions): Blog {
     source,
     history,
     subscribers,
-    emit,
   })
-  const onErased = erasedListeners.add
   const drafts = openDrafts({ ...core, source })
-  const editing = { ...core, source, history, onChange, onErased }
+  const editing = { ...core, source, history }
   const together = openCollaboration({ ...editing, drafts, absence })
   const workingCopies = openWorkingCopies({
     ...editing,
@@ -344,7 +328,6 @@ export function assembleBlog(options: BlogOptions): Blog {
       deriver: commentDeriver,
       newThreads: emptyThreads,
       absence,
-      emit,
       counter,
       onReportDue: () => reports.announce(),
       onPublished: () => answers.announce(),
@@ -365,7 +348,7 @@ export function assembleBlog(options: BlogOptions): Blog {
     collaboration: together,
     views,
     media,
-    postScan: openPostScan({ ...core, source, listeners: searchListeners }),
+    postScan: openPostScan({ ...core, source }),
     backups: openBackups({
       ...core,
       history,
@@ -422,6 +405,7 @@ export function assembleBlog(options: BlogOptions): Blog {
     monitoring: openMonitoring(core, ring, clockCheck),
     mentions,
     otherSites: others,
+    events,
     changes,
     changeLog,
     follower,
@@ -430,9 +414,6 @@ export function assembleBlog(options: BlogOptions): Blog {
       ...core,
       settings,
       others,
-      onChange,
-      onPostSeen: searchListeners.add,
-      invalidateAll: changes.invalidateAll,
     }),
     siblings: () => objects.siblings(),
     spamReport: () => counter.read(),
@@ -442,7 +423,17 @@ export function assembleBlog(options: BlogOptions): Blog {
     hasConfiguredOrigins: settings.hasConfiguredOrigins,
     tagRedirects: settings.tagRedirects,
     addTagRedirects: settings.addTagRedirects,
-    onChange: (listener, { poll = true } = {}) => (poll ? changes.watch : onChange)(listener),
+    onChange: (listener, { poll = true } = {}) =>
+      poll
+        ? changes.watch(listener)
+        : events.subscribe({
+            post: listener,
+            comment: listener,
+            settings: listener,
+            erased: null,
+            many: null,
+            crosspost: null,
+          }),
     async health() {
       const ping = riak.ping().then(() => true)
       const answers = (await ping.catch(ignoreStoreError)) === true

@@ -30,7 +30,7 @@ export function memoryFile(): MemoryFile {
 }
 
 export function searchOn(
-  blog: Pick<Blog, 'site' | 'postScan' | 'listings' | 'changes' | 'follower'>,
+  blog: Pick<Blog, 'site' | 'postScan' | 'listings' | 'changes' | 'events' | 'follower'>,
   options: {
     readonly clock?: Clock
     readonly log?: Log

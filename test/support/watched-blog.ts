@@ -15,6 +15,7 @@ import type {
   SiteSettings,
   StoreChange,
 } from '../../src/store/blog/blog.ts'
+import type { EventStream } from '../../src/store/objects/event-stream.ts'
 import { assembleBlog } from '../../src/store/open-blog.ts'
 import { cheapPasswords } from '../../src/simulator/world/cheap-passwords.ts'
 import { patientClock } from './patient-clock.ts'
@@ -68,7 +69,7 @@ type Call = (...args: readonly unknown[]) => unknown
 
 /** Synchronous operations, which cannot be delayed or failed. */
 const synchronous = new Set([
-  ...['posts.freshId', 'comments.cursorAt', 'comments.discard', 'postScan.onSeen'],
+  ...['posts.freshId', 'comments.cursorAt', 'comments.discard'],
   ...['reports.counted', 'reports.onDue', 'changes.isRecheckDue'],
 ])
 const iterables = new Set(['postScan.changedSince', 'backups.walk', 'backups.mediaChunks'])
@@ -114,7 +115,6 @@ export function openWatchedBlog(clock: Clock): WatchedBlog {
     isSingleNode: true,
   })
   const tokens = new Map<string, Scope>()
-  const listeners = new Set<(change: StoreChange) => void>()
   let settings = exampleSettings
   /** Pending test setup, which every operation awaits. */
   let prepared: Promise<unknown> = Promise.resolve()
@@ -227,12 +227,11 @@ export function openWatchedBlog(clock: Clock): WatchedBlog {
       },
     }),
     // This fixture has a single server, so there are no remote changes.
-    changes: {
+    changes: withOverrides(real.changes, {
       isCurrent: () => false,
-      unchangedSinceMs: (kind) => real.changes.unchangedSinceMs(kind),
       caughtUp: () => Promise.resolve(),
-      onMany: () => () => false,
-    },
+      poll: () => Promise.resolve(false),
+    }),
     indexScheduler: {
       ...real.indexScheduler,
       state: () => blog.kept ?? real.indexScheduler.state(),
@@ -251,14 +250,6 @@ export function openWatchedBlog(clock: Clock): WatchedBlog {
     async spamReport() {
       await beforeOperation('spamReport')
       return blog.spam_report
-    },
-    onChange(listener, options) {
-      listeners.add(listener)
-      const end = real.onChange(listener, options)
-      return () => {
-        listeners.delete(listener)
-        end()
-      }
     },
     async health() {
       await beforeOperation('health')
@@ -281,9 +272,7 @@ export function openWatchedBlog(clock: Clock): WatchedBlog {
       const { token } = await real.sessions.start(account, { agent: 'a browser of tests' })
       return { cookie: `ringpost_session=${token}` }
     },
-    change(change) {
-      for (const listener of listeners) listener(change)
-    },
+    change: (change) => (real.events as EventStream).emit(change),
     beginWith(other) {
       const from = internals.get(other)
       if (from === undefined || blog.calls.size > 0 || nowMs() !== from.openedAtMs) return false

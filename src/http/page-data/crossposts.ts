@@ -16,7 +16,7 @@ import {
   pickTextFields,
   type Crosspost,
 } from '../../../buckets/post-fields.ts'
-import { mapConcurrent, Listeners } from '../../kernel/async.ts'
+import { mapConcurrent } from '../../kernel/async.ts'
 import { StoreError } from '../../kernel/errors.ts'
 import { PromiseCache, createLruCache } from '../../kernel/promise-cache.ts'
 import { limits } from '../../kernel/limits.ts'
@@ -76,15 +76,16 @@ export interface Crossposts {
   post(post: PostView): Promise<PostView>
   /** Resolves listing entries, and omits those that readers cannot see. */
   entries(entries: readonly PostEntry[]): Promise<readonly PostEntry[]>
-  /** Reports a local change when the original of a recently displayed crosspost changes. */
+  /** @deprecated Use `blog.events.on('crosspost', …)`. */
   onChange(listener: (change: StoreChange) => void): void
   /** Whether a post of another site has been shown here. */
   isInUse(): boolean
-  /** Stops notifying listeners. */
+  /** Stops emitting events for the originals of displayed crossposts. */
   close(): void
 }
 
 interface Deps {
+  readonly blog: Pick<Blog, 'events'>
   readonly clock: Clock
   /** Absent on a single-site server, which shows crossposts without a body. */
   readonly library?: Library
@@ -92,7 +93,7 @@ interface Deps {
 
 type ListedPost = Pick<PostEntry, 'id' | 'slug' | 'tags' | 'publishedAt'>
 
-export function openCrossposts({ clock, library }: Deps): Crossposts {
+export function openCrossposts({ blog: { events }, clock, library }: Deps): Crossposts {
   /** The displayed crossposts, keyed by their original. */
   const shown = createLruCache<ListedPost>(trackedCrosspostsMax)
 
@@ -159,14 +160,14 @@ export function openCrossposts({ clock, library }: Deps): Crossposts {
       : { ...entry, ...mergeMetadata(entry, original) }
   }
 
-  const listeners = new Listeners<[StoreChange]>()
   const unsubscribe = library?.onTold((site, postId) => {
     const local = shown.get(originalKey(site, postId))
     if (local === undefined) return
     const month = local.publishedAt.slice(0, 7)
     const tags = local.tags.map((tag) => ({ kind: 'tag', tag }) as const)
     const listings = [{ kind: 'all' } as const, ...tags, { kind: 'month', month } as const]
-    listeners.emit({ kind: 'post', id: local.id, slugs: [local.slug], listings })
+    const change = { kind: 'post', id: local.id, slugs: [local.slug], listings } as const
+    events.emit({ kind: 'crosspost', change })
   })
 
   return {
@@ -190,7 +191,8 @@ export function openCrossposts({ clock, library }: Deps): Crossposts {
       return visible
     },
 
-    onChange: listeners.add,
+    // oxlint-disable-next-line typescript/no-deprecated -- Kept for earlier releases.
+    onChange: (listener) => void events.on('crosspost', ({ change }) => listener(change)),
     isInUse: () => shown.size > 0,
     close: () => unsubscribe?.(),
   }

@@ -114,7 +114,7 @@ export function createRelated(deps: {
     readonly untilMs: number
   }>(cacheSizeMax)
   // An erasure or a bulk change on another server is announced without post ids.
-  blog.changes.onMany(() => cache.clear())
+  blog.events.on('many', () => cache.clear())
 
   /** For a rare tag, reads all its posts. For a frequent tag, reads those published before this post. */
   async function readTagCandidates(

@@ -1,4 +1,4 @@
-/** Reads and writes stored accounts, serialising the writes to each. Caches subscribe to `onChange`. */
+/** Reads and writes stored accounts, serialising the writes to each. Each write emits an `account` event. */
 
 import {
   accountName,
@@ -7,7 +7,7 @@ import {
   type AuthorValue,
 } from '../../../buckets/authors/bucket.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
-import { mapConcurrent, Listeners } from '../../kernel/async.ts'
+import { mapConcurrent } from '../../kernel/async.ts'
 import { limits } from '../../kernel/limits.ts'
 import { pageKeys } from '../../riak/index-pages.ts'
 import type { StoreCore } from '../objects/core.ts'
@@ -15,9 +15,6 @@ import { isAlreadyStored, type MergedObject } from '../objects/merged-object.ts'
 
 export class AccountSource {
   readonly #core: StoreCore
-  readonly #listeners = new Listeners<[name: string]>()
-  /** Called after every write of an account on this server. */
-  readonly onChange: Listeners<[name: string]>['add'] = this.#listeners.add
 
   constructor(core: StoreCore) {
     this.#core = core
@@ -102,7 +99,7 @@ export class AccountSource {
       return value
     } finally {
       // Notify after an error too, because the write may still have been stored.
-      this.#listeners.emit(name)
+      this.#core.events.emit({ kind: 'account', name })
     }
   }
 }

@@ -51,7 +51,9 @@ const cookiePattern = /^[A-Za-z0-9_-]{43}$/
 export function openSessions(options: SessionsOptions): Sessions {
   const { objects, accounts, clock, random } = options
   const cache = new IdentityCache<Identity>(clock)
-  accounts.onChange((name) => cache.invalidate(({ account }) => account.name === name))
+  options.events.on('account', ({ name }) =>
+    cache.invalidate(({ account }) => account.name === name),
+  )
 
   return {
     async start(account, { agent }) {

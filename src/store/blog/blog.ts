@@ -30,11 +30,19 @@ import type { AdminPostList, Drafts } from './authoring-operations.ts'
 import type { ChangeLog } from './change-operations.ts'
 import type { Webhooks } from './webhook-operations.ts'
 import type { Erasures } from './erasure-operations.ts'
+import type { StoreChange, StoreEvents } from './event-operations.ts'
 import type { ChangeFollower } from './follower-operations.ts'
 import type { BackgroundIndexJobs } from './index-job-operations.ts'
 import type { Media } from './media-operations.ts'
 import type { Monitoring, Ring } from './monitoring-operations.ts'
-import type { PostEntry, PostInput, PostView, Relations } from './post-view.ts'
+import type {
+  ListingName,
+  PostEntry,
+  PostInput,
+  PostUpdate,
+  PostView,
+  Relations,
+} from './post-view.ts'
 import type { PostQueries } from './query-operations.ts'
 import type { OtherSites, Views, ChangeFeed, LocalState } from './site-operations.ts'
 import type { DeliveryRecords, Newsletter, Subscribers } from './subscriber-operations.ts'
@@ -51,6 +59,7 @@ export type * from './revision-views.ts'
 export type * from './backup-operations.ts'
 export type * from './authoring-operations.ts'
 export type * from './erasure-operations.ts'
+export type * from './event-operations.ts'
 export type * from './follower-operations.ts'
 export type * from './media-operations.ts'
 export type * from './monitoring-operations.ts'
@@ -174,12 +183,6 @@ export interface Posts {
   /** Reads the stored siblings and their merge. @returns undefined if the post does not exist or was erased. */
   siblings(id: string, options?: ReadTuning): Promise<PostSiblings | undefined>
 }
-
-export type ListingName =
-  | { readonly kind: 'all' }
-  | { readonly kind: 'tag'; readonly tag: string }
-  /** In UTC, unless there is a time zone. */
-  | { readonly kind: 'month'; readonly month: string; readonly timeZone?: string }
 
 /** Adds the listings that are subsets of `all` and change with it. `author` is a key from `buckets/names.ts`. */
 export type AnyListing =
@@ -311,15 +314,6 @@ export interface IndexDifference {
   readonly detail: string
 }
 
-/** A post and the time of its last change. */
-export interface PostUpdate {
-  readonly post: PostView
-  /** Its index entry `changed_int`, epoch ms. */
-  readonly changedMs: number
-  /** The post was erased, so consumers must drop all their data about it. */
-  readonly isErased?: true
-}
-
 /** Scans all posts for the search index. A post missing from a scan may still exist. */
 export interface PostScan {
   /** In pages, the oldest change first; a post may appear more than once. */
@@ -333,7 +327,7 @@ export interface PostScan {
   restoredAtMs(): Promise<number>
   /** Reads posts concurrently with the page quorum. @returns posts by id, omitting missing and unreadable ones. */
   readMany(ids: readonly string[], options?: ReadTuning): Promise<ReadonlyMap<string, PostUpdate>>
-  /** Subscribes to posts that this server writes or rederives. @returns an unsubscribe function. */
+  /** @deprecated Use `blog.events.on('seen', …)`. */
   onSeen(listener: (update: PostUpdate) => void): () => void
 }
 
@@ -472,6 +466,7 @@ export interface Blog {
     addresses: ReadonlyMap<string, string>,
     options?: { readonly replace?: boolean },
   ): Promise<void>
+  readonly events: StoreEvents
   readonly changes: ChangeFeed
   readonly changeLog: ChangeLog
   readonly follower: ChangeFollower
@@ -486,15 +481,3 @@ export interface Blog {
   /** Stops the sweeper, index scheduler and ring probes, then waits as `settle` does. Idempotent. */
   stop(): Promise<void>
 }
-
-export type StoreChange =
-  | {
-      readonly kind: 'post'
-      readonly id: string
-      readonly slugs: readonly string[]
-      readonly listings: readonly ListingName[]
-      /** Slugs of currently or previously related posts. */
-      readonly related?: readonly string[]
-    }
-  | { readonly kind: 'comment'; readonly postId: string }
-  | { readonly kind: 'settings' }

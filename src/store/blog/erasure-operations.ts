@@ -100,6 +100,6 @@ export interface Erasures {
   reapply(): Promise<number>
   /** Newest first, including pending ones. Returns only the latest 100 if 2i is unavailable. */
   list(): Promise<readonly ErasureRecord[]>
-  /** Subscribes to erasures made here or detected on other servers, which must invalidate all cached pages. */
+  /** @deprecated Use `blog.events.on('erased', …)`. */
   onErased(listener: (postId: string) => void): () => void
 }

@@ -88,3 +88,18 @@ export interface Relations {
     at: { readonly limit: number; readonly cursor?: string | undefined },
   ): Promise<{ readonly entries: readonly RelatedEntry[]; readonly next: string | null }>
 }
+
+/** A post and the time of its last change. */
+export interface PostUpdate {
+  readonly post: PostView
+  /** Its index entry `changed_int`, epoch ms. */
+  readonly changedMs: number
+  /** The post was erased, so consumers must drop all their data about it. */
+  readonly isErased?: true
+}
+
+export type ListingName =
+  | { readonly kind: 'all' }
+  | { readonly kind: 'tag'; readonly tag: string }
+  /** In UTC, unless there is a time zone. */
+  | { readonly kind: 'month'; readonly month: string; readonly timeZone?: string }

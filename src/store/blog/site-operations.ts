@@ -75,10 +75,7 @@ export interface LocalState {
   diagnose(file: AtomicFile): Promise<{ readonly resetAtMs: number; readonly lostWrite?: string }>
 }
 
-/**
- * Reports other servers' writes through `onChange` and `postScan.onSeen`, within about a second while there is read
- * traffic.
- */
+/** Emits other servers' writes on `blog.events`, within about a second while there is read traffic. */
 export interface ChangeFeed {
   /**
    * Whether the feed has caught up with recent writes.
@@ -92,6 +89,6 @@ export interface ChangeFeed {
   poll?(): Promise<boolean>
   /** Monotonic time since which no post (or comment) is known to have changed. Used in `ReadTuning`. */
   unchangedSinceMs(kind: 'post' | 'comment'): number
-  /** Fires instead of `onChange` when there are too many changes to report individually. */
+  /** @deprecated Use `blog.events.on('many', …)`. */
   onMany(listener: () => void): () => void
 }

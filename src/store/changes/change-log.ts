@@ -5,7 +5,7 @@ import { InvalidInputError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Timer } from '../../kernel/ports.ts'
 import { createLruCache } from '../../kernel/promise-cache.ts'
-import type { Blog, ChangeAudience, ChangeFollower, ChangeLog, PostScan } from '../blog/blog.ts'
+import type { ChangeAudience, ChangeFollower, ChangeLog } from '../blog/blog.ts'
 import type { DataCentres } from '../ring/data-centres.ts'
 import { FeedStore } from './feed-store.ts'
 import type { FeedContext, SourceReaders } from './observe.ts'
@@ -19,8 +19,6 @@ const listedPostsMax = 1_000
 interface ChangeLogOptions extends SourceReaders {
   readonly centres: DataCentres
   readonly follower: ChangeFollower
-  readonly onChange: Blog['onChange']
-  readonly onPostSeen: PostScan['onSeen']
 }
 
 interface Feed {
@@ -37,13 +35,13 @@ export function openChangeLog(options: ChangeLogOptions): ChangeLog & { stop(): 
   let timer: Timer | undefined
   let isStopped = false
 
-  options.onPostSeen(({ post }) => {
+  options.events.on('seen', ({ update: { post } }) => {
     if (isListed(post, clock.nowMs())) seenListed.set(`posts/${post.id}`, true)
   })
 
-  options.onChange((change) => {
-    if (feeds.size === 0 || change.kind !== 'post' || isStopped) return
-    for (const { reconciler } of feeds.values()) reconciler.hint(change.id)
+  options.events.on('post', ({ id }) => {
+    if (feeds.size === 0 || isStopped) return
+    for (const { reconciler } of feeds.values()) reconciler.hint(id)
     timer ??= clock.after(debounceMs, () => {
       timer = undefined
       for (const { reconciler } of feeds.values()) void reconciler.scanRecent()

@@ -23,17 +23,15 @@ import {
   publicThreadName,
   type CommentRow,
 } from '../../../mapreduce/rows.ts'
-import type { StoreChange } from '../blog/blog.ts'
 import type { ListingWriter, WriteMode } from '../listings/listing-writer.ts'
 import type { StoreCore } from '../objects/core.ts'
 import type { ErasedPosts } from '../posts/erased-posts.ts'
 import type { CommentSource } from './comment-source.ts'
 import { deleteDuplicate } from './duplicates.ts'
 
-interface Options extends Pick<StoreCore, 'site' | 'cluster'> {
+interface Options extends Pick<StoreCore, 'site' | 'cluster' | 'events'> {
   readonly source: CommentSource
   readonly threads: ListingWriter<ThreadRow>
-  readonly emit: (change: StoreChange) => void
   readonly derived: LRUCache<string, number>
   readonly erasedPosts: Pick<ErasedPosts, 'has'>
 }
@@ -60,7 +58,7 @@ export class CommentDeriver {
     mode: WriteMode = 'cached',
     { isSeen = true }: { readonly isSeen?: boolean } = {},
   ): Promise<boolean> {
-    const { threads, emit, derived, cluster } = this.#options
+    const { threads, events, derived, cluster } = this.#options
     const isCurrent = mode === 'fresh' && !cluster.mayReadOldValues()
     const supersedesVersion = (version: string): boolean => supersedes(value, version, isCurrent)
     const flushed = await Promise.all(
@@ -70,7 +68,7 @@ export class CommentDeriver {
     )
     derived.set(`comments/${value.postId}/${value.id}`, commentClock(value))
     const isWritten = flushed.some((result) => result.isWritten)
-    if (isWritten && isSeen) emit({ kind: 'comment', postId: value.postId })
+    if (isWritten && isSeen) events.emit({ kind: 'comment', postId: value.postId })
     return isWritten
   }
 

@@ -13,7 +13,7 @@ import {
 import type { CommentCheck, CommentValue } from '../../../buckets/comments/schema.ts'
 import { listOtherBodies } from '../../../buckets/comments/edits.ts'
 import { containsAll, parseSearchTerms } from '../../kernel/text.ts'
-import type { Blog, Comments, QueuedCheck, QueuedComment, QueuedPost } from '../blog/blog.ts'
+import type { Comments, QueuedCheck, QueuedComment, QueuedPost } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { idOfKey, postOfKey } from '../objects/keys.ts'
 import {
@@ -30,7 +30,6 @@ import { ignoreStoreError } from '../../kernel/errors.ts'
 export interface QueueOptions extends StoreCore {
   readonly source: CommentSource
   readonly posts: PostSource
-  readonly onChange: Blog['onChange']
 }
 
 export type CommentQueue = Pick<Comments, 'queue' | 'queueCount'>
@@ -39,8 +38,14 @@ export function openCommentQueue(options: QueueOptions): CommentQueue {
   const { riak, site, clock, cluster, source, posts } = options
   const index = { type: commentBucket.type, bucket: site, field: queueField }
   const counts = createCountCache(clock)
-  options.onChange(({ kind }) => {
-    if (kind === 'comment') counts.clear()
+  const clear = (): void => counts.clear()
+  options.events.subscribe({
+    comment: clear,
+    erased: clear,
+    many: clear,
+    post: null,
+    settings: null,
+    crosspost: null,
   })
 
   return {

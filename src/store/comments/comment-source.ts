@@ -13,7 +13,7 @@ import { createLruCache } from '../../kernel/promise-cache.ts'
 import { limits } from '../../kernel/limits.ts'
 import { isId } from '../../kernel/ids.ts'
 import type { CommentView, ReadTuning, WriteTuning } from '../blog/blog.ts'
-import type { LocalWriteListener, StoreCore } from '../objects/core.ts'
+import type { StoreCore } from '../objects/core.ts'
 import { hasWriteQuorum, type ReadPurpose } from '../objects/quorums.ts'
 import { isAlreadyStored, type MergedObject } from '../objects/merged-object.ts'
 
@@ -33,16 +33,14 @@ interface CreateOptions {
   readonly findEarlier?: (() => Promise<CommentValue | undefined>) | undefined
 }
 
-type Core = StoreCore & { readonly notifyLocalWrite: LocalWriteListener }
-
 export class CommentSource {
   /** See `Comments.setIdSecret`. */
   idSecret: string | undefined
-  readonly #core: Core
+  readonly #core: StoreCore
   /** Comment id → key. The key of a comment never changes. */
   readonly #keys = createLruCache<string>(limits.acknowledgedRemembered)
 
-  constructor(core: Core) {
+  constructor(core: StoreCore) {
     this.#core = core
   }
 
@@ -193,10 +191,11 @@ export class CommentSource {
     before: MergedObject<CommentValue> | undefined,
     tuning: WriteTuning | undefined,
   ): Promise<WrittenComment> {
-    const { objects, notifyLocalWrite } = this.#core
+    const { objects, events } = this.#core
     const stored = await objects.putUnion(commentBucket, key, value, before, tuning)
     this.#keys.set(value.id, key)
-    if (before?.value === undefined) notifyLocalWrite(`comments/${key}`, commentClock(value))
+    if (before?.value === undefined)
+      events.emit({ kind: 'created', type: 'comments', key, changedMs: commentClock(value) })
     return { value: stored.value, isWritten: true }
   }
 }

@@ -32,7 +32,6 @@ import type {
   CommentStatus,
   CommentView,
   Comments,
-  StoreChange,
   WriteTuning,
 } from '../blog/blog.ts'
 import { checkCommentBody, checkCommentInput, type CheckedComment } from '../blog/comment-input.ts'
@@ -58,7 +57,6 @@ export interface CommentsOptions extends StoreCore {
   readonly deriver: CommentDeriver
   readonly newThreads: EmptyThreads
   readonly absence: PostAbsence
-  readonly emit: (change: StoreChange) => void
   readonly counter: SpamCounter
   /** Called when a decision was stored that has to be reported to Akismet. */
   readonly onReportDue: () => void
@@ -69,7 +67,7 @@ export interface CommentsOptions extends StoreCore {
 type AddOptions = Parameters<Comments['add']>[2]
 
 export function openComments(options: CommentsOptions): Comments {
-  const { clock, log, posts, absence, source, threads, moderation, deriver, emit } = options
+  const { clock, log, posts, absence, source, threads, moderation, deriver, events } = options
   /** Background thread writes for held comments. Each resolves within 300 ms. */
   const backgroundWrites = new Set<Promise<void>>()
 
@@ -89,7 +87,7 @@ export function openComments(options: CommentsOptions): Comments {
     { value, isWritten }: WrittenComment,
     isSeen = true,
   ): Promise<void> => {
-    if (isWritten && isSeen) emit({ kind: 'comment', postId: value.postId })
+    if (isWritten && isSeen) events.emit({ kind: 'comment', postId: value.postId })
     const derived = deriver.derive(value, 'cached', { isSeen })
     await waitAtMost(clock, limits.derivedInlineMsMax, derived, (error) => {
       log.write('warn', 'thread update deferred to the sweeper', {

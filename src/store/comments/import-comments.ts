@@ -32,13 +32,9 @@ import { limits } from '../../kernel/limits.ts'
 import { systemActors } from '../../kernel/reserved-names.ts'
 import type { Clock } from '../../kernel/ports.ts'
 import { isId } from '../../kernel/ids.ts'
-import type {
-  CommentImportResult,
-  CommentToImport,
-  RecordImportSteps,
-  StoreChange,
-} from '../blog/blog.ts'
+import type { CommentImportResult, CommentToImport, RecordImportSteps } from '../blog/blog.ts'
 import { checkCommentInput } from '../blog/comment-input.ts'
+import type { EventStream } from '../objects/event-stream.ts'
 import type { EmptyThreads } from '../posts/empty-threads.ts'
 import type { CommentDeriver } from './comment-deriver.ts'
 import type { CommentSource } from './comment-source.ts'
@@ -48,7 +44,7 @@ export interface CommentImportOptions {
   readonly source: CommentSource
   readonly deriver: CommentDeriver
   readonly newThreads: EmptyThreads
-  readonly emit: (change: StoreChange) => void
+  readonly events: EventStream
 }
 
 /** @throws StoreError if some comments could not be stored despite retries. */
@@ -75,7 +71,7 @@ export async function importPostComments(
   try {
     const created = await store(options, postId, values, isNewPost, recordSteps)
     isThreadWritten = values.some((value) => effectiveStatus(value) === 'approved')
-    if (created > 0) options.emit({ kind: 'comment', postId })
+    if (created > 0) options.events.emit({ kind: 'comment', postId })
     return { created, unchanged: values.length - created, refused }
   } finally {
     if (isNewPost && !isThreadWritten) newThreads.openLater(postId)

@@ -99,7 +99,8 @@ export class ErasureAttempt {
       this.written += written
     } finally {
       if (written !== 0)
-        for (const id of new Set(keys.map(postOfKey))) this.#store.listeners.emit(id)
+        for (const postId of new Set(keys.map(postOfKey)))
+          this.#store.events.emit({ kind: 'erased', postId })
     }
   }
 

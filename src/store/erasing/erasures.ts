@@ -149,7 +149,8 @@ export function openErasures(options: EraserOptions): StoredErasures {
     },
 
     reapply: (pace = unpaced) => reapplyErasures(options, pace),
-    onErased: options.listeners.add,
+    // oxlint-disable-next-line typescript/no-deprecated -- Kept for earlier releases.
+    onErased: (listener) => options.events.on('erased', ({ postId }) => listener(postId)),
     scheduler: scheduleErasures(
       options,
       (id) => pending.get(id)?.state === 'running',

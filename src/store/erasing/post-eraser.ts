@@ -29,7 +29,7 @@ import { findPostId } from '../../../buckets/registry/lookup.ts'
 import { slugs as slugBucket } from '../../../buckets/slugs/bucket.ts'
 import { threads as threadBucket } from '../../../buckets/threads/bucket.ts'
 import { aliasKey, heldThreadName, publicThreadName } from '../../../mapreduce/rows.ts'
-import { toBatches, mapConcurrent, retryWhileBusy, type Listeners } from '../../kernel/async.ts'
+import { toBatches, mapConcurrent, retryWhileBusy } from '../../kernel/async.ts'
 import { unpaced, type Pace } from '../../kernel/background-pace.ts'
 import { ignoreUnsettled } from '../../kernel/errors.ts'
 import { groupBy } from '../../kernel/group-by.ts'
@@ -56,8 +56,6 @@ export interface PostEraserOptions extends StoreCore, Lists {
   /** Resolves when this server has derived what it wrote. */
   readonly settle: () => Promise<void>
   readonly settingsText: () => Promise<string>
-  /** Notified when cached pages of a post may show something that was erased. */
-  readonly listeners: Listeners<[postId: string]>
 }
 
 /** Where data from the posts is stored, other than under keys that begin with their ids. */
@@ -159,7 +157,8 @@ export async function erasePosts(
     written += await releaseSlugs(options, [...footprint.addresses], isErased)
     written += await removeFromListings(options, [...footprint.listings], isErased)
   } finally {
-    if (footprint.counts.posts > 0) for (const id of ids) options.listeners.emit(id)
+    if (footprint.counts.posts > 0)
+      for (const postId of ids) options.events.emit({ kind: 'erased', postId })
   }
   await lookups.attempt(async () => {
     for (const id of ids) written += await options.erasedPosts.clean(id)
@@ -301,7 +300,7 @@ export async function purgeErasedData(
   }
   for (const [postId, keys] of groupBy([...comments], postOfKey)) {
     const stripped = await pace(() => removeFromThreads(options, keys))
-    if (stripped > 0) options.listeners.emit(postId)
+    if (stripped > 0) options.events.emit({ kind: 'erased', postId })
     written += stripped
   }
   if (posts.length === 0) return written

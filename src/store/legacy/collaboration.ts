@@ -47,7 +47,7 @@ export function openCollaboration(options: CollaborationOptions): InternalCollab
     for (const key of Array.from(documents.keys()))
       if (key.startsWith(postId)) documents.delete(key)
   }
-  options.onErased(forget)
+  options.events.on('erased', ({ postId }) => forget(postId))
 
   function enter(postId: string): Promise<Room> {
     cleanupTask.start()

@@ -1,8 +1,8 @@
 /**
  * Emits other servers' writes as local change events.
  *
- * After a page or search request, the feed polls every 0.8 s for a minute. Each change goes to `onChange` and
- * `postScan.onSeen`, and again after 5 s, when its listings have been written.
+ * After a page or search request, the feed polls every 0.8 s for a minute. Each change is emitted when it is
+ * found, and again after 5 s, when its listings have been written.
  *
  * It also polls while a `watch` listener is subscribed.
  *
@@ -15,8 +15,8 @@ import { logStoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Job } from '../../kernel/job-runner.ts'
 import { jobTable } from '../../kernel/job-table.ts'
-import type { Blog, ChangeFeed, PostUpdate, StoreChange } from '../blog/blog.ts'
-import type { LocalWriteListener, StoreCore } from '../objects/core.ts'
+import type { ChangeFeed, StoreChange } from '../blog/blog.ts'
+import type { StoreCore } from '../objects/core.ts'
 import { Watermark, restoredAtKey } from '../objects/watermark.ts'
 import { postOfKey } from '../objects/keys.ts'
 import { postChange } from '../posts/deriver.ts'
@@ -36,24 +36,17 @@ const individualEventsMax = 50
 
 export interface ChangeFeedOptions extends StoreCore {
   readonly source: PostSource
-  readonly onOwnWrite: (listener: LocalWriteListener) => unknown
-  readonly emit: (change: StoreChange) => void
-  readonly onChange: Blog['onChange']
-  readonly onErased: (listener: (postId: string) => void) => unknown
-  readonly notifySearch: (update: PostUpdate) => void
   /** Emits its own event if the settings changed. */
   readonly readSettings: () => Promise<unknown>
 }
 
 interface OpenedChangeFeed extends ChangeFeed, Pick<Job, 'stop'> {
-  readonly invalidateAll: () => void
   /** Polls until the listener is removed, and reports every post individually, even in bulk changes and erasures. */
   readonly watch: (listener: (change: StoreChange) => void) => () => void
 }
 
 export function openChangeFeed(options: ChangeFeedOptions): OpenedChangeFeed {
-  const { clock, cluster, log, source, emit, notifySearch, readSettings } = options
-  const bulkListeners = new Listeners()
+  const { clock, cluster, log, source, events, readSettings } = options
   const pollListeners = new Listeners()
   const windows = {
     posts: new ChangeWindow(options, 'posts'),
@@ -68,31 +61,40 @@ export function openChangeFeed(options: ChangeFeedOptions): OpenedChangeFeed {
   let activeUntilMs = -Infinity
   let isStopped = false
   const changedAtMs = { post: -Infinity, comment: -Infinity, settings: -Infinity }
-  options.onChange(({ kind }) => (changedAtMs[kind] = clock.monotonicMs()))
-  const allChanged = (): number => (changedAtMs.post = changedAtMs.comment = clock.monotonicMs())
-  options.onOwnWrite((name, changedMs) => {
-    const type = name.startsWith('posts/') ? 'posts' : 'comments'
-    windows[type].ignore(name.slice(type.length + 1), changedMs)
+  const changed = ({ kind }: StoreChange): number => (changedAtMs[kind] = clock.monotonicMs())
+  const all = (): number => (changedAtMs.post = changedAtMs.comment = clock.monotonicMs())
+  events.subscribe({
+    post: changed,
+    comment: changed,
+    settings: null,
+    erased: all,
+    many: all,
+    crosspost: null,
   })
-  options.onErased(allChanged)
-  bulkListeners.add(allChanged)
+  events.on('created', ({ type, key, changedMs }) => windows[type].ignore(key, changedMs))
 
   const watchers = new Set<(change: StoreChange) => void>()
-  const notifyWatchers = (change: StoreChange): void => watchers.forEach((each) => each(change))
-  const notifyErased = (id: string): void =>
-    notifyWatchers({ kind: 'post', id, slugs: [], listings: [] })
-  options.onChange(notifyWatchers)
-  options.onErased(notifyErased)
+  const notify = (change: StoreChange): void => watchers.forEach((each) => each(change))
+  const notifyMissing = (id: string | undefined): void => {
+    if (id !== undefined) notify({ kind: 'post', id, slugs: [], listings: [] })
+  }
+  events.subscribe({
+    post: notify,
+    comment: notify,
+    settings: notify,
+    erased: ({ postId }) => notifyMissing(postId),
+    many: ({ missingPostId }) => notifyMissing(missingPostId),
+    crosspost: null,
+  })
 
   async function emitPostChange(id: string): Promise<void> {
     const merged = (await source.read(id, 'edit'))?.merged
     // A tombstone does not record which pages showed the post, so invalidate all of them.
-    if (merged === undefined) {
-      bulkListeners.emit()
-      notifyErased(id)
-    } else {
-      emit(postChange(merged))
-      if (merged.post.isUnconfirmed !== true) notifySearch(toPostUpdate(merged))
+    if (merged === undefined) events.emit({ kind: 'many', missingPostId: id })
+    else {
+      events.emit(postChange(merged))
+      if (merged.post.isUnconfirmed !== true)
+        events.emit({ kind: 'seen', update: toPostUpdate(merged) })
     }
   }
 
@@ -105,12 +107,12 @@ export function openChangeFeed(options: ChangeFeedOptions): OpenedChangeFeed {
       readSettings(),
     ])
     const isBulk = posts.keys.length > individualEventsMax
-    if (isBulk || restoredAtMs > (restoredMs ?? startedMs - 1)) bulkListeners.emit()
+    if (isBulk || restoredAtMs > (restoredMs ?? startedMs - 1)) events.emit({ kind: 'many' })
     restoredMs = Math.max(restoredMs ?? 0, restoredAtMs)
     if (!isBulk || watchers.size > 0)
       await mapConcurrent(posts.keys, limits.storeConcurrency, emitPostChange)
     for (const postId of new Set(comments.keys.map(postOfKey))) {
-      emit({ kind: 'comment', postId })
+      events.emit({ kind: 'comment', postId })
     }
     posts.commit()
     comments.commit()
@@ -185,7 +187,7 @@ export function openChangeFeed(options: ChangeFeedOptions): OpenedChangeFeed {
       return () => watchers.delete(listener)
     },
 
-    onMany: bulkListeners.add,
-    invalidateAll: bulkListeners.emit,
+    // oxlint-disable-next-line typescript/no-deprecated -- Kept for earlier releases.
+    onMany: (listener) => events.on('many', () => listener()),
   }
 }

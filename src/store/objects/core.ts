@@ -3,6 +3,7 @@ import type { RiakKv } from '../../riak/riak-kv.ts'
 import type { ClusterState } from './cluster-state.ts'
 import type { KeyedQueue } from '../../kernel/async.ts'
 import type { ClockCheck, JobRunner } from '../../kernel/job-runner.ts'
+import type { EventStream } from './event-stream.ts'
 import type { Objects } from './read-merge-write.ts'
 
 /** The dependencies shared by the store's modules. Created once by `openBlog`. */
@@ -21,12 +22,5 @@ export interface StoreCore {
   /** Serialises this server's writes to each object. */
   readonly queue: KeyedQueue
   readonly jobRunner: JobRunner
+  readonly events: EventStream
 }
-
-/**
- * Called when this server creates a post or comment, so that the change feed can skip it. The feed still reports
- * updates, because another server's change may be merged under the same `changed_int`.
- *
- * @param name - `<type>/<key>`. @param changedMs - its `changed_int`.
- */
-export type LocalWriteListener = (name: string, changedMs: number) => void

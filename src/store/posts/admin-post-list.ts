@@ -12,7 +12,6 @@ import { isReference } from '../../../buckets/posts/schema.ts'
 import { tagDisplayNames } from '../../../buckets/names.ts'
 import { listPostTexts } from '../../../buckets/post-text.ts'
 import type {
-  Blog,
   BoundedCount,
   AdminPostList,
   AdminPostEntry,
@@ -34,7 +33,6 @@ import type { StoreCore } from '../objects/core.ts'
 
 export interface AdminPostListOptions extends StoreCore {
   readonly source: PostSource
-  readonly onChange: Blog['onChange']
 }
 
 export function openAdminPostList(options: AdminPostListOptions): AdminPostList {
@@ -82,8 +80,14 @@ export function openAdminPostList(options: AdminPostListOptions): AdminPostList 
     return { count: Math.max(0, all.count - (await countScheduled()).count), isMore: false }
   }
   const counts = createCountCache(clock)
-  options.onChange(({ kind }) => {
-    if (kind === 'post') counts.clear()
+  const clear = (): void => counts.clear()
+  options.events.subscribe({
+    post: clear,
+    erased: clear,
+    many: clear,
+    comment: null,
+    settings: null,
+    crosspost: null,
   })
 
   return {

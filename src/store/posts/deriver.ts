@@ -30,10 +30,11 @@ import { ignoreStoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { systemActors } from '../../kernel/reserved-names.ts'
 import type { Log } from '../../kernel/ports.ts'
-import type { ListingName, StoreChange, PostUpdate } from '../blog/blog.ts'
+import type { ListingName, StoreChange } from '../blog/blog.ts'
 import type { ListingWriter, WriteMode } from '../listings/listing-writer.ts'
 import { parseListingKey } from '../listings/listings.ts'
 import { currentMemberships, relationsByListing, slugOfListing } from '../listings/relations.ts'
+import type { EventStream } from '../objects/event-stream.ts'
 import type { ClusterState } from '../objects/cluster-state.ts'
 import type { EmptyThreads } from './empty-threads.ts'
 import type { SavePlan } from './post-save.ts'
@@ -68,13 +69,11 @@ export class PostDeriver {
   readonly #source: PostSource
   readonly #listings: ListingWriter<ShownPost>
   readonly #threads: EmptyThreads
-  readonly #emit: (change: StoreChange) => void
+  readonly #events: EventStream
   readonly #log: Log
   readonly #cluster: ClusterState
   /** `<type>/<key>` → the `changed_int` that was derived last: the sweeper skips unchanged ones. */
   readonly #derived: LRUCache<string, number>
-  /** Called with every post that is derived. */
-  readonly #notifySearch: (update: PostUpdate) => void
   /** Posts for which something could not be written. The next `flush` or the sweeper tries again. */
   readonly #failed = new Set<string>()
   /** Derivations in progress. */
@@ -87,22 +86,20 @@ export class PostDeriver {
     source: PostSource
     listings: ListingWriter<ShownPost>
     threads: EmptyThreads
-    emit: (change: StoreChange) => void
+    events: EventStream
     log: Log
     cluster: ClusterState
     derived: LRUCache<string, number>
-    notifySearch: (update: PostUpdate) => void
   }) {
     this.#slugs = options.slugs
     this.#writer = options.writer
     this.#source = options.source
     this.#listings = options.listings
     this.#threads = options.threads
-    this.#emit = options.emit
+    this.#events = options.events
     this.#log = options.log
     this.#cluster = options.cluster
     this.#derived = options.derived
-    this.#notifySearch = options.notifySearch
   }
 
   /**
@@ -138,7 +135,7 @@ export class PostDeriver {
   ): Promise<Pick<DeriveResult, 'isWritten'> | undefined> {
     const written = await this.#writer.reconcile(id)
     if (written === undefined || 'isErased' in written) return written
-    if (written.changed) this.#emit(postChange(written.merged))
+    if (written.changed) this.#events.emit(postChange(written.merged))
     const derived = await this.derive(written.merged, false, mode)
     return { ...derived, isWritten: derived.isWritten || written.changed }
   }
@@ -182,7 +179,7 @@ export class PostDeriver {
     }
     for (const { id, clock, change } of batched) {
       this.#derived.set(`posts/${id}`, clock)
-      this.#emit(change)
+      this.#events.emit(change)
     }
   }
 
@@ -207,7 +204,7 @@ export class PostDeriver {
     const { value, view } = claimResult.merged
     const { id } = value
     const clock = postClock(value)
-    this.#notifySearch(toPostUpdate(claimResult.merged))
+    this.#events.emit({ kind: 'seen', update: toPostUpdate(claimResult.merged) })
     const isPublished = view.fields.status === 'published'
     const puts = postEntries(claimResult.merged).map(([listing, entry]) =>
       this.#listings.put(listing, entry, mode, containedIn(value)),
@@ -227,7 +224,7 @@ export class PostDeriver {
     // If primaries did not respond, a count or thread may have been skipped. The next sweep writes it.
     if (!this.#cluster.hasRecentTimeout()) this.#derived.set(`posts/${id}`, clock)
     const isWritten = claimResult.isWritten || flushed.some((result) => result.isWritten)
-    if (isWritten) this.#emit(postChange(claimResult.merged))
+    if (isWritten) this.#events.emit(postChange(claimResult.merged))
     return { merged: claimResult.merged, isWritten: isWritten || isOpened }
   }
 
@@ -243,7 +240,7 @@ export class PostDeriver {
         ),
     )
     const isWritten = flushed.some((result) => result.isWritten)
-    if (isWritten) this.#emit(postChange(merged))
+    if (isWritten) this.#events.emit(postChange(merged))
     return isWritten
   }
 

@@ -19,14 +19,12 @@ const existenceCheck = { r: 1, notFoundOk: false, head: true, deletedContext: fa
 export class ErasedPosts {
   readonly #core: StoreCore
   readonly #history: History
-  readonly #notifyErased: (postId: string) => void
   /** Erased posts for which this server has already invalidated its pages. */
   readonly #known = createLruCache<true>(limits.acknowledgedRemembered)
 
-  constructor(core: StoreCore, history: History, notifyErased: (postId: string) => void) {
+  constructor(core: StoreCore, history: History) {
     this.#core = core
     this.#history = history
-    this.#notifyErased = notifyErased
   }
 
   /** Whether this server has seen the post's tombstone. */
@@ -55,7 +53,8 @@ export class ErasedPosts {
       if (isPrefix || stored > 0) await removeObjects(this.#core, type, keys)
       removed += stored
     }
-    if (removed > 0 || this.#known.get(id) !== true) this.#notifyErased(id)
+    if (removed > 0 || this.#known.get(id) !== true)
+      this.#core.events.emit({ kind: 'erased', postId: id })
     this.#known.set(id, true)
     return removed
   }

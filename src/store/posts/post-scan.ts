@@ -1,11 +1,10 @@
 /**
- * Feeds the search index: lists changed posts, reads their current state, and forwards posts that this server reads
- * anyway.
+ * Lists changed posts and reads their current state, for the search index.
  *
  * A post that is not found may still exist. Absence is not confirmed here (see `post-absence.ts`).
  */
 
-import { mapConcurrent, type Listeners } from '../../kernel/async.ts'
+import { mapConcurrent } from '../../kernel/async.ts'
 import { isSingleObjectError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { pageChanges } from '../../riak/index-pages.ts'
@@ -17,11 +16,10 @@ import type { PostSource } from './post-source.ts'
 
 export interface PostScanOptions extends StoreCore {
   readonly source: PostSource
-  readonly listeners: Listeners<[PostUpdate]>
 }
 
 export function openPostScan(options: PostScanOptions): PostScan {
-  const { riak, site, objects, source, log, listeners } = options
+  const { riak, site, objects, source, log, events } = options
   const readUpdate = async (id: string, tuning?: ReadTuning): Promise<PostUpdate | undefined> => {
     try {
       const read = await source.read(id, 'page', tuning)
@@ -55,7 +53,8 @@ export function openPostScan(options: PostScanOptions): PostScan {
       )
     },
 
-    onSeen: listeners.add,
+    // oxlint-disable-next-line typescript/no-deprecated -- Kept for earlier releases.
+    onSeen: (listener) => events.on('seen', ({ update }) => listener(update)),
   }
 }
 

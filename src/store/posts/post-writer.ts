@@ -4,7 +4,7 @@
  */
 
 import { ErasedPostError, ignoreStoreError, ignoreUnsettled } from '../../kernel/errors.ts'
-import type { LocalWriteListener } from '../objects/core.ts'
+import type { EventStream } from '../objects/event-stream.ts'
 import type { ErasedPosts } from './erased-posts.ts'
 import type { MergedPost } from './merged-post.ts'
 import { isErased, type PostSource } from './post-source.ts'
@@ -62,7 +62,7 @@ export class PostWriter {
   readonly #queue: KeyedQueue
   readonly #clock: Clock
   readonly #erased: ErasedPosts
-  readonly #notifyLocalWrite: LocalWriteListener
+  readonly #events: EventStream
 
   constructor(options: {
     source: PostSource
@@ -70,9 +70,9 @@ export class PostWriter {
     queue: KeyedQueue
     clock: Clock
     erased: ErasedPosts
-    notifyLocalWrite: LocalWriteListener
+    events: EventStream
   }) {
-    this.#notifyLocalWrite = options.notifyLocalWrite
+    this.#events = options.events
     this.#erased = options.erased
     this.#source = options.source
     this.#history = options.history
@@ -269,7 +269,10 @@ export class PostWriter {
       await this.#erased.clean(id)
       throw new ErasedPostError(id)
     }
-    if (found?.value === undefined) this.#notifyLocalWrite(`posts/${id}`, postClock(merged.value))
+    if (found?.value === undefined) {
+      const changedMs = postClock(merged.value)
+      this.#events.emit({ kind: 'created', type: 'posts', key: id, changedMs })
+    }
     const merge = hadConcurrentWrite ? concurrentOutcome(planned, merged) : planned.merge
     return { merged, merge, changed: true, isFresh: false }
   }

@@ -25,14 +25,7 @@ import {
 } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { derivedId, freshId, isHash, isId } from '../../kernel/ids.ts'
-import type {
-  CreateOptions,
-  Posts,
-  PostView,
-  SaveOptions,
-  SaveResult,
-  StoreChange,
-} from '../blog/blog.ts'
+import type { CreateOptions, Posts, PostView, SaveOptions, SaveResult } from '../blog/blog.ts'
 import { checkPostInput, type CheckedPost } from '../blog/post-input.ts'
 import { listIncomingSaves } from './conflict-views.ts'
 import { postChange, type PostDeriver } from './deriver.ts'
@@ -47,7 +40,6 @@ const slugClaimWaitMs = 5_000
 export interface PostsOptions extends PostReadsOptions {
   readonly writer: PostWriter
   readonly deriver: PostDeriver
-  readonly emit: (change: StoreChange) => void
   readonly flushListings: () => Promise<void>
   readonly skipAnnouncement: (post: PostView) => Promise<void>
 }
@@ -143,7 +135,7 @@ type SaveOutcome = Omit<SaveResult, 'own' | 'cameIn'>
  * @param slugBefore - the slug before this save. If it changed, the response waits for the new claim.
  */
 async function afterWrite(
-  { clock, log, deriver, emit, skipAnnouncement }: PostsOptions,
+  { clock, log, deriver, events, skipAnnouncement }: PostsOptions,
   written: PostWriteResult,
   isSlugImplicit: boolean,
   slugBefore?: string,
@@ -151,7 +143,7 @@ async function afterWrite(
   const { merged, merge, changed } = written
   const saved = { merge, changed }
   if (!changed) return { ...saved, post: merged.forAuthors, isTrailing: false }
-  emit(postChange(merged))
+  events.emit(postChange(merged))
   if (merged.post.webOnly === true && isListed(merged.forAuthors, Infinity)) {
     // Older versions ignore `webOnly`, and would email the post once it is in the listings.
     await waitAtMost(clock, limits.derivedInlineMsMax, skipAnnouncement(merged.post), (error) => {

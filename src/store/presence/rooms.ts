@@ -10,7 +10,6 @@ import {
 } from '../../../buckets/collaboration/presence.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
 import { createLruCache } from '../../kernel/promise-cache.ts'
-import type { Blog } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { isAlreadyStored } from '../objects/merged-object.ts'
 import type { MergedPost } from '../posts/merged-post.ts'
@@ -40,8 +39,6 @@ export interface Room {
 
 export interface RoomOptions extends StoreCore {
   readonly source: PostSource
-  readonly onChange: Blog['onChange']
-  readonly onErased: (listener: (postId: string) => void) => unknown
 }
 
 type Heartbeat = Omit<OpenWindow, 'atMs'> & { readonly window: string }
@@ -72,9 +69,9 @@ function withoutAccounts(value: PresenceValue, isErasedAccount: IsErasedAccount)
 export function openRooms(options: RoomOptions): Rooms {
   const { clock, objects, source } = options
   const rooms = createLruCache<Room>(openPostsMax)
-  options.onErased((postId) => rooms.delete(postId))
-  options.onChange((change) => {
-    const room = change.kind === 'post' ? rooms.peek(change.id) : undefined
+  options.events.on('erased', ({ postId }) => rooms.delete(postId))
+  options.events.on('post', ({ id }) => {
+    const room = rooms.peek(id)
     if (room !== undefined) room.polledAtMs = -Infinity
   })
 

@@ -9,7 +9,7 @@
 import { limitConcurrency } from '../../kernel/async.ts'
 import { ignoreUnsettled } from '../../kernel/errors.ts'
 import type { AtomicFile } from '../../kernel/ports.ts'
-import type { Blog, LocalState, OtherSites, PostScan } from '../blog/blog.ts'
+import type { LocalState, OtherSites } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { startEpoch } from '../objects/epoch.ts'
 import { cacheResetKey, Watermark } from '../objects/watermark.ts'
@@ -23,10 +23,6 @@ const savesMax = 8
 interface LocalStateOptions extends StoreCore {
   readonly settings: StoredSite
   readonly others: OtherSites & { forget(): void }
-  readonly onChange: Blog['onChange']
-  readonly onPostSeen: PostScan['onSeen']
-  /** Notifies the page cache and the search index. */
-  readonly invalidateAll: () => void
 }
 
 export function openLocalState(options: LocalStateOptions): LocalState {
@@ -63,11 +59,10 @@ export function openLocalState(options: LocalStateOptions): LocalState {
       }
     })
 
-  options.onChange(({ kind }) => {
-    if (kind === 'settings') void save()
-  })
+  options.events.on('settings', () => void save())
 
-  options.onPostSeen(({ post: { id, revision }, changedMs }) => {
+  options.events.on('seen', ({ update: { post, changedMs } }) => {
+    const { id, revision } = post
     const latest = saves.at(-1)
     if (latest !== undefined && (changedMs < latest.atMs || revision === latest.revision)) return
     // A timestamp in the future must not hide later saves.
@@ -82,7 +77,7 @@ export function openLocalState(options: LocalStateOptions): LocalState {
     saves = []
     settings.forget()
     others.forget()
-    options.invalidateAll()
+    options.events.emit({ kind: 'many' })
   }
 
   async function detectRestore(): Promise<void> {

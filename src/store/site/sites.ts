@@ -43,7 +43,6 @@ import type {
   SettingsChange,
   SettingsOptions,
   SiteSettings,
-  StoreChange,
   WriteTuning,
 } from '../blog/blog.ts'
 import { planOriginWrites } from './comment-origins.ts'
@@ -104,12 +103,14 @@ const isComplete = (found: MergedObject<SiteValue> | undefined): boolean =>
  * complete value was read, or a settled cluster had none. Until then reads fail with `BLOG_UNSETTLED`; writes are accepted.
  */
 export function openSite(
-  options: Pick<StoreCore, 'site' | 'objects' | 'queue' | 'clock' | 'random' | 'cluster'> & {
+  options: Pick<
+    StoreCore,
+    'site' | 'objects' | 'queue' | 'clock' | 'random' | 'cluster' | 'events'
+  > & {
     readonly isSingleNode: boolean
-    readonly emit: (change: StoreChange) => void
   },
 ): StoredSite {
-  const { objects, queue, clock, cluster, emit } = options
+  const { objects, queue, clock, cluster, events } = options
   const nonce = (): string => options.random.uint32().toString(36)
   const defaults = defaultSettings(options.site)
   let last = unknownSettings
@@ -120,7 +121,7 @@ export function openSite(
   const mergeIntoCache = (value: SiteValue | undefined): SiteSettings => {
     const before = last
     if (value !== undefined) last = mergeSites(last, value)
-    if (before.isPartial !== true && !isSameData(before, last)) emit({ kind: 'settings' })
+    if (before.isPartial !== true && !isSameData(before, last)) events.emit({ kind: 'settings' })
     return { ...defaults, ...toSettings(last) }
   }
 

@@ -26,7 +26,7 @@ import { mapConcurrent } from '../../kernel/async.ts'
 import { limits } from '../../kernel/limits.ts'
 import { systemActors } from '../../kernel/reserved-names.ts'
 import { UnseenRetractionError } from '../../kernel/errors.ts'
-import type { Listings, PostView, StoreChange } from '../blog/blog.ts'
+import type { Listings, PostView } from '../blog/blog.ts'
 import type { EmailForecast, Newsletter } from '../blog/subscriber-operations.ts'
 import { unsettled } from '../objects/cluster-state.ts'
 import type { StoreCore } from '../objects/core.ts'
@@ -54,7 +54,6 @@ export interface NewsletterOptions extends StoreCore {
   readonly source: PostSource
   readonly history: History
   readonly subscribers: StoredSubscribers
-  readonly emit: (change: StoreChange) => void
 }
 
 export interface InternalNewsletter extends Newsletter {
@@ -222,7 +221,7 @@ export function openNewsletter(options: NewsletterOptions): InternalNewsletter {
         const nonce = options.random.uint32().toString(36)
         return { ...stored, isOn: writeRetractable(stored.isOn, write, nonce) }
       })
-      options.emit({ kind: 'settings' })
+      options.events.emit({ kind: 'settings' })
     },
 
     async announce() {

@@ -38,7 +38,7 @@ export function openWorkingCopies(options: Options): InternalWorkingCopies {
   const { riak, site, clock, objects, source } = options
   const rooms = openRooms(options)
   const replicas = createLruCache<Replica>(replicasMax)
-  options.onErased((postId) => replicas.delete(postId))
+  options.events.on('erased', ({ postId }) => replicas.delete(postId))
 
   async function getReplica(postId: string): Promise<Replica> {
     const { Replica } = await import('./replica.ts')

@@ -280,7 +280,7 @@ test('a slow remote save that lands after a local one reaches pages and search',
   const id = await write('First')
   await readFor(12_000, '/posts/first')
   const indexed: string[] = []
-  here.blog.postScan.onSeen(({ post }) => indexed.push(`${post.title}: ${post.body}`))
+  here.blog.events.on('seen', ({ update: { post } }) => indexed.push(`${post.title}: ${post.body}`))
   const save = { ifMatch: '*', mode: 'change', by: 'ann' } as const
   let release = (): void => undefined
   putsHeld['posts'] = new Promise((resolve) => (release = resolve))

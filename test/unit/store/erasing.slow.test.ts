@@ -205,7 +205,7 @@ test('an unreaped Riak tombstone is not mistaken for resurrected data', async ()
   const { blog, id } = await fillErasable(createRiak(false))
   await blog.erasures.erase({ kind: 'post', id }, by)
   let notifications = 0
-  blog.erasures.onErased(() => (notifications += 1))
+  blog.events.on('erased', () => (notifications += 1))
   expect(await blog.erasures.reapply()).toBe(0)
   expect(notifications).toBe(0)
 })

@@ -344,7 +344,9 @@ describe('the sweeper', () => {
     await here.posts.save(post.id, { title: 'From here' }, save)
     await advance(clock, 1_000)
     const updates: string[] = []
-    here.postScan.onSeen((update) => updates.push(`${update.post.title}: ${update.post.body}`))
+    here.events.on('seen', ({ update }) =>
+      updates.push(`${update.post.title}: ${update.post.body}`),
+    )
     here.sweeper.start()
     await advance(clock, 120_000)
     expect(updates).toEqual([])
