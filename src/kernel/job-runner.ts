@@ -39,6 +39,8 @@ export interface JobDefinition {
   readonly onDue?: (wake: () => void) => () => void
   /** Logs a failure. By default, a `StoreError` is logged at debug level, and any other error is rethrown as a bug. */
   readonly onError?: (error: unknown) => void
+  /** Runs without the row's lease. For the embedded single-node store, whose disk renewals would keep busy. */
+  readonly skipsLease?: boolean
   /** Replaces the period in the table. For simulations. */
   readonly everyMs?: number | undefined
   /** Schedules the job. Defaults to the store's clock; `createApp` accepts a different one for the jobs of the app. */
@@ -125,7 +127,7 @@ export function createJobRunner(options: JobRunnerOptions): JobRunner {
   }
   return {
     define(name, definition) {
-      const { lease } = jobTable[name]
+      const lease = definition.skipsLease ? undefined : jobTable[name].lease
       const shared: Statistics = statistics.get(name) ?? {
         started: 0,
         running: 0,

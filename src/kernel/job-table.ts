@@ -52,13 +52,15 @@ const mail = {
 const keptForMail = (key: string): LeaseRule => kept(perSite(key), 4 * minute)
 const webhook = { firstMs: 0, backoff: { firstMs: 1_000, maxMs: 15_000 } }
 const webhookLease = kept(perCentre('webhooks/lease'), 10_000)
+const changesLease = kept(perCentre('sweep/lease'), 20_000)
 // The key is versioned: a run by an older server, which checks less, must not postpone this version's first run.
 const verifyLease = perCentre('keeper/lease-2')
 const tenMinutes = { firstMs: 10 * minute, maxMs: 10 * minute }
 
 export const jobTable: JobTable = {
   // Repair
-  'repair-changes': { everyMs: minute, firstMs: soon },
+  'repair-changes': { everyMs: minute, firstMs: soon, lease: changesLease },
+  'rebuild-listings': { everyMs: minute },
   'verify-indexes': { everyMs: minute, lease: verifyLease, backoff: tenMinutes },
   'report-index-job': { everyMs: 1_000, isExact: true },
   'resume-erasures': { everyMs: minute, isExact: true },

@@ -245,6 +245,8 @@ export function assembleBlog(options: BlogOptions): Blog {
     derivers: { posts: deriver, comments: commentDeriver },
     derived,
     centres,
+    follower,
+    isSingleNode,
     settle,
     backfill: (rederiver, pace, shouldStop) =>
       backfillIndexes({ ...core, ...lists, source, rederiver }, pace, shouldStop),

@@ -16,12 +16,11 @@ import type { LRUCache } from 'lru-cache'
 import { latestJobKey } from '../../../buckets/indexes/jobs.ts'
 import { unpaced, type Pace } from '../../kernel/background-pace.ts'
 import { limits } from '../../kernel/limits.ts'
-import type { IndexJobs, IndexScheduler, Sweeper } from '../blog/blog.ts'
+import type { ChangeFollower, IndexJobs, IndexScheduler, Sweeper } from '../blog/blog.ts'
 import type { CommentDeriver } from '../comments/comment-deriver.ts'
 import type { CommentSource } from '../comments/comment-source.ts'
 import type { Lists } from '../listings/lists.ts'
 import type { StoreCore } from '../objects/core.ts'
-import { Watermark } from '../objects/watermark.ts'
 import type { PostDeriver } from '../posts/deriver.ts'
 import type { PostSource } from '../posts/post-source.ts'
 import type { Slugs } from '../posts/slugs.ts'
@@ -44,6 +43,8 @@ export interface MaintenanceOptions extends StoreCore, Lists {
   /** `<type>/<key>` → the `changed_int` that this server has derived. */
   readonly derived: LRUCache<string, number>
   readonly centres: DataCentres
+  readonly follower: ChangeFollower
+  readonly isSingleNode: boolean
   readonly settle: () => Promise<void>
   /** Erases data that an old disk has reintroduced. @returns the number of objects written. */
   readonly eraseAgain: (pace: Pace) => Promise<number>
@@ -60,7 +61,7 @@ export interface Maintenance {
 }
 
 export function openMaintenance(options: MaintenanceOptions): Maintenance {
-  const { objects, clock, log, centres, derivers } = options
+  const { clock, log, centres, derivers } = options
   const rederiver = openRederiver({ ...derivers, clock, log })
   const indexes: IndexJobsOptions = {
     ...options,
@@ -84,8 +85,6 @@ export function openMaintenance(options: MaintenanceOptions): Maintenance {
     rederiver,
     backfill: (pace, shouldStop) => options.backfill(rederiver, pace, shouldStop),
     jobs,
-    watermark: new Watermark(objects, centres.localKey('sweep/mark')),
-    lateSinceMs: () => centres.lateSinceMs(),
   })
   const scheduler = new NightlyIndexScheduler({
     ...options,

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 
 import type { Clock } from '../../../src/kernel/ports.ts'
-import { sweepWindowMs } from '../../../src/store/maintenance/sweeper.ts'
+import { lookbackMs } from '../../../src/store/follower/subscription.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { barrier, interceptRiak, lost } from '../../support/intercept-riak.ts'
@@ -113,7 +113,7 @@ describe('with ten minutes of clock skew', () => {
       await crashed.settle()
       const accurate = await blogOn(riak)
       expect(await listed(accurate)).toEqual([])
-      const swept = await accurate.sweeper.sweepOnce(Date.now() - sweepWindowMs)
+      const swept = await accurate.sweeper.sweepOnce(Date.now() - lookbackMs)
       expect(swept.healed).toBe(1)
       await accurate.settle()
       expect(await listed(accurate)).toEqual(['Left'])
