@@ -3,6 +3,7 @@
 import { authors } from '../authors/bucket.ts'
 import { counterType, mediaType, siteType } from '../bucket-types.ts'
 import { feedHeads, feedRecords } from '../changes/bucket.ts'
+import { sharedScanKey, sharedScans } from '../changes/shared-scan.ts'
 import { copies, copyKey, snapshotKey, snapshots } from '../collaboration/copies.ts'
 import { collaborationPrefix, presence, presenceKey } from '../collaboration/presence.ts'
 import { comments } from '../comments/bucket.ts'
@@ -341,6 +342,15 @@ export const recordKinds: readonly RecordKind[] = [
     bucket: feedRecords,
     keys: ['changes/:feed/*'],
     owner: 'site',
+    export: serverState,
+    erase: noContent,
+    deletion: 'never',
+  },
+  {
+    name: 'shared-scan',
+    bucket: sharedScans,
+    keys: [sharedScanKey, `${sharedScanKey}/*`],
+    owner: 'cluster',
     export: serverState,
     erase: noContent,
     deletion: 'never',

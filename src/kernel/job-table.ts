@@ -67,6 +67,9 @@ export const jobTable: JobTable = {
   'drop-legacy-documents': { everyMs: minute, isExact: true },
   // Caches
   'poll-changes': { everyMs: 800, firstMs: 0, isExact: true },
+  'poll-changes-idle': { everyMs: 4_000, isExact: true },
+  'read-shared-scan': { everyMs: 250, idleMs: 2_000, isExact: true },
+  'publish-shared-scan': { everyMs: 750, lease: changesLease, isExact: true },
   'revalidate-pages': { everyMs: 15_000, firstMs: 0, isExact: true },
   'save-page-snapshots': { everyMs: minute, firstMs: 5_000, isExact: true },
   'sync-local-state': { everyMs: 15_000, firstMs: 0, isExact: true },
@@ -98,7 +101,9 @@ type JobTable = Readonly<
 export type JobName = LocalJobName | LeasedJobName
 
 export type LeasedJobName =
+  | 'repair-changes'
   | 'verify-indexes'
+  | 'publish-shared-scan'
   | 'email-moderators'
   | 'email-replies'
   | 'email-confirmations'
@@ -107,11 +112,13 @@ export type LeasedJobName =
   | 'send-webhook'
 
 type LocalJobName =
-  | 'repair-changes'
+  | 'rebuild-listings'
   | 'report-index-job'
   | 'resume-erasures'
   | 'drop-legacy-documents'
   | 'poll-changes'
+  | 'poll-changes-idle'
+  | 'read-shared-scan'
   | 'revalidate-pages'
   | 'save-page-snapshots'
   | 'sync-local-state'

@@ -28,6 +28,7 @@ import { openPostQueries } from './queries/post-queries.ts'
 import { openAdminPostList } from './posts/admin-post-list.ts'
 import { openDrafts } from './posts/drafts.ts'
 import { openErasures } from './erasing/erasures.ts'
+import { Watcher } from './follower/change-watcher.ts'
 import { openFollower } from './follower/follower.ts'
 import { EmptyThreads } from './posts/empty-threads.ts'
 import { ErasedPosts } from './posts/erased-posts.ts'
@@ -66,7 +67,6 @@ import { openCollaboration } from './legacy/collaboration.ts'
 import { ContentBackfill } from './legacy/content-backfill.ts'
 import { backfillIndexes } from './legacy/index-backfill.ts'
 import { openWorkingCopies } from './working-copies/working-copies.ts'
-import { openChangeFeed } from './maintenance/change-feed.ts'
 import { openMaintenance } from './maintenance/maintenance.ts'
 import { openMonitoring } from './maintenance/monitoring.ts'
 import { openViews } from './views/views.ts'
@@ -254,8 +254,10 @@ export function assembleBlog(options: BlogOptions): Blog {
     reconcileSubscribers: (pace) => subscribers.reconcile(pace),
   })
 
-  const changes = openChangeFeed({
+  const changes = new Watcher({
     ...core,
+    centres,
+    isSingleNode,
     source,
     readSettings: () => settings.settings().catch(ignoreUnsettled),
   })
@@ -267,6 +269,7 @@ export function assembleBlog(options: BlogOptions): Blog {
     comments: commentSource,
     centres,
     follower,
+    readVersion: () => changes.readVersion(),
   })
 
   const answers = openReplyNotifications({
@@ -378,6 +381,7 @@ export function assembleBlog(options: BlogOptions): Blog {
       ...sweeper,
       start() {
         sweeper.start()
+        changes.sharing.start()
         backfill.start()
         erasures.scheduler.start()
         clockJob?.start()
@@ -385,6 +389,7 @@ export function assembleBlog(options: BlogOptions): Blog {
       async stop() {
         await Promise.all([
           sweeper.stop(),
+          changes.sharing.stop(),
           backfill.stop(),
           erasures.scheduler.stop(),
           clockJob?.stop(),

@@ -56,7 +56,8 @@ export function createSender(
     const limit = Math.min(pageSize, countFreeSlots(outbox.value))
     if (limit === 0) return false
     try {
-      const page = await blog.changeLog.read({ audience, since: outbox.value.cursor, limit })
+      const since = outbox.value.cursor
+      const page = await blog.changeLog.read({ audience, since, limit, acceptsDelay: !isOnce })
       await outbox.save(enqueue(outbox.value, webhook, page, clock.nowMs()))
       return page.hasMore
     } catch (error) {

@@ -53,6 +53,7 @@ const locations: Readonly<Record<string, string>> = {
   'sites-recent-erasures.json': 'sites/recent-erasures',
   'sites-sent-mentions.json': `sites/mentions/${post}`,
   'sites-shared-document.json': `sites/together/${post}/${revision}`,
+  'sites-shared-scan.json': 'sites/follower/recent',
   'sites-snapshot.json': `sites/together/${post}/snapshot-f6d331f28472914f203c7ca7`,
   'sites-subscriber.json': `sites/subscribers/${emailHash}`,
   'sites-webhook-outbox.json': `sites/webhooks/${webhook}/outbox`,

@@ -44,7 +44,7 @@ import type {
   Relations,
 } from './post-view.ts'
 import type { PostQueries } from './query-operations.ts'
-import type { OtherSites, Views, ChangeFeed, LocalState } from './site-operations.ts'
+import type { OtherSites, Views, ChangeWatcher, LocalState } from './site-operations.ts'
 import type { DeliveryRecords, Newsletter, Subscribers } from './subscriber-operations.ts'
 import type { Collaboration } from './collaboration-operations.ts'
 import type { WorkingCopies } from './working-copy-operations.ts'
@@ -467,7 +467,7 @@ export interface Blog {
     options?: { readonly replace?: boolean },
   ): Promise<void>
   readonly events: StoreEvents
-  readonly changes: ChangeFeed
+  readonly changes: ChangeWatcher
   readonly changeLog: ChangeLog
   readonly follower: ChangeFollower
   readonly webhooks: Webhooks

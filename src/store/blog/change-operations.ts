@@ -23,6 +23,8 @@ export interface ChangeRequest {
   /** The `next` of an earlier page, or `now` to skip what is already announced. Defaults to the beginning. */
   readonly since?: string | undefined
   readonly limit: number
+  /** For a caller that polls continuously: scans only after a change is detected, which may take another second. */
+  readonly acceptsDelay?: boolean
 }
 
 export interface ChangePage {

@@ -76,17 +76,22 @@ export interface LocalState {
 }
 
 /** Emits other servers' writes on `blog.events`, within about a second while there is read traffic. */
-export interface ChangeFeed {
+export interface ChangeWatcher {
   /**
-   * Whether the feed has caught up with recent writes.
+   * Whether the watcher has caught up with recent writes.
    *
-   * @param isForReader - unless false, keeps the feed polling for another minute.
+   * @param isForReader - unless false, keeps it polling for another minute.
    */
   isCurrent(isForReader?: boolean): boolean
-  /** Resolves when the feed has caught up or polling has failed. */
+  /** Resolves when the watcher has caught up or polling has failed. */
   caughtUp(): Promise<void>
-  /** Reports pending changes once, without keeping the feed going. @returns `isCurrent`. */
-  poll?(): Promise<boolean>
+  /**
+   * Reports pending changes once, without keeping the watcher active.
+   *
+   * @param options.acceptsDelay - relies on the shared scan if possible, which may omit the last seconds' changes.
+   * @returns `isCurrent`, or with `acceptsDelay`, whether no earlier change was missed.
+   */
+  poll?(options?: { readonly acceptsDelay?: boolean }): Promise<boolean>
   /** Monotonic time since which no post (or comment) is known to have changed. Used in `ReadTuning`. */
   unchangedSinceMs(kind: 'post' | 'comment'): number
   /** @deprecated Use `blog.events.on('many', …)`. */

@@ -10,7 +10,7 @@ import type { DataCentres } from '../ring/data-centres.ts'
 import { FeedStore } from './feed-store.ts'
 import type { FeedContext, SourceReaders } from './observe.ts'
 import { readPage } from './read-page.ts'
-import { Reconciler } from './reconciler.ts'
+import { Reconciler, type ReadVersion } from './reconciler.ts'
 
 /** Local writes are collected for this long, then announced together. */
 const debounceMs = 1_000
@@ -19,6 +19,7 @@ const listedPostsMax = 1_000
 interface ChangeLogOptions extends SourceReaders {
   readonly centres: DataCentres
   readonly follower: ChangeFollower
+  readonly readVersion: ReadVersion
 }
 
 interface Feed {
@@ -65,7 +66,10 @@ export function openChangeLog(options: ChangeLogOptions): ChangeLog & { stop(): 
       mayBeKnown: async (source) => audience === 'all' || wasPublic(source),
       isStopped: () => isStopped,
     }
-    const feed = { context, reconciler: new Reconciler(context, options.follower) }
+    const feed = {
+      context,
+      reconciler: new Reconciler(context, options.follower, options.readVersion),
+    }
     feeds.set(audience, feed)
     return feed
   }

@@ -15,12 +15,13 @@ import type { Reconciler } from './reconciler.ts'
 export async function readPage(
   context: FeedContext,
   reconciler: Reconciler,
-  { since, limit }: ChangeRequest,
+  { since, limit, acceptsDelay = false }: ChangeRequest,
 ): Promise<ChangePage> {
   const { store } = context
   const cursor = await resolveCursor(context, since === 'now' ? undefined : since)
   // A client that is paging through a backlog does not need to wait for newer changes.
-  const progress = cursor.position.source === undefined ? await reconciler.catchUp() : 'skipped'
+  const progress =
+    cursor.position.source === undefined ? await reconciler.catchUp(acceptsDelay) : 'skipped'
   const wasReliable = store.isReliable()
   const head = (await store.readHead())?.sequence ?? 0
 

@@ -23,9 +23,15 @@ type Phase = 'degraded' | 'healing' | 'incomplete' | 'reliable'
 /** Resolves with the error if the scan fails. */
 type Scan = Promise<StoreError | undefined>
 
+/** @returns a number that grows with each change to a post or comment, or undefined if one may be missed. */
+export type ReadVersion = () => number | undefined
+
 export class Reconciler {
   readonly #context: FeedContext
   readonly #scanner: Scanner
+  readonly #readVersion: ReadVersion
+  /** The last recent scan for a caller that accepts a delay. It serves such callers until `dueMs` (epoch) or a change. */
+  #reusable: { readonly version: number; readonly scan: Scan; dueMs: number } | undefined
   #recentScan: Scan = Promise.resolve(undefined)
   #isRecentScanQueued = false
   #deepScan: Scan | undefined
@@ -37,7 +43,8 @@ export class Reconciler {
   #behindSinceMs: number | undefined
   #requestedMs = -Infinity
 
-  constructor(context: FeedContext, follower: ChangeFollower) {
+  constructor(context: FeedContext, follower: ChangeFollower, readVersion: ReadVersion) {
+    this.#readVersion = readVersion
     this.#context = context
     this.#scanner = new Scanner(context, follower)
   }
@@ -52,11 +59,15 @@ export class Reconciler {
   }
 
   /** Announces the writes that precede this call. @returns `running` if that takes too long. */
-  async catchUp(): Promise<'done' | 'running' | StoreError> {
+  async catchUp(acceptsDelay: boolean): Promise<'done' | 'running' | StoreError> {
     const { clock } = this.#context
     this.#behindSinceMs = clock.monotonicMs() - this.lagMs()
     this.#requestedMs = clock.monotonicMs()
-    const scans = Promise.all([this.#scanDeepIfDue(), this.scanRecent()]).then(([deep, recent]) => {
+    const started = [
+      this.#scanDeepIfDue(),
+      acceptsDelay ? this.#scanRecentIfChanged() : this.scanRecent(),
+    ]
+    const scans = Promise.all(started).then(([deep, recent]) => {
       const error = deep ?? recent
       if (error === undefined) this.#behindSinceMs = undefined
       return error ?? 'done'
@@ -76,6 +87,28 @@ export class Reconciler {
     return this.#recentScan
   }
 
+  #scanRecentIfChanged(): Scan {
+    const { clock, store } = this.#context
+    const version = this.#readVersion()
+    if (version === undefined || !store.isReliable()) {
+      this.#reusable = undefined
+      return this.scanRecent()
+    }
+    const last = this.#reusable
+    if (last?.version === version && clock.nowMs() < last.dueMs) return last.scan
+    const readDueMs = async (): Promise<void> => {
+      reusable.dueMs = await this.#scanner.findNextDueMs()
+    }
+    const scan: Scan = this.scanRecent().then(async (scanError) => {
+      const error = scanError ?? (await this.#catchError(readDueMs()))
+      if (error !== undefined) reusable.dueMs = -Infinity
+      return error
+    })
+    const reusable = { version, scan, dueMs: Infinity }
+    this.#reusable = reusable
+    return scan
+  }
+
   /** Waits for the scan only if the last one is too old to rely on. */
   async #scanDeepIfDue(): Scan {
     const last = this.#lastDeepScan
@@ -85,6 +118,8 @@ export class Reconciler {
     if (pausesElapsed < 1) return undefined
     this.#deepScan ??= this.#catchError(this.#scanDeep()).finally(() => {
       this.#deepScan = undefined
+      // It may have found a scheduled post.
+      this.#reusable = undefined
     })
     return pausesElapsed < 2 ? undefined : this.#deepScan
   }

@@ -60,6 +60,13 @@ export class Scanner {
     await this.changes.catchUpRecent()
   }
 
+  /** When the next scheduled post must be checked, in epoch ms, or Infinity. */
+  async findNextDueMs(): Promise<number> {
+    const range = { after: { order: 0 }, until: { order: timeMsMax }, limit: 1 }
+    const [first] = await this.#context.store.query('due', range)
+    return first?.order ?? Infinity
+  }
+
   async repeatUnconfirmed(): Promise<void> {
     for await (const page of this.#pageRecords('unconfirmed', timeMsMax)) {
       await this.#announcer.check(page, 'unconfirmed')

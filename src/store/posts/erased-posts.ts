@@ -25,6 +25,8 @@ export class ErasedPosts {
   constructor(core: StoreCore, history: History) {
     this.#core = core
     this.#history = history
+    // Only one server cleans up after an erasure, but each caches revisions.
+    core.events.on('erased', ({ postId }) => history.forget(postId))
   }
 
   /** Whether this server has seen the post's tombstone. */

@@ -139,7 +139,8 @@ test('a remote post written during a 30-hour partition is listed within minutes 
     }
   }
   void north.ring.start()
-  await advance(5 * minuteMs)
+  // Longer steps would outlast the sweeper's lease.
+  await advance(5 * minuteMs, 5_000)
   const { entries } = await south.listings.page({ kind: 'all' }, { limit: 5 })
   expect(entries).toMatchObject([{ id: post.id }])
 })

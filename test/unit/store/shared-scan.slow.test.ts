@@ -1,0 +1,165 @@
+/** Servers learn of changes from one lease holder's scan, and scan for themselves whenever they cannot rely on it. */
+
+import { beforeEach, expect, onTestFinished, test } from 'vitest'
+
+import type { Blog } from '../../../src/store/blog/blog.ts'
+import { interceptRiak, lost, type Hooks } from '../../support/intercept-riak.ts'
+import { blogOn } from '../../support/open-blog.ts'
+import { ServerGroup } from '../../support/server-group.ts'
+
+interface Server {
+  readonly blog: Blog
+  readonly hooks: Hooks
+  /** `<kind> <post id>` for each event. */
+  readonly events: string[]
+  queries: number
+}
+
+let group: ServerGroup
+/** Runs no jobs, like a server of an earlier release. */
+let writer: Blog
+
+beforeEach(async () => {
+  group = new ServerGroup()
+  writer = await group.openBlog()
+})
+
+const fail = (): never => {
+  throw lost()
+}
+
+async function startServer(options: { skewMs?: number; centre?: string } = {}): Promise<Server> {
+  const { skewMs = 0, ...centre } = options
+  const hooks: Hooks = {
+    beforeQuery(field) {
+      if (field === 'changed_int') server.queries++
+    },
+  }
+  const clock = { ...group.clock, nowMs: () => group.clock.nowMs() + skewMs }
+  const riak = interceptRiak(group.riak, hooks)
+  const blog = await blogOn(riak, { clock, isSingleNode: false, ...centre })
+  const server: Server = { blog, hooks, events: [], queries: 0 }
+  blog.events.subscribe({
+    post: ({ id }) => server.events.push(`post ${id}`),
+    comment: ({ postId }) => server.events.push(`comment ${postId}`),
+    erased: ({ postId }) => server.events.push(`erased ${postId}`),
+    many: () => server.events.push('many'),
+    settings: null,
+    crosspost: null,
+  })
+  blog.sweeper.start()
+  onTestFinished(() => group.run(blog.stop()))
+  await group.advance(4_000)
+  return server
+}
+
+/** Advances the clock while `server` has readers. @returns what it reported and how often it queried meanwhile. */
+async function serve(server: Server, ms: number): Promise<Pick<Server, 'events' | 'queries'>> {
+  server.events.length = 0
+  server.queries = 0
+  server.blog.changes.isCurrent()
+  await group.advance(ms, ms > 2_000 ? 250 : 50)
+  return { events: [...server.events], queries: server.queries }
+}
+
+async function startPair(holderSkewMs = 0): Promise<{ holder: Server; reader: Server; id: string }> {
+  const holder = await startServer({ skewMs: holderSkewMs })
+  const reader = await startServer()
+  const id = await group.publish(writer, 'Boats')
+  await serve(reader, 15_000)
+  return { holder, reader, id }
+}
+
+test('a server with readers reports a retraction in about a second without querying, although the holder is idle', async () => {
+  const { reader, id } = await startPair()
+  await serve(reader, 40_000)
+  expect(await serve(reader, 40_000)).toEqual({ events: [], queries: 0 })
+
+  await group.save(writer, id, { status: 'draft' })
+  expect(await serve(reader, 1_200)).toEqual({ events: [`post ${id}`], queries: 0 })
+  expect(reader.blog.changes.isCurrent()).toBe(true)
+  // The listings are written after the post.
+  expect((await serve(reader, 6_000)).events).toEqual([`post ${id}`])
+})
+
+test('an idle server reports an erasure within 15 seconds without querying', async () => {
+  await startServer()
+  const idle = await startServer()
+  const id = await group.publish(writer, 'Boats')
+  await group.advance(30_000)
+  idle.queries = 0
+
+  await group.run(writer.erasures.erase({ kind: 'post', id }, 'ann'))
+  await group.advance(15_000)
+  expect(idle.events).toContain(`erased ${id}`)
+  expect(await group.run(idle.blog.changes.poll!({ acceptsDelay: true }))).toBe(true)
+  expect(idle.blog.changes.isCurrent(false)).toBe(false)
+  expect(idle.queries).toBe(0)
+})
+
+test('poll reports a write that the holder has not published yet', async () => {
+  const { reader, id } = await startPair()
+  await group.save(writer, id, { status: 'draft' })
+  reader.events.length = 0
+  expect(await group.run(reader.blog.changes.poll!())).toBe(true)
+  expect(reader.events).toContain(`post ${id}`)
+})
+
+test.each(['beforeQuery', 'beforePut'] as const)(
+  'a retraction is reported within five seconds if the holder fails in %s',
+  async (hook) => {
+    const { holder, reader, id } = await startPair()
+    holder.hooks[hook] = fail
+    await group.save(writer, id, { status: 'draft' })
+    expect((await serve(reader, 5_000)).events).toContain(`post ${id}`)
+  },
+)
+
+test('another server takes over from a dead holder, and the others stop querying again', async () => {
+  const { holder, reader, id } = await startPair()
+  const third = await startServer()
+  Object.assign(holder.hooks, { beforeGet: fail, beforePut: fail, beforeQuery: fail })
+  third.blog.changes.isCurrent()
+  await serve(reader, 45_000)
+
+  third.queries = 0
+  third.events.length = 0
+  await group.save(writer, id, { status: 'draft' })
+  const { events, queries } = await serve(reader, 1_200)
+  expect([events, third.events]).toEqual([[`post ${id}`], [`post ${id}`]])
+  expect([queries, third.queries].filter((count) => count > 0)).toHaveLength(1)
+})
+
+test('a server that missed a publication finds the change by its own scan', async () => {
+  const { holder, reader, id } = await startPair()
+  Object.assign(reader.hooks, { beforeGet: fail, beforeQuery: fail })
+  await group.save(writer, id, { status: 'draft' })
+  holder.blog.changes.isCurrent()
+  await serve(reader, 25_000)
+  expect(reader.blog.changes.isCurrent()).toBe(false)
+
+  // The key is readable again, but no longer has the change.
+  reader.hooks.beforeGet = undefined
+  await serve(reader, 5_000)
+  expect(reader.blog.changes.isCurrent()).toBe(false)
+  reader.hooks.beforeQuery = undefined
+  expect((await serve(reader, 1_200)).events).toContain(`post ${id}`)
+})
+
+test('a holder whose clock is a year ahead does not hide changes from the others', async () => {
+  const { reader, id } = await startPair(365 * 86_400_000)
+  await group.save(writer, id, { status: 'draft' })
+  expect((await serve(reader, 1_200)).events).toContain(`post ${id}`)
+})
+
+test('each data centre has its own holder', async () => {
+  const servers = [await startServer({ centre: 'east' }), await startServer({ centre: 'west' })]
+  const listHeld = ({ blog }: Server): string[] =>
+    blog.jobRunner
+      .statuses()
+      .filter(({ name, runs }) => /^(publish|repair)-/.test(name) && runs.succeeded > 0)
+      .map(({ name }) => name)
+  const both = ['repair-changes', 'publish-shared-scan']
+  expect(servers.map(listHeld)).toEqual([both, both])
+  expect(listHeld(await startServer({ centre: 'east' }))).toEqual([])
+})
