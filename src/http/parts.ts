@@ -75,7 +75,7 @@ export interface AppParts {
   readonly web: AppContext
   readonly cache: PageCache
   readonly metrics: Metrics
-  /** Set while the server requests one of its own pages, which must not keep the change feed polling. */
+  /** Set while the server requests one of its own pages, which must not keep the change watcher polling. */
   readonly internalRequest: { isUnderway: boolean }
   /** Disconnects this site from the services that it shares with other sites. */
   readonly detach: () => void
@@ -90,7 +90,7 @@ export function createParts(deps: SiteDeps, firstSite: AppParts | undefined): Ap
   const { changes } = deps.blog
   const ownRequest = { isUnderway: false }
   const crossposts = openCrossposts(deps)
-  // The change feed does not report other servers' writes to a crosspost's original.
+  // The change watcher does not report other servers' writes to a crosspost's original.
   const isFeedCurrent = (): boolean =>
     changes.isCurrent(!ownRequest.isUnderway) && !crossposts.isInUse()
   const cache = createPageCache({ ...deps, isFeedCurrent }, share)

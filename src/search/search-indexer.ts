@@ -123,7 +123,7 @@ export class SearchIndexer {
     }
   }
 
-  /** Called before each search. After an idle period, waits for the change feed to catch up. */
+  /** Called before each search. After an idle period, waits for the change watcher to catch up. */
   async prepare(): Promise<void> {
     const { blog, clock } = this.#deps
     const thread = this.#thread

@@ -3,7 +3,7 @@
  *
  *     query ─▶ index (in its thread) ─▶ ids ─▶ read the posts ─▶ leave out hidden ones ─▶ excerpts
  *
- * Invariant: results are reread after the change feed reports a change, so a post just deleted on another server is not
+ * Invariant: results are reread after the change watcher reports a change, so a post just deleted on another server is not
  * shown even if it is still indexed.
  */
 

@@ -1,7 +1,7 @@
 /**
  * Caches anonymous post lists as finished responses, so a hit needs no reads, hashing or compression.
  *
- * An entry is valid while the change feed is current and has reported no post change since shortly before the request
+ * An entry is valid while the change watcher is current and has reported no post change since shortly before the request
  * began. Unlike a page, a response is never served stale during an outage.
  */
 
@@ -51,7 +51,7 @@ export function cacheApiResponses(
   })
   const isValid = (validity: Validity, startedMs: number): boolean =>
     changes.isCurrent() &&
-    // The change feed does not report writes to a crosspost's original.
+    // The change watcher does not report writes to a crosspost's original.
     !crossposts.isInUse() &&
     clock.nowMs() < validity.expiresAtMs &&
     startedMs >= changes.unchangedSinceMs('post') &&

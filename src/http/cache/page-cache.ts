@@ -7,7 +7,7 @@
  *                     └ store outage ───▶ stale page with a notice, or the error
  *
  * A write immediately invalidates the pages that depend on it. A page is therefore fresh for a minute, but never past
- * the next scheduled publication, and only for seconds while the change feed is not current. Memory is bounded by a
+ * the next scheduled publication, and only for seconds while the change watcher is not current. Memory is bounded by a
  * segmented LRU (`segmented-lru.ts`). 404 pages have a separate cache, so URL scans evict no real pages.
  * `page-snapshots.ts` persists pages across restarts.
  *
@@ -238,7 +238,7 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
   /** Returns the cached page and whether it is due for a render. */
   function lookUp(key: string): { readonly found: PageHit; readonly due: Due } | undefined {
     const now = clock.monotonicMs()
-    // This call also keeps the change feed polling, so it runs for every lookup.
+    // This call also keeps the change watcher polling, so it runs for every lookup.
     const lifetimes = isFeedCurrent() ? lifetimesWithFeed : lifetimesWithoutFeed
     const entry = entries.get(key, now)
     if (!entry) return undefined

@@ -1,8 +1,8 @@
 /**
  * Removes retracted content from the page cache without waiting for a reader, so that an outage cannot bring it back.
  *
- * Each round polls the change feed, then renders the pages that the feed cannot confirm as current: those that are
- * invalidated, restored from disk or incomplete, and those that were cached before or during a gap in the feed.
+ * Each round polls the change watcher, then renders the pages that it cannot confirm as current: those that are
+ * invalidated, restored from disk or incomplete, and those that were cached before or during a gap in its reports.
  */
 
 import { StoreError } from '../../kernel/errors.ts'
@@ -13,7 +13,7 @@ import type { PageCacheEntry } from './segmented-lru.ts'
 
 const pagesPerRound = 100
 const roundMsMax = 10_000
-/** Without the change feed, pages are re-rendered at this age, which means every second round. */
+/** Without the change watcher, pages are re-rendered at this age, which means every second round. */
 const unverifiedMsMax = 25_000
 
 interface RevalidatorOptions {
@@ -39,8 +39,8 @@ const queuePosition = (entry: PageCacheEntry): number =>
 export class PageRevalidator {
   readonly #options: RevalidatorOptions
   readonly #rounds: Job
-  /** The change feed has had no gap since this monotonic time. */
-  #feedCompleteSinceMs = Infinity
+  /** The change watcher has had no gap since this monotonic time. */
+  #reportsCompleteSinceMs = Infinity
   #isStopped = false
 
   constructor(options: RevalidatorOptions) {
@@ -67,12 +67,12 @@ export class PageRevalidator {
 
   async #round(): Promise<void> {
     const { cache, clock, isStoreReachable, pollChanges, afterRound } = this.#options
-    const completeSinceMs = this.#feedCompleteSinceMs
-    this.#feedCompleteSinceMs = Infinity
+    const completeSinceMs = this.#reportsCompleteSinceMs
+    this.#reportsCompleteSinceMs = Infinity
     if (!(await isStoreReachable())) return
     // A blog without readers has only its front page cached, and sends no index queries.
     if (cache.entries().some(([key]) => key !== '/') && (await pollChanges())) {
-      this.#feedCompleteSinceMs = Math.min(completeSinceMs, clock.monotonicMs())
+      this.#reportsCompleteSinceMs = Math.min(completeSinceMs, clock.monotonicMs())
     }
     await this.#renderDue()
     if (!this.#isStopped) await afterRound()
@@ -81,7 +81,7 @@ export class PageRevalidator {
   async #renderDue(): Promise<void> {
     const { cache, clock, render } = this.#options
     const startMs = clock.monotonicMs()
-    const verifiedSinceMs = Math.min(this.#feedCompleteSinceMs, startMs - unverifiedMsMax)
+    const verifiedSinceMs = Math.min(this.#reportsCompleteSinceMs, startMs - unverifiedMsMax)
     const isDue = (entry: PageCacheEntry): boolean =>
       isInvalid(entry) ||
       !entry.isComplete ||

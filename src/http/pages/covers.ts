@@ -19,7 +19,7 @@ export async function readPost(web: AppContext, entry: PostEntry): Promise<ReadP
     const cached = await posts.read(entry.id, {
       unchangedSinceMs: changes.unchangedSinceMs('post'),
     })
-    // The listing may reflect a save that the change feed has not yet reported.
+    // The listing may reflect a save that the change watcher has not yet reported.
     const stored = cached?.revision === entry.revision ? cached : await posts.read(entry.id)
     const post = stored && (await web.crossposts.post(stored))
     if (!post || !isListed(post, web.clock.nowMs())) return { post: entry, rendered: undefined }

@@ -1,4 +1,4 @@
-/** Site-wide `Blog` operations: additional sites, page views, local state and the change feed. */
+/** Site-wide `Blog` operations: additional sites, page views, local state and the change watcher. */
 
 import type { Ranking } from '../../../buckets/views/bucket.ts'
 import type { Journals, AtomicFile } from '../../kernel/ports.ts'

@@ -62,7 +62,9 @@ async function serve(server: Server, ms: number): Promise<Pick<Server, 'events' 
   return { events: [...server.events], queries: server.queries }
 }
 
-async function startPair(holderSkewMs = 0): Promise<{ holder: Server; reader: Server; id: string }> {
+async function startPair(
+  holderSkewMs = 0,
+): Promise<{ holder: Server; reader: Server; id: string }> {
   const holder = await startServer({ skewMs: holderSkewMs })
   const reader = await startServer()
   const id = await group.publish(writer, 'Boats')

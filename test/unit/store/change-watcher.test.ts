@@ -1,4 +1,4 @@
-/** The change feed reports writes whose timestamps are old: clock skew, or late replication. */
+/** The change watcher reports writes whose timestamps are old: clock skew, or late replication. */
 
 import { beforeEach, expect, test } from 'vitest'
 
