@@ -57,6 +57,7 @@ export function createReportWorker(options: {
   }
 
   return jobRunner.define('report-spam', {
+    isDue: () => reports.mayBeWaiting(),
     async run(run) {
       await sendDue(run)
       await purgeVisitors(run)

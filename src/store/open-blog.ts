@@ -197,7 +197,7 @@ export function assembleBlog(options: BlogOptions): Blog {
   })
   const commentQueue = openCommentQueue({ ...core, source: commentSource, posts: source })
   const counter = new SpamCounter(core)
-  const reports = openSpamReports(core, commentSource)
+  const reports = openSpamReports(core, commentSource, () => changes.peekVersion())
 
   const accounts = new AccountSource(core)
   const media = openMedia(core)

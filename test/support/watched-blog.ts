@@ -70,7 +70,7 @@ type Call = (...args: readonly unknown[]) => unknown
 /** Synchronous operations, which cannot be delayed or failed. */
 const synchronous = new Set([
   ...['posts.freshId', 'comments.cursorAt', 'comments.discard'],
-  ...['reports.counted', 'reports.onDue', 'changes.isRecheckDue'],
+  ...['reports.counted', 'reports.mayBeWaiting', 'reports.onDue', 'changes.isRecheckDue'],
 ])
 const iterables = new Set(['postScan.changedSince', 'backups.walk', 'backups.mediaChunks'])
 

@@ -313,6 +313,8 @@ export interface SpamReports {
   forget(): Promise<number>
   /** The last `count` of `waiting` on this server. */
   counted(): number | undefined
+  /** False if `waiting` recently found no report and nothing has changed since. */
+  mayBeWaiting(): boolean
   /** Subscribes to reports queued on this server. @returns an unsubscribe function. */
   onDue(listener: () => void): () => void
 }

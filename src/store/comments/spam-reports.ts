@@ -24,6 +24,8 @@ import type { CommentSource } from './comment-source.ts'
 
 /** Batch size for counting reports and deleting visitor data. */
 const batchSize = 500
+/** How long a query that found no report is trusted, if nothing changes. */
+const emptyRecheckMs = 300_000
 /** How long a commenter's IP address and user agent are retained. */
 export const visitorRetentionMs = 2_592_000_000
 /** Bounds of the exponential backoff for failed reports. */
@@ -35,12 +37,17 @@ export interface InternalSpamReports extends SpamReports {
   announce(): void
 }
 
+/** @param peekVersion - returns a number that grows with each change, or undefined if one may be missed. */
 export function openSpamReports(
   { riak, site, clock }: StoreCore,
   source: CommentSource,
+  peekVersion: () => number | undefined,
 ): InternalSpamReports {
   const listeners = new Listeners()
   let counted: number | undefined
+  /** When the last query began, in monotonic ms, if it found no report. */
+  let emptyAt: { readonly version: number | undefined; readonly ms: number } | undefined
+  let announced = 0
 
   /** Ascending in time; each key once, although siblings may have several index entries. */
   const queryUntil = async (field: string, toMs: number) => {
@@ -63,9 +70,15 @@ export function openSpamReports(
 
   return {
     async waiting() {
+      const [started, announcedBefore] = [
+        { version: peekVersion(), ms: clock.monotonicMs() },
+        announced,
+      ]
+      emptyAt = undefined
       const { entries, isMore } = await queryUntil(reportField, Number.MAX_SAFE_INTEGER)
       const nowMs = clock.nowMs()
       counted = entries.length
+      if (counted === 0 && announced === announcedBefore) emptyAt = started
       const due = entries.filter(({ atMs }) => atMs <= nowMs).map(({ key }) => key)
       return { due, count: entries.length, isMore }
     },
@@ -107,8 +120,17 @@ export function openSpamReports(
 
     counted: () => counted,
 
+    mayBeWaiting: () =>
+      emptyAt?.version === undefined ||
+      emptyAt.version !== peekVersion() ||
+      clock.monotonicMs() - emptyAt.ms >= emptyRecheckMs,
+
     onDue: listeners.add,
-    announce: listeners.emit,
+    announce() {
+      announced++
+      emptyAt = undefined
+      listeners.emit()
+    },
   }
 }
 

@@ -142,6 +142,11 @@ export class Watcher implements ChangeWatcher {
     return this.isCurrent() ? this.#version : undefined
   }
 
+  /** Like `readVersion`, but up to 15 s late, and undefined unless the shared scan provides it. */
+  peekVersion(): number | undefined {
+    return this.#isCovered('any') ? this.#version : undefined
+  }
+
   /** Polls until the listener is removed, and reports every post individually, even in bulk changes and erasures. */
   watch(listener: (change: StoreChange) => void): () => void {
     const reportMissing = (id: string | undefined): void => {

@@ -165,3 +165,18 @@ test('each data centre has its own holder', async () => {
   expect(servers.map(listHeld)).toEqual([both, both])
   expect(listHeld(await startServer({ centre: 'east' }))).toEqual([])
 })
+
+test('spam reports are queried again only after a change, or while a change may be missed', async () => {
+  const { reader, id } = await startPair()
+  const { reports } = reader.blog
+  await group.run(reports.waiting())
+  await serve(reader, 3_000)
+  expect(reports.mayBeWaiting()).toBe(false)
+
+  await group.run(writer.comments.add(id, { author: 'Ada', body: 'Hi.' }, { verdict: 'approved' }))
+  await serve(reader, 1_200)
+  expect(reports.mayBeWaiting()).toBe(true)
+
+  await group.run(writer.reports.waiting())
+  expect(writer.reports.mayBeWaiting()).toBe(true)
+})
