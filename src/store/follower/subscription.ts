@@ -33,6 +33,7 @@ import { RecentRange, recentObjects } from './recent-range.ts'
 export const lookbackMs = 3_600_000
 /** The pause after a repeated recheck is this multiple of its duration. */
 const recheckPauseFactor = 10
+const recheckPauseMsMin = 25_000
 /** An object that never becomes readable must not repeat the recheck after a fault forever. */
 const recheckAttemptsMax = 3
 const rememberedMax = 10_000
@@ -73,7 +74,8 @@ export class Subscription implements ChangeSubscription {
   }
 
   isRecheckDue(): boolean {
-    return this.#uncheckedFaultAgeMs() !== undefined || this.#isLateRecheckDue()
+    const hasFaultEnded = this.#uncheckedFaultAgeMs() !== undefined
+    return hasFaultEnded || this.#isHealingRecheckDue() || this.#isLateRecheckDue()
   }
 
   async catchUpRecent(): Promise<void> {
@@ -120,7 +122,8 @@ export class Subscription implements ChangeSubscription {
     }
     if (recheckFromMs < Infinity && recheck !== 'all' && recheck !== 'day') {
       const endedMs = clock.monotonicMs()
-      this.#nextRecheckMs = endedMs + (endedMs - startedMs) * recheckPauseFactor
+      const pauseMs = Math.max(recheckPauseMsMin, (endedMs - startedMs) * recheckPauseFactor)
+      this.#nextRecheckMs = endedMs + pauseMs
     }
     const isHealthy = wasHealthy && this.#isHealthy()
     if (isHandled && isHealthy) {
@@ -142,7 +145,7 @@ export class Subscription implements ChangeSubscription {
     importedMs: number,
     recheck: CatchUpOptions['recheck'],
   ): { readonly sinceMs: number; readonly recheckFromMs: number; readonly isImported: boolean } {
-    const { clock, cluster, centres } = this.#context
+    const { clock, centres } = this.#context
     const nowMs = clock.nowMs()
     // A checkpoint in the future comes from a wrong clock, and says nothing about progress.
     const isFuture = checkpoint.throughMs > nowMs + limits.sweepOverlapMs
@@ -151,11 +154,10 @@ export class Subscription implements ChangeSubscription {
     const usualMs = Math.min(resumeMs, nowMs - lookbackMs, lateMs)
 
     const faultAgeMs = this.#uncheckedFaultAgeMs()
-    const isHealingRecheckDue = cluster.isHealing() && clock.monotonicMs() >= this.#nextRecheckMs
     const recheckFromMs = Math.min(
       recheck === 'all' ? 0 : Infinity,
       recheck === 'day' ? nowMs - dayMs : Infinity,
-      isHealingRecheckDue ? nowMs - lookbackMs : Infinity,
+      this.#isHealingRecheckDue() ? nowMs - lookbackMs : Infinity,
       faultAgeMs === undefined ? Infinity : Math.min(usualMs, nowMs - faultAgeMs - dayMs),
       this.#isLateRecheckDue() ? lateMs : Infinity,
     )
@@ -225,6 +227,11 @@ export class Subscription implements ChangeSubscription {
     const uncheckedMs =
       this.#healthyPassMs === -Infinity ? dayMs : clock.monotonicMs() - this.#healthyPassMs
     return this.#isHealthy() && ageMs < uncheckedMs ? ageMs : undefined
+  }
+
+  #isHealingRecheckDue(): boolean {
+    const { clock, cluster } = this.#context
+    return cluster.isHealing() && clock.monotonicMs() >= this.#nextRecheckMs
   }
 
   #isLateRecheckDue(): boolean {

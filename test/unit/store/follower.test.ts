@@ -121,3 +121,16 @@ test('never delivers changes from before notBeforeMs', async () => {
   const id = await group.publish(blog, 'New')
   expect(await follow({ notBeforeMs: () => Promise.resolve(startMs) }).catchUp()).toEqual([id])
 })
+
+test('a recheck is due while the cluster heals, but not again immediately', async () => {
+  const { catchUp, subscription } = follow()
+  const id = await group.publish(blog, 'Boats')
+  await catchUp()
+  group.riak.setHealth(1, 2)
+  group.clock.advance(1_000)
+  group.riak.setHealth(2, 2)
+  group.clock.advance(60_000)
+  expect(subscription.isRecheckDue()).toBe(true)
+  expect(await catchUp()).toEqual([`recheck ${id}`])
+  expect(subscription.isRecheckDue()).toBe(false)
+})
