@@ -4,7 +4,7 @@ import { StoreError } from '../kernel/errors.ts'
 import { UnexpectedResponse } from './clients/client.ts'
 import { Observer } from './clients/observer.ts'
 import { Report, type Violation } from './model/report.ts'
-import type { WorkloadRun } from './workloads/workload.ts'
+import type { FinalChecks } from './workloads/workload.ts'
 import { ServerDown, type Server, type System } from './world/system.ts'
 
 /** Time for nodes to reconnect and hand off. */
@@ -18,7 +18,7 @@ const revalidationMs = 2_000
 
 export interface ConvergenceOptions {
   readonly world: System
-  readonly runs: readonly WorkloadRun[]
+  readonly runs: readonly FinalChecks[]
   /** Times after the recovery at which the checks run, until they pass. */
   readonly checkpointsMs: readonly number[]
   /** Gives up as soon as this rule is violated. */

@@ -6,7 +6,7 @@
  */
 
 import { Choices } from './model/choices.ts'
-import type { Plan, Step } from './model/plan.ts'
+import { checkedAfterRestore, type Plan, type Step } from './model/plan.ts'
 import { varyPlan } from './vary-plan.ts'
 import { faultGroups } from './workloads/faults.ts'
 import { workloads } from './workloads/registry.ts'
@@ -34,9 +34,12 @@ export const optionalWorkloads: readonly string[] = [...workloads.keys()].filter
 /** A step that starts within this time of a request overlaps it. */
 const inFlightMs = 40
 
+/** `withExtraWorkloads` adds these to the workloads that a seed has drawn. */
+const extraWorkloads = ['archive', 'crossposts', 'restore']
+
 /** Posts and comments have the most intricate merges, so they are chosen more often. */
 const candidates = [
-  ...optionalWorkloads.filter((name) => name !== 'archive'),
+  ...optionalWorkloads.filter((name) => !extraWorkloads.includes(name)),
   'posts',
   'posts',
   'comments',
@@ -107,12 +110,11 @@ function withDuration(steps: readonly Step[], durationMs: number): readonly Step
   })
 }
 
-/** Adds anonymous readers. Only on larger clusters does a partition often hide every replica of an object. */
-function withArchive(plan: Plan, choose: Choices): Plan {
-  if (plan.nodes < 5 || !choose.oneIn(3)) return plan
-  const operations = chooseOperations(choose, 'archive')
+/** Adds a step of the workload beside one in `interval` of the existing steps. */
+function withWorkload(plan: Plan, choose: Choices, workload: string, interval: number): Plan {
+  const operations = chooseOperations(choose, workload)
   const added = plan.steps
-    .filter(() => choose.oneIn(3))
+    .filter(() => choose.oneIn(interval))
     .map(({ atMs, server, seed }, index) => ({
       id: plan.steps.length + index,
       operation: choose.one(operations),
@@ -121,7 +123,23 @@ function withArchive(plan: Plan, choose: Choices): Plan {
       seed,
     }))
   const steps = [...plan.steps, ...added].sort((a, b) => a.atMs - b.atMs)
-  return { ...plan, workloads: [...plan.workloads, 'archive'], steps }
+  return { ...plan, workloads: [...plan.workloads, workload], steps }
+}
+
+function withExtraWorkloads(drawn: Plan, choose: Choices): Plan {
+  let plan = drawn
+  // Only on larger clusters does a partition often hide every replica of an object.
+  if (plan.nodes >= 5 && choose.oneIn(3)) plan = withWorkload(plan, choose, 'archive', 3)
+  // These choices are independent, so that they do not change the plans of other seeds.
+  const extra = new Choices(plan.seed ^ 0x5eed_0000)
+  if (extra.oneIn(8)) plan = withWorkload(plan, extra, 'crossposts', 2)
+  if (extra.oneIn(12)) plan = withWorkload(plan, extra, 'restore', 12)
+  return plan
+}
+
+function withRestoreChecks(plan: Plan): Plan {
+  if (!plan.workloads.includes('restore')) return plan
+  return { ...plan, workloads: [...new Set([...plan.workloads, ...checkedAfterRestore])] }
 }
 
 export function generatePlan(seed: number, options: PlanOptions = {}): Plan {
@@ -205,7 +223,9 @@ export function generatePlan(seed: number, options: PlanOptions = {}): Plan {
     ),
     steps: editsPosts ? withSimultaneousEdits(raced, choose, servers) : raced,
   }
-  const extended = operations || options.workloads ? plan : withArchive(plan, choose)
+  const extended = withRestoreChecks(
+    operations || options.workloads ? plan : withExtraWorkloads(plan, choose),
+  )
   const varied = (options.faults ?? operations) ? extended : varyPlan(extended, choose)
   return duration === undefined
     ? varied

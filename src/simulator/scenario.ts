@@ -1,17 +1,22 @@
 /**
  * Runs workloads against a simulated or real system.
  *
- *     set up ─▶ steps and faults ─▶ recover ─▶ check (`convergence.ts`)
+ *     set up ─▶ steps and faults ─▶ recover ─▶ check (`convergence.ts`) ─▶ optionally, restore and check again
  */
 
 import { StoreError } from '../kernel/errors.ts'
 import { Actor } from './clients/actor.ts'
 import { bearer, signInRequest } from './clients/api.ts'
 import { Client, UnexpectedResponse } from './clients/client.ts'
-import { checkConvergence, type Convergence, type ConvergenceOptions } from './convergence.ts'
+import {
+  checkConvergence,
+  convergenceMsMax,
+  type Convergence,
+  type ConvergenceOptions,
+} from './convergence.ts'
 import { History } from './model/history.ts'
 import { countWrites, type Outcome } from './model/outcome.ts'
-import type { Step } from './model/plan.ts'
+import { checkedAfterRestore, type Step } from './model/plan.ts'
 import { measureConvergence } from './model/replicas.ts'
 import { Report } from './model/report.ts'
 import { Timeline } from './model/timeline.ts'
@@ -110,6 +115,26 @@ export class Scenario<W extends System> {
       runs: [...this.#runs.values()],
       trace: this.#trace,
     })
+    if (this.#convergence.violations.length === 0)
+      await this.#restoreAndCheck(options.checkpointsMs)
+  }
+
+  async #restoreAndCheck(checkpointsMs: readonly number[]): Promise<void> {
+    const restored = await this.#runs.get('restore')?.restore?.(this.#trace)
+    if (restored === undefined) return
+    const checks = checkedAfterRestore.flatMap((name) => this.#runs.get(name)?.check ?? [])
+    const { violations } = await checkConvergence({
+      world: this.#world,
+      runs: [restored, ...checks.map((check) => ({ check }))],
+      // The newsletter and the detection of a restore wait for a settled cluster.
+      checkpointsMs: checkpointsMs.filter((ms) => ms >= convergenceMsMax),
+      trace: this.#trace,
+    })
+    if (violations.length === 0) return
+    this.#convergence = {
+      violations: violations.map((each) => ({ ...each, rule: `${each.rule} after a restore` })),
+      checksPassedMs: null,
+    }
   }
 
   /** @param objects - the history of the replicas, if it could be observed. */

@@ -70,7 +70,10 @@ class Simulation {
   constructor(plan: Plan, options: RunOptions) {
     this.#plan = { ...plan, seed: plan.seed + (plan.variant ?? 0) }
     this.#options = options
-    this.#world = new World(this.#plan, (host) => this.#createLog(host))
+    const servesAdditionalSites = plan.workloads.includes('crossposts')
+    this.#world = new World({ ...this.#plan, servesAdditionalSites }, (host) =>
+      this.#createLog(host),
+    )
     this.#scenario = new Scenario(this.#world, (line) => this.#trace(line))
   }
 

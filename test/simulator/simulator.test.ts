@@ -6,6 +6,9 @@ import { describe, expect, test } from 'vitest'
 import { generatePlan } from '../../src/simulator/generate-plan.ts'
 import { knownFailures } from '../../src/simulator/known-failures.ts'
 import type { Summary } from '../../src/simulator/model/outcome.ts'
+import { selectSteps } from '../../src/simulator/model/plan.ts'
+import type { Violation } from '../../src/simulator/model/report.ts'
+import { formatSummary, sumCounts } from '../../src/simulator/report/text-report.ts'
 import { workloads } from '../../src/simulator/workloads/registry.ts'
 import { createTemporaryFolder, ringpost } from './cli.ts'
 
@@ -146,6 +149,29 @@ test('--faults partition gives every seed a partition', () => {
     const { steps } = generatePlan(seed, { faults: ['partition'] })
     expect(steps.map(({ operation }) => operation)).toContain('faults.partition')
   }
+})
+
+test('a plan that restores a checkpoint keeps the workloads that check it, also when it is shrunk', () => {
+  const plan = generatePlan(1, { workloads: ['restore'] })
+  const { id } = plan.steps.find(({ operation }) => operation.startsWith('restore.'))!
+  for (const each of [plan, selectSteps(plan, [id])])
+    expect(each.workloads).toEqual(expect.arrayContaining(['changes', 'maintenance', 'surfaces']))
+})
+
+test('the summary lists ten cases of a violation, and indents every line of a case', () => {
+  const violation: Violation = {
+    invariant: 'scenario',
+    rule: 'check() passes',
+    cases: ['not equal:\n1 !== 2', ...Array.from({ length: 11 }, (_, index) => `#${index}`)],
+  }
+  const text = formatSummary({
+    ...sumCounts([]),
+    convergedMs: null,
+    checksPassedMs: null,
+    violations: [violation],
+  })
+  expect(text).toContain('\n  not equal:\n  1 !== 2\n  #0\n')
+  expect(text).toMatch(/\n {2}#8\n {2}and 2 more; --json lists all$/)
 })
 
 test.each([5, 1_800])('--duration %i spreads the steps over that time, in order', (duration) => {

@@ -25,7 +25,7 @@ const limitNames = [
   'sweepPageKeys',
 ] as const
 
-export interface Plan extends Topology {
+export interface Plan extends Omit<Topology, 'servesAdditionalSites'> {
   /** Runs the same steps with other ids and latencies. */
   readonly variant?: number | undefined
   /** The module that defines the workload `scenario`, relative to the working directory. */
@@ -40,10 +40,14 @@ export interface Plan extends Topology {
 
 export const getWorkload = ({ operation }: Step): string => operation.replace(/\..*/, '')
 
+/** The workloads whose checks compare views of the store with each other, and so still apply after `restore` has lost writes. */
+export const checkedAfterRestore: readonly string[] = ['changes', 'maintenance', 'surfaces']
+
 /** Keeps the given steps and their workloads. `maintenance`, `surfaces` and `scenario` always stay, for their checks. */
 export function selectSteps(plan: Plan, ids: readonly number[]): Plan {
   const steps = plan.steps.filter(({ id }) => ids.includes(id))
   const used = new Set(['maintenance', 'surfaces', 'scenario', ...steps.map(getWorkload)])
+  if (used.has('restore')) for (const name of checkedAfterRestore) used.add(name)
   return { ...plan, steps, workloads: plan.workloads.filter((name) => used.has(name)) }
 }
 

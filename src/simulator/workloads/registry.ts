@@ -5,6 +5,7 @@ import { apps } from './apps.ts'
 import { archive } from './archive.ts'
 import { changes } from './changes.ts'
 import { comments } from './comments.ts'
+import { crossposts } from './crossposts.ts'
 import { deliveries } from './deliveries.ts'
 import { faults } from './faults.ts'
 import { fields } from './fields.ts'
@@ -17,6 +18,7 @@ import { notifications } from './notifications.ts'
 import { posts } from './posts.ts'
 import { publishing } from './publishing.ts'
 import { readers } from './readers.ts'
+import { restore } from './restore.ts'
 import { site } from './site.ts'
 import { surfaces } from './surfaces.ts'
 import { undo } from './undo.ts'
@@ -48,8 +50,10 @@ export const workloads: ReadonlyMap<string, Workload<World>> = new Map(
     webhooks,
     heartbeats,
     archive,
+    crossposts,
     maintenance,
     surfaces,
+    restore,
     faults,
   }),
 )

@@ -174,7 +174,9 @@ export const site: Workload = defineWorkload(
         report.requireAspect(
           other,
           'other site is served',
-          (await observer.store(({ otherSites }) => otherSites.list())).length > 0,
+          (await observer.store(({ otherSites }) => otherSites.list())).some(
+            ({ name }) => name === other.name,
+          ),
         )
         for (const word of acknowledged(redirects)) {
           const isStored = (await observer.store((blog) => blog.tagRedirects())).has(word)

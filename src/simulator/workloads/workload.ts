@@ -23,9 +23,13 @@ export interface WorkloadRun<Operation extends string = string> {
   readonly reconnect?: () => Promise<void>
   /** Called for every server, in every round of checks. It changes nothing. */
   readonly check?: (observer: Observer) => Promise<void> | void
-  /** Called last, once all checks have passed, for checks that write. */
+  /** Called once all checks have passed, for checks that write. */
   readonly finish?: (observer: Observer) => Promise<void>
+  /** Called last. It returns the store to an earlier state, and its result is checked along with `checkedAfterRestore`. */
+  readonly restore?: (trace: (line: string) => void) => Promise<FinalChecks>
 }
+
+export type FinalChecks = Pick<WorkloadRun, 'reconnect' | 'check' | 'finish'>
 
 /** A `Workload<World>` needs the simulator. Any other also runs against real processes. */
 export interface Workload<W extends System = System> {

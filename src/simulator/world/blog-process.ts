@@ -23,6 +23,7 @@ import { createReportWorker } from '../../spam/report-worker.ts'
 import type { Blog } from '../../store/blog/blog.ts'
 import { openBlog } from '../../store/open-blog.ts'
 import { createWebhookDispatcher } from '../../webhooks/dispatcher.ts'
+import { openAdditionalSites, type RequestHandler } from './additional-sites.ts'
 import { cheapPasswords } from './cheap-passwords.ts'
 import type { ExternalServices } from './external-services.ts'
 import type { Process } from './host.ts'
@@ -36,6 +37,8 @@ const site = 'blog'
 export interface BlogProcess {
   readonly blog: Blog
   readonly app: AppWithParts
+  /** Handles a request for any site. */
+  readonly fetch: RequestHandler
 }
 
 export interface BlogPorts extends Pick<Process, 'clock' | 'random' | 'log'> {
@@ -45,6 +48,7 @@ export interface BlogPorts extends Pick<Process, 'clock' | 'random' | 'log'> {
   readonly quorums: Quorums | undefined
   readonly services: ExternalServices
   readonly runsWorkers: boolean
+  readonly servesAdditionalSites: boolean
   readonly file: (name: string) => AtomicFile
   /** Called before anything uses the store. */
   readonly onOpen: (blog: Blog) => void
@@ -61,7 +65,8 @@ export async function startBlogProcess(ports: BlogPorts): Promise<BlogProcess> {
     makeConnection: riakConnections(ports.network),
   })
   if (ports.quorums !== undefined) forceQuorums(riak, ports.quorums)
-  const blog = await openBlog({ ...machine, riak, site, url: blogUrl, passwords: cheapPasswords() })
+  const store = { ...machine, riak, passwords: cheapPasswords() }
+  const blog = await openBlog({ ...store, site, url: blogUrl })
   ports.onOpen(blog)
   await blog.ring.start()
   const search = openSearch({
@@ -72,10 +77,22 @@ export async function startBlogProcess(ports: BlogPorts): Promise<BlogProcess> {
     program: new URL('about:blank'),
   })
   search.start()
+  const sites = ports.servesAdditionalSites
+    ? await openAdditionalSites({
+        ...ports,
+        firstBlog: blog,
+        async openBlog({ name, url }) {
+          const opened = await openBlog({ ...store, site: name, url, firstBlog: blog })
+          await opened.ring.start()
+          return opened
+        },
+      })
+    : undefined
   const app = createApp({
     ...machine,
     blog,
     search,
+    ...(sites && { library: sites.library }),
     config: { publicUrl: blogUrl, trustProxy: 1, secret: sessionSecret, sendsMail: true },
     spam: { check: services.spamCheck, mode: 'act' },
     copies: { file: file('pages'), version: 'simulator' },
@@ -84,10 +101,13 @@ export async function startBlogProcess(ports: BlogPorts): Promise<BlogProcess> {
   })
   await app.start()
   if (ports.runsWorkers) startWorkers(ports, { blog, app })
-  return { blog, app }
+  return { blog, app, fetch: sites ? await sites.start(app) : (request) => app.fetch(request) }
 }
 
-function startWorkers({ clock, log, services }: BlogPorts, { blog, app }: BlogProcess): void {
+function startWorkers(
+  { clock, log, services }: BlogPorts,
+  { blog, app }: Pick<BlogProcess, 'blog' | 'app'>,
+): void {
   const source = { blog, url: blogUrl, secret: sessionSecret, rendered: app.parts.web.rendered }
   const mailer = services.mailer(clock)
   const shared = { clock, log, blog, mailer, jobRunner: blog.jobRunner }

@@ -11,7 +11,7 @@ import { blogUrl, ServerDown, type Server } from './system.ts'
 
 export interface ServerOptions extends Pick<
   BlogPorts,
-  'nodes' | 'services' | 'quorums' | 'runsWorkers'
+  'nodes' | 'services' | 'quorums' | 'runsWorkers' | 'servesAdditionalSites'
 > {
   readonly index: number
   readonly host: Host
@@ -73,6 +73,11 @@ export class BlogServer implements Server {
     this.#current = { ...started, owner }
   }
 
+  /** Empties the data folder of a stopped server. */
+  deleteFiles(): void {
+    this.#files.clear()
+  }
+
   nextRequestId(): RequestId {
     const { index: server } = this.#options
     const sequence = (this.host.causalClock[server] ?? 0) + 1
@@ -81,8 +86,8 @@ export class BlogServer implements Server {
   }
 
   fetch(path: string, init: RequestInit): Promise<readonly [Response, string]> {
-    return this.run(async ({ app }) => {
-      const response = await app.fetch(new Request(blogUrl + path, init))
+    return this.run(async ({ fetch }) => {
+      const response = await fetch(new Request(blogUrl + path, init))
       return [response, await response.text()]
     })
   }

@@ -2,6 +2,7 @@
 
 import { blogTenant } from '../../commands/store/tenant.ts'
 import { startPbListener } from '../../embedded/listen/pb/pb-listener.ts'
+import { copyDisk } from '../../embedded/node/checkpoint.ts'
 import { openRiakNode, type EmbeddedRiakNode } from '../../embedded/node/node.ts'
 import { wipeDisk } from '../../embedded/node/wipe-disk.ts'
 import { openPeers } from '../../embedded/peers/peers.ts'
@@ -10,6 +11,7 @@ import { laboratoryTimers, type ClusterTimers } from '../../embedded/ring/cluste
 import { ClaimantUnreachableError } from '../../embedded/ring/membership.ts'
 import type { ClaimantRequest } from '../../embedded/ring/staged-changes.ts'
 import { assert } from '../../kernel/errors.ts'
+import type { Disk } from '../../kernel/ports.ts'
 import type { Host } from './host.ts'
 import type { Network } from './network.ts'
 import { inMemoryCodec } from './peer-codec.ts'
@@ -33,11 +35,14 @@ const timers: ClusterTimers = {
 
 export interface ClusterNode {
   readonly host: Host
-  readonly disk: ObservedDisk
+  disk: Disk
   /** The latest process, which may have crashed. */
   riak?: EmbeddedRiakNode
   hasLeft: boolean
 }
+
+/** A copy of each member's disk. */
+export type Checkpoint = ReadonlyMap<ClusterNode, Disk>
 
 export interface ClusterOptions {
   readonly scheduler: Scheduler
@@ -113,6 +118,26 @@ export class RiakCluster {
     this.hasWipedDisk = true
     await wipeDisk(node.disk)
     return true
+  }
+
+  /** Copies all disks at one moment, as `ringpost riak checkpoint` copies one. */
+  async checkpoint(): Promise<Checkpoint> {
+    const copies = this.members.map(async (node) => {
+      // The replica log ends with a restore, because it compares replicas within one history.
+      const copy = new ObservedDisk(() => undefined)
+      await copyDisk(node.disk, copy)
+      return [node, copy] as const
+    })
+    return new Map(await Promise.all(copies))
+  }
+
+  /** Stops every node, and starts the checkpoint's members from it. A checkpoint can be restored once. */
+  async restore(checkpoint: Checkpoint): Promise<void> {
+    for (const node of this.#nodes) this.#retire(node)
+    for (const [node, disk] of checkpoint) {
+      Object.assign(node, { disk, hasLeft: false })
+      await this.start(node)
+    }
   }
 
   async stageJoin(): Promise<void> {

@@ -23,6 +23,8 @@ export interface Topology {
   /** Sets `allow_mult=false`, so that Riak keeps only the newest of several concurrent values. */
   readonly lastWriteWins?: boolean | undefined
   readonly quorums?: Quorums | undefined
+  /** Otherwise the servers store the list of additional sites, but neither poll it nor serve them. */
+  readonly servesAdditionalSites?: boolean
 }
 
 export class World extends System<BlogServer> {
@@ -108,6 +110,7 @@ export class World extends System<BlogServer> {
       nodes: this.cluster.members.map(({ host }) => host.name),
       services: this.services,
       quorums: this.#topology.quorums,
+      servesAdditionalSites: this.#topology.servesAdditionalSites === true,
     })
   }
 
