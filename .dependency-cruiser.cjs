@@ -17,7 +17,7 @@ const mayImport = {
   'src/store': ['src/kernel', 'src/sync', 'src/riak', 'buckets', 'mapreduce'],
   'src/spam': ['src/kernel', 'src/store', 'buckets'],
   'src/search': ['src/kernel', 'src/store', 'buckets'],
-  'src/mail': ['src/kernel', 'src/store'],
+  'src/mail': ['src/kernel', 'src/store', 'buckets'],
   'src/webhooks': ['src/kernel', 'src/store', 'buckets'],
   // The editor reuses the importer to convert pasted HTML and to escape formulas. This layer also renders the emails
   // that `src/mail` sends to readers.
@@ -105,6 +105,7 @@ const folders = {
   'src/store/working-copies': ['blog', 'objects', 'posts', 'presence'],
   'src/store/subscribers': ['blog', 'objects', 'posts'],
   'src/store/comments': ['blog', 'objects', 'listings', 'posts'],
+  'src/store/webmentions': ['blog', 'objects', 'site', 'posts'],
   'src/store/erasing': ['blog', 'objects', 'media', 'listings', 'accounts', 'posts', 'comments'],
   'src/store/changes': ['blog', 'objects', 'ring', 'posts', 'comments'],
   'src/store/webhooks': ['blog', 'objects', 'ring'],

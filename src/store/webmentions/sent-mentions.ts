@@ -18,7 +18,7 @@ import type { StoreCore } from '../objects/core.ts'
 import { readIndexedObject } from '../objects/index-pagination.ts'
 import { readLatest, restoredAtKey } from '../objects/watermark.ts'
 import type { PostSource } from '../posts/post-source.ts'
-import { settingsKey } from './sites.ts'
+import { settingsKey } from '../site/sites.ts'
 
 /** Earlier releases scanned from this long before their completion time. */
 const overlapMs = 120_000
