@@ -8,12 +8,11 @@ import { setImmediate } from 'node:timers/promises'
 import { limits } from '../kernel/limits.ts'
 import type { Log } from '../kernel/ports.ts'
 import { convergenceMsMax, sideEffectsMsMax } from './convergence.ts'
-import { labelKnownFailure } from './known-failures.ts'
 import type { Names } from './model/names.ts'
-import { checkStoredKeys } from './model/stored-keys.ts'
 import type { Outcome } from './model/outcome.ts'
 import type { Plan } from './model/plan.ts'
 import { Scenario } from './scenario.ts'
+import { checkStoredKeys } from './stored-keys.ts'
 import { getSetupAgeMs, listActiveFaults } from './workloads/faults.ts'
 import { workloads } from './workloads/registry.ts'
 import type { Workload } from './workloads/workload.ts'
@@ -94,9 +93,8 @@ class Simulation {
       cluster.names,
       cluster.replicaLog.objects,
     )
-    const violations = summary.violations.map((each) => labelKnownFailure(this.#plan, each))
     return {
-      summary: { ...summary, violations },
+      summary,
       recording,
       trace: this.#lines,
       posts: this.#scenario.report.names.all,

@@ -4,7 +4,6 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 
 import { generatePlan } from '../../src/simulator/generate-plan.ts'
-import { knownFailures } from '../../src/simulator/known-failures.ts'
 import type { Summary } from '../../src/simulator/model/outcome.ts'
 import { selectSteps } from '../../src/simulator/model/plan.ts'
 import type { Violation } from '../../src/simulator/model/report.ts'
@@ -42,17 +41,6 @@ describe('ringpost simulate', () => {
     const folder = 'test/simulator/regressions'
     await expectPlansToPass(readdirSync(folder).map((name) => `${folder}/${name}`))
   })
-
-  test.runIf(knownFailures.length > 0)(
-    'reproduces each known failure, and labels it with its class',
-    async () => {
-      const files = knownFailures.map(({ name }) => `test/simulator/known-failures/${name}.json`)
-      const { runs } = await simulate('--workers', '1', '--shrink-runs', '0', '--plan', ...files)
-      expect(runs.map(({ violations }) => new Set(violations.map(({ known }) => known)))).toEqual(
-        knownFailures.map(({ name }) => new Set([name])),
-      )
-    },
-  )
 
   test('finds no violation in any workload, and gives a seed the same trace hash whatever ran before it', async () => {
     const folder = createTemporaryFolder()

@@ -21,8 +21,6 @@ export interface Violation {
   readonly rule: string
   /** What violates the rule, such as each lost edit. */
   readonly cases: [string, ...string[]]
-  /** The name of its class in `known-failures.ts`, if it matches one. */
-  readonly known?: string
 }
 
 export class Report {

@@ -54,9 +54,9 @@ export function formatSummary(summary: Summary): string {
   if (interrupted) lines.push(...formatInterruption(interrupted.unmet))
   else if (violations.length === 0)
     lines.push(`ok: every check passed ${formatSeconds(checksPassedMs ?? 0)} after the recovery`)
-  for (const { invariant, rule, cases, known } of violations) {
+  for (const { invariant, rule, cases } of violations) {
     lines.push(
-      `FAILED ${invariant}: expected that ${rule}${known === undefined ? '' : ` (known failure: ${known})`}`,
+      `FAILED ${invariant}: expected that ${rule}`,
       ...cases.slice(0, casesMax).map((detail) => detail.replace(/^/gm, '  ')),
     )
     if (cases.length > casesMax)

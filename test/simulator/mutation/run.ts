@@ -54,7 +54,7 @@ const { generatePlan } = (await load('generate-plan')) as typeof Planning
 
 async function findViolations(plan: Plan, mutant?: string): Promise<readonly Violation[]> {
   active = mutant
-  return (await simulate(plan)).summary.violations.filter(({ known }) => known === undefined)
+  return (await simulate(plan)).summary.violations
 }
 
 /** The violations without a mutant, by the options that replay the run. */

@@ -1,7 +1,7 @@
 /** Export, migration, erasure and `doctor` know a record only through its kind in the registry. */
 
-import { matchKinds } from '../../../buckets/registry/lookup.ts'
-import type { Report } from './report.ts'
+import { matchKinds } from '../../buckets/registry/lookup.ts'
+import type { Report } from './model/report.ts'
 
 /** @param keys - by bucket type. */
 export function checkStoredKeys(
