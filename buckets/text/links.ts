@@ -195,7 +195,12 @@ function findRepeatedUnits(alignment: Alignment): readonly Link[] {
       .unitsIn(region, side)
       .filter(({ texts }) => texts[side] !== texts.base && texts.earlier !== texts.later)
       .filter((unit) => !existing.has(alignment.words(unit, side).join(' ')))
-      .flatMap(({ texts }) => subtract(listSentences(texts[side]), listSentences(texts.base)))
+      .flatMap(({ texts }) =>
+        subtract(listSentences(texts[side]), listSentences(texts.base)).filter(
+          // A short remark, such as "Done.", may well be added to several lines.
+          (sentence) => texts.base === undefined || sentence.split(' ').length > 2,
+        ),
+      )
       .filter((text) => text !== '')
   const countSentences = (region: Region, name: SideName | 'base'): number =>
     alignment.unitsIn(region, name).flatMap(({ texts }) => listSentences(texts[name])).length
