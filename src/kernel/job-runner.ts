@@ -60,6 +60,7 @@ export interface JobGroup {
 export interface Job extends JobGroup {
   /** Runs a started job now, or right after the current run. */
   wake(): void
+  /** False as soon as the run is over, even if a request is still in flight. */
   isRunning(): boolean
 }
 
@@ -284,7 +285,7 @@ class ScheduledJob implements Job {
   }
 
   isRunning(): boolean {
-    return this.#attempts.size > 0
+    return [...this.#attempts.keys()].some(({ isOver }) => !isOver)
   }
 
   #pauseMs(): number {

@@ -204,9 +204,11 @@ describe('the index scheduler', () => {
 
   test('takes over from a crashed server when its lease expires', async () => {
     const { clock, riak, open } = await setUp(false)
-    // This server acquires the lease and then hangs.
+    // This server acquires the lease, and sends no request after its first read of a listing.
+    let hasCrashed = false
     const dying = interceptRiak(riak, {
-      beforeGet: ({ key }) => (key === 'all' ? new Promise(() => undefined) : undefined),
+      beforeGet: ({ key }) =>
+        (hasCrashed ||= key === 'all') ? new Promise(() => undefined) : undefined,
     })
     const first = await open({ riak: dying })
     const second = await open()
