@@ -33,6 +33,7 @@ export function BackgroundJobs({ statuses }: { statuses: readonly JobStatus[] })
       <p>{messages.intro}</p>
       <Table
         label={messages.title}
+        class="jobs"
         columns={[
           messages.job,
           messages.status,
@@ -44,6 +45,7 @@ export function BackgroundJobs({ statuses }: { statuses: readonly JobStatus[] })
           <>
             {status.name}{' '}
             <small>{messages.scopes[jobTable[status.name].lease?.per ?? 'server']}</small>
+            <p>{messages.descriptions[status.name]}</p>
           </>,
           <Status {...status} />,
           status.lastRun ? <Time atMs={status.lastRun.endedAtMs} /> : messages.notYet,

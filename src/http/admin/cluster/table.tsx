@@ -6,13 +6,14 @@ import { useLocale } from '../../i18n/locale.ts'
 
 export function Table(props: {
   label: string
+  class?: string
   columns: readonly string[]
   /** The first cell of each row is its header. */
   rows: readonly (readonly Child[])[]
 }): Child {
   return (
     <section class="wide" tabindex={0} aria-label={props.label}>
-      <table class="figures">
+      <table class={props.class === undefined ? 'figures' : `figures ${props.class}`}>
         <thead>
           <tr>
             {props.columns.map((column) => (

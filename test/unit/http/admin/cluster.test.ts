@@ -145,5 +145,6 @@ test('the cluster page lists the last run of each started job, and warns of a wr
   expect(html).toContain('clock is 20 minutes ahead of most Riak nodes')
   const row = /report-spam.*?<\/tr>/s.exec(html)?.[0]
   expect(row).toMatch(/on every server.*Failed.*datetime="2026-11-23T12:00:00.000Z".*<td>1<\/td>/s)
+  expect(row).toContain('Reports moderators’ spam corrections to Akismet.')
   expect(html).not.toContain('verify-indexes')
 })
