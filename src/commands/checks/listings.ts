@@ -106,7 +106,7 @@ export function assessVerification(facts: VerificationFacts): Findings {
   const { nowMs, verifiedAtMs, posts } = facts
   if (verifiedAtMs === undefined) {
     const message =
-      'the listings have not been verified yet: a server does so during its first night'
+      'the scheduled verification of the listings has not run yet: a server runs it during its first night'
     return [ok(message)]
   }
   const ageMs = Math.max(0, nowMs - verifiedAtMs)

@@ -378,7 +378,7 @@ describe('doctor listing, export and ring checks', () => {
     })
     expect(after(100)).toMatchObject({ state: 'note' })
     expect(assessVerification({ nowMs, verifiedAtMs: undefined, posts: 3 })).toMatchObject([
-      { state: 'ok' },
+      { state: 'ok', what: expect.stringContaining('scheduled verification') as string },
     ])
   })
 
