@@ -187,6 +187,7 @@ const areAdjacent = (a: Region, b: Region): boolean =>
 /** Finds new lines or sentences that both sides wrote, at different positions. */
 function findRepeatedUnits(alignment: Alignment): readonly Link[] {
   const { regions } = alignment
+  if (regions.length < 2) return []
   const existing = new Set(alignment.texts.base.words.map((words) => words.join(' ')))
   const listSentences = (text = ''): Words =>
     parseSentences(text).units.map((sentence) => findWords(sentence).join(' '))
@@ -205,13 +206,14 @@ function findRepeatedUnits(alignment: Alignment): readonly Link[] {
   const countSentences = (region: Region, name: SideName | 'base'): number =>
     alignment.unitsIn(region, name).flatMap(({ texts }) => listSentences(texts[name])).length
   const added = mapBoth((side) => regions.map((region) => listNew(region, side)))
-  const isLonger = mapBoth((side) =>
-    regions.map(
-      (region, at) =>
-        added[side][at]?.length !== 0 &&
-        countSentences(region, side) > countSentences(region, 'base'),
-    ),
-  )
+  // Counted only for the regions of an overlap, and only once each.
+  const lengthened = mapBoth(() => new Map<Region, boolean>())
+  const isLonger = (region: Region, side: SideName): boolean => {
+    const known = lengthened[side].get(region)
+    const result = known ?? countSentences(region, side) > countSentences(region, 'base')
+    lengthened[side].set(region, result)
+    return result
+  }
   const { earlier, later } = mapBoth((side) =>
     added[side].map((sentences, at) => subtract(sentences, added[otherSide(side)][at] ?? [])),
   )
@@ -219,7 +221,7 @@ function findRepeatedUnits(alignment: Alignment): readonly Link[] {
     const [from, to] = [regions[overlap.from], regions[overlap.to]]
     if (!from || !to) return []
     // Two distant lines may well be changed to the same text, such as "Status: done".
-    const isRewording = !isLonger.earlier[overlap.from] && !isLonger.later[overlap.to]
+    const isRewording = !isLonger(from, 'earlier') && !isLonger(to, 'later')
     return isRewording && !areAdjacent(from, to) ? [] : { from, to, isConflict: true }
   })
 }
