@@ -14,7 +14,7 @@ export async function dumpStore(
     for (const bucket of await riak.listBuckets(type)) {
       if (mode === 'content' && bucket.startsWith('~')) continue
       for (const key of await riak.listKeys({ type, bucket })) {
-        if (mode === 'content' && /^(?:ring|sweep|keeper|jobs)\//.test(key)) continue
+        if (mode === 'content' && /^(?:ring|sweep|keeper|jobs|follower)\//.test(key)) continue
         const name = `${type}/${bucket}/${key}`
         if (type === 'counters') {
           const count = await riak.fetchCounter({ type, bucket, key })
