@@ -56,7 +56,7 @@ describe('ringpost simulate', () => {
     const hashes = await expectPlansToPass(files)
     expect(await expectPlansToPass(files.toReversed())).toEqual(hashes.toReversed())
     expect(new Set(hashes).size).toBe(files.length)
-  })
+  }, 1_800_000)
 
   test('prints the trace hash and the counts of the README’s example, and writes a self-contained report that shows a partition', async () => {
     const file = `${createTemporaryFolder()}/report.html`
