@@ -207,8 +207,10 @@ describe('the index scheduler', () => {
     // This server acquires the lease, and sends no request after its first read of a listing.
     let hasCrashed = false
     const dying = interceptRiak(riak, {
-      beforeGet: ({ key }) =>
-        (hasCrashed ||= key === 'all') ? new Promise(() => undefined) : undefined,
+      beforeGet: ({ key }) => {
+        hasCrashed ||= key === 'all'
+        return hasCrashed ? new Promise(() => undefined) : undefined
+      },
     })
     const first = await open({ riak: dying })
     const second = await open()
