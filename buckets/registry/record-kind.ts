@@ -60,7 +60,7 @@ interface Kept {
 }
 
 /**
- * Whose data the record is, and what erasing a post or a person does with it. Erasure cannot keep the data of its target.
+ * A kind declares its owner, and what erasing a post or a person does with it. Erasure cannot keep the data of its target.
  *
  * An export without addresses omits the records of a `person`. A migration omits those of the `cluster`.
  */

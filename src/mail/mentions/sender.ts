@@ -161,7 +161,7 @@ export function createMentionSender(options: MentionOptions): JobGroup {
   return blog.jobRunner.define('send-webmentions', {
     async isDue() {
       if ((await mentions.sinceMs()) === undefined) return false
-      // The first call stores the floor and releases the lease, so it comes before the lease is taken.
+      // `floorMs` releases the lease when it first stores its result, so it must run before the lease is taken.
       floorMs = await mentions.floorMs()
       return true
     },

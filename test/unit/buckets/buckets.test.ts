@@ -94,7 +94,7 @@ describe('bucket types', () => {
     }
   })
 
-  test('each have a folder, except counters and revisions, and the README names every folder', () => {
+  test('every bucket type has a folder, except counters and revisions, and the README names every folder', () => {
     const folders = readdirSync('buckets', { withFileTypes: true })
       .filter((entry) => entry.isDirectory() && !['text', 'registry'].includes(entry.name))
       .map((entry) => entry.name)

@@ -50,7 +50,7 @@ async function fill(): Promise<FilledBlog> {
   await blog.comments.add(id, comment, { verdict: 'approved' })
   await blog.settle()
   const present = new Set((await readStore(riak)).map(findKind))
-  // Of two examples with one key the last is stored, which gives the account an email address.
+  // If two examples have the same key, the last one is stored. This gives the account an email address.
   for (const { type, key, text } of storedExamples.toReversed()) {
     const kind = findKind({ type, key })
     if (present.has(kind) && kind?.name !== 'autosave') continue
