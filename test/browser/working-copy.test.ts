@@ -136,6 +136,20 @@ describe.skipIf(!hasBrowser)('the working copy', { timeout: 120_000 }, () => {
     for (const page of [ann, ben]) await expectBody(page, `${text} An hour of work.`)
   })
 
+  test("gains no line break when a slow browser types over lines with a co-author's caret", async () => {
+    const { id } = await createPublished()
+    const [ann, ben] = await Promise.all([edit('ann', id), edit('ben', id)])
+    await append(ann, ' Fin.')
+    await expectBody(ben, `${text} Fin.`)
+    await ben.locator('.cm-line:last-child .remote-caret').waitFor({ state: 'attached' })
+    await ben.evaluate(`addEventListener('beforeinput', () => {
+      for (const endMs = Date.now() + 100; Date.now() < endMs; );
+    })`)
+    await ben.locator('#body').press('Control+a')
+    await ben.keyboard.insertText('Anew')
+    expect(await readBody(ben)).toBe('Anew')
+  })
+
   test.each(['published', 'draft'] as const)(
     'is not published by Ctrl+S in a tab that was opened while the status was %s',
     async (status) => {

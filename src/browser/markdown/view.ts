@@ -41,6 +41,22 @@ const lineDirections = ViewPlugin.define(
   { decorations: ({ decorations }) => decorations },
 )
 
+/**
+ * Handles typing over several lines itself. Chromium would turn a widget on the last line, such as a co-author's caret,
+ * into a line break, and CodeMirror corrects that only if the edit takes less than 50 ms.
+ */
+const typingOverLines = EditorView.domEventHandlers({
+  beforeinput({ inputType, data, cancelable }, view) {
+    const { state } = view
+    const { from, to } = state.selection.main
+    const isOverLines = to > state.doc.lineAt(from).to
+    if (inputType !== 'insertText' || data === null || !cancelable || !isOverLines) return false
+    const replacement = state.replaceSelection(normaliseLineBreaks(data))
+    view.dispatch(replacement, { userEvent: 'input.type', scrollIntoView: true })
+    return true
+  },
+})
+
 /** Replaces a textarea with an editor, which takes over its text, selection, focus, id and label. */
 export function replaceTextarea(textarea: HTMLTextAreaElement, extensions: Extension): EditorView {
   const hadFocus = document.activeElement === textarea
@@ -58,6 +74,7 @@ export function replaceTextarea(textarea: HTMLTextAreaElement, extensions: Exten
       EditorView.lineWrapping,
       EditorView.perLineTextDirection.of(true),
       lineDirections,
+      typingOverLines,
       EditorView.contentAttributes.of({
         'aria-labelledby': label?.id ?? '',
         tabindex: '0',
