@@ -117,7 +117,9 @@ export async function until<T>(
       lastError = error
     }
     if (performance.now() > deadline) {
-      throw new Error(`timed out after ${timeoutMs} ms waiting until: ${description}`, {
+      // Vitest's JSON report, which CI summarises, omits `cause`.
+      const reason = lastError instanceof Error ? ` (last error: ${lastError.message})` : ''
+      throw new Error(`timed out after ${timeoutMs} ms waiting until: ${description}${reason}`, {
         cause: lastError,
       })
     }
