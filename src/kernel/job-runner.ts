@@ -302,22 +302,24 @@ class ScheduledJob implements Job {
     const clock = this.#clock
     const startedMs = clock.monotonicMs()
     let outcome: JobOutcome | undefined
+    let failure: unknown
     try {
       outcome = await this.#runIfDue(attempt)
       this.#failuresInRow = 0
     } catch (error) {
       outcome = error instanceof PaceStopped ? 'interrupted' : 'failed'
-      if (outcome === 'failed') this.#onFailure(error)
-    } finally {
-      if (outcome !== undefined) {
-        const tookMs = clock.monotonicMs() - startedMs
-        this.#statistics.runs[outcome]++
-        this.#statistics.lastRun = { endedAtMs: this.#ports.clock.nowMs(), tookMs, outcome }
-      }
-      const isKept = this.#row.lease?.isKept === true && this.#isStarted && this.#wasDue
-      if (this.#keeper && !isKept && this.#attempts.size <= 1)
-        await this.#keeper.leave(this.#leaseUser)
+      failure = error
     }
+    if (outcome !== undefined) {
+      const tookMs = clock.monotonicMs() - startedMs
+      this.#statistics.runs[outcome]++
+      this.#statistics.lastRun = { endedAtMs: this.#ports.clock.nowMs(), tookMs, outcome }
+    }
+    const isKept = this.#row.lease?.isKept === true && this.#isStarted && this.#wasDue
+    if (this.#keeper && !isKept && this.#attempts.size <= 1)
+      await this.#keeper.leave(this.#leaseUser)
+    // Reported last: a server that is restarted because of the failure must not leave the lease behind.
+    if (outcome === 'failed') this.#onFailure(failure)
   }
 
   /** @returns undefined if the job did not run. */

@@ -79,7 +79,7 @@ describe('reply notifications', () => {
     await smtp.stop()
     const replyId = await comment('ben', 'For the taste.', parent)
     await until('the delivery failure is logged', 30_000, () =>
-      server.output().includes('failed and will be retried'),
+      server.output().includes('reply notifications failed and will be retried'),
     )
     await server.kill()
     forget(server)

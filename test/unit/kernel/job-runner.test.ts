@@ -98,6 +98,18 @@ test('failures back off exponentially up to the limit, and a success resets the 
   expect(status()?.runs).toEqual({ succeeded: 1, failed: 13, interrupted: 0 })
 })
 
+test('a server that is killed after it reports a failure leaves no lease behind', async () => {
+  const { jobRunner, network } = await openServer('email-moderators')
+  const other = await openServer('email-replies')
+  const failing = jobRunner.define('email-replies', {
+    run: () => Promise.reject(new Error('the mail server is down')),
+    onError: () => (network.isDown = true),
+  })
+  await group.run(failing.once())
+  await group.run(other.job.once())
+  expect(other.runs).toHaveLength(1)
+})
+
 test('stop ends the run, aborts its request after the grace period and releases the lease', async () => {
   const first = await openServer('send-webhook', hang)
   const second = await openServer('send-webhook')
