@@ -1,5 +1,5 @@
 /**
- * Runs before and after `npm pack` to bundle basho-riak-client and KaTeX with the dependency versions that `overrides`
+ * Runs before and after `npm pack` to bundle basho-riak-client with the dependency versions that `overrides`
  * selects. npm ignores the `overrides` of an installed package, so users would otherwise get versions that have known
  * vulnerabilities or require a newer Node.js.
  *

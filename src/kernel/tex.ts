@@ -21,7 +21,7 @@ const contentWithout = (opening: string): string => `(?:(?!${opening})[^\`]){1,$
 const candidatePattern = [
   String.raw`(?<!\$)\$\$(?!\$)(?<dollars>${contentWithout('\\$\\$')})\$\$(?!\$)`,
   '\\$`(?<quoted>[^`\\n]+)`\\$',
-  String.raw`(?<![\w$])\$(?<dollar>(?:[^$\x60\\]|\\[^]){1,1000})\$(?![\d$\{])`,
+  String.raw`(?<!\$)\$(?<dollar>(?:[^$\x60\\]|\\[^]){1,1000})\$(?![$\{])`,
   String.raw`(?<p>\\{1,2})\((?<parens>${contentWithout('\\\\\\(')})\k<p>\)`,
   String.raw`(?<b>\\{1,3})\[(?![-\d.]+[a-z]{2}\])(?<brackets>${contentWithout('\\k<b>\\[(?![-\\d.]+[a-z]{2}\\])')})\k<b>\]`,
   String.raw`(?<environment>\\{1,2}begin\{(?<name>${environments}(?:\\?\*)?)\}${contentWithout('begin\\{\\k<name>\\}')}\\end\{\k<name>\})`,
@@ -38,12 +38,28 @@ const hasWords = /(?:^|\s)\p{L}{3,}[\s,.]|\s\p{L}{3,}$|^[\d.,]+ \p{L}{2} /u
 const isClearlyMath = (tex: string): boolean =>
   texSyntax.test(tex) || (hasOperator.test(tex) && !hasWords.test(tex))
 
-/** Pandoc's rule, with exceptions for `$ x^2 $`, `$n$th` and `$HOME/$USER`. @param after - the following text. */
-function isDollarFormula(tex: string, after: string): boolean {
-  if (/^\s/.test(tex) !== /\s$/.test(tex) || /\n\s*(?:[-*+#|]|\d+\.) /.test(tex)) return false
-  if (/^\s/.test(tex)) return texSyntax.test(tex) && !/^\w/.test(after)
-  if (/^(?!(?:th|st|nd|rd|s)\b)\w/.test(after)) return /^\\[a-zA-Z]/.test(tex)
-  return texSyntax.test(tex) || !(hasWords.test(tex) || /.[(/,:"“–—-]$/.test(tex))
+/** A price or variable that the next word follows, or a dollar sign that a word precedes: `$5 or`, `, and $`. */
+const continuesSentence = /^\P{L}*\p{L}{2,}[\s,.:;]|\p{L}{2}[^\p{L}\s]*\s+$/u
+
+/**
+ * Whether either of two dollar signs belongs to a price or a shell variable. Otherwise they delimit a formula.
+ *
+ * @param before - the character before the first sign. @param after - the text after the second sign.
+ */
+function isPriceOrVariable(before: string, content: string, after: string): boolean {
+  const isPadded = /^\s|\s$/.test(content)
+  // `US$7` and `8$`, but not `CO$_2$` or `5$\mu$m`.
+  if (/\w/.test(before)) return isPadded || !/^(?:\^|_[\d{\\]|_[a-zA-Z]$|\\\S+$)/.test(content)
+  // `$5-$10` and `$HOME/$USER`, but not `$n$th` or `$\sim$10`.
+  if (/^(?!(?:th|st|nd|rd|s)\b)\w/.test(after))
+    return isPadded || !/^(?:\\[a-zA-Z]|\^|_[\d{])/.test(content)
+  // `$5 and $\pi$`, `$a = $(date)`
+  if (/^\S.*\s$/s.test(content) && /^[\\(]/.test(after)) return true
+  if (isClearlyMath(content)) return false
+  // `5 $ or 8 $`, `$? and $!`, `| $ | $ |`
+  if (isPadded) return continuesSentence.test(content) || !/\p{L}|^\s*[\d.]+\s*$/u.test(content)
+  // `$5 ($\pi$)`, `$5 or 8$`, `($) and ($)`
+  return /.[(/"“–—-]$/.test(content) || (/^[\d,.;:)"”?!]/.test(content) && hasWords.test(content))
 }
 
 /**
@@ -60,10 +76,14 @@ function unescapeTex(source: string, hasEscapedDelimiters: boolean): string {
   const hasEscapes =
     hasEscapedDelimiters || /\\\\[a-zA-Z]{2}|\\\\[{}%,]|\\{4}|(?<!\\)\\[_*[<]|^\\[-+=]/m.test(tex)
   if (hasEscapes && !hasPlainCommand) return tex.replace(/\\([\\*[\]~_<#>+=|:.)\n-])/g, '$1')
-  const repaired = tex.replace(/(?<!\\)\\(\*|_(?=[{\\]|\w\b))/g, '$1')
+  const repaired = tex
+    .replace(/(?<!\\)\\(\*|_(?=[{\\]|\w\b))/g, '$1')
+    .replace(/(\\(?:left|right))\\(?=\\[{}|])/g, '$1')
   return hasEscapedDelimiters ? repaired.replace(/\\(\\[{},;])|\\\\(\\\\)/g, '$1$2') : repaired
 }
 
+/** An empty line, or the start of a list item, heading or table row. */
+const endsBlock = /\n[ \t]*(?:\r?\n|(?:[-*+#|]|\d+\.) )/
 const linePrefix = /(?<=^([ \t>]*)(?:[-*+] +|\d+[.)] +|<(?:p|div)>)?)/my
 const lineEnd = /[.,]?[ \t]*(?:$|\\$|\{#|<\/(?:p|div)>)/my
 
@@ -72,7 +92,7 @@ function matchAt(pattern: RegExp, text: string, at: number): RegExpExecArray | n
   return pattern.exec(text)
 }
 
-function toFormula(match: RegExpExecArray): Formula | undefined {
+function toFormula(match: RegExpExecArray, hasMath: boolean): Formula | undefined {
   const { index: start, input: text, groups = {} } = match
   const { dollars, quoted, dollar, parens, brackets, environment, reference, p, b } = groups
   const end = start + match[0].length
@@ -87,12 +107,15 @@ function toFormula(match: RegExpExecArray): Formula | undefined {
     return undefined
 
   const formula = { start, end, tex: tex.trim(), isDisplay: environment !== undefined }
+  const isText = (): boolean =>
+    isPriceOrVariable(text.charAt(start - 1), tex, text.slice(end, end + 3))
   if (dollars !== undefined) {
     // `$$` is also a price range and the shell's process id.
     const isProse = hasWords.test(tex) || /^\s*[|,.)]\s|\n|^\W*$|^ \p{L}{2} $/u.test(tex)
     const isInWord = /\w/.test(text.charAt(start - 1))
     const isBlock = isOnOwnLines && !/\n[-*+] $/.test(tex)
-    if (!isBlock && !isClearlyMath(tex) && (isProse || isInWord)) return undefined
+    const isAmbiguous = !isBlock && !isClearlyMath(tex) && (isProse || isInWord)
+    if (isAmbiguous && (!hasMath || endsBlock.test(tex) || isText())) return undefined
     // kramdown uses `$$` for inline math too.
     return { ...formula, isDisplay: isBlock || /^\s*\n|\\tag|\\begin\{(?:al|eq|ga)/.test(tex) }
   }
@@ -105,9 +128,7 @@ function toFormula(match: RegExpExecArray): Formula | undefined {
   // WordPress.com writes `$latex x^2&s=2$`.
   if (tex.startsWith('latex '))
     return { ...formula, tex: formula.tex.replace(/^latex |&(?:s|bg|fg)=[\w-]+/g, '') }
-  return !/\n\s*\n/.test(tex) && isDollarFormula(tex, text.slice(end, end + 3))
-    ? formula
-    : undefined
+  return endsBlock.test(tex) || isText() ? undefined : formula
 }
 
 /** Indented lines are code unless they continue a paragraph, list, footnote, definition or HTML element. */
@@ -143,7 +164,7 @@ export function findFormulas(text: string, hasMath: boolean): readonly Formula[]
     if (groups['skipped'] !== undefined) continue
     const isEnabled = hasMath || groups['dollars'] !== undefined
     const isCode = code.some((ranges) => isInside(ranges, index))
-    const formula = isEnabled && !isCode ? toFormula(match) : undefined
+    const formula = isEnabled && !isCode ? toFormula(match, hasMath) : undefined
     // The closing delimiter of a rejected candidate may open a formula.
     if (formula === undefined) candidates.lastIndex = index + 2
     else formulas.push(formula)
@@ -153,8 +174,9 @@ export function findFormulas(text: string, hasMath: boolean): readonly Formula[]
 
 /** Whether to enable a post's `math` setting. Ambiguous text such as `$Id$` or `file\(s\)` is not enough. */
 export function containsTex(text: string): boolean {
-  return findFormulas(text, true).some(
-    ({ tex, start }) =>
-      isClearlyMath(tex) || (/^[a-zA-Z]$/.test(tex) && !/\w/.test(text.charAt(start - 1))),
-  )
+  return findFormulas(text, true).some(({ tex, start, end }) => {
+    const isLoose = /^\$\s|\s\$$/.test(text.slice(start, end))
+    if (isLoose) return texSyntax.test(tex)
+    return isClearlyMath(tex) || (/^[a-zA-Z]$/.test(tex) && !/\w/.test(text.charAt(start - 1)))
+  })
 }

@@ -24,6 +24,8 @@ c &= \frac{\hat{x}}{\overline{yz}}
 
 $$\left[\begin{array}{lc|r} 1 & 0 & 10 \\ 100 & 1 & 2 \end{array}\right] \quad |x| = \begin{cases} x & \text{if } x > 0 \\ -x & \text{otherwise} \end{cases}$$
 
+$$u \xrightarrow{k \to \infty} \pmb{q}$$
+
 This is invalid: $\oops{x}$.
 
 ~~~js title="src/sum.js" {2-4}
@@ -49,7 +51,13 @@ test.skipIf(!hasBrowser)('math and highlighted code fit the page and are accessi
   await withNewPage(browser, { width: 1280 }, async (page) => {
     const response = await page.goto(`${sample.url}/posts/sums`)
     expect(await findHtmlErrors((await response?.text()) ?? '')).toEqual([])
-    expect(await page.locator('math').count()).toBe(6)
+    expect(await page.locator('math').count()).toBe(7)
+    const bold = page.locator('.tml-bold')
+    const arrowLabel = page.locator('mi', { hasText: '∞' }).last()
+    expect(await arrowLabel.evaluate((end) => end.getBoundingClientRect().right)).toBeLessThan(
+      await bold.evaluate((next) => next.getBoundingClientRect().left),
+    )
+    expect(await bold.evaluate((element) => getComputedStyle(element).fontWeight)).toBe('700')
     expect(await page.locator('mtext', { hasText: 'otherwise' }).isVisible()).toBe(true)
     for (const [width, colorScheme] of [
       [1280, 'light'],

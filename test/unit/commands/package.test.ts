@@ -27,7 +27,7 @@ test('packing bundles the Riak client, removes the prepare script and then resto
   const original = read(file)
   const bundled = (): unknown => (JSON.parse(read(file)) as Package).bundleDependencies
   pack('before')
-  expect(bundled()).toEqual(['basho-riak-client', 'katex'])
+  expect(bundled()).toEqual(['basho-riak-client'])
   expect(read(file)).not.toContain('"prepare"')
   // Simulates packing again after an interrupted run.
   pack('before')

@@ -1,20 +1,29 @@
 /**
  * Keeps formulas away from Markdown and the sanitiser, which allows no MathML.
  *
- *     source ──extract──▶ placeholders ──marked, sanitize──▶ HTML ──render──▶ HTML with KaTeX's MathML
+ *     source ──extract──▶ placeholders ──marked, sanitize──▶ HTML ──render──▶ HTML with Temml's MathML
  */
 
 import { sha256 } from '../../../kernel/ids.ts'
 import { findFormulas } from '../../../kernel/tex.ts'
 import { escapeHtml } from '../../../kernel/text.ts'
-import { createTexRenderer, type TexInput } from './render-tex.ts'
+import { renderFormulas, type TexInput } from './render-tex.ts'
 
 interface SourceFormula extends TexInput {
   /** The formula as typed, including its delimiters. */
   readonly source: string
 }
 
+export interface TexError {
+  /** The formula as typed, including its delimiters. */
+  readonly source: string
+  /** The TeX renderer's message, in English. */
+  readonly message: string
+}
+
 export class MathPlaceholders {
+  /** The formulas that `render` showed as source, in document order. */
+  readonly errors: TexError[] = []
   readonly #markdown: string
   readonly #formulas = new Map<string, SourceFormula>()
   #prefix: string | undefined
@@ -57,20 +66,18 @@ export class MathPlaceholders {
     const parts = html
       .replace(/<(pre|code|kbd|samp)[ >].*?<\/\1>|<[^>]*>/gs, (literal) => this.restore(literal))
       .split(new RegExp(`(${this.#prefix}\\d+x)`))
-    const renderTex = createTexRenderer(parts.flatMap((part) => this.#formulas.get(part) ?? []))
+    const results = renderFormulas(parts.flatMap((part) => this.#formulas.get(part) ?? []))
     const rendered = parts.map((part) => {
       const formula = this.#formulas.get(part)
       if (formula === undefined) return part
-      try {
-        return renderTex(formula)
-      } catch (error) {
-        const reason = escapeHtml(
-          String(error)
-            .replace(/^\w+: | at (?:position|end).*/gs, '')
-            .slice(0, 200),
-        )
-        return `<code class="tex" title="${reason}">${escapeHtml(formula.source)}</code>`
-      }
+      const result = results.get(formula) ?? ''
+      if (typeof result === 'string') return result
+      const message = result.message
+        .replace(/ at (?:position|end).*/s, '')
+        .trim()
+        .slice(0, 200)
+      this.errors.push({ source: formula.source, message })
+      return `<code class="tex" title="${escapeHtml(message)}">${escapeHtml(formula.source)}</code>`
     })
     return rendered.join('')
   }

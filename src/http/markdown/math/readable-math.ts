@@ -23,8 +23,15 @@ export function withReadableMath(html: string): string {
   })
 }
 
-const renderMathNodes = (nodes: readonly Node[], depth: number): string =>
-  nodes.map((node) => renderMathNode(node, depth + 1)).join('')
+function renderMathNodes(nodes: readonly Node[], depth: number): string {
+  const parts = nodes.map((node) => renderMathNode(node, depth + 1))
+  // A space keeps 2½ from becoming `21/2`, and ½x from becoming `1/2x`.
+  const isJoined = (at: number): boolean =>
+    /[\p{L}\p{N}]/u.test(parts[at - 1]?.at(-1) ?? '') &&
+    /^[\p{L}\p{N}]/u.test(parts[at] ?? '') &&
+    (/[/√]/.test(parts[at - 1] ?? '') || /^[^<]*\//.test(parts[at] ?? ''))
+  return parts.map((part, at) => (isJoined(at) ? ` ${part}` : part)).join('')
+}
 
 function renderMathNode(node: Node, depth: number): string {
   if (node.nodeType === 3) return 'data' in node ? escapeHtml(node.data.replace(/\s+/g, ' ')) : ''
@@ -35,7 +42,10 @@ function renderMathNode(node: Node, depth: number): string {
     renderMathNodes(parts.length > 0 ? parts : node.children, depth)
   switch (node.name) {
     case 'mfrac':
-      return `${grouped(part(0))}/${grouped(part(1))}`
+      // Without a line, it is a column like that of a binomial coefficient.
+      return Number.parseFloat(node.attribs['linethickness'] ?? '') === 0
+        ? `${part(0)}; ${part(1)}`
+        : `${grouped(part(0))}/${grouped(part(1))}`
     case 'msqrt':
       return `√${grouped(renderChildren())}`
     case 'mroot':
@@ -74,37 +84,48 @@ function renderMathNode(node: Node, depth: number): string {
 }
 
 /** Adds parentheses, except around a single letter or a number. */
-const grouped = (html: string): string =>
-  /^(?:\p{L}|[\p{N}.,]*)$/u.test(html) ? html : `(${html})`
+const grouped = (html: string): string => (/^(?:\p{L}|[\p{N}.]*)$/u.test(html) ? html : `(${html})`)
 
 const padOperator = (operator: string): string =>
   operator === '\u2061'
     ? '\u2009'
-    : /^(?:[=+−≤≥≠≈→←⇒⇔∈±×·-]|&lt;|&gt;)$/.test(operator)
+    : /^(?:[=+−≤≥≠≈→←⇒⇔∈±×·-]|&lt;|&gt;|[a-z]{2,})$/.test(operator)
       ? ` ${operator} `
       : operator
 
-/** Converts MathML to text such as `x^2 + a/b`, for excerpts and the table of contents. */
+/**
+ * Matches rendered MathML whose meaning a line of text would lose: any element other than tokens, scripts and square
+ * roots, a style that only CSS shows, or a script on a script or root.
+ */
+const complexLayout =
+  /<(?!\/|(?:math|semantics|annotation|mrow|mstyle|mi|mn|mo|mtext|mspace|msub|msup|msubsup|msqrt)[ >])|tml-(?:bold|fbox|mirrored)|<msu\w+[^>]*><m(?:su|sqrt)/
+/** A formula that is one fraction, which no neighbour can make ambiguous. */
+const outerFraction = /(?<=<semantics>(?:<mrow>)+)<mfrac>(?=.*<\/mfrac>(?:<\/mrow>)+<annotation)/s
+
+/** The escaped TeX of a rendered formula. */
+const extractTex = (math: string): string => /<annotation [^>]*>([^<]*)/.exec(math)?.[1] ?? ''
+
+/** Converts rendered formulas to text such as `x^2 + y`, or else to their TeX, for excerpts and the table of contents. */
 export function withPlainTextMath(html: string): string {
-  return html.replace(formula, (math) =>
-    withReadableMath(math)
+  return html.replace(formula, (math, at: number) => {
+    const isInWord = /[\p{L}\p{N}]/u.test(html.charAt(at - 1) + html.charAt(at + math.length))
+    if (complexLayout.test(isInWord ? math : math.replace(outerFraction, '')))
+      return extractTex(math)
+    return withReadableMath(math)
+      .replace(/<\/su[pb]>(?=[\p{L}\p{N}])/gu, '$& ')
       .replace(/<su([pb])>([^<]*)<\/su\1>/g, (_match, kind: string, text: string) =>
-        text === '′' ? text : (kind === 'p' ? '^' : '_') + grouped(text),
+        /^[′″‴]+$/.test(text) ? text : (kind === 'p' ? '^' : '_') + grouped(text),
       )
       .replace(/<su([pb])>/g, (_match, kind: string) => (kind === 'p' ? '^(' : '_('))
-      .replace(/<\/su[pb]>/g, ')'),
-  )
+      .replace(/<\/su[pb]>/g, ')')
+  })
 }
-
-/** Matches MathML whose meaning plain HTML would lose, such as a matrix, an accent or a fraction. */
-const complexLayout = /<m(?:table|over|under|enclose|phantom|frac)/
 
 /** Gmail and Outlook drop MathML, so emails show simple formulas as plain HTML and others as TeX. */
 export function withEmailMath(html: string): string {
-  return html.replace(formula, (math) => {
-    const tex = /<annotation [^>]*>([^<]*)/.exec(math)?.[1] ?? ''
-    return complexLayout.test(math)
-      ? `<code>${tex.replaceAll('\n', '<br>')}</code>`
-      : withReadableMath(math)
-  })
+  return html.replace(formula, (math) =>
+    complexLayout.test(math)
+      ? `<code>${extractTex(math).replaceAll('\n', '<br>')}</code>`
+      : withReadableMath(math),
+  )
 }

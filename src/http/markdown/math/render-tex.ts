@@ -1,12 +1,11 @@
-/** Renders one post's formulas with KaTeX. They share macros, equation numbers and a work budget. */
-
-import { createRequire } from 'node:module'
-import type Katex from 'katex'
+/** Renders one post's formulas with Temml. They share macros, equation numbers and a work budget. */
 
 import { formulaCharsMax } from '../../../kernel/tex.ts'
 import { escapeHtml } from '../../../kernel/text.ts'
-import { numberEquations, splitRows } from './equations.ts'
-import { toMathmlCore } from './mathml-core.ts'
+import { Equations } from './equations.ts'
+import { defaultMacros, replaceEnvironments } from './macros.ts'
+import { serializeMathml } from './serialize-mathml.ts'
+import { parseTex, textContent, type Expander, type Macro, type MathNode } from './temml.ts'
 import { TexBudget } from './tex-budget.ts'
 
 export interface TexInput {
@@ -14,89 +13,81 @@ export interface TexInput {
   readonly isDisplay: boolean
 }
 
-const expansionsMax = 2_000
-const sizeEmMax = 20
 /** An inline formula with more characters may not fit a phone, so it scrolls. */
 const inlineCharsMax = 16
 
-const defaultMacros = {
-  '\\label': '\\@firstoftwo{}{#1}',
-  '\\mbox': '\\text{#1}',
-  // These would write to the server's console.
-  '\\message': '',
-  '\\errmessage': '',
-  '\\show': '',
+/** Makes the definitions in the outermost groups global, so that later formulas see them. */
+function shareDefinitions({ macros }: Expander, depth: number): void {
+  const set = macros.set.bind(macros)
+  macros.set = (name, macro, isGlobal) => {
+    set(name, macro, isGlobal === true || macros.undefStack.length <= depth)
+  }
 }
 
-let katex: typeof Katex | undefined
+function createParser(equations: Equations): (formula: TexInput) => MathNode {
+  const budget = new TexBudget()
+  const macros = { ...defaultMacros, ...equations.macros }
+  const prepared = new WeakSet<Expander>()
+  let hasRows = false
+  // Temml parses a formula again, with a new expander, if its brackets are unbalanced.
+  const prepare: Macro = (expander) => {
+    if (!prepared.has(expander)) {
+      prepared.add(expander)
+      budget.meter(expander)
+      // The formula is one group, and an environment and its cell are two more.
+      shareDefinitions(expander, hasRows ? 3 : 1)
+    }
+    // The read that is in progress is not metered yet, so it must not return a token of the formula.
+    return ' '
+  }
+  // Read-only, so that a formula cannot remove the limits by redefining it.
+  Object.defineProperty(macros, '\\@prepare', { value: prepare })
 
-/** Rewrites LaTeX that MathJax accepts and KaTeX does not. */
-function toKatexDialect({ tex, isDisplay }: TexInput): string {
-  const isEqnarray = tex.includes('{eqnarray')
-  const converted = tex
-    .replace(
-      /\\DeclareMathOperator(\*?)\{?(\\[a-zA-Z]+)\}?\{([^{}]*)\}/g,
-      '\\def$2{\\operatorname$1{$3}}',
-    )
-    .replace(
-      /\\(?:re)?newcommand\*?(\{\\[a-zA-Z]+\}|\\[a-zA-Z]+)/g,
-      '\\providecommand$1{}\\renewcommand$1',
-    )
-    .replace(/(\\(?:begin|end)\{)eqnarray/g, '$1align')
-    .replace(/&\s*=\s*&/g, (cells) => (isEqnarray ? '&=' : cells))
-    .replace(/\\begin\{multline(\*?)\}/, '\\begin{equation$1}\\begin{gathered}')
-    .replace(/\\end\{multline(\*?)\}/, '\\end{gathered}\\end{equation$1}')
-    .replace(/(\\(?:begin|end)\{)displaymath/g, '$1equation*')
-  // MathML Core has no line breaks outside tables.
-  const hasLines = isDisplay && splitRows(converted).length > 1
-  return hasLines ? `\\begin{gathered}${converted}\n\\end{gathered}` : converted
+  return ({ tex, isDisplay }) => {
+    if (tex.length > formulaCharsMax) throw new Error('The formula is too long.')
+    const source = replaceEnvironments(tex)
+    // MathML Core has no line breaks outside tables.
+    hasRows = isDisplay && tex.includes('\\\\')
+    const body = hasRows ? `\\begin{gathered}${source}\n\\end{gathered}` : source
+    const { children = [] } = parseTex(`\\@prepare ${body}`, isDisplay, macros)
+    const content = { type: 'mrow', children }
+    equations.number(content)
+    return content
+  }
+}
+
+function toHtml({ tex, isDisplay }: TexInput, content: MathNode): string {
+  const mathml = serializeMathml(content)
+  const math =
+    `<math xmlns="http://www.w3.org/1998/Math/MathML"${isDisplay ? ' display="block"' : ''}>` +
+    `<semantics>${mathml}<annotation encoding="application/x-tex">${escapeHtml(tex)}</annotation></semantics></math>`
+  const scrolls = isDisplay || textContent(content).length > inlineCharsMax
+  return scrolls ? `<span class="math" tabindex="0">${math}</span>` : math
+}
+
+function attempt<Result>(run: () => Result): Result | Error {
+  try {
+    return run()
+  } catch (error) {
+    return error instanceof Error ? error : new Error(String(error))
+  }
 }
 
 /**
  * @param formulas - all formulas of the post, in order.
- * @returns a function that throws if a formula is invalid or exceeds a limit.
+ * @returns each formula's HTML, or an error if it is invalid or exceeds a limit.
  */
-export function createTexRenderer(formulas: readonly TexInput[]): (formula: TexInput) => string {
-  // Loaded on first use, because most blogs have no math.
-  const { renderToString } = (katex ??= createRequire(import.meta.url)('katex') as typeof Katex)
-  const { rowNumbers, labels } = numberEquations(formulas)
-  const budget = new TexBudget()
-  const macros: Record<string, string | object> = { ...defaultMacros }
-
-  return (formula) => {
-    const { tex, isDisplay } = formula
-    if (tex.length > formulaCharsMax) throw new Error('The formula is too long.')
-    // This macro runs first and removes itself, so that the formula cannot call it.
-    macros['\\@meter'] = (expander: object): string => {
-      delete macros['\\@meter']
-      budget.meter(expander)
-      // The read that is in progress is not metered yet, so it must not return a token of the formula.
-      return ' '
-    }
-    const resolved = toKatexDialect(formula).replace(
-      /\\(eq)?ref\{([^{}]*)\}/g,
-      (reference, isEquation: string | undefined, label: string) => {
-        const number = labels.get(label)
-        if (number === undefined) return reference
-        return isEquation === undefined ? `\\text{${number}}` : `\\text{(${number})}`
-      },
-    )
-    const output = renderToString(`\\@meter ${resolved}`, {
-      output: 'mathml',
-      displayMode: isDisplay,
-      trust: false,
-      strict: false,
-      maxExpand: expansionsMax,
-      maxSize: sizeEmMax,
-      globalGroup: true,
-      macros,
-    })
-    const [, content = ''] = /<semantics>(.*)<annotation /s.exec(output) ?? []
-    const mathml = toMathmlCore(content, rowNumbers.get(formula) ?? [])
-    const math =
-      `<math xmlns="http://www.w3.org/1998/Math/MathML"${isDisplay ? ' display="block"' : ''}>` +
-      `<semantics>${mathml}<annotation encoding="application/x-tex">${escapeHtml(tex)}</annotation></semantics></math>`
-    const scrolls = isDisplay || content.replace(/<[^>]*>/g, '').length > inlineCharsMax
-    return scrolls ? `<span class="math" tabindex="0">${math}</span>` : math
-  }
+export function renderFormulas(formulas: readonly TexInput[]): Map<TexInput, string | Error> {
+  const equations = new Equations()
+  const parse = createParser(equations)
+  const rendered = formulas.map(
+    (formula) => [formula, attempt(() => toHtml(formula, parse(formula)))] as const,
+  )
+  // References are resolved last, because they may precede their equations.
+  return new Map(
+    rendered.map(([formula, html]) => [
+      formula,
+      html instanceof Error ? html : attempt(() => equations.resolve(html)),
+    ]),
+  )
 }

@@ -2,6 +2,7 @@ import { expect, test, vi } from 'vitest'
 
 import { plainText } from '../../../../src/http/markdown/html-fragments.ts'
 import { isHeavyPost, renderPostMarkdown } from '../../../../src/http/markdown/markdown.ts'
+import { MathPlaceholders } from '../../../../src/http/markdown/math/placeholders.ts'
 import { withPunctuation } from '../../../../src/http/markdown/punctuation.ts'
 import { simplifyForEmail } from '../../../../src/http/subscribers/email-markup.ts'
 import { containsTex, findFormulas } from '../../../../src/kernel/tex.ts'
@@ -40,6 +41,14 @@ test.each([
   ['<div>$a &lt; b$</div>', ['a < b']],
   ['1. One\n\n    $ e^x $', ['e^x']],
   ['Note[^a]\n\n[^a]: $`t_0`$', ['t_0']],
+  [r`$\ell^2 $, $ \sqrt{y}$, $ z $ and $k>1,$`, [r`\ell^2`, r`\sqrt{y}`, 'z', 'k>1,']],
+  [
+    '$O(k log k)$, $$m log m$$ and $base times h$ for $k$',
+    ['O(k log k)', 'm log m', 'base times h', 'k'],
+  ],
+  [r`H$_2$O, 5$\mu$m, 2$^{8}$ and $\sim$40`, ['_2', r`\mu`, '^{8}', r`\sim`]],
+  [r`It costs $5 and $\pi$ more`, [r`\pi`]],
+  [r`$\exp\left\\{x\right\\}$`, [r`\exp\left\{x\right\}`]],
   ['设$x$为$latex y^2&s=2$', ['x', 'y^2']],
 ])('detects %j, and renders it only with the math setting', (source, formulas) => {
   expect(containsTex(source)).toBe(true)
@@ -50,6 +59,10 @@ test.each([
 test.each([
   'From $5 to $10, $5-$10, US$7 or 8$.',
   '$BIGCMS and $OTHER_CMS, $HOME/$USER, $a_1$b, $? and $!',
+  'Either 5 $ or 8 $ here',
+  'Either $ 5 or $ 8, and "$" or "$"',
+  'Use $PATH or $(pwd), $_GET or $_POST, and Outer$Inner$Class',
+  'Run $ ls and then $ cd',
   'Cheap is $, fair is $$ and dear is $$$. We chose $$.',
   '| A | B |\n|---|---|\n| Inn | $$ |\n| Bar | $$ |',
   r`See \[1\], \[sic\] and \$x^2\$.`,
@@ -75,10 +88,18 @@ test('shows invalid TeX as escaped source', () => {
   )
 })
 
+test('lists the formulas that it shows as source, except those in code', () => {
+  const formulas = new MathPlaceholders(r`$a$, $\oops$ and <code>$\other$</code>`)
+  formulas.render(formulas.extract(true))
+  expect(formulas.errors).toEqual([
+    { source: r`$\oops$`, message: expect.stringContaining(r`\oops`) as unknown },
+  ])
+})
+
 test('TeX cannot add links, images, styles or console output', () => {
   const log = vi.spyOn(console, 'log')
   const html = render(
-    r`$$\href{/a}{b}\includegraphics{a.png}\htmlId{a}{b}\pmb{c}\message{d}\text{<img>}$$`,
+    r`$$\href{/a}{b}\htmlId{a}{b}\pmb{c}\message{d}\text{<img>}\tag{1}\label{a}$$ $\includegraphics{a.png}$`,
   )
   expect(html).toContain('<math')
   expect(html).not.toMatch(/ (?:href|src|id|style)=|<img/)
@@ -97,7 +118,75 @@ test('numbers equations and resolves forward references', () => {
   const html = render(
     r`\eqref{z} \begin{align}a\\b\nonumber\\c\tag{C}\end{align} \begin{equation}d\label{z}\end{equation}`,
   )
-  expect(html.match(/(?<=<mtext>)\(\w\)/g)).toEqual(['(2)', '(1)', '(C)', '(2)'])
+  expect(html.match(/(?<=<mtext[^>]*>)\(\w\)/g)).toEqual(['(2)', '(1)', '(C)', '(2)'])
+})
+
+/** The text of each row's number, and then of each reference. */
+function listNumbers(source: string): string[] {
+  const numbers = /<mtd class="tml-number">(.*?)<\/mtd>|<semantics><mrow><mtext>(.*?)<\/mtext>/g
+  return Array.from(render(source).matchAll(numbers), ([, row, reference]) =>
+    (row ?? reference ?? '').replace(/<[^>]*>/g, ''),
+  )
+}
+
+test.each([
+  [
+    'long tags and tags with math',
+    r`\begin{gather*}a\tag{${'long'.repeat(20)}}\\b\\c\tag{$\dagger$}\label{c}\end{gather*} \ref{c}`,
+    [`(${'long'.repeat(20)})`, '', '(†)', '†'],
+  ],
+  [
+    'a commented row',
+    '\\begin{gather}a\\\\\n% b\\\\\nc\\label{c}\\end{gather} \\eqref{c}',
+    ['(1)', '(2)', '(2)'],
+  ],
+  [
+    'rows from a macro',
+    r`$\def\two{a\\b}$ \begin{gather}\two\label{b}\end{gather} \eqref{b}`,
+    ['(1)', '(2)', '(2)'],
+  ],
+  [
+    'labels that differ only in punctuation or are not Latin',
+    r`\begin{align}\label{1.1}a&=b\\c\label{11}\\d\label{式}\end{align} \ref{1.1} \ref{11} $\ref{式}$`,
+    ['(1)', '(2)', '(3)', '1', '2', '3'],
+  ],
+  [
+    'one number for several lines',
+    r`\begin{multline}a\\b\label{m}\end{multline} $$c\\d\tag{T}\label{t}$$ \ref{m} \ref{t}`,
+    ['(1)', '(T)', '1', 'T'],
+  ],
+])('numbers equations with %s', (_name, source, numbers) => {
+  expect(listNumbers(source)).toEqual(numbers)
+})
+
+test('shows a reference to an unknown label as source', () => {
+  expect(render(r`\eqref{gone}`)).toContain('title="No numbered equation has the label gone"')
+})
+
+test.each([
+  r`\ce{2H2 + O2 -> 2H2O}`,
+  r`x \in \[1, 2\]`,
+  r`E_\hat n`,
+  r`\DeclareMathOperator*{\P}{\mathbb{P}}\newcommand{\u} [1] {\mathbf{#1}} \P\u v`,
+  r`\renewcommand{\fresh}{x}\fresh`,
+  r`\red{a}\text{b\dots\boxed{c}}`,
+  r`\begin{eqnarray}a&\le&b\end{eqnarray}`,
+  r`\begin{CD}A@>>>B\\@VVV@VVV\\C@>>>D\end{CD}`,
+  r`a&=(b\\&+c)`,
+])('renders %s', (tex) => {
+  expect(listTex(render(`$$${tex}$$`))).toEqual([tex])
+})
+
+test.each([
+  [r`\pmb{u}`, 'class="tml-bold"'],
+  [r`\textcolor{#336699}{u}`, 'mathcolor="#336699"'],
+  [r`\boxed{u}`, 'class="tml-fbox"'],
+  [r`\begin{array}{c|c}u&v\end{array}`, 'tml-rule-right'],
+  [r`\overline{u}`, '<mo>‾</mo></mover>'],
+])('keeps the appearance of %s without an inline style', (tex, markup) => {
+  const html = render(`$${tex}$`)
+  expect(html).toContain(markup)
+  expect(html).not.toContain(' style=')
 })
 
 test('uses Unicode letters for font variants', () => {
@@ -110,6 +199,14 @@ test.each([
   ['doubling arguments', r`\def\a#1{\a{#1#1}}\a x`],
   ['many copies of an argument', r`\def\a#1{${'#1'.repeat(2_000)}}\a{${'x'.repeat(5_000)}}`],
   ['a column count in a macro', r`\def\n{99999}\let\b\begin\b{alignat}{\n\n}a\end{alignat}`],
+  ['a redefined limit', r`\gdef\@prepare{}(\def\a#1{\a{#1#1}}\a x`],
+  ['doubling arguments after an unclosed bracket', r`(x\\\def\a#1{\a{#1#1}}\a x`],
+  [
+    'millions of padded cells',
+    r`\begin{matrix}${'&'.repeat(4_000)}${r`\\`.repeat(2_500)}\end{matrix}`,
+  ],
+  ['nested overlaps', `${r`\mathllap{`.repeat(40)}x${'}'.repeat(40)}`],
+  ['nested cancellations', `${r`\cancelto{0}{`.repeat(40)}x${'}'.repeat(40)}`],
   ['a billion columns', r`\begin{alignat}{999999999}a\end{alignat}`],
 ])('shows a formula with %s as source, and renders the next one', (_name, tex) => {
   expect(listTex(render(`$$${tex}$$\n\n$$y$$`))).toEqual(['y'])
@@ -121,10 +218,15 @@ test('limits the total amount of math in a post', () => {
   expect(length).toBeLessThan(10_000)
 })
 
+test('limits the total number of table cells in a post', () => {
+  const table = r`$$\begin{matrix}${'&'.repeat(150)}${r`\\`.repeat(150)}\end{matrix}$$`
+  expect(listTex(render(`${table}\n\n`.repeat(5) + '$y$'))).toHaveLength(3)
+})
+
 test.each(['$a ', r`\(`, r`\[`, r`\\[`, r`\begin{align}`, '<a b="', '> '])(
   'scans many unclosed %j in linear time',
   (part) => {
-    expect(findFormulas(`${part.repeat(50_000)} $`, true)).toEqual([])
+    expect(findFormulas(`${part.repeat(50_000)} $5`, true)).toEqual([])
   },
   5_000,
 )
@@ -136,4 +238,32 @@ test('excerpts, emails and quotation marks treat a formula as part of its senten
   const page = withPunctuation(`<article class="post">${html}</article>`, emptySettings)
   expect(page).toContain('</math>” or')
   expect(listTex(page)).toEqual(listTex(html))
+})
+
+test.each([
+  r`\binom{a}{2}`,
+  r`3\frac{1}{4}`,
+  r`\frac{1}{2}x`,
+  r`\sqrt[3]{x}`,
+  r`\overline{z}`,
+  r`\cancel{x}y`,
+  r`\pmb{v}`,
+  r`{x^2}^3`,
+  r`\begin{pmatrix}1\\2\end{pmatrix}`,
+])('excerpts and emails show %s as TeX', (tex) => {
+  const html = render(`$${tex}$`)
+  expect(plainText(html)).toBe(tex)
+  expect(simplifyForEmail(html)).toContain(`<code>${tex}</code>`)
+})
+
+test.each([
+  [r`$x^2y$`, 'x^2 y'],
+  [r`$\sqrt{2}x$`, '√2 x'],
+  [r`$a \bmod b$`, 'a mod b'],
+  [r`$\frac{a+1}{b}$`, '(a + 1)/b'],
+  [r`3$\frac{1}{4}$`, r`3\frac{1}{4}`],
+  ['<math><mn>3</mn><mfrac><mn>1</mn><mn>4</mn></mfrac></math>', '3 1/4'],
+  ['<math><mfrac linethickness="0"><mi>a</mi><mn>2</mn></mfrac></math>', 'a; 2'],
+])('the excerpt of %s is %s', (source, text) => {
+  expect(plainText(render(source))).toBe(text)
 })
