@@ -29,11 +29,13 @@ function createParser(equations: Equations): (formula: TexInput) => MathNode {
   const macros = { ...defaultMacros, ...equations.macros }
   const prepared = new WeakSet<Expander>()
   let hasRows = false
-  // Temml parses a formula again, with a new expander, if its brackets are unbalanced.
+  // Runs before each formula, and does nothing if the formula calls it again.
   const prepare: Macro = (expander) => {
     if (!prepared.has(expander)) {
       prepared.add(expander)
       budget.meter(expander)
+      // Otherwise, a row break between `(` and `)` is ignored.
+      expander.settings.wrapDelimiterPairs = false
       // The formula is one group, and an environment and its cell are two more.
       shareDefinitions(expander, hasRows ? 3 : 1)
     }

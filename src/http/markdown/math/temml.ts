@@ -21,6 +21,7 @@ export type Macro = string | Expansion | ((expander: Expander) => string | Expan
 
 /** The macro expander, which Temml passes to macros that are functions. */
 export interface Expander {
+  readonly settings: { wrapDelimiterPairs: boolean }
   readonly mode: 'math' | 'text'
   readonly macros: {
     /** Has one entry for each open group. */

@@ -140,6 +140,7 @@ test.each([
     '\\begin{gather}a\\\\\n% b\\\\\nc\\label{c}\\end{gather} \\eqref{c}',
     ['(1)', '(2)', '(2)'],
   ],
+  ['a row break in parentheses', r`\begin{gather}(a\\b)\end{gather}`, ['(1)', '(2)']],
   [
     'rows from a macro',
     r`$\def\two{a\\b}$ \begin{gather}\two\label{b}\end{gather} \eqref{b}`,
