@@ -86,7 +86,7 @@ async function importSource(
   const { listener, end } = showImportProgress(opened, terminal, clock)
   const worker = createRenderWorker(machine)
   const render = async (body: string): Promise<string> =>
-    isHeavyPost(body) ? worker.render(body) : renderPostMarkdown(body)
+    isHeavyPost(body) ? (await worker.render(body)).html : renderPostMarkdown(body)
   let report: ImportReport
   let stopped: ImportStoppedError | undefined
   try {

@@ -103,19 +103,23 @@ function markLines(html: string, ranges: readonly LineRange[]): string {
 export function renderCode(
   { text, lang }: Tokens.Code,
   highlighted: readonly LineRange[] = [],
+  highlightsSyntax = true,
 ): string {
   const language = /^[\w+#.-]+/.exec((lang ?? '').trim())?.[0]?.toLowerCase() ?? ''
   const code = text.replace(/\n$/, '')
-  const html = markLines(highlightCode(code, language) ?? escapeHtml(code), highlighted)
+  const html = markLines(
+    highlightCode(code, highlightsSyntax ? language : '') ?? escapeHtml(code),
+    highlighted,
+  )
   const isWide = code.split('\n').some((line) => line.length > columnsThatFit)
   const name = language === '' ? '' : ` class="language-${language.replace(/[^\w+-]/g, '')}"`
   return `<pre${isWide ? ' tabindex="0"' : ''}><code${name}>${html}\n</code></pre>\n`
 }
 
 /** Unlike comments, posts support titles and highlighted lines. */
-export function renderPostCode(token: Tokens.Code): string {
+export function renderPostCode(token: Tokens.Code, highlightsSyntax = true): string {
   const { title, rest } = extractTitle((token.lang ?? '').trim().slice(0, infoCharsMax))
-  const block = renderCode({ ...token, lang: rest }, parseLineRanges(rest))
+  const block = renderCode({ ...token, lang: rest }, parseLineRanges(rest), highlightsSyntax)
   if (title === '') return block
   return `<figure class="code"><figcaption>${escapeHtml(title)}</figcaption>${block}</figure>\n`
 }

@@ -8,8 +8,11 @@ import { slug } from 'github-slugger'
 import { LRUCache } from 'lru-cache'
 import { Marked, Tokenizer, type MarkedExtension } from 'marked'
 
+import { firstCharacters } from '../../../buckets/names.ts'
 import { escapeFormulas } from '../../import/html/formulas.ts'
+import type { Rendering, RenderWarning } from '../../kernel/rendering.ts'
 import { escapeHtml, unescapeHtml, decodeUri } from '../../kernel/text.ts'
+import { renderPostCode } from './code-blocks.ts'
 import { abbreviations, definitionLists, createFootnotes } from './markdown-extra.ts'
 import {
   attributeLists,
@@ -33,11 +36,31 @@ const renderInlineMarksMax = 1_500
 /** Cache of rendered comments. */
 const renderedCommentsBytesMax = 8_388_608
 
+/** Rendered posts are cached with their warnings. */
+const warningsMax = 50
+const warningCharsMax = 200
+
+interface PostOptions {
+  readonly math?: boolean
+  /** Set to false if nobody reads the HTML, to save time. */
+  readonly highlightsSyntax?: boolean
+}
+
+/** As `renderPost`, without the warnings. */
+export function renderPostMarkdown(source: string, options?: PostOptions): string {
+  return renderPost(source, options).html
+}
+
 /** Renders a post body. Headings start at h2, never skip a level, and have an id and a self-link. */
-export function renderPostMarkdown(
+export function renderPost(
   source: string,
-  { math = false }: { readonly math?: boolean } = {},
-): string {
+  { math = false, highlightsSyntax = true }: PostOptions = {},
+): Rendering {
+  const warnings = new Map<string, RenderWarning>()
+  const warn = (warning: RenderWarning): void => {
+    const start = firstCharacters(warning.source.trim(), warningCharsMax)
+    if (warnings.size < warningsMax) warnings.set(start, { ...warning, source: start })
+  }
   const formulas = new MathPlaceholders(source)
   const footnotes = createFootnotes()
   const legacyIds = new LegacyIds()
@@ -50,10 +73,24 @@ export function renderPostMarkdown(
     abbreviations(),
     footnotes.extension,
     {
+      extensions: [
+        {
+          name: 'componentLine',
+          renderer({ raw }) {
+            // A component without children showed something of its own.
+            if (/\/>\s*$/.test(raw)) warn({ kind: 'element', source: raw })
+            return ''
+          },
+        },
+      ],
       renderer: {
-        code: ({ lang = '', text }) =>
-          /^math(?:\s|$)/i.test(lang) &&
-          `<p>${formulas.add({ tex: text, source: text, isDisplay: true })}</p>\n`,
+        code(token) {
+          const { lang = '', text, raw, codeBlockStyle } = token
+          if (codeBlockStyle !== 'indented' && !/(?:```|~~~)$/.test(raw.trim().slice(3)))
+            warn({ kind: 'fence', source: raw, reason: 'the closing fence is missing' })
+          if (!/^math(?:\s|$)/i.test(lang)) return renderPostCode(token, highlightsSyntax)
+          return `<p>${formulas.add({ tex: text, source: text, isDisplay: true })}</p>\n`
+        },
         heading(token) {
           const { tokens, depth } = token
           const html = this.parser.parseInline(tokens)
@@ -75,8 +112,13 @@ export function renderPostMarkdown(
   applyAttributeIds(tokens)
   const html = marked.parser(tokens)
   const notes = footnotes.list(new marked.Parser(marked.defaults))
-  const safe = sanitize(withReadableMath(html + notes), 'post')
-  return formulas.render(repairFragmentLinks(legacyIds.addTo(safe)))
+  const safe = sanitize(withReadableMath(html + notes), 'post', (element) =>
+    warn({ kind: 'element', source: element }),
+  )
+  const complete = formulas.render(repairFragmentLinks(legacyIds.addTo(safe)))
+  for (const error of formulas.errors)
+    warn({ kind: 'formula', source: error.source, reason: error.message })
+  return { html: complete, warnings: [...warnings.values()] }
 }
 
 /** As `isHeavy`. With TeX macros, even a short post can use up the whole math budget. */

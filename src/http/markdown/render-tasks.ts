@@ -1,17 +1,22 @@
 /** The conversions that a render worker can run. The HTML converters are loaded on first use. */
 
-import { renderPostMarkdown } from './markdown.ts'
+import type { Rendering } from '../../kernel/rendering.ts'
+import { renderPost } from './markdown.ts'
 
 export type HtmlTask = 'htmlToMarkdown' | 'pastedToMarkdown'
 export type RenderTask = 'markdownToHtml' | 'mathMarkdownToHtml' | HtmlTask
 
+export async function runTask(task: RenderTask, source: string): Promise<Rendering | string> {
+  if (task === 'markdownToHtml') return renderPost(source)
+  if (task === 'mathMarkdownToHtml') return renderPost(source, { math: true })
+  return convertHtml(source, task)
+}
+
 /** @returns for `pastedToMarkdown`, an empty string if the plain text should be used. */
-export async function runTask(task: RenderTask, source: string): Promise<string> {
-  if (task === 'markdownToHtml') return renderPostMarkdown(source)
-  if (task === 'mathMarkdownToHtml') return renderPostMarkdown(source, { math: true })
+export async function convertHtml(html: string, task: HtmlTask): Promise<string> {
   const { htmlToMarkdown, pastedToMarkdown } = await import('../../import/html/pasted.ts')
-  if (task === 'pastedToMarkdown') return pastedToMarkdown(source) ?? ''
-  const markdown = htmlToMarkdown(source)
+  if (task === 'pastedToMarkdown') return pastedToMarkdown(html) ?? ''
+  const markdown = htmlToMarkdown(html)
   if (markdown === undefined) throw new Error('it is nested too deeply')
   return markdown
 }

@@ -11,14 +11,17 @@ import { Worker } from 'node:worker_threads'
 
 import { limitConcurrency } from '../../kernel/async.ts'
 import type { Clock, Log, Timer } from '../../kernel/ports.ts'
-import { runTask, type RenderTask } from './render-tasks.ts'
+import type { Rendering } from '../../kernel/rendering.ts'
+import { runTask, type HtmlTask, type RenderTask } from './render-tasks.ts'
 import type { RenderResult } from './render-worker.ts'
 
 const renderWorkerMsMax = 10_000
 
 export interface RenderWorker {
   /** @throws Error on a timeout or a renderer failure. */
-  render(source: string, task?: RenderTask): Promise<string>
+  render(source: string, math?: boolean): Promise<Rendering>
+  /** Converts HTML to Markdown. @throws as `render`. */
+  convert(html: string, task: HtmlTask): Promise<string>
   /** Terminates the worker and rejects queued and future tasks. Idempotent. */
   close(): Promise<void>
 }
@@ -75,7 +78,7 @@ export function createRenderWorker(
     return started
   }
 
-  async function render(source: string, task: RenderTask): Promise<string> {
+  async function run(source: string, task: RenderTask): Promise<Rendering | string> {
     if (isUnusable) return runTask(task, source)
     const running = (worker ??= start())
     let timer: Timer | undefined
@@ -99,12 +102,16 @@ export function createRenderWorker(
     return runTask(task, source)
   }
 
+  const enqueueTask = (source: string, task: RenderTask): Promise<Rendering | string> =>
+    enqueue(async () => {
+      if (isClosed) throw new Error(closed)
+      return await run(source, task)
+    })
+
   return {
-    render: (source, task = 'markdownToHtml') =>
-      enqueue(async () => {
-        if (isClosed) throw new Error(closed)
-        return await render(source, task)
-      }),
+    render: (source, math = false) =>
+      enqueueTask(source, math ? 'mathMarkdownToHtml' : 'markdownToHtml') as Promise<Rendering>,
+    convert: (html, task) => enqueueTask(html, task) as Promise<string>,
     async close() {
       isClosed = true
       await terminate(worker, closed)

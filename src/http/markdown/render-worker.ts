@@ -2,10 +2,11 @@
 
 import { parentPort } from 'node:worker_threads'
 
+import type { Rendering } from '../../kernel/rendering.ts'
 import { runTask, type RenderTask } from './render-tasks.ts'
 
 export interface RenderResult {
-  readonly output?: string
+  readonly output?: Rendering | string
   readonly error?: string
 }
 

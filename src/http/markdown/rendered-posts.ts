@@ -11,12 +11,13 @@ import { LRUCache } from 'lru-cache'
 import { limitConcurrency } from '../../kernel/async.ts'
 import { InvalidInputError } from '../../kernel/errors.ts'
 import type { Clock, Log, ImageScaler } from '../../kernel/ports.ts'
+import type { Rendering, RenderWarning } from '../../kernel/rendering.ts'
 import type { Media, PostView } from '../../store/blog/blog.ts'
 import { escapeHtml } from '../../kernel/text.ts'
 import { resolveRelativeUrls, excerpt, leadText, plainText } from './html-fragments.ts'
-import { isHeavy, isHeavyPost, renderPostMarkdown } from './markdown.ts'
+import { isHeavy, isHeavyPost, renderPost } from './markdown.ts'
 import { createImageSizer } from './image-sizes.ts'
-import { runTask, type HtmlTask } from './render-tasks.ts'
+import { convertHtml, type HtmlTask } from './render-tasks.ts'
 import { createRenderWorker } from './render-worker-pool.ts'
 
 /** A failed render is retried after this delay, because the machine may just have been busy. */
@@ -34,10 +35,12 @@ export interface RenderedPost extends PostOverview {
   readonly description: string
   /** Bytes of the HTML, compressed. */
   readonly gzipBytes: number
+  /** Absent if there are none. */
+  readonly warnings?: readonly RenderWarning[]
 }
 
 /** `isComplete` is false if an image size could not be read. The result is then not cached. */
-interface Rendering {
+interface RenderOutcome {
   readonly rendered: RenderedPost
   readonly isComplete: boolean
   /** Whether the raw source is shown because rendering failed or timed out. */
@@ -73,9 +76,10 @@ export function createRenderedPosts(
 ): RenderedPosts {
   const cache = new LRUCache<string, RenderedPost>({
     maxSize: renderedCacheBytesMax * share,
-    sizeCalculation: ({ html, description }) => textBytes(html) + textBytes(description) + 512,
+    sizeCalculation: ({ html, description, warnings = [] }) =>
+      textBytes(html) + textBytes(description) + 512 * (1 + warnings.length),
   })
-  const inFlight = new Map<string, Promise<Rendering>>()
+  const inFlight = new Map<string, Promise<RenderOutcome>>()
   const worker = createRenderWorker(deps)
   const enqueue = limitConcurrency(1)
   // One at a time, so that a page waits for at most one conversion.
@@ -86,9 +90,9 @@ export function createRenderedPosts(
   )
   const imageSizer = createImageSizer({ ...deps, media: deps.blog.media })
 
-  async function renderUncached(post: Omit<RenderedInput, 'revision'>): Promise<Rendering> {
+  async function renderUncached(post: Omit<RenderedInput, 'revision'>): Promise<RenderOutcome> {
     const output = await renderSafely(post)
-    const body = output ?? `<pre tabindex="0"><code>${escapeHtml(post.body)}</code></pre>`
+    const body = output?.html ?? `<pre tabindex="0"><code>${escapeHtml(post.body)}</code></pre>`
     const { html, isComplete } = await imageSizer.put(
       post.home ? resolveRelativeUrls(body, post.home.url) : body,
     )
@@ -98,6 +102,7 @@ export function createRenderedPosts(
       description: excerpt(summary.replace(/\s+/g, ' ').trim(), 200),
       ...buildOverview(html, post.summary),
       gzipBytes: (await compress(html, { level: 1 })).length,
+      ...(output !== undefined && output.warnings.length > 0 && { warnings: output.warnings }),
     }
     return { rendered, isComplete, isRawSource: output === undefined }
   }
@@ -105,13 +110,12 @@ export function createRenderedPosts(
   /** @returns undefined if rendering fails. */
   async function renderSafely(
     post: Pick<RenderedInput, 'id' | 'body' | 'math'>,
-  ): Promise<string | undefined> {
+  ): Promise<Rendering | undefined> {
     try {
-      const task = post.math === true ? 'mathMarkdownToHtml' : 'markdownToHtml'
-      if (isHeavyPost(post.body)) return await worker.render(post.body, task)
+      if (isHeavyPost(post.body)) return await worker.render(post.body, post.math)
       return await enqueue(async () => {
         await new Promise<void>((resolve) => deps.clock.afterTurn(resolve))
-        return renderPostMarkdown(post.body, post)
+        return renderPost(post.body, post)
       })
     } catch (error) {
       deps.log.write('warn', 'a post is shown unrendered', { id: post.id, error: String(error) })
@@ -142,9 +146,9 @@ export function createRenderedPosts(
           },
         ])
       }
-      if (isHeavy(html)) return queueConversion(() => worker.render(html, task).catch(reject))
+      if (isHeavy(html)) return queueConversion(() => worker.convert(html, task).catch(reject))
       await new Promise<void>((resolve) => deps.clock.afterTurn(resolve))
-      return runTask(task, html).catch(reject)
+      return convertHtml(html, task).catch(reject)
     },
     close: () => worker.close(),
   }

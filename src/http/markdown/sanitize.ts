@@ -10,6 +10,7 @@ import sanitizeHtml from 'sanitize-html'
 
 import { parseMediaId } from '../../../buckets/media/urls.ts'
 import { contentTypeFromName } from '../../../buckets/media/file-types.ts'
+import { describeElement } from '../../kernel/rendering.ts'
 import { parseUrl } from '../../kernel/text.ts'
 import { findEmbedCard } from './embeds.ts'
 
@@ -247,10 +248,43 @@ function withoutFallbacks(html: string): string {
   )
 }
 
-/** @returns HTML that is well formed and safe to put into a page; elements are closed, text escaped. */
-export function sanitize(html: string, flavour: Flavour): string {
+/** Elements that only format, wrap or describe other content, so readers lose nothing when their tags are removed. */
+const wrapperTag =
+  /^(?:html|head|body|title|meta|link|base|font|nobr|acronym|blink|marquee|hgroup|label|data|picture|source|track|param|rb|menu|noscript|\w+:\w+)$/
+
+/** Reports each removed element that may have shown something, but not the elements inside it. */
+function watchRemovals(onRemove: (element: string) => void): sanitizeHtml.IOptions {
+  const open: string[] = []
+  let removedDepth = Number.POSITIVE_INFINITY
+  return {
+    onOpenTag(name, { src, type = '', class: classes = '', 'aria-hidden': hidden }) {
+      const parent = open.at(-1)
+      open.push(name)
+      if (open.length > removedDepth || knownTags.has(name) || wrapperTag.test(name)) return
+      removedDepth = open.length
+      const isIcon = name === 'svg' && (parent === 'a' || classes.includes('icon'))
+      if (isIcon || hidden === 'true' || type.endsWith('json')) return
+      onRemove(describeElement(name, src))
+    },
+    onCloseTag() {
+      if (open.length === removedDepth) removedDepth = Number.POSITIVE_INFINITY
+      open.pop()
+    },
+  }
+}
+
+/**
+ * @param onRemove - receives the opening tag of each element that is removed from a post.
+ * @returns HTML that is well formed and safe to put into a page; elements are closed, text escaped.
+ */
+export function sanitize(
+  html: string,
+  flavour: Flavour,
+  onRemove?: (element: string) => void,
+): string {
   const isPost = flavour === 'post'
   return sanitizeHtml(escapeProseTags(withoutFallbacks(html)), {
+    ...(onRemove && watchRemovals(onRemove)),
     allowedTags: isPost
       ? [...inline, ...blocks, 'audio', 'video']
       : 'p br a em strong code pre blockquote ul ol li del hr span'.split(' '),

@@ -40,11 +40,21 @@ describe('createRenderWorker', () => {
   test('returns the right result to each concurrent caller', async () => {
     const worker = createRenderWorker({ clock: createVirtualClock(), log }, { file })
     const sources = ['# One', '*two*', '`three`']
-    expect(await Promise.all(sources.map((source) => worker.render(source)))).toEqual([
+    expect(
+      await Promise.all(sources.map(async (source) => (await worker.render(source)).html)),
+    ).toEqual([
       '<h2 id="one"><a class="self" href="#one">One</a></h2>\n',
       '<p><em>two</em></p>\n',
       '<p><code>three</code></p>\n',
     ])
+  })
+
+  test('returns the warnings of a rendering', async () => {
+    const worker = createRenderWorker({ clock: createVirtualClock(), log }, { file })
+    expect((await worker.render('<canvas></canvas>')).warnings).toEqual([
+      { kind: 'element', source: '<canvas>' },
+    ])
+    await worker.close()
   })
 
   test('terminates the worker on a timeout and starts a new one', async () => {
@@ -56,7 +66,7 @@ describe('createRenderWorker', () => {
     await setImmediate()
     clock.advance(1_000)
     await expect(slow).rejects.toThrow('not rendered within 1000 ms')
-    expect(await next).toBe('<p><em>next</em></p>\n')
+    expect((await next).html).toBe('<p><em>next</em></p>\n')
   })
 
   test('excludes worker startup from the timeout', async () => {
@@ -65,15 +75,15 @@ describe('createRenderWorker', () => {
     const first = worker.render('*first*')
     await setImmediate()
     clock.advance(1_000)
-    expect(await first).toBe('<p><em>first</em></p>\n')
+    expect((await first).html).toBe('<p><em>first</em></p>\n')
     await worker.close()
   })
 
   test('renders on the main thread if no worker can start', async () => {
     const missing = pathToFileURL('no/such/worker.js')
     const worker = createRenderWorker({ clock: createVirtualClock(), log }, { file: missing })
-    expect(await worker.render('*a*')).toBe('<p><em>a</em></p>\n')
-    expect(await worker.render('*b*')).toBe('<p><em>b</em></p>\n')
+    expect((await worker.render('*a*')).html).toBe('<p><em>a</em></p>\n')
+    expect((await worker.render('*b*')).html).toBe('<p><em>b</em></p>\n')
   })
 
   test('does not keep the process alive', async () => {
@@ -84,7 +94,7 @@ describe('createRenderWorker', () => {
       const clock = { after: () => ({ cancel: () => undefined }) }
       const alive = setInterval(() => undefined, 1_000)
       const worker = createRenderWorker({ clock, log: { write: () => undefined } })
-      console.log(await worker.render('*a*'))
+      console.log((await worker.render('*a*')).html)
       clearInterval(alive)`,
     )
     const child = spawn(process.execPath, [script], { stdio: ['ignore', 'pipe', 'inherit'] })
