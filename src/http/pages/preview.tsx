@@ -15,6 +15,7 @@ export async function previewPage(
   post: ShownPost,
   rendered: RenderedPost,
   notice: Child,
+  warnings?: Child,
 ): Promise<Page> {
   const layout = await web.layoutCache.load()
   const page = htmlPage(
@@ -30,6 +31,7 @@ export async function previewPage(
       <p class="notice" role="status">
         {notice}
       </p>
+      {warnings}
       <PostText post={post} rendered={rendered} kinds={layout.settings.kinds} />
     </>,
     { dependsOn: [], isCacheable: false },

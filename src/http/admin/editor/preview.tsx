@@ -15,6 +15,7 @@ import { previewPage } from '../../pages/preview.tsx'
 import { wantsJson, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import { requireEditablePost, getPostId } from '../common/post-access.ts'
 import { toPostInput, parseFormDate, readFormValues } from './post-form.ts'
+import { previewWarnings } from './preview-warnings.tsx'
 import { renderCurrentDraft } from '../../queries/current-draft.ts'
 
 /** Marks the notice with the user's language, because the surrounding page uses the blog's. */
@@ -37,10 +38,11 @@ export async function showSaved(context: AdminContext): Promise<Response> {
   const post = await requireEditablePost(context)
   const { fields, rendered } = await renderCurrentDraft(web, post)
   const notice = previewNotice(context, fields === post ? 'previewSaved' : 'previewUnsaved')
-  return web.pages.once(c, await previewPage(web, fields, rendered, notice))
+  const warnings = await previewWarnings(context, rendered)
+  return web.pages.once(c, await previewPage(web, fields, rendered, notice, warnings))
 }
 
-/** Reads nothing from the store, so that it works during an outage. */
+/** Needs nothing from the store, so that it works during an outage. */
 export async function showForm(context: AdminFormContext): Promise<Response> {
   const { web, c, form } = context
   const values = readFormValues(form)
@@ -52,10 +54,11 @@ export async function showForm(context: AdminFormContext): Promise<Response> {
   const publishedAt = isTime ? at : new Date(web.clock.nowMs()).toISOString()
   const post = normaliseFields({ ...input, publishedAt })
   const rendered = await web.rendered.preview({ ...post, id: getPostId(context) })
+  const warnings = await previewWarnings(context, rendered)
   if (wantsJson(c)) {
     const html = renderToText(<PostText post={post} rendered={rendered} kinds={kinds} />, locale)
-    return c.json({ html: withPunctuation(html, settings) })
+    return c.json({ html: renderToText(<>{warnings}</>, locale) + withPunctuation(html, settings) })
   }
   const notice = previewNotice(context, 'previewUnsaved')
-  return web.pages.once(c, await previewPage(web, post, rendered, notice))
+  return web.pages.once(c, await previewPage(web, post, rendered, notice, warnings))
 }

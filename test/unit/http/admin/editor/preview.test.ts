@@ -49,6 +49,29 @@ describe('the editor preview', () => {
     expect(await findHtmlErrors(html)).toEqual([])
   })
 
+  test.each(['application/json', 'text/html'])(
+    'lists what cannot be displayed and broken links (%s)',
+    async (accept) => {
+      await app.blog.posts.create(
+        { title: 'Tides', body: 'A', author: 'Ed', status: 'published' },
+        { by: 'ed' },
+      )
+      const text =
+        '$$\\oops$$\n\n<canvas></canvas>\n\n[A](/posts/tides) [B](/posts/draft) [C](/tags)'
+      const response = await app.form(
+        `/admin/preview/${post.id}`,
+        { title: 'New', body: text },
+        { ...headers, accept },
+      )
+      const items = (await response.text()).matchAll(/<li><code>(.*?)<\/code>/g)
+      expect(Array.from(items, ([, source]) => source?.replaceAll('\\', ''))).toEqual([
+        '&lt;canvas&gt;',
+        '$$oops$$',
+        '/posts/draft',
+      ])
+    },
+  )
+
   test('returns errors to scripts as problem+json', async () => {
     const asked = { 'sec-fetch-site': 'same-origin', accept: 'application/json' }
     const signedOut = await app.form(`/admin/preview/${post.id}`, { body }, asked)

@@ -1,0 +1,70 @@
+/** Lists, above a preview, what the renderer rejected and which local links are broken. */
+
+import type { Child } from 'hono/jsx'
+
+import { ignoreStoreError } from '../../../kernel/errors.ts'
+import { toLocalPath } from '../../../kernel/rendering.ts'
+import { unescapeHtml, unique } from '../../../kernel/text.ts'
+import type { RenderedPost } from '../../markdown/rendered-posts.ts'
+import { documentLanguage } from '../../pages/layout.tsx'
+import { isServed } from '../../routes/local-links.ts'
+import type { AdminContext } from '../common/admin-page.tsx'
+
+/** The live preview repeats these reads after each pause in typing. */
+const checkedLinksMax = 30
+
+/** Links are not checked while nodes are down, so that the preview does not wait for them. */
+async function findBrokenLinks({ web }: AdminContext, html: string): Promise<readonly string[]> {
+  const hrefs = Array.from(
+    html.matchAll(/<(?:a|img) (?:[^>]*? )?(?:href|src)="([^"]*)"/g),
+    ([, href = '']) => unescapeHtml(href),
+  )
+  const links = unique(hrefs).flatMap((href) => {
+    const path = toLocalPath(href, '/posts/any')
+    return path === undefined ? [] : [{ href, path }]
+  })
+  if (links.length === 0 || (await web.blog.health().catch(ignoreStoreError))?.isSettled !== true)
+    return []
+  const broken = links
+    .slice(0, checkedLinksMax)
+    .map(async ({ href, path }) =>
+      (await isServed(web.blog, path).catch(ignoreStoreError)) === false ? [href] : [],
+    )
+  return (await Promise.all(broken)).flat()
+}
+
+/** @returns null if there is nothing to report. */
+export async function previewWarnings(
+  context: AdminContext,
+  { html, warnings = [] }: RenderedPost,
+): Promise<Child> {
+  const { locale } = context
+  const links = await findBrokenLinks(context, html)
+  const lists = [
+    [locale.admin.editor.previewWarnings, warnings],
+    [
+      locale.admin.editor.previewBrokenLinks,
+      links.map((source) => ({ source, reason: undefined })),
+    ],
+  ] as const
+  if (links.length + warnings.length === 0) return null
+  const { lang, dir = 'ltr' } = documentLanguage(locale.language)
+  return (
+    <div class="notice" lang={lang} dir={dir}>
+      {lists
+        .filter(([, items]) => items.length > 0)
+        .map(([title, items]) => (
+          <>
+            <p>{title}</p>
+            <ul lang="en" dir="ltr">
+              {items.map(({ source, reason }) => (
+                <li>
+                  <code>{source}</code> {reason}
+                </li>
+              ))}
+            </ul>
+          </>
+        ))}
+    </div>
+  )
+}
