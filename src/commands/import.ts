@@ -4,19 +4,20 @@ import { setPriority } from 'node:os'
 import { basename, resolve } from 'node:path'
 
 import type { SyncOption } from '../embedded/index.ts'
-import { isHeavyPost, renderPostMarkdown } from '../http/markdown/markdown.ts'
+import { isHeavyPost, renderPost } from '../http/markdown/markdown.ts'
 import { createRenderWorker } from '../http/markdown/render-worker-pool.ts'
+import { isServed } from '../http/routes/local-links.ts'
 import { isRingpostExport } from '../import/restore/export-archive.ts'
 
 import { openImport, type OpenedImport, type SourceOptions } from '../import/open-import.ts'
 import {
   ImportStoppedError,
   type ImportListener,
+  type ImportOptions,
   type ImportReport,
 } from '../import/run/import-run.ts'
 import {
   closedPosts,
-  incompletePosts,
   missingFiles,
   SourceError,
   type CollisionAction,
@@ -28,6 +29,7 @@ import { openStore, type StoreRequest } from './store/open-store.ts'
 import { formatImportCounts, showProgress, type Progress } from '../terminal/progress.ts'
 import type { Terminal } from '../terminal/terminal.ts'
 import type { ImportUpdate } from '../server/imports.ts'
+import { formatNote, listNotes, summariseNotes } from './import-report.ts'
 import { importRingpostExport, type ImportRun, createStoreFailure } from './restore-export.ts'
 
 export interface ImportFlags extends Omit<SourceOptions, 'fetchMedia' | 'format'>, SyncOption {
@@ -35,6 +37,7 @@ export interface ImportFlags extends Omit<SourceOptions, 'fetchMedia' | 'format'
   readonly dryRun?: boolean
   readonly onCollision?: CollisionAction
   readonly skipCheck?: boolean
+  readonly verbose?: boolean
   /** Download files from the old site. */
   readonly fetchMedia?: boolean
 }
@@ -43,7 +46,6 @@ export interface ImportFlags extends Omit<SourceOptions, 'fetchMedia' | 'format'
 const shortReadingMs = 1_000
 /** If a post takes longer than this, progress is shown in comments instead. */
 const longPostMs = 5_000
-const adminExamplesMax = 200
 
 /** @throws CommandError (2) if there is nothing to import, (1) if a post or the store fails. */
 export async function runImport(
@@ -78,15 +80,20 @@ async function importSource(
   opened: OpenedImport,
   request: StoreRequest,
   run: ImportRun,
-  { skipCheck = false, onCollision }: ImportFlags,
+  { skipCheck = false, verbose: isVerbose = false, onCollision }: ImportFlags,
 ): Promise<void> {
   const { terminal, machine } = request
   const { clock } = machine
   const store = await openStore(request)
-  const { listener, end } = showImportProgress(opened, terminal, clock)
+  const { listener, end } = showImportProgress(opened, terminal, clock, isVerbose)
   const worker = createRenderWorker(machine)
-  const render = async (body: string): Promise<string> =>
-    isHeavyPost(body) ? (await worker.render(body)).html : renderPostMarkdown(body)
+  const check: ImportOptions['check'] = {
+    render: async (body, math) =>
+      isHeavyPost(body)
+        ? worker.render(body, math)
+        : renderPost(body, { math, highlightsSyntax: false }),
+    isServed: (path, isImported) => isServed(store.blog, path, isImported),
+  }
   let report: ImportReport
   let stopped: ImportStoppedError | undefined
   try {
@@ -98,7 +105,8 @@ async function importSource(
       isUpload,
       onCollision,
       ...run,
-      ...(!skipCheck && { render }),
+      isVerbose,
+      ...(!skipCheck && { check }),
     })
   } catch (error) {
     if (!(error instanceof ImportStoppedError)) throw error
@@ -109,7 +117,7 @@ async function importSource(
     await worker.close()
     await store.close()
   }
-  printReport(report, terminal)
+  printReport(report, terminal, isVerbose)
   if (run.isDryRun) terminal.printStderr('nothing was written: this was a dry run')
   if (opened.itemType === 'comments') terminal.printStderr('these are comments, not posts:')
   // The admin page must not reveal the path of the data folder.
@@ -132,7 +140,7 @@ function toImportUpdate(
     noted.reduce((sum, note) => sum + (kinds.includes(note.kind) ? note.count : 0), 0)
   const notes = {
     closed: count([closedPosts]),
-    incomplete: count([incompletePosts]),
+    incomplete: report.incomplete,
     missingFiles: count(Object.values(missingFiles)),
   }
   return {
@@ -145,6 +153,7 @@ function showImportProgress(
   { progressUnit, itemType }: OpenedImport,
   terminal: Terminal,
   clock: Clock,
+  isVerbose: boolean,
 ): { readonly listener: ImportListener; readonly end: () => void } {
   const startedMs = clock.monotonicMs()
   const isBytes = progressUnit === 'bytes'
@@ -156,6 +165,8 @@ function showImportProgress(
     bar.begin(total)
     return bar
   }
+  const printLine = (line: string): void =>
+    bar === undefined ? terminal.printStderr(line) : bar.printLine(line)
   let reading: Progress | undefined
   let lastProgressMs = startedMs
   const listener: ImportListener = {
@@ -167,12 +178,12 @@ function showImportProgress(
     found: (count) => begin(itemType, count),
     failed: (origin, reason, { encodings } = {}) => {
       if (encodings !== undefined) terminal.send?.({ encodings } satisfies ImportUpdate)
-      const line = `failed: ${origin}: ${reason}`
-      if (bar === undefined) terminal.printStderr(line)
-      else bar.printLine(line)
+      printLine(`failed: ${origin}: ${reason}`)
     },
     // Notes are summarised at the end, because there may be very many.
-    noted: () => undefined,
+    noted: (origin, note) => {
+      if (isVerbose) printLine(formatNote(origin, note))
+    },
     done: ({ created, updated, unchanged, failed }) => {
       lastProgressMs = clock.monotonicMs()
       bar?.reached(created + updated + unchanged + failed)
@@ -191,18 +202,18 @@ function showImportProgress(
   }
 }
 
-function printReport(report: ImportReport, terminal: Terminal): void {
+function printReport(report: ImportReport, terminal: Terminal, isVerbose: boolean): void {
   const { datesFromPath, datesFromFile, files } = report
   const { commentsCreated, commentsUnchanged, commentsRefused } = report
-  // Incomplete posts come last, next to the summary: the admin page keeps only the end of a long report.
-  const noted = report.noted.toSorted(
-    (a, b) => Number(a.kind === incompletePosts) - Number(b.kind === incompletePosts),
-  )
-  for (const { kind, count, examples: all } of noted) {
-    const examples = terminal.send === undefined ? all : all.slice(0, adminExamplesMax)
-    terminal.printStderr(`${kind}: ${count}`)
-    for (const { origin, text } of examples) terminal.printStderr(`    ${origin}: ${text}`)
-    if (count > examples.length) terminal.printStderr(`    … and ${count - examples.length} more`)
+  const { lines, isComplete } = summariseNotes(report)
+  for (const line of lines) terminal.printStderr(line)
+  if (!isComplete && !isVerbose) {
+    // The admin page cannot pass options, so it gets the details.
+    const details =
+      terminal.send === undefined
+        ? ['to list every note, repeat the command with --dry-run --verbose']
+        : ['', 'details:', ...listNotes(report), '']
+    for (const line of details) terminal.printStderr(line)
   }
   if (datesFromPath + datesFromFile > 0) {
     terminal.printStderr(

@@ -144,6 +144,7 @@ function addImport(program: Command, terminal: Terminal): void {
       ).choices(collisionActions),
     )
     .option('--skip-check', 'skip comparing rendered posts with their sources (faster)')
+    .option('--verbose', 'list every note, not only the summary')
     .addOption(syncOption())
     .action(onStore((commands) => commands.runImport))
 }

@@ -45,7 +45,7 @@ const databaseDump =
   /^\uFEFF?(?:\/\*[^\n]*\n)?-- (?:MySQL|MariaDB) dump\b|^\uFEFF?\s*(?:--|#|\/\*|SET |CREATE |DROP |INSERT |START )[^]*(?:CREATE TABLE|INSERT INTO)[^\n(]*`/i
 
 /** A Movable Type export starts with header fields, a separator and a section name. */
-const movableType = /^\s*(?:[A-Z][A-Z ]*:[^\n]*\n)+-----[ \t]*\n(?:BODY|EXTENDED BODY|EXCERPT):/
+const movableType = /^\s*(?:[A-Z][A-Z ]*:[^\n]*\n+)+-----[ \t]*\n(?:BODY|EXTENDED BODY|EXCERPT):/
 
 /** @throws SourceError if the path cannot be imported. */
 export async function openImport(path: string, options: SourceOptions): Promise<OpenedImport> {

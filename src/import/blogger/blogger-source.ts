@@ -56,6 +56,8 @@ function createRecordReader(files: readonly XmlFile[]): ReadRecords {
 }
 
 const statuses: Readonly<Record<string, OldStatus>> = {
+  // The legacy export has no status.
+  '': 'published',
   LIVE: 'published',
   DRAFT: 'draft',
   SCHEDULED: 'scheduled',
@@ -114,7 +116,7 @@ function toOldPost(entry: XmlElement, type: 'post' | 'page', tags: readonly stri
   const field = (...names: readonly string[]): string => childText(entry, ...names)
   const published = field('published')
   const isDraft = field('app:control', 'app:draft') === 'yes'
-  const status = isDraft ? 'draft' : (statuses[field('blogger:status')] ?? 'published')
+  const status = isDraft ? 'draft' : (statuses[field('blogger:status')] ?? 'other')
   const path = field('blogger:filename')
   // Takeout does not include the blog's host name.
   const link = childElements(entry, 'link').find(({ attribs }) => attribs['rel'] === 'alternate')

@@ -1,36 +1,34 @@
 /** Compares a post's source with its rendered HTML, and describes what the import lost or left unconverted. */
 
-import { parseMediaId } from '../../../buckets/media/urls.ts'
 import { firstCharacters } from '../../../buckets/names.ts'
 import { limits } from '../../kernel/limits.ts'
+import type { Rendering, RenderWarning } from '../../kernel/rendering.ts'
 import { decodeUri, oneLine, unique } from '../../kernel/text.ts'
-import {
-  incompletePosts,
-  missingFiles,
-  type OriginalPost,
-  type SourcePost,
-} from '../source/import-source.ts'
+import type { OriginalPost, SourcePost } from '../source/import-source.ts'
 import type { SourceField } from '../text/attachments.ts'
 import { replaceEnclosed } from '../text/fences.ts'
-import { templateNotes, type Note } from '../text/notes.ts'
+import { findings, templateNotes, type Note } from '../text/notes.ts'
 import { splitWords } from '../text/words.ts'
-import type { Content } from './html-content.ts'
+import { decoratingScript, type Content } from './html-content.ts'
+import { splitPlainLines } from './plain-lines.ts'
 import { RenderedPost } from './rendered-post.ts'
 import { isPhrase, isUrl, placeholder, readSource, templateTag } from './source-content.ts'
 
-const examplesMax = 3
-const exampleCharsMax = 100
+const findingCharsMax = 100
+/** Per post and kind of finding. */
+const findingsMax = 100
 
 /** Fields that the importers map themselves, or that are meant for search engines, social networks and the theme. */
 const metadataField =
   /^(?:title|url|path|slug|guid|alias(?:es)?|summary|description|excerpt|byline|creator|status|access|type|not public|comments?)(?:\.|$)|(?:^|[^a-z])(?:og|meta|seo|tags?|topics?|keywords?|menu|css|js|scripts?|time|created|published|modified)(?![a-z])|author|categor|taxonom|date|canonical|permalink|redirect|layout|class|style|icon|thumb|teaser|twitter|bluesky|mastodon|syndicat|social|share|navigation|linktitle|sidebar|passw|passphrase|wordpress|blogger|rank_math/i
 
-/** Template tags, closing shortcodes, attribute lists, callouts, directives and Markdown links that show as text. */
+/** Template tags, closing shortcodes, attribute lists, callouts, directives, TeX and Markdown links that show as text. */
 const leftoverSyntax = new RegExp(
   [
     templateTag,
     /\[\/[a-z][\w-]{1,40}\]|\[[a-z][\w-]{1,40} [\w-]{1,40}=[^[\]\n]{1,300}\]/,
     /\{: ?[.#a-z][^{}\n]{0,200}\}|^:::[^\n]*|^\.\. [\w-]{1,40}::/,
+    /\$[^$\n]{0,200}?(?:\\[a-zA-Z]{2}|\^[\w{]|_\{)[^$\n]{0,200}\$|\\[a-zA-Z]{2,20}\{[^{}\n]{0,80}\}/,
     /!?\[[^[\]\n]{0,300}\]\(<?(?:https?:|\.{0,2}\/)[^\s()]{0,300}\)?|!\[[^[\]\n]{0,300}\]\(/,
   ]
     .map(({ source }) => source)
@@ -38,61 +36,94 @@ const leftoverSyntax = new RegExp(
   'gm',
 )
 
+/** Headings, fences and bold text that show as text, usually because they directly follow HTML. */
+const leftoverMarkdown =
+  /^(?:#{2,6} \S|```)[^\n]{0,100}|(?<![\w*])\*\*\p{L}[^*\n]{0,100}(?<! )\*\*(?![\w*])/gmu
+
+export interface CheckedPost {
+  readonly notes: readonly Note[]
+  /** The rendered links and media, for `link-check.ts`. */
+  readonly content: Pick<Content, 'links' | 'media'>
+}
+
 /**
- * @param post - includes the notes from its conversion.
- * @param html - the rendered body.
- * @returns one note listing all differences, and one for each referenced file that the import did not find.
+ * @param post - has the body as it is stored, and the notes from its conversion.
+ * @returns one note for each difference.
  */
-export function checkContent(
+export async function checkContent(
   original: OriginalPost,
   post: SourcePost,
-  html: string,
-): readonly Note[] {
+  render: (markdown: string) => Promise<Rendering>,
+): Promise<CheckedPost> {
+  const { rest, plain } = splitPlainLines(post.body)
+  const { html, warnings } = rest.trim() === '' ? { html: '', warnings: [] } : await render(rest)
   const metadata = [post.title, post.summary, post.author, ...post.tags].join('\n')
   // Formulas are compared by their TeX source.
   const withTex = html.replace(/<math .*?<annotation [^>]*>([^<]*).*?<\/math>/gs, '<code>$1</code>')
-  const rendered = new RenderedPost(withTex, metadata, original.hosts)
-  const source = readSource(original)
-  const unconverted = post.notes.filter(({ kind }) =>
-    Object.values<string>(templateNotes).includes(kind),
-  )
-  const text = [
-    describe(
-      'missing text',
+  const rendered = new RenderedPost(withTex, metadata, original.hosts, plain)
+  const source = readSource(withoutLines(original, new Set(plain)))
+  const rejected = (kind: RenderWarning['kind']): readonly string[] =>
+    warnings
+      .filter((warning) => warning.kind === kind)
+      .map(({ source: text, reason }) =>
+        reason === undefined ? text : `${shorten(text, 50)} (${reason})`,
+      )
+  const elements = rejected('element')
+  // In Markdown, the renderer sees the author's elements. The conversion from other syntaxes drops some itself.
+  const dropped = original.syntax === 'markdown' ? [] : source.widgets
+  const notes = [
+    ...toNotes(
+      findings.text,
       findMissingText(source, rendered).map((part) => `"${part}"`),
     ),
-    describe('missing URLs', findMissingUrls(source, rendered)),
-    describe(
-      'missing elements',
-      source.widgets.filter((name) => !rendered.mentions(`<${name}`)).map((name) => `<${name}>`),
+    ...toNotes(
+      findings.urls,
+      findMissingUrls(source, rendered).filter((url) => !elements.some((tag) => tag.includes(url))),
     ),
-    describe(
-      'missing fields',
+    ...toNotes(findings.elements, [
+      ...elements.filter((tag) => tag !== '<style>' && !decoratingScript.test(tag)),
+      ...dropped.filter((tag) => !rendered.mentions(tag.slice(0, -1))),
+    ]),
+    ...toNotes(findings.formulas, rejected('formula')),
+    ...toNotes(findings.fences, rejected('fence')),
+    ...toNotes(
+      findings.tags,
+      post.notes
+        .filter(({ kind }) => Object.values<string>(templateNotes).includes(kind))
+        .map(({ text }) => text.replace(/ .*/, '')),
+    ),
+    ...toNotes(findings.syntax, findLeftovers(original, rendered.content)),
+    ...toNotes(
+      findings.fields,
       original.fields
         .filter((field) => isFieldMissing(field, post, rendered))
         .map((field) => field.join(' = ')),
     ),
-    describe(
-      'unconverted tags',
-      unconverted.map((note) => note.text.replace(/ .*/, '')),
-    ),
-    describe('leftover syntax', findLeftovers(original, rendered.content)),
   ]
-    .flat()
-    .join('; ')
-  const notes = findBrokenFiles(rendered.content, post.notes)
-  return text === '' ? notes : [{ kind: incompletePosts, text, isIncomplete: true }, ...notes]
+  return { notes, content: rendered.content }
 }
 
-function describe(label: string, findings: readonly string[]): readonly string[] {
-  const distinct = unique(findings)
-  if (distinct.length === 0) return []
-  const examples = distinct.slice(0, examplesMax).map((item) => {
-    const line = oneLine(item.replaceAll(placeholder, ''))
-    return line.length > exampleCharsMax ? `${firstCharacters(line, exampleCharsMax)}…` : line
-  })
-  const more = distinct.length - examples.length
-  return [`${label}: ${examples.join(', ')}${more > 0 ? ` and ${more} more` : ''}`]
+/** Leaves out the plain lines that the conversion did not change. */
+function withoutLines(original: OriginalPost, plain: ReadonlySet<string>): OriginalPost {
+  if (original.syntax !== 'markdown') return original
+  return {
+    ...original,
+    text: original.text
+      .split('\n')
+      .filter((line) => !plain.has(line))
+      .join('\n'),
+  }
+}
+
+function shorten(text: string, charsMax: number): string {
+  const line = oneLine(text.replaceAll(placeholder, ''))
+  return line.length > charsMax ? `${firstCharacters(line, charsMax)}…` : line
+}
+
+function toNotes(kind: string, texts: readonly string[]): readonly Note[] {
+  return unique(texts)
+    .slice(0, findingsMax)
+    .map((text) => ({ kind, text: shorten(text, findingCharsMax) }))
 }
 
 function findMissingText({ text, labels }: Content, rendered: RenderedPost): readonly string[] {
@@ -125,17 +156,20 @@ function isFieldMissing(
 }
 
 function findLeftovers(
-  { text }: OriginalPost,
+  { text, syntax }: OriginalPost,
   { prose, links, media }: Content,
 ): readonly string[] {
-  const withoutMath = prose.replace(
-    /\$\$[^$]{1,2000}\$\$|\$[^$\n]{1,300}\$|\\[([][^\n]{1,300}?\\[)\]]/g,
-    '',
-  )
   const urls = [...links, ...media]
     .filter((url) => /[{[%]/.test(url))
     .map((url) => decodeUri(url.slice(0, limits.urlCharsMax)))
-  const found = [withoutMath, ...urls].flatMap((item) => item.match(leftoverSyntax) ?? [])
+  const markdown = syntax === 'markdown' ? (prose.match(leftoverMarkdown) ?? []) : []
+  const found = [
+    ...[prose, ...urls].flatMap((item) => item.match(leftoverSyntax) ?? []),
+    // An author who wants to show such characters escapes them.
+    ...markdown
+      .slice(0, findingsMax)
+      .filter((part) => text.includes(part) && !text.includes(`\\${part}`)),
+  ]
   if (found.length === 0) return []
   // A post about templates may display escaped tags on purpose.
   const key = (tag: string): string => splitWords(tag).join('')
@@ -150,18 +184,4 @@ function findLeftovers(
     return undefined
   })
   return found.filter((tag) => !escaped.has(key(tag)))
-}
-
-/** Images and players with a local path that this blog does not serve, unless the conversion has reported them. */
-function findBrokenFiles({ media }: Content, notes: readonly Note[]): readonly Note[] {
-  const reported = new Set(notes.map(({ text }) => decodeUri(text.replace(/ is .*|: .*/, ''))))
-  return unique(media.map(decodeUri))
-    .filter(
-      (url) =>
-        !/^(?:[a-z]+:|\/\/)/i.test(url) && parseMediaId(url) === undefined && !reported.has(url),
-    )
-    .map((url) => ({
-      kind: missingFiles.absent,
-      text: `${url.slice(0, 200)} was not found in the import`,
-    }))
 }

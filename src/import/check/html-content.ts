@@ -1,5 +1,6 @@
 /** Lists what an HTML fragment shows. The content check applies this to both the source and the rendered post. */
 
+import { describeElement } from '../../kernel/rendering.ts'
 import {
   blockNames,
   isElement,
@@ -20,12 +21,12 @@ export interface Content {
   readonly links: string[]
   /** URLs of images, players, frames and scripts. */
   readonly media: string[]
-  /** Names of elements that show something other than text or a URL. */
+  /** Elements that show something other than text or a URL, as the renderer's warnings name them. */
   readonly widgets: string[]
 }
 
 /** These scripts only decorate a quotation or link beside them, or show advertisements. */
-const decoratingScript =
+export const decoratingScript: RegExp =
   /\/(?:widgets|embeds?|ei|platform|sdk|adsbygoogle)\.js|mathjax|katex|jquery/i
 
 /** Emoji images, and the controls and previews that editors generate beside a link. */
@@ -43,8 +44,7 @@ export function readContent(html: string): Content {
     if (!isElement(node)) return
     const { name, attribs, children } = node
     if (decorationClass.test(attribs['class'] ?? '')) return
-    if (/^(?:svg|canvas|form)$/.test(name) && attribs['aria-hidden'] !== 'true' && !isIcon(node))
-      content.widgets.push(name)
+    if (isWidget(node)) content.widgets.push(describeElement(name))
     readAttributes(node, content)
     // The children of a player or frame are a fallback.
     if (invisibleElements.has(name) || /^(?:svg|math|audio|video|iframe|object)$/.test(name)) return
@@ -58,6 +58,13 @@ export function readContent(html: string): Content {
   if (nodes === undefined) content.text = html.replace(/<[^<>]*>/g, ' ')
   for (const node of nodes ?? []) visit(node, false)
   return content
+}
+
+function isWidget(element: HtmlElement): boolean {
+  const { name, attribs } = element
+  if (name === 'script')
+    return attribs['src'] === undefined && !/json|math/.test(attribs['type'] ?? '')
+  return /^(?:svg|canvas|form)$/.test(name) && attribs['aria-hidden'] !== 'true' && !isIcon(element)
 }
 
 function isIcon({ attribs, parent }: HtmlElement): boolean {

@@ -42,6 +42,7 @@ export function readSource({ text, syntax }: OriginalPost): Content {
     return placeholder
   }
   const plain = replaceEnclosed(escaped, /<!--/g, '-->', () => ' ')
+    .replace(/(data:[\w/+.-]{1,40};base64,)[\w+/=]+/g, '$1')
     .replace(/\sstyle=\{\{[^{}]{0,1000}\}\}/g, '')
     .replace(templateTag, stripTag)
     .replace(syntax === 'html' ? shortcode : shortcodeInMarkdown, stripTag)
@@ -123,10 +124,13 @@ function stripMarkdown(markdown: string): string {
 function stripRest(rest: string): string {
   const text = rest
     // Comments, then metadata and options, link targets, directives, roles, footnote labels and list numbers.
-    .replace(/^\.\.(?![^\n]*::| [_[])(?: [^\n]*)?(?:\n+[ \t][^\n]*)*$/gm, '')
+    .replace(
+      /^( {0,40})\.\.(?![^\n]*::| [_[]|[ \t]*\n[ \t]*\n)(?: [^\n]*)?(?:\n+\1[ \t][^\n]*)*$/gm,
+      '',
+    )
     .replace(/^[ \t]*:(?!(?:alt|caption|header):)[\w -]{1,40}:(?: [^\n]*)?$/gm, '')
     .replace(
-      /^[ \t]*\.\. _[^\n]*|^[ \t]*\.\. (?:contents|code|code-block|sourcecode|highlight|raw|class|role)::[^\n]*/gm,
+      /^[ \t]*\.\. _[^\n]*|^[ \t]*\.\. (?:contents|code|code-block|sourcecode|highlight|raw|class|role|container|only) ?::[^\n]*/gm,
       '',
     )
     .replace(
@@ -137,7 +141,7 @@ function stripRest(rest: string): string {
     .replace(/<([^<>`]{1,2000})>(?=`(?!`))/g, (_, url: string) =>
       url.endsWith('_') ? '' : linkHtml(url.replace(/\s/g, '')),
     )
-    .replace(/^[ \t]*\.\. +[\w:-]{1,40}::(.*)/gm, (_, value: string) =>
+    .replace(/^[ \t]*\.\. +[\w:.+-]{1,40} ?::(.*)/gm, (_, value: string) =>
       isUrl(value.trim()) ? linkHtml(value.trim()) : value,
     )
 }

@@ -102,7 +102,7 @@ function toOldPost(entry: FeedEntry, site: URL | undefined): OldRecord {
     slug: slugFromUrl(url),
     published: { utc: date?.iso.slice(0, 19) ?? '', local: isZoned ? date.localTime : '' },
     changed: { utc: readDate(entry.changed)?.iso.slice(0, 19) ?? '' },
-    status: isTruncated ? 'truncated' : 'published',
+    status: entry.isDraft === true ? 'draft' : isTruncated ? 'truncated' : 'published',
     enclosure,
     terms: entry.tags.map((name) => ({ name })),
   }
@@ -185,6 +185,8 @@ export interface FeedEntry {
   /** The modification date. */
   readonly changed: string
   readonly tags: readonly string[]
+  /** Feeds of the Atom Publishing Protocol include drafts. */
+  readonly isDraft?: boolean
   /** Attached images, audio, video and documents. */
   readonly files: readonly Enclosure[]
 }
@@ -192,7 +194,7 @@ export interface FeedEntry {
 /** Besides entries, a feed contains the URL of its site and of its next page. */
 type FeedPart =
   | FeedEntry
-  | { readonly kind: 'site'; readonly link: string }
+  | { readonly kind: 'site'; readonly link: string; readonly language?: string }
   | { readonly kind: 'older'; readonly link: string }
 
 const formats = {
@@ -212,6 +214,8 @@ function readXmlEntries(
   return streamXmlRecords(files, formats[name], listener, function* (tree): Generator<FeedPart> {
     if (tree.name === 'item') yield rssEntry(tree)
     else if (tree.name === 'entry') yield atomEntry(tree, author)
+    else if (tree.name === 'language')
+      yield { kind: 'site', link: '', language: DomUtils.textContent(tree).trim() }
     else if (tree.name === 'author') author = childText(tree, 'name')
     else if (/^(?:atom:)?link$/.test(tree.name)) {
       const { rel = 'alternate', href } = tree.attribs
@@ -273,6 +277,7 @@ function atomEntry(entry: XmlElement, author: string): FeedEntry {
     author: childText(entry, 'author', 'name') || author,
     date: getField('published') || getField('issued') || changed,
     changed,
+    isDraft: childText(entry, 'app:control', 'app:draft') === 'yes',
     tags: childElements(entry, 'category').map(
       ({ attribs: { label = '', term = '' } }) => label || term,
     ),

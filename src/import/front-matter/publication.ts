@@ -10,6 +10,7 @@
  */
 
 import type { Flags, PostStatus } from '../../../buckets/post-fields.ts'
+import { matchesOutsideCode } from '../text/fences.ts'
 import type { Note } from '../text/notes.ts'
 import { readDate } from '../text/dates.ts'
 import { oneLine } from '../../kernel/text.ts'
@@ -28,6 +29,16 @@ export function markUnpublished(
   reason: string | undefined,
 ): MetadataTable {
   return reason === undefined ? metadata : new Map([...metadata, [notPublicName, reason]])
+}
+
+/** The closing tag of a shortcode or Liquid block that hides or encrypts its content, such as `{{% /encrypt %}}`. */
+const protectedSection =
+  /(?:\{\{[<%]\s*\/\s*|\{%-?\s*end)([\w-]{0,20}?(?:private|secret|encrypt|protect|password|members?[-_]?only|paywall)[\w-]{0,20})/gi
+
+/** The conversion keeps the content of unknown tags, so a post with a protected section must not be published. */
+export function markProtected(metadata: MetadataTable, body: string): MetadataTable {
+  const [found] = matchesOutsideCode(body, protectedSection)
+  return markUnpublished(metadata, found && `its ${found[1] ?? ''} section was not public`)
 }
 
 /** Any value that is not false makes the post a draft. */
@@ -62,7 +73,10 @@ const draftState = new RegExp(
   'iu',
 )
 const notPublic =
-  /^(?:private|hidden|protected|password|members?(?:[- ]only)?|paid|premium|internal|secret|trash(?:ed)?|deleted|removed|archived?|inactive|disabled|offline|idea|todo|(?:in |under |needs )?review|in[- ]progress|future|scheduled|embargoed)$/i
+  /^(?:private|hidden|protected|password|members?(?:[- ]only)?|paid|premium|internal|secret|trash(?:ed)?|deleted|removed|archived?|inactive|disabled|offline|idea|todo|(?:in |under |needs )?review|in[- ]progress|future|scheduled|embargoed|skip)$/i
+/** `visibility` and `privacy` name an audience, and any other one is limited. */
+const publicAudience =
+  /^(?:|public|published|visible|unlisted|all|everyone|open|default|normal|show)$/i
 
 /** A folder of drafts, or Hashnode's `draft-63a1d329ebacaba8a3b2e619.md`. */
 const draftPath = new RegExp(
@@ -152,6 +166,11 @@ function findDraftReason(normalized: MetadataTable, nowMs: number): Reason | und
   }
   for (const [name, text] of listEntries(normalized, statusKeys)) {
     if (notPublic.test(text)) return ['private posts', `its ${name} is ${text}`]
+  }
+  for (const [name, text] of listEntries(normalized, ['visibility', 'privacy'])) {
+    // `privacy: false` and `visibility: true` both mean public.
+    if (publicAudience.test(text) || (name === 'privacy' ? no : yes).test(text)) continue
+    return ['private posts', `its ${name} is ${truncate(oneLine(text), 60)}`]
   }
   for (const [name, text] of listEntries(normalized, passwordKeys)) {
     if (!no.test(text)) return ['password-protected posts', `it has a ${name}`]

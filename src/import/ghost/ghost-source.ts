@@ -65,6 +65,7 @@ export async function openGhost(path: string, options: FormatOptions): Promise<I
       // Ignore Ghost's default time zone, which the author did not choose.
       return {
         total: planned.length,
+        language: settings.get('locale') ?? settings.get('lang') ?? settings.get('default_locale'),
         timeZone: timeZone === 'Etc/UTC' ? undefined : timeZone,
         tagAddresses: tags.bySlug,
         posts: () => posts(planned, files, options),

@@ -7,7 +7,7 @@
  * that is unique. Zola writes `@/` for its root.
  */
 
-import { decodeUri } from '../../kernel/text.ts'
+import { decodeUri, parseUrl } from '../../kernel/text.ts'
 import type { Note } from '../text/notes.ts'
 import { replaceDestinations, playerTag, findLinkTargets, isImagePath } from '../text/links.ts'
 import { resolveInFolder } from './images.ts'
@@ -19,6 +19,8 @@ export interface PostUrlIndex {
   readonly byPath: ReadonlyMap<string, string>
   /** Keyed by slug and by file name without folder or extension. Null if the name is ambiguous. */
   readonly byName: ReadonlyMap<string, string | null>
+  /** Keyed by `toPageKey` of the URL on the old site. */
+  readonly byOldUrl: ReadonlyMap<string, string>
   /** Titles by new URL, for links without a label. */
   readonly titles: ReadonlyMap<string, string>
 }
@@ -35,12 +37,14 @@ const contentFolders = [
 
 /** @param urls - each post's file path and new URL. */
 export function indexPostUrls(
-  urls: Iterable<readonly [path: string, url: string, title?: string]>,
+  urls: Iterable<readonly [path: string, url: string, title?: string, oldUrl?: string | undefined]>,
 ): PostUrlIndex {
   const byPath = new Map<string, string>()
   const byName = new Map<string, string | null>()
   const titles = new Map<string, string>()
-  for (const [path, url, title] of urls) {
+  const byOldUrl = new Map<string, string>()
+  for (const [path, url, title, oldUrl] of urls) {
+    if (oldUrl !== undefined) byOldUrl.set(toPageKey(oldUrl), url)
     if (title !== undefined) titles.set(url, title)
     byPath.set(path.normalize('NFC'), url)
     const name = toLinkName(path)
@@ -50,7 +54,45 @@ export function indexPostUrls(
     const slug = decodeUri(url.replace(/^.*\//, ''))
     if (!byName.has(slug)) byName.set(slug, url)
   }
-  return { byPath, byName, titles }
+  return { byPath, byName, byOldUrl, titles }
+}
+
+const toPageKey = (path: string): string =>
+  decodeUri(path)
+    .normalize('NFC')
+    .replace(/^\/+|(?:\/index)?\.html?$|\/+$/g, '')
+
+/** A relative URL that ends in `.html`, a slash or no extension, and does not start with a host name. */
+const relativePage =
+  /^(?![\w-]+(?:\.[\w-]+)+\/|\/)((?:[^:?#{]*\/)?(?:[^:?#/]+\.html?|[^:?#/.]*))(#.*)?$/
+
+/**
+ * Rewrites links that were relative to the post's old URL, such as `part-one.html` and `../part-one/`.
+ *
+ * @param oldUrl - the path of the linking post on the old site.
+ */
+export function rewritePageLinks(
+  body: string,
+  oldUrl: string | undefined,
+  { byOldUrl, byName }: PostUrlIndex,
+): string {
+  if (!/(?:\]\(|\]:[ \t]*|href=["'])(?!https?:|[/#\s])/.test(body)) return body
+  const page = `/${(oldUrl ?? '').replace(/^\/+|\/+$/g, '')}`
+  return replaceDestinations(body, (target) => {
+    const [, path = '', fragment = ''] = relativePage.exec(target) ?? []
+    if (path === '') return undefined
+    // Old URLs are recorded without their trailing slash.
+    const [exact] = [`${page}/`, page].flatMap(
+      (base) =>
+        byOldUrl.get(toPageKey(parseUrl(path, `http://localhost${base}`)?.pathname ?? '')) ?? [],
+    )
+    // A single word may also be a file without an extension.
+    const named = /\/|\.html?$/.test(path)
+      ? byName.get(toPageKey(path).replace(/^.*\//, '').toLowerCase())
+      : undefined
+    const url = exact ?? named ?? undefined
+    return url && url + fragment
+  })
 }
 
 /** @param path - the path of the linking file. @param notes - receives unresolved links. */

@@ -20,10 +20,13 @@ import {
 import { limits } from '../../kernel/limits.ts'
 import { isTable, type MetadataTable, type MetadataValue } from '../front-matter/parse-metadata.ts'
 import { codeRanges, isInside } from '../text/fences.ts'
+import { quoteFloats, useRubyArithmetic, YamlKeyword } from './ruby-liquid.ts'
 
 export interface LiquidValues {
   readonly page: MetadataTable
   readonly site: MetadataTable
+  /** See `Site.isRubyLiquid`. */
+  readonly isRuby?: boolean | undefined
 }
 
 const tagCharsMax = 2_000
@@ -38,30 +41,51 @@ const codeTag = /^(?:raw|highlight|codeblock)$/
 const unsupported = /["'](?:now|today)["']|\|\s*(?:sample|\w+_exp)\b/
 /** Properties that the generator computes. They are unknown here, whereas other missing ones are nil. */
 const computed =
-  /^(?:data|posts|pages|tags|categories|collections|documents|static_files|related_posts|time|github|url|id|date|slug|fileslug|path|content|excerpt|next|previous)$/
+  /^(?:data|posts|pages|html_pages|html_files|tags|categories|collections|documents|static_files|related_posts|time|github|url|id|date|slug|fileslug|path|content|excerpt|next|previous)$/
 
 /** Front matter as a Liquid object. Its names were lower-cased when it was parsed. */
 class Fields extends Drop {
   readonly #table: MetadataTable
+  readonly #isRuby: boolean
+  readonly #isUnknown: (name: string) => boolean
 
-  constructor(table: MetadataTable) {
+  /** @param isUnknown - whether the generator may have had a value for a missing name. */
+  constructor(
+    table: MetadataTable,
+    isRuby: boolean,
+    isUnknown = (name: string) => computed.test(name),
+  ) {
     super()
     this.#table = table
+    this.#isRuby = isRuby
+    this.#isUnknown = isUnknown
   }
 
   override liquidMethodMissing(key: string | number): unknown {
     const name = String(key).toLowerCase()
     const value = this.#table.get(name)
-    if (value !== undefined) return toLiquid(value)
-    return computed.test(name) ? undefined : null
+    // Not every file in `_data` is read.
+    if (name === 'data' && isTable(value)) return new Fields(value, this.#isRuby, () => true)
+    if (value === '' && /^(?:base)?url$/.test(name)) return value
+    if (value !== undefined) return toLiquid(value, this.#isRuby)
+    return this.#isUnknown(name) ? undefined : null
+  }
+
+  *[Symbol.iterator](): Generator<readonly [string, unknown]> {
+    for (const [name, value] of this.#table) yield [name, toLiquid(value, this.#isRuby)]
   }
 }
 
-function toLiquid(value: MetadataValue): unknown {
-  if (typeof value !== 'string') return isTable(value) ? new Fields(value) : value.map(toLiquid)
+function toLiquid(value: MetadataValue, isRuby: boolean): unknown {
+  if (isTable(value)) return new Fields(value, isRuby, () => false)
+  if (typeof value !== 'string') return value.map((item) => toLiquid(item, isRuby))
   if (/^(?:true|false)$/.test(value)) return value === 'true'
-  return /^(?:0|[1-9]\d{0,8})$/.test(value) ? Number(value) : value
+  if (/^(?:0|[1-9]\d{0,8})$/.test(value)) return Number(value)
+  return (isRuby ? YamlKeyword.parse(value) : undefined) ?? value
 }
+
+const stringify = (value: unknown): string =>
+  value instanceof YamlKeyword ? value.text : String(value)
 
 interface Fragment {
   readonly kind: 'text' | 'output' | 'control' | 'tag'
@@ -79,21 +103,31 @@ export class LiquidScope {
     memoryLimit: limits.importTextCharsMax,
   })
   readonly #context: Context
+  readonly #isRuby: boolean
   #steps = 0
 
-  constructor({ page, site }: LiquidValues = { page: new Map(), site: new Map() }) {
+  constructor({ page, site, isRuby = false }: LiquidValues = { page: new Map(), site: new Map() }) {
     const engine = this.#engine
+    this.#isRuby = isRuby
+    if (isRuby) useRubyArithmetic(engine)
+    const collections = site.get('collections') ?? []
+    const isCollection = (name: string): boolean =>
+      isTable(collections) ? collections.has(name) : collections.includes(name)
     for (const name of ['relative_url', 'absolute_url'])
-      engine.registerFilter(name, (url: unknown) => String(url).replace(/^(?![a-z]+:|\/)/i, '/'))
+      engine.registerFilter(name, (url: unknown) => stringify(url).replace(/^(?![a-z]+:|\/)/i, '/'))
     // The Markdown renderer escapes ampersands.
     engine.registerFilter('escape', (text: unknown) =>
-      String(text).replace(/["<>]/g, (char) => `&#${char.charCodeAt(0)};`),
+      stringify(text).replace(/["<>]/g, (char) => `&#${char.charCodeAt(0)};`),
     )
     const variables = {
-      ...Object.fromEntries([...page].map(([name, value]) => [name, toLiquid(value)])),
-      page: new Fields(page),
+      ...Object.fromEntries([...page].map(([name, value]) => [name, toLiquid(value, isRuby)])),
+      page: new Fields(page, isRuby),
       // The site moves to the root of this blog.
-      site: new Fields(new Map([...site, ['url', ''], ['baseurl', '']])),
+      site: new Fields(
+        new Map([...site, ['url', ''], ['baseurl', '']]),
+        isRuby,
+        (name) => computed.test(name) || isCollection(name),
+      ),
     }
     this.#context = new Context(variables, engine.options, { sync: true }, { liquid: engine })
   }
@@ -102,7 +136,8 @@ export class LiquidScope {
   evaluate(expression: string): string | undefined {
     if (unsupported.test(expression) || ++this.#steps > stepsMax) return undefined
     return attempt(() => {
-      const value: unknown = this.#engine.evalValueSync(expression, this.#context)
+      const value: unknown = this.#engine.evalValueSync(this.#adapt(expression), this.#context)
+      if (value instanceof YamlKeyword) return value.text
       if (typeof value === 'number' || typeof value === 'boolean') return String(value)
       if (typeof value !== 'string') return undefined
       this.#context.memoryLimit.use(value.length)
@@ -123,7 +158,7 @@ export class LiquidScope {
     let template = ''
     for (const [at, { kind, source }] of fragments.entries()) {
       offsets.set(template.length, at)
-      template += kind === 'control' ? source : `{{ ${at} | fragment }}`
+      template += kind === 'control' ? this.#adapt(source) : `{{ ${at} | fragment }}`
     }
     const unevaluated = (from?: number, to?: number): string =>
       fragments
@@ -136,6 +171,11 @@ export class LiquidScope {
     return blocks
       .map((block, at) => this.#run(block) ?? unevaluated(starts[at], starts[at + 1]))
       .join('')
+  }
+
+  /** Comparisons need their numbers unquoted. */
+  #adapt(source: string): string {
+    return this.#isRuby && !/^\{%-?\s*(?!assign|\s|-)/.test(source) ? quoteFloats(source) : source
   }
 
   #run(block: Template): string | undefined {

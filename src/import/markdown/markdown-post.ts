@@ -52,9 +52,9 @@ import {
   createMetadata,
 } from '../front-matter/accessors.ts'
 import { isRest, restToMarkdown } from '../rest/rest-to-markdown.ts'
-import { readFlags, resolveStatus } from '../front-matter/publication.ts'
+import { markProtected, readFlags, resolveStatus } from '../front-matter/publication.ts'
 import { isNavigationFile, skipReasons, type ClassifiedFile, type Site } from '../sites/site.ts'
-import { LiquidScope } from './liquid.ts'
+import { LiquidScope, type LiquidValues } from './liquid.ts'
 import { fromPandoc } from './pandoc.ts'
 import { convertTemplateTags, anyTag, type TemplateOptions } from './template-tags.ts'
 import {
@@ -66,7 +66,7 @@ import { isHtmlName, isMarkdownName } from '../source/file-names.ts'
 import { findInlineTags, stripObsidianSyntax, convertWikiLinks } from './file-links.ts'
 import { derivedId } from '../../kernel/ids.ts'
 import { replaceBlocks, codeRanges, fencedRanges, isInside } from '../text/fences.ts'
-import type { BlockTags } from '../text/fences.ts'
+import { stripTemplateComments } from './template-comments.ts'
 import { htmlToMarkdown } from '../html/html-to-markdown.ts'
 import { escapeText } from '../html/escape-html.ts'
 import { convertLeftoverShortcodes } from './theme-tags.ts'
@@ -111,7 +111,7 @@ export function readMarkdownPost(source: SourceText, site?: Site): ReadPost {
   const { path } = source
   const content = sanitizeText(source.text.replace(/^\uFEFF/, ''), notes)
   const isRestFile = isRest(path, content)
-  const text = isRestFile ? restToMarkdown(content) : content
+  const text = isRestFile ? restToMarkdown(content, notes) : content
   const read = site?.readMetadata?.(text, path) ?? readFrontMatter(text)
   if (read.kind === 'none' && !isMarkdownName(path))
     return { kind: 'skipped', reason: skipReasons.noFrontMatter }
@@ -147,7 +147,7 @@ function buildPost(
   const plain = convertBody({ path: source.path, metadata, body: text }, notes, site)
   const titled = extractTitle(metadata, plain) ?? deriveTitle(path, plain, notes)
   const title = titleLine(titled.title, notes)
-  const status = resolveStatus(metadata, source.path, source.nowMs, notes)
+  const status = resolveStatus(markProtected(metadata, text), source.path, source.nowMs, notes)
   const urls = derivePostPaths(metadata, path)
   const id = idFromPath(source.path)
   const { publishedAt, dateSource, localTime } = resolvePostDate(
@@ -252,7 +252,11 @@ function evaluateSource(
   const text = stripTemplateComments(body, site?.isVault === true)
   if (isPandocFile(path, site) && !isHtmlName(path)) return convertCodeCells(text, metadata, notes)
   if (site?.isLiquid !== true || !/\{[{%]/.test(text)) return text
-  return new LiquidScope({ page: metadata, site: site.values ?? noMetadata }).render(text)
+  return new LiquidScope(toLiquidValues(metadata, site)).render(text)
+}
+
+function toLiquidValues(page: MetadataTable, site: Site | undefined): LiquidValues {
+  return { page, site: site?.values ?? noMetadata, isRuby: site?.isRubyLiquid }
 }
 
 function convertBody(
@@ -266,7 +270,7 @@ function convertBody(
   const tags = {
     isLiquid,
     hasTags: isLiquid || site?.hasTags === true,
-    values: { page: metadata, site: site?.values ?? noMetadata },
+    values: toLiquidValues(metadata, site),
   }
   const visible = applyFallbacks(body, isHtmlName(path) ? [] : codeRanges(body))
   const isHtml = isHtmlName(path) || (!isMarkdownName(path) && isAllTags(visible))
@@ -371,37 +375,6 @@ function isPage(metadata: MetadataTable): boolean {
 /** Hashes a path into a ULID, so that a repeated import finds the post. NFC and NFD paths give the same id. */
 export function idFromPath(path: string): string {
   return derivedId('import', 'markdown', path.normalize('NFC'))
-}
-
-const commentTags: readonly BlockTags[] = [
-  { opens: /\{%-?\s*comment\b[^%{}]{0,200}%\}/g, closes: /\{%-?\s*endcomment\s*-?%\}/g },
-  { opens: /\{\{[<%]\s*comment\s*[>%]\}\}/g, closes: /\{\{[<%]\s*\/\s*comment\s*[>%]\}\}/g },
-  { opens: /\{\{-?\/\*/g, closes: /\*\/-?\}\}/g },
-  { opens: /\{#(?=\s)/g, closes: /#\}/g },
-  { opens: /\{::comment\}/g, closes: /\{:\/(?:comment)?\}/g },
-]
-const obsidianComment: BlockTags = { opens: /%%/g, closes: /%%/g }
-
-/**
- * Removes comments of template languages, which never reached readers and which Markdown would show.
- *
- *     {% comment %} … {% endcomment %}     Liquid (Jekyll, Eleventy)
- *     {{< comment >}} … {{< /comment >}}   Hugo; {{/* … *}}, too
- *     {# … #}                              Zola, Nunjucks, Jinja
- *     {::comment} … {:/comment}            kramdown
- *     %% … %%                              Obsidian
- *
- * Runs in linear time. Comments inside code are preserved.
- *
- * @param isVault - whether this is an Obsidian vault, the only source in which `%%` marks a comment.
- */
-function stripTemplateComments(text: string, isVault: boolean): string {
-  const all = isVault ? [...commentTags, obsidianComment] : commentTags
-  return all.reduce(
-    (rest, tags) =>
-      rest.search(tags.opens) < 0 ? rest : replaceBlocks(rest, tags, codeRanges(rest), () => ''),
-    text,
-  )
 }
 
 /**

@@ -13,7 +13,7 @@ import type {
 import { resolveFiles, InlineFiles } from '../source/resolve-files.ts'
 import { extractPath, slugFromTitle, uniqueSlugs, postPath } from '../text/slugs.ts'
 import { Translations } from '../text/translations.ts'
-import { rewriteFileLinks, indexPostUrls } from './file-links.ts'
+import { rewriteFileLinks, rewritePageLinks, indexPostUrls } from './file-links.ts'
 import {
   database,
   isHtmlName,
@@ -28,7 +28,7 @@ import { withLeadImage, findImage } from './images.ts'
 import { readMarkdownPost, type MarkdownPost, type ReadPost } from './markdown-post.ts'
 import type { DateConventions } from '../front-matter/post-date.ts'
 import { isNotebook, notebookToMarkdown } from './notebook.ts'
-import { openSite } from '../sites/open-site.ts'
+import { openSite, readSiteLanguage } from '../sites/open-site.ts'
 import { skipReasons, type Site } from '../sites/site.ts'
 import type { SourceFolder } from '../source/source-folder.ts'
 import { tryParseJson } from '../../kernel/json.ts'
@@ -48,6 +48,8 @@ interface ReadFile extends MarkdownPost {
 interface PlannedPost extends Pick<SourcePost, 'kind' | 'title' | 'slug'> {
   readonly path: string
   readonly date: string
+  /** The post's path on the old site. */
+  readonly oldPath: string | undefined
   /** Undefined if the file was not cached and must be read again. */
   readonly read: ReadFile | undefined
   /** The old site's language code, unless it is the default language. */
@@ -97,7 +99,14 @@ export function markdownSource(
       const sample = planned
         .slice(0, samplePostsMax)
         .flatMap(({ read, path }) => (read ? [{ ...read.post, localKey: path }] : []))
-      return { total, sample, timeZone: zone, posts: () => readPlannedPosts(folder, planned) }
+      const language = site && (await readSiteLanguage(files, site))
+      return {
+        total,
+        sample,
+        language,
+        timeZone: zone,
+        posts: () => readPlannedPosts(folder, planned),
+      }
     },
   }
 }
@@ -200,6 +209,7 @@ async function planPosts(
     found.push({
       path: file.path,
       date: post.publishedAt ?? '9999',
+      oldPath: read.oldUrl || post.aliases[0],
       kind: post.kind,
       title: post.title,
       slug: titleSlug || post.slug,
@@ -243,10 +253,15 @@ async function* readPlannedPosts(
   planned: readonly PlannedPost[],
 ): AsyncGenerator<SourceItem, void, undefined> {
   const urls = indexPostUrls(
-    planned.map(({ path, slug, kind, title }) => [path, postPath(kind, slug), title]),
+    planned.map(({ path, slug, kind, title, oldPath }) => [
+      path,
+      postPath(kind, slug),
+      title,
+      oldPath,
+    ]),
   )
   const translations = linkTranslations(planned)
-  for (const { path, slug, read: cached } of planned) {
+  for (const { path, slug, oldPath, read: cached } of planned) {
     const read = cached ?? (await readPost(folder, { path }))
     if (read.kind !== 'post') {
       folder.listener.failed(
@@ -258,7 +273,7 @@ async function* readPlannedPosts(
     const { files, site } = folder
     const { post, original, image, oldUrl, inline } = read
     const notes = [...post.notes]
-    const body = rewriteFileLinks(post.body, path, urls, notes)
+    const body = rewriteFileLinks(rewritePageLinks(post.body, oldPath, urls), path, urls, notes)
     yield {
       post: {
         ...post,

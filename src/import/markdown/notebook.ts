@@ -118,9 +118,11 @@ function cellText(cell: JsonObject, language: string, isFirst: boolean): string 
       return withAttachments(source, asObject(cell['attachments']))
     case 'heading':
       return `${'#'.repeat(Math.min(6, asNumber(cell['level']) || 1))} ${source}`
-    case 'raw':
-      // A leading raw cell is front matter. Others target a single output format.
-      return isFirst ? source : ''
+    case 'raw': {
+      // A leading raw cell is front matter. Others may target a format other than the web.
+      const { format, raw_mimetype: type = format } = asObject(cell['metadata'])
+      return isFirst || /^$|html|markdown/i.test(asString(type)) ? source : ''
+    }
     case 'code': {
       const { code, hasOutput } = parseCell(source)
       const outputs = hasOutput ? asArray(cell['outputs']) : []
@@ -130,7 +132,7 @@ function cellText(cell: JsonObject, language: string, isFirst: boolean): string 
         .join('\n\n')
     }
     default:
-      return ''
+      return source
   }
 }
 

@@ -28,6 +28,7 @@ import {
   pickArguments,
   convertPositionalImage,
 } from './tag-content.ts'
+import { placeBlock } from './place-block.ts'
 import { calloutOpening, parseCodeHeader, quotation } from './theme-tags.ts'
 
 interface Tag {
@@ -137,8 +138,13 @@ function replaceTags(text: string, notes: Note[], options: TemplateOptions): str
     if (code !== undefined) {
       // The code may contain a fence, so the closing tag also counts inside one.
       if (name === code.name || name.replace(closing, '') !== code.name) continue
-      const isRaw = code.name === 'raw'
-      replace(code.start, end, isRaw ? text.slice(code.end, start) : toCodeBlock(code, text, tag))
+      const opening = code
+      const content = text.slice(code.end, start)
+      const [from, block] =
+        code.name === 'raw'
+          ? [code.start, content]
+          : placeBlock(text, [code.start, end], (dedent) => toCodeBlock(opening, content, dedent))
+      replace(from, end, block)
       code = undefined
     } else if (tag.isInCode && !(options.isLiquid === true && name === 'raw')) {
       continue
@@ -379,11 +385,10 @@ function hideTag(text: string, { start, end }: Tag, isLiquid: boolean): string {
   return isAlone ? `<!-- ${text.slice(start, end).replace(/-(?=-)/g, '- ')} -->` : ''
 }
 
-function toCodeBlock(open: Tag, text: string, close: Tag): string {
-  const code = text
-    .slice(open.end, close.start)
-    .replace(/\{%-?\s*(?:end)?raw\s*-?%\}/g, '')
-    .replace(/^[ \t]*\n|\n[ \t]*$/g, '')
+function toCodeBlock(open: Tag, content: string, dedent: (code: string) => string): string {
+  const code = dedent(
+    content.replace(/\{%-?\s*(?:end)?raw\s*-?%\}/g, '').replace(/^[ \t]*\n|\n[ \t]*$/g, ''),
+  )
   if (/\bhl_inline\s*=\s*true/.test(open.rest)) return `\`\` ${code.trim()} \`\``
   if (/^(?:plantuml|mermaid)$/.test(open.name)) return codeBlock(code, open.name)
   const highlighted = { caption: '', language: parseArguments(open.rest).first ?? '' }

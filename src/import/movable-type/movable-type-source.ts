@@ -84,7 +84,12 @@ async function* readRecords(
   yield* entry()
 }
 
-const statuses: Readonly<Record<string, OldStatus>> = { draft: 'draft', future: 'scheduled' }
+const statuses: Readonly<Record<string, OldStatus>> = {
+  '': 'published',
+  publish: 'published',
+  draft: 'draft',
+  future: 'scheduled',
+}
 
 function toOldPost(parts: readonly EntryPart[], zone: string): OldRecord {
   const [head] = parts
@@ -118,11 +123,15 @@ function toOldPost(parts: readonly EntryPart[], zone: string): OldRecord {
     excerpt: partText('EXCERPT'),
     author: field(head, 'AUTHOR'),
     slug: /\p{L}/u.test(basename) ? (basename.split('/').at(-1) ?? '') : '',
-    status: statuses[field(head, 'STATUS').toLowerCase()] ?? 'published',
+    status: statuses[field(head, 'STATUS').toLowerCase()] ?? 'other',
+    hasPassword: field(head, 'PASSWORD') !== '',
     // 0 means never allowed, and 2 means closed.
     areCommentsClosed: /^[02]$/.test(field(head, 'ALLOW COMMENTS')),
     published: fromLocalTime(localTime, zone),
     terms: [...names].filter((name) => name !== '').map((name) => ({ name })),
+    customFields: parts
+      .filter(({ name, text }) => !knownPart.test(name) && text !== '')
+      .map(({ name, text }) => [name.toLowerCase(), text]),
     comments: parts
       .filter(({ name }) => name === 'COMMENT')
       .map((comment, index) => ({
@@ -131,6 +140,7 @@ function toOldPost(parts: readonly EntryPart[], zone: string): OldRecord {
         website: field(comment, 'URL'),
         text: comment.text,
         status: 'approved',
+        isPrivate: !/^0?$/.test(field(comment, 'SECRET')),
         date: fromLocalTime(parseEntryDate(field(comment, 'DATE')), zone),
       })),
   }
@@ -175,28 +185,39 @@ export interface EntryPart {
 }
 
 const fieldLine = /^([A-Z][A-Z ]*): ?(.*)$/
-/** Any other word before a colon is the start of the comment's text. */
-const commentField = /^(?:AUTHOR|EMAIL|IP|URL|DATE|TITLE|BLOG NAME|SECRET)$/
+/** Any other word before a colon is the start of the comment's text. FC2 adds `SECRET` and a password hash, `PASS`. */
+const commentField = /^(?:AUTHOR|EMAIL|IP|URL|DATE|TITLE|BLOG NAME|SECRET|PASS)$/
+const knownPart = /^(?:|BODY|EXTENDED BODY|EXCERPT|KEYWORDS|COMMENT|PING)$/
+const partName = /^([A-Z][A-Z\d_ ]*):\s*$/
 const partsWithFields = new Set(['', 'COMMENT', 'PING'])
 
 function entryParts(lines: readonly string[]): readonly EntryPart[] {
-  const parts: string[][] = [[]]
+  const sections: string[][] = [[]]
   for (const line of lines) {
-    if (line === '-----') parts.push([])
-    else parts.at(-1)?.push(line)
+    if (line === '-----') sections.push([])
+    else sections.at(-1)?.push(line)
   }
-  return parts
-    .filter((part) => part.some((line) => line.trim() !== ''))
-    .map((part, index) => {
-      const name = index === 0 ? '' : (/^([A-Z][A-Z ]*):\s*$/.exec(part[0] ?? '')?.[1] ?? '?')
-      const inner = index === 0 ? part : part.slice(1)
-      const values = new Map<string, string[]>()
-      let at = 0
-      for (; partsWithFields.has(name) && at < inner.length; at++) {
-        const [, key, value = ''] = fieldLine.exec(inner[at] ?? '') ?? []
-        if (key === undefined || (name !== '' && !commentField.test(key))) break
-        values.set(key, [...(values.get(key) ?? []), value.trim()])
-      }
-      return { name, values, text: inner.slice(at).join('\n').trim() }
-    })
+  const parts: string[][] = []
+  for (const section of sections) {
+    const start = section.findIndex((line) => line.trim() !== '')
+    const last = parts.at(-1)
+    if (start < 0) continue
+    if (last === undefined || partName.test(section[start] ?? '')) parts.push(section.slice(start))
+    // The author typed the separator, and the text continues after it.
+    else for (const line of ['-----', ...section]) last.push(line)
+  }
+  return parts.map((part, index) => {
+    const name = index === 0 ? '' : (partName.exec(part[0] ?? '')?.[1] ?? '')
+    const inner = index === 0 ? part : part.slice(1)
+    const values = new Map<string, string[]>()
+    let at = 0
+    for (; partsWithFields.has(name) && at < inner.length; at++) {
+      const [, key, value = ''] = fieldLine.exec(inner[at] ?? '') ?? []
+      // FC2 leaves a blank line between the fields of an entry.
+      if (name === '' && key === undefined) continue
+      if (key === undefined || (name !== '' && !commentField.test(key))) break
+      values.set(key, [...(values.get(key) ?? []), value.trim()])
+    }
+    return { name, values, text: inner.slice(at).join('\n').trim() }
+  })
 }

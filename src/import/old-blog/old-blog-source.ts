@@ -81,6 +81,7 @@ async function firstPass(
   let isEmpty = true
   let number = 0
   let broken = 0
+  let language: string | undefined
 
   const planPost = async (post: OldPost): Promise<void> => {
     const reason = getSkipReason(post)
@@ -104,8 +105,10 @@ async function firstPass(
     if (part.kind === 'post') await planPost(part.post)
     else if (part.kind === 'shared') plan.addShared(part.key, part.html)
     else if (part.kind === 'author') plan.addAuthor(part)
-    else if (part.kind === 'site') plan.addSite(part.link, part.isExact)
-    else if (part.kind === 'file') {
+    else if (part.kind === 'site') {
+      plan.addSite(part.link, part.isExact)
+      language ??= part.language
+    } else if (part.kind === 'file') {
       plan.addFile(part.file)
       const text = `comments: ${part.file.commentsCount}`
       const kind = 'skipped: comments on attachment pages'
@@ -125,7 +128,7 @@ async function firstPass(
     throw new SourceError(`${path} is not a WordPress or Blogger export: no records found`)
   }
   const timeZone = inferTimeZone([...offsets.values()])
-  return { total: number + broken, timeZone, tagAddresses: tags.bySlug }
+  return { total: number + broken, timeZone, language, tagAddresses: tags.bySlug }
 }
 
 /** The media hosts of WordPress, Blogger, Squarespace, Wix, Tumblr and LiveJournal. */

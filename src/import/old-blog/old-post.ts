@@ -52,6 +52,8 @@ export interface OldComment {
   readonly text: string
   readonly status: 'approved' | 'pending' | 'spam'
   readonly isInTrash?: boolean
+  /** Only the blog's owner could read it. */
+  readonly isPrivate?: boolean
   /** Such as `pingback`, `trackback` or `review`. Absent for an ordinary comment. */
   readonly type?: string
 }
@@ -130,7 +132,12 @@ export type OldRecord =
       readonly isGuest?: boolean
     }
   /** The old site's URL. Empty if the record was some other site-level field. */
-  | { readonly kind: 'site'; readonly link: string; readonly isExact?: boolean }
+  | {
+      readonly kind: 'site'
+      readonly link: string
+      readonly isExact?: boolean
+      readonly language?: string
+    }
 
 /**
  * Converts ordinary HTML to WordPress's convention: newlines become spaces, and a double `<br>` becomes a blank line.

@@ -238,7 +238,7 @@ export function* readComments(
   })
   const parents = resolveParents(accepted, note)
   for (const comment of accepted) {
-    const { id = '', author, email = '', website = '', date, status } = comment
+    const { id = '', author, email = '', website = '', date, isPrivate = false } = comment
     const notes: Note[] = []
     const html = autop(sanitizeText(comment.text.trim(), notes))
     const body = commentBody(html, note)
@@ -247,13 +247,18 @@ export function* readComments(
       note({ kind: 'skipped: empty comments', text: `comment ${id}` })
       continue
     }
+    if (isPrivate)
+      note({
+        kind: 'private comments, not published',
+        text: `comment ${id} is pending: approving it publishes it`,
+      })
     const parent = parents.get(id)
     yield {
       id: deriveCommentId(post.id, comment),
       parent: parent === undefined ? null : derivedId('import', 'wxr-comment', post.id, parent),
       ...commentAuthor(author.trim(), email.trim(), website.trim()),
       body,
-      status,
+      status: isPrivate ? 'pending' : comment.status,
       createdAt: toUtcOrLocal(date) ?? post.publishedAt ?? noDate,
     }
   }

@@ -22,6 +22,7 @@ import {
 } from './rest-inline.ts'
 import { parseTextTable } from './rest-tables.ts'
 import { parseCsv } from '../text/csv.ts'
+import { templateNotes, type Note } from '../text/notes.ts'
 import { videoUrlPrefixes } from '../text/links.ts'
 
 export interface BlockContext extends References {
@@ -30,6 +31,8 @@ export interface BlockContext extends References {
   /** The level of top headings: 1, or 2 if the document has a title. */
   readonly firstLevel: number
   readonly depth: number
+  /** Receives unsupported directives. */
+  readonly notes: Note[]
   /** Numbers footnote definitions, as `counter` numbers their references. */
   readonly definitions: { notes: number }
 }
@@ -120,8 +123,10 @@ const explicit: BlockParser = (lines, at, context) => {
   const line = lines[at] ?? ''
   if (/^__ \S/.test(line)) return { html: '', end: at + 1 }
   if (!/^\.\.(?: |$)/.test(line)) return undefined
+  // An empty comment only ends the block above it, so indented text after it is a quotation.
+  if (line.trim() === '..' && (lines[at + 1] ?? '').trim() === '') return { html: '', end: at + 1 }
   const inner = indented(lines, at + 1)
-  const directive = /^\.\. +([\w:-]+)::(?: +(.*))?$/.exec(line)
+  const directive = /^\.\. +(\w[\w:.+-]{0,80}?) ?::(?: +(.*))?$/.exec(line)
   if (directive !== null) {
     const [, name = '', first = ''] = directive
     return { html: directiveHtml(name, first.trim(), inner.lines, context), end: inner.end }
@@ -251,7 +256,10 @@ const alertTypes: Readonly<Record<string, string>> = {
 const quotes = /^(?:epigraph|highlights|pull-quote)$/
 /** Directives that only matter to the site generator. */
 const ignoredDirectives =
-  /^(?:contents|sectnum|meta|class|rst-class|role|default-role|index|toctree|include|literalinclude|post-list|header|footer|target-notes|title|tags)$/
+  /^(?:contents|sectnum|meta|role|default-role|index|target-notes|title|tags)$/
+/** Directives whose argument is a class name or a condition. */
+const wrappers = /^(?:class|rst-class|container|compound|only|line-block)$/
+const titled = /^(?:rubric|centered|sidebar|table|list-table|header|footer)$/
 const embedPrefixes: typeof videoUrlPrefixes = {
   ...videoUrlPrefixes,
   gist: 'https://gist.github.com/',
@@ -270,6 +278,11 @@ function directiveHtml(
   const name = rawName.toLowerCase().replace(/^.*:/, '')
   const { options, body } = splitOptions(lines)
   const prefix = embedPrefixes[name]
+  const noteUnsupported = (): void => {
+    context.notes.push({ kind: templateNotes.unknownTags, text: `${name} is not supported` })
+  }
+  // Their content is in another file.
+  if (options.has('file') || options.has('url')) noteUnsupported()
   if (code.test(name)) {
     return (
       title('em', options.get('caption') ?? '') +
@@ -294,9 +307,11 @@ function directiveHtml(
   }
   if (name === 'csv-table') return title('strong', argument) + csvTableHtml(options, body, context)
   if (ignoredDirectives.test(name)) return ''
-  return (
-    title('strong', /^(?:rubric|centered|sidebar|table)$/.test(name) ? argument : '') + inner(body)
-  )
+  if (wrappers.test(name)) return inner(body)
+  if (titled.test(name)) return title('strong', argument) + inner(body)
+  noteUnsupported()
+  // The argument may be the first line of the text, or the name of a file.
+  return inner(options.size === 0 ? [argument, ...lines] : [argument, '', ...body])
 }
 
 function csvTableHtml(

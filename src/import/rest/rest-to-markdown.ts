@@ -14,6 +14,7 @@
 
 import { imageHtml } from '../html/escape-html.ts'
 import { htmlToMarkdown } from '../html/html-to-markdown.ts'
+import type { Note } from '../text/notes.ts'
 import { blocksHtml, alertStart, alertEnd } from './rest-blocks.ts'
 import { inlineHtml, footnoteStart, footnoteEnd, type References } from './rest-inline.ts'
 
@@ -28,11 +29,12 @@ export const isRest = (path: string, text: string): boolean =>
 /** Also consumes the blank line after the marker, so that the alert's text follows directly. */
 const alertMarker = new RegExp(`${alertStart}(\\w+)${alertEnd}(?:\\n[ >]*>[ \\t]*(?=\\n))?`, 'g')
 
-/** @param source - has LF line endings. */
-export function restToMarkdown(source: string): string {
+/** @param source - has LF line endings. @param notes - receives unsupported directives. */
+export function restToMarkdown(source: string, notes: Note[] = []): string {
   const { head, title, rest } = extractMetadata(source.replace(/\t/g, '        '))
   const text = {
     ...collectReferences(rest),
+    notes,
     ...{ levels: [], firstLevel: title === '' ? 1 : 2, depth: 0, definitions: { notes: 0 } },
   }
   const body = htmlToMarkdown(blocksHtml(rest.split('\n'), text))

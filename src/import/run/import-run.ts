@@ -22,13 +22,15 @@ import { InvalidInputError, StoreError, ignoreStoreError } from '../../kernel/er
 import { containsTex } from '../../kernel/tex.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock } from '../../kernel/ports.ts'
+import type { Rendering } from '../../kernel/rendering.ts'
 import { zoneName } from '../../kernel/time-zone.ts'
 import type { Blog } from '../../store/blog/blog.ts'
 import { checkPostInput } from '../../store/blog/post-input.ts'
 import { checkContent } from '../check/content-check.ts'
+import { LinkCheck, type IsServed } from '../check/link-check.ts'
 import {
   closedPosts,
-  incompletePosts,
+  missingFiles,
   SourceError,
   type CollisionAction,
   type SourceItem,
@@ -36,10 +38,10 @@ import {
   type SourcePost,
   type ImportSource,
   type SourceListener,
-  type ResolvedBody,
   type EncodingHint,
 } from '../source/import-source.ts'
-import { type Note, CountedNotes, type CountedKind } from '../text/notes.ts'
+import { type Note, CountedNotes, findings, isFinding, type CountedKind } from '../text/notes.ts'
+import { pickLanguage } from '../text/translations.ts'
 import { lastImported, isItemError, ImportTarget } from './import-target.ts'
 import { systemActors } from '../../kernel/reserved-names.ts'
 
@@ -64,6 +66,8 @@ export interface ImportReport extends ImportCounts {
   readonly commentsCreated: number
   readonly commentsUnchanged: number
   readonly commentsRefused: number
+  /** The number of posts with a finding of the content check. */
+  readonly incomplete: number
   /** Notes on anything guessed or skipped. */
   readonly noted: readonly CountedKind[]
 }
@@ -90,6 +94,13 @@ export class ImportStoppedError extends Error {
   }
 }
 
+/** What the content check needs from the web layer. */
+interface CheckOptions {
+  /** Renders a body as its page does. @param math - the post's `math` setting. */
+  readonly render: (markdown: string, math: boolean) => Promise<Rendering>
+  readonly isServed: IsServed
+}
+
 export interface ImportOptions {
   readonly blog: Blog
   readonly clock: Clock
@@ -98,8 +109,10 @@ export interface ImportOptions {
   readonly name?: string
   /** Reads and compares everything, and writes nothing. */
   readonly isDryRun?: boolean
-  /** Renders a body as its page does, for the content check. Without it, posts are not checked. */
-  readonly render?: (markdown: string) => Promise<string>
+  /** Without it, posts are not checked. */
+  readonly check?: CheckOptions
+  /** Also reports the conversion notes of posts that an earlier run imported. */
+  readonly isVerbose?: boolean
   readonly onCollision?: CollisionAction | undefined
   /** The absolute path, which identifies the source in later imports. */
   readonly sourcePath?: string
@@ -125,7 +138,10 @@ const flagNotes: Readonly<Record<FlagName, Note>> = {
 export class ReportBuilder implements SourceListener {
   readonly #listener: ImportListener
   readonly #notes = new CountedNotes()
-  readonly counts: { -readonly [Name in Exclude<keyof ImportReport, 'noted'>]: number } = {
+  readonly #incomplete = new Set<string>()
+  readonly counts: {
+    -readonly [Name in Exclude<keyof ImportReport, 'noted' | 'incomplete'>]: number
+  } = {
     created: 0,
     updated: 0,
     unchanged: 0,
@@ -155,11 +171,12 @@ export class ReportBuilder implements SourceListener {
 
   noted(origin: string, note: Note): void {
     this.#notes.add(origin, note)
+    if (isFinding(note.kind)) this.#incomplete.add(origin)
     this.#listener.noted(origin, note)
   }
 
   report(): ImportReport {
-    return { ...this.counts, noted: this.#notes.kinds() }
+    return { ...this.counts, incomplete: this.#incomplete.size, noted: this.#notes.kinds() }
   }
 
   /** @param total - the number of items in the source. */
@@ -184,7 +201,9 @@ class Run {
   readonly #listener: ImportListener
   readonly #clock: Clock
   readonly #tally: ReportBuilder
-  readonly #render: ImportOptions['render']
+  readonly #check: CheckOptions | undefined
+  readonly #links = new LinkCheck()
+  readonly #isVerbose: boolean
   #stoppedBy: StoreError | undefined
   /** The number of saved posts not yet added to the listings. */
   #unindexedCount = 0
@@ -192,13 +211,23 @@ class Run {
   #isFetching = false
 
   constructor(
-    { blog, clock, listener, render, onCollision, name = '', isDryRun = false }: ImportOptions,
+    {
+      blog,
+      clock,
+      listener,
+      check,
+      onCollision,
+      isVerbose = false,
+      name = '',
+      isDryRun = false,
+    }: ImportOptions,
     path: string | undefined,
   ) {
     this.#blog = blog
     this.#listener = listener
     this.#clock = clock
-    this.#render = render
+    this.#check = check
+    this.#isVerbose = isVerbose
     this.#tally = new ReportBuilder(listener)
     const isStopped = (): boolean => this.#stoppedBy !== undefined
     this.#target = new ImportTarget(blog, clock, { name, path, onCollision, isDryRun, isStopped })
@@ -223,6 +252,7 @@ class Run {
       await this.#write((blog) =>
         blog.changeSettings({ timeZone: zone }, systemActors.importer, guess),
       )
+    if (settings !== undefined) this.#compareLanguages(plan.language, settings.language)
     await this.#saveTagRedirects(plan.tagAddresses ?? new Map())
     const posts = plan.posts()
     // All workers take posts from one generator.
@@ -230,6 +260,10 @@ class Run {
     await this.#listing
     if (this.#stoppedBy === undefined) {
       await this.#target.end()
+      if (this.#check !== undefined)
+        await this.#links.resolve(this.#check.isServed, (origin, note) =>
+          this.#tally.noted(origin, note),
+        )
       return this.#tally.report()
     }
     await this.#flushListings()
@@ -244,6 +278,14 @@ class Run {
 
   async #write(operation: (blog: Blog) => Promise<unknown>): Promise<void> {
     await this.#target.write(operation).catch(this.#stop)
+  }
+
+  /** The setting also translates the blog's interface, so an import does not change it. */
+  #compareLanguages(oldLanguage: string | undefined, current: string): void {
+    const { language = current } = pickLanguage(oldLanguage)
+    if (language.split('-')[0] === current.split('-')[0]) return
+    const text = `the old site's language is ${language} and this blog's is ${current}: set the language under “Settings”`
+    this.#tally.noted('language', { kind: 'settings that were not imported', text })
   }
 
   async #saveTagRedirects(redirects: ReadonlyMap<string, string>): Promise<void> {
@@ -294,7 +336,14 @@ class Run {
     if (comments !== undefined) await this.#importComments({ ...post, id }, comments)
     // Count the post after saving its comments, so that it is not counted twice if they fail.
     this.#tally.counts[outcome] += 1
-    for (const note of await this.#check(item, resolved)) this.#tally.noted(post.origin, note)
+    const notes = [...post.notes, ...resolved.notes]
+    await this.#checkPost(item, { ...post, body: resolved.body, math: fields.math === true, notes })
+    const isReported = outcome !== 'unchanged' || this.#isVerbose
+    // The link check leaves these to the conversion.
+    const isMissingFile = ({ kind }: Note): boolean =>
+      this.#check !== undefined && Object.values<string>(missingFiles).includes(kind)
+    for (const note of notes)
+      if (isReported || isMissingFile(note)) this.#tally.noted(post.origin, note)
     if (outcome === 'unchanged') return
     if (collidingTitle !== undefined) {
       const kind = 'imported as separate posts, because a different post has the same path or id'
@@ -302,7 +351,6 @@ class Run {
     }
     if (post.dateSource === 'path') this.#tally.counts.datesFromPath += 1
     if (post.dateSource === 'mtime') this.#tally.counts.datesFromFile += 1
-    for (const note of [...post.notes, ...resolved.notes]) this.#tally.noted(post.origin, note)
     for (const flag of flagNames)
       if (fields[flag] === true) this.#tally.noted(post.origin, flagNotes[flag])
     if (!isConflict) return
@@ -312,15 +360,17 @@ class Run {
   }
 
   /** Unchanged posts are checked too, so that repeating an import shows what an earlier one lost. */
-  async #check({ post, original }: SourceItem, resolved: ResolvedBody): Promise<readonly Note[]> {
-    if (this.#render === undefined) return []
-    try {
-      const html = await this.#render(resolved.body)
-      return checkContent(original, { ...post, notes: [...post.notes, ...resolved.notes] }, html)
-    } catch (error) {
-      const text = `could not be checked (${String(error)}): compare it with its source`
-      return [{ kind: incompletePosts, text, isIncomplete: true }]
-    }
+  async #checkPost({ original }: SourceItem, post: SourcePost): Promise<void> {
+    if (this.#check === undefined) return
+    const { render } = this.#check
+    const { notes, content } = await checkContent(original, post, (markdown) =>
+      render(markdown, post.math === true),
+    ).catch((error: unknown) => ({
+      notes: [{ kind: findings.unchecked, text: `${String(error)}: compare it with its source` }],
+      content: { links: [], media: [] },
+    }))
+    for (const note of notes) this.#tally.noted(post.origin, note)
+    this.#links.add(post, content)
   }
 
   async #importComments(

@@ -16,6 +16,7 @@ import { slugFromImportedName } from '../../../buckets/names.ts'
 import {
   readFirstFile,
   normalizeFolder,
+  hasOwnText,
   isTemplate,
   inferContentType,
   skipReasons,
@@ -119,7 +120,7 @@ function classifyFile(eleventy: Eleventy, text: SiteFile): ClassifiedFile | stri
   const metadata = new Map([...all, ['tags', tags.filter((tag) => !collections.test(tag.trim()))]])
   if (isTemplate(path, text.body)) return skipReasons.templates
   const isList = /\{%-?\s*for\s+\w+\s+in\s+(?:collections|pagination)\b/.test(text.body)
-  if (isList || text.body.trim() === '') return skipReasons.lists
+  if ((isList && !hasOwnText(text.body)) || text.body.trim() === '') return skipReasons.lists
   const hasPostTag = tags.some((tag) => postTag.test(tag.trim()))
   return {
     metadata,

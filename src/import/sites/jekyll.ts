@@ -6,7 +6,12 @@
  */
 
 import { slugFromFile } from '../front-matter/post-paths.ts'
-import { isTable, type MetadataTable } from '../front-matter/parse-metadata.ts'
+import {
+  isTable,
+  parseMetadata,
+  type MetadataTable,
+  type MetadataValue,
+} from '../front-matter/parse-metadata.ts'
 import {
   authorNames,
   readNames,
@@ -23,6 +28,7 @@ import { stripExtension } from '../source/file-names.ts'
 import {
   readConfig,
   normalizeFolder,
+  hasOwnText,
   isTemplate,
   inferContentType,
   skipReasons,
@@ -89,7 +95,8 @@ export async function openJekyll(
     zone: getString(config, 'timezone'),
     isLiquid: !isHexo,
     hasTags: true,
-    values: config,
+    isRubyLiquid: !isHexo,
+    values: isHexo ? config : new Map([...config, ['data', await readSiteData(folder, inSource)]]),
     dialect: {
       hasHardBreaks: isHexo && getString(getTable(config, 'marked'), 'breaks') !== 'false',
       hasBalancedHtmlBlocks: isKramdown,
@@ -101,6 +108,25 @@ export async function openJekyll(
     ),
     classify: (text) => classifyFile(jekyll, text),
   }
+}
+
+/** Sites keep a few short lists there. */
+const dataFilesMax = 100
+
+/** Reads the YAML and JSON files directly in `_data`, which posts see as `site.data`. */
+async function readSiteData(folder: SiteFolder, source: string): Promise<MetadataTable> {
+  const data = new Map<string, MetadataValue>()
+  for (const path of folder.dataFiles) {
+    const [, name] = /^_data\/([^/]+)\.(?:ya?ml|json)$/.exec(relativeTo(source, path) ?? '') ?? []
+    if (name === undefined || data.size >= dataFilesMax) continue
+    // The parser accepts only a table, and a data file is often a list.
+    const text = ((await folder.readData(path)) ?? '').replace(/^(?:---|\.\.\.)\s*$/gm, '')
+    const read = parseMetadata(`value:\n${text.replace(/^/gm, '  ')}`, 'YAML')
+    const isValid = read.kind === 'metadata' && (read.invalidLines ?? []).length === 0
+    const value = isValid ? read.metadata.get('value') : undefined
+    if (value !== undefined) data.set(name.toLowerCase(), value)
+  }
+  return data
 }
 
 const hexoSettings = [
@@ -219,11 +245,11 @@ function isExcluded(path: string, config: MetadataTable): boolean {
   })
 }
 
-/** A page that lists posts, or has no text of its own. */
+/** A page that is empty or only lists posts. */
 function isList(body: string): boolean {
   const lists =
-    /\{%-?\s*(?:for\s+\w+\s+in\s+(?:site|paginator|collections)\b|assign\s+\w+\s*=\s*site\.(?:posts|categories|tags)\b[^{}]*%\}[^]*\{%-?\s*for\s)/
-  return body.trim() === '' || lists.test(body)
+    /\{%-?\s*(?:for\s+\w+\s+in\s+(?:site(?!\.data\b)|paginator|collections)\b|assign\s+\w+\s*=\s*site\.(?:posts|categories|tags)\b[^{}]*%\}[^]*\{%-?\s*for\s)/
+  return body.trim() === '' || (lists.test(body) && !hasOwnText(body))
 }
 
 /** Applies the configuration's `defaults:`. The longest path wins, and ties go to the later entry. */

@@ -36,6 +36,20 @@ export async function openSite(folder: SiteFolder): Promise<Site | undefined> {
   return site && (hasWikiLinks ? { ...site, hasWikiLinks } : site)
 }
 
+/** The names and syntaxes with which generators set the language, in YAML, TOML, Python and JavaScript. */
+const languageSetting =
+  /^[ \t]*["']?(?:default_?(?:content)?)?(?:lang|language(?:_?code)?|locale)["']?[ \t]*[:=][ \t]*(?:\[|\n[ \t]*- )?(?:u?["'])?([a-z]{2,3}(?:[-_][a-z]{2,4})?)\b/im
+
+/** @returns undefined if the site's configuration names no language. */
+export async function readSiteLanguage(
+  folder: SiteFolder,
+  site: Site,
+): Promise<string | undefined> {
+  return (
+    site.language ?? languageSetting.exec((await folder.readData(site.detection.origin)) ?? '')?.[1]
+  )
+}
+
 /** The first match wins. */
 const generators: readonly OpenSite[] = [
   ...[openAstro, openEleventy, openZola, openHugo, openPelican, openNikola, openDocusaurus],

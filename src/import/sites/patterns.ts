@@ -64,13 +64,14 @@ export function datePart(token: string, localTime: string | undefined): string |
 
 /**
  * Whether an old URL works without a redirect, because the blog looks up unknown URLs by their last segment. URLs that
- * look like tag pages still need one.
+ * look like tag pages still need one, and so does `/posts/name.html`, which is a route of the blog.
  */
 export function isFoundBySlug(url: string, slug: string): boolean {
   const path = url.replace(/^\/+|\/+$/g, '')
   const name = path.slice(path.lastIndexOf('/') + 1).replace(/\.html?$/i, '')
   const isTags = /^(?:blog\/)?(?:tags?|category|categories|topics?|labels?)\/[^/]+$/i.test(path)
-  return name.normalize('NFC').toLowerCase() === slug && !isTags
+  const isOwnRoute = /^(?:posts|pages)\/[^/]+\.html?$/i.test(path)
+  return name.normalize('NFC').toLowerCase() === slug && !isTags && !isOwnRoute
 }
 
 /** Formats a date by `%Y`, `%m`, `%d` and `%b`. @returns undefined for other directives, and without a date. */

@@ -14,6 +14,7 @@ import {
   normalizeFolder,
   isBlogFolder,
   inferContentType,
+  hasOwnText,
   skipReasons,
   scriptNames,
   relativeTo,
@@ -148,7 +149,8 @@ function classifyFile(
     const isList = ['home', 'layout', 'listing', 'template', 'hero'].some((item) =>
       metadata.has(item),
     )
-    if (/^(?:index|readme)$/.test(name) && (isList || body.trim() === '')) return skipReasons.lists
+    if (/^(?:index|readme)$/.test(name) && ((isList && !hasOwnText(body)) || body.trim() === ''))
+      return skipReasons.lists
   }
   // If the site has no blog folder, its notes become the posts.
   const isPost = folders.length > 0 && !hasBlog

@@ -14,6 +14,8 @@ import {
   type FrontMatter,
   type MetadataTable,
 } from '../front-matter/parse-metadata.ts'
+import { htmlToLine } from '../html/html-tree.ts'
+import { splitWords } from '../text/words.ts'
 import type { Dialect } from '../text/dialects.ts'
 import type { SourceFolder } from '../source/source-folder.ts'
 import { dateFromLocation, findDateField } from '../front-matter/post-date.ts'
@@ -60,6 +62,8 @@ export interface Site {
   readonly detection: SiteDetection
   /** Liquid tags are processed before Markdown, also within code. */
   readonly isLiquid?: boolean
+  /** Jekyll's Liquid has integer arithmetic, and its YAML reads `yes` and `no` as booleans. */
+  readonly isRubyLiquid?: boolean
   /** The configuration values available to templates, as in `{{ site.email }}`. */
   readonly values?: MetadataTable
   /** Whether the generator processes `{% … %}` in content. */
@@ -147,11 +151,31 @@ export function isNavigationFile(path: string, body: string): boolean {
   )
 }
 
-/** Whether an HTML page contains template code beyond its own text. */
+/** Leaves room for a link such as "subscribe via RSS". */
+const listingWordsMax = 3
+const loopTag = /\{%-?\s*(?:end)?for\b/g
+
+/** Whether a page says something besides its headings, loops and template tags. Only a page that does not is skipped. */
+export function hasOwnText(body: string): boolean {
+  const opensLoop = (body.match(loopTag) ?? []).map((tag) => !tag.endsWith('endfor'))
+  let depth = 0
+  const outsideLoops = body.split(loopTag).filter((_, at) => {
+    if (at > 0) depth = Math.max(0, depth + (opensLoop[at - 1] === true ? 1 : -1))
+    return depth === 0
+  })
+  const markup = /\{[{%][^{}]*\}\}?|^#{1,6} .*|<h[1-6]\b[^<>]*>[^<]*|\]\([^()]*\)/gm
+  const text = htmlToLine(outsideLoops.join('\n').replace(markup, ' '))
+  return splitWords(text).length > listingWordsMax
+}
+
+/** Whether an HTML page consists of template code. */
 export function isTemplate(path: string, body: string): boolean {
   return (
     isHtmlName(path) &&
-    /\{%-?\s*(?:for|include\w*|assign|capture|paginate|layout|render|block|extends|if)\b/.test(body)
+    /\{%-?\s*(?:for|include\w*|assign|capture|paginate|layout|render|block|extends|if)\b/.test(
+      body,
+    ) &&
+    !hasOwnText(body)
   )
 }
 

@@ -96,7 +96,11 @@ export function classifyFiles(
   for (const path of names) {
     const [, format] = unsupportedFormats.find(([pattern]) => pattern.test(path)) ?? []
     if (isTextName(path)) files.push({ path })
-    else if (isCsvName(path) || /\.json$|\.11tydata\.[cm]?js$/.test(path)) dataFiles.add(path)
+    else if (
+      isCsvName(path) ||
+      /\.json$|\.11tydata\.[cm]?js$|(?:^|\/)_data\/[^/]+\.ya?ml$/.test(path)
+    )
+      dataFiles.add(path)
     else if (format !== undefined) unsupported.set(path, format)
     else if (isImagePath(path)) {
       const name = path.replace(/^.*\//, '')

@@ -127,7 +127,6 @@ export interface SourceItem {
 
 /** Kinds of notes that `/admin/import` counts, too. */
 export const closedPosts = 'posts with comments closed, as in the old blog'
-export const incompletePosts = 'posts with missing content or leftover template syntax'
 export const missingFiles = {
   absent: 'missing images',
   outside: 'images outside the folder',
@@ -155,6 +154,8 @@ export interface ImportPlan {
   readonly total: number
   /** The IANA name of the site's time zone, if known. */
   readonly timeZone?: string | undefined
+  /** The language of the site, as its settings spell it. */
+  readonly language?: string | undefined
   /** Tag keys, keyed by the slug in their old URLs. */
   readonly tagAddresses?: ReadonlyMap<string, string>
   /** A few of the posts, by which a folder is recognised after it has moved. */

@@ -12,13 +12,42 @@
  * Runs in linear time. Code is left unchanged.
  */
 
-import { fencedRanges, isInside, replaceOutside, applyEdits, type Edit } from './fences.ts'
+import {
+  fencedRanges,
+  isInside,
+  replaceOutside,
+  replaceBlocks,
+  applyEdits,
+  type Edit,
+  type Range,
+} from './fences.ts'
 
 const opening =
   /^ {0,3}<(table|div|ul|ol|dl|details|figure|section|article|aside|center)\b([^<>\n]*)>/gim
 /** A line that ends an HTML block and is directly followed by Markdown. */
 const blockEnd =
   /^ {0,3}(?:<(?:hr|br)\b[^<>\n]*>|<(?:p|h[1-6])\b[^\n]*<\/(?:p|h[1-6])>|<\/(?:table|div|ul|ol|dl|details|figure|section|article|aside|center)>)[ \t]*\n(?=[ \t]*[^\s<])/gim
+/** A line of inline tags, such as `</br>` or `<img …>`, which starts an HTML block only in CommonMark. */
+const inlineTagLine =
+  /^(?<![^\s>][ \t]{0,9}\n) {0,3}(?:<\/?(?:br|img|a|span|font|b|i|em|strong|small|input|iframe|video|audio|source|embed)\b[^<>\n]*>[ \t]*){1,20}\n(?= {0,3}[^\s<])/gim
+const rawText = {
+  opens: /<(?:pre|script|style|textarea)\b/gi,
+  closes: /<\/(?:pre|script|style|textarea)>/gi,
+}
+
+function separateFromInlineTags(text: string): string {
+  if (text.search(inlineTagLine) < 0) return text
+  const code = fencedRanges(text)
+  const raw: Range[] = []
+  replaceBlocks(text, rawText, code, ({ index, 0: tag }, inner) => {
+    raw.push([index, index + tag.length + inner.length])
+    return ''
+  })
+  return replaceOutside(text, code, inlineTagLine, ({ index, 0: line }) =>
+    isInside(raw, index) ? undefined : `${line}\n`,
+  )
+}
+
 /** The attribute that marks an element's content as Markdown. */
 const markdownAttribute = /\smarkdown(?:=["']?(?:1|block|span)["']?)?(?=[\s/]|$)/i
 
@@ -53,7 +82,8 @@ export function convertHtmlBlocks(text: string, convertsAll: boolean): string {
       : tag + asHtml(inner)
     from = end
   }
-  return output + outside(from)
+  const converted = output + outside(from)
+  return convertsAll ? separateFromInlineTags(converted) : converted
 }
 
 const markdownBelowTag =

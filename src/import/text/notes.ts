@@ -8,9 +8,23 @@ export interface Note {
   readonly text: string
   /** Set if the item was skipped. The report lists more examples of these. */
   readonly isSkipped?: true
-  /** A finding of the content check: the report names each such post. */
-  readonly isIncomplete?: true
 }
+
+/** The kinds of notes that the content check adds, most serious first. */
+export const findings = {
+  text: 'missing text',
+  unchecked: 'posts that could not be checked',
+  urls: 'missing URLs',
+  elements: 'removed elements',
+  formulas: 'invalid formulas',
+  fences: 'unclosed code blocks',
+  tags: 'unconverted tags',
+  syntax: 'leftover syntax',
+  links: 'broken links',
+  fields: 'missing fields',
+} as const
+
+export const isFinding = (kind: string): boolean => Object.values<string>(findings).includes(kind)
 
 /** Kinds of notes about template syntax whose output is missing from the post. */
 export const templateNotes = {
@@ -21,13 +35,13 @@ export const templateNotes = {
 export interface CountedKind {
   readonly kind: string
   readonly count: number
-  /** The first 3 occurrences, or the first 200 skipped items, or the first 5,000 incomplete posts. */
+  /** The first 3 occurrences, or the first 200 skipped items, or the first 5,000 findings. */
   readonly examples: readonly { readonly origin: string; readonly text: string }[]
 }
 
 const examplesMax = 3
 const skippedMax = 200
-const incompleteMax = 5_000
+const findingsMax = 5_000
 /** Some kinds include text from the source, so their number must be bounded. */
 const kindsMax = 100
 const otherKinds = 'other notes'
@@ -38,15 +52,12 @@ export class CountedNotes {
     { count: number; readonly examples: { origin: string; text: string }[] }
   >()
 
-  add(origin: string, { kind, text, isSkipped, isIncomplete }: Note): void {
+  add(origin: string, { kind, text, isSkipped }: Note): void {
     const name =
-      isIncomplete === true || this.#kinds.has(kind) || this.#kinds.size < kindsMax
-        ? kind
-        : otherKinds
+      isFinding(kind) || this.#kinds.has(kind) || this.#kinds.size < kindsMax ? kind : otherKinds
     const entry = this.#kinds.get(name) ?? { count: 0, examples: [] }
     entry.count += 1
-    const limit =
-      isIncomplete === true ? incompleteMax : isSkipped === true ? skippedMax : examplesMax
+    const limit = isFinding(kind) ? findingsMax : isSkipped === true ? skippedMax : examplesMax
     if (entry.examples.length < limit) entry.examples.push({ origin, text })
     this.#kinds.set(name, entry)
   }

@@ -98,7 +98,10 @@ function toOldPost(element: XmlElement, html: string): OldRecord {
       local: (attribs['date'] ?? '').replace(/^\w+, /, ''),
     },
     // Any other state is an unpublished reader submission.
-    status: states[attribs['state'] ?? 'published'] ?? 'pending',
+    status:
+      attribs['private'] === 'true'
+        ? 'private'
+        : (states[attribs['state'] ?? 'published'] ?? 'pending'),
     terms: childElements(element, 'tag').map((tag) => ({ name: DomUtils.textContent(tag).trim() })),
   }
   return { kind: 'post', post }
@@ -126,8 +129,17 @@ function renderPost(post: XmlElement): string {
       return `${renderVideo(post)}\n${field('video-caption')}`
     case 'answer':
       return `<blockquote>${field('question')}</blockquote>\n${field('answer')}`
-    default:
+    case 'regular':
       return field('regular-body')
+    default:
+      // A post of an unknown type keeps the text of all its fields.
+      return DomUtils.getElementsByTagName(
+        (name) => name !== 'tag' && !titles.includes(name),
+        post.children,
+        false,
+      )
+        .map((child) => DomUtils.textContent(child))
+        .join('\n')
   }
 }
 

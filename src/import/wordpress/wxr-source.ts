@@ -87,6 +87,8 @@ function convertChannelElement(tree: XmlElement): readonly OldRecord[] {
       )
       return [{ kind: 'author', login, name }]
     }
+    if (part.name === 'language')
+      return [{ kind: 'site', link: '', language: DomUtils.textContent(part).trim() }]
     // Not `wp:base_site_url`: on wordpress.com that is the URL of the whole network.
     const isExact = part.name === 'wp:base_blog_url'
     const url = isExact || part.name === 'link' ? DomUtils.textContent(part).trim() : ''

@@ -2,11 +2,17 @@ import { join } from 'node:path'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 
-import { renderPostMarkdown } from '../../../src/http/markdown/markdown.ts'
+import { renderPost } from '../../../src/http/markdown/markdown.ts'
+import { isServed } from '../../../src/http/routes/local-links.ts'
+import { splitPlainLines } from '../../../src/import/check/plain-lines.ts'
+import { readContent } from '../../../src/import/check/html-content.ts'
 import { RenderedPost } from '../../../src/import/check/rendered-post.ts'
 import { readSource } from '../../../src/import/check/source-content.ts'
+import { checkContent } from '../../../src/import/check/content-check.ts'
+import { readMarkdownPost } from '../../../src/import/markdown/markdown-post.ts'
 import { openImport } from '../../../src/import/open-import.ts'
-import { incompletePosts, missingFiles } from '../../../src/import/source/import-source.ts'
+import { missingFiles } from '../../../src/import/source/import-source.ts'
+import { isFinding } from '../../../src/import/text/notes.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { emptyForEach, recordingListener, writeInto } from '../../support/import-into.ts'
 import { realClock } from '../../support/real-clock.ts'
@@ -19,7 +25,8 @@ emptyForEach((folder, empty) => ([root, blog] = [folder, empty]))
 async function check(
   path: string,
   files: Record<string, string>,
-  render = renderPostMarkdown,
+  render = renderPost,
+  isDryRun = false,
 ): Promise<string> {
   writeInto(root, files)
   const opened = await openImport(join(root, path), {
@@ -31,13 +38,19 @@ async function check(
     blog,
     clock: realClock(),
     listener: recordingListener(),
-    render: (body) => Promise.resolve(render(body)),
+    isDryRun,
+    check: {
+      render: (body, math) => Promise.resolve(render(body, { math })),
+      isServed: (link, isImported) => isServed(blog, link, isImported),
+    },
   })
   await opened.close()
   expect(failed).toBe(0)
   return noted
-    .filter(({ kind }) => kind === incompletePosts || kind === missingFiles.absent)
-    .flatMap(({ examples }) => examples.map(({ origin, text }) => `${origin}: ${text}`))
+    .filter(({ kind }) => isFinding(kind) || kind === missingFiles.absent)
+    .flatMap(({ kind, examples }) =>
+      examples.map(({ origin, text }) => `${origin}: ${kind}: ${text}`),
+    )
     .join('\n')
 }
 
@@ -53,14 +66,21 @@ test.each([
   [post('Dear {{ reader.name }},'), 'leftover syntax: {{ reader.name }}'],
   [post('<a href="{{ root }}/a">A</a>'), 'leftover syntax: {{ root }}'],
   [post('<div>[A](https://a.example/)</div>'), 'leftover syntax: [A](https://a.example/)'],
-  [post('<svg><circle r="4"/></svg>'), 'missing elements: <svg>'],
+  [post('<svg><circle r="4"/></svg>'), 'removed elements: <svg>'],
+  [post('<script>spin()</script>'), 'removed elements: <script>'],
+  [post('Depth $\\oops^2$', 'math: true'), 'invalid formulas: $\\oops^2$'],
+  [post('```sh\nls\n\nDig.'), 'unclosed code blocks: ```sh'],
+  [post('<div>\nDig **deep** first.\n</div>'), 'leftover syntax: **deep**'],
+  [post('Depth \\mathrm{d} costs $5 or $6'), 'leftover syntax: \\mathrm{d}'],
+  [post('[Plan](/files/plan.py)'), 'broken links: /files/plan.py'],
+  [post('[Next](next.html)'), 'broken links: next.html'],
   [
     post('<script src="https://a.example/map.js"></script>'),
-    'missing URLs: https://a.example/map.js',
+    'removed elements: <script src="https://a.example/map.js">',
   ],
   [post('Wet.', 'steps: [Dig a hole]'), 'missing fields: steps = Dig a hole'],
   [post('Wet.', 'gallery:\n  - file: newt.jpg'), 'missing fields: gallery.file = newt.jpg'],
-  [post('![](/img/newt.jpg)'), '/img/newt.jpg was not found'],
+  [post('![](/img/newt.jpg)'), 'missing images: /img/newt.jpg was not found'],
 ])('the content check reports the loss in %j', async (text, finding) => {
   expect(await check('a.md', { 'a.md': text })).toContain(`a.md: ${finding}`)
 })
@@ -75,11 +95,11 @@ test('the content check reports a WordPress custom field, but not plugin data', 
   )
 })
 
-const html = '<p>Frogs sing.</p><p>Herons <a href="https://a.example/h">wait</a></p>'
+const html = '<p>Frogs sing.</p><p>Herons | <a href="https://a.example/h">wait</a></p>'
 
 test.each([
-  ['a.md', post('Frogs sing.\n\nHerons [wait](https://a.example/h)')],
-  ['a.rst', 'Pond\n====\n\nFrogs sing.\n\nHerons `wait <https://a.example/h>`_\n'],
+  ['a.md', post('Frogs sing.\n\nHerons | [wait](https://a.example/h)')],
+  ['a.rst', 'Pond\n====\n\nFrogs sing.\n\nHerons | `wait <https://a.example/h>`_\n'],
   ['a.csv', `title,body\nPond,"${html.replaceAll('"', '""')}"`],
   ['wordpress.xml', wxr(html)],
   ['feed.xml', wxr(html).replace(/ xmlns[^>]*/, '')],
@@ -91,8 +111,8 @@ test.each([
   ],
 ])('%s passes the content check, and fails it when a paragraph is dropped', async (name, text) => {
   expect(await check(name, { [name]: text })).toBe('')
-  expect(await check(name, {}, () => '<p>Frogs sing.</p>')).toMatch(
-    /missing text: "Herons.*missing URLs: https:\/\/a\.example\/h$/,
+  expect(await check(name, {}, () => renderPost('Frogs sing.'))).toMatch(
+    /missing text: "Herons.*missing URLs: https:\/\/a\.example\/h$/s,
   )
 })
 
@@ -109,6 +129,8 @@ test('the content check reports nothing for a site that imports correctly', asyn
     '```liquid\n{{ code }} <svg>\n```',
     '{% highlight ruby linenos %}\nputs 1\n{% endhighlight %}',
     '<iframe src="https://www.youtube.com/embed/abcdefghijk">Unsupported browser</iframe>',
+    `![](data:image/png;base64,${'A'.repeat(3_000)})`,
+    'It costs $5, or $HOME_DIR plus $6.',
     '::: tip\nUse rain water: $x^{{2}}$.\n:::',
     '[^depth]: Shallow.\n\n[label]: https://a.example/ä?b=1&c\n[unused]: https://a.example/u',
   ].join('\n\n')
@@ -132,7 +154,108 @@ test('a post that cannot be rendered is imported and reported as unchecked', asy
   const fail = (): never => {
     throw new Error('timeout')
   }
-  expect(await check('a.md', { 'a.md': post('Wet.') }, fail)).toContain('could not be checked')
+  expect(await check('a.md', { 'a.md': post('<b>Wet.</b>') }, fail)).toContain(
+    'could not be checked',
+  )
+})
+
+test('a plain paragraph that the conversion drops is reported', async () => {
+  const original = {
+    text: 'Frogs sing.\n\nHerons never eat toads.',
+    syntax: 'markdown',
+    fields: [],
+  } as const
+  const read = readMarkdownPost({
+    path: 'a.md',
+    text: post('Frogs sing.'),
+    nowMs: 0,
+    changedAtMs: 0,
+  })
+  if (read.kind !== 'post') throw new Error(read.reason)
+  const { notes } = await checkContent(original, read.post, (body) =>
+    Promise.resolve(renderPost(body)),
+  )
+  expect(notes).toEqual([{ kind: 'missing text', text: '"Herons never eat toads."' }])
+})
+
+test('an inline script that the conversion from HTML drops is reported', async () => {
+  expect(await check('a.xml', { 'a.xml': wxr('<p>Spin.</p><script>spin()</script>') })).toBe(
+    '"Pond": removed elements: <script>',
+  )
+})
+
+test.each([true, false])(
+  'local links resolve to later posts, but not to drafts (dry run: %s)',
+  async (isDryRun) => {
+    const links = [
+      '/2021/03/newts/',
+      '/old/n.php',
+      'newts',
+      '/tag/water',
+      '/rss.xml',
+      '/posts/toads',
+    ]
+    const files = {
+      'a.md': post(links.map((link) => `[A](${link})`).join(' '), 'date: 2020-01-01'),
+      'newts.md': post('B', 'date: 2021-03-01\naliases: [/old/n.php]'),
+      'toads.md': post('C', 'draft: true'),
+    }
+    expect(await check('', files, renderPost, isDryRun)).toBe('a.md: broken links: /posts/toads')
+  },
+)
+
+test('a link to a post from an earlier import is not reported', async () => {
+  await check('one', { 'one/newts.md': post('B') })
+  expect(await check('two', { 'two/a.md': post('[A](/blog/newts/)') })).toBe('')
+})
+
+test('a repeated import still reports a missing image', async () => {
+  const first = await check('a.md', { 'a.md': post('![](newt.jpg)') })
+  expect([first, await check('a.md', {})]).toEqual(
+    Array(2).fill('a.md: missing images: newt.jpg is missing'),
+  )
+})
+
+test('leaving out plain lines hides no lost word and changes no warning', () => {
+  const lines = [
+    '',
+    '',
+    'W',
+    'W *W* `W`',
+    '- W',
+    '  - W',
+    '  W',
+    '    W',
+    '> W',
+    '## W',
+    '1. [W](https://a.example/)',
+    '<div>',
+    '</div>',
+    '<!--',
+    '-->',
+    '<script>',
+    '</script>',
+    '<img src="a.png">',
+    '```',
+    '  ```',
+    '---',
+    'W | W',
+    '-|-',
+  ]
+  const visibleWords = (markdown: string): readonly string[] =>
+    readContent(renderPost(markdown).html).text.match(/w\d+/g) ?? []
+  const property = fc.property(fc.array(fc.constantFrom(...lines), { maxLength: 12 }), (parts) => {
+    let count = 0
+    const text = parts.join('\n').replaceAll('W', () => `w${count++}`)
+    const { rest, plain } = splitPlainLines(text)
+    const assumed = [...visibleWords(rest), ...(plain.join(' ').match(/w\d+/g) ?? [])]
+    expect(assumed.toSorted()).toEqual(visibleWords(text).toSorted())
+    const kinds = (markdown: string): readonly string[] => [
+      ...new Set(renderPost(markdown).warnings.map(({ kind }) => kind)),
+    ]
+    expect(kinds(rest)).toEqual(kinds(text))
+  })
+  fc.assert(property, { seed: 1, numRuns: 500 })
 })
 
 test('a dropped sentence is found although each of its words occurs elsewhere', () => {

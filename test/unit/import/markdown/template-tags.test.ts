@@ -12,7 +12,6 @@ describe('convertTemplateTags', () => {
     ['{% quote(author="Ann") %}Words{% end %}', '\n> Words\n>\n> — **Ann**\n'],
     ['{{ photo(path="a.jpg", alt="A") }}', '![A](<a.jpg>)'],
     ['{% gist 1347171 Dump.java %}', '<https://gist.github.com/1347171>'],
-    ['{% plantuml %}\na -> b\n{% endplantuml %}', '```plantuml\na -> b\n```'],
     ['{{< img src="a.jpg" alt="A" >}}', '![A](<a.jpg>)'],
     ['{{< figure "a.jpg" "A" >}}', '![A](<a.jpg>)'],
     ['{% image "./a b.jpg", "A cat", "(min-width: 30em) 50vw" %}', '![A cat](<./a b.jpg>)'],
@@ -43,11 +42,19 @@ describe('convertTemplateTags', () => {
     ['{% include youtube.html content="https://youtu.be/x" %}', '<https://youtu.be/x>'],
     ['{% include alerts/tip.html content="Bring salt." %}', 'Bring salt.'],
     ['{% raw %}{{ x }} {% y %}{% endraw %}', '{{ x }} {% y %}'],
-    ['{% highlight ruby linenos %}\nputs `1`\n{% endhighlight %}', '```ruby\nputs `1`\n```'],
-    ['{{< highlight go "a=1" >}}\n```\n{{< /highlight >}}', '````go\n```\n````'],
   ])('converts %j', (text, expected) => {
     const notes: Note[] = []
     expect(convertTemplateTags(`Before ${text} after`, notes)).toBe(`Before ${expected} after`)
+    expect(notes).toEqual([])
+  })
+
+  test.each([
+    ['{% plantuml %}\na -> b\n{% endplantuml %}', '```plantuml\na -> b\n```'],
+    ['{% highlight ruby linenos %}\nputs `1`\n{% endhighlight %}', '```ruby\nputs `1`\n```'],
+    ['{{< highlight go "a=1" >}}\n```\n{{< /highlight >}}', '````go\n```\n````'],
+  ])('puts the fences of %j on lines of their own', (text, expected) => {
+    const notes: Note[] = []
+    expect(convertTemplateTags(`Before ${text} after`, notes)).toBe(`Before \n${expected}\n after`)
     expect(notes).toEqual([])
   })
 
