@@ -198,10 +198,10 @@ const folders = {
   'src/http/admin/subscribers': ['common'],
   'src/http/admin/relations': ['common'],
   'src/http/admin/sites': ['common'],
-  'src/http/admin/publishing': ['common'],
+  'src/http/admin/publishing': ['common', 'diff'],
   'src/http/admin/editor': ['common', 'diff', 'publishing'],
-  'src/http/admin/library': ['common', 'editor'],
-  'src/http/admin/merging': ['common', 'diff', 'editor'],
+  'src/http/admin/library': ['common', 'editor', 'publishing'],
+  'src/http/admin/merging': ['common', 'diff', 'editor', 'publishing'],
 
   'src/embedded/terms': [],
   'src/embedded/javascript': [],
