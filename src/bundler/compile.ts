@@ -32,6 +32,7 @@ const bundles: Readonly<Record<string, Bundle>> = {
   'media.js': script('media', 'esm'),
   'passkey.js': script('passkey', 'esm'),
   'picture.js': script('picture', 'esm'),
+  'publish-step.js': script('publish-step', 'esm'),
   'setup.js': script('setup', 'esm'),
   'lab.js': script('lab', 'esm'),
   'lab-collaboration.js': script('lab-collaboration', 'esm'),

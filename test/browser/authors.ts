@@ -95,6 +95,11 @@ export async function finishPublishing(page: Page): Promise<void> {
   if (await confirm.isVisible()) await Promise.all([page.waitForURL(/done=/), confirm.click()])
 }
 
+/** Accepts the publish step, and waits for the editor. */
+export async function confirmPublication(page: Page): Promise<void> {
+  await Promise.all([page.waitForURL(/done=/), page.locator('#confirm').click()])
+}
+
 export async function discardChanges(page: Page): Promise<void> {
   await Promise.all([
     page.waitForEvent('load'),
@@ -148,4 +153,15 @@ export async function auditPage(page: Page, name: string): Promise<void> {
   expect(await axeViolations(page)).toEqual([])
   expect(await measureOverflow(page)).toBe(0)
   await saveScreenshot(page, name)
+}
+
+/** Audits the page at both widths, in dark and light. */
+export async function auditLayouts(page: Page, name: string): Promise<void> {
+  for (const width of [390, 1280]) {
+    for (const colorScheme of ['dark', 'light'] as const) {
+      await page.setViewportSize({ width, height: 800 })
+      await page.emulateMedia({ colorScheme })
+      await auditPage(page, `${name}-${width}-${colorScheme}`)
+    }
+  }
 }

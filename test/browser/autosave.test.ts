@@ -1,6 +1,6 @@
 /** Unsaved changes survive leaving the editor. They appear in the post list, on the new post page and in the editor. */
 
-import type { Browser, BrowserContext, Page } from 'playwright-core'
+import type { Browser, BrowserContext, Page, Route } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 
 import { until } from '../support/program.ts'
@@ -234,7 +234,9 @@ describe.skipIf(!hasBrowser)('autosave', { timeout: 120_000 }, () => {
   test('is cleared when the post is published just before leaving the page', async () => {
     const id = await startNewPost('Saved and gone')
     await page.keyboard.type('All of it')
-    await Promise.all([page.waitForRequest(`**/${id}`), page.locator('#do-publish').click()])
+    await page.locator('#do-publish').click()
+    await page.locator('#confirm').waitFor()
+    await Promise.all([page.waitForResponse(`**/${id}`), page.locator('#confirm').click()])
     await page.goto('about:blank')
     await until('the post is published', 30_000, async () => {
       return (await fixture.blog.posts.read(id))?.status === 'published'
@@ -250,17 +252,18 @@ describe.skipIf(!hasBrowser)('autosave', { timeout: 120_000 }, () => {
   })
 
   test('asks before leaving the page while Publish is still waiting for the server', async () => {
-    await startNewPost('Not yet')
-    await cho.setOffline(true)
+    const id = await startNewPost('Not yet')
+    const held = new Promise<Route>((resolve) => void page.route(`**/${id}`, resolve, { times: 1 }))
     await page.locator('#do-publish').click()
+    const request = await held
     const [dialog] = await Promise.all([
       page.waitForEvent('dialog'),
       page.close({ runBeforeUnload: true }),
     ])
     expect(dialog.type()).toBe('beforeunload')
     await dialog.dismiss()
-    await cho.setOffline(false)
-    await waitForSaveStatus(page, 'Saved')
+    await request.continue()
+    await page.locator('#confirm').waitFor()
   })
 
   test('can be restored with Undo after it is discarded', async () => {

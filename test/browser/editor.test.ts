@@ -6,6 +6,7 @@ import type { Browser, BrowserContext, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'
 
 import { until } from '../support/program.ts'
+import { confirmPublication } from './authors.ts'
 import {
   axeViolations,
   hasBrowser,
@@ -202,8 +203,8 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
     await page.locator('#title').fill('Twice')
 
     await page.getByRole('button', { name: 'Publish' }).first().dblclick()
-    await waitForSaveStatus(page, 'Saved')
-    expect(await fixture.readUnsavedBody(page.url().slice(-26))).toBeUndefined()
+    await Promise.all([page.waitForURL(/done=/), page.locator('#confirm').dblclick()])
+    expect(await fixture.readUnsavedBody(new URL(page.url()).pathname.slice(-26))).toBeUndefined()
   })
 
   test('publishes with Ctrl+Enter from a field and with the button at the end of the form', async () => {
@@ -212,6 +213,7 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
     const { id } = await fixture.post({ title: 'By keys', body: text })
     await page.goto(`${fixture.url}/admin/posts/${id}`)
     await page.locator('#summary').press('Control+Enter')
+    await confirmPublication(page)
     await page.locator('#do-last', { hasText: 'Update' }).waitFor()
     expect((await fixture.readPost(id)).status).toBe('published')
     await page.locator('#summary').fill('Short.')
@@ -360,7 +362,7 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
     await keys.press('Enter')
     expect(await readBody(page)).toBe('- rope\n- **sail**\n- ')
     await page.getByRole('button', { name: 'Publish' }).first().click()
-    await waitForSaveStatus(page, 'Saved')
+    await confirmPublication(page)
     expect((await fixture.readPost(id)).body).toBe('- rope\n- **sail**')
     await page.locator('#body').press('Control+End')
     await keys.press('Enter')
@@ -584,7 +586,7 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
     const ahead = new Date(Date.now() + 86_400_000).toISOString().slice(0, 10)
     await page.getByLabel('Publish date').fill(`${ahead}T09:30`)
     await page.getByRole('button', { name: 'Schedule' }).first().click()
-    await waitForSaveStatus(page, 'Saved')
+    await confirmPublication(page)
     expect(await fixture.readPost(post.id)).toMatchObject({
       status: 'published',
       publishedAt: `${ahead}T00:30:00.000Z`,
@@ -640,11 +642,17 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
     await page.keyboard.press('Enter')
     await tabTo('#do-publish', 'Shift+Tab')
     await page.keyboard.press('Space')
-    await waitForSaveStatus(page, 'Saved')
+    await page.locator('#confirm').waitFor()
+    await tabTo('#confirm')
+    await Promise.all([page.waitForURL(/done=/), page.keyboard.press('Space')])
     const id = /[0-9A-Z]{26}/.exec(page.url())![0]
     expect(await fixture.readPost(id)).toMatchObject({ status: 'published', tags: ['keys'] })
-    // The focus moves to the button that replaced Publish.
-    expect(await page.evaluate('document.activeElement.id')).toBe('do-keep')
+    await page.locator('.cm-content').waitFor()
+    await fixture.change(await fixture.readPost(id), { status: 'deleted' }, 'ann')
+    await page.locator('#do-restore').press('Space')
+    await waitForSaveStatus(page, 'Saved')
+    // The focus moves to the button that replaced Restore.
+    expect(await page.evaluate('document.activeElement.id')).toBe('do-draft')
   })
 
   test.each([1280, 320])(

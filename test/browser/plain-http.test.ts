@@ -116,6 +116,7 @@ describe.skipIf(!hasBrowser)('plain HTTP on a LAN host name', () => {
     const externalUrl = `http://pictures.test:${thirdParty.port}/red.png`
     await page.fill('#body', `Ropes.\n\n${markdown}\n\nAnd a buoy.\n\n![a buoy](${externalUrl})\n`)
     await page.locator('#do-publish').click()
+    await page.locator('#confirm').click()
     await page.getByText('Published').first().waitFor()
 
     await page.goto(`${blog}/posts/the-pier-at-low-tide`)

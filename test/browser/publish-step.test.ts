@@ -1,11 +1,19 @@
 /** The publish step, with and without JavaScript. */
 
-import type { Browser } from 'playwright-core'
+import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
-import { auditPage } from './authors.ts'
-import { closeContext, password, startBlogFixture, type BlogFixture } from './blog-fixture.ts'
+import { auditLayouts, auditPage, confirmPublication } from './authors.ts'
+import {
+  closeContext,
+  password,
+  startBlogFixture,
+  waitForErrorBanner,
+  waitForSaveStatus,
+  type BlogFixture,
+} from './blog-fixture.ts'
 import { collectPageProblems, hasBrowser, openBrowser } from './chromium.ts'
+import { readBody } from './editor-body.ts'
 
 const title = 'A winter on the coast'
 const body = `The ferry stopped running in November, and the island became **very quiet**.
@@ -16,6 +24,8 @@ const body = `The ferry stopped running in November, and the island became **ver
 
 - Bread keeps for a week
 - Nobody locks a door`
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).first()
 
 describe.skipIf(!hasBrowser)('the publish step', { timeout: 120_000 }, () => {
   let browser: Browser
@@ -28,7 +38,7 @@ describe.skipIf(!hasBrowser)('the publish step', { timeout: 120_000 }, () => {
     ])
     const { authors, newsletter, subscribers } = fixture.blog
     await authors.add({ name: 'dora', role: 'admin', password, email: 'dora@example.org' }, 'tests')
-    await authors.add({ name: 'Ines Lind', role: 'contributor' }, 'tests')
+    await authors.add({ name: 'Ines Lind', role: 'contributor', password }, 'tests')
     await newsletter.setEnabled(true, 'dora')
     for (const [at, state] of (['each', 'each', 'weekly'] as const).entries())
       await subscribers.importOne({ email: `r${at}@example.org`, state, createdMs: undefined })
@@ -42,25 +52,169 @@ describe.skipIf(!hasBrowser)('the publish step', { timeout: 120_000 }, () => {
     (await fixture.blog.posts.create({ title, body, author: 'Ines Lind' }, { by: 'ines-lind' }))
       .post.id
 
+  async function edit(account: string, id: string): Promise<Page> {
+    const page = await (await fixture.signedInContext(browser, account)).newPage()
+    await page.goto(`${fixture.url}/admin/posts/${id}`)
+    await page.locator('.cm-content').waitFor()
+    return page
+  }
+
+  async function append(page: Page, text: string): Promise<void> {
+    await page.locator('#body').press('Control+End')
+    await page.keyboard.insertText(text)
+  }
+
+  async function restoreFirstRevision(page: Page, id: string): Promise<void> {
+    await page.goto(`${fixture.url}/admin/posts/${id}/history`)
+    await page.getByText('Restore…').last().click()
+    await button(page, 'Restore this revision').click()
+    await page.getByText('Revision restored.').waitFor()
+  }
+
+  test('Restore puts an early draft into the editor, and leaves the public post and its closed comments alone', async () => {
+    const draft = await fixture.post({ title: 'Notes', body: 'Private notes.' })
+    const live = { body: 'Final text.', status: 'published', commentsClosed: true } as const
+    await fixture.change(draft, { ...live, webOnly: true }, 'ann')
+    const page = await edit('ann', draft.id)
+    await restoreFirstRevision(page, draft.id)
+    expect(await readBody(page)).toBe('Private notes.')
+    expect(await page.locator('#comments').inputValue()).toBe('closed')
+    expect(await fixture.readPost(draft.id)).toMatchObject(live)
+    await closeContext(page.context())
+  })
+
+  test('Restore brings a deleted, scheduled post back as a draft', async () => {
+    const publishedAt = '2990-01-01T00:00:00Z'
+    const post = await fixture.post({ title: 'Later', body, status: 'published', publishedAt })
+    await fixture.change(post, { status: 'deleted' }, 'ann')
+    const page = await edit('ann', post.id)
+    await restoreFirstRevision(page, post.id)
+    expect(await fixture.readPost(post.id)).toMatchObject({ status: 'draft', body })
+    await closeContext(page.context())
+  })
+
+  test('asks again, with a diff, if a contributor saves while the publisher is confirming', async () => {
+    const id = await createDraft()
+    const [editor, contributor] = await Promise.all([edit('ann', id), edit('ines-lind', id)])
+    await editor.locator('#title').fill('Reviewed title')
+    await button(editor, 'Publish').click()
+    await editor.locator('#confirm').waitFor()
+    await append(contributor, ' Unreviewed.')
+    await contributor.keyboard.press('Control+s')
+    await waitForSaveStatus(contributor, 'Saved')
+    await editor.locator('#confirm').click()
+    await editor.getByText('nothing was published').waitFor()
+    expect(await editor.locator('.changes ins').allTextContents()).toEqual([
+      expect.stringContaining('Unreviewed.'),
+    ])
+    expect((await fixture.readPost(id)).status).toBe('draft')
+    await auditLayouts(editor, 'publish-outdated')
+    await confirmPublication(editor)
+    expect(await fixture.readPost(id)).toMatchObject({
+      status: 'published',
+      title: 'Reviewed title',
+      body: `${body} Unreviewed.`,
+      conflicts: [],
+    })
+    await Promise.all([editor, contributor].map((page) => closeContext(page.context())))
+  })
+
+  test('choosing “published” on the conflict page leads to the publish step', async () => {
+    const draft = await fixture.readPost(await createDraft())
+    await fixture.change(draft, { status: 'published' }, 'ann')
+    await fixture.change(draft, { status: 'draft', body: 'Unreviewed.' }, 'ines-lind')
+    const page = await edit('ann', draft.id)
+    await page.goto(`${fixture.url}/admin/posts/${draft.id}/conflicts`)
+    await page.getByLabel('Use Ann’s version').check()
+    await button(page, 'Save my choice').click()
+    await page.getByText('Includes changes by Ines Lind.').waitFor()
+    await button(page, 'Go back').click()
+    await button(page, 'Save my choice').waitFor()
+    expect((await fixture.readPost(draft.id)).status).toBe('draft')
+    await closeContext(page.context())
+  })
+
+  test('Update fails visibly while offline, and is not sent on reconnecting', async () => {
+    const post = await fixture.post({ title: 'Live', body: 'Text.', status: 'published' })
+    const page = await edit('ann', post.id)
+    await page.context().setOffline(true)
+    await append(page, ' Regretted.')
+    await button(page, 'Update').click()
+    await waitForErrorBanner(page, 'Publishing failed')
+    await page.locator('#body').fill('Calmer text.')
+    await page.context().setOffline(false)
+    await waitForSaveStatus(page, 'Autosaved')
+    await waitForErrorBanner(page, 'Publishing failed')
+    expect((await fixture.readPost(post.id)).revision).toBe(post.revision)
+    await button(page, 'Update').click()
+    await waitForSaveStatus(page, 'Saved')
+    expect((await fixture.readPost(post.id)).body).toBe('Calmer text.')
+    await closeContext(page.context())
+  })
+
+  test('Ctrl+Enter asks first although the newsletter is off, and Back works after publishing', async () => {
+    await fixture.blog.newsletter.setEnabled(false, 'dora')
+    const { id } = await fixture.post({ title: 'Half written', body: 'So far' })
+    const page = await edit('ann', id)
+    await page.locator('#body').press('Control+Enter')
+    await page.getByText('/posts/half-written').waitFor()
+    expect((await fixture.readPost(id)).status).toBe('draft')
+    await page.waitForLoadState()
+    await confirmPublication(page)
+    await page.goBack()
+    await page.locator('.shelf.published').waitFor()
+    await fixture.blog.newsletter.setEnabled(true, 'dora')
+    await closeContext(page.context())
+  })
+
+  test('remembers “Web only” after Go back, and confirms a changed date before it publishes', async () => {
+    const { id } = await fixture.post({ title: 'Dated', body })
+    const page = await edit('ann', id)
+    await button(page, 'Publish').click()
+    await button(page, 'Publish and email 3 subscribers').waitFor()
+    await page.getByLabel('Web only').check()
+    await button(page, 'Go back').click()
+    await page.locator('.cm-content').waitFor()
+    await button(page, 'Publish').click()
+    await button(page, 'Publish now').waitFor()
+    await page.getByLabel('Publish date').fill('2990-01-01T09:30')
+    await button(page, 'Publish now').click()
+    await button(page, 'Schedule').waitFor()
+    expect((await fixture.readPost(id)).status).toBe('draft')
+    await confirmPublication(page)
+    expect(await fixture.readPost(id)).toMatchObject({
+      status: 'published',
+      publishedAt: '2990-01-01T09:30:00.000Z',
+      webOnly: true,
+    })
+    expect(await fixture.readUnsavedBody(id)).toBeUndefined()
+    await closeContext(page.context())
+  })
+
+  test('warns that a future date takes a live post offline', async () => {
+    const post = await fixture.post({ title: 'Online', body, status: 'published' })
+    const page = await edit('ann', post.id)
+    await page.getByLabel('Publish date').fill('2990-01-01T09:30')
+    await button(page, 'Update').click()
+    await page.getByText('A future date takes it offline').waitFor()
+    await auditLayouts(page, 'publish-future-date')
+    expect((await fixture.readPost(post.id)).revision).toBe(post.revision)
+    await closeContext(page.context())
+  })
+
   test('previews the email of a bulk action, and is accessible at both widths in light and dark', async () => {
     const id = await createDraft()
     const context = await fixture.signedInContext(browser, 'dora')
     const page = await context.newPage()
     const problems = collectPageProblems(page, fixture.url)
     await page.goto(`${fixture.url}/admin/posts`)
-    await page.getByLabel(`Select: ${title}`).check()
+    await page.locator(`[name='post[]'][value='${id}']`).check()
     await page.getByRole('button', { name: 'Publish', exact: true }).click()
     await page.waitForSelector('#confirm')
     await page.waitForLoadState()
     expect(problems).toEqual({ errors: [], foreign: [] })
     await page.frameLocator('iframe').getByText('very quiet', { exact: true }).waitFor()
-    for (const width of [1280, 390]) {
-      for (const colorScheme of ['light', 'dark'] as const) {
-        await page.setViewportSize({ width, height: 800 })
-        await page.emulateMedia({ colorScheme })
-        await auditPage(page, `publish-step-${width}-${colorScheme}`)
-      }
-    }
+    await auditLayouts(page, 'publish-step')
     await page.locator('#confirm').click()
     await page.getByText('1 post published.').waitFor()
     await fixture.blog.settle()

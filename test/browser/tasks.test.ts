@@ -18,9 +18,9 @@ import { startBlogFixture, waitForSaveStatus, type BlogFixture } from './blog-fi
 import { runTasksWithoutScript } from './without-script.ts'
 
 const expectedClicks = new Map([
-  ['Publish a post with an image', 3],
+  ['Publish a post with an image', 4],
   ['Correct a published post', 3],
-  ['Schedule a post', 3],
+  ['Schedule a post', 4],
   ['Restore an earlier version', 3],
   ['Change the accent colour', 3],
   ['Add a page to the menu', 2],
@@ -63,6 +63,7 @@ const tasks: Readonly<Record<string, (context: TaskContext) => Promise<void>>> =
     await choose(button(page, 'Image'), picture)
     await page.locator('.words', { hasText: /^[3-9]|\d\d/ }).waitFor()
     await press(button(page, 'Publish').first())
+    await press(button(page, 'Publish now'))
     await link(page, 'View post').first().waitFor()
   },
   async 'Correct a published post'({ page, fixture, press }) {
@@ -83,6 +84,7 @@ const tasks: Readonly<Record<string, (context: TaskContext) => Promise<void>>> =
     await press(dateField)
     await dateField.fill(`${new Date(Date.now() + 86_400_000).toISOString().slice(0, 10)}T09:30`)
     await press(button(page, 'Schedule').first())
+    await press(page.locator('#confirm'))
     await page.locator('.shelf.scheduled').waitFor()
   },
   async 'Restore an earlier version'({ page, fixture, press }) {

@@ -186,7 +186,8 @@ describe.skipIf(!hasBrowser)('two authors on two servers', { timeout: 600_000 },
     await page.waitForURL(/\/compare/)
     await auditPage(page, 'two-authors-compare')
     await page.locator('button', { hasText: 'Restore this revision' }).click()
-    await page.waitForURL(/\/history\?back/)
+    await page.waitForURL(/\?restored/)
+    await save(page)
     expect((await readPost(ben, id)).body).toBe(
       'The sky is endless.\n\nGrass grows.\n\nSnow is white.\n',
     )

@@ -3,6 +3,7 @@
 import type { Browser, Locator, Page } from 'playwright-core'
 import { expect } from 'vitest'
 
+import { confirmPublication } from './authors.ts'
 import { withNewPage } from './chromium.ts'
 import { signIn, type BlogFixture } from './blog-fixture.ts'
 
@@ -37,9 +38,11 @@ async function write(page: Page, { url }: BlogFixture, picture: ImageFile): Prom
   await page.fill('#body', `It rained.\n\n${markdown}`)
   await page.fill('#at', '2090-01-01T09:30')
   await button(page, 'Publish').first().click()
+  await confirmPublication(page)
   await page.locator('.shelf.scheduled').waitFor()
   await page.fill('#at', '2020-01-01T09:30')
   await button(page, 'Update').first().click()
+  await page.locator('#confirm').click()
   await page.getByRole('link', { name: 'View post' }).first().click()
   await page.locator('.prose img').waitFor()
 }
@@ -50,6 +53,7 @@ async function createPage(page: Page, { url }: BlogFixture): Promise<void> {
   await page.fill('#title', 'Imprint')
   await page.getByLabel('Page').check()
   await button(page, 'Publish').first().click()
+  await confirmPublication(page)
   const published = page.url()
   await page.press('#tags', 'Enter')
   const menu = page.getByRole('switch', { name: 'Show in menu' })
@@ -78,6 +82,9 @@ async function resolveConflictAndRestore(page: Page, fixture: BlogFixture): Prom
     .click()
   await button(page, 'Restore this revision').click()
   await page.getByText('Revision restored.').waitFor()
+  expect(await page.inputValue('#body')).toBe('It rained.')
+  await button(page, 'Update').first().click()
+  await page.getByText('Post updated.').waitFor()
   expect((await fixture.readPost(post.id)).body).toBe('It rained.')
 }
 

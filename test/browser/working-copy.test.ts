@@ -94,6 +94,7 @@ describe.skipIf(!hasBrowser)('the working copy', { timeout: 120_000 }, () => {
     await page.goto(`${fixture.url}/admin/posts`)
     await page.getByLabel('Select: Essay').check()
     await page.getByRole('button', { name: 'Publish', exact: true }).click()
+    await page.locator('#confirm').click()
     await expect
       .poll(() => fixture.readPost(id), pollOptions)
       .toMatchObject({ status: 'published', title: 'Essay', body: 'Three points. Now in full.' })

@@ -277,7 +277,7 @@ async function readMerging(fixture: Fixture, { clash, published }: Posts): Promi
     recordPage(fixture, at, await app.get(at, headers), headers)
   await visit(`/admin/posts/${published.id}/history`)
   const history = await visit(`${path}/history`)
-  await visit(`${path}/history?back`)
+  await visit(`${path}?restored&outdated`)
   const revisions = [...history.matchAll(/name="a" value="([0-9a-f]{64})"/g)].map(([, id]) => id)
   for (const view of ['one', 'two']) {
     await visit(`${path}/compare?a=now&b=${revisions.at(-1)}&view=${view}`)

@@ -49,3 +49,12 @@ export function sentForm(
   }
   return fields
 }
+
+/** Accepts the publish step if the response is one. @param send - submits a form to the same URL. */
+export async function confirmIfAsked(
+  response: Response,
+  send: (form: URLSearchParams) => Promise<Response>,
+): Promise<Response> {
+  const html = await response.clone().text()
+  return html.includes('id="publish-step"') ? send(sentForm(html, 'id="publish-step"')) : response
+}

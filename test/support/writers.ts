@@ -5,7 +5,7 @@ import type { Blog, Role } from '../../src/store/blog/blog.ts'
 import { unescapeHtml } from '../../src/kernel/text.ts'
 import { recordingLog } from './open-blog.ts'
 import { realClock } from './real-clock.ts'
-import { sentForm } from './sent-form.ts'
+import { confirmIfAsked, sentForm } from './sent-form.ts'
 
 export interface Writer {
   readonly name: string
@@ -59,9 +59,7 @@ export async function submitAndConfirm(
   path: string,
   fields: Parameters<Writer['post']>[1],
 ): Promise<Response> {
-  const response = await writer.post(path, fields)
-  if (response.status !== 200) return response
-  return writer.post(path, sentForm(await response.text(), 'id="publish-step"'))
+  return confirmIfAsked(await writer.post(path, fields), (form) => writer.post(path, form))
 }
 
 /** An editor form as it was loaded, which may since have become stale. */

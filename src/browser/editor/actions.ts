@@ -1,8 +1,8 @@
 /**
  * The editor's submit buttons and their shortcuts.
  *
- * Invariant: a button that can publish submits the content as it was when the button was pressed, even if the request
- * is retried or confirmed later.
+ * Invariant: a button that can publish submits the content as it was when the button was pressed, even if that is
+ * confirmed later. It is tried once, and never waits for the connection to return.
  */
 
 import type { EditorView } from '@codemirror/view'
@@ -13,7 +13,7 @@ import { removeEmptyItem } from '../markdown/lists.ts'
 import { isComposing, requireElement } from '../shared/dom.ts'
 import { messages } from '../shared/messages.ts'
 import { sleep } from '../shared/sleep.ts'
-import { form, navigateWithFields, showFieldErrors, showParts } from './form.ts'
+import { form, navigateWithFields, readField, showFieldErrors, showParts } from './form.ts'
 import { revealField } from './panels.ts'
 import type { Outcome, Session } from './session.ts'
 import { showHint, showStatus } from './status.ts'
@@ -28,6 +28,8 @@ interface SaveResponse {
 
 const text = messages.editorScript
 const signOutWaitMs = 5_000
+/** A publication that could not be sent within this time fails, because its text may no longer be wanted. */
+const publishDelayMsMax = 15_000
 /** "Unpublish" has the same id, but is in the "More" menu. */
 const saveDraftButton = '#acts > #do-draft'
 
@@ -76,18 +78,27 @@ async function saveWithoutPublishing(session: Session): Promise<void> {
 }
 
 async function pressButton(session: Session, { name, value }: HTMLButtonElement): Promise<void> {
+  const isPublishing = name === 'do' && (value === 'publish' || value === 'keep')
+  const pressedAtMs = performance.now()
   showStatus(text.saving)
   await waitForUploads()
-  const content = { ...session.client.capture(), [name]: value }
+  const audience = readField('audience')
+  const content = { ...session.client.capture(), ...(audience && { audience }), [name]: value }
   const key = JSON.stringify(content)
   // Ignore the second half of a double click.
   if (pending.has(key)) return
   pending.add(key)
-  session.enqueue(async () => {
+  const abandon = (): Outcome => {
+    pending.delete(key)
+    return { status: text.autosaved, error: text.publishFailed }
+  }
+  const send = async (): Promise<Outcome> => {
+    if (isPublishing && performance.now() - pressedAtMs > publishDelayMsMax) return abandon()
     const outcome = await submit(session, content)
     pending.delete(key)
     return outcome
-  })
+  }
+  session.enqueue(send, isPublishing ? abandon : undefined)
 }
 
 /** Adds the page to the site's menu or removes it, without saving the post. */

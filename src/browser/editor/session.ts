@@ -31,6 +31,12 @@ export interface Outcome {
 /** Runs once the server has the current edits. It is retried while it throws a `RequestError`. */
 export type Task = () => Promise<Outcome>
 
+interface QueuedTask {
+  readonly run: Task
+  /** If set, the task is not retried. Returns the outcome to show instead. */
+  readonly abandon: (() => Outcome) | undefined
+}
+
 const pollMs = { together: 200, alone: 2_000, hidden: 15_000 }
 const editDelayMs = { together: 60, alone: 700 }
 const retryMsMax = 5_000
@@ -50,7 +56,7 @@ export class Session {
   writer = account
   readonly #binding: BodyBinding
   readonly #windowId = randomHex(16)
-  readonly #tasks: Task[] = []
+  #tasks: QueuedTask[] = []
   #recovered: Backup[] = []
   #shown = ''
   #names: Fields = {}
@@ -78,13 +84,14 @@ export class Session {
     this.#schedule(0)
   }
 
-  enqueue(task: Task): void {
+  enqueue(task: Task, abandon?: QueuedTask['abandon']): void {
     const editedAtMs = this.#editedAtMs
-    this.#tasks.push(async () => {
+    const run: Task = async () => {
       const outcome = await task()
       // A save does not cover what was typed while it was in progress.
       return editedAtMs === this.#editedAtMs ? outcome : { ...outcome, status: text.autosaved }
-    })
+    }
+    this.#tasks.push({ run, abandon })
     showStatus(text.saving)
     this.#schedule(0)
   }
@@ -167,7 +174,7 @@ export class Session {
     const [task] = this.#tasks
     try {
       await this.sync()
-      if (task) await this.#runTask(task)
+      if (task) await this.#runTask(task.run)
       this.#failures = 0
       showError(this.#outcome.error ?? '')
       const isIdle = this.#tasks.length === 0 && !this.client.isPending
@@ -175,7 +182,8 @@ export class Session {
         showStatus(this.#outcome.status, task !== undefined)
     } catch (error) {
       this.#failures++
-      if (error instanceof RequestError) this.#showFailure(error)
+      const hasAbandoned = this.#abandonTasks()
+      if (error instanceof RequestError) this.#showFailure(error, hasAbandoned)
       else reportError(error)
     }
     this.#isRunning = false
@@ -187,6 +195,14 @@ export class Session {
     this.#tasks.shift()
     // Receive the new base revision, and the fields that the server has filled in.
     await this.sync()
+  }
+
+  /** Removes the tasks that must not be retried. @returns whether there were any. */
+  #abandonTasks(): boolean {
+    const count = this.#tasks.length
+    for (const { abandon } of this.#tasks) this.#outcome = abandon?.() ?? this.#outcome
+    this.#tasks = this.#tasks.filter(({ abandon }) => abandon === undefined)
+    return this.#tasks.length < count
   }
 
   #isTyping(): boolean {
@@ -224,15 +240,16 @@ export class Session {
     }
   }
 
-  #showFailure(error: RequestError): void {
-    const isSaving = this.client.isPending || this.#tasks.length > 0
+  #showFailure(error: RequestError, hasAbandoned: boolean): void {
+    const isSaving = hasAbandoned || this.client.isPending || this.#tasks.length > 0
     if (!isSaving && this.#failures <= quietFailuresMax) return
     showPresence([])
     const isBackedUp = this.#backUp()
     if (isSaving) showStatus(isBackedUp ? text.backedUpLocally : text.notSaved)
     const isPlainOutage = error.isTransient && error.status !== 401
-    if (!isBackedUp && isPlainOutage) showError(text.localBackupUnavailable)
-    else showError(...this.#describeFailure(error))
+    const lasting = this.#outcome.error === undefined ? [] : [this.#outcome.error, ' ']
+    if (!isBackedUp && isPlainOutage) showError(...lasting, text.localBackupUnavailable)
+    else showError(...lasting, ...this.#describeFailure(error))
   }
 
   #describeFailure({ status, problem, message, isTransient }: RequestError): (Node | string)[] {

@@ -110,9 +110,11 @@ async function authorize(context: GuestContext, route: AdminRoute): Promise<Admi
       ? [{ path, name, under }]
       : [],
   )
-  if (signedIn.role !== 'contributor') return { ...context, signedIn, menu }
-  const blog = { ...web.blog, posts: restrictToDrafts(web.blog.posts) }
-  return { ...context, web: { ...web, blog }, signedIn, menu }
+  const permitted =
+    signedIn.role === 'contributor'
+      ? { ...web, blog: { ...web.blog, posts: restrictToDrafts(web.blog.posts) } }
+      : web
+  return { ...context, web: permitted as AdminContext['web'], signedIn, menu }
 }
 
 type Handler<RequestContext> = (context: RequestContext) => Promise<Response>

@@ -46,6 +46,8 @@ export interface Assets {
   readonly copyScript: Asset
   /** Progressive enhancement for the setup page. */
   readonly setupScript: Asset
+  /** For the publish step: makes the browser's Back button work. */
+  readonly publishStepScript: Asset
   /** Adds uploading to image URL fields. */
   readonly imageUploadScript: Asset
   /** For signing in with a passkey, and adding one. */
@@ -144,6 +146,7 @@ function readAssets(): Assets {
     mediaScript: script('media'),
     importScript: script('import'),
     copyScript: script('copy'),
+    publishStepScript: script('publish-step'),
     setupScript: script('setup'),
     passkeyScript: script('passkey'),
     appearanceScript: script('appearance'),

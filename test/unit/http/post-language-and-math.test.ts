@@ -2,7 +2,7 @@ import { beforeEach, expect, test } from 'vitest'
 
 import { formatPostFile, parsePostFile } from '../../../src/export/post-file.ts'
 import type { PostInput } from '../../../src/store/blog/blog.ts'
-import { sentForm } from '../../support/sent-form.ts'
+import { confirmIfAsked, sentForm } from '../../support/sent-form.ts'
 import { openTestApp, type TestApp } from '../../support/test-app.ts'
 
 let app: TestApp
@@ -82,6 +82,7 @@ test.each([
   const preview = await (await app.form(`/admin/preview/${id}`, form, headers)).text()
   expect(preview.includes('<math')).toBe(hasMath)
   form.set('do', 'publish')
-  await app.form(`/admin/posts/${id}`, form, headers)
+  const send = (fields: URLSearchParams) => app.form(`/admin/posts/${id}`, fields, headers)
+  await confirmIfAsked(await send(form), send)
   expect(await read('/posts/area')).toContain(hasMath ? 'Now <math' : 'Now $b^2$')
 })

@@ -2,7 +2,7 @@
 
 import type { Context } from 'hono'
 
-import type { BoundedCount } from '../../../store/blog/blog.ts'
+import type { Blog, BoundedCount, Posts } from '../../../store/blog/blog.ts'
 import type { AppContext } from '../../context/app-context.ts'
 import type { Env } from '../../request/env.ts'
 import { type AdminLocale, loadAdminLocale } from '../../i18n/locale.ts'
@@ -31,8 +31,14 @@ export interface GuestContext {
   readonly subscriberCount: SubscriberCount
 }
 
+/** Admin pages cannot call `create` or `save`. They save posts through `publishing/publish.ts`. */
+type AdminPosts = Omit<Posts, 'create' | 'save'> & Readonly<Record<'create' | 'save', never>>
+
 /** The context of a request by a user whose role permits the route. */
 export interface AdminContext extends GuestContext {
+  readonly web: Omit<AppContext, 'blog'> & {
+    readonly blog: Omit<Blog, 'posts'> & { readonly posts: AdminPosts }
+  }
   readonly signedIn: SignedIn
   /** The menu entries that this user may open. */
   readonly menu: readonly MenuEntry[]

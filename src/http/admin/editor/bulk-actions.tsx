@@ -6,7 +6,6 @@
 
 import type { Child } from 'hono/jsx'
 
-import { hashId } from '../../../../buckets/canonical-json.ts'
 import { tagDisplayNames, tagKey, tagName } from '../../../../buckets/names.ts'
 import { isPublic } from '../../../../buckets/post-fields.ts'
 import { toVersion } from '../../../../buckets/seen.ts'
@@ -20,7 +19,8 @@ import type { AdminFormContext, AdminContext } from '../common/admin-page.tsx'
 import { Button } from '../common/field.tsx'
 import { hasRole, requireRole, mayWrite } from '../common/signed-in.ts'
 import { openSealed, seal } from '../common/sealed.ts'
-import { confirmPublication } from '../publishing/confirmation.ts'
+import type { IntendedSave } from '../publishing/consequences.ts'
+import { saveOrPublish } from '../publishing/publish.ts'
 import { findPosts, listPath, readListView, type ListView } from './find-posts.ts'
 import { parseTagList, formatTagList } from './post-form.ts'
 import { readDraftChanges } from '../../queries/current-draft.ts'
@@ -35,7 +35,7 @@ const selectedMax = 2 * limits.adminPagePosts
 const revisionsSearched = 5
 
 /** A change of one post. `tag` and `untag` are comma-separated lists, as in the editor; other tags stay as they are. */
-type Change = Pick<PostInput, 'status' | 'publishedAt' | 'webOnly'> & {
+type Change = Pick<PostInput, 'status' | 'publishedAt'> & {
   readonly tag?: string
   readonly untag?: string
 }
@@ -146,110 +146,63 @@ async function readForPublishing(
   return { ...target, content, together: { mark: copy.version, writers: copy.writers } }
 }
 
-/** @param confirmed - the posts as the user has confirmed them. By default, they are read now. */
+/**
+ * @param read - reads the post of a change.
+ * @returns the publish step, if the user has yet to confirm these versions of the posts.
+ */
 async function changeEach(
-  context: AdminContext,
+  context: AdminFormContext,
   changes: Outcome['undo'],
-  confirmed?: readonly Target[],
-): Promise<Outcome> {
-  const { web, signedIn } = context
-  const undo: Outcome['undo'][number][] = []
+  read = (change: Outcome['undo'][number]) => readTarget(context, change),
+): Promise<Outcome | Response> {
+  const targets = await mapConcurrent(changes, limits.storeConcurrency, read)
+  const saves: (IntendedSave & { readonly back: Change | undefined })[] = []
   let failed = 0
   const skipped: string[] = []
   let scheduled = 0
-  await mapConcurrent(changes, limits.storeConcurrency, async ([id, change, seen]) => {
-    const target = confirmed
-      ? confirmed.find((each) => each.post.id === id)
-      : await readTarget(context, [id, change, seen])
-    if (target === undefined) return failed++
-    if (target.isSkipped) return skipped.push(id)
-    const { post } = target
-    if (
-      change.status === 'published' &&
-      !isPublic({ ...post, ...target.content, ...change }, web.clock.nowMs())
-    )
+  for (const [at, [id, change, seen]] of changes.entries()) {
+    const target = targets[at]
+    if (target === undefined) failed++
+    else if (target.isSkipped) skipped.push(id)
+    if (target === undefined || target.isSkipped) continue
+    const { post, content, together } = target
+    const nowMs = context.web.clock.nowMs()
+    if (change.status === 'published' && !isPublic({ ...post, ...content, ...change }, nowMs))
       scheduled++
     const planned = plan(post, change)
     // The post may be public on replicas that this server has not read.
     const { status = 'published' } = change
     const input = planned?.input ?? (status === 'published' ? undefined : { status })
-    if (input === undefined) return undefined
-    const options = {
-      ifMatch: post.revision.split('.'),
-      mode: 'change',
-      by: signedIn.name,
-      isForm: true,
-      together: target.together,
-    } as const
-    const saved = await web.blog.posts
-      .save(id, { ...target.content, ...input }, options)
-      .catch(ignoreStoreError)
-    if (saved === undefined) return failed++
-    if (planned === undefined) return undefined
-    const { back } = planned
-    return undo.push(back.status === undefined ? [id, back] : [id, back, toVersion(saved.own)])
+    if (input === undefined) continue
+    saves.push({
+      id,
+      post,
+      input: { ...content, ...input },
+      options: { ifMatch: post.revision.split('.'), isForm: true, together },
+      writers: together?.writers,
+      isFromStore: true,
+      wasPublished: context.form.has('undo') && toPostsVersion([post]) === seen,
+      back: planned?.back,
+    })
+  }
+  const results = await saveOrPublish(context, saves, ignoreStoreError)
+  if (results instanceof Response) return results
+  const undo = saves.flatMap(({ id, back }, at): Outcome['undo'] => {
+    const saved = results[at]
+    if (saved === undefined || back === undefined) return []
+    return [back.status === undefined ? [id, back] : [id, back, toVersion(saved.own)]]
   })
+  failed += results.filter((saved) => saved === undefined).length
   return { changed: undo.length, failed, skipped, scheduled, undo }
 }
 
-/** @returns the confirmation page, if the user has yet to confirm these versions of the posts. */
 async function publishEach(
   context: AdminFormContext,
-  ids: readonly string[],
+  changes: Outcome['undo'],
 ): Promise<Outcome | Response> {
   await requireRole(context.web, context.c, 'author')
-  const read = await mapConcurrent(ids, limits.storeConcurrency, (id) =>
+  return changeEach(context, changes, ([id]) =>
     readForPublishing(context, id).catch(ignoreStoreError),
-  )
-  const targets = read.filter((target) => target !== undefined)
-  const input = { status: 'published' } as const
-  const saves = targets
-    .filter(({ post, isSkipped }) => post.status !== 'published' && !isSkipped)
-    .map(({ post, content, together }) => ({
-      id: post.id,
-      post,
-      input: { ...content, ...input },
-      writers: together?.writers,
-    }))
-  const version = hashId(saves.map((save) => [save.post.revision, save.input]))
-  const decision = saves.length === 0 ? {} : await confirmPublication(context, saves, { version })
-  if (decision instanceof Response) return decision
-  return changeEach(
-    context,
-    ids.map((id) => [id, { ...input, ...decision }]),
-    targets,
-  )
-}
-
-/** @returns the confirmation page, if republishing would send email or publish other people's later edits. */
-async function undoEach(
-  context: AdminFormContext,
-  undo: Outcome['undo'],
-): Promise<Outcome | Response> {
-  const targets = await mapConcurrent(undo, limits.storeConcurrency, (each) =>
-    readTarget(context, each),
-  )
-  const saves = undo.flatMap(([id, { status }, seen], at) => {
-    const { post, isSkipped } = targets[at] ?? {}
-    if (status !== 'published' || post === undefined || post.status === status || isSkipped)
-      return []
-    return {
-      id,
-      post,
-      input: { status },
-      wasPublished: toPostsVersion([post]) === seen,
-    }
-  })
-  const version = hashId(saves.map(({ post }) => post.revision))
-  const decision = saves.length === 0 ? {} : await confirmPublication(context, saves, { version })
-  if (decision instanceof Response) return decision
-  return changeEach(
-    context,
-    undo.map(([id, change]) => [
-      id,
-      change.status === 'published' ? { ...change, ...decision } : change,
-    ]),
-    targets.filter((target) => target !== undefined),
   )
 }
 
@@ -325,7 +278,7 @@ export async function applyBulkAction(context: AdminFormContext): Promise<Respon
   let outcome: Outcome
   if (form.has('undo')) {
     const { undo = [], renamed } = verifyOutcome(context, form.get('undo') ?? '') ?? {}
-    const result = await (renamed ? undoRename(context, renamed) : undoEach(context, undo))
+    const result = await (renamed ? undoRename(context, renamed) : changeEach(context, undo))
     if (result instanceof Response) return result
     outcome = { ...result, undo: [], action: 'undone' }
     if (renamed !== undefined) view = { ...view, cursor: undefined, tag: renamed.from }
@@ -341,7 +294,7 @@ export async function applyBulkAction(context: AdminFormContext): Promise<Respon
     const ids = [...new Set(selected.filter(isId))].slice(0, selectedMax)
     const changes = ids.map((id) => [id, change, readSeen(form)] as const)
     const result = await (change.status === 'published'
-      ? publishEach(context, ids)
+      ? publishEach(context, changes)
       : changeEach(context, changes))
     if (result instanceof Response) return result
     const action = change.untag === undefined ? 'tagged' : 'untagged'

@@ -323,6 +323,8 @@ export function EditorPage({ context, ...state }: EditorState & { context: Admin
       {/* Enter in a field presses the first button: this one does nothing. */}
       {raw('<button type="submit" disabled hidden></button>')}
       <Hidden was={was} writer={writer} copy={state.copy} />
+      {/* The audience that was selected when the user went back from the publish step. */}
+      {context.c.req.query('audience') === 'web' && <Hidden audience="web" />}
       <Hidden exact={typed.exact} zone={typed.zone} />
       <EditorToolbar {...bar} previewPath={adminPreviewPath(postId)} />
       <div class="panes" id="panes">

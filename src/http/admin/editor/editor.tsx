@@ -99,10 +99,16 @@ function greeting({ web, c, signedIn, locale }: AdminContext): Child {
 }
 
 /** Shows the outcome of the last save, or else any open conflicts. */
-function postNotices({ web, c }: AdminContext, post: PostView): Child {
+function postNotices({ web, c, locale }: AdminContext, post: PostView): Child {
+  const { history, publishing } = locale.admin
   const outcome = openSave(c.req.query('done') ?? '', web.config.secret)
   const saved = outcome && <SaveNotice outcome={outcome} post={post} nowMs={web.clock.nowMs()} />
-  return [saved ?? <Conflicts post={post} />, <SyncNotice post={post} />]
+  return [
+    c.req.query('restored') !== undefined && <Notice>{history.restored}</Notice>,
+    c.req.query('outdated') !== undefined && <Notice isBad>{publishing.outdated}</Notice>,
+    saved ?? <Conflicts post={post} />,
+    <SyncNotice post={post} />,
+  ]
 }
 
 /** Duplicates the post given in `?like=`, except for fields that must be unique. Stores nothing. */

@@ -5,24 +5,20 @@
  * only supplies the co-authors.
  */
 
+import type { PostFields } from '../../../../buckets/post-fields.ts'
 import { OperationError } from '../../../kernel/errors.ts'
 import { reason } from '../../../kernel/faults.ts'
-import type {
-  CreateOptions,
-  PostInput,
-  PostView,
-  PreparedSave,
-  SaveResult,
-} from '../../../store/blog/blog.ts'
+import type { PostInput, PostView, PreparedSave, SaveResult } from '../../../store/blog/blog.ts'
 import { validateCustomFields } from '../../content-types/validate-fields.ts'
-import { getTimeZone } from '../../queries/current-draft.ts'
+import { getTimeZone, previewFields } from '../../queries/current-draft.ts'
 import { requireFound, WebError } from '../../request/problem.ts'
 import { editorPath } from '../common/paths.ts'
-import type { AdminContext, AdminFormContext } from '../common/admin-page.tsx'
+import { wantsJson, type AdminContext, type AdminFormContext } from '../common/admin-page.tsx'
 import { attempt } from '../common/best-effort.ts'
 import { getPostId, readEditableOrNewPost, readEditablePost } from '../common/post-access.ts'
+import { reversesUnseenStatus, toPostsVersion } from '../common/seen.ts'
 import { hasRole } from '../common/signed-in.ts'
-import { confirmPublication } from '../publishing/confirmation.ts'
+import { isDateChanged, isStepCurrent, saveOrPublish } from '../publishing/publish.ts'
 import { readForSave, requireCopyAccess } from './edit-access.ts'
 import {
   readBaseRevisions,
@@ -86,67 +82,96 @@ async function prepare(context: AdminFormContext): Promise<PreparedSave> {
 }
 
 /**
+ * Moves a form that is based on an earlier revision onto the working copy, which has both the form's changes and the
+ * later saves. The publish step then shows, and publishes, the merged post.
+ *
+ * @returns the fields that the form had before.
+ */
+async function rebaseForm(context: AdminFormContext, post: PostView): Promise<PostFields> {
+  const { web, form, signedIn } = context
+  const { workingCopies } = web.blog
+  const changes = readFormValues(form)
+  const { isDiscarded, version } = await prepare(context)
+  if (isDiscarded) throw discardedError()
+  if (version === undefined || (form.get('copy') ?? '') === '')
+    await workingCopies.merge(post.id, signedIn.name, { changes, basedOn: readBaseRevisions(form) })
+  const { copy } = await workingCopies.open(post.id, post, changes.zone)
+  for (const name of Object.keys(changes)) form.delete(name)
+  const fields = { ...copy.values, was: copy.basedOn.join('.'), copy: copy.version, synced: 'yes' }
+  for (const [name, value] of Object.entries(fields)) form.set(name, value)
+  form.delete('shownAt')
+  return previewFields(web, changes, post)
+}
+
+/**
  * Creates or updates the post. If the first save is submitted twice, the second updates the same post.
  *
  * @returns a response instead if the user has to confirm first.
  */
 export async function savePost(context: AdminFormContext): Promise<SaveResult | Response> {
-  const { web, form, signedIn } = context
+  // A date from the publish step is not in the working copy yet.
+  if (isDateChanged(context)) context.form.delete('synced')
+  if (readBaseRevisions(context.form).length > 0) {
+    const { post, isAbsent } = await readForSave(context)
+    if (isAbsent) throw new WebError('BLOG_GONE', reason('erased'))
+    return saveForm(context, { post, isNew: false })
+  }
+  await requireOwnId(context)
+  try {
+    return await saveForm(context, { post: undefined, isNew: true })
+  } catch (error) {
+    if (!(error instanceof OperationError && error.code === 'BLOG_KEY_REUSED')) throw error
+    return saveForm(context, { post: await readEditablePost(context), isNew: false })
+  }
+}
+
+async function saveForm(
+  context: AdminFormContext,
+  { post, isNew }: { readonly post: PostView | undefined; readonly isNew: boolean },
+): Promise<SaveResult | Response> {
+  const { web, c, form, signedIn } = context
   const id = getPostId(context)
-  const ifMatch = readBaseRevisions(form)
-  const read = ifMatch.length === 0 ? undefined : await readForSave(context)
-  if (read?.isAbsent === true) throw new WebError('BLOG_GONE', reason('erased'))
-  if (read === undefined) await requireOwnId(context)
-  const post = read?.post
   // Somebody has published the draft meanwhile, so a save would go live. The text stays in the working copy.
-  if (form.has('ifDraft') && post?.status === 'published')
-    return context.c.json({ next: editorPath(id) })
-  const after = statusAfter(readSaveAction(form), web.clock.nowMs())
+  if (form.has('ifDraft') && post?.status === 'published') return c.json({ next: editorPath(id) })
+  const action = readSaveAction(form)
+  const was = form.get('was') ?? ''
+  const isStale = post !== undefined && post.revision !== was
+  const isPublication =
+    action === 'publish' && post?.status !== 'published' && hasRole(signedIn.role, 'author')
+  let reviewed: PostFields | undefined
+  if (isStale && isPublication && !wantsJson(c) && !isStepCurrent(context, [{ post }])) {
+    reviewed = await rebaseForm(context, post)
+    // The step does not show an unpublishing or a deletion, but the editor does.
+    const seen = toPostsVersion([{ revision: was }])
+    if (was !== '' && (await reversesUnseenStatus(web.blog.posts, post, 'published', seen)))
+      return c.redirect(`${editorPath(id)}?outdated`, 303)
+  }
+
+  const after = statusAfter(action, web.clock.nowMs())
   const content = await buildInput(context, readFormValues(form), post)
   const { isDiscarded, version, writers, resolves } = await prepare(context)
   // Unpublishing and deleting still take effect after a discard, but the discarded text is not saved.
   const isRetraction =
     after.status === 'deleted' || (after.status === 'draft' && post?.status === 'published')
   if (isDiscarded && !isRetraction) throw discardedError()
-  const submitted = isDiscarded ? after : { ...content, ...after }
-  const decision = await confirmPublication(context, [{ id, post, input: submitted, writers }])
-  if (decision instanceof Response) return decision
-
-  const input = { ...submitted, ...decision }
+  const input = isDiscarded ? after : { ...content, ...after }
   const together = version === undefined ? undefined : { mark: version, writers }
-  const options = { by: signedIn.name, together }
-  const saved =
-    (read === undefined ? await create(context, input, options) : undefined) ??
-    requireFound(
-      await web.blog.posts.save(id, input, {
-        ...options,
-        ifMatch,
-        mode: 'change',
-        isForm: true,
-        resolves,
-      }),
-    )
+  const result = await saveOrPublish(context, [
+    {
+      id,
+      post,
+      writers,
+      reviewed,
+      input: isNew ? { author: signedIn.displayName, ...input } : input,
+      options: isNew
+        ? { together }
+        : { together, ifMatch: readBaseRevisions(form), isForm: true, resolves },
+      isUpdate: action === 'keep' || (action === 'publish' && !isStale),
+    },
+  ])
+  if (result instanceof Response) return result
+  const saved = requireFound(result[0])
   if (version !== undefined)
     await attempt(context, web.blog.workingCopies.finishSave(id, version, saved.post.revision))
   return saved
-}
-
-/** @returns undefined if the post exists already. */
-async function create(
-  context: AdminFormContext,
-  input: PostInput,
-  options: CreateOptions,
-): Promise<SaveResult | undefined> {
-  const { web, signedIn } = context
-  try {
-    return await web.blog.posts.create(
-      { author: signedIn.displayName, ...input },
-      { ...options, id: getPostId(context) },
-    )
-  } catch (error) {
-    if (!(error instanceof OperationError && error.code === 'BLOG_KEY_REUSED')) throw error
-    // Check permissions before writing.
-    await readEditablePost(context)
-    return undefined
-  }
 }

@@ -19,6 +19,7 @@ import { requireFound } from '../../request/problem.ts'
 import { wantsJson, type AdminContext, type AdminFormContext } from '../common/admin-page.tsx'
 import { editorPath, postsPath } from '../common/paths.ts'
 import { getPostId, readEditableOrNewPost } from '../common/post-access.ts'
+import { isDateChanged } from '../publishing/publish.ts'
 import { readArchivedAutosaves, readAutosaves } from './autosave-notices.tsx'
 import { requireCopyAccess } from './edit-access.ts'
 import { readBaseRevisions, readFormValues, toFormValues } from './post-form.ts'
@@ -67,7 +68,7 @@ export async function requireSnapshot(
 /** Preserves the input of a form that was not synced. */
 async function storeForm(context: AdminFormContext, post: PostView | undefined): Promise<void> {
   const { web, form, signedIn } = context
-  if (form.has('synced') || !form.has('body')) return
+  if ((form.has('synced') && !isDateChanged(context)) || !form.has('body')) return
   const [id, version] = [getPostId(context), form.get('copy')]
   // Text from a tab running an older release is private.
   if (version === null) {
@@ -129,6 +130,7 @@ export async function applyCopyAction(context: AdminFormContext): Promise<Respon
   if (handled !== '') await workingCopies.dismiss(id, account, handled)
 
   const isEmptied = form.has('discard') || (form.has('drop') && copy?.isChanged !== true)
-  const next = post === undefined && isEmptied ? `${postsPath}?thrown=${id}` : editorPath(id)
+  const editor = editorPath(id) + (field('audience') === 'web' ? '?audience=web' : '')
+  const next = post === undefined && isEmptied ? `${postsPath}?thrown=${id}` : editor
   return wantsJson(c) ? c.json({ next }) : c.redirect(next, 303)
 }

@@ -9,6 +9,7 @@ import { requireFound } from '../../request/problem.ts'
 import { useAdminMessages } from '../../i18n/locale.ts'
 import { fill, fillWith } from '../../i18n/messages.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
+import { saveOrPublish } from '../publishing/publish.ts'
 import { crosspostPath, editorPath, postLibraryPath } from '../common/paths.ts'
 import {
   Button,
@@ -110,8 +111,9 @@ const statuses: Readonly<Record<string, PostInput>> = {
 }
 
 export async function save(context: AdminFormContext): Promise<Response> {
-  const { web, c, form, signedIn } = context
+  const { c, form } = context
   const post = await requireEditablePost(context)
+  if (form.get('step') === 'back') return c.redirect(crosspostPath(post.id), 303)
   const field = (name: string): string => form.get(name) ?? ''
   const submitted = { title: field('title'), summary: field('summary'), tags: field('tags') }
   const tags = parseTagList(submitted.tags)
@@ -123,8 +125,13 @@ export async function save(context: AdminFormContext): Promise<Response> {
     ...statuses[field('do')],
   }
   try {
-    const options = { ifMatch: readBaseRevisions(form), mode: 'change', by: signedIn.name } as const
-    requireFound(await web.blog.posts.save(post.id, input, options))
+    const options = { ifMatch: readBaseRevisions(form) }
+    const wasPublished = post.carries !== undefined
+    const result = await saveOrPublish(context, [
+      { id: post.id, post, input, options, wasPublished },
+    ])
+    if (result instanceof Response) return result
+    requireFound(result[0])
     return c.redirect(`${crosspostPath(post.id)}?done`, 303)
   } catch (error) {
     return show(context, {

@@ -28,6 +28,8 @@ import { crosspostPath, postLibraryPath, withQuery } from '../common/paths.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import { Options, ButtonForm, formatValidationError } from '../common/field.tsx'
 import { Pagination, Notice, linkTo } from '../common/components.tsx'
+import type { IntendedSave } from '../publishing/consequences.ts'
+import { saveOrPublish } from '../publishing/publish.ts'
 import { readSeen, reversesUnseenStatus, toPostsVersion } from '../common/seen.ts'
 import {
   allowedSites,
@@ -47,24 +49,30 @@ function crosspostId(here: Pick<Blog, 'site'>, original: Pick<Crosspost, 'site' 
   return derivedId(here.site, 'carries', original.site, original.post)
 }
 
-/** @throws WebError BLOG_NOT_FOUND if the original is not published, or the user has no role on its site. */
+/**
+ * @returns the crosspost's id, or the publish step.
+ * @throws WebError BLOG_NOT_FOUND if the original is not published, or the user has no role on its site.
+ */
 async function createCrosspost(
   context: AdminFormContext,
   original: Pick<Crosspost, 'site' | 'post'>,
-): Promise<string> {
-  const { web, signedIn } = context
+): Promise<string | Response> {
+  const { web } = context
   const post = await (await openIfAllowed(context, original.site))?.posts.read(original.post)
   const isOffered = post !== undefined && post.carries === undefined && post.kind === 'post'
   if (!isOffered || !isListed(post, web.clock.nowMs())) throw new WebError('BLOG_NOT_FOUND')
   const { posts } = web.blog
   const id = crosspostId(web.blog, original)
-  const by = signedIn.name
+  const publish = async (save: Pick<IntendedSave, 'post' | 'input' | 'options'>) => {
+    const result = await saveOrPublish(context, [{ ...save, id, wasPublished: true }])
+    return result instanceof Response ? result : id
+  }
   // If unreachable nodes already hold this crosspost, the two are merged later.
   const before = await posts.read(id).catch(ignoreUnsettled)
   if (before === undefined) {
     try {
-      await posts.create(inputFor(original.site, post), { by, id, isSlugImplicit: true })
-      return id
+      const input = inputFor(original.site, post)
+      return await publish({ post: undefined, input, options: { isSlugImplicit: true } })
     } catch (error) {
       const exists = error instanceof OperationError && error.code === 'BLOG_KEY_REUSED'
       if (!exists) throw error
@@ -74,8 +82,7 @@ async function createCrosspost(
   if (await reversesUnseenStatus(posts, existing, 'published', readSeen(context.form)))
     throw new UnseenRetractionError(['post'])
   const ifMatch = existing.revision.split('.')
-  await posts.save(id, { status: 'published' }, { ifMatch, mode: 'change', by })
-  return id
+  return publish({ post: existing, input: { status: 'published' }, options: { ifMatch } })
 }
 
 /** Deterministic, so that crossposts created on both sides of a partition merge without a conflict. */
@@ -264,8 +271,10 @@ function withCrossposts(
 
 export async function submit(context: AdminFormContext): Promise<Response> {
   const { c, field } = context
+  if (field('step') === 'back') return c.redirect(postLibraryPath, 303)
   try {
     const createdId = await createCrosspost(context, { site: field('site'), post: field('post') })
+    if (createdId instanceof Response) return createdId
     return c.redirect(
       withQuery(postLibraryPath, { site: field('only') || undefined, taken: createdId }),
       303,

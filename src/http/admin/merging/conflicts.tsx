@@ -5,7 +5,7 @@
  *     POST  applies the choices in one save ─303─▶ the remaining conflicts
  *
  * Invariant: a choice changes the current body only if its lines are still as the page showed them. Input that could
- * not be saved is shown again.
+ * not be saved is shown again. A choice that makes the post more public leads to the publish step.
  */
 
 import type { Child } from 'hono/jsx'
@@ -18,6 +18,7 @@ import { adminPage, type AdminFormContext, type AdminContext } from '../common/a
 import { postsPath, conflictsPath, comparePath, editorPath, historyPath } from '../common/paths.ts'
 import { recordSeenRevision, getSeenRevisions, requireEditablePost } from '../common/post-access.ts'
 import { readBaseRevisions } from '../editor/post-form.ts'
+import { saveOrPublish } from '../publishing/publish.ts'
 import {
   readChoices,
   applyResolutions,
@@ -93,6 +94,7 @@ export async function show(
         {conflicts.length === 0 ? null : (
           <form method="post" action={conflictsPath(post.id)}>
             <input type="hidden" name="was" value={post.revision} />
+            {post.status === 'published' && <input type="hidden" name="live" value="yes" />}
             <p>{messages.intro}</p>
             {conflicts.length <= conflictsMax ? null : (
               <p>
@@ -113,19 +115,20 @@ export async function show(
 }
 
 export async function submit(context: AdminFormContext): Promise<Response> {
-  const { web, c, form, signedIn } = context
+  const { c, form } = context
   const post = await requireEditablePost(context)
+  if (form.get('step') === 'back') return c.redirect(conflictsPath(post.id), 303)
   const conflicts = await readConflicts(context, post)
   const choices = readChoices(form)
   const { input, resolves } = applyResolutions(post, conflicts.map(withStoredId), choices)
   const was = readBaseRevisions(form)
   if (resolves.length > 0) {
-    const saved = await web.blog.posts.save(post.id, input, {
-      ifMatch: was.length === 0 ? post.revision.split('.') : was,
-      mode: 'change',
-      by: signedIn.name,
-      resolves,
-    })
+    const options = { ifMatch: was.length === 0 ? post.revision.split('.') : was, resolves }
+    // The page showed both versions, but the post may have been published since.
+    const isUpdate = form.has('live') || was.join('.') === post.revision
+    const result = await saveOrPublish(context, [{ id: post.id, post, input, options, isUpdate }])
+    if (result instanceof Response) return result
+    const [saved] = result
     if (saved !== undefined) recordSeenRevision(context, saved.post)
   }
   const remaining = new Map([...choices].filter(([id]) => !resolves.includes(id)))

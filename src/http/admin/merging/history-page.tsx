@@ -13,7 +13,7 @@ import {
 } from '../../i18n/locale.ts'
 import { fill, fillWith } from '../../i18n/messages.ts'
 import { comparePath, conflictsPath, editorPath, historyPath, withQuery } from '../common/paths.ts'
-import { Pagination, SavedAt, Svg, NoticeLine } from '../common/components.tsx'
+import { Pagination, SavedAt, Svg } from '../common/components.tsx'
 import type { DisplayNames } from '../common/display-names.ts'
 import { SyncNotice, formatFieldList } from '../diff/diff-view.tsx'
 
@@ -139,7 +139,6 @@ export interface HistoryPageProps {
   /** Whether this is not the first page. */
   readonly isContinued: boolean
   /** Whether a revision was just restored. */
-  readonly isRestored: boolean
   readonly displayNameOf: DisplayNames
 }
 
@@ -283,7 +282,7 @@ function Row(props: RowProps): Child {
 }
 
 export function HistoryPage(props: HistoryPageProps): Child {
-  const { post, revisions, next, isContinued, isRestored } = props
+  const { post, revisions, next, isContinued } = props
   const graph = layOutGraph(revisions, isContinued)
   const known = new Map(revisions.map((revision) => [revision.id, revision]))
 
@@ -304,7 +303,6 @@ export function HistoryPage(props: HistoryPageProps): Child {
         )}
       </p>
       <SyncNotice post={post} />
-      <NoticeLine>{isRestored ? messages.restored : undefined}</NoticeLine>
       {revisions.length < 2 ? null : (
         <form id="compare" class="compare" action={comparePath(post.id, '', '').split('?')[0]}>
           <p>{fillWith(messages.choose, { compare })}</p>

@@ -3,18 +3,16 @@
  *
  *     GET   history   the revision graph, newest first
  *     GET   compare   two revisions, or one and the current post
- *     POST  history   restores a revision or deletes an autosave ─303─▶ history
+ *     POST  history   restores a revision ─303─▶ editor, or deletes an autosave ─303─▶ history
  *
- * Invariant: no revision is deleted. Restoring creates a new revision, based on the one that the page showed and merged
- * with later saves.
+ * Invariant: no revision is deleted. Restoring writes the working copy, so it publishes nothing.
  */
 
 import type { Child } from 'hono/jsx'
 import { isDeepStrictEqual } from 'node:util'
 
-import { pickEditableFields } from '../../../../buckets/post-fields.ts'
 import type { PostFields } from '../../../../buckets/posts/schema.ts'
-import type { PostInput, PostView } from '../../../store/blog/blog.ts'
+import type { PostView } from '../../../store/blog/blog.ts'
 import type { RevisionView } from '../../../store/blog/revision-views.ts'
 import type { AppContext } from '../../context/app-context.ts'
 import { requireFound, WebError } from '../../request/problem.ts'
@@ -32,7 +30,9 @@ import {
 import { Tabs, SavedAt } from '../common/components.tsx'
 import { loadDisplayNames } from '../common/display-names.ts'
 import { TextDifferences, FieldDifferences } from '../diff/diff-view.tsx'
-import { readBaseRevisions } from '../editor/post-form.ts'
+import { getTimeZone, previewFields } from '../../queries/current-draft.ts'
+import { saveOrPublish } from '../publishing/publish.ts'
+import { readBaseRevisions, toFormValues } from '../editor/post-form.ts'
 import { readArchivedAutosaves, readAutosaves, AutosaveDiff } from '../editor/autosave-notices.tsx'
 import { HistoryPage } from './history-page.tsx'
 import { Button, Hidden } from '../common/field.tsx'
@@ -100,9 +100,16 @@ function VersionLabel({ text, label }: { text: PostVersion; label: string }): Ch
   )
 }
 
+/** Restoring leaves the post's URLs, date, byline and visibility as they are in `current`. */
+function restoreFields(old: PostFields, current: PostFields): PostFields {
+  const { status, slug, aliases, publishedAt, author } = current
+  const { pinned = false, unlisted = false, commentsClosed = false } = current
+  return { ...old, status, slug, aliases, publishedAt, author, pinned, unlisted, commentsClosed }
+}
+
 /** The Restore button appears only beside a diff of what it would change. */
 function RestoreForm({ post, restore }: { post: PostView; restore: string }): Child {
-  const messages = useAdminMessages().compare
+  const { compare: messages, workingCopy } = useAdminMessages()
   return (
     <form method="post" action={historyPath(post.id)} class="bring-back">
       <Hidden was={post.revision} restore={restore} />
@@ -111,7 +118,7 @@ function RestoreForm({ post, restore }: { post: PostView; restore: string }): Ch
           {messages.restore}
         </button>
       </p>
-      <p class="hint">{messages.restoreHint}</p>
+      <p class="hint">{workingCopy.restoreHint}</p>
     </form>
   )
 }
@@ -171,7 +178,6 @@ export async function showHistory(context: AdminContext): Promise<Response> {
           post={post}
           {...page}
           isContinued={cursor !== undefined}
-          isRestored={c.req.query('back') !== undefined}
           displayNameOf={await loadDisplayNames(context, page.revisions)}
         />
         {snapshots?.section}
@@ -215,6 +221,7 @@ export async function compare(context: AdminContext): Promise<Response> {
     comparePath(post.id, before.id, after.id, layout === 'two' ? layout : undefined)
   const isTextSame = before.fields.body === after.fields.body
   const isSame = isDeepStrictEqual(before.fields, after.fields)
+  const isRestorable = before.id === 'now' && after.id !== 'now' && !isSame
   const messages = locale.admin.compare
   return adminPage(context, {
     title: fill(messages.title, { post: quoteTitle(post, locale.admin) }),
@@ -230,10 +237,11 @@ export async function compare(context: AdminContext): Promise<Response> {
           <VersionLabel text={before} label={messages.from} />
           <VersionLabel text={after} label={messages.to} />
         </dl>
-        {before.id === 'now' && after.id !== 'now' && !isSame ? (
-          <RestoreForm post={post} restore={after.id} />
-        ) : null}
-        <FieldDifferences before={before.fields} after={after.fields} />
+        {isRestorable ? <RestoreForm post={post} restore={after.id} /> : null}
+        <FieldDifferences
+          before={isRestorable ? restoreFields(post, post) : before.fields}
+          after={isRestorable ? restoreFields(after.fields, post) : after.fields}
+        />
         {isTextSame ? (
           <p class="empty">{isSame ? messages.same : messages.sameContent}</p>
         ) : (
@@ -269,30 +277,19 @@ export async function restoreRevision(context: AdminFormContext): Promise<Respon
   }
   const post = await requireEditablePost(context)
   const old = await requireRevision(web, post, form.get('restore') ?? '')
-  // Restoring leaves the post's URLs, date, byline and visibility unchanged.
-  const {
-    slug: _slug,
-    aliases: _aliases,
-    publishedAt: _date,
-    author: _byline,
-    pinned: _pinned,
-    unlisted: _unlisted,
-    commentsClosed,
-    status,
-    ...text
-  } = pickEditableFields(old.fields)
-  // The status stays as it is now, unless the post is deleted. Closed comments stay closed.
-  const input: PostInput = {
-    ...text,
-    ...(commentsClosed && { commentsClosed }),
-    ...(post.status === 'deleted' ? { status } : {}),
+  const was = readBaseRevisions(form).join('.')
+  // A deletion that the page did not show stays in effect.
+  if (post.status === 'deleted' && (was === '' || was === post.revision)) {
+    const options = { ifMatch: post.revision.split('.') }
+    const result = await saveOrPublish(context, [
+      { id: post.id, post, input: { status: 'draft' }, options },
+    ])
+    if (result instanceof Response) return result
+    recordSeenRevision(context, requireFound(result[0]).post)
   }
-  const was = readBaseRevisions(form)
-  const saved = await web.blog.posts.save(post.id, input, {
-    ifMatch: was.length === 0 ? '*' : was,
-    mode: 'change',
-    by: signedIn.name,
-  })
-  if (saved !== undefined) recordSeenRevision(context, saved.post)
-  return c.redirect(`${historyPath(post.id)}?back`, 303)
+  const copy = await readEditableCopy(context, post)
+  const current = copy === undefined ? post : previewFields(web, copy.values, post)
+  const values = toFormValues(restoreFields(old.fields, current), getTimeZone(web))
+  await web.blog.workingCopies.restore(post.id, signedIn.name, values)
+  return c.redirect(`${editorPath(post.id)}?restored`, 303)
 }

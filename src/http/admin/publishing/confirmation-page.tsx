@@ -3,6 +3,7 @@
 import type { Child } from 'hono/jsx'
 
 import type { EmailMessage } from '../../../mail/email-message.ts'
+import { postPath } from '../../urls/links.ts'
 import { contentSecurityPolicy } from '../../request/security.ts'
 import { formatPlural } from '../../i18n/locale.ts'
 import { fill, fillWith } from '../../i18n/messages.ts'
@@ -10,11 +11,12 @@ import { adminPage, contentLanguage, type AdminFormContext } from '../common/adm
 import { Notice, SavedAt } from '../common/components.tsx'
 import { Button, Hidden } from '../common/field.tsx'
 import { accountPath } from '../common/paths.ts'
+import { FieldDifferences, TextDifferences } from '../diff/diff-view.tsx'
 import { maySendEmail, type Consequences } from './consequences.ts'
 import type { StepNotice } from './email-preview.ts'
 
 /** The fields that this page adds to the form. */
-const ownFields = new Set(['confirmed', 'audience', 'step'])
+const ownFields = new Set(['confirmed', 'audience', 'step', 'at', 'shownAt'])
 
 interface Confirmation {
   readonly posts: readonly Consequences[]
@@ -26,6 +28,46 @@ interface Confirmation {
 
 type Props = Confirmation & { readonly context: AdminFormContext }
 
+/** Only the editor's form has a date. This button comes first, because Enter in the field activates the first button. */
+function DatePicker({ context: { form, locale } }: Pick<Props, 'context'>): Child {
+  const { editor, publishing } = locale.admin
+  const at = form.get('at') ?? ''
+  return (
+    <div class="field publish-date">
+      <label for="at">{fill(editor.date, { zone: form.get('zone') || 'UTC' })}</label>
+      <p class="acts">
+        <input id="at" name="at" type="datetime-local" value={at} aria-describedby="at-hint" />
+        <Button name="step" value="date" label={publishing.changeDate} />
+      </p>
+      <small id="at-hint">{editor.dateHint}</small>
+      <Hidden shownAt={at} />
+    </div>
+  )
+}
+
+function Changes({ context, post }: { context: AdminFormContext; post: Consequences }): Child {
+  const { base, next } = post
+  if (base === undefined) return null
+  const { autosaves, compare } = context.locale.admin
+  // The summary shows the status and the date.
+  const before = { ...base, status: next.status, publishedAt: next.publishedAt }
+  // Without an earlier version, the diff is the whole post.
+  return (
+    <details class="changes" open={base.title + base.body !== ''}>
+      <summary>{autosaves.viewChanges}</summary>
+      <FieldDifferences before={before} after={next} />
+      {base.body === next.body ? null : (
+        <TextDifferences
+          before={base.body}
+          after={next.body}
+          view="one"
+          names={[compare.from, compare.to]}
+        />
+      )}
+    </details>
+  )
+}
+
 function Summary({ context, post }: { context: AdminFormContext; post: Consequences }): Child {
   const { next, others, email } = post
   const { locale } = context
@@ -35,6 +77,9 @@ function Summary({ context, post }: { context: AdminFormContext; post: Consequen
       <h2 dir="auto" lang={contentLanguage(context)}>
         {next.title}
       </h2>
+      <p class="url" dir="ltr">
+        {context.web.config.publicUrl + decodeURIComponent(postPath(next))}
+      </p>
       <dl>
         <dt>{messages.date}</dt>
         <dd>{next.publishedAt === null ? messages.now : <SavedAt at={next.publishedAt} />}</dd>
@@ -55,17 +100,42 @@ function Summary({ context, post }: { context: AdminFormContext; post: Consequen
   )
 }
 
-function describeRecipients({ context: { locale }, posts }: Props): string {
-  const messages = locale.admin.publishing
+/** @returns undefined if the subscribers cannot be counted. */
+function countRecipients({ posts }: Props): Record<'total' | 'weekly', number> | undefined {
   const counts = posts.flatMap(({ email }) => (email.kind === 'email' ? [email.recipients] : []))
-  if (counts.length === 0) return messages.recipientsUnknown
+  if (counts.length === 0) return undefined
   const weekly = Math.max(...counts.map((count) => count.weekly))
-  const total = formatPlural(
-    locale,
-    messages.recipients,
-    weekly + Math.max(...counts.map(({ each }) => each)),
+  return { weekly, total: weekly + Math.max(...counts.map(({ each }) => each)) }
+}
+
+function describeRecipients(props: Props): string {
+  const { locale } = props.context
+  const messages = locale.admin.publishing
+  const counts = countRecipients(props)
+  if (counts === undefined) return messages.recipientsUnknown
+  const { total, weekly } = counts
+  const sentence = formatPlural(locale, messages.recipients, total)
+  return weekly === 0 ? sentence : `${sentence} ${formatPlural(locale, messages.weekly, weekly)}`
+}
+
+/** The stylesheet shows the label for the selected audience. */
+function ConfirmButton(props: Props & { readonly action: Consequences['action'] }): Child {
+  const { locale } = props.context
+  const messages = locale.admin.publishing
+  const label = messages.confirm[props.action]
+  if (props.emails.length === 0) return <Button id="confirm" class="strong" label={label} />
+  // The recipients of a scheduled post are not known until its date.
+  const counts = props.action === 'publish' ? countRecipients(props) : undefined
+  return (
+    <button type="submit" id="confirm" class="strong">
+      <span class="for-email">
+        {counts === undefined
+          ? `${label} · ${messages.webAndEmail}`
+          : formatPlural(locale, messages.publishAndEmail, counts.total)}
+      </span>
+      <span class="for-web">{label}</span>
+    </button>
   )
-  return weekly === 0 ? total : `${total} ${formatPlural(locale, messages.weekly, weekly)}`
 }
 
 function Audience(props: Props): Child {
@@ -136,16 +206,19 @@ export function confirmationPage(
   const action = different.length === 0 ? first : 'publish'
   return adminPage(context, {
     title: messages.titles[action],
+    script: context.web.assets.publishStepScript.path,
     // The preview frames inherit this policy, and emails have inline styles.
     headers: {
       'content-security-policy': contentSecurityPolicy({
         scripts: [],
+        hasOwnScript: true,
         hasInlineStyles: emails.length > 0,
       }),
     },
     children: (
       <>
         <Notice isBad={notice?.isBad === true}>{notice?.text}</Notice>
+        {posts.some((post) => post.goesOffline) && <Notice isBad>{messages.goesOffline}</Notice>}
         <form id="publish-step" class="publish-step" method="post" action={pathname + search}>
           {[...context.form].map(([name, value]) =>
             ownFields.has(name) ? null : <input type="hidden" name={name} value={value} />,
@@ -155,9 +228,11 @@ export function confirmationPage(
             {posts.map((post) => (
               <Summary context={context} post={post} />
             ))}
+            {posts.length === 1 && posts.map((post) => <Changes context={context} post={post} />)}
+            {context.form.has('at') && <DatePicker context={context} />}
             {emails.length === 0 ? null : <Audience {...props} />}
             <p class="acts">
-              <Button id="confirm" class="strong" label={messages.confirm[action]} />
+              <ConfirmButton {...props} action={action} />
               <Button name="step" value="back" class="quiet" label={messages.back} />
             </p>
           </div>

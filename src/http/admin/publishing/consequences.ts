@@ -1,6 +1,7 @@
-/** Determines the side effects of a save: emails to subscribers, and other people's changes going live. */
+/** Determines the side effects of a save: a first publication, emails, and other people's changes going live. */
 
 import {
+  defaultFields,
   isListed,
   isPublic,
   normaliseFields,
@@ -10,7 +11,13 @@ import {
 import { mapConcurrent } from '../../../kernel/async.ts'
 import { ignoreStoreError } from '../../../kernel/errors.ts'
 import { limits } from '../../../kernel/limits.ts'
-import type { EmailForecast, PostInput, PostView } from '../../../store/blog/blog.ts'
+import type {
+  CreateOptions,
+  EmailForecast,
+  PostInput,
+  PostView,
+  SaveOptions,
+} from '../../../store/blog/blog.ts'
 import { checkPostInput } from '../../../store/blog/post-input.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
 import { attempt } from '../common/best-effort.ts'
@@ -18,14 +25,27 @@ import { attempt } from '../common/best-effort.ts'
 /** The number of a draft's revisions that are searched for co-authors. */
 const revisionsSearched = 20
 
+/** A save of only these fields retags the post, and publishes nothing. */
+const tagFields = new Set(['tags', 'tagNames', 'revisedAt'])
+
 export interface IntendedSave {
   readonly id: string
   /** Undefined if the post is new or unreachable. */
   readonly post: PostView | undefined
   readonly input: PostInput
+  /** Without `ifMatch`, the post is created. */
+  readonly options:
+    | Omit<SaveOptions, 'by' | 'mode'>
+    | Pick<CreateOptions, 'together' | 'isSlugImplicit'>
+  /** `input` was read from the store, so it can change although the form does not. */
+  readonly isFromStore?: boolean
+  /** The user pressed Update, on a page that showed the post as published. */
+  readonly isUpdate?: boolean
+  /** What the user last saw, if the post has changed since. */
+  readonly reviewed?: PostFields | undefined
   /** The accounts whose changes to the working copy are in `input`. */
   readonly writers?: readonly string[] | undefined
-  /** The saved content has been published before, so its authors' changes are not new. */
+  /** The saved content has been published before, here or on another site, so nothing in it is private. */
   readonly wasPublished?: boolean
 }
 
@@ -37,6 +57,14 @@ export interface Consequences {
   readonly email: EmailForecast | { readonly kind: 'unknown' }
   /** The display names of the other people whose changes go live. */
   readonly others: readonly string[]
+  /** The content to compare `next` with, to show those changes. */
+  readonly base: PostFields | undefined
+  /** The save publishes or schedules the post, releases it before its date, or lists it. */
+  readonly isMorePublic: boolean
+  /** A future date hides a post that readers can see now. */
+  readonly goesOffline: boolean
+  /** The save must be confirmed even if it sends no email. */
+  readonly needsConfirmation: boolean
 }
 
 /** A scheduled post also goes to those who subscribe until its date. */
@@ -48,8 +76,8 @@ export function maySendEmail({ email, action }: Consequences): boolean {
 /** The saved revisions of a draft are unpublished too. Tokens and imports are not people, so they do not count. */
 async function findOthers(
   { web, signedIn }: AdminContext,
-  { id, post, writers = [], wasPublished = false }: IntendedSave,
-) {
+  { id, post, writers = [], wasPublished = false, reviewed }: IntendedSave,
+): Promise<Pick<Consequences, 'others' | 'base'>> {
   const { posts, authors } = web.blog
   const isDraft = post !== undefined && post.status !== 'published'
   const history =
@@ -64,10 +92,21 @@ async function findOthers(
     const account = await authors.read(name).catch(ignoreStoreError)
     return account?.displayName ?? (writers.includes(name) ? name : [])
   })
-  return names.flat()
+  const found = names.flat()
+  if (reviewed !== undefined || found.length === 0) return { others: found, base: reviewed }
+  if (post?.status === 'published') return { others: found, base: post }
+  const own = history?.revisions.find(({ by }) => by === signedIn.name)
+  const base = own && (await posts.revisionAt(id, own.id).catch(ignoreStoreError))?.fields
+  return { others: found, base: base ?? defaultFields }
 }
 
-/** Omits saves that leave their post unpublished. @throws InvalidInputError */
+function isMorePublic(post: PostView | undefined, next: PostFields, nowMs: number): boolean {
+  if (post?.status !== 'published') return true
+  const isReleased = !isPublic(post, nowMs) && isPublic(next, nowMs)
+  return isReleased || (post.unlisted === true && next.unlisted !== true)
+}
+
+/** Omits saves that leave their post unpublished, or only retag it. @throws InvalidInputError */
 export async function findConsequences(
   context: AdminContext,
   saves: readonly IntendedSave[],
@@ -76,6 +115,7 @@ export async function findConsequences(
   const nowMs = clock.nowMs()
   const publications = saves
     .filter(({ post, input }) => (input.status ?? post?.status) === 'published')
+    .filter(({ input }) => Object.keys(input).some((name) => !tagFields.has(name)))
     .map((save) => {
       const { id, post, input } = save
       const next = {
@@ -90,21 +130,34 @@ export async function findConsequences(
       }
     })
   const listed = publications.filter(({ becomesListed }) => becomesListed).map(({ next }) => next)
-  const [forecasts, names] = await Promise.all([
+  const [forecasts, changes] = await Promise.all([
     listed.length === 0 ? [] : attempt(context, blog.newsletter.forecast(listed)),
     attempt(
       context,
       mapConcurrent(publications, limits.storeConcurrency, ({ save }) => findOthers(context, save)),
     ),
   ])
-  return publications.map(({ save: { post, writers = [] }, next, becomesListed }, at) => {
-    const isUpdate = !becomesListed && post?.status === 'published'
+  return publications.map(({ save, next, becomesListed }, at) => {
+    const { post, writers = [], wasPublished = false, isUpdate = false } = save
+    const isWider = isMorePublic(post, next, nowMs)
+    const goesOffline = post !== undefined && isPublic(post, nowMs) && !isPublic(next, nowMs)
     const fallback = becomesListed && config.sendsMail === true ? 'unknown' : 'none'
+    const email = forecasts?.[listed.indexOf(next)] ?? { kind: fallback }
+    const { others, base } = changes?.[at] ?? {
+      others: writers.filter((name) => name !== context.signedIn.name),
+      base: undefined,
+    }
+    const isRoutine = isUpdate && !isWider && !goesOffline && email.kind !== 'backdated'
+    const staysAsItIs = !becomesListed && !isWider && !goesOffline
     return {
       next,
-      action: isUpdate ? 'update' : isPublic(next, nowMs) ? 'publish' : 'schedule',
-      email: forecasts?.[listed.indexOf(next)] ?? { kind: fallback },
-      others: names?.[at] ?? writers.filter((name) => name !== context.signedIn.name),
+      action: staysAsItIs ? 'update' : isPublic(next, nowMs) ? 'publish' : 'schedule',
+      email,
+      others,
+      base,
+      isMorePublic: isWider,
+      goesOffline,
+      needsConfirmation: others.length > 0 || !(wasPublished || isRoutine),
     }
   })
 }

@@ -132,7 +132,15 @@ describe('the content types page', () => {
 })
 
 describe('a post with a custom content type', () => {
-  const form = { was: '', writer: 'ann', kind: 'recipe', title: 'Soup', zone: 'UTC', do: 'publish' }
+  const form = {
+    was: '',
+    writer: 'ann',
+    kind: 'recipe',
+    title: 'Soup',
+    zone: 'UTC',
+    do: 'publish',
+    confirmed: 'form',
+  }
 
   test('exposes its fields in the page, JSON-LD, feed and API', async () => {
     await addStarterType('recipe')

@@ -8,7 +8,12 @@ import { blogOn, memoryRiak, recordingLog } from '../../../support/open-blog.ts'
 import { realClock } from '../../../support/real-clock.ts'
 import { sentForm } from '../../../support/sent-form.ts'
 import { addFromLibrary, sendAs, severalSites, signIn } from '../../../support/several-sites.ts'
-import { plainText, writerAt } from '../../../support/writers.ts'
+import {
+  plainText,
+  openEditorSession,
+  submitAndConfirm,
+  writerAt,
+} from '../../../support/writers.ts'
 
 type Fields = Readonly<Record<string, string>>
 
@@ -34,7 +39,7 @@ async function setUp(status: 'draft' | 'published' = 'published') {
   const { post } = await blog.posts.create({ title: 'Post', body: 'Text', status }, { by: 'ana' })
   /** @returns the resulting page. */
   const submit = async (path: string, fields: Fields): Promise<string> => {
-    const response = await ana.post(path, fields)
+    const response = await submitAndConfirm(ana, path, fields)
     const location = response.headers.get('location')
     return (location === null ? response : await ana.get(location)).text()
   }
@@ -100,13 +105,16 @@ describe('bulk actions on posts', () => {
 })
 
 test('restoring a revision leaves comments closed and the post web only', async () => {
-  const { blog, post, submit } = await setUp()
+  const { blog, ana, post, submit } = await setUp()
   const flags = { commentsClosed: true, webOnly: true }
   const saved = await blog.posts.save(post.id, { body: 'Worse', ...flags }, byBen)
   await submit(`/admin/posts/${post.id}/history`, {
     was: saved!.post.revision,
     restore: post.revision,
   })
+  expect(await blog.posts.read(post.id)).toMatchObject({ body: 'Worse', ...flags })
+  const editor = await openEditorSession(ana, post.id)
+  await editor.press('keep')
   expect(await blog.posts.read(post.id)).toMatchObject({ body: 'Text', ...flags })
 })
 

@@ -1,5 +1,6 @@
 import { beforeEach, expect, test } from 'vitest'
 
+import { confirmIfAsked } from '../../../../support/sent-form.ts'
 import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
 
 let app: TestApp
@@ -20,7 +21,8 @@ beforeEach(async () => {
 
 async function submit(fields: Record<string, string>, query = ''): Promise<Response> {
   app.clock.advance(1_000)
-  return app.form(`/admin/posts${query}`, new URLSearchParams(fields), headers)
+  const send = (form: URLSearchParams) => app.form(`/admin/posts${query}`, form, headers)
+  return confirmIfAsked(await send(new URLSearchParams(fields)), send)
 }
 const location = (response: Response): string => response.headers.get('location') ?? ''
 const rename = (from: string, to: string) => submit({ rename: to }, `?tag=${from}`)

@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, test } from 'vitest'
 import { OperationError } from '../../../../../src/kernel/errors.ts'
 import type { PostView } from '../../../../../src/store/blog/blog.ts'
 import { findHtmlErrors } from '../../../../support/validate-html.ts'
-import { sentForm } from '../../../../support/sent-form.ts'
+import { confirmIfAsked, sentForm } from '../../../../support/sent-form.ts'
 import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
 
 const sameOrigin = { 'sec-fetch-site': 'same-origin' }
@@ -38,7 +38,8 @@ async function press(
     expect(form.has(name), `the form has no ${name}`).toBe(true)
     form.set(name, text)
   }
-  return app.form(path.split('?')[0]!, form, as)
+  const send = (fields: URLSearchParams) => app.form(path.split('?')[0]!, fields, as)
+  return button === 'publish' ? confirmIfAsked(await send(form), send) : send(form)
 }
 
 const extractPostId = (path: string): string => /[0-9A-Z]{26}/.exec(path)![0]
@@ -316,7 +317,8 @@ describe('editing a post in two tabs', () => {
     const form = sentForm(await show(path), 'id="writing"', { button: ['do', 'publish'] })
     form.set('title', 'Once')
     const url = path.split('?')[0]!
-    const responses = await Promise.all([1, 2].map(() => app.form(url, form, headers)))
+    const step = sentForm(await (await app.form(url, form, headers)).text(), 'id="publish-step"')
+    const responses = await Promise.all([1, 2].map(() => app.form(url, step, headers)))
     expect(responses.map(({ status }) => status)).toEqual([303, 303])
     expect((await stored(path)).title).toBe('Once')
   })

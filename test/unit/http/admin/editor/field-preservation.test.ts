@@ -5,7 +5,7 @@ import { beforeEach, describe, expect, test } from 'vitest'
 import { allFieldNames } from '../../../../../buckets/post-fields.ts'
 import type { PostFields, EditableFields } from '../../../../../buckets/post-fields.ts'
 import type { PostView } from '../../../../../src/store/blog/blog.ts'
-import { sentForm } from '../../../../support/sent-form.ts'
+import { confirmIfAsked, sentForm } from '../../../../support/sent-form.ts'
 import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
 
 /** A value for every editable field. The type forces new fields to be added here. */
@@ -183,8 +183,23 @@ describe('every post field is preserved', () => {
     await app.blog.posts.save(post.id, others, options)
     const changed = await stored()
     await app.form(`${path}/history`, { was: changed.revision, restore: post.revision }, headers)
-    const stays = ['slug', 'status', 'author', 'publishedAt', 'aliases', 'pinned', 'unlisted']
-    compare(await stored(), post, stays)
+    expect(await stored()).toEqual(changed)
+    const html = await (await app.get(path, headers)).text()
+    const send = (form: URLSearchParams) => app.form(path, form, headers)
+    await confirmIfAsked(await send(sentForm(html, 'id="writing"')), send)
+    const stays = [
+      'slug',
+      'status',
+      'author',
+      'publishedAt',
+      'aliases',
+      'pinned',
+      'unlisted',
+      'commentsClosed',
+    ]
+    // The editor has no input for a field that the content type no longer has.
+    const { season: _removed, ...data } = post.data!
+    compare(await stored(), { ...post, data }, stays)
     for (const name of names) {
       if (stays.includes(name)) expect((await stored())[name], name).toEqual(changed[name])
     }

@@ -8,7 +8,7 @@ import { findHtmlErrors } from '../../../../support/validate-html.ts'
 import { searchThreads } from '../../../../../src/simulator/world/search-threads.ts'
 import { searchOn } from '../../../../support/open-search.ts'
 import { until } from '../../../../support/program.ts'
-import { sentForm } from '../../../../support/sent-form.ts'
+import { confirmIfAsked, sentForm } from '../../../../support/sent-form.ts'
 import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
 
 let app: TestApp
@@ -44,7 +44,8 @@ async function press(
   const form = sentForm(html, mark, { tick })
   for (const [name, value] of Object.entries(fields)) form.set(name, value)
   const action = new RegExp(`<form method="post" action="([^"]*)" ${mark}`).exec(html)?.[1] ?? ''
-  const response = await app.form(unescapeHtml(action), form, headers)
+  const send = (sent: URLSearchParams) => app.form(unescapeHtml(action), sent, headers)
+  const response = await confirmIfAsked(await send(form), send)
   expect(response.status).toBe(303)
   return show(response.headers.get('location') ?? '')
 }

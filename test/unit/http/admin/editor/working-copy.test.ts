@@ -4,7 +4,7 @@ import { SharedWindow } from '../../../../../src/simulator/clients/shared-window
 import type { PostInput } from '../../../../../src/store/blog/blog.ts'
 import { SyncClient } from '../../../../../src/sync/client.ts'
 import type { EditorSyncResponse, SyncState } from '../../../../../src/sync/protocol.ts'
-import { sentForm } from '../../../../support/sent-form.ts'
+import { confirmIfAsked, sentForm } from '../../../../support/sent-form.ts'
 import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
 import { findHtmlErrors } from '../../../../support/validate-html.ts'
 
@@ -169,7 +169,9 @@ test('text that a co-author pasted over can be restored from the history', async
 })
 
 describe('a draft', () => {
-  const publishInBulk = () => app.form('/admin/posts', { 'post[]': id, do: 'published' }, ann)
+  const send = (form: URLSearchParams) => app.form('/admin/posts', form, ann)
+  const publishInBulk = async () =>
+    confirmIfAsked(await send(new URLSearchParams({ 'post[]': id, do: 'published' })), send)
   beforeEach(() => editByApi({ status: 'draft' }))
 
   test('is listed, previewed, duplicated and bulk-published from its working copy', async () => {

@@ -256,7 +256,7 @@ describe('the revision history', () => {
     expect(two).toMatch(/<td class="source">The sky is <ins>red<\/ins>\.\n<\/td>/)
   })
 
-  test('restores an old revision as a new one, merged with later saves', async () => {
+  test('restores the content of an old revision into the working copy, and saves no revision', async () => {
     const post = await createPost()
     const options = { ifMatch: [post.revision], mode: 'change', by: 'ben' } as const
     const spoilt = (await blog.posts.save(post.id, { title: 'Oops', body: 'Gone.' }, options))!.post
@@ -272,11 +272,10 @@ describe('the revision history', () => {
       was: spoilt.revision,
       restore: post.revision,
     })
-    expect(response.headers.get('location')).toBe(`${path(post, 'history')}?back`)
-    const now = await blog.posts.read(post.id)
-    expect([now?.title, now?.body, now?.tags]).toEqual(['Sky', body, ['new']])
-    const { revisions } = (await blog.posts.revisions(post.id, { limit: 9 }))!
-    expect(revisions.map(({ title }) => title)).toContain('Oops')
+    expect(response.headers.get('location')).toBe(`/admin/posts/${post.id}?restored`)
+    const copy = await blog.workingCopies.readChanged(post.id, 'UTC')
+    expect(copy?.values).toMatchObject({ title: 'Sky', body })
+    expect(await blog.posts.read(post.id)).toMatchObject({ title: 'Oops', tags: ['new'] })
   })
 })
 
@@ -307,7 +306,7 @@ test('a user sees their own save on a server that reads a stale replica', async 
   const dora = await writerAt(createBlogServer(here), here, 'dora')
   const { post } = await here.posts.create({ title: 'Spoilt' }, { by: 'dora' })
   const options = { ifMatch: [post.revision], mode: 'change', by: 'dora' } as const
-  const { revision } = (await here.posts.save(post.id, { title: 'Worse' }, options))!.post
+  const { revision } = (await here.posts.save(post.id, { status: 'deleted' }, options))!.post
   const at = { type: 'posts', bucket: 'blog', key: post.id }
   old.set(at.type, (await riak.get(at))!)
   await dora.post(path(post, 'history'), { was: revision, restore: post.revision })

@@ -93,15 +93,58 @@ describe('the publish step', () => {
   test.each<[string, PostInput]>([
     ['a page', { kind: 'page' }],
     ['an unlisted post', { unlisted: true }],
-    ['an update', { status: 'published' }],
-  ])('is skipped for %s', async (_name, input) => {
-    expect((await publish(await create(input), { body: 'Rye' })).status).toBe(303)
+  ])('appears for the first publication of %s, but not for an update', async (_name, input) => {
+    const id = await create(input)
+    const step = await publish(id)
+    expect(await blog.posts.read(id)).toMatchObject({ status: 'draft' })
+    await step.confirm()
+    expect((await publish(id, { do: 'keep', body: 'Rye' })).status).toBe(303)
+    expect(await blog.posts.read(id)).toMatchObject({ status: 'published', body: 'Rye' })
   })
 
-  test('appears without a newsletter only if another user has changed the post', async () => {
+  test('appears again with both users’ changes if the post is saved before it is confirmed', async () => {
+    const id = await create()
+    const step = await publish(id, { title: 'Rye' })
+    await blog.posts.save(id, { body: 'Salt' }, { ifMatch: '*', mode: 'change', by: 'ben' })
+    const again = await step.confirm()
+    expect(again.text).toContain('nothing was published')
+    expect(again.html).toContain('<ins>Salt</ins>')
+    expect(await blog.posts.read(id)).toMatchObject({ status: 'draft' })
+    await again.confirm()
+    expect(await blog.posts.read(id)).toMatchObject({
+      status: 'published',
+      title: 'Rye',
+      body: 'Salt',
+    })
+  })
+
+  test('returns to the editor if the post is deleted before it is confirmed', async () => {
+    const id = await create()
+    const step = await publish(id, { body: 'Rye' })
+    await blog.posts.save(id, { status: 'deleted' }, { ifMatch: '*', mode: 'change', by: 'ben' })
+    expect((await step.confirm()).status).toBe(303)
+    expect(await blog.posts.read(id)).toMatchObject({ status: 'deleted' })
+    expect((await blog.workingCopies.read(id, 'UTC'))?.values.body).toBe('Rye')
+  })
+
+  test('accepts Schedule twice without reporting a change', async () => {
+    const step = await publish(await create({ publishedAt: '2998-01-01T00:00:00Z' }))
+    expect([(await step.confirm()).status, (await step.confirm()).status]).toEqual([303, 303])
+  })
+
+  test('appears for a draft’s other buttons if the post has been published since', async () => {
+    const id = await create()
+    const was = (await blog.posts.read(id))!.revision
+    await blog.posts.save(id, { status: 'published' }, { ifMatch: '*', mode: 'change', by: 'ada' })
+    const step = await publish(id, { do: 'cancel-review', was, body: 'Private' })
+    expect(step.text).toContain('Publish these changes?')
+    expect(await blog.posts.read(id)).toMatchObject({ body: 'Flour' })
+  })
+
+  test('appears without a newsletter, and names the other users who changed the post', async () => {
     await blog.newsletter.setEnabled(false, 'ada')
     await writerAt(server, blog, 'ben')
-    expect((await publish(await create())).status).toBe(303)
+    expect((await publish(await create())).text).toContain('No changes by other users.')
     const step = await publish(await create({}, 'ben'))
     expect(step.text).toContain('Includes changes by ben. Email No email will be sent.')
     expect((await step.confirm()).status).toBe(303)

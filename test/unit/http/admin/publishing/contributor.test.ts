@@ -57,11 +57,12 @@ describe('a contributor', () => {
       [`/admin/posts/${blog.posts.freshId()}`, form],
       [`/admin/posts/${id}`, { ...form, was }],
       ['/admin/posts', { do: 'published', every: id }],
-      [`/admin/posts/${id}/history`, { restore: revision }],
       ['/admin/library', {}],
     ] as const) {
       expect([path, (await cleo.post(path, fields)).status]).toEqual([path, 403])
     }
+    await cleo.post(`/admin/posts/${id}/history`, { restore: revision })
+    expect(await blog.posts.read(id)).toMatchObject({ status: 'draft' })
     expect((await blog.adminPosts.count('published')).count).toBe(0)
   })
 
