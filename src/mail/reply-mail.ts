@@ -4,9 +4,9 @@
  *     a comment is published ─▶ its author opted in but is unconfirmed ─▶ confirmation email, at most one a day
  *                       └─────▶ it replies to a confirmed commenter ────▶ notification
  *
- * Invariants: an unconfirmed address receives only the confirmation email. A comment leaves the outbox once the mail
- * server has accepted or rejected both emails. Until then, only the outstanding email is retried. A possibly stale read
- * never cancels an email.
+ * Invariants: an unconfirmed address receives only the confirmation email, and replies to it wait in the outbox. A
+ * comment leaves the outbox once the mail server has accepted or rejected both emails. Until then, only the outstanding
+ * email is retried. A possibly stale read never cancels an email.
  */
 
 import { KeyedQueue } from '../kernel/async.ts'
@@ -122,7 +122,8 @@ export function createReplyMail(options: ReplyMailOptions): JobGroup {
     const { answered } = published
     if (answered === undefined || !answered.wantsAnswers) return true
     const choices = await notifications.choicesOf(answered.reader)
-    if (choices.wants === undefined && notifications.mayBeStale()) return false
+    // The commenter may still confirm.
+    if (choices.wants === undefined) return !shouldNotify(published, { ...choices, wants: true })
     if (!shouldNotify(published, choices)) return true
     const to = answered.email
     const nowMs = clock.monotonicMs()

@@ -8,6 +8,13 @@ import { renderCode, renderPostCode } from './code-blocks.ts'
 /** The highlighting budget per comment. Highlighting takes quadratic time: 15 ms at this size. */
 export const commentHighlightCharsMax = 2_560
 
+/** TeX in a comment: `\(n^2\)`, `\[x^2\]`, `\{`. Importers escape other characters, so those escapes still apply. */
+const typedBackslash =
+  /^\\(?:\([^\n]{0,200}?\\\)|\[(?=[^\]\n]{0,200}(?:\^|\\[a-z]))[^\n]{0,200}?\\\]|[({},;])/
+/** Asterisks between two operands, as in `a*b` or `2**8`, do not start emphasis in a comment. */
+const operandEnd = /[a-z\d)]/i
+const multiplication = /^\*{1,2}(?=[a-z\d(])/i
+
 /** `<AlertBox level="warning">`, `</AlertBox>`, `<Figure … />` alone on a line (MDX). */
 const componentLine = /^ {0,3}<\/?[A-Z][\w.]*(?:\s[^<>\n]*)?\/?>[ \t]*(?:\n+|$)/
 /** `import X from '…'` and `export …` at the head of an MDX file. */
@@ -151,13 +158,35 @@ export function commentRules(): readonly MarkedExtension[] {
   return [
     { ...rules, breaks: true },
     {
+      extensions: [
+        {
+          name: 'multiplication',
+          level: 'inline',
+          tokenizer(source, tokens) {
+            const [raw] = multiplication.exec(source) ?? []
+            const before = tokens.at(-1)
+            const isAfterOperand = before?.type === 'text' && operandEnd.test(before.raw.slice(-1))
+            return raw !== undefined && isAfterOperand
+              ? { type: 'escape', raw, text: raw }
+              : undefined
+          },
+        },
+      ],
       tokenizer: {
         table: () => undefined,
         // Angle brackets are text, and what follows them is Markdown as usual.
         html: () => undefined,
         tag: () => undefined,
+        // `--` under a line starts a signature.
+        lheading: () => undefined,
+        escape(source) {
+          const [typed] = typedBackslash.exec(source) ?? []
+          return typed === undefined ? false : { type: 'escape', raw: typed, text: typed }
+        },
       },
       renderer: {
+        // A comment may consist of nothing but a footnote.
+        def: ({ raw }) => `<p>${escapeHtml(raw.trim())}</p>\n`,
         code(token) {
           charsLeft -= token.text.length
           return renderCode(charsLeft < 0 ? { ...token, lang: '' } : token)

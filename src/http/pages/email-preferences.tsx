@@ -16,13 +16,15 @@ export interface EmailPreferencesProps {
   /** The signed key in the link. */
   readonly key: string
   readonly choices: ReaderChoices
+  /** The page is the response to a choice. It then has no buttons, so that a double tap cannot reverse the choice. */
+  readonly isResult: boolean
   /** The comment that the email was about. Undefined if it no longer exists. */
   readonly comment:
     | { readonly id: string; readonly postId: string; readonly postTitle: string }
     | undefined
 }
 
-function EmailPreferences({ key, choices, comment }: EmailPreferencesProps): Child {
+function EmailPreferences({ key, choices, comment, isResult }: EmailPreferencesProps): Child {
   const { replyNotifications } = useMessages()
   const { wants, stopped } = choices
   const isStoppedHere = comment !== undefined && stopped.has(comment.postId)
@@ -32,6 +34,7 @@ function EmailPreferences({ key, choices, comment }: EmailPreferencesProps): Chi
     if (!wants) return replyNotifications.off
     return isStoppedHere ? fill(replyNotifications.offForPost, { post }) : replyNotifications.on
   }
+  const path = `${mailPath}?key=${encodeURIComponent(key)}`
   const buttons = [
     { choice: 'mail', words: replyNotifications.optIn, isOffered: wants !== true || isStoppedHere },
     {
@@ -45,20 +48,26 @@ function EmailPreferences({ key, choices, comment }: EmailPreferencesProps): Chi
     <section class="lone">
       <h1>{replyNotifications.title}</h1>
       <p role="status">{state()}</p>
-      <form method="post" action={`${mailPath}?key=${encodeURIComponent(key)}`} class="respond">
-        <p class="buttons">
-          {buttons.map(({ choice, words }, at) => (
-            <button
-              type="submit"
-              name="choice"
-              value={choice}
-              class={at === 0 ? undefined : 'quiet'}
-            >
-              {words}
-            </button>
-          ))}
+      {isResult ? (
+        <p>
+          <a href={path}>{replyNotifications.change}</a>
         </p>
-      </form>
+      ) : (
+        <form method="post" action={path} class="respond">
+          <p class="buttons">
+            {buttons.map(({ choice, words }, at) => (
+              <button
+                type="submit"
+                name="choice"
+                value={choice}
+                class={at === 0 ? undefined : 'quiet'}
+              >
+                {words}
+              </button>
+            ))}
+          </p>
+        </form>
+      )}
       {comment === undefined ? null : (
         <p>
           <a href={commentPath(`/posts/${comment.postId}`, comment.id)}>

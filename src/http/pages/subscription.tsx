@@ -99,8 +99,10 @@ export function SubscriptionChoices(props: {
   readonly subscriber: Subscriber | undefined
   readonly site: string
   readonly action: string
+  /** The page is the response to a choice. */
+  readonly isResult: boolean
 }): Child {
-  const { subscriber, site, action } = props
+  const { subscriber, site, action, isResult } = props
   const { newsletter, layout } = useMessages()
   if (subscriber === undefined) {
     return (
@@ -114,6 +116,23 @@ export function SubscriptionChoices(props: {
   }
   const { state, email, question } = subscriber
   const currentFrequency = frequencies.find((option) => option === state)
+  // A result has no buttons, so that the second half of a double tap cannot reverse the choice.
+  if (isResult && state !== 'unconfirmed') {
+    return (
+      <>
+        <p role="status">
+          {currentFrequency && <strong>{newsletter.subscribed}</strong>}{' '}
+          {newsletter.status[currentFrequency ?? 'none']}
+        </p>
+        <p>
+          <bdi>{email}</bdi>
+        </p>
+        <p>
+          <a href={action}>{currentFrequency ? newsletter.change : layout.subscribe}</a>
+        </p>
+      </>
+    )
+  }
   const buttons =
     state === 'unconfirmed'
       ? [[question?.frequency ?? 'each', newsletter.confirm]]

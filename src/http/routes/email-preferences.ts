@@ -42,7 +42,10 @@ async function respond(web: AppContext, c: Context<Env>, choice?: ReaderChoice):
     choice === undefined
       ? await replyNotifications.choicesOf(reader)
       : await replyNotifications.choose(reader, choice, comment?.postId)
-  return web.pages.privately(c, emailPreferencesPage(web, { key, choices, comment }))
+  return web.pages.privately(
+    c,
+    emailPreferencesPage(web, { key, choices, comment, isResult: choice !== undefined }),
+  )
 }
 
 export const showEmailPreferences = (web: AppContext, c: Context<Env>): Promise<Response> =>

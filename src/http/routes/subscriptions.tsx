@@ -90,6 +90,7 @@ async function show(
       subscriber={await find(reader)}
       site={web.layoutCache.cached().settings.title}
       action={subscriptionLink(reader, secret)}
+      isResult={c.req.method === 'POST'}
     />
   )
   return web.pages.privately(c, newsletterPage(web, choices))

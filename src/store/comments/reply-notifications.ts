@@ -18,6 +18,7 @@ import {
   readers,
   type ReaderValue,
 } from '../../../buckets/subscribers/reader.ts'
+import { ignoreStoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { Listeners } from '../../kernel/async.ts'
 import type {
@@ -35,6 +36,8 @@ import { toCommentView, type CommentSource } from './comment-source.ts'
 
 /** Maximum number of comments processed per minute. */
 const dueCommentsMax = 30
+/** Maximum number of postponed comments that a confirmation searches. Any others wait for their next retry. */
+const postponedCommentsMax = 1_000
 
 export interface ReplyNotificationOptions extends StoreCore {
   readonly posts: PostSource
@@ -71,6 +74,26 @@ export function openReplyNotifications(
     const value = await source.read(key, 'edit')
     if (value === undefined) await cluster.assertAbsent(`comment ${key}`)
     return value
+  }
+
+  /** Makes a post's postponed emails due now, because some may be waiting for a reader's confirmation. */
+  const retryNow = async (postId: string): Promise<void> => {
+    const nowMs = clock.nowMs()
+    const { entries } = await riak.queryIndex({
+      type: commentBucket.type,
+      bucket: site,
+      field: notificationDueField,
+      from: String(nowMs),
+      to: String(nowMs + limits.emailRetryPeriodMs),
+      maxResults: postponedCommentsMax,
+    })
+    const keys = entries.map(({ key }) => key).filter((key) => postOfKey(key) === postId)
+    for (const key of keys.slice(0, dueCommentsMax)) {
+      await source.update(key, (value) =>
+        typeof value.tellAtMs === 'number' ? { ...value, tellAtMs: nowMs } : value,
+      )
+    }
+    if (keys.length > 0) listeners.emit()
   }
 
   return {
@@ -144,8 +167,8 @@ export function openReplyNotifications(
       await change(reader, () => ({ schema: 1, askedMs: clock.nowMs() }))
     },
 
-    choose: (reader, choice, postId) =>
-      change(reader, (stored, now) => {
+    async choose(reader, choice, postId) {
+      const choices = await change(reader, (stored, now) => {
         const nonce = random.uint32().toString(36)
         const postChoice = stored.posts?.find(({ id }) => id === postId)
         const wants = choice === 'mail'
@@ -161,7 +184,10 @@ export function openReplyNotifications(
             ? { posts: [writeRetractable(postChoice, { id: postId, wants, clock: now }, nonce)] }
             : {}),
         }
-      }),
+      })
+      if (choice === 'mail' && postId !== undefined) await retryNow(postId).catch(ignoreStoreError)
+      return choices
+    },
 
     onDue: listeners.add,
     announce: listeners.emit,

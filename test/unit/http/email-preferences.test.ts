@@ -73,8 +73,11 @@ describe('the email preferences link', () => {
   let path: string
   let comment: MailedComment
   const wants = async () => (await app.blog.replyNotifications.choicesOf(comment.reader)).wants
-  const press = (html: string, choice: string): Promise<Response> =>
-    app.form(path, sentForm(html, '/mail?', { button: ['choice', choice] }))
+  const press = async (choice: string): Promise<Response> =>
+    app.form(
+      path,
+      sentForm(await (await app.get(path)).text(), '/mail?', { button: ['choice', choice] }),
+    )
 
   beforeEach(async () => {
     comment = await published()
@@ -87,16 +90,14 @@ describe('the email preferences link', () => {
     expect(await findHtmlErrors(html)).toEqual([])
     expect(html).toContain('Confirm email notifications for replies to your comments')
     expect(await wants()).toBeUndefined()
-    const confirmed = await (await press(html, 'mail')).text()
+    const confirmed = await (await press('mail')).text()
     expect(confirmed).toContain('You will be emailed when someone replies')
     expect(await wants()).toBe(true)
-    const quiet = await (await press(confirmed, 'post')).text()
+    const quiet = await (await press('post')).text()
     expect(quiet).toContain('Reply notifications for “')
-    const again = await (await press(quiet, 'mail')).text()
+    const again = await (await press('mail')).text()
     expect(again).toContain('You will be emailed when someone replies')
-    expect(await (await press(again, 'none')).text()).toContain(
-      'Reply notifications are turned off.',
-    )
+    expect(await (await press('none')).text()).toContain('Reply notifications are turned off.')
     expect(await wants()).toBe(false)
   })
 
@@ -150,7 +151,7 @@ describe('the email preferences link', () => {
     await app.blog.erasures.erase({ kind: 'comment', id: comment.id }, 'a test')
     const html = await (await app.get(path)).text()
     expect(html).not.toContain('/comments/')
-    await press(html, 'none')
+    await press('none')
     expect(await wants()).toBe(false)
   })
 })

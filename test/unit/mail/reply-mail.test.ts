@@ -147,6 +147,21 @@ describe('an unconfirmed commenter', () => {
     expect(await nextMails()).toEqual([])
   })
 
+  test.each<[ReaderChoice, string[]]>([
+    ['mail', [notification]],
+    ['none', []],
+  ])('chooses “%s” hours after a reply, and is then sent %j', async (choice, expected) => {
+    const parent = await comment({ email: ana, wantsAnswers: true })
+    const [request] = await nextMails()
+    await comment({ email: ben, parent })
+    for (let minute = 0; minute < 200; minute++) expect(await nextMails()).toEqual([])
+    await choose(request, choice)
+    expect(subjects(await nextMails())).toEqual(expected)
+    clock.advance(limits.replyConfirmationIntervalMs)
+    expect(await nextMails()).toEqual([])
+    expect(await blog.replyNotifications.due()).toEqual([])
+  })
+
   test('gets at most one confirmation email a day', async () => {
     for (let count = 0; count < 5; count++) await comment({ email: ana, wantsAnswers: true })
     expect(await nextMails()).toHaveLength(1)
