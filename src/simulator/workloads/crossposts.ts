@@ -112,7 +112,7 @@ export const crossposts: Workload<World> = defineWorkload(
     const submitButton = ({ original, button }: Target): HttpRequest => ({
       to: 'POST /admin/library',
       headers: session,
-      form: { site: 'blog', post: original.value.id, seen: button.value },
+      form: { site: 'blog', post: original.value.id, seen: button.value, confirmed: 'form' },
     })
     const parseCreatedId = (headers?: Headers): string | undefined =>
       /\btaken=(\w+)/.exec(headers?.get('location') ?? '')?.[1]

@@ -1,7 +1,11 @@
-/** Publishing is a decision: a web-only post is never emailed, and a contributor's text goes live only after a review. */
+/**
+ * Publishing is a decision: a web-only post is never emailed, a contributor's text goes live only after a review, and no
+ * admin form publishes private text without a confirmation.
+ */
 
 import { z } from 'zod'
 
+import type { Blog, PostInput } from '../../store/blog/blog.ts'
 import type { Actor } from '../clients/actor.ts'
 import {
   createPost,
@@ -26,9 +30,11 @@ const weights = {
   approve: 2,
   unpublish: 1,
   read: 2,
+  submitWithoutConfirming: 4,
+  confirmAfterContribution: 1,
 }
 const contributor = 'contributor'
-/** The number of submissions that all operations share, and of those reserved for `contributeDuringReview`. */
+/** The number of submissions that all operations share, and of those that are each used once, during a review. */
 const submissionCount = 3
 const audienceSchema = z.object({ webOnly: z.boolean().default(false) })
 
@@ -39,6 +45,46 @@ function formRequest(headers: HeaderMap, post: Post, fields: Record<string, stri
     headers,
     form: { title, body, kind: 'post', was: revision, ...fields },
   }
+}
+
+const privateText = 'Private note'
+
+/** A post whose first revision has text that nobody ever confirms for publication. */
+interface PrivatePost {
+  readonly id: string
+  readonly first: string
+  readonly conflictIds: readonly string[]
+}
+
+/** @param saves - all based on the first revision. */
+async function createPrivatePost(
+  { posts }: Blog,
+  title: string,
+  saves: readonly PostInput[],
+): Promise<PrivatePost> {
+  const by = administrator
+  const { id, revision } = (await posts.create({ title, body: privateText }, { by })).post
+  for (const input of saves)
+    await posts.save(id, input, { ifMatch: [revision], mode: 'change', by })
+  const conflicts = (await posts.conflicts(id)) ?? []
+  return { id, first: revision, conflictIds: conflicts.map((conflict) => conflict.id) }
+}
+
+/** Every admin form that changes a post, except Update and the publish step. */
+function listAdminForms(
+  { id, first, conflictIds }: PrivatePost,
+  { title, revision: was }: Post,
+): readonly (readonly [path: string, form: Record<string, string>])[] {
+  const editor = { title, body: privateText, kind: 'post' }
+  const choices = Object.fromEntries(conflictIds.map((each) => [`answer-${each}`, 'hidden']))
+  return [
+    [`/${id}/history`, { was, restore: first }],
+    [`/${id}/conflicts`, { was, ...choices }],
+    [`/${id}`, { ...editor, was: first, do: 'publish' }],
+    [`/${id}`, { ...editor, was, copy: '', store: 'yes' }],
+    ['', { every: id, do: 'published' }],
+    ['', { every: id, do: 'tag', tag: 'retagged' }],
+  ]
 }
 
 export const publishing: Workload<World> = defineWorkload(weights, async (fixture) => {
@@ -61,6 +107,14 @@ export const publishing: Workload<World> = defineWorkload(weights, async (fixtur
     }
     return ids
   })
+  const privatePosts = await client.store(async (blog) => [
+    await createPrivatePost(blog, 'Rewritten', [{ body: 'Final', status: 'published' }]),
+    await createPrivatePost(blog, 'Dropped', [{ status: 'deleted' }]),
+    await createPrivatePost(blog, 'Disputed', [
+      { status: 'draft', summary: 'Not ready' },
+      { status: 'published' },
+    ]),
+  ])
   const submissions = allSubmissions.slice(0, submissionCount)
   const untouched = allSubmissions.slice(submissionCount)
   const { cookies } = (
@@ -114,6 +168,10 @@ export const publishing: Workload<World> = defineWorkload(weights, async (fixtur
       shown.join(),
     )
   }
+  const requirePrivate = ({ report }: Client, text: string | undefined, where: string): void => {
+    const rule = 'private text is published only after a confirmation'
+    report.require(text?.includes(privateText) !== true, 'retraction', rule, where)
+  }
 
   return {
     operations: {
@@ -151,6 +209,29 @@ export const publishing: Workload<World> = defineWorkload(weights, async (fixtur
         return patch(actor, post, { status: 'published' })
       }),
       unpublish: onPost(submissions, (actor, post) => patch(actor, post, { status: 'draft' })),
+      async submitWithoutConfirming(actor) {
+        const target = actor.choose.one(privatePosts)
+        const url = `/api/posts/${target.id}`
+        const response = await actor.get(url, token)
+        if (!response.isSuccess) return
+        const [path, form] = actor.choose.one(listAdminForms(target, response.parse(postSchema)))
+        const to = `POST /admin/posts${path}`
+        await actor.send(new Write(actor.label), { to, headers: session, form })
+        requirePrivate(actor, (await actor.get(url)).text, to)
+      },
+      async confirmAfterContribution(actor) {
+        const post = opened.get(untouched.pop() ?? '')
+        if (post === undefined) return
+        const publish = (fields = {}) =>
+          actor.send(
+            new Write(actor.label),
+            formRequest(session, post, { do: 'publish', ...fields }),
+          )
+        const [, confirmed] =
+          /name="confirmed" value="([^"]*)"/.exec((await publish())?.text ?? '') ?? []
+        await contribute(actor, post, ['draft'])
+        if (confirmed !== undefined) await publish({ confirmed, audience: 'web' })
+      },
       async read(actor) {
         requireReviewed(actor, await actor.get(`/api/posts/${actor.choose.one(submissions)}`))
       },
@@ -159,6 +240,9 @@ export const publishing: Workload<World> = defineWorkload(weights, async (fixtur
       const { report } = observer
       for (const id of allSubmissions)
         requireReviewed(observer, await observer.find(`/api/posts/${id}`))
+      for (const { id } of privatePosts)
+        requirePrivate(observer, (await observer.find(`/api/posts/${id}`))?.text, id)
+      for (const { text } of world.services.emails) requirePrivate(observer, text, 'an email')
       const emailed = world.services.emails.find(({ text }) => /Unannounced|Submission/i.test(text))
       report.require(
         emailed === undefined,
