@@ -5,6 +5,7 @@
 
 import { afterEach, describe, expect, test } from 'vitest'
 
+import { convergenceMsMax } from '../../src/simulator/convergence.ts'
 import { Laboratory } from '../support/laboratory.ts'
 import { createToken, serve, stage, until } from '../support/program.ts'
 
@@ -155,7 +156,7 @@ describe('a blog on five nodes', () => {
     await laboratory.settled()
 
     const paths = [...posts, ...newPosts].map((post) => `/posts/${post?.slug ?? ''}`)
-    await until('both servers show all edits and comments', 120_000, async () => {
+    await until('both servers show all edits and comments', convergenceMsMax, async () => {
       for (const [n, path] of paths.entries()) {
         const [one, two] = await Promise.all([left.page(path), right.page(path)])
         const expected =
@@ -163,7 +164,9 @@ describe('a blog on five nodes', () => {
             ? ['changed on the left', 'changed on the right', 'from the left', 'from the right']
             : ['Born on the']
         const missing = expected.filter((text) => !one.includes(text) || !two.includes(text))
-        if (missing.length > 0) throw new Error(`${path} lacks ${missing.join(', ')}`)
+        if (missing.length === 0) continue
+        const starts = [one, two].map((page) => page.slice(0, 15)).join(' and ')
+        throw new Error(`${path} lacks ${missing.join(', ')}; the responses start with ${starts}`)
       }
       return true
     })
