@@ -17,12 +17,11 @@ import type { LiveCluster } from './cluster.ts'
 import { Server, type Post } from './mixed-servers.ts'
 import { eventually, scenarios } from './upgrade-scenarios.ts'
 
-const previousRelease = '18d9da53'
+const chosenRelease = process.env['RINGPOST_LIVE_OLD']
+const oldReleases = chosenRelease === undefined ? ['18d9da53', 'd67d9d79'] : [chosenRelease]
 
-function findOldRelease(): string | undefined {
-  const isInHistory = spawnSync('git', ['cat-file', '-e', previousRelease]).status === 0
-  return process.env['RINGPOST_LIVE_OLD'] ?? (isInHistory ? previousRelease : undefined)
-}
+const isInHistory = (release: string): boolean =>
+  spawnSync('git', ['cat-file', '-e', release]).status === 0
 
 /** Edits and comments on a post through `other` during the restart. @returns the acknowledged words. */
 async function upgradeUnderLoad(server: Server, other: Server, { id }: Post): Promise<string[]> {
@@ -40,14 +39,14 @@ async function upgradeUnderLoad(server: Server, other: Server, { id }: Post): Pr
 }
 
 export function describeRollingUpgrade(live: LiveCluster): void {
-  test('a rolling upgrade destroys nothing, and the indexes converge', async ({ skip }) => {
-    const release =
-      findOldRelease() ??
-      skip(`${previousRelease} is not in the git history; set RINGPOST_LIVE_OLD`)
+  const title = 'a rolling upgrade from %s destroys nothing, and the indexes converge'
+  test.for(oldReleases)(title, async (release, { skip }) => {
+    if (chosenRelease === undefined && !isInHistory(release))
+      skip(`${release} is not in the git history; set RINGPOST_LIVE_OLD`)
     const old = buildOther(release, console.log)
     const folder = freshFolder('upgrade')
     const [site, smtpPort, webhookPort] = [
-      `${live.names}upgrade`,
+      `${live.names}upgrade${oldReleases.indexOf(release)}`,
       await freePort(),
       await freePort(),
     ]
