@@ -237,10 +237,27 @@ const blind = {
   },
 }
 
+/** Each breaks one check of a workload that has no record of its own. */
+const checks = {
+  'crosspost-of-retracted-original': {
+    workloads: ['crossposts'],
+    file: 'src/http/page-data/crossposts.ts',
+    find: 'isListed(original, clock.nowMs())',
+    replace: 'true',
+  },
+  'cursor-survives-restore': {
+    workloads: ['restore'],
+    file: 'src/store/changes/read-page.ts',
+    find: 'await readEpoch(objects)',
+    replace: '0',
+  },
+}
+
 /** By group and name. The runner reports each group's share separately. */
 export const mutants: Readonly<Record<string, Readonly<Record<string, Mutant>>>> = {
   records,
   fields,
   regressions,
   blind,
+  checks,
 }
