@@ -275,6 +275,7 @@ const entryPoints = {
   'src/import': [
     ...[
       'open-import',
+      'import-report',
       'restore/(export-archive|restore-run)',
       'run/import-run',
       'source/import-source',
@@ -290,6 +291,7 @@ const entryPoints = {
     'admin/merging/resolution',
     'markdown/(markdown|render-worker-pool)\\.ts',
     'comments/reply-emails',
+    'urls/local-links',
     'context/check-config',
     'admin/editor/sync-request',
     'files/assets',
