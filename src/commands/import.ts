@@ -6,7 +6,7 @@ import { basename, resolve } from 'node:path'
 import type { SyncOption } from '../embedded/index.ts'
 import { isHeavyPost, renderPost } from '../http/markdown/markdown.ts'
 import { createRenderWorker } from '../http/markdown/render-worker-pool.ts'
-import { isServed } from '../http/routes/local-links.ts'
+import { isServed } from '../http/urls/local-links.ts'
 import { isRingpostExport } from '../import/restore/export-archive.ts'
 
 import { openImport, type OpenedImport, type SourceOptions } from '../import/open-import.ts'
@@ -29,7 +29,7 @@ import { openStore, type StoreRequest } from './store/open-store.ts'
 import { formatImportCounts, showProgress, type Progress } from '../terminal/progress.ts'
 import type { Terminal } from '../terminal/terminal.ts'
 import type { ImportUpdate } from '../server/imports.ts'
-import { formatNote, listNotes, summariseNotes } from './import-report.ts'
+import { formatNote, listNotes, summariseNotes } from '../import/import-report.ts'
 import { importRingpostExport, type ImportRun, createStoreFailure } from './restore-export.ts'
 
 export interface ImportFlags extends Omit<SourceOptions, 'fetchMedia' | 'format'>, SyncOption {

@@ -71,7 +71,7 @@ export function parseLegacyIdQuery(target: string): string | undefined {
   return found === null ? undefined : `?${found[1] ?? 'p'}=${found[2] ?? ''}`
 }
 
-/** Whether the query alone identifies the page (`../routes/legacy-urls.ts`). */
+/** Whether the query alone identifies the page (`../urls/legacy-urls.ts`). */
 export function isLegacyQuery(target: string): boolean {
   return target.includes('?') && legacyQueryPattern.test(target)
 }

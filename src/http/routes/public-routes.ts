@@ -34,7 +34,7 @@ import type { CommentRateLimits } from '../request/sender.ts'
 import { showCommentEdit, receiveCommentEdit } from './comment-edit.tsx'
 import { receiveComment, handleStampRequest } from './comment-post.tsx'
 import { showEmailPreferences, updateEmailPreferences } from './email-preferences.ts'
-import { resolveLegacyQuery } from './legacy-urls.ts'
+import { resolveLegacyQuery } from '../urls/legacy-urls.ts'
 import {
   handlePost,
   handlePreview,

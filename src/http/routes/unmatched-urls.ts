@@ -21,7 +21,7 @@ import {
   guessSlug,
   resolveLanguagePath,
   resolveLegacyPath,
-} from './legacy-urls.ts'
+} from '../urls/legacy-urls.ts'
 import { slashedTagPage, loadTagAliases } from './public-routes.ts'
 import { aliasPage, redirectPage } from './post-routes.tsx'
 import { isLegacyQuery, pageNumber } from '../cache/page-key.ts'

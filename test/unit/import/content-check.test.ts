@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 
 import { renderPost } from '../../../src/http/markdown/markdown.ts'
-import { isServed } from '../../../src/http/routes/local-links.ts'
+import { isServed } from '../../../src/http/urls/local-links.ts'
 import { splitPlainLines } from '../../../src/import/check/plain-lines.ts'
 import { readContent } from '../../../src/import/check/html-content.ts'
 import { RenderedPost } from '../../../src/import/check/rendered-post.ts'

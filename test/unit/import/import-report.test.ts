@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { listNotes, summariseNotes } from '../../../src/commands/import-report.ts'
+import { listNotes, summariseNotes } from '../../../src/import/import-report.ts'
 import { skipReasons } from '../../../src/import/sites/site.ts'
 import { CountedNotes, findings, type CountedKind } from '../../../src/import/text/notes.ts'
 

@@ -7,7 +7,7 @@ import { toLocalPath } from '../../../kernel/rendering.ts'
 import { unescapeHtml, unique } from '../../../kernel/text.ts'
 import type { RenderedPost } from '../../markdown/rendered-posts.ts'
 import { documentLanguage } from '../../pages/layout.tsx'
-import { isServed } from '../../routes/local-links.ts'
+import { isServed } from '../../urls/local-links.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
 
 /** The live preview repeats these reads after each pause in typing. */

@@ -138,7 +138,6 @@ export interface HistoryPageProps {
   readonly next: string | null
   /** Whether this is not the first page. */
   readonly isContinued: boolean
-  /** Whether a revision was just restored. */
   readonly displayNameOf: DisplayNames
 }
 

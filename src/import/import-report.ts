@@ -1,15 +1,9 @@
 /** Formats the notes of an import: losses first, identical findings once, and no longer than a screen. */
 
-import type { ImportReport } from '../import/run/import-run.ts'
-import { skipReasons } from '../import/sites/site.ts'
-import { missingFiles } from '../import/source/import-source.ts'
-import {
-  findings,
-  isFinding,
-  templateNotes,
-  type CountedKind,
-  type Note,
-} from '../import/text/notes.ts'
+import type { ImportReport } from './run/import-run.ts'
+import { skipReasons } from './sites/site.ts'
+import { missingFiles } from './source/import-source.ts'
+import { findings, isFinding, templateNotes, type CountedKind, type Note } from './text/notes.ts'
 
 const summaryLinesMax = 30
 const examplesMax = 3

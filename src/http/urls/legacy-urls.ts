@@ -7,7 +7,7 @@
 
 import { isSlug } from '../../../buckets/names.ts'
 import { isLanguage } from '../../kernel/languages.ts'
-import { parseTagSegment, tagPath } from '../urls/links.ts'
+import { parseTagSegment, tagPath } from './links.ts'
 
 const legacyPathsByTarget: Readonly<Record<string, readonly string[]>> = {
   // WordPress, Jekyll, Blogger, Movable Type.

@@ -1,5 +1,5 @@
 /**
- * Checks whether a link in a post leads to something that this blog serves. It follows the rules of `post-routes.tsx`
+ * Checks whether a link in a post leads to something that this blog serves. It follows `../routes/post-routes.tsx`
  * and `unmatched-urls.ts` without rendering a page. Listings count as served even if they are empty.
  */
 
