@@ -107,7 +107,7 @@ export function createFaults(world: World, time: TimeDriver): Faults {
       const side = [name, ...cluster.names.filter((node) => !holders.includes(node))]
       if (world.server(0).nodes.every((node) => holders.includes(node)))
         throw new RangeError(
-          `every node that ${name} uses has a replica of this post: start the cluster with more nodes, such as 5`,
+          `every node that ${name} uses has a replica of this post: start the cluster with four or more nodes`,
         )
       network.partition(
         side,

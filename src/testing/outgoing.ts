@@ -11,6 +11,8 @@ export function exposeOutgoing({ services }: World): Outgoing {
       const href = parseUrl(url)?.href
       if (href === undefined)
         throw new TypeError(`receiveWebhooks() takes the URL of a webhook, not "${url}"`)
+      if (typeof respond !== 'function')
+        throw new TypeError('receiveWebhooks() takes a function for the status, such as () => 500')
       const received: SentWebhook[] = []
       services.webhookReceivers.set(href, async (webhook) => {
         received.push(webhook)

@@ -239,6 +239,15 @@ describe('ringpost simulate --scenario', () => {
     }
   })
 
+  test('prints the violation of the shrunk run', async () => {
+    const file = writeScenario(
+      "export default { setUp: ({ server }) => server.createPost({ title: 'Post', tags: ['tag'] }), operations: { fail() { throw new Error('no') } } }",
+    )
+    const args = ['--scenario', file, ...options, '--duration', '5', '--shrink-runs', '2']
+    const { stdout } = await ringpost(['simulate', ...args])
+    expect(stdout).toMatch(/shrunk from.*\ntrace \w+\n[^]*FAILED scenario.*fail\(\) passes/)
+  })
+
   test('explains that a scenario cannot await a real timer', async () => {
     const file = writeScenario(
       'export default { setUp: () => new Promise((done) => setTimeout(done)), operations: { none() {} } }',

@@ -179,6 +179,7 @@ test('emails and webhook attempts are visible to the test', async () => {
   const { cluster, a } = await setUp()
   const url = 'https://hooks.example.org'
   const statuses = [503]
+  expect(() => cluster.receiveWebhooks(url, 503 as never)).toThrow('such as () => 500')
   const webhooks = cluster.receiveWebhooks(url, () => statuses.pop() ?? 200)
   const response = await a.fetch('/api/webhooks', {
     method: 'POST',

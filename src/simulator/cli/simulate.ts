@@ -176,6 +176,9 @@ export async function runSimulate(terminal: Terminal, flags: SimulateFlags): Pro
       print(
         `\n${featured.name} shrunk from ${featured.plan.steps.length} to ${pluralise(shrunk.plan.steps.length, 'step')}`,
       )
+      // The replay reports these violations, which name other steps than the original ones.
+      if (shrunk !== featured)
+        print(`trace ${shrunk.result.hash}\n${formatSummary(shrunk.result.summary)}`)
     }
     const { subject, history } = analyseFailure(shrunk.plan, shrunk.result)
     if (flags.json === true) {
