@@ -66,6 +66,11 @@ export const defaultMacros: Readonly<Record<string, Macro>> = {
   '\\message': '',
   '\\errmessage': '',
   '\\show': '',
+  '\\kaBlue': '\\blue',
+  '\\kaGreen': '\\green',
+  '\\mintA': '\\teal',
+  '\\mintB': '\\teal',
+  '\\mintC': '\\teal',
   '\\KaTeX': '\\text{KaTeX}',
   '\\copyright': '\\text{©}',
   '\\textcopyright': '\\text{©}',
@@ -81,6 +86,20 @@ export const defaultMacros: Readonly<Record<string, Macro>> = {
   '\\xrightleftarrows': '\\xtofrom',
   '\\xrightequilibrium': '\\equilibriumRight',
   '\\xleftequilibrium': '\\equilibriumLeft',
+}
+
+/** Shows `\url` as text, and removes the opacity from colours, which Temml rejects. Macros cannot read `%` or `#`. */
+export function replaceRawArguments(tex: string): string {
+  return tex
+    .replace(/\\url\s*\{([^{}]*)\}/g, (_, url: string) => {
+      const text = url.replace(/\\?([#$%&_])/g, '\\$1').replace(/\\?~/g, '\\textasciitilde ')
+      return `\\texttt{${text}}`
+    })
+    .replace(
+      /(\\(?:textcolor|color|colorbox)\s*\{)(#[\da-f]{6})([\da-f]{2})(?=\})/gi,
+      (_, command: string, color: string, opacity: string) =>
+        command + (opacity === '00' ? 'transparent' : color),
+    )
 }
 
 /** Temml lacks `eqnarray` and `displaymath`, and numbers every line of `multline`. */

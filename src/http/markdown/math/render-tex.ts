@@ -3,7 +3,8 @@
 import { formulaCharsMax } from '../../../kernel/tex.ts'
 import { escapeHtml } from '../../../kernel/text.ts'
 import { Equations } from './equations.ts'
-import { defaultMacros, replaceEnvironments } from './macros.ts'
+import { acceptLenientTokens } from './lenient-tokens.ts'
+import { defaultMacros, replaceEnvironments, replaceRawArguments } from './macros.ts'
 import { serializeMathml } from './serialize-mathml.ts'
 import { parseTex, textContent, type Expander, type Macro, type MathNode } from './temml.ts'
 import { TexBudget } from './tex-budget.ts'
@@ -34,6 +35,7 @@ function createParser(equations: Equations): (formula: TexInput) => MathNode {
     if (!prepared.has(expander)) {
       prepared.add(expander)
       budget.meter(expander)
+      acceptLenientTokens(expander)
       // Otherwise, a row break between `(` and `)` is ignored.
       expander.settings.wrapDelimiterPairs = false
       // The formula is one group, and an environment and its cell are two more.
@@ -47,7 +49,7 @@ function createParser(equations: Equations): (formula: TexInput) => MathNode {
 
   return ({ tex, isDisplay }) => {
     if (tex.length > formulaCharsMax) throw new Error('The formula is too long.')
-    const source = replaceEnvironments(tex)
+    const source = replaceEnvironments(replaceRawArguments(tex))
     // MathML Core has no line breaks outside tables.
     hasRows = isDisplay && tex.includes('\\\\')
     const body = hasRows ? `\\begin{gathered}${source}\n\\end{gathered}` : source

@@ -31,6 +31,8 @@ export interface Expander {
   }
   future(): Token
   popToken(): Token
+  /** @param tokens - in reverse order. */
+  pushTokens(tokens: readonly Token[]): void
   consumeSpaces(): void
   consumeArg(delimiters?: readonly string[]): { readonly tokens: Token[] }
   consumeArgs(...parameters: unknown[]): Token[][]

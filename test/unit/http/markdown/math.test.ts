@@ -268,3 +268,19 @@ test.each([
 ])('the excerpt of %s is %s', (source, text) => {
   expect(plainText(render(source))).toBe(text)
 })
+
+test.each([
+  [r`v_\min + v^ \log`, r`v_{\min} + v^{\log}`],
+  [r`a_\colon b`, r`a_{\colon} b`],
+  [r`\DeclareMathOperator{\rk}{rk} a_\rk b`, r`a_{\operatorname{rk}} b`],
+  [r`\text{oar_length & $b_1$}_2`, r`\text{oar\_length \& $b_1$}_2`],
+  [r`\begin{matrix}\text{a & b}&c\end{matrix}`, r`\begin{matrix}\text{a \& b}&c\end{matrix}`],
+  [r`\textcolor{#11223380}{a}`, r`\textcolor{#112233}{a}`],
+  [r`\color{#11223300}a`, r`\color{transparent}a`],
+  [r`\url{a.example/b_c%20#d}`, r`\texttt{a.example/b\_c\%20\#d}`],
+  [r`\kaBlue{a}\kaGreen{b}\mintC{c}`, r`\blue{a}\green{b}\teal{c}`],
+])('the formula %s renders like %s', (lenient, strict) => {
+  const mathml = (tex: string): string => render(`$$${tex}$$`).replace(/<annotation[^]*/, '')
+  expect(mathml(lenient)).toContain('<math')
+  expect(mathml(lenient)).toBe(mathml(strict))
+})
