@@ -5,7 +5,9 @@ import { skipReasons } from './sites/site.ts'
 import { missingFiles } from './source/import-source.ts'
 import { findings, isFinding, templateNotes, type CountedKind, type Note } from './text/notes.ts'
 
-const summaryLinesMax = 30
+/** The command adds up to 7 lines of totals. Only the counts of very many kinds exceed this limit. */
+const summaryLinesMax = 23
+const kindsMax = 30
 const examplesMax = 3
 /** The admin page shows the last 500 lines of output. */
 const detailLinesMax = 400
@@ -49,7 +51,7 @@ export function summariseNotes({ noted, incomplete }: Pick<ImportReport, 'noted'
   const kinds = noted
     .filter(({ kind }) => !repeated.includes(kind))
     .sort((a, b) => rank(a) - rank(b))
-  const sections = kinds.slice(0, summaryLinesMax).map((counted) => ({
+  const sections = kinds.slice(0, kindsMax).map((counted) => ({
     ...counted,
     available: countedOnly.has(counted.kind) ? [] : listExamples(counted),
     shown: 0,

@@ -43,6 +43,6 @@ test('the summary of thousands of notes fits a screen and starts with the losses
     ),
   )
   const { lines } = summariseNotes({ noted, incomplete: 6 })
-  expect(lines).toHaveLength(31)
+  expect(lines).toHaveLength(24)
   expect(lines.slice(1, 3)).toEqual(['missing text: 6', '    499.md: text 499'])
 })
