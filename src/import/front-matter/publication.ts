@@ -92,7 +92,14 @@ export function resolveStatus(
   notes: Note[],
 ): PostStatus {
   const normalized = normalizeKeys(metadata)
-  if (isMarkedDraft(normalized) || draftPath.test(path.normalize('NFC'))) return 'draft'
+  const marker = draftPath.test(path.normalize('NFC'))
+    ? 'its path marks it as a draft'
+    : findDraftField(normalized)
+  if (marker !== undefined) {
+    if (!notes.some(({ kind }) => kind.endsWith('imported as drafts')))
+      notes.push({ kind: 'drafts', text: marker })
+    return 'draft'
+  }
   const reason = findDraftReason(normalized, nowMs)
   if (reason === undefined) {
     for (const [name, text] of listEntries(normalized, expiryKeys)) {
@@ -106,12 +113,19 @@ export function resolveStatus(
   return 'draft'
 }
 
+/** Hugo themes such as LoveIt and FixIt omit a post from single listings. */
+const hiddenFromKeys = ['homepage', 'feed', 'rss', 'search'].map((name) => `hiddenfrom${name}`)
+
 /** Reads closed comments (Jekyll and Hugo themes), pinning (Hexo, Chirpy, Astro themes) and `unlisted` (Docusaurus). */
 export function readFlags(metadata: MetadataTable): Flags {
   const normalized = normalizeKeys(metadata)
   const matches = (pattern: RegExp, ...names: readonly string[]): boolean =>
     listEntries(normalized, names).some(([, text]) => pattern.test(text))
   const [list = ''] = readNames(getTable(normalized, 'build')?.get('list'))
+  const withParams = new Map([
+    ...normalized,
+    ...normalizeKeys(getTable(normalized, 'params') ?? new Map()),
+  ])
   return {
     commentsClosed:
       matches(no, 'comments', 'comment', 'allowcomments') ||
@@ -125,6 +139,7 @@ export function readFlags(metadata: MetadataTable): Flags {
       matches(yes, 'unlisted', 'isunlisted') ||
       matches(no, 'listed') ||
       matches(/^unlisted$/i, ...statusKeys) ||
+      listEntries(withParams, hiddenFromKeys).some(([, text]) => yes.test(text)) ||
       no.test(list),
   }
 }
@@ -144,16 +159,18 @@ function listEntries(
   )
 }
 
-function isMarkedDraft(normalized: MetadataTable): boolean {
-  return (
-    listEntries(normalized, draftNames).some(([, text]) => !no.test(text)) ||
-    listEntries(normalized, publishedNames).some(
+/** @returns the field that marks the post as a draft, for the report. */
+function findDraftField(normalized: MetadataTable): string | undefined {
+  const [name, text = ''] =
+    listEntries(normalized, draftNames).find(([, text]) => !no.test(text)) ??
+    listEntries(normalized, publishedNames).find(
       ([, text]) => no.test(text) || draftState.test(text),
-    ) ||
-    listEntries(normalized, statusKeys).some(([, text]) => draftState.test(text)) ||
+    ) ??
+    listEntries(normalized, statusKeys).find(([, text]) => draftState.test(text)) ??
     // Old versions of Nikola mark drafts with a tag.
-    listEntries(normalized, ['tags']).some(([, text]) => /(?:^|,)\s*draft\s*(?:,|$)/i.test(text))
-  )
+    listEntries(normalized, ['tags']).find(([, text]) => /(?:^|,)\s*draft\s*(?:,|$)/i.test(text)) ??
+    []
+  return name && `${name}: ${truncate(oneLine(text), 60)}`
 }
 
 type Reason = readonly [kind: string, text: string]

@@ -38,6 +38,7 @@ import { readMobiledoc } from './mobiledoc.ts'
 import { escapeAttribute, imageHtml } from '../html/escape-html.ts'
 import { type BodyPart } from './cards.ts'
 import { convertDialect } from '../text/dialects.ts'
+import { removeHiddenElements } from '../html/hidden-elements.ts'
 import { convertPostHtml } from '../html/post-html.ts'
 import type { PostKind } from '../../../buckets/post-fields.ts'
 
@@ -411,7 +412,8 @@ export function joinBodyParts(
     joined.push({ kind, text: before === undefined ? text : `${before.text}\n${text}` })
   }
   const blocks = joined.map(({ kind, text }) => {
-    if (kind === 'markdown') return convertDialect(text.trim(), dialect)
+    if (kind === 'markdown')
+      return convertDialect(removeHiddenElements(text, 'markdown', notes).trim(), dialect)
     return convertPostHtml(text, kind === 'raw html' ? 'keep' : html, notes).trim()
   })
   const body = blocks.filter((block) => block !== '').join('\n\n')

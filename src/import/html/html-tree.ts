@@ -27,7 +27,23 @@ const boilerplateClass =
   /(?:^|\s)(?:subscription-widget(?:-wrap(?:-editor)?)?|captioned-button-wrap|sharedaddy|jp-relatedposts|feedflare|addtoany_\w+|addthis_\w*toolbox|mc4wp-form|wp-block-jetpack-subscriptions|kg-signup-card|formkit-form)(?=\s|$)/
 /** Screen-reader-only text. It is kept inside links, where it may be the only label. */
 const screenReaderClass = /(?:^|\s)(?:hide-text|screen-reader-text|sr-only|visually-hidden)(?=\s|$)/
-const voidNames = new Set('br hr img wbr col source track input embed area'.split(' '))
+export const voidNames: ReadonlySet<string> = new Set(
+  'br hr img wbr col source track input embed area'.split(' '),
+)
+
+const hidingStyle = /(?:^|;)\s{0,99}(?:display\s*:\s*none|visibility\s*:\s*hidden)\b/i
+
+/** Sites hide the whole document while it loads, and readers can reveal `hidden="until-found"`. */
+export function isHiddenElement(
+  name: string,
+  { hidden, style = '' }: Readonly<Record<string, string>>,
+): boolean {
+  if (name === 'html' || name === 'body') return false
+  return (
+    hidingStyle.test(style) ||
+    (hidden !== undefined && !/^(?:until-found|\{false\})$/i.test(hidden))
+  )
+}
 
 /** The depth is checked after each chunk, because parsing time is quadratic in the depth. */
 const chunkChars = 16_384
@@ -53,7 +69,11 @@ class DepthLimitedHandler extends DomHandler {
     const isHidden =
       screenReaderClass.test(classes) &&
       !this.tagStack.some((item) => asElement(item, 'a', 'button'))
-    const isDropped = isHidden || katexHtmlClass.test(classes) || boilerplateClass.test(classes)
+    const isDropped =
+      isHidden ||
+      isHiddenElement(tag, attributes) ||
+      katexHtmlClass.test(classes) ||
+      boilerplateClass.test(classes)
     const name = isDropped ? 'template' : tag
     // Lazy-loaded images have their URL in a data attribute.
     const lazySource = attributes['data-src'] ?? attributes['data-lazy-src']

@@ -4,6 +4,7 @@ import { limits } from '../../kernel/limits.ts'
 import type { Note } from '../text/notes.ts'
 import { htmlToMarkdown } from './html-to-markdown.ts'
 import { applyFallbacks } from './fallbacks.ts'
+import { removeHiddenElements } from './hidden-elements.ts'
 import { oneLine, isEmailAddress, normaliseWebUrl } from '../../kernel/text.ts'
 import type { CommentToImport } from '../../store/blog/blog.ts'
 import { htmlToLine } from './html-tree.ts'
@@ -12,7 +13,8 @@ import { truncate, sanitizeText } from '../text/plain-text.ts'
 import { replaceEnclosed } from '../text/fences.ts'
 
 /** Converts a body to Markdown, unless `as` is `keep` or the HTML is nested too deeply. */
-export function convertPostHtml(html: string, as: 'keep' | 'markdown', notes: Note[]): string {
+export function convertPostHtml(source: string, as: 'keep' | 'markdown', notes: Note[]): string {
+  const html = removeHiddenElements(source, 'html', notes)
   if (as === 'keep') return htmlBlock(html)
   const markdown = html.length > limits.importTextCharsMax ? undefined : htmlToMarkdown(html)
   if (markdown !== undefined) return markdown === '' ? '' : `${markdown}\n`

@@ -16,6 +16,7 @@ import { importedFile, type FoundFile, type SourceFolder } from '../source/sourc
 import { stripExtension } from '../source/file-names.ts'
 import type { Note } from '../text/notes.ts'
 import { findDestinations, markdownLink, isImagePath } from '../text/links.ts'
+import { getList } from '../front-matter/accessors.ts'
 import { isTable, type MetadataTable } from '../front-matter/parse-metadata.ts'
 
 /** Published at `/` by Hugo and Zola, Astro and Gatsby, Hexo, Docusaurus, Pelican. */
@@ -144,8 +145,12 @@ const sourceNames = ['src', 'url', 'image', 'path', 'feature', 'overlay_image']
 
 /** @returns undefined if there is none, or if the body already contains it. */
 export function readLeadImage(metadata: MetadataTable, body: string): LeadImage | undefined {
-  for (const name of [...coverKeys, 'image']) {
-    const value = metadata.get(name)
+  // Hugo themes look for a page resource with this name.
+  const resource = getList(metadata, 'resources').find(
+    (item) => isTable(item) && item.get('name') === 'featured-image',
+  )
+  for (const name of [...coverKeys, 'resources', 'image']) {
+    const value = name === 'resources' ? resource : metadata.get(name)
     const table = isTable(value) ? value : undefined
     // A plain `image` is usually a preview for social networks, not shown on the page.
     const isPreview = name === 'image' && table === undefined

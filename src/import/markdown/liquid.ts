@@ -122,6 +122,9 @@ export class LiquidScope {
     const variables = {
       ...Object.fromEntries([...page].map(([name, value]) => [name, toLiquid(value, isRuby)])),
       page: new Fields(page, isRuby),
+      // Readers saw the production build.
+      jekyll: { environment: 'production' },
+      eleventy: { env: { runMode: 'build' } },
       // The site moves to the root of this blog.
       site: new Fields(
         new Map([...site, ['url', ''], ['baseurl', '']]),

@@ -14,6 +14,7 @@ import {
 } from '../source/import-source.ts'
 import type { Note } from '../text/notes.ts'
 import { codeBlock } from '../html/escape-markdown.ts'
+import { removeHiddenElements } from '../html/hidden-elements.ts'
 import { applyFallbacks } from '../html/fallbacks.ts'
 import { findEnclosure, withEnclosure, withExternalLink } from '../text/attachments.ts'
 import { isImagePath } from '../text/links.ts'
@@ -287,7 +288,8 @@ function convertBody(
     hasWikiLinks ? undefined : isImagePath,
   )
   const tagless = convertTemplateTags(linked, notes, { ...tags, hasCallouts: true })
-  return convertDialect(convertCallouts(withCodeLanguages(tagless)), site?.dialect)
+  const shown = removeHiddenElements(withCodeLanguages(tagless), 'markdown', notes)
+  return convertDialect(convertCallouts(shown), site?.dialect)
 }
 
 /** Whether every paragraph starts with a tag, as in the output of an HTML editor. */
@@ -436,7 +438,8 @@ function convertHtmlFile(html: string, notes: Note[], options: TemplateOptions):
   const isDocument = /^\s*<(?:!doctype|html|head|body)\b/i.test(html)
   const body = isDocument ? /<body\b[^>]{0,1000}>([^]*?)(?:<\/body>|$)/i.exec(html) : null
   const inner = body?.[1] ?? html
-  const plain = replaceBlocks(inner, codeTags, [], ([, info = ''], code) => renderCode(info, code))
+  const coded = replaceBlocks(inner, codeTags, [], ([, info = ''], code) => renderCode(info, code))
+  const plain = removeHiddenElements(coded, 'html', notes)
   const tags: string[] = []
   const masked = plain.replace(anyTag, (tag, ...[, , , at]: (string | number)[]) => {
     const name = `${tagPlaceholder}${tags.push(tag)}z`

@@ -5,6 +5,8 @@ import { convertHexoTag, convertInclude, argumentValues } from './theme-tags.ts'
 
 /** @returns undefined for an unknown tag. */
 export function knownTagText(name: string, rest: string, canBeBlock: boolean): string | undefined {
+  const link = name === 'link' ? convertLinkShortcode(rest) : undefined
+  if (link !== undefined) return link
   const card = findEmbedUrl(name, rest)
   if (card !== undefined) return `<${card}>`
   const hexo = convertHexoTag(name, rest)
@@ -52,6 +54,14 @@ export function knownTagText(name: string, rest: string, canBeBlock: boolean): s
             convertMediaTag(named, first) ??
             convertPositionalImage(rest))
   }
+}
+
+/** Hugo themes write `link href="…" content="…"`, or the same without names. Jekyll's `link` tag has no quotes. */
+function convertLinkShortcode(rest: string): string | undefined {
+  const [, first, second] = /^"((?:https?|mailto):[^"]+)"(?:\s+"([^"]*)")?/.exec(rest) ?? []
+  const [url = first] = pickArguments(rest, 'href', 'url')
+  const [label = second] = pickArguments(rest, 'content', 'text', 'title')
+  return url && markdownLink(label || url, url)
 }
 
 /** On dev.to: `embed https://a.example/b`, `github ann/oven`, `post ann/my-oven`. */

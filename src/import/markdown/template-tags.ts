@@ -16,7 +16,9 @@
  * getzola.org/documentation/content/shortcodes.
  */
 
-import { templateNotes, type Note } from '../text/notes.ts'
+import { findings, templateNotes, type Note } from '../text/notes.ts'
+import { oneLine } from '../../kernel/text.ts'
+import { truncate } from '../text/plain-text.ts'
 import { fencedRanges, isInside, codeRanges, type Range } from '../text/fences.ts'
 import { codeBlock } from '../html/escape-markdown.ts'
 import { blockNames } from '../html/html-tree.ts'
@@ -252,7 +254,10 @@ function convertTag(tag: Tag, conversion: Conversion): string | undefined {
     noteOnce(tag, 'unsupported wrapper tags', ': its content was kept', notes)
     return title
   }
-  noteOnce(tag, templateNotes.unknownTags, '', notes)
+  if (hasTags && /^(?:if|unless|case)$/.test(name))
+    notes.push({ kind: findings.conditions, text: truncate(oneLine(`${name} ${tag.rest}`), 100) })
+  else if (!hasTags || !/^(?:else|elsif|when)$/.test(name))
+    noteOnce(tag, templateNotes.unknownTags, '', notes)
   const isShortcode = text.startsWith('{{<', start) || text.startsWith('{{%', start)
   if (!hasTags && !isShortcode) return undefined
   return padWithSpaces(text, tag, extractSentences(tag)) || hideTag(text, tag, isLiquid)

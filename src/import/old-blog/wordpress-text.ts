@@ -10,6 +10,7 @@ import { autop } from '../html/autop.ts'
 import { tryParseJson, type JsonObject } from '../../kernel/json.ts'
 import { replaceEnclosed, isInside, replaceOutside, type Range } from '../text/fences.ts'
 import { asArray, asObject, asString } from '../text/json-values.ts'
+import { removeHiddenElements } from '../html/hidden-elements.ts'
 import { convertPostHtml } from '../html/post-html.ts'
 import { convertPluginShortcodes } from './plugin-shortcodes.ts'
 import { convertCodeShortcodes, imageTag, shortcodesToHtml, withTables } from './shortcodes.ts'
@@ -37,7 +38,8 @@ export function convertWordPressBody(
   notes: Note[],
 ): Record<'body' | 'teaser', string> {
   if (options.isMarkdown) {
-    const body = convertDialect(sanitizeText(content, notes).replace(moreMark, ''))
+    const shown = removeHiddenElements(sanitizeText(content, notes), 'markdown', notes)
+    const body = convertDialect(shown.replace(moreMark, ''))
     return { body: `${body.trim()}\n`, teaser: '' }
   }
   const text = escapeCode(expandPatterns(sanitizeText(content, notes), options.shared, notes))

@@ -13,6 +13,7 @@
  */
 
 import { imageHtml } from '../html/escape-html.ts'
+import { removeHiddenElements } from '../html/hidden-elements.ts'
 import { htmlToMarkdown } from '../html/html-to-markdown.ts'
 import type { Note } from '../text/notes.ts'
 import { blocksHtml, alertStart, alertEnd } from './rest-blocks.ts'
@@ -37,7 +38,9 @@ export function restToMarkdown(source: string, notes: Note[] = []): string {
     notes,
     ...{ levels: [], firstLevel: title === '' ? 1 : 2, depth: 0, definitions: { notes: 0 } },
   }
-  const body = htmlToMarkdown(blocksHtml(rest.split('\n'), text))
+  const body = htmlToMarkdown(
+    removeHiddenElements(blocksHtml(rest.split('\n'), text), 'html', notes),
+  )
   const rendered = (body ?? rest)
     .replace(alertMarker, '[!$1]')
     .replaceAll(footnoteStart, '[^')
@@ -54,7 +57,7 @@ function extractMetadata(text: string): { head: readonly string[]; title: string
     return { head: comments.trim().split('\n'), title, rest: text.slice(comments.length) }
   }
   const found =
-    /^\s*(?:([^\w\s])\1{2,}[ ]*\n)?[ ]*([^\n]+)\n([^\w\s])\3{2,}[ ]*\n\s*((?::[\w-]+:[^\n]*\n(?:[ ]+[^\n]+\n)*)+)/.exec(
+    /^\s*(?:([^\w\s])\1*[ ]*\n)?[ ]*([^\n]+)\n([^\w\s])\3*[ ]*\n\s*((?::[\w-]+:[^\n]*\n(?:[ ]+[^\n]+\n)*)+)/.exec(
       text,
     )
   if (found === null) return { head: [], title: '', rest: text }

@@ -7,6 +7,8 @@
 
 import { slugFromFile } from '../front-matter/post-paths.ts'
 import type { MetadataTable } from '../front-matter/parse-metadata.ts'
+import { markUnpublished } from '../front-matter/publication.ts'
+import { findExclusion, listNegated, readListedStrings } from './patterns.ts'
 import { readFirstFile, inferContentType, skipReasons, relativeTo } from './site.ts'
 import type { ClassifiedFile, Site, SiteFolder, SiteFile } from './site.ts'
 
@@ -25,13 +27,15 @@ export async function openAstro(folder: SiteFolder): Promise<Site | undefined> {
   if (found === undefined) return undefined
   const collections = await readFirstFile(folder, collectionFiles)
   const folders = [...new Set([...defaultFolders, ...findLoaderFolders(collections?.text ?? '')])]
+  const patterns = /\bpattern\s*:\s*\[((?:[^[\]]|\[[^[\]]{0,50}\]){0,5000})\]/g
+  const excluded = listNegated(readListedStrings(collections?.text ?? '', patterns))
   const hasContent = folder.files.some(({ path }) => findContentFolder(path, folders) !== undefined)
   return {
     detection: {
       origin: found.path,
       text: `detected an Astro site${hasContent ? '' : fallbackNotice}`,
     },
-    classify: (text) => classifyFile(text, hasContent ? folders : ['']),
+    classify: (text) => classifyFile(text, hasContent ? folders : [''], excluded),
   }
 }
 
@@ -42,7 +46,7 @@ function findLoaderFolders(collections: string): readonly string[] {
     // The fixed part of a pattern.
     const fixed = name === 'pattern' ? value.replace(/[^/]*[*{?[(].*$/, '') : value
     const plain = fixed.replace(/^(?:\.?\/)+|\/+$/g, '')
-    return plain === '' || plain.startsWith('..') ? [] : [plain]
+    return plain === '' || /^(?:\.\.|!)/.test(plain) ? [] : [plain]
   })
 }
 
@@ -53,7 +57,11 @@ function findContentFolder(path: string, folders: readonly string[]): string | u
     .sort((a, b) => b.length - a.length)[0]
 }
 
-function classifyFile(text: SiteFile, known: readonly string[]): ClassifiedFile | string {
+function classifyFile(
+  text: SiteFile,
+  known: readonly string[],
+  excluded: readonly string[],
+): ClassifiedFile | string {
   const { path, metadata, body } = text
   const folder = findContentFolder(path, known)
   // Outside the known folders, a file without front matter is probably a README.
@@ -65,10 +73,12 @@ function classifyFile(text: SiteFile, known: readonly string[]): ClassifiedFile 
   const declared: MetadataTable = metadata ?? new Map()
   const parts = inner.split('/')
   const folders = parts.slice(0, -1)
-  // Astro does not build pages whose path has a part with `_`.
   const isHidden = parts.some((part) => part.startsWith('_'))
   return {
-    metadata: isHidden ? new Map([...declared, ['draft', 'true']]) : declared,
+    metadata: markUnpublished(
+      declared,
+      isHidden ? 'Astro ignores names that start with _' : findExclusion(excluded, inner),
+    ),
     kind: isInPages ? inferContentType(folders, inner, declared) : 'post',
     path: parts.map((part) => part.replace(/^_+/, '')).join('/'),
     buildUrl: ({ slug }) => [...folders, slug || slugFromFile(inner)].join('/'),

@@ -22,7 +22,8 @@ import {
   skipReasons,
 } from './site.ts'
 import type { PermalinkValues, ClassifiedFile, Site, SiteFolder, SiteFile } from './site.ts'
-import { replaceAllOrFail, strftime } from './patterns.ts'
+import { matchesGlob, readListedStrings, replaceAllOrFail, strftime } from './patterns.ts'
+import { markUnpublished } from '../front-matter/publication.ts'
 
 const configFiles = [
   ...['eleventy.config.js', 'eleventy.config.mjs', 'eleventy.config.cjs', 'eleventy.config.ts'],
@@ -40,6 +41,8 @@ interface Eleventy {
   readonly input: string
   readonly data: ReadonlyMap<string, MetadataTable>
   readonly ignored: readonly string[]
+  /** Globs from `.eleventyignore` and from `ignores.add()`, relative to the site's folder. */
+  readonly excluded: readonly string[]
   readonly hasFolders: boolean
 }
 
@@ -58,6 +61,10 @@ export async function openEleventy(folder: SiteFolder): Promise<Site | undefined
     input: input === '' ? '' : `${input}/`,
     data,
     ignored: ignored.split('\n').map((line) => line.trim().replace(/^\.?\/+|\/?\**$/g, '')),
+    excluded: [
+      ...ignored.split('\n'),
+      ...readListedStrings(config, /^(?![ \t]*\/\/).{0,80}\bignores\.add\(([^()]{0,500})\)/gm),
+    ].map((pattern) => pattern.trim().replace(/^\.?\/+/, '')),
     hasFolders: folder.files.some(({ path }) => path.slice(input.length + 1).includes('/')),
   }
   return {
@@ -122,8 +129,11 @@ function classifyFile(eleventy: Eleventy, text: SiteFile): ClassifiedFile | stri
   const isList = /\{%-?\s*for\s+\w+\s+in\s+(?:collections|pagination)\b/.test(text.body)
   if ((isList && !hasOwnText(text.body)) || text.body.trim() === '') return skipReasons.lists
   const hasPostTag = tags.some((tag) => postTag.test(tag.trim()))
+  const pattern = eleventy.excluded.find(
+    (glob) => glob !== '' && matchesGlob(`${glob.replace(/\/$/, '')}/**`, text.path),
+  )
   return {
-    metadata,
+    metadata: markUnpublished(metadata, pattern && `the site excludes ${pattern}`),
     kind: hasPostTag ? 'post' : inferContentType(folders, path, metadata, { hasFolders }),
     path,
     buildUrl: (permalinkValues) => buildOldUrl(path, metadata, permalinkValues),

@@ -119,7 +119,11 @@ function cascadeFor(path: string, cascade: MetadataValue | undefined): MetadataT
     const kind = getString(target, 'kind') ?? 'page'
     const stem = stripExtension(path).replace(/\/index$/, '')
     const isTargeted = kind.includes('page') && (within === undefined || matchesGlob(within, stem))
-    return isTargeted ? withDefaults(settings, all) : all
+    // A page's own `params` must not replace the inherited ones as a whole.
+    const fields = [...settings, ...(getTable(settings, 'params') ?? [])]
+    return isTargeted
+      ? withDefaults(new Map(fields.filter(([name]) => name !== 'params')), all)
+      : all
   }, new Map())
 }
 

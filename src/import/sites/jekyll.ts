@@ -35,7 +35,14 @@ import {
   relativeTo,
 } from './site.ts'
 import type { PermalinkValues, ClassifiedFile, Site, SiteFolder, SiteFile } from './site.ts'
-import { datePart, fillPattern, createFeedIds, matchesGlob } from './patterns.ts'
+import {
+  datePart,
+  fillPattern,
+  createFeedIds,
+  findExclusion,
+  matchesGlob,
+  matchesWildcard,
+} from './patterns.ts'
 
 interface Jekyll {
   readonly config: MetadataTable
@@ -170,7 +177,7 @@ function classifyFile(jekyll: Jekyll, text: SiteFile): ClassifiedFile | string {
     location,
     jekyll,
   )
-  const reason = getHiddenReason(location, jekyll)
+  const reason = findExcludingPattern(path, jekyll) ?? getHiddenReason(location, jekyll)
   const metadata = markUnpublished(named, reason)
   const isBlogPost = location.type === 'posts' || location.type === 'drafts'
   return {
@@ -243,6 +250,20 @@ function isExcluded(path: string, config: MetadataTable): boolean {
       (path === excluded || path.startsWith(`${excluded}/`) || matchesGlob(excluded, path))
     )
   })
+}
+
+/** Covers the patterns that `isExcluded` does not. @returns the reason why the file was not published. */
+function findExcludingPattern(path: string, { config, isHexo }: Jekyll): string | undefined {
+  if (isHexo) {
+    const skipped = getStrings(config, 'skip_render').some((pattern) => matchesGlob(pattern, path))
+    if (skipped) return 'it matches skip_render'
+    return findExclusion(getStrings(config, 'ignore'), `source/${path}`)
+  }
+  const included = getStrings(config, 'include')
+  const matched = getStrings(config, 'exclude').find(
+    (pattern) => !included.includes(pattern) && matchesWildcard(pattern, path),
+  )
+  return matched && `the site excludes ${matched}`
 }
 
 /** A page that is empty or only lists posts. */

@@ -122,10 +122,45 @@ const patternsMax = 50
 
 export function matchesGlob(pattern: string, path: string): boolean {
   return expandBraces(pattern).some((item) =>
-    isMatch(item.split('/'), path.split('/'), '**', (part, name) =>
-      isMatch(Array.from(part), Array.from(name), '*', (a, b) => a === '?' || a === b),
-    ),
+    isMatch(item.split('/'), path.split('/'), '**', matchesWildcard),
   )
+}
+
+/** Matches as Python's and Ruby's `fnmatch` do, where `*` also matches a slash. */
+export function matchesWildcard(pattern: string, text: string): boolean {
+  const parts = pattern.match(/\[[^[\]]+\]|[^]/gu) ?? []
+  return pattern === text || isMatch(parts, Array.from(text), '*', matchesCharacter)
+}
+
+/** @param part - a character, `?`, or a class such as `[0-9]` or `[!_]`. */
+function matchesCharacter(part: string, char: string): boolean {
+  if (part.length < 3) return part === '?' || part === char
+  const isNegated = /^\[[!^]/.test(part)
+  const ranges = [...part.slice(isNegated ? 2 : 1, -1).matchAll(/(.)(?:-(.))?/gu)]
+  return ranges.some(([, from = '', to = from]) => from <= char && char <= to) !== isNegated
+}
+
+/** The string literals in a script's lists. @param lists - a global pattern whose first group is a list's content. */
+export function readListedStrings(script: string, lists: RegExp): readonly string[] {
+  return [...script.matchAll(lists)].flatMap(([, list = '']) =>
+    [...list.matchAll(/["'`]([^"'`]+)["'`]/g)].map(([, text = '']) => text),
+  )
+}
+
+/** The patterns that start with `!`, without it. */
+export const listNegated = (patterns: readonly string[]): readonly string[] =>
+  patterns.filter((pattern) => pattern.startsWith('!')).map((pattern) => pattern.slice(1))
+
+/**
+ * @param patterns - globs for files or folders, which match at any depth. Comments and negations are ignored.
+ * @returns the reason why the site did not publish the file, or undefined if no pattern matches.
+ */
+export function findExclusion(patterns: readonly string[], path: string): string | undefined {
+  const matched = patterns
+    .map((pattern) => pattern.trim().replace(/^\.?\/+|\/+$/g, ''))
+    .filter((pattern) => pattern !== '' && !/^[#!]/.test(pattern))
+    .find((pattern) => matchesGlob(`**/${pattern}/**`, path))
+  return matched && `the site excludes ${matched}`
 }
 
 function expandBraces(pattern: string): readonly string[] {

@@ -1,5 +1,5 @@
 /**
- * Pelican and Nikola. Their configurations are Python programs, of which only `NAME = 'value'` is read.
+ * Pelican and Nikola. Their configurations are Python programs, of which only literal values are read.
  * Source: docs.getpelican.com/en/latest (settings, content), getnikola.com/handbook.
  */
 
@@ -16,6 +16,7 @@ import { readFirstFile, normalizeFolder, skipReasons, relativeTo } from './site.
 import type { PermalinkValues, ClassifiedFile, Site, SiteFolder, SiteFile } from './site.ts'
 import { parseUrl } from '../../kernel/text.ts'
 import { replaceAllOrFail, strftime, createFeedIds } from './patterns.ts'
+import { createPathClassifier, type PelicanPath } from './pelican-paths.ts'
 import { withDefaults } from '../front-matter/accessors.ts'
 
 export async function openPelican(folder: SiteFolder): Promise<Site | undefined> {
@@ -25,7 +26,9 @@ export async function openPelican(folder: SiteFolder): Promise<Site | undefined>
   const named = normalizeFolder(readSetting(config, 'PATH'))
   const roots = [named, 'content'].filter((item) => item !== '')
   const root = roots.find((item) => folder.files.some(({ path }) => path.startsWith(`${item}/`)))
-  const site = readSetting((await folder.readData('publishconf.py')) ?? '', 'SITEURL')
+  const production = (await folder.readData('publishconf.py')) ?? ''
+  const classifyPath = createPathClassifier(`${config}\n${production}`)
+  const site = readSetting(production, 'SITEURL')
   const { buildFeedId } = createFeedIds(site || readSetting(config, 'SITEURL'))
   return {
     detection: { origin, text: 'detected a Pelican site' },
@@ -40,7 +43,7 @@ export async function openPelican(folder: SiteFolder): Promise<Site | undefined>
       const read = readFrontMatter(text)
       return { ...read, body: resolveInternalLinks(read.body) }
     },
-    classify: (text) => classifyFile(config, root ?? '', text),
+    classify: (text) => classifyFile(config, root ?? '', text, classifyPath),
   }
 }
 
@@ -63,11 +66,16 @@ function readSetting(config: string, name: string): string | undefined {
   return new RegExp(`^${name}[ \\t]*=[ \\t]*u?r?(["'])(.{0,300}?)\\1`, 'm').exec(config)?.[2]
 }
 
-function classifyFile(config: string, root: string, text: SiteFile): ClassifiedFile | string {
+function classifyFile(
+  config: string,
+  root: string,
+  text: SiteFile,
+  classifyPath: (path: string) => PelicanPath,
+): ClassifiedFile | string {
   const path = relativeTo(root, text.path)
   if (path === undefined || (root === '' && text.metadata === undefined)) return skipReasons.outside
   const folders = path.split('/').slice(0, -1)
-  const isPage = folders[0]?.toLowerCase() === 'pages'
+  const { isPage, reason } = classifyPath(path)
   const status = /["']status["']\s*:\s*["']([\w-]+)["']/.exec(config)?.[1]
   const defaults = new Map([
     ...(status === undefined ? [] : [['status', status] as const]),
@@ -79,9 +87,9 @@ function classifyFile(config: string, root: string, text: SiteFile): ClassifiedF
     findDateField(metadata) !== undefined ||
     dateFromPath(path) !== undefined ||
     /^DEFAULT_DATE\s*=/m.test(config)
-  const reason = 'Pelican ignores articles without a date'
+  const undated = isDated ? undefined : 'Pelican ignores articles without a date'
   return {
-    metadata: markUnpublished(metadata, isDated ? undefined : reason),
+    metadata: markUnpublished(metadata, reason ?? undated),
     kind: isPage ? 'page' : 'post',
     path,
     buildUrl: (permalinkValues) =>

@@ -30,7 +30,7 @@ import type {
 import { markUnpublished } from '../front-matter/publication.ts'
 import type { MetadataTable } from '../front-matter/parse-metadata.ts'
 import { requirePublishFlag } from './obsidian.ts'
-import { matchesGlob } from './patterns.ts'
+import { findExclusion, listNegated, matchesGlob, readListedStrings } from './patterns.ts'
 import { getTable, getString, withDefaults, getStrings } from '../front-matter/accessors.ts'
 import { dateFromPath } from '../text/dates.ts'
 import { slugFromFile } from '../front-matter/post-paths.ts'
@@ -174,13 +174,16 @@ function buildMkDocsUrl(
   return `${blog}${localTime.slice(0, 10).replaceAll('-', '/')}/${slug || slugify(title)}`
 }
 
-const exclusionLists = /^[ \t]*(?:srcExclude|ignorePatterns)\s*:\s*\[([^\]]*)\]/gm
+const exclusionLists =
+  /(?:^|[{,])[ \t]*(?:srcExclude|ignorePatterns|ignore)\s*:\s*\[([^\]]{0,5000})\]/gm
 
 /**
  * Applies the settings that exclude content from a site:
  *
  *     VitePress    srcExclude: ['drafts/**']
  *     Quartz       ignorePatterns: ['private'], Plugin.ExplicitPublish()
+ *     VuePress     pagePatterns: ['!notes']
+ *     Gatsby       ignore: ['notes/**']
  *     MkDocs       exclude_docs, draft_docs: a pattern on each line
  *
  * @returns a function that adds the reason to the front matter of an excluded file.
@@ -189,23 +192,18 @@ function createExclusionFilter(
   script: string,
   config: MetadataTable | undefined,
 ): (path: string, metadata: MetadataTable) => MetadataTable {
-  const quoted = [...script.matchAll(exclusionLists)].flatMap(([, list = '']) =>
-    [...list.matchAll(/["'`]([^"'`]+)["'`]/g)].map(([, pattern = '']) => pattern),
-  )
   const lines = ['exclude_docs', 'draft_docs'].flatMap((name) =>
     (getString(config, name) ?? '').split('\n'),
   )
-  const patterns = [...quoted, ...lines]
-    .map((pattern) => pattern.trim().replace(/^\/+|\/+$/g, ''))
-    .filter((pattern) => pattern !== '' && !/^[#!]/.test(pattern))
+  const patterns = [
+    ...readListedStrings(script, exclusionLists),
+    ...listNegated(readListedStrings(script, /\bpagePatterns\s*:\s*\[([^\]]{0,5000})\]/g)),
+    ...lines,
+  ]
   const isOptIn = /^[^/\n]*\bExplicitPublish\(/m.test(script)
   return (path, metadata) => {
-    const matched = patterns.find((pattern) =>
-      [pattern, `**/${pattern}`, `${pattern}/**`, `**/${pattern}/**`].some((item) =>
-        matchesGlob(item, path),
-      ),
-    )
-    if (matched !== undefined) return markUnpublished(metadata, `the site excludes ${matched}`)
+    const reason = findExclusion(patterns, path)
+    if (reason !== undefined) return markUnpublished(metadata, reason)
     return isOptIn ? requirePublishFlag(metadata) : metadata
   }
 }
@@ -227,6 +225,7 @@ export async function openDocusaurus(folder: SiteFolder): Promise<Site | undefin
   if (found === undefined) return undefined
   const files = ['yml', 'yaml', 'json'].map((extension) => `blog/authors.${extension}`)
   const authors = authorNames((await readConfig(folder, files))?.table)
+  const excluded = readListedStrings(found.text, /\bexclude\s*:\s*\[([^\]]{0,5000})\]/g)
   return {
     detection: { origin: found.path, text: 'detected a Docusaurus site' },
     classify: ({ path, metadata }): ClassifiedFile | string => {
@@ -238,7 +237,10 @@ export async function openDocusaurus(folder: SiteFolder): Promise<Site | undefin
       if (contentPath === '') return skipReasons.outside
       if (contentPath.split('/').some((part) => part.startsWith('_'))) return skipReasons.parts
       return {
-        metadata: withAuthorNames(metadata ?? new Map(), authors),
+        metadata: markUnpublished(
+          withAuthorNames(metadata ?? new Map(), authors),
+          findExclusion(excluded, contentPath),
+        ),
         kind: postPath === undefined ? 'page' : 'post',
         path: contentPath,
         language: language?.toLowerCase(),

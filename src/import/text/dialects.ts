@@ -45,7 +45,8 @@ const tagsOnly = /^(?:#[^\s#]+[ \t]+)+#[^\s#]+[ \t]*$/
 const tocMarker =
   /^[ \t]*(?:\[\[?_?toc_?\]\]?|@\[toc\](?:\([^()\n]*\))?)[ \t]*$|^ {0,3}(?:[-*+]|\d+\.)[ \t][^\n]{0,200}\n[ \t]{0,9}\{:[^{}\n]{0,200}\btoc\b[^{}\n]{0,200}\}[ \t]*$/gim
 const highlight = /(?<![=\w])==(?=[^\s=])([^\n=]*[^\s=])==(?![=\w])/g
-const looseTarget = /(\]\([ \t]*)((?:[^()<>"\n]|\([^()<>"\n]*\))+?)((?:[ \t]+"[^"\n]*")?[ \t]*\))/g
+const looseTarget =
+  /(\]\([ \t]*)((?:[^()<>"\n]|\([^()<>"\n]*\))+?)((?:[ \t]+(?:"[^"\n]*"|'[^'\n]*'|\([^()\n]*\)))?[ \t]*\))/g
 
 /** Obsidian writes a video embed as an image, and Notion as a link whose text is its URL. */
 const embed = /^([ \t]*)(!?)\[([^[\]\n]*)\]\((https?:\/\/[^\s()]+)\)[ \t]*$/gm

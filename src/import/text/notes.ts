@@ -10,10 +10,12 @@ export interface Note {
   readonly isSkipped?: true
 }
 
-/** The kinds of notes that the content check adds, most serious first. */
+/** The kinds of notes about lost or altered content, most serious first. */
 export const findings = {
   text: 'missing text',
   unchecked: 'posts that could not be checked',
+  conditions: 'unevaluated conditions, whose branches are all shown',
+  hidden: 'removed hidden elements',
   urls: 'missing URLs',
   elements: 'removed elements',
   formulas: 'invalid formulas',

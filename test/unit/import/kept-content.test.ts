@@ -216,3 +216,28 @@ test('a notebook keeps its raw HTML cells, but not those for other formats', asy
   await importFiles({ 'oars.ipynb': JSON.stringify({ nbformat: 4, cells }) })
   expect((await anyPostAt(blog, 'oars')).body.trim()).toBe('<p>Web</p>')
 })
+
+test.each([
+  ["[a](https://a.example/ 'The club')", 'href="https://a.example/" title="The club"'],
+  ['[a](https://a.example/ (The club))', 'href="https://a.example/" title="The club"'],
+  ["![a](/my boats/a.png 'Skiff')", 'src="/my%20boats/a.png"'],
+  ["[a](/boats/Ann's and Ben's)", 'href="/boats/Ann'],
+  ['![a](/boats/skiff (2).png)', 'src="/boats/skiff%20(2).png"'],
+  ['{{< link href="https://a.example/" content="Club" >}}', 'href="https://a.example/">Club<'],
+  ['{{< link "https://a.example/" "The club" >}}', 'href="https://a.example/">The club<'],
+  ['{{< link href="https://a.example/" >}}', 'href="https://a.example/"'],
+])('the link %s keeps its URL', async (source, html) => {
+  await importFiles({ 'oars.md': page(`See ${source} now.`) })
+  expect(await render('oars')).toContain(html)
+})
+
+test('the featured-image resource of a Hugo page becomes its cover', async () => {
+  const resources = 'resources:\n- {name: map, src: m.svg}\n- {name: featured-image, src: c.svg}'
+  await importFiles({ 'oars/index.md': page(prose, resources), 'oars/c.svg': '<svg></svg>' })
+  expect(await render('oars')).toMatch(/<img src="\/media\/c-\w+\.svg"/)
+})
+
+test('a reStructuredText title of two characters keeps the fields below it', async () => {
+  await importFiles({ ...pelican, 'content/up.rst': 'Up\n==\n\n:date: 2020-01-01\n\nRowing.\n' })
+  expect(await anyPostAt(blog, 'up')).toMatchObject({ title: 'Up', status: 'published' })
+})
