@@ -14,13 +14,13 @@ import {
   openEditor,
   publish,
   fetchPost,
-  finishPublishing,
   save,
   startAuthorSession,
   replaceInBody,
 } from './authors.ts'
 import type { Author, ApiPost } from './authors.ts'
 import { hasBrowser, openBrowser } from './chromium.ts'
+import { readBody } from './editor-body.ts'
 
 const body = 'The sky is blue.\n\nGrass is green.\n\nSnow is white.\n'
 
@@ -155,12 +155,17 @@ describe.skipIf(!hasBrowser)('two authors on two servers', { timeout: 600_000 },
       await page.locator('#trouble', { hasText: /./ }).waitFor()
     await auditPage(benPage, 'two-authors-away')
     await startNode()
-    await Promise.all([anaPage, benPage].map(finishPublishing))
+    const merged = 'The sky is dark.\n\nGrass is green.\n\nSnow is falling.\n'
+    for (const page of [anaPage, benPage])
+      await expect.poll(() => readBody(page), { timeout: 120_000 }).toBe(merged)
+    // An update that failed is not repeated.
+    expect((await readPost(ana, id)).body).toBe(
+      'The sky is blue.\n\nGrass is green.\n\nSnow is white.\n',
+    )
+    await save(anaPage)
     await until('both servers return both edits', 120_000, async () => {
       const texts = await Promise.all([readPost(ana, id), readPost(ben, id)])
-      return texts.every(
-        (each) => each.body === 'The sky is dark.\n\nGrass is green.\n\nSnow is falling.\n',
-      )
+      return texts.every((each) => each.body === merged)
     })
   })
 

@@ -47,7 +47,7 @@ describe('multi-file import upload', () => {
     const dryRun = await send('/admin/import?dry-run', faulty)
     expect(dryRun).toMatch(/1 new post, 1 could not be imported.* 1 image is missing/)
     expect(dryRun).toContain('1 post may be incomplete')
-    expect(dryRun).toContain('figs.md: unconverted tags: chart')
+    expect(dryRun).toContain('unconverted tags: 1\n    figs.md: chart')
     expect(dryRun).toMatch(/<select[^>]* name="encoding".*windows-1251/s)
   })
 })
