@@ -2,6 +2,7 @@
 
 import { z } from 'zod'
 
+import { limits } from '../../kernel/limits.ts'
 import type { Actor } from '../clients/actor.ts'
 import {
   createPost,
@@ -73,7 +74,8 @@ async function checkTarget(observer: Observer, target: Target): Promise<void> {
   const shown = {
     listing: listed.length > 0,
     page: page !== undefined,
-    'home page': await mentions('/'),
+    'home page':
+      (await mentions('/')) || (entries.length > limits.homePosts && (await mentions('/?page=2'))),
     feed: await mentions('/feed.atom'),
   }
 
