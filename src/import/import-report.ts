@@ -44,7 +44,7 @@ export function summariseNotes({ noted, incomplete }: Pick<ImportReport, 'noted'
   readonly lines: readonly string[]
   readonly isComplete: boolean
 } {
-  // The content check repeats these notes as unconverted tags.
+  // Omit the conversion's notes on template tags if the content check has listed the same tags.
   const repeated: readonly string[] = noted.some(({ kind }) => kind === findings.tags)
     ? Object.values(templateNotes)
     : []

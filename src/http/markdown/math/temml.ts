@@ -24,7 +24,7 @@ export interface Expander {
   readonly settings: { wrapDelimiterPairs: boolean }
   readonly mode: 'math' | 'text'
   readonly macros: {
-    /** Has one entry for each open group. */
+    /** Its length is the nesting depth of TeX groups, such as braces, at the current token. */
     readonly undefStack: readonly unknown[]
     get(name: string): Macro | undefined
     set(name: string, macro: Macro, isGlobal?: boolean): void
