@@ -226,6 +226,22 @@ function Field(props: { name: ChangedName; children: Child }): Child {
   )
 }
 
+/** The changed fields of a post, followed by the changes to its body in one column. */
+export function PostDifferences({
+  before,
+  after,
+  names,
+}: Record<'before' | 'after', PostFields> & Pick<TextDifferencesProps, 'names'>): Child {
+  return (
+    <>
+      <FieldDifferences before={before} after={after} />
+      {before.body === after.body ? null : (
+        <TextDifferences before={before.body} after={after.body} view="one" names={names} />
+      )}
+    </>
+  )
+}
+
 export function FieldDifferences({ before, after }: Record<'before' | 'after', PostFields>): Child {
   const changed = scalarFields.filter((name) => before[name] !== after[name])
   const changedSets = listFields

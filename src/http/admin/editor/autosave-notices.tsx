@@ -12,7 +12,7 @@ import { useAdminMessages } from '../../i18n/locale.ts'
 import { fillWith, type AdminMessages } from '../../i18n/messages.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
 import { historyPath, editorPath, postsPath } from '../common/paths.ts'
-import { TextDifferences, FieldDifferences } from '../diff/diff-view.tsx'
+import { PostDifferences } from '../diff/diff-view.tsx'
 import { SavedAt, linkTo } from '../common/components.tsx'
 import { getPostId } from '../common/post-access.ts'
 import { toFormValues } from './post-form.ts'
@@ -64,15 +64,11 @@ export function AutosaveDiff(props: {
   return (
     <details>
       <summary>{messages.viewChanges}</summary>
-      <FieldDifferences before={before} after={post ? asSaved(fields, post) : fields} />
-      {before.body === fields.body ? null : (
-        <TextDifferences
-          before={before.body}
-          after={fields.body}
-          view="one"
-          names={[messages.saved, messages.notSaved]}
-        />
-      )}
+      <PostDifferences
+        before={before}
+        after={post ? asSaved(fields, post) : fields}
+        names={[messages.saved, messages.notSaved]}
+      />
     </details>
   )
 }

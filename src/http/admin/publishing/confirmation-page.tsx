@@ -11,7 +11,7 @@ import { adminPage, contentLanguage, type AdminFormContext } from '../common/adm
 import { Notice, SavedAt } from '../common/components.tsx'
 import { Button, Hidden } from '../common/field.tsx'
 import { accountPath } from '../common/paths.ts'
-import { FieldDifferences, TextDifferences } from '../diff/diff-view.tsx'
+import { PostDifferences } from '../diff/diff-view.tsx'
 import { maySendEmail, type Consequences } from './consequences.ts'
 import type { StepNotice } from './email-preview.ts'
 
@@ -55,15 +55,7 @@ function Changes({ context, post }: { context: AdminFormContext; post: Consequen
   return (
     <details class="changes" open={base.title + base.body !== ''}>
       <summary>{autosaves.viewChanges}</summary>
-      <FieldDifferences before={before} after={next} />
-      {base.body === next.body ? null : (
-        <TextDifferences
-          before={base.body}
-          after={next.body}
-          view="one"
-          names={[compare.from, compare.to]}
-        />
-      )}
+      <PostDifferences before={before} after={next} names={[compare.from, compare.to]} />
     </details>
   )
 }
