@@ -19,6 +19,8 @@ export async function readPage(
 ): Promise<ChangePage> {
   const { store } = context
   const cursor = await resolveCursor(context, since === 'now' ? undefined : since)
+  // Only scans that start on a reliable cluster repeat the unconfirmed records. Rewinding before that lists them twice.
+  const mayRewind = store.isReliable()
   // A client that is paging through a backlog does not need to wait for newer changes.
   const progress =
     cursor.position.source === undefined ? await reconciler.catchUp(acceptsDelay) : 'skipped'
@@ -27,7 +29,7 @@ export async function readPage(
 
   let { position, rewindTo } = cursor
   if (since === 'now') position = { order: head }
-  if (rewindTo !== null && wasReliable && progress === 'done') {
+  if (rewindTo !== null && mayRewind && wasReliable && progress === 'done') {
     position = { order: rewindTo }
     rewindTo = null
   }

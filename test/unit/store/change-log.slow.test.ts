@@ -1,7 +1,8 @@
-/** The change feed on a healthy cluster. Partitions are covered in `test/simulator`. */
+/** The change feed on one store. Partitions are covered in `test/simulator`. */
 
 import { beforeEach, describe, expect, test } from 'vitest'
 
+import { limits } from '../../../src/kernel/limits.ts'
 import { dayMs } from '../../../src/kernel/time-zone.ts'
 import type { Blog, ChangeAudience, ChangeEntry, PostInput } from '../../../src/store/blog/blog.ts'
 import { interceptRiak, lost, type Hooks } from '../../support/intercept-riak.ts'
@@ -92,6 +93,28 @@ describe('the change feed', () => {
     const late = await group.run(add(past, 'Late'))
     group.clock.advance(dayMs)
     await expect.poll(() => client.sync(), { timeout: 60_000 }).toEqual([`created ${late}`])
+  })
+
+  test('repeats a change once if the cluster settles during a read', async () => {
+    const blog = await blogOn(interceptRiak(group.riak, hooks), {
+      clock: group.clock,
+      isSingleNode: false,
+    })
+    const client = follow()
+    await client.sync(blog)
+    group.clock.advance(1_000)
+    group.riak.setHealth(2, 3)
+    const id = await create()
+    expect(await client.sync(blog)).toEqual([`created ${id}`])
+    group.riak.setHealth(3, 3)
+    group.clock.advance(limits.unsettledMs - 1_000)
+    expect(await client.sync(blog)).toEqual([])
+
+    hooks.beforeQuery = () => {
+      hooks.beforeQuery = undefined
+      group.clock.advance(1_500)
+    }
+    expect([...(await client.sync(blog)), ...(await client.sync(blog))]).toEqual([`created ${id}`])
   })
 
   test('costs four reads and three index queries when nothing has changed', async () => {
