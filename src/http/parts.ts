@@ -6,10 +6,11 @@ import { unsetCheck, type SpamCheck } from '../spam/spam-check.ts'
 import type { StoreChange } from '../store/blog/blog.ts'
 import { readSession } from './admin/common/signed-in.ts'
 import { createAdminBar } from './admin/admin-bar.ts'
+import { anyPost } from './cache/cached-page.ts'
 import { createPageCache, type PageCache } from './cache/page-cache.ts'
 import { createPageServer } from './cache/serve-page.ts'
 import { openCrossposts, withCrossposts } from './page-data/crossposts.ts'
-import { createLayoutCache } from './page-data/layout-data.ts'
+import { createLayoutCache, pageSlug } from './page-data/layout-data.ts'
 import { createLinks } from './urls/links.ts'
 import { createRenderMemo } from './cache/render-memo.ts'
 import { createRelated } from './page-data/related-posts.ts'
@@ -61,8 +62,7 @@ function listInvalidatedKeys(change: StoreChange): readonly string[] {
           if (name.kind === 'all') return 'listing:all'
           return name.kind === 'tag' ? `listing:tag/${name.tag}` : `listing:month/${name.month}`
         }),
-        'tags',
-        'months',
+        ...(change.isIsolated ? [] : [anyPost, 'tags', 'months']),
       ]
     case 'comment':
       return [`thread:${change.postId}`]
@@ -105,8 +105,10 @@ export function createParts(deps: SiteDeps, firstSite: AppParts | undefined): Ap
   })
   // Uses the unwrapped store, because it reads many candidates. The page resolves only the crossposts that it shows.
   const related = createRelated(deps)
+  const isInMenu = (slugs: readonly string[]): boolean =>
+    layout.cached().settings.menu.some(({ url }) => slugs.includes(pageSlug(url) ?? ''))
   const invalidate = (change: StoreChange): void => {
-    if (change.kind === 'post') {
+    if (change.kind === 'post' && (!change.isIsolated || isInMenu(change.slugs))) {
       layout.drop(change.id)
       related.forget(change.id)
       cache.drop([`mention:${change.id}`], { keepAsFallback: true })
@@ -166,6 +168,7 @@ export function createParts(deps: SiteDeps, firstSite: AppParts | undefined): Ap
     rendered: createRenderedPosts(deps, share),
     pages: createPageServer({
       cache,
+      isFeedCurrent,
       hasSettings: () => layout.ensureSettings(),
       commonHeaders: defaultSecurityHeaders(links.isHttps),
       sharedCacheSeconds: deps.config.sharedCacheSeconds ?? 0,

@@ -334,7 +334,6 @@ export const defences: Readonly<Record<string, Defence>> = {
   'personal-pages': {
     against: 'Cache poisoning through a query string',
     by: 'personalised pages have no cache key',
-    without: 'return publicPageKey(target)',
     test: 'test/unit/http/page-key.test.ts',
   },
   frames: {

@@ -13,16 +13,17 @@ import type { Context, Hono } from 'hono'
 import { z } from 'zod'
 
 import { allows } from '../../../buckets/tokens/bucket.ts'
-import { InvalidInputError, type StoreErrorCode } from '../../kernel/errors.ts'
+import { assert, InvalidInputError, type StoreErrorCode } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Blog, Scope, ReadTuning, WriteTuning } from '../../store/blog/blog.ts'
+import { apiKey } from '../cache/page-key.ts'
 import type { AppContext } from '../context/app-context.ts'
 import type { Env } from '../request/env.ts'
 import { requireFound, WebError, type WebErrorCode } from '../request/problem.ts'
 import { readJsonObject } from '../request/read-body.ts'
 import { corsHeaders } from './cors.ts'
 import { IgnoredInput, listFieldNames, rejectMisnamedBody } from './ignored-input.ts'
-import { sendJson } from './send-json.ts'
+import { sendJson, toJsonPage, type Validity } from './send-json.ts'
 
 export type ErrorCode = StoreErrorCode | WebErrorCode
 
@@ -77,6 +78,8 @@ export interface Reply<A> {
   readonly value: DeepReadonly<A>
   readonly status?: number
   readonly headers?: Readonly<Record<string, string>>
+  /** Lets the page cache store the reply of an endpoint with `isCached`. */
+  readonly validity?: Validity | undefined
 }
 
 interface Definition<Q, B, A, S> extends EndpointMetadata {
@@ -84,6 +87,11 @@ interface Definition<Q, B, A, S> extends EndpointMetadata {
   readonly query?: z.ZodType<Q>
   readonly body?: z.ZodType<B>
   readonly response?: z.ZodType<A>
+  /**
+   * Whether anonymous requests with this query go through the page cache. `run` must then return a reply with status
+   * 200 and no headers, and `sharedKey` must know the path.
+   */
+  readonly isCached?: (query: Q) => boolean
   readonly run: (request: ApiRequest<Q, B, S>) => Promise<Reply<NoInfer<A>> | Response>
 }
 
@@ -97,6 +105,7 @@ export function endpoint<S extends Scope | 'none', Q = object, B = never, A = ne
     body,
     response,
     run,
+    isCached,
     ...metadata
   } = definition
   const parameterNames = listFieldNames(query)
@@ -130,6 +139,15 @@ export function endpoint<S extends Scope | 'none', Q = object, B = never, A = ne
         // The operation needs no body, so a missing or malformed one is not an error.
         ignored.checkFields(await readJsonObject(c, limits.formBytesMax).catch(() => ({})), {})
       }
+      if (isCached?.(request.query) === true) {
+        const key = apiKey(new URL(c.req.url).pathname, selectAccepted(parameters, request.query))
+        const cached = await web.pages.cachedApi(c, key, async () => {
+          const shared = await run(request)
+          assert(!(shared instanceof Response), 'a cached endpoint returns a reply')
+          return toJsonPage(JSON.stringify(shared.value), cacheHeaders(undefined), shared.validity)
+        })
+        if (cached !== undefined) return ignored.report(cached)
+      }
       const reply = await run(request)
       if (reply instanceof Response) return ignored.report(reply)
       const { value, status = 200 } = reply
@@ -153,6 +171,15 @@ export function routeEndpoints(
 function readParameters(url: string): readonly [string, string][] {
   const at = url.indexOf('?')
   return at === -1 ? [] : [...new URLSearchParams(url.slice(at + 1))]
+}
+
+/** The first value of each parameter that validation has kept. */
+function selectAccepted(
+  parameters: readonly [string, string][],
+  query: unknown,
+): [string, string][] {
+  const unseen = new Set(Object.keys(query ?? {}))
+  return parameters.filter(([name]) => unseen.delete(name))
 }
 
 /** @throws WebError BLOG_BAD_PARAMETER */

@@ -373,15 +373,28 @@ export async function serializePost(
   urls: 'relative' | 'absolute' = 'relative',
 ): Promise<PostJson> {
   const rendered = await web.rendered.render(post)
-  const entry = serializeEntry(web, post)
+  const { conflicts, ...source } = serializeSource(web, post)
+  return {
+    ...source,
+    html: urls === 'absolute' ? resolveRelativeUrls(rendered.html, source.url) : rendered.html,
+    excerpt: rendered.description,
+    cover: findCoverUrl(rendered, source.url) ?? null,
+    conflicts,
+  }
+}
+
+/** The fields for which the body must be rendered. */
+export const renderedFieldNames = ['html', 'excerpt', 'cover'] as const
+
+export function serializeSource(
+  web: AppContext,
+  post: PostView,
+): Omit<PostJson, (typeof renderedFieldNames)[number]> {
   const { aliases: _aliases, ...fields } = pickEditableFields(post)
   return {
     ...fields,
-    ...entry,
+    ...serializeEntry(web, post),
     ...(post.webOnly && { webOnly: true }),
-    html: urls === 'absolute' ? resolveRelativeUrls(rendered.html, entry.url) : rendered.html,
-    excerpt: rendered.description,
-    cover: findCoverUrl(rendered, entry.url) ?? null,
     conflicts: post.conflicts,
   }
 }

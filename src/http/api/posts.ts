@@ -19,7 +19,7 @@ import {
   writeQuorumParams,
 } from './endpoint.ts'
 import type { ApiRequest, Caller, Endpoint, Reply } from './endpoint.ts'
-import { listPosts } from './post-list.ts'
+import { isCachedList, listPosts } from './post-list.ts'
 import { lenientParams, postListQuery, postReadQuery, splitFieldNames } from './post-query.ts'
 import {
   deliverySchema,
@@ -144,9 +144,10 @@ export const postEndpoints: readonly Endpoint[] = [
     lenient: lenientParams,
     response: postsSchema,
     statuses: { 200: 'A page of posts. It may be shorter than `limit`; continue with `next`.' },
-    async run({ web, c, caller, query }) {
+    isCached: isCachedList,
+    async run({ web, caller, query }) {
       if (query.status !== undefined) requireScope(caller, 'read')
-      return { value: await listPosts(web, c, query) }
+      return listPosts(web, query)
     },
   }),
   endpoint({

@@ -2,7 +2,7 @@
 
 import type { Context } from 'hono'
 
-import { PageBody } from '../cache/cached-page.ts'
+import { anyPost, PageBody, type Page } from '../cache/cached-page.ts'
 import type { Env } from '../request/env.ts'
 import { matchesIfNoneMatch } from '../request/headers.ts'
 
@@ -34,4 +34,23 @@ export async function sendJson(
   all['content-length'] = String(bytes.length)
   if (encoding !== 'identity') all['content-encoding'] = encoding
   return new Response(bytes as Buffer<ArrayBuffer>, { status, headers: all })
+}
+
+/** When a cached response stops being valid. */
+export type Validity = Pick<Page, 'dependsOn' | 'expiresAtMs'>
+
+/** The same 200 response as `sendJson` sends, for the page cache. @param validity - undefined prevents caching. */
+export function toJsonPage(
+  json: string,
+  headers: Readonly<Record<string, string>>,
+  validity: Validity | undefined,
+): Page {
+  const body = new PageBody(json, validity === undefined)
+  return {
+    status: 200,
+    headers: { ...headers, 'content-type': 'application/json', etag: `W/"${body.tag}"` },
+    body,
+    isFreshOnly: true,
+    ...(validity ?? { dependsOn: [anyPost], isCacheable: false }),
+  }
 }

@@ -5,7 +5,7 @@ import { z } from 'zod'
 import { parseTagSegment } from '../urls/links.ts'
 import { endpoint, type Endpoint } from './endpoint.ts'
 import { postPageFields } from './post-schemas.ts'
-import { listPosts } from './post-list.ts'
+import { isCachedList, listPosts } from './post-list.ts'
 import { lenientParams, taggedPostsQuery } from './post-query.ts'
 import { defineResponse } from './schema-names.ts'
 
@@ -47,10 +47,12 @@ export const tagEndpoints: readonly Endpoint[] = [
     lenient: [...lenientParams, 'kind'],
     response: tagSchema,
     statuses: { 200: 'A page of posts, which is empty for an unknown tag.' },
-    async run({ web, c, query, param }) {
+    isCached: isCachedList,
+    async run({ web, query, param }) {
       const tag = parseTagSegment(param('tag'))
       if (tag === undefined) return { value: { tag: null, posts: [], next: null } }
-      return { value: { tag, ...(await listPosts(web, c, { ...query, tag })) } }
+      const { value, validity } = await listPosts(web, { ...query, tag })
+      return { value: { tag, ...value }, validity }
     },
   }),
 ]

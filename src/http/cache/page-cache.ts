@@ -34,6 +34,8 @@ export const rendersWaitingMax = 1_024
 export const pageStaleMs = 60_000
 /** The lifetime of a page that was rendered within `limits.listingLagMs` of a write. */
 export const pageFreshAfterWriteMs = 250
+/** The lifetime of an API response. It must end before the `site.changed` webhook starts a build. */
+export const freshOnlyMs = 30_000
 /** The delay before a failed render is retried. */
 export const pageRetryMs = 1_000
 
@@ -68,8 +70,8 @@ export interface PageCache {
   revalidate(key: string, renderPage: RenderPage): Promise<PageHit>
   /** The pages that can be served in an outage, the most used first. */
   entries(): readonly (readonly [key: string, entry: PageCacheEntry])[]
-  /** Removes the entry, unless a newer one has replaced it. */
-  evict(key: string, entry: PageCacheEntry): void
+  /** Removes the page. @param entry - if given, a newer entry that has replaced it stays. */
+  evict(key: string, entry?: PageCacheEntry): void
   /** Returns the cached page regardless of age, for when an outage prevents rendering a personalised one. */
   getFallback(key: string): PageHit | undefined
   /** Renders a personalised page in a separate queue, without caching it. Render errors propagate. */
@@ -136,6 +138,8 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
   function store(key: string, page: CachedPage, result: Page, startEdition: number): void {
     const now = clock.monotonicMs()
     const wasJustChanged = now - changes.lastOf(result.dependsOn).atMs < limits.listingLagMs
+    const { isFreshOnly = false } = result
+    if (isFreshOnly && wasJustChanged) return entries.delete(key)
     const defaultFreshMs = result.isMissing
       ? limits.missingPageFreshMs
       : Math.min(result.freshMs ?? limits.pageFreshMs, limits.pageFreshMs)
@@ -154,7 +158,8 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
       isComplete: !isBrief,
       cachedAtMs: now,
       edition: startEdition,
-      ...(isBrief ? { briefMs: freshMs } : {}),
+      ...(isBrief || isFreshOnly ? { briefMs: isBrief ? freshMs : freshOnlyMs } : {}),
+      isFreshOnly,
       expiresAtMs: result.expiresAtMs ?? Infinity,
     }
     // defence: not-found-cache
@@ -178,6 +183,7 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
       sinceMs: clock.monotonicMs(),
       madeAtMs,
       isRestored: true,
+      isFreshOnly: false,
       isComplete: true,
       cachedAtMs: -Infinity,
       edition,
@@ -191,7 +197,7 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
   }
 
   function getFallback(key: string): PageHit | undefined {
-    const entry = entries.peek(key)
+    const entry = entries.peekFallback(key)
     return entry && countHit(toStaleHit(entry))
   }
 
@@ -215,7 +221,7 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
         return { found: { page, isStale: false }, isCurrent }
       })
     } catch (error) {
-      const entry = entries.peek(key)
+      const entry = entries.peekFallback(key)
       if (!entry || !isStoreOutage(error)) throw error
       entry.failedAtMs = clock.monotonicMs()
       return { found: toStaleHit(entry), isCurrent: true }
@@ -241,7 +247,7 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
     // This call also keeps the change watcher polling, so it runs for every lookup.
     const lifetimes = isFeedCurrent() ? lifetimesWithFeed : lifetimesWithoutFeed
     const entry = entries.get(key, now)
-    if (!entry) return undefined
+    if (!entry || (entry.isFreshOnly && lifetimes === lifetimesWithoutFeed)) return undefined
     const { page, failedAtMs, briefMs } = entry
     if (failedAtMs !== undefined) {
       // The store failed recently. Serve the stale page instead of waiting for another timeout.
@@ -305,9 +311,9 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
       return rendered
     },
     revalidate: (key, renderPage) => renderings.get(key, renderPage),
-    entries: () => entries.entries(),
+    entries: () => entries.fallbacks(),
     evict(key, entry) {
-      if (entries.peek(key) === entry) entries.delete(key)
+      if (entry === undefined || entries.peek(key) === entry) entries.delete(key)
     },
     drop,
     outdate() {
@@ -321,7 +327,7 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
       return entry?.page.status === 200 && entry.isSuperseded !== true
     },
     getSnapshot(key) {
-      const entry = entries.peek(key)
+      const entry = entries.peekFallback(key)
       const packed = entry?.page.packed()
       if (entry?.isComplete !== true || entry.isSuperseded || packed === undefined) return undefined
       if (entry.page.status !== 200 || 'set-cookie' in packed.headers) return undefined

@@ -9,7 +9,12 @@ import { limits } from '../../kernel/limits.ts'
 import { WebError } from '../request/problem.ts'
 
 /** Parameters that personalise a post's page. */
-const personalParameter = /[?&](?:reply|comment|comments|preview)=/
+const personalParameter = /[?&](?:reply|comment|preview)=/
+const commentedPath = /^\/posts\/[^/]+$/
+/** Longer than any valid cursor. */
+const commentCursorCharsMax = 128
+/** The API's post lists. Each endpoint builds its key from the parameters that it accepts (`apiKey`). */
+const apiListPath = /^\/api\/(?:posts$|tags\/)/
 const postPath = /^\/(?:posts|pages)\//
 const pageParameter = /[?&]page=([^&#]*)/
 /**
@@ -27,7 +32,7 @@ const legacyQueryPattern = new RegExp(
 const listingPath = /^\/(?:$|tags\/(?!.*\/feed\.).+$|authors\/[^/]+$|archive\/\d{4}\/\d{2}$)/
 
 /**
- * Returns the cache key: the path, plus a listing's page number or the search terms.
+ * Returns the cache key: the path, plus a listing's page number, the cursor of a page of comments or the search terms.
  *
  * @param target - the path and query, as requested.
  * @returns undefined for a personalised page or a legacy query that redirects.
@@ -40,7 +45,30 @@ export function sharedKey(target: string): string | undefined {
   if (target.startsWith('/search?') && isTooLong(parseSearchTerms(getQuery(target))))
     return undefined
   // defence: personal-pages
-  return postPath.test(target) && personalParameter.test(target) ? undefined : publicPageKey(target)
+  if (postPath.test(target) && personalParameter.test(target)) return undefined
+  const key = publicPageKey(target)
+  // A request with ignored parameters matches no entry here. Its endpoint finds the entry, and reports them.
+  if (apiListPath.test(key)) return key + getQuery(target)
+  const cursor = commentedPath.test(key) ? getCommentCursor(target) : undefined
+  if (cursor === undefined) return key
+  return cursor.length > commentCursorCharsMax ? undefined : commentPageKey(key, cursor)
+}
+
+export function commentPageKey(path: string, cursor: string): string {
+  return `${path}?comments=${encodeURIComponent(cursor)}`
+}
+
+/** The key of an API response: its URL with only the accepted parameters, encoded as most clients do. */
+export function apiKey(path: string, parameters: [name: string, value: string][]): string {
+  const query = new URLSearchParams(parameters).toString().replaceAll('%2C', ',')
+  return normalisePath(path) + (query === '' ? '' : `?${query}`)
+}
+
+/** The cursor of a later page of comments, if the URL has one. */
+export function getCommentCursor(target: string): string | undefined {
+  const query = getQuery(target)
+  if (!query.includes('comments=')) return undefined
+  return new URLSearchParams(query).get('comments') ?? undefined
 }
 
 /** Returns the key of the public page at this URL, even if the URL requests a personalised one. */

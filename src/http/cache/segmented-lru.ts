@@ -111,6 +111,8 @@ export interface PageCacheEntry extends SegmentEntry {
   readonly edition: number
   /** A shorter lifetime, without stale-while-revalidate. */
   readonly briefMs?: number
+  /** See `Page.isFreshOnly`. */
+  readonly isFreshOnly: boolean
   /** Epoch ms of the next scheduled publication that changes the page. */
   readonly expiresAtMs: number
   /** Set if a dependency has changed. The page is then served only during a store outage. */
@@ -141,6 +143,12 @@ export class PageEntries {
     return this.#pages.peek(key)
   }
 
+  /** As `peek`, for an entry that may be served stale. */
+  peekFallback(key: string): PageCacheEntry | undefined {
+    const entry = this.#pages.peek(key)
+    return entry?.isFreshOnly === true ? undefined : entry
+  }
+
   get(key: string, nowMs: number): PageCacheEntry | undefined {
     return this.#pages.get(key, nowMs) ?? this.#missing.get(key)
   }
@@ -149,8 +157,9 @@ export class PageEntries {
     return this.#pages.protectedKeys()
   }
 
-  entries(): readonly (readonly [string, PageCacheEntry])[] {
-    return this.#pages.entries()
+  /** The entries that may be served stale, the most used first. */
+  fallbacks(): readonly (readonly [string, PageCacheEntry])[] {
+    return this.#pages.entries().filter(([, entry]) => !entry.isFreshOnly)
   }
 
   put(key: string, entry: PageCacheEntry, isMissing: boolean): void {

@@ -223,9 +223,10 @@ export function CommentSection(props: {
   readonly post: PostView
   readonly thread: Thread | undefined
   readonly visitor: VisitorState | undefined
+  readonly commentsAfter: string | undefined
   readonly isClosed: boolean
 }): Child {
-  const { web, post, thread, visitor, isClosed } = props
+  const { web, post, thread, visitor, commentsAfter, isClosed } = props
   const path = postPath(post)
   const form =
     visitor === undefined ? (
@@ -241,7 +242,12 @@ export function CommentSection(props: {
     )
   return (
     <>
-      <Comments thread={thread} path={path} visitor={visitor ?? {}} isClosed={isClosed} />
+      <Comments
+        thread={thread}
+        path={path}
+        visitor={visitor ?? { commentsAfter }}
+        isClosed={isClosed}
+      />
       {/* Keep a submitted draft visible even if comments are closed. Submitting it shows the error. */}
       {isClosed && visitor?.draft === undefined ? null : form}
     </>

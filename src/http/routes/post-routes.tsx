@@ -8,6 +8,7 @@ import { ignoreUnsettled } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { PostView, SlugResolution } from '../../store/blog/blog.ts'
 import type { Page } from '../cache/cached-page.ts'
+import { getCommentCursor } from '../cache/page-key.ts'
 import type { VisitorState } from '../comments/comment-section.tsx'
 import { commentAnchor, postPath } from '../urls/links.ts'
 import type { AppContext } from '../context/app-context.ts'
@@ -174,7 +175,9 @@ export function handlePost(
 ): Promise<Page> {
   return slugPage(web, kind, c.req.param('slug') ?? '', {
     show: async (post) =>
-      postPage(web, post, isPrivate ? await readVisitorState(web, c, post.id) : undefined),
+      isPrivate
+        ? postPage(web, post, await readVisitorState(web, c, post.id))
+        : postPage(web, post, undefined, getCommentCursor(c.req.url)),
   })
 }
 

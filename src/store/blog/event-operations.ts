@@ -11,6 +11,8 @@ export type StoreChange =
       readonly listings: readonly ListingName[]
       /** Slugs of currently or previously related posts. */
       readonly related?: readonly string[]
+      /** Set if the post is not published and has never been in a listing. Only pages that name it can be affected. */
+      readonly isIsolated?: true
     }
   | { readonly kind: 'comment'; readonly postId: string }
   | { readonly kind: 'settings' }

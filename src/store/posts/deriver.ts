@@ -349,11 +349,13 @@ export function postChange(merged: MergedPost): StoreChange {
     const slug = slugOfListing(index)
     if (slug !== undefined) related.add(slug)
   }
+  const isIsolated = merged.value.places.length === 0 && merged.view.fields.status !== 'published'
   return {
     kind: 'post',
     id: merged.value.id,
     slugs: [...new Set(merged.value.slugs.map((claim) => claim.slug))],
     listings: [...names.values()],
     related: [...related],
+    ...(isIsolated && { isIsolated }),
   }
 }

@@ -101,6 +101,19 @@ describe('comment pagination', () => {
     expect(await page(reply.split('#')[0] ?? '')).toContain('Reply to Ada</h2>')
   })
 
+  test('caches a later page until one of its comments is deleted', async () => {
+    const ids = await addMany(limits.pageComments + 2)
+    const path = findNextLink(await page('/posts/short'))
+    app.clock.advance(limits.listingLagMs)
+    expect((await app.get(path)).headers.get('cache-control')).toContain('public')
+    app.blog.failing.set('comments.ofPost', new Error('the cached page needs no read'))
+    expect(await page(`${path}&utm_source=x`)).toContain(ids.at(-1))
+    app.blog.failing.clear()
+    await app.blog.comments.moderate(ids.at(-1) ?? '', 'deleted', 'x')
+    expect(await page(path)).not.toContain(ids.at(-1))
+    expect(await page('/posts/short')).toContain('Number 0')
+  })
+
   test('links a reply to its parent on another page', async () => {
     const [first = ''] = await addMany(limits.pageComments)
     await add('Late answer', { parent: first })

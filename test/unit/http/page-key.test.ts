@@ -35,7 +35,7 @@ describe('page cache keys', () => {
     expect(sharedKey('/posts/%zz')).toBe('/posts/%zz')
   })
 
-  test.each(['reply=1', 'comment=held', 'comments=x', 'preview=1', 'a=b&reply=1'])(
+  test.each(['reply=1', 'comment=held', 'comments=x&reply=1', 'preview=1', 'a=b&reply=1'])(
     'a post URL with ?%s has no shared key and falls back to the public page',
     (query) => {
       expect(sharedKey(`/posts/one?${query}`)).toBeUndefined()
@@ -44,6 +44,16 @@ describe('page cache keys', () => {
       expect(sharedKey(`/?${query}`)).toBe('/')
     },
   )
+
+  test('includes the cursor of a later page of comments, and no other parameter', () => {
+    expect(sharedKey('/posts/one?utm=1&comments=a:b&comments=c')).toBe('/posts/one?comments=a%3Ab')
+    expect(sharedKey('/posts/one/comments.atom?comments=a')).toBe('/posts/one/comments.atom')
+    expect(sharedKey(`/posts/one?comments=${'a'.repeat(200)}`)).toBeUndefined()
+  })
+
+  test.each(['/api/posts?tag=a', '/%61pi/posts?tag=a'])('of %s includes the filter', (target) => {
+    expect(sharedKey(target)).toBe('/api/posts?tag=a')
+  })
 
   test('reads only the first parameter that is named exactly page', () => {
     expect(getPageParameter('/?page=2&page=3')).toBe('2')

@@ -1,5 +1,7 @@
 import { expect, test, vi } from 'vitest'
 
+import { freshOnlyMs } from '../../../../src/http/cache/page-cache.ts'
+import { OperationError } from '../../../../src/kernel/errors.ts'
 import { limits } from '../../../../src/kernel/limits.ts'
 import { lost } from '../../../support/intercept-riak.ts'
 import { openQueryBlog } from '../../../support/query-blog.ts'
@@ -84,4 +86,52 @@ test('the cache is not used while the change feed fails', async () => {
   clock.advance(3_000)
   await list('slug=a')
   expect(queries).toHaveBeenCalledOnce()
+})
+
+test('concurrent requests share one query, whatever their ignored parameters', async () => {
+  const { warm, request, queries } = await openCachingBlog()
+  await warm('/api/posts')
+  const requests = Array.from({ length: 20 }, (_, n) =>
+    request(`/api/posts?limit=5&_=${n}&order=${n}`),
+  )
+  const [first] = await Promise.all(requests)
+  expect(queries).toHaveBeenCalledOnce()
+  expect(first?.headers.get('ringpost-ignored')).toBe('_, order')
+  expect((await request('/api/posts?limit=5')).headers.has('ringpost-ignored')).toBe(false)
+  expect(queries).toHaveBeenCalledOnce()
+})
+
+test('a cached list is not served for another filter', async () => {
+  const { warm, walk } = await openCachingBlog()
+  await warm('/api/posts')
+  expect(await walk('tag=other')).toEqual([])
+})
+
+test('an expired list is not served during an outage', async () => {
+  const { warm, request, blog, clock, queries } = await openCachingBlog()
+  await warm('/api/posts')
+  clock.advance(freshOnlyMs)
+  await blog.changes.poll?.()
+  queries.mockRejectedValue(new OperationError('BLOG_UNAVAILABLE', 'no node'))
+  expect((await request('/api/posts')).status).toBe(503)
+})
+
+test('a lookup by slug stays cached when another post is published', async () => {
+  const { warm, list, publish, queries } = await openCachingBlog()
+  await warm('/api/posts?slug=a')
+  await publish('b')
+  await list('slug=a')
+  expect(queries).not.toHaveBeenCalled()
+})
+
+test('a list without html, excerpt and cover renders no Markdown', async () => {
+  const { blog, publish, list } = await openCachingBlog()
+  const body = `![Boat](/media/${'a'.repeat(64)}/boat.png)`
+  await publish('b', { body })
+  // Rendering reads the size of each image.
+  const reads = vi.spyOn(blog.media, 'beginning')
+  expect((await list('fields=body')).posts[0]?.body).toBe(body)
+  expect(reads).not.toHaveBeenCalled()
+  await list('fields=excerpt')
+  expect(reads).toHaveBeenCalled()
 })
