@@ -2,12 +2,18 @@
 
 import type { Context, Hono, MiddlewareHandler, NotFoundHandler } from 'hono'
 
+import { OperationError } from '../kernel/errors.ts'
+import { addCorsHeaders } from './api/cors.ts'
+import { PageBody, type Page } from './cache/cached-page.ts'
 import type { AppContext } from './context/app-context.ts'
+import type { LayoutData } from './page-data/layout-data.ts'
+import type { AppParts } from './parts.ts'
 import { errorPage } from './pages/error-pages.tsx'
 import { isRevalidation, type Env, type NodeBindings } from './request/env.ts'
 import { createMethodCheck } from './request/method-check.ts'
 import { WebError, problemResponse, logFailure } from './request/problem.ts'
 import { defaultSecurityHeaders } from './request/security.ts'
+import { addressGroup, clientAddress } from './request/sender.ts'
 import type { Metrics } from './metrics/metrics.ts'
 import { serveUnknown } from './routes/unmatched-urls.ts'
 
@@ -21,14 +27,53 @@ export function serveCachedPage({ pages }: AppContext): MiddlewareHandler<Env> {
   }
 }
 
-/** Queues cache misses so that they do not delay cache hits. Requests that share one rendering skip the queue. */
-export function queueUncachedRequests({ pages }: AppContext): MiddlewareHandler<Env> {
+/** Reads that never queue: assets and comment stamps need no store, and resized images have their own queue. */
+const unqueuedPath =
+  /^\/(?:assets\/|favicon\.ico$|posts\/[^/]+\/comments\/stamp$|media\/(?:[0-9a-f]{64}\/\d+|\d{3,4})\/)/
+
+function isQueued(c: Context<Env>): boolean {
+  if (isRevalidation(c.env) || (c.req.method !== 'GET' && c.req.method !== 'HEAD')) return false
+  const kind = classifyRequest(c)
+  return kind === 'api' || (kind === 'page' && !unqueuedPath.test(c.req.path))
+}
+
+/** Passes uncached reads through the admission queue. Writes, probes, the admin and cached pages do not wait. */
+export function admitReads({ web, admission, metrics }: AppParts): MiddlewareHandler<Env> {
+  const { pages, config } = web
+  const reject = createOverloadResponder(web)
   return async (c, next) => {
     const bindings = c.env as NodeBindings | undefined
-    if (bindings?.uncachedTurn !== undefined && !pages.sharesRender(c.req.raw, bindings)) {
-      await bindings.uncachedTurn()
+    if (!isQueued(c) || pages.sharesRender(c.req.raw, bindings)) return next()
+    const client = addressGroup(clientAddress(c.req.raw.headers, bindings, config.trustProxy))
+    const isAdmitted = await admission.run(client, async () => {
+      if (bindings?.uncachedTurn !== undefined) await bindings.uncachedTurn()
+      await next()
+    })
+    if (isAdmitted) return undefined
+    // Another request may have started the render meanwhile.
+    if (pages.sharesRender(c.req.raw, bindings)) return next()
+    const expired = await pages.expired(c)
+    metrics.recordShed(expired === undefined ? 'rejected' : 'stale')
+    return expired ?? reject(c)
+  }
+}
+
+/** Responds with 503. Shedding must be cheap, so this logs nothing and renders its page once per layout. */
+function createOverloadResponder(
+  web: AppContext,
+): (c: Context<Env>) => Response | Promise<Response> {
+  const error = new OperationError('BLOG_OVERLOADED', 'The server is overloaded. Try again later.')
+  const pages = new WeakMap<LayoutData, Page>()
+  return (c) => {
+    if (isApi(c)) return addCorsHeaders(problemResponse(error))
+    const layout = web.layoutCache.cached()
+    let page = pages.get(layout)
+    if (page === undefined) {
+      const { body, ...head } = errorPage(web, error)
+      page = { ...head, body: typeof body === 'string' ? new PageBody(body) : body }
+      pages.set(layout, page)
     }
-    await next()
+    return web.pages.once(c, page)
   }
 }
 

@@ -19,6 +19,8 @@ import { loadAssets } from './files/assets.ts'
 import { createUploads } from './files/uploads.ts'
 import { createRenderedPosts } from './markdown/rendered-posts.ts'
 import { renderOutageNotice } from './pages/error-pages.tsx'
+import { getLayoutTag } from './pages/layout.tsx'
+import { AdmissionQueue } from './request/admission-queue.ts'
 import { defaultSecurityHeaders } from './request/security.ts'
 import { createRateLimit } from './request/sender.ts'
 import { createMetrics, type Metrics } from './metrics/metrics.ts'
@@ -74,6 +76,8 @@ function listInvalidatedKeys(change: StoreChange): readonly string[] {
 export interface AppParts {
   readonly web: AppContext
   readonly cache: PageCache
+  /** Shared by all sites of a server. */
+  readonly admission: AdmissionQueue
   readonly metrics: Metrics
   /** Set while the server requests one of its own pages, which must not keep the change watcher polling. */
   readonly internalRequest: { isUnderway: boolean }
@@ -93,7 +97,12 @@ export function createParts(deps: SiteDeps, firstSite: AppParts | undefined): Ap
   // The change watcher does not report other servers' writes to a crosspost's original.
   const isFeedCurrent = (): boolean =>
     changes.isCurrent(!ownRequest.isUnderway) && !crossposts.isInUse()
-  const cache = createPageCache({ ...deps, isFeedCurrent }, share)
+  const peekLayoutTag = (): string | undefined => {
+    const current = layout.current()
+    return current && getLayoutTag(web, current)
+  }
+  const admission = firstSite?.admission ?? new AdmissionQueue(deps.clock)
+  const cache = createPageCache({ ...deps, isFeedCurrent, peekLayoutTag }, 75_497_472 * share)
   const blog = deps.library === undefined ? deps.blog : withCrossposts(deps.blog, crossposts)
   // A check that is currently failing still counts as configured.
   const hasSpamCheck = deps.spam !== undefined && deps.spam.check.state() !== 'unset'
@@ -142,6 +151,7 @@ export function createParts(deps: SiteDeps, firstSite: AppParts | undefined): Ap
   const measured = {
     cacheCounts: () => cache.counts(),
     feedLagMs: () => deps.blog.changeLog.lagMs(),
+    waitingCount: () => admission.waitingCount,
   }
   const metrics = firstSite?.metrics ?? createMetrics(deps, measured)
   const stopMeasuring = firstSite?.metrics.addSite(measured) ?? (() => metrics.stop())
@@ -183,7 +193,11 @@ export function createParts(deps: SiteDeps, firstSite: AppParts | undefined): Ap
     writer,
     layoutCache: layout,
     related,
-    renderMemo: createRenderMemo(deps.clock, share),
+    renderMemo: createRenderMemo({
+      clock: deps.clock,
+      findCached: (key) => cache.findMemo(key),
+      bytesMax: 16_777_216 * share,
+    }),
     uploads: firstSite?.web.uploads ?? createUploads(),
     spam: createSpamClassifier({
       check: spam?.check ?? unsetCheck,
@@ -197,5 +211,5 @@ export function createParts(deps: SiteDeps, firstSite: AppParts | undefined): Ap
         metrics.recordSpamCheck(verdict, tookMs, firstSite !== undefined),
     }),
   }
-  return { web, cache, metrics, internalRequest: ownRequest, detach }
+  return { web, cache, admission, metrics, internalRequest: ownRequest, detach }
 }

@@ -30,7 +30,7 @@ export const httpHeaderBytesMax = 16_384
  */
 export const httpRequestsPerTurn = 64
 /**
- * How many cache misses proceed per turn. A miss costs as much as 30 to 80 hits, and a shared queue doubled p99 latency
+ * How many admitted cache misses start per turn. A miss costs as much as 30 to 80 hits, and a shared queue doubled p99 latency
  * (`load.peak`). The limit rises under sustained load, or comments would wait for seconds.
  */
 const uncachedPerTurn = (waitedMs: number): number => (waitedMs < 100 ? 1 : 3)

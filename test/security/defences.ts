@@ -595,10 +595,9 @@ export const defences: Readonly<Record<string, Defence>> = {
     by: 'a task always releases its slot',
     test: 'test/unit/kernel/limit-concurrency.test.ts',
   },
-  'private-page-queue': {
-    against: 'Uncached requests slowing down all other visitors',
-    by: 'they have a separate queue',
-    without: 'renderPrivate: (renderPage) => enqueueShared(renderPage)',
-    test: 'test/unit/http/page-cache.test.ts',
+  'admission-limit': {
+    against: 'Uncached requests from many addresses slowing down all other visitors',
+    by: 'the admission queue limits concurrent reads',
+    test: 'test/unit/http/admission.test.ts',
   },
 }

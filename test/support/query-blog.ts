@@ -3,7 +3,7 @@
 import { expect } from 'vitest'
 
 import type { PostPageJson } from '../../src/http/api/post-schemas.ts'
-import { createApp } from '../../src/http/app.tsx'
+import { createApp, type AppWithParts } from '../../src/http/app.tsx'
 import type { Clock } from '../../src/kernel/ports.ts'
 import type { Blog, PostInput, PostView } from '../../src/store/blog/blog.ts'
 import { interceptRiak, type Hooks } from './intercept-riak.ts'
@@ -13,6 +13,7 @@ import { realClock } from './real-clock.ts'
 import { createVirtualClock, type VirtualClock } from './virtual-clock.ts'
 
 export interface QueryBlog {
+  readonly app: AppWithParts
   readonly blog: Blog
   readonly riak: MemoryRiakKv
   readonly clock: VirtualClock
@@ -55,6 +56,7 @@ export async function openQueryBlog(other?: QueryBlog): Promise<QueryBlog> {
     return JSON.parse(text) as PostPageJson
   }
   return {
+    app,
     blog,
     riak,
     clock,

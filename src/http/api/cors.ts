@@ -19,6 +19,11 @@ export const corsHeaders: Readonly<Record<string, string>> = {
     'ETag, Location, Retry-After, Allow, Ringpost-Ignored, Preference-Applied',
 }
 
+export function addCorsHeaders(response: Response): Response {
+  for (const [name, value] of Object.entries(corsHeaders)) response.headers.set(name, value)
+  return response
+}
+
 const preflightCacheSeconds = 600
 const commentsPath = /^\/api\/posts\/[^/]+\/comments$/
 
@@ -76,9 +81,7 @@ export function allowCrossOrigin(web: AppContext): MiddlewareHandler<Env> {
       }
     }
     await next()
-    if (c.res.status >= 400) {
-      for (const [name, value] of Object.entries(corsHeaders)) c.res.headers.set(name, value)
-    }
+    if (c.res.status >= 400) addCorsHeaders(c.res)
     return undefined
   }
 }

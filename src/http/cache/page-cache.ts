@@ -6,7 +6,7 @@
  *             ─▶ else render ─▶ store ──▶ new page
  *                     └ store outage ───▶ stale page with a notice, or the error
  *
- * A write immediately invalidates the pages that depend on it. A page is therefore fresh for a minute, but never past
+ * A write immediately invalidates the pages that depend on it. A page is therefore kept for two minutes, but never past
  * the next scheduled publication, and only for seconds while the change watcher is not current. Memory is bounded by a
  * segmented LRU (`segmented-lru.ts`). 404 pages have a separate cache, so URL scans evict no real pages.
  * `page-snapshots.ts` persists pages across restarts.
@@ -17,19 +17,17 @@
  * Source: RFC 5861 (stale-while-revalidate, stale-if-error).
  */
 
-import { limitConcurrency, waitAtMost } from '../../kernel/async.ts'
+import { waitAtMost } from '../../kernel/async.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock, Log } from '../../kernel/ports.ts'
 import { isStoreOutage } from '../request/problem.ts'
-import { CachedPage, type Page } from './cached-page.ts'
+import { CachedPage, type MemoEntry, type Page } from './cached-page.ts'
+import { createChangeLog, createRenderings } from './renderings.ts'
+import type { PageHit, Rendered, RenderPage } from './renderings.ts'
 import { PageEntries, type PageCacheEntry } from './segmented-lru.ts'
 
-/** Maximum concurrent renders of shared pages. */
-export const renderConcurrency = 32
-/** Maximum concurrent renders of personalised pages. */
-export const privateRenderConcurrency = 8
-/** Maximum queued renders. Further requests get a stale page or a 503. */
-export const rendersWaitingMax = 1_024
+/** No background revalidation starts while this many renders are in progress. */
+export const backgroundRendersMax = 32
 /** The stale-while-revalidate limit: older pages are rendered before the response is sent. */
 export const pageStaleMs = 60_000
 /** The lifetime of a page that was rendered within `limits.listingLagMs` of a write. */
@@ -74,14 +72,17 @@ export interface PageCache {
   evict(key: string, entry?: PageCacheEntry): void
   /** Returns the cached page regardless of age, for when an outage prevents rendering a personalised one. */
   getFallback(key: string): PageHit | undefined
-  /** Renders a personalised page in a separate queue, without caching it. Render errors propagate. */
-  renderPrivate<T>(renderPage: () => Promise<T>): Promise<T>
+  /** Returns the cached page regardless of age, unless a write has invalidated it. For a request that is shed. */
+  getExpired(key: string): CachedPage | undefined
+  /** Whether a request for this page would have to wait for a render of its own. */
+  needsRender(key: string): boolean
+  findMemo(key: string): MemoEntry | undefined
   /**
    * Invalidates the pages with any of these dependencies. @param options.keepAsFallback - they may still be served in
    * an outage.
    */
   drop(dependencies: readonly string[], options?: { readonly keepAsFallback: boolean }): void
-  /** Schedules a rate-limited re-render of all pages, because the sidebar, menu or related posts may have changed. */
+  /** Schedules a rate-limited revalidation of the pages whose sidebar, menu or links may have changed. */
   outdate(): void
   clear(): void
   counts(): CacheCounts
@@ -101,7 +102,7 @@ export interface PageCache {
 type Lifetimes = readonly [freshMs: number, staleMs: number]
 const lifetimesWithoutFeed: Lifetimes = [limits.pageFreshMs, pageStaleMs]
 /** These lifetimes also bound the staleness of a change that the feed has missed. */
-const lifetimesWithFeed: Lifetimes = [60_000, 120_000]
+const lifetimesWithFeed: Lifetimes = [100_000, 120_000]
 /** The interval between refreshes. A thousand pages that are due together would otherwise use a third of the CPU. */
 const refreshEveryMs = 50
 /** The burst size for refreshing outdated pages. On a quiet blog, no reader sees an outdated page. */
@@ -110,23 +111,22 @@ const refreshBurst = 20
 /** Whether a cached page must be re-rendered before the response, after it, or not at all. */
 type Due = 'first' | 'afterwards' | false
 
-const createRenderQueue = (concurrency: number) =>
-  limitConcurrency(concurrency, rendersWaitingMax, 'too many pages are waiting to be rendered')
+type RenderStart = Pick<PageCacheEntry, 'edition' | 'changeNumber'>
+
+const measure = (key: string, page: CachedPage): number => page.bytes + 2 * key.length
 
 export interface PageCacheDeps {
   readonly clock: Clock
   readonly log: Log
   /** Whether writes on other servers currently invalidate this cache too. */
   readonly isFeedCurrent: () => boolean
+  /** The fingerprint of the layout. Undefined if it has not been read since the last change. */
+  readonly peekLayoutTag: () => string | undefined
 }
 
-/** @param share - the fraction of the default memory limit to use. */
-export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
+export function createPageCache(deps: PageCacheDeps, bytesMax: number): PageCache {
   const { clock, log, isFeedCurrent } = deps
-  const entries = new PageEntries(share)
-  /** Shared and personalised pages have separate queues, so a flood of one kind does not delay the other. */
-  const enqueueShared = createRenderQueue(renderConcurrency)
-  const enqueuePrivate = createRenderQueue(privateRenderConcurrency)
+  const entries = new PageEntries(bytesMax)
   const changes = createChangeLog(clock)
   let nextRefreshMs = -Infinity
   /** Counts the calls of `outdate`. */
@@ -135,7 +135,7 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
   let misses = 0
   let stale = 0
 
-  function store(key: string, page: CachedPage, result: Page, startEdition: number): void {
+  function store(key: string, page: CachedPage, result: Page, start: RenderStart): void {
     const now = clock.monotonicMs()
     const wasJustChanged = now - changes.lastOf(result.dependsOn).atMs < limits.listingLagMs
     const { isFreshOnly = false } = result
@@ -152,12 +152,14 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
       page,
       dependsOn: result.dependsOn,
       // defence: cache-size-limit
-      bytes: page.bytesMax + 2 * key.length,
+      bytes: measure(key, page),
       sinceMs: before?.sinceMs ?? now,
       madeAtMs: clock.nowMs(),
       isComplete: !isBrief,
       cachedAtMs: now,
-      edition: startEdition,
+      ...start,
+      memo: result.memo,
+      outdatedBy: result.outdatedBy,
       ...(isBrief || isFreshOnly ? { briefMs: isBrief ? freshMs : freshOnlyMs } : {}),
       isFreshOnly,
       expiresAtMs: result.expiresAtMs ?? Infinity,
@@ -179,7 +181,7 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
     const entry: PageCacheEntry = {
       page,
       dependsOn,
-      bytes: page.bytesMax + 2 * key.length,
+      bytes: measure(key, page),
       sinceMs: clock.monotonicMs(),
       madeAtMs,
       isRestored: true,
@@ -187,6 +189,7 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
       isComplete: true,
       cachedAtMs: -Infinity,
       edition,
+      changeNumber: 0,
       expiresAtMs: Infinity,
     }
     entries.put(key, entry, false)
@@ -201,25 +204,18 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
     return entry && countHit(toStaleHit(entry))
   }
 
-  async function render(
-    key: string,
-    renderPage: RenderPage,
-    begin: () => IsUnchanged,
-  ): Promise<Rendered> {
+  async function render(key: string, renderPage: RenderPage, startedAt: number): Promise<Rendered> {
     try {
-      return await enqueueShared(async () => {
-        const isUnchanged = begin()
-        const startEdition = edition
-        const result = await renderPage()
-        const { isMissing = false, isUnbounded = false } = result
-        const page = new CachedPage(result, isMissing || isUnbounded)
-        const isCacheable = result.isCacheable !== false && !isUnbounded
-        if (isCacheable) await page.compressed()
-        const isCurrent = isUnchanged(result.dependsOn)
-        if (isCurrent && isCacheable) store(key, page, result, startEdition)
-        else delete entries.peek(key)?.failedAtMs
-        return { found: { page, isStale: false }, isCurrent }
-      })
+      const start = { edition, changeNumber: startedAt }
+      const result = await renderPage()
+      const { isMissing = false, isUnbounded = false } = result
+      const page = new CachedPage(result, isMissing || isUnbounded)
+      const isCacheable = result.isCacheable !== false && !isUnbounded
+      if (isCacheable) await page.compressed()
+      const isCurrent = changes.lastOf(result.dependsOn).number <= startedAt
+      if (isCurrent && isCacheable) store(key, page, result, start)
+      else delete entries.peek(key)?.failedAtMs
+      return { found: { page, isStale: false }, isCurrent }
     } catch (error) {
       const entry = entries.peekFallback(key)
       if (!entry || !isStoreOutage(error)) throw error
@@ -241,6 +237,17 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
     })
   }
 
+  function isOutdated(entry: PageCacheEntry): boolean {
+    const { page, outdatedBy } = entry
+    if (!page.isDocument || entry.edition === edition) return false
+    const isAffected =
+      outdatedBy === undefined ||
+      outdatedBy.layoutTag !== deps.peekLayoutTag() ||
+      changes.lastOf(outdatedBy.dependencies).number > entry.changeNumber
+    if (!isAffected) entry.edition = edition
+    return isAffected
+  }
+
   /** Returns the cached page and whether it is due for a render. */
   function lookUp(key: string): { readonly found: PageHit; readonly due: Due } | undefined {
     const now = clock.monotonicMs()
@@ -249,6 +256,8 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
     const entry = entries.get(key, now)
     if (!entry || (entry.isFreshOnly && lifetimes === lifetimesWithoutFeed)) return undefined
     const { page, failedAtMs, briefMs } = entry
+    // A popular page gains a Brotli encoding.
+    if (measure(key, page) > entry.bytes) entries.resize(key, measure(key, page))
     if (failedAtMs !== undefined) {
       // The store failed recently. Serve the stale page instead of waiting for another timeout.
       return { found: toStaleHit(entry), due: now - failedAtMs >= pageRetryMs && 'afterwards' }
@@ -259,9 +268,8 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
     if (!isCurrent || ageMs >= staleMs) return undefined
     const found = { page, isStale: false }
     if (lifetimes === lifetimesWithoutFeed) return { found, due: ageMs >= freshMs && 'afterwards' }
-    const isOutdated = page.isDocument && entry.edition < edition
     const aheadMs = nextRefreshMs - now
-    if (isOutdated && aheadMs < refreshBurst * refreshEveryMs) return { found, due: 'first' }
+    if (aheadMs < refreshBurst * refreshEveryMs && isOutdated(entry)) return { found, due: 'first' }
     return { found, due: ageMs >= freshMs && aheadMs <= 0 && 'afterwards' }
   }
 
@@ -284,12 +292,21 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
       return canServe ? countHit(lookup.found) : undefined
     },
     getFallback,
-    // defence: private-page-queue
-    renderPrivate: (renderPage) => enqueuePrivate(renderPage),
+    getExpired(key) {
+      const entry = entries.peekFallback(key)
+      if (entry === undefined || entry.isSuperseded || entry.isRestored) return undefined
+      stale += 1
+      return entry.page
+    },
+    needsRender: (key) => !renderings.has(key) && lookUp(key) === undefined,
+    findMemo: (key) => entries.peek(key)?.memo,
     async get(key, renderPage) {
       const lookup = lookUp(key)
       if (lookup) {
-        if (lookup.due === false || renderings.has(key)) return countHit(lookup.found)
+        const isPostponed =
+          lookup.due === 'afterwards' && renderings.count() >= backgroundRendersMax
+        if (lookup.due === false || isPostponed || renderings.has(key))
+          return countHit(lookup.found)
         const now = clock.monotonicMs()
         // Refreshes are not rate-limited without the feed. Cap the backlog so that it does not delay later ones.
         const latestMs = now + refreshBurst * refreshEveryMs
@@ -335,115 +352,5 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
     },
     protectedKeys: () => entries.protectedKeys(),
     restore,
-  }
-}
-
-// Single-flight rendering: concurrent requests for a page share one render.
-
-/** Must not put visitor-specific data into the page. */
-type RenderPage = () => Promise<Page>
-
-/** A page, and whether it is a stale fallback served during a store outage. */
-export interface PageHit {
-  readonly page: CachedPage
-  readonly isStale: boolean
-  /** For a page restored from disk, the epoch ms at which it was rendered. */
-  readonly restoredFromMs?: number
-}
-
-interface Rendered {
-  readonly found: PageHit
-  /** False if a dependency changed during the render. */
-  readonly isCurrent: boolean
-}
-
-/** Whether none of these dependencies has changed since the render began. */
-type IsUnchanged = (dependencies: readonly string[]) => boolean
-
-/** @param begin - called when the render leaves the queue. */
-type Render = (key: string, renderPage: RenderPage, begin: () => IsUnchanged) => Promise<Rendered>
-
-interface Rendering {
-  /** `at` is the number of the last change before the render began. It is absent while the render is queued. */
-  readonly begun: { at?: number }
-  /** The dependencies of the previously cached page, if there is one. */
-  readonly dependsOn: readonly string[] | undefined
-  readonly result: Promise<Rendered>
-}
-
-interface Renderings {
-  has(key: string): boolean
-  get(key: string, renderPage: RenderPage): Promise<PageHit>
-  /** Prevents later requests from joining the renders that this change may affect. */
-  change(dependencies: readonly string[]): void
-}
-
-/** @param getDependencies - returns the dependencies of the cached page, if there is one. */
-function createRenderings(
-  render: Render,
-  changes: ReturnType<typeof createChangeLog>,
-  getDependencies: (key: string) => readonly string[] | undefined,
-): Renderings {
-  const inFlight = new Map<string, Rendering>()
-
-  function begin(key: string, renderPage: RenderPage): Rendering {
-    const begun: Rendering['begun'] = {}
-    const rendered = render(key, renderPage, () => {
-      const at = (begun.at = changes.now())
-      return (dependencies) => changes.lastOf(dependencies).number <= at
-    })
-    const result = rendered.finally(() => {
-      if (inFlight.get(key) === rendering) inFlight.delete(key)
-    })
-    const rendering: Rendering = { begun, dependsOn: getDependencies(key), result }
-    inFlight.set(key, rendering)
-    return rendering
-  }
-
-  async function get(key: string, renderPage: RenderPage): Promise<PageHit> {
-    const requestedAt = changes.now()
-    const rendering = inFlight.get(key)
-    if (rendering === undefined) return (await begin(key, renderPage).result).found
-    const { found, isCurrent } = await rendering.result
-    // Render again if the result predates a change that this reader may have seen.
-    if (isCurrent || (rendering.begun.at ?? requestedAt) >= requestedAt) return found
-    return get(key, renderPage)
-  }
-
-  return {
-    has: (key) => inFlight.has(key),
-    get,
-    change(dependencies) {
-      for (const [key, { dependsOn }] of inFlight) {
-        // The dependencies of a first render are not yet known.
-        const mayChange =
-          dependsOn?.some((dependency) => dependencies.includes(dependency)) !== false
-        if (mayChange) inFlight.delete(key)
-      }
-    },
-  }
-}
-
-const changeLogSizeMax = 50_000
-
-/** Records each dependency's last change. When the log overflows, every dependency counts as just changed. */
-function createChangeLog(clock: Clock) {
-  let latest = { number: 0, atMs: -Infinity }
-  let floor = latest
-  const last = new Map<string, typeof latest>()
-  return {
-    now: () => latest.number,
-    record(dependencies: readonly string[]): void {
-      latest = { number: latest.number + 1, atMs: clock.monotonicMs() }
-      if (last.size > changeLogSizeMax) {
-        last.clear()
-        floor = latest
-      }
-      for (const dependency of dependencies) last.set(dependency, latest)
-    },
-    lastOf: (dependencies: readonly string[]): typeof latest =>
-      dependencies
-        .map((dependency) => last.get(dependency) ?? floor)
-        .reduce((a, b) => (b.number > a.number ? b : a), floor),
   }
 }

@@ -1,8 +1,8 @@
 /**
  * A segmented LRU cache of pages, bounded by bytes, with an index of their dependencies.
  *
- *     new ─▶ probation (a quarter of the bytes) ─ requested again later ─▶ protected (the rest)
- *                 └ least recently used: evicted                             └ least recently used: back to probation
+ *     new ─▶ probation (the remaining bytes) ─ requested again later ─▶ protected (up to three quarters)
+ *                 └ least recently used: evicted                          └ least recently used: back to probation
  *
  * A crawler that fetches every post once evicts only pages on probation. A second request within seconds does not
  * promote a page, because crawlers send those too. With a plain LRU, readers of 20,000 posts get up to 20% more misses
@@ -11,13 +11,12 @@
 
 import { LRUCache } from 'lru-cache'
 
-import type { CachedPage } from './cached-page.ts'
+import type { CachedPage, MemoEntry, OutdatedBy } from './cached-page.ts'
 
-export const pageCacheBytesMax = 67_108_864
 /** A page that is requested again after this long is promoted to the protected segment. */
 export const pagePromotionMs = 5_000
-/** 404 pages have a separate cache, so that unknown URLs do not evict real pages. */
-export const missingPagesBytesMax = 8_388_608
+/** 404 pages have this share of the memory, so that unknown URLs do not evict real pages. */
+export const missingPagesShare: number = 1 / 32
 
 export interface SegmentEntry {
   readonly bytes: number
@@ -28,14 +27,17 @@ export interface SegmentEntry {
 export class SegmentedLru<V extends SegmentEntry> {
   readonly #probation: LRUCache<string, V>
   readonly #protected: LRUCache<string, V>
+  readonly #bytesMax: number
   readonly #onRemove: (key: string, value: V) => void
 
   /** @param onRemove - called when a value is evicted, deleted or replaced. */
   constructor(bytesMax: number, onRemove: (key: string, value: V) => void) {
     const sizeCalculation = (value: V): number => value.bytes
-    const probationBytes = Math.floor(bytesMax / 4)
+    // One large value must not evict all others.
+    const maxEntrySize = Math.floor(bytesMax / 4)
     const probation = new LRUCache<string, V>({
-      maxSize: probationBytes,
+      maxSize: bytesMax,
+      maxEntrySize,
       sizeCalculation,
       dispose: (value, key, reason) => {
         if (reason !== 'delete') onRemove(key, value)
@@ -43,13 +45,15 @@ export class SegmentedLru<V extends SegmentEntry> {
     })
     this.#probation = probation
     this.#protected = new LRUCache<string, V>({
-      maxSize: bytesMax - probationBytes,
+      maxSize: bytesMax - maxEntrySize,
+      maxEntrySize,
       sizeCalculation,
       dispose: (value, key, reason) => {
         if (reason === 'set') onRemove(key, value)
         else if (reason === 'evict') probation.set(key, value)
       },
     })
+    this.#bytesMax = bytesMax
     this.#onRemove = onRemove
   }
 
@@ -84,7 +88,11 @@ export class SegmentedLru<V extends SegmentEntry> {
   /** Replaces the value in its current segment. A new key starts on probation. */
   set(key: string, value: V): void {
     const segment = this.#protected.has(key) ? this.#protected : this.#probation
+    // `LRUCache` would report an oversized replacement as a deletion.
+    if (value.bytes > segment.maxEntrySize) return this.delete(key)
     segment.set(key, value)
+    const probationBytesMax = this.#bytesMax - this.#protected.calculatedSize
+    while (this.#probation.calculatedSize > probationBytesMax) this.#probation.pop()
   }
 
   delete(key: string): void {
@@ -107,8 +115,12 @@ export interface PageCacheEntry extends SegmentEntry {
   readonly isComplete: boolean
   /** Monotonic ms. */
   readonly cachedAtMs: number
-  /** The number of `outdate` calls before the render began. */
-  readonly edition: number
+  /** The number of `outdate` calls that the page is known to reflect. */
+  edition: number
+  /** The number of the last change before the render began. */
+  readonly changeNumber: number
+  readonly outdatedBy?: OutdatedBy | undefined
+  readonly memo?: MemoEntry | undefined
   /** A shorter lifetime, without stale-while-revalidate. */
   readonly briefMs?: number
   /** See `Page.isFreshOnly`. */
@@ -127,12 +139,12 @@ export class PageEntries {
   readonly #missing: LRUCache<string, PageCacheEntry>
   readonly #dependents = new Map<string, Set<string>>()
 
-  /** @param share - the fraction of the default memory limit to use. */
-  constructor(share = 1) {
+  constructor(bytesMax: number) {
+    const missingBytes = Math.ceil(bytesMax * missingPagesShare)
     const unindex = (key: string, entry: PageCacheEntry): void => this.#unindex(key, entry)
-    this.#pages = new SegmentedLru(pageCacheBytesMax * share, unindex)
+    this.#pages = new SegmentedLru(bytesMax - missingBytes, unindex)
     this.#missing = new LRUCache({
-      maxSize: missingPagesBytesMax * share,
+      maxSize: missingBytes,
       sizeCalculation: (entry) => entry.bytes,
       dispose: (entry, key) => unindex(key, entry),
     })
@@ -176,6 +188,11 @@ export class PageEntries {
       const keys = this.#dependents.get(dependency) ?? new Set()
       this.#dependents.set(dependency, keys.add(key))
     }
+  }
+
+  resize(key: string, bytes: number): void {
+    const entry = this.#pages.peek(key)
+    if (entry !== undefined) this.put(key, { ...entry, bytes }, false)
   }
 
   delete(key: string): void {

@@ -35,6 +35,8 @@ export interface RenderedPost extends PostOverview {
   readonly description: string
   /** Bytes of the HTML, compressed. */
   readonly gzipBytes: number
+  /** Set if rendering failed or an image size could not be read, so that a later attempt may do better. */
+  readonly isProvisional?: true
   /** Absent if there are none. */
   readonly warnings?: readonly RenderWarning[]
 }
@@ -103,6 +105,7 @@ export function createRenderedPosts(
       ...buildOverview(html, post.summary),
       gzipBytes: (await compress(html, { level: 1 })).length,
       ...(output !== undefined && output.warnings.length > 0 && { warnings: output.warnings }),
+      ...((output === undefined || !isComplete) && { isProvisional: true as const }),
     }
     return { rendered, isComplete, isRawSource: output === undefined }
   }

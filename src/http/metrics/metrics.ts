@@ -18,6 +18,11 @@ interface MeasuredSite {
   readonly feedLagMs: () => number
 }
 
+interface FirstSite extends MeasuredSite {
+  /** The length of the admission queue, which all sites share. */
+  readonly waitingCount: () => number
+}
+
 export interface MetricsDeps extends Pick<AppContext, 'blog' | 'clock' | 'search' | 'sites'> {
   /** The labels of `ringpost_build_info`. */
   readonly buildInfo?: { readonly version: string; readonly build: string }
@@ -28,6 +33,7 @@ export interface Metrics extends DeliveryMetrics {
   /** @param seconds - the time from the start of the request to the response headers. */
   observe(kind: string, method: string, status: number, seconds: number): void
   recordReadiness(isReachable: boolean): void
+  recordShed(result: 'stale' | 'rejected'): void
   /** @param isOther - whether an additional site requested the check. */
   recordSpamCheck(verdict: string, tookMs: number, isOther?: boolean): void
   /** Includes an additional site. @returns a function to call when that site closes. */
@@ -40,7 +46,7 @@ export interface Metrics extends DeliveryMetrics {
   show(): Promise<string>
 }
 
-export function createMetrics(deps: MetricsDeps, firstSite: MeasuredSite): Metrics {
+export function createMetrics(deps: MetricsDeps, firstSite: FirstSite): Metrics {
   const { blog, clock, search } = deps
   const registry = Registry.merge([processMetrics()])
   const seconds = new Histogram({
@@ -93,6 +99,7 @@ export function createMetrics(deps: MetricsDeps, firstSite: MeasuredSite): Metri
     recordReadiness(isReachable) {
       if (!isReachable) failedChecks.inc()
     },
+    recordShed: addAdmissionMetrics(registry, firstSite),
     recordSpamCheck: addSpamMetrics(registry, blog.site),
     addSite: addOpenSiteMetrics(registry, firstSite),
     isScraped,
@@ -128,6 +135,22 @@ function addServerGauges(registry: Registry, { blog, buildInfo, sites }: Metrics
       ],
     },
   )
+}
+
+function addAdmissionMetrics(registry: Registry, site: FirstSite): Metrics['recordShed'] {
+  const shed = new Counter({
+    name: 'ringpost_http_shed_total',
+    help: 'Reads shed under overload, by result: stale for an expired page, rejected for a 503.',
+    labelNames: ['result'] as const,
+    registers: [registry],
+  })
+  for (const result of ['stale', 'rejected']) shed.inc({ result }, 0)
+  addGauges(
+    registry,
+    {},
+    { ringpost_http_waiting: ['Reads in the admission queue.', site.waitingCount] },
+  )
+  return (result) => shed.inc({ result })
 }
 
 function addSpamMetrics(registry: Registry, firstSite: string): Metrics['recordSpamCheck'] {

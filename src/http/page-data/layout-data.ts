@@ -54,6 +54,8 @@ export interface LayoutCache {
   ensureSettings(): Promise<boolean>
   /** Returns the last loaded data without querying the store. */
   cached(): LayoutData
+  /** As `cached`, but undefined if the data has not been read since the last `drop`. */
+  current(): LayoutData | undefined
   /** Whether, since the last call, a tag or menu link disappeared or the newsletter was toggled, outdating all pages. */
   takeRemoval(): boolean
   /** Months in which something was published, `yyyy-mm`, newest first. @throws what the store throws. */
@@ -240,6 +242,7 @@ export function createLayoutCache(deps: {
       return months
     },
     cached: () => last,
+    current: () => (freshUntilMs === -Infinity ? undefined : last),
     takeRemoval() {
       const hadRemoval = hasRemoval
       hasRemoval = false

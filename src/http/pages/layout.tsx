@@ -6,6 +6,7 @@ import type { StringBufferWithCallbacks } from 'hono/utils/html'
 
 import { sortByIdOrder } from '../../../buckets/sites/theme.ts'
 import { assert } from '../../kernel/errors.ts'
+import { shortHash } from '../../kernel/ids.ts'
 import { limits } from '../../kernel/limits.ts'
 import { normaliseLocalPath, normaliseUrlOrPath, escapeHtml } from '../../kernel/text.ts'
 import type { SiteSettings } from '../../store/blog/blog.ts'
@@ -170,6 +171,21 @@ function renderLayout(web: AppContext, layout: LayoutData): RenderedLayout {
   }
   renderedLayouts.set(layout, rendered)
   return rendered
+}
+
+const layoutTags = new WeakMap<LayoutData, string>()
+
+/** A fingerprint of what a post's page shows of the layout. An edit of another post usually leaves it unchanged. */
+export function getLayoutTag(web: AppContext, layout: LayoutData): string {
+  const known = layoutTags.get(layout)
+  if (known !== undefined) return known
+  // The settings determine the locale, and the sidebar contains the tags and the spam count.
+  const { locale: _locale, tags, spamKilled: _spamKilled, newest, ...rest } = layout
+  const authors = newest.map(({ author }) => author)
+  const { sidebar } = renderLayout(web, layout)
+  const tag = shortHash(JSON.stringify([rest, authors, tags.length > 0, sidebar]))
+  layoutTags.set(layout, tag)
+  return tag
 }
 
 export function documentLanguage(language: string): {

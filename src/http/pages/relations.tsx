@@ -147,6 +147,8 @@ interface Card {
   readonly entry: PostEntry
   readonly summary: string
   readonly thumbnail?: string
+  /** Whether the card could not be built from the revision that its entry names. */
+  readonly isProvisional?: boolean
 }
 
 /**
@@ -159,10 +161,12 @@ export async function readCards(
   entries: readonly PostEntry[],
 ): Promise<readonly Card[]> {
   const read = async (entry: PostEntry): Promise<Card> => {
-    const rendered = html.includes('<picture') ? (await readPost(web, entry)).rendered : undefined
-    if (rendered === undefined) return { entry, summary: entry.summary }
+    if (!html.includes('<picture')) return { entry, summary: entry.summary }
+    const { post, rendered } = await readPost(web, entry)
+    if (rendered === undefined) return { entry, summary: entry.summary, isProvisional: true }
+    const isProvisional = rendered.isProvisional === true || post.revision !== entry.revision
     const path = resizableImage.exec(rendered.html)?.[1]
-    const card = { entry, summary: rendered.description }
+    const card = { entry, summary: rendered.description, isProvisional }
     return path === undefined
       ? card
       : { ...card, thumbnail: resizedImagePath(unescapeHtml(path), 480) }

@@ -7,7 +7,7 @@ export interface NodeBindings {
     readonly headers: Readonly<Record<string, string | string[] | undefined>>
     readonly socket: { readonly remoteAddress?: string | undefined }
   }
-  /** Resolves when a cache miss may proceed. If absent, requests are not queued. */
+  /** Resolves when an admitted cache miss may start, which spreads them over event loop turns. */
   readonly uncachedTurn?: () => Promise<void>
   /** The server requests one of its own pages to update the cache (`cache/page-revalidator.ts`). */
   readonly isRevalidation?: true

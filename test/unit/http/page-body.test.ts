@@ -52,10 +52,10 @@ describe('PageBody', () => {
 
   test('retains only the compressed bytes of a single-use body, and can restore the text', async () => {
     const singleUse = new PageBody(text, true)
-    const before = singleUse.bytesMax
+    const before = singleUse.bytes
     const { bytes } = await singleUse.encoded(browser)
     expect(bytes.buffer.byteLength).toBe(bytes.length)
-    expect(singleUse.bytesMax).toBeLessThan(before / 2)
+    expect(singleUse.bytes).toBeLessThan(before / 2)
     expect(await singleUse.text()).toBe(text)
   })
 

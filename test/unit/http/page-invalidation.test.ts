@@ -1,7 +1,8 @@
 /** Which cached pages a change to a post invalidates. */
 
-import { describe, expect, test } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 
+import { OperationError } from '../../../src/kernel/errors.ts'
 import { limits } from '../../../src/kernel/limits.ts'
 import type { PostInput } from '../../../src/store/blog/blog.ts'
 import { day, openQueryBlog } from '../../support/query-blog.ts'
@@ -61,5 +62,82 @@ describe.each(['this', 'another'])('on %s server', (server) => {
     await writer.edit(inMenu.id, { status: 'draft' })
     await site.advance(0)
     expect(await site.read('/')).not.toContain('/pages/imprint')
+  })
+})
+
+describe('the page of a post', () => {
+  async function openArchive() {
+    const site = await openSite()
+    const ids: string[] = []
+    for (const [slug, n] of Object.entries({ a: 1, b: 40, c: 100, d: 200, e: 300 })) {
+      ids.push((await site.publish(slug, n, { body: `Text of ${slug}` })).id)
+    }
+    await site.warm(['/posts/b'])
+    return { ...site, ids, renders: vi.spyOn(site.app.parts.web.rendered, 'render') }
+  }
+
+  test('is not rendered again when it expires unchanged', async () => {
+    const { read, advance, renders } = await openArchive()
+    const before = await read('/posts/b')
+    for (let round = 0; round < 3; round++) {
+      await advance(120_000)
+      expect(await read('/posts/b')).toBe(before)
+    }
+    expect(renders).not.toHaveBeenCalled()
+  })
+
+  test('shows a change whose event was lost within two minutes', async () => {
+    const { read, advance, other, ids, hooks } = await openArchive()
+    hooks.lateQuery = ({ field }) =>
+      field === 'changed_int' ? { entries: [], continuation: undefined } : undefined
+    await other.edit(ids[1] ?? '', { body: 'Corrected' })
+    await other.edit(ids[2] ?? '', { status: 'draft' })
+    await advance(60_000)
+    expect(await read('/posts/b')).toMatch(/Text of b.*\/posts\/c/s)
+    await advance(60_000)
+    const after = await read('/posts/b')
+    expect(after).toContain('Corrected')
+    expect(after).not.toContain('/posts/c')
+  })
+
+  test('needs no read after an edit of an unrelated post', async () => {
+    const { read, edit, ids, countMisses } = await openArchive()
+    await edit(ids[4] ?? '', { body: 'Corrected' })
+    await read('/posts/e')
+    const misses = await countMisses()
+    await read('/posts/b')
+    expect(await countMisses()).toBe(misses)
+  })
+
+  test.each<[string, number, PostInput, string]>([
+    ['a new next post in another month', 70, {}, '/posts/new'],
+    ['a new tag in the sidebar', 250, { tags: ['sea'] }, '/tags/sea'],
+  ])('immediately shows %s', async (_name, n, fields, link) => {
+    const { read, publish } = await openArchive()
+    await publish('new', n, fields)
+    await read('/posts/e')
+    expect(await read('/posts/b')).toContain(link)
+  })
+
+  test('shows the tag of a newly scheduled post when that post is due', async () => {
+    const { read, publish, clock, advance } = await openArchive()
+    const publishedAt = new Date(Math.ceil(clock.nowMs() / 1_000) * 1_000 + 20_000).toISOString()
+    await publish('later', 0, { publishedAt, tags: ['sea'] })
+    await read('/posts/e')
+    expect(await read('/posts/b')).not.toContain('/tags/sea')
+    await advance(21_000)
+    expect(await read('/posts/b')).toContain('/tags/sea')
+  })
+
+  test('is rendered again if an image size could not be read', async () => {
+    const { read, publish, blog, warm, advance, renders } = await openArchive()
+    const outage = new OperationError('BLOG_UNAVAILABLE', 'no node')
+    vi.spyOn(blog.media, 'beginning').mockRejectedValue(outage)
+    await publish('photo', 50, { body: `![Boat](/media/${'a'.repeat(64)}/boat.png)` })
+    await warm(['/posts/photo'])
+    renders.mockClear()
+    await advance(120_000)
+    await read('/posts/photo')
+    expect(renders).toHaveBeenCalledOnce()
   })
 })

@@ -14,7 +14,7 @@ let removed: string[]
 let lru: SegmentedLru<Value>
 beforeEach(() => {
   removed = []
-  // 25 bytes for probation and 75 for the protected segment.
+  // The protected segment may take 75 bytes.
   lru = new SegmentedLru<Value>(100, (key, { text }) => removed.push(`${key}:${text}`))
 })
 
@@ -38,7 +38,8 @@ describe('SegmentedLru', () => {
     expect(removed).toEqual(['a:v1'])
   })
 
-  test('evicts the least recently used entry when the probation quarter is full', () => {
+  test('evicts the least recently used entry when probation has used the remaining space', () => {
+    for (const key of ['x', 'y', 'z']) putProtected(key, 25)
     for (const key of ['a', 'b']) put(key)
     lru.get('a', 0)
     put('c')
@@ -46,7 +47,13 @@ describe('SegmentedLru', () => {
     expect(removed).toEqual(['b:v1'])
   })
 
+  test('gives new entries the space that the protected segment does not use', () => {
+    for (let n = 0; n < 10; n++) put(`k${n}`)
+    expect(removed).toEqual([])
+  })
+
   test('does not update recency on peek', () => {
+    for (const key of ['x', 'y', 'z']) putProtected(key, 25)
     for (const key of ['a', 'b']) put(key)
     lru.peek('a')
     put('c')
@@ -71,8 +78,8 @@ describe('SegmentedLru', () => {
     for (let n = 0; n < 8; n++) putProtected(`r${n}`)
     expect([...lru.protectedKeys()]).toHaveLength(7)
     expect([lru.peek('r0')?.text, removed]).toEqual(['v1', []])
-    for (const key of ['x', 'y', 'z']) put(key)
-    expect([lru.peek('r0'), removed]).toEqual([undefined, ['r0:v1', 'x:v1']])
+    for (const key of ['w', 'x', 'y', 'z']) put(key)
+    expect([lru.peek('r0'), removed]).toEqual([undefined, ['r0:v1', 'w:v1']])
   })
 
   test('never exceeds its byte limit', () => {

@@ -1,0 +1,143 @@
+/** The admission queue, and the responses to reads that it sheds. */
+
+import { describe, expect, test, vi } from 'vitest'
+
+import {
+  admissionDeadlineMs,
+  AdmissionQueue,
+  admissionSlots,
+  admissionWaitingMax,
+  reservedSlots,
+} from '../../../src/http/request/admission-queue.ts'
+import { limits } from '../../../src/kernel/limits.ts'
+import { openQueryBlog } from '../../support/query-blog.ts'
+import { createVirtualClock } from '../../support/virtual-clock.ts'
+
+const nextTurn = () => new Promise((resolve) => setImmediate(resolve))
+
+function openQueue() {
+  const clock = createVirtualClock()
+  const queue = new AdmissionQueue(clock)
+  const started: string[] = []
+  const finishes: (() => void)[] = []
+  const send = (client: string, count = 1): Promise<boolean>[] =>
+    Array.from({ length: count }, () =>
+      queue.run(client, () => {
+        started.push(client)
+        return new Promise((resolve) => finishes.push(resolve))
+      }),
+    )
+  return { clock, queue, started, finishes, send }
+}
+
+describe('the admission queue', () => {
+  test('limits concurrent requests from any number of clients, and sheds at the deadline', async () => {
+    const { clock, queue, started, send } = openQueue()
+    const slots = admissionSlots + reservedSlots
+    const requests = Array.from({ length: slots + 2 }, (_, n) => send(`client ${n}`)).flat()
+    expect([started.length, queue.waitingCount]).toEqual([slots, 2])
+    clock.advance(admissionDeadlineMs)
+    expect(await Promise.all(requests.slice(slots))).toEqual([false, false])
+    expect([started.length, queue.waitingCount]).toEqual([slots, 0])
+  })
+
+  test('lets waiting clients take turns', async () => {
+    const { started, finishes, send } = openQueue()
+    void send('flood', admissionSlots + 50)
+    void send('browser', 3)
+    for (const finish of finishes.slice(0, 5)) {
+      finish()
+      await nextTurn()
+    }
+    expect(started.slice(admissionSlots).join(' ')).toBe('browser flood browser flood browser')
+  })
+
+  test('admits a sequential client while a flood fills every slot and the queue', async () => {
+    const { clock, queue, send } = openQueue()
+    const flood = send('flood', admissionSlots + admissionWaitingMax + 1)
+    expect(await flood.at(-1)).toBe(false)
+    for (let n = 0; n < 3; n++) {
+      const slow = async () => {
+        clock.advance(2 * admissionDeadlineMs)
+      }
+      expect(await queue.run('crawler', slow)).toBe(true)
+    }
+  })
+
+  test('frees the slot of a request that throws', async () => {
+    const { queue } = openQueue()
+    for (let n = 0; n <= admissionSlots; n++) {
+      await expect(queue.run('a', () => Promise.reject(new Error('broken')))).rejects.toThrow(
+        'broken',
+      )
+    }
+  })
+})
+
+describe('an overloaded server', () => {
+  async function overload() {
+    const site = await openQueryBlog()
+    const { id } = await site.publish('a', { body: 'Expired text' })
+    const add = site.blog.comments.add(
+      id,
+      { author: 'Ada', body: 'Libel' },
+      { verdict: 'approved' },
+    )
+    const commentId = (await add)?.comment.id ?? ''
+    await site.blog.settle()
+    site.clock.advance(limits.listingLagMs)
+    await site.request('/posts/a')
+    site.clock.advance(120_000)
+    await site.request('/archive')
+    const reads = vi.spyOn(site.blog.posts, 'read').mockReturnValue(new Promise(() => undefined))
+    for (let n = 0; n < admissionSlots; n++) void site.request(`/api/posts/${id}`)
+    await vi.waitFor(() => expect(reads).toHaveBeenCalledTimes(admissionSlots))
+    reads.mockRestore()
+    async function shed(path: string): Promise<Response> {
+      const response = site.request(path)
+      await vi.waitFor(() => expect(site.app.parts.admission.waitingCount).toBe(1))
+      site.clock.advance(admissionDeadlineMs)
+      return response
+    }
+    return { ...site, commentId, shed }
+  }
+
+  test('still serves probes, cached pages, the admin and writes', async () => {
+    const { request, auth } = await overload()
+    for (const path of ['/healthz', '/metrics', '/archive', '/admin/login']) {
+      expect((await request(path)).status, path).toBe(200)
+    }
+    const headers = { ...auth, 'content-type': 'application/json' }
+    const body = JSON.stringify({ title: 'New' })
+    expect((await request('/api/posts', { method: 'POST', headers, body })).status).toBe(201)
+  })
+
+  test('sheds a read with its expired page, or else with 503, and counts both', async () => {
+    const { shed, request } = await overload()
+    const stale = await shed('/posts/a')
+    expect([stale.status, stale.headers.get('ringpost-stale')]).toEqual([200, '1'])
+    expect(await stale.text()).toContain('Expired text')
+    const [page, api] = [await shed('/posts/b'), await shed('/api/posts')]
+    for (const { status, headers } of [page, api]) {
+      expect([status, headers.get('retry-after')]).toEqual([503, '5'])
+    }
+    expect(api.headers.get('access-control-allow-origin')).toBe('*')
+    expect(await api.json()).toMatchObject({ code: 'BLOG_OVERLOADED' })
+    const metrics = await (await request('/metrics')).text()
+    expect(metrics).toContain('ringpost_http_shed_total{result="stale"} 1')
+    expect(metrics).toContain('ringpost_http_shed_total{result="rejected"} 2')
+  })
+
+  test('does not serve a page with a deleted comment to a read that it sheds', async () => {
+    const { shed, blog, commentId } = await overload()
+    await blog.comments.moderate(commentId, 'deleted', 'ann')
+    expect((await shed('/posts/a')).status).toBe(503)
+  })
+
+  test('admits another client', async () => {
+    const { app } = await overload()
+    const incoming = { headers: {}, socket: { remoteAddress: '192.0.2.7' } }
+    const { status, headers } = await app.request('/posts/a', {}, { incoming })
+    expect([status, headers.has('ringpost-stale')]).toEqual([200, false])
+  })
+})
