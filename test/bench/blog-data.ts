@@ -91,6 +91,11 @@ export function makeText(charsMin: number, randomInt: RandomInt): string {
   return blocks.join('\n\n')
 }
 
+/** Between 1 and 24 KB, short ones more often. */
+export function drawPostLength(randomInt: RandomInt): number {
+  return 1_000 + Math.floor(23_000 * (randomInt(1_000) / 1_000) ** 2.5)
+}
+
 export interface BlogPost {
   readonly slug: string
   readonly markdown: string
@@ -102,8 +107,7 @@ const weekMs = 7 * 86_400_000
 export function makePosts(count: number): readonly BlogPost[] {
   const randomInt = seeded(2_017)
   return Array.from({ length: count }, (_, n) => {
-    // Between 1 and 24 KB, short ones more often.
-    const chars = 1_000 + Math.floor(23_000 * (randomInt(1_000) / 1_000) ** 2.5)
+    const chars = drawPostLength(randomInt)
     const slug = `post-${String(n).padStart(4, '0')}`
     const date = new Date(Date.UTC(2024, 11, 1, 9) - (count - n) * weekMs).toISOString()
     const tags = [

@@ -10,22 +10,16 @@ import { join } from 'node:path'
 import { setTimeout as rest } from 'node:timers/promises'
 import * as Y from 'yjs'
 
-import { openBlog } from '../../src/store/open-blog.ts'
-import { cheapPasswords } from '../../src/simulator/world/cheap-passwords.ts'
-import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
-import { realClock } from '../support/real-clock.ts'
-import { SyncClient } from '../../src/sync/client.ts'
-import type { EditorSyncResponse, SyncRequest, SyncState } from '../../src/sync/protocol.ts'
-import { makeText, seeded } from './blog-data.ts'
+import { seeded } from './blog-data.ts'
 import type { PacedReader } from './paced-reader.ts'
-import { connectBuilt } from './connect-built.ts'
 import { cpuMs } from './machine.ts'
 import { residentMib } from './memory.ts'
 import type { Suite } from './suite.ts'
-import { freshFolder, startProgram, startServe, type RunningServer } from './program.ts'
+import { freshFolder, startProgram, startServe } from './program.ts'
 import { formatNumber } from './report.ts'
 import { percentile } from './statistics.ts'
 import { startWorker } from './worker.ts'
+import { type Writer, createWriters } from './writers.ts'
 
 const writerCount = 10
 const earlierKeys = 20_000
@@ -45,7 +39,7 @@ export const collaborationSuite: Suite = {
     const env = { SESSION_SECRET: randomBytes(32).toString('hex') }
     const first = await startServe(folder.path, { env, sync: true, profileFolder })
     cleanUp(first.stop)
-    const writers = await createWriters(first)
+    const writers = await createWriters(first, { count: writerCount, chars: 500_000 })
     const reader = startWorker<PacedReader>('paced-reader.ts')
     cleanUp(reader.end)
     const read = (seconds: number) =>
@@ -114,83 +108,6 @@ async function readPutCount(dataFolder: string): Promise<number> {
   const { host, port } = (JSON.parse(node) as { http: { host: string; port: number } }).http
   const stats = await (await fetch(`http://${host}:${port}/stats`)).json()
   return (stats as { node_puts_total: number }).node_puts_total
-}
-
-/** Creates the accounts and posts. */
-async function createWriters({ address }: RunningServer): Promise<readonly Writer[]> {
-  const riak = await connectBuilt(address)
-  const parts = { clock: realClock(), random: seededRandom(45), passwords: cheapPasswords() }
-  const blog = await openBlog({ ...parts, riak, site: 'blog', log: { write: () => undefined } })
-  const by = 'bench'
-  const short = { title: 'Short', body: makeText(5_000, randomInt), status: 'published' } as const
-  await blog.posts.create(short, { by })
-  const { post } = await blog.posts.create(
-    { title: 'Long', body: makeText(5e5, randomInt) },
-    { by },
-  )
-  const { state } = await blog.workingCopies.open(post.id, post, 'UTC')
-  const writers: Writer[] = []
-  for (let number = 0; number < writerCount; number++) {
-    const name = `writer${number}`
-    const password = 'ferns under a quiet granite bridge'
-    const account = await blog.authors.add({ name, role: 'editor', password }, by)
-    writers.push(
-      new Writer(state, (await blog.sessions.start(account, { agent: by })).token, post.id),
-    )
-  }
-  await blog.stop()
-  await riak.stop()
-  return writers
-}
-
-class Writer {
-  readonly client: SyncClient
-  readonly #token: string
-  readonly #postId: string
-  #server = ''
-  #shown = ''
-
-  constructor(state: SyncState, token: string, postId: string) {
-    const window = randomBytes(8).toString('hex')
-    this.client = new SyncClient({ state, window, send: (request) => this.#send(request) })
-    this.#token = token
-    this.#postId = postId
-  }
-
-  press(at: number, count: number): void {
-    if (count % 10 === 9) this.client.body.delete(at, 1)
-    else this.client.body.insert(at, 'k')
-  }
-
-  typeAllOver(keys: number): void {
-    const { doc, body: text } = this.client
-    doc.transact(() => {
-      for (let count = 0; count < keys; count++) this.press(randomInt(text.length), count)
-    })
-  }
-
-  async exchange(url: string): Promise<void> {
-    this.#server = url
-    this.client.caret = randomBytes(12).toString('base64')
-    await this.client.sync()
-  }
-
-  async #send(request: SyncRequest): Promise<EditorSyncResponse> {
-    const url = `${this.#server}/admin/posts/${this.#postId}/sync`
-    const body = `shown=${this.#shown}&sync=${encodeURIComponent(JSON.stringify(request))}`
-    const headers = {
-      accept: 'application/json',
-      'content-type': 'application/x-www-form-urlencoded',
-      'sec-fetch-site': 'same-origin',
-      cookie: `ringpost_session=${this.#token}`,
-    }
-    const response = await fetch(url, { method: 'POST', headers, body })
-    if (!response.ok)
-      throw new Error(`${url} responded with ${response.status}: ${await response.text()}`)
-    const result = (await response.json()) as EditorSyncResponse
-    this.#shown = result.shown
-    return result
-  }
 }
 
 /** @returns the latency in ms from each keystroke to each other editor. */

@@ -29,12 +29,13 @@ import { MemoryRiakKv } from '../support/memory-riak/memory-riak-kv.ts'
 import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 import { ListingBuilder } from './listing-builder.ts'
 import { NodeObjects } from './node-objects.ts'
-import { sizePosts } from './size-posts.ts'
+import { type PostLength, sizePosts } from './size-posts.ts'
 import { exposeToParent } from './worker.ts'
 
 export interface FillOptions {
   readonly dataFolder: string
   readonly posts: number
+  readonly length: PostLength
   /** Either the listings of all posts, or the other objects of the even or odd posts. */
   readonly part: 'listings' | 'even' | 'odd'
   /** The actor id of each vnode. */
@@ -48,12 +49,12 @@ export type StoreWriter = {
 }
 
 exposeToParent({
-  async fill({ dataFolder, posts, part, actors, nowMs }) {
+  async fill({ dataFolder, posts, length, part, actors, nowMs }) {
     const objects = new NodeObjects(dataFolder, part, actors, nowMs)
     const buildPost = createPostBuilder(nowMs)
     const listings = new Listings(objects, nowMs)
     let n = 0
-    for (const post of sizePosts(posts)) {
+    for (const post of sizePosts(posts, length)) {
       const isEven = n++ % 2 === 0
       if (part === 'listings') listings.add(await buildPost(post))
       else if (isEven === (part === 'even')) putSources(objects, await buildPost(post))

@@ -15,19 +15,27 @@ import { MemoryRiakKv } from '../support/memory-riak/memory-riak-kv.ts'
 import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 import type { FillOptions, StoreWriter } from './generate-posts.ts'
 import { NodeObjects, storeSorted, allocateActors } from './node-objects.ts'
+import type { PostLength } from './size-posts.ts'
 import { startWorker } from './worker.ts'
 
 const writers: readonly FillOptions['part'][] = ['listings', 'even', 'odd']
 
 /** @param dataFolder - an initialised node's folder without posts. */
-export async function makeStore(dataFolder: string, posts: number, clock: Clock): Promise<void> {
+export async function makeStore(
+  dataFolder: string,
+  posts: number,
+  clock: Clock,
+  length: PostLength = 'short',
+): Promise<void> {
   const actors = await allocateActors(dataFolder)
   const nowMs = clock.nowMs()
   await markImport(clock, new NodeObjects(dataFolder, 'marks', actors, nowMs))
   await Promise.all(
     writers.map(async (part) => {
       const worker = startWorker<StoreWriter>('generate-posts.ts')
-      await worker.call('fill', { dataFolder, posts, part, actors, nowMs }).finally(worker.end)
+      await worker
+        .call('fill', { dataFolder, posts, length, part, actors, nowMs })
+        .finally(worker.end)
     }),
   )
   await storeSorted(dataFolder)

@@ -33,6 +33,7 @@ import { peerSuite } from './peer-suite.ts'
 import { searchSuite } from './search-suite.ts'
 import { simulatorSuite } from './simulator-suite.ts'
 import { sizeSuite } from './size-suite.ts'
+import { tailSuite } from './tail-suite.ts'
 import { collaborationSuite } from './collaboration-suite.ts'
 import { wordpressSuite } from './wordpress-suite.ts'
 
@@ -47,6 +48,7 @@ const suites: readonly Suite[] = [
   searchSuite,
   clusterSuite,
   loadSuite,
+  tailSuite,
   sizeSuite,
   changesSuite,
   peerSuite,

@@ -34,10 +34,11 @@ export function watchMemory(
   }
 }
 
-/** Returns undefined if /proc is unavailable. */
-export function residentMib(pid: number): number | undefined {
+/** Returns undefined if /proc is unavailable. @param field - `RssAnon` leaves out mapped files. */
+export function residentMib(pid: number, field: 'VmRSS' | 'RssAnon' = 'VmRSS'): number | undefined {
   try {
-    const kib = /VmRSS:\s+(\d+) kB/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1]
+    const status = readFileSync(`/proc/${pid}/status`, 'utf8')
+    const kib = new RegExp(`${field}:\\s+(\\d+) kB`).exec(status)?.[1]
     return kib === undefined ? undefined : Number(kib) / 1_024
   } catch {
     return undefined

@@ -1,17 +1,17 @@
 /**
- * Worker that generates a weighted mix of requests: the home page, posts and tags by popularity, feeds, searches and
- * comments.
+ * Worker that generates a weighted mix of requests: the home page, posts and tags by popularity, feeds, searches,
+ * comments, crawlers, unknown URLs and API reads.
  */
 
 import { Arrivals } from './arrivals.ts'
 import { seeded, makeText, type RandomInt } from './blog-data.ts'
 import { type TimedResponse, HttpClient, requestBytes } from './http-client.ts'
 import { type Round, percentile, summariseRound } from './statistics.ts'
-import { type RequestKind, kinds } from './request-kinds.ts'
+import { type TailKind, tailKinds } from './request-kinds.ts'
 import { exposeToParent } from './worker.ts'
 
 /** The percentage of requests of each type. */
-export type Weights = Readonly<Record<RequestKind, number>>
+export type Weights = Readonly<Partial<Record<TailKind, number>>>
 
 /** The site's content, most popular first. */
 export interface Site {
@@ -21,6 +21,8 @@ export interface Site {
     /** The comment form: its action and its hidden fields. */
     readonly form: { readonly action: string; readonly hidden: Readonly<Record<string, string>> }
   }[]
+  /** The paths of less popular posts, which get no comments. */
+  readonly olderPosts?: readonly string[]
   readonly tags: readonly string[]
   readonly words: readonly string[]
   /** Overrides for another CMS's paths and field names. */
@@ -42,6 +44,8 @@ export interface MixOptions {
   readonly seed: number
   /** The open-loop arrival rate. If absent, each connection sends requests back to back. */
   readonly perSecond?: number
+  /** Ends a closed loop after this many requests. */
+  readonly requests?: number
 }
 
 export interface LatencyStats {
@@ -53,7 +57,7 @@ export interface LatencyStats {
 
 export interface MixRound {
   readonly all: Round
-  readonly kinds: Partial<Readonly<Record<RequestKind, LatencyStats>>>
+  readonly kinds: Partial<Readonly<Record<TailKind, LatencyStats>>>
   /** Response counts by request type and status, e.g. `post 200`. */
   readonly statuses: Readonly<Record<string, number>>
   /** The number of requests still queued at the end. */
@@ -75,6 +79,8 @@ const ringpostNames: NonNullable<Site['other']> = {
   search: '/search?q=',
   text: 'body',
 }
+
+const unknownFolders = ['/', '/posts/', '/wp-content/uploads/']
 
 /** Samples 0-based ranks from a Zipf distribution, the usual model of page popularity. */
 function zipf(count: number, randomInt: RandomInt): () => number {
@@ -106,7 +112,9 @@ class RequestGenerator {
   readonly #names: typeof ringpostNames
   readonly #headers: Readonly<Record<string, string>>
   readonly #randomInt: RandomInt
+  readonly #paths: readonly string[]
   readonly #post: () => number
+  readonly #commentedPost: () => number
   readonly #tag: () => number
   readonly #texts: readonly string[]
   readonly #gets = new Map<string, Buffer>()
@@ -121,26 +129,28 @@ class RequestGenerator {
       site.cookie === undefined ? browserHeaders : { ...browserHeaders, cookie: site.cookie }
     this.#url = new URL(site.url)
     this.#randomInt = seeded(seed)
-    this.#post = zipf(site.posts.length, this.#randomInt)
+    this.#paths = [...site.posts.map(({ path }) => path), ...(site.olderPosts ?? [])]
+    this.#post = zipf(this.#paths.length, this.#randomInt)
+    this.#commentedPost = zipf(site.posts.length, this.#randomInt)
     this.#tag = zipf(site.tags.length, this.#randomInt)
     this.#texts = Array.from({ length: 50 }, () => makeText(300, this.#randomInt))
   }
 
-  draw(weights: Weights): RequestKind {
+  draw(weights: Weights): TailKind {
     let left = this.#randomInt(10_000) / 100
-    for (const kind of kinds) {
-      left -= weights[kind]
+    for (const kind of tailKinds) {
+      left -= weights[kind] ?? 0
       if (left < 0) return kind
     }
     return 'home'
   }
 
-  request(kind: RequestKind): { readonly path: string; readonly bytes: Buffer } {
+  request(kind: TailKind): { readonly path: string; readonly bytes: Buffer } {
     switch (kind) {
       case 'home':
         return this.#get('/')
       case 'post':
-        return this.#get(at(this.#site.posts, this.#post()).path)
+        return this.#get(at(this.#paths, this.#post()))
       case 'tag':
         return this.#get(at(this.#site.tags, this.#tag()))
       case 'feed':
@@ -149,6 +159,12 @@ class RequestGenerator {
         return this.#search()
       case 'comment':
         return this.#comment()
+      case 'crawl':
+        return this.#get(at(this.#paths, this.#randomInt(this.#paths.length)))
+      case 'unknown':
+        return this.#get(`${at(unknownFolders, this.#randomInt(3))}x${this.#randomInt(2 ** 30)}`)
+      case 'api':
+        return this.#get(this.#apiPath())
     }
   }
 
@@ -165,6 +181,17 @@ class RequestGenerator {
     const bytes = requestBytes(this.#url, 'GET', path, this.#headers)
     this.#gets.set(path, bytes)
     return { path, bytes }
+  }
+
+  /** Half of the reads are for one post, and the others for a list. */
+  #apiPath(): string {
+    const name = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
+    const choice = this.#randomInt(4)
+    if (choice === 0) return '/api/posts?limit=10'
+    if (choice === 1) {
+      return `/api/posts?tag=${name(at(this.#site.tags, this.#tag()))}&fields=title,slug`
+    }
+    return `/api/posts?slug=${name(at(this.#paths, this.#post()))}`
   }
 
   /** Half of the feed requests are conditional. */
@@ -184,7 +211,7 @@ class RequestGenerator {
   }
 
   #comment(): { readonly path: string; readonly bytes: Buffer } {
-    const { form } = at(this.#site.posts, this.#post())
+    const { form } = at(this.#site.posts, this.#commentedPost())
     const number = this.#comments++
     const fields = {
       ...form.hidden,
@@ -209,10 +236,10 @@ class RequestGenerator {
 
 /** Collects the statuses and latencies of one round. */
 class Tally {
-  readonly #latencies = new Map<RequestKind, number[]>()
+  readonly #latencies = new Map<TailKind, number[]>()
   readonly #statuses: Record<string, number> = {}
 
-  took(kind: RequestKind, status: number, ms: number): void {
+  took(kind: TailKind, status: number, ms: number): void {
     const name = `${kind} ${status}`
     this.#statuses[name] = (this.#statuses[name] ?? 0) + 1
     const latencies = this.#latencies.get(kind)
@@ -264,7 +291,7 @@ exposeToParent({
     site = given
   },
 
-  async round({ weights, connections, seconds, seed, perSecond }) {
+  async round({ weights, connections, seconds, seed, perSecond, requests = Infinity }) {
     if (site === undefined) throw new Error('setSite() has not been called')
     const generator = new RequestGenerator(site, seed)
     const tally = new Tally()
@@ -273,12 +300,17 @@ exposeToParent({
     const endMs = beganMs + seconds * 1_000
     const arrivals =
       perSecond === undefined ? undefined : new Arrivals(perSecond, seeded(seed + 1), beganMs)
+    let sent = 0
     const clients = Array.from({ length: connections }, () => {
-      let kind: RequestKind = 'home'
+      let kind: TailKind = 'home'
       let path = '/'
       let dueMs = 0
-      return new HttpClient(url, endMs, {
+      const client = new HttpClient(url, endMs, {
         next() {
+          if (sent++ >= requests) {
+            queueMicrotask(() => client.finish())
+            return undefined
+          }
           const due = arrivals === undefined ? performance.now() : arrivals.take()
           if (due === undefined) return undefined
           dueMs = due
@@ -292,6 +324,7 @@ exposeToParent({
           generator.took(path, response)
         },
       })
+      return client
     })
     const stop =
       arrivals === undefined ? () => undefined : dispatchArrivals(arrivals, clients, endMs)

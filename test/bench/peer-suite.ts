@@ -124,9 +124,8 @@ async function measureKind(
 ): Promise<void> {
   const { logProgress, addResult, rounds, seconds } = context
   logProgress(`peer.${kind}`)
-  const zeroWeights = { home: 0, post: 0, tag: 0, feed: 0, search: 0, comment: 0 }
   const options = {
-    weights: { ...zeroWeights, [kind]: 100 },
+    weights: { [kind]: 100 },
     connections: kind === 'search' ? searchers : connections,
     // WordPress completes too few requests in a short round.
     seconds: Math.max(seconds, 1.5),

@@ -12,8 +12,8 @@ interface ListedPost {
 }
 
 /** @throws if a page fails or has no comment form. */
-export async function readSite(url: string): Promise<Site> {
-  const listed = await readListing(url)
+export async function readSite(url: string, count: number = postsMax): Promise<Site> {
+  const listed = await readListing(url, count)
   const posts: Site['posts'][number][] = []
   for (const { slug } of listed) {
     const path = `/posts/${encodeURIComponent(slug)}`
@@ -24,7 +24,7 @@ export async function readSite(url: string): Promise<Site> {
 
 /** Returns distinct words from the posts, both rare and common. */
 export async function readWords(url: string): Promise<readonly string[]> {
-  return sampleWords(await readListing(url))
+  return sampleWords(await readListing(url, postsMax))
 }
 
 async function fetchText(url: string): Promise<string> {
@@ -35,7 +35,7 @@ async function fetchText(url: string): Promise<string> {
 }
 
 /** The newest posts, which are also the most read. */
-async function readListing(url: string): Promise<readonly ListedPost[]> {
+async function readListing(url: string, count: number): Promise<readonly ListedPost[]> {
   const all: ListedPost[] = []
   let cursor = ''
   do {
@@ -45,8 +45,8 @@ async function readListing(url: string): Promise<readonly ListedPost[]> {
     }
     all.push(...page.posts)
     cursor = page.next === null ? '' : `&cursor=${encodeURIComponent(page.next)}`
-  } while (cursor !== '' && all.length < postsMax)
-  return all.slice(0, postsMax)
+  } while (cursor !== '' && all.length < count)
+  return all.slice(0, count)
 }
 
 async function readTags(url: string): Promise<readonly string[]> {

@@ -12,6 +12,7 @@ export type Unit =
   | 'seeds/min'
   | 'merges'
   | 'pairs'
+  | 'requests'
   | 'ms'
   | 's'
   | 'MiB'

@@ -1,5 +1,5 @@
 /**
- * Generates deterministic short posts, as import sources, for blogs of any size.
+ * Generates deterministic posts, as import sources, for blogs of any size.
  *
  * They are spread evenly over 20 years. One tag covers a third of them and thousands of tags are rare. Word frequencies
  * follow Zipf's law.
@@ -7,7 +7,7 @@
 
 import type { SourceItem, SourcePost } from '../../src/import/source/import-source.ts'
 import { derivedId } from '../../src/kernel/ids.ts'
-import { type RandomInt, seeded } from './blog-data.ts'
+import { type RandomInt, drawPostLength, makeText, seeded } from './blog-data.ts'
 
 const firstMs = Date.UTC(2004, 0, 1)
 const lastMs = Date.UTC(2024, 0, 1)
@@ -31,20 +31,25 @@ export function sizeWord(n: number): string {
   return word
 }
 
+/** A `short` post has two paragraphs. A `realistic` one continues with the Markdown of `blog-data.ts`. */
+export type PostLength = 'short' | 'realistic'
+
 /** Yields posts, oldest first. */
-export function* sizePosts(count: number): Generator<SourcePost> {
+export function* sizePosts(count: number, length: PostLength = 'short'): Generator<SourcePost> {
   const randomInt = seeded(count)
   // The nth word has a frequency proportional to 1/n.
   const words = Array.from({ length: poolSize }, (_, n) => {
     return sizeWord(Math.floor(wordCount ** (n / poolSize)) - 1)
   })
-  const text = (length: number): string => sentence(length, words, randomInt)
+  const text = (wordsInText: number): string => sentence(wordsInText, words, randomInt)
+  const rest = (): string =>
+    length === 'short' ? '' : `\n\n${makeText(drawPostLength(randomInt), randomInt)}`
   for (let n = 0; n < count; n++) {
     yield {
       id: sizeId(n),
       origin: sizeSlug(n),
       title: `Entry ${n}: ${text(4)}`,
-      body: `${text(20 + randomInt(30))}\n\n${text(10 + randomInt(30))}`,
+      body: `${text(20 + randomInt(30))}\n\n${text(10 + randomInt(30))}${rest()}`,
       tags: pickTags(randomInt),
       slug: sizeSlug(n),
       isSlugExplicit: true,

@@ -18,7 +18,7 @@ import type { Context, Suite } from './suite.ts'
 import { type RunningServer, freshFolder, startNode, startProgram, startServe } from './program.ts'
 import { waitForIndex } from './search-index.ts'
 import type { Unit } from './report.ts'
-import { sizeId, sizeSlug, sizeTag, sizeWord } from './size-posts.ts'
+import { type PostLength, sizeId, sizeSlug, sizeTag, sizeWord } from './size-posts.ts'
 import { median, percentile } from './statistics.ts'
 import { type Worker, startWorker } from './worker.ts'
 
@@ -85,17 +85,18 @@ export const sizeSuite: Suite = {
 export async function prepareStore(
   { keep, cleanUp, logProgress }: Context,
   posts: number,
+  length: PostLength = 'short',
 ): Promise<string> {
   const folder = keep === undefined ? freshFolder('size') : { path: keep, remove: () => undefined }
   cleanUp(folder.remove)
-  const path = join(folder.path, String(posts))
+  const path = join(folder.path, length === 'short' ? String(posts) : `${posts}-${length}`)
   if (existsSync(path)) return path
   logProgress(`size: generating a store of ${posts} posts`)
   const partialPath = `${path}-begun`
   rmSync(partialPath, { recursive: true, force: true })
   mkdirSync(partialPath, { recursive: true })
   await startProgram({ args: ['index', 'verify'], env: { RINGPOST_DATA: partialPath } }).done()
-  await makeStore(partialPath, posts, systemClock())
+  await makeStore(partialPath, posts, systemClock(), length)
   renameSync(partialPath, path)
   return path
 }
