@@ -55,6 +55,11 @@ export interface Fetched {
 export interface CallOptions {
   /** Riak's `timeout`; the call itself ends at most `riakGraceMs` later. Default: `riakTimeoutMsDefault`. */
   readonly timeoutMs?: number
+  /**
+   * Lets the client raise `timeoutMs` up to this value while all nodes are slow. Set it if a timeout leads to another
+   * request.
+   */
+  readonly maxTimeoutMs?: number
   /** A node (`StoreError.node`) to use only if no other is free. */
   readonly avoid?: string | undefined
 }
@@ -73,6 +78,8 @@ export interface GetOptions extends CallOptions {
   readonly known?: Fetched
   /** Try each node until one finds the object. A partitioned node sees only its own replicas. */
   readonly everywhere?: boolean
+  /** Saves the request that checks, after "not found", that the node has not just left its cluster. */
+  readonly skipsMembershipCheck?: boolean
   /** Read only the first primary replica. Fails while its node is down. */
   readonly firstOwnerOnly?: boolean
 }

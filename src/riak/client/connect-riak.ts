@@ -68,7 +68,16 @@ export async function connectRiak(options: ConnectOptions): Promise<kv.RiakKv> {
 }
 
 type SendOptions = Partial<
-  Pick<Call, 'isRepeatable' | 'bytes' | 'avoid' | 'everywhere' | 'owners'>
+  Pick<
+    Call,
+    | 'isRepeatable'
+    | 'bytes'
+    | 'avoid'
+    | 'everywhere'
+    | 'owners'
+    | 'maxTimeoutMs'
+    | 'skipsMembershipCheck'
+  >
 > & { readonly timeoutMs?: number | undefined }
 
 function createClient(dispatcher: Dispatcher, minTimeoutMs = 0): kv.RiakKv {
@@ -78,11 +87,13 @@ function createClient(dispatcher: Dispatcher, minTimeoutMs = 0): kv.RiakKv {
     options: SendOptions,
     request: (timeoutMs: number) => PbRequest<T>,
   ): Promise<T> => {
-    const { isRepeatable = true, bytes = 0, avoid, everywhere, owners } = options
+    const { isRepeatable = true, bytes = 0, avoid, everywhere, owners, maxTimeoutMs } = options
     const timeoutMs = Math.max(checkTimeout(options.timeoutMs), minTimeoutMs)
     return dispatcher.submit({
       kind,
       timeoutMs,
+      maxTimeoutMs: maxTimeoutMs === undefined ? undefined : checkTimeout(maxTimeoutMs),
+      skipsMembershipCheck: options.skipsMembershipCheck,
       isRepeatable,
       bytes,
       avoid,
@@ -121,9 +132,10 @@ function createClient(dispatcher: Dispatcher, minTimeoutMs = 0): kv.RiakKv {
       checkLocation(location)
       checkContent(content)
       for (const name of ['w', 'dw', 'pw'] as const) checkQuorum(name, options[name])
-      const { timeoutMs, avoid, isRepeatable = false } = options
+      const { timeoutMs, maxTimeoutMs, avoid, isRepeatable = false } = options
       const owners = avoid === undefined ? undefined : await findOwners(location)
-      const sendOptions = { timeoutMs, avoid, isRepeatable, owners, bytes: content.value.length }
+      const bytes = content.value.length
+      const sendOptions = { timeoutMs, maxTimeoutMs, avoid, isRepeatable, owners, bytes }
       return send('put', sendOptions, (ms) => requests.put(location, content, options, ms))
     },
     async delete(location, options = {}) {

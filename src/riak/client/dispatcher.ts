@@ -30,7 +30,7 @@ import { parseDiskFailure, toStoreError } from '../to-store-error.ts'
 import { withMembershipCheck } from './membership-check.ts'
 import { deadline, type ExchangeResult, type Exchange } from './connection.ts'
 import { Job, lastRank, type Call, type Result, type Attempt } from './job.ts'
-import { HedgingPolicy } from './hedging.ts'
+import { HedgingPolicy, tracksLatency } from './hedging.ts'
 import { NodePool, type NodePoolOptions } from './node-pool.ts'
 import { RingGuard, type ClusterRequirements } from './ring-guard.ts'
 
@@ -118,7 +118,7 @@ export class Dispatcher {
   submit<T>(call: Call<T>): Promise<T> {
     return new Promise<T>((resolve, reject) => {
       this.#admit(call)
-      const lifeMs = call.timeoutMs + riakGraceMs
+      const lifeMs = this.#hedging.chooseTimeoutMs(call) + riakGraceMs
       const startedMs = this.#clock.monotonicMs()
       const job = new Job(call, startedMs + lifeMs, (result) => {
         if ('error' in result) reject(result.error)
@@ -236,7 +236,7 @@ export class Dispatcher {
   }
 
   #send(job: Job, pool: NodePool): void {
-    if (callKinds[job.call.kind] === 'short read') this.#hedging.refill()
+    if (tracksLatency(job.call.kind)) this.#hedging.refill()
     this.#startAttempt(job, pool)
   }
 
@@ -289,7 +289,7 @@ export class Dispatcher {
     }
     const { membershipCheck } = pool
     attempt.link = pool.send(
-      membershipCheck
+      membershipCheck && job.call.skipsMembershipCheck !== true
         ? withMembershipCheck(exchange, kind, membershipCheck, () => pool.recheck())
         : exchange,
     )
@@ -382,7 +382,7 @@ export class Dispatcher {
     const other = this.#choose(attempt.job)
     if (other === undefined || other === attempt.pool) return
     this.#pendingHedges.delete(attempt)
-    if (attempt.job.state === 'in flight' && this.#hedging.tryAcquire())
+    if (attempt.job.state === 'in flight' && this.#hedging.tryAcquire(attempt.job.call.kind))
       this.#startAttempt(attempt.job, other)
   }
 
@@ -434,6 +434,8 @@ export class Dispatcher {
     if (job.state === 'settled') return
     this.#dequeue(job)
     job.state = 'settled'
+    if (job.pool !== undefined && 'error' in result && result.error.code === 'BLOG_TIMEOUT')
+      this.#hedging.recordTimeout(job.call, this.#pools.indexOf(job.pool))
     // Keep the deadline while attempts are pending, because it also closes their connections.
     if (job.pendingAttempts.length === 0) job.deadline?.cancel()
     job.settle(result)
@@ -471,9 +473,4 @@ export class Dispatcher {
       for (const job of this.#waitingJobs()) this.#probeOrFail(job)
     })
   }
-}
-
-/** Whether this kind of call has uniform latency, so that a slow response indicates a slow node. */
-function tracksLatency(kind: CallKind): boolean {
-  return kind === 'put' || callKinds[kind] === 'short read'
 }

@@ -1,19 +1,29 @@
 /**
- * Decides when to hedge a request, so that pages stay fast while one node is slow or hung.
+ * Decides when to hedge a request and how long to wait before a retry, so that requests stay fast while one node is slow
+ * or hung, and a cluster whose nodes are all slow is not sent more work.
  *
  * A response is late once it exceeds the median node's `riakLatePercent` latency percentile for that kind of call. A
  * single slow node does not move this threshold.
  *
- * A token bucket limits hedging to `riakHedgePercent` of requests, with bursts of `riakHedgesMax`. The burst covers a
- * hung node, while a uniformly slow cluster gets only a few percent more load.
+ * One token bucket is the budget for hedges and retries. It gains `riakHedgePercent` of a token with each request.
  *
+ *                   some node is fast                  all nodes are slow
+ *     hedge         takes a token                      never
+ *     timeout       as requested; the retry is free    ten times the mean latency; the retry takes a token
+ *     no tokens     no hedges                          calls wait for `maxTimeoutMs`
+ *
+ * The two cases differ in the responses that do arrive. With a hung node, a request gets a fast response or none, so a
+ * retry helps. If every node responds slowly, a retry only adds load. The budget never prevents a retry: it delays the
+ * timeout that causes one.
  *
  * Source: Dean, Barroso, "The Tail at Scale", CACM 56(2), 2013, "Hedged requests".
  */
 
+import { limits } from '../../kernel/limits.ts'
 import type { Clock, Timer } from '../../kernel/ports.ts'
-import type { CallKind, LatencySummary, NodeTimes } from '../riak-kv.ts'
+import { callKinds, type CallKind, type LatencySummary, type NodeTimes } from '../riak-kv.ts'
 import { deadline } from './connection.ts'
+import type { Call } from './job.ts'
 
 /** The latency percentile after which a response is late. */
 const riakLatePercent = 90
@@ -23,7 +33,7 @@ export const riakLateMsMin = 25
 export const riakLateMsMax = 200
 /** How long a repeatedly late node is deprioritised for that kind of call. */
 export const riakSlowMs = 5_000
-/** The percentage of reads that may be hedged. */
+/** The percentage of requests that may be hedged or retried. */
 const riakHedgePercent = 5
 /** The burst size, enough for all requests in flight at a node that hangs. */
 const riakHedgesMax = 64
@@ -32,12 +42,29 @@ const riakHedgesMax = 64
 const recalculateEvery = 16
 /** A node counts as slow after this many consecutive late responses. */
 const slowAfter = 3
+/** The weight of a response in its node's moving average. */
+const meanWeight = 0.5
+/** Longer latencies count as this much, so that the average recovers within a few responses. */
+const meanSampleMsMax = 1_500
+/** A node's average is discarded after this long without a response. */
+const meanExpiryMs = 30_000
+/** By Markov's inequality, at most a tenth of all latencies exceed ten times their mean. */
+const timeoutFactor = 10
+
+type TimedCall = Pick<Call, 'kind' | 'timeoutMs' | 'maxTimeoutMs'>
+
+/** Whether this kind of call has uniform latency, so that a slow response indicates a slow node. */
+export function tracksLatency(kind: CallKind): boolean {
+  return kind === 'put' || callKinds[kind] === 'short read'
+}
 
 /** Latency statistics for one kind of call. */
 interface CallStats {
   readonly latencies: readonly LatencyHistogram[]
   /** Per node: the number of consecutive late responses, and the time of the last response. */
   readonly latest: readonly { late: number; atMs: number }[]
+  /** Per node: the exponential moving average of the latency, and when it was last updated. */
+  readonly means: readonly { ms: number; atMs: number }[]
   /** Responses since the threshold was last calculated. */
   newSamples: number
   thresholdMs: number
@@ -63,6 +90,7 @@ export class HedgingPolicy {
   recordLatency(kind: CallKind, node: number, ms: number): void {
     const stats = this.#getStats(kind)
     stats.latencies[node]?.add(ms)
+    this.#updateMean(kind, node, ms)
     const latest = stats.latest[node]
     if (latest !== undefined) {
       latest.late = ms > stats.thresholdMs ? latest.late + 1 : 0
@@ -71,6 +99,27 @@ export class HedgingPolicy {
     if (++stats.newSamples < recalculateEvery) return
     stats.newSamples = 0
     stats.thresholdMs = computeThreshold(stats.latencies)
+  }
+
+  /** Charges the caller's retry to the budget, or counts a timeout that is not retried as a slow response. */
+  recordTimeout({ kind, timeoutMs, maxTimeoutMs = 0 }: TimedCall, node: number): void {
+    if (maxTimeoutMs > timeoutMs) {
+      // A node that still seems fast attracts every first attempt, so it may never get to send a slow response.
+      const mean = this.#getStats(kind).means[node]
+      if (mean !== undefined && mean.ms <= riakLateMsMax) mean.atMs = -Infinity
+      if (this.#slowClusterMs(kind) !== undefined) this.#tokens = Math.max(0, this.#tokens - 1)
+    } else if (timeoutMs >= limits.riakTimeoutMsDefault) {
+      // Otherwise a cluster that is slower than every timeout would never count as slow.
+      this.#updateMean(kind, node, timeoutMs)
+    }
+  }
+
+  /** The timeout for a call that is submitted now. */
+  chooseTimeoutMs({ kind, timeoutMs, maxTimeoutMs = 0 }: TimedCall): number {
+    const meanMs = maxTimeoutMs > timeoutMs ? this.#slowClusterMs(kind) : undefined
+    if (meanMs === undefined) return timeoutMs
+    if (this.#tokens < 1) return maxTimeoutMs
+    return Math.min(maxTimeoutMs, Math.max(timeoutMs, Math.ceil(timeoutFactor * meanMs)))
   }
 
   /** Whether a node has been repeatedly late with this kind of call. Expires after `riakSlowMs`. */
@@ -93,16 +142,39 @@ export class HedgingPolicy {
     })
   }
 
-  /** Refills the token bucket. Call it for every request that could be hedged. */
+  /** Refills the token bucket. Call it for every request that could be hedged or retried. */
   refill(): void {
     this.#tokens = Math.min(riakHedgesMax, this.#tokens + riakHedgePercent / 100)
   }
 
-  /** Takes a token for one hedged request. Returns false if none is left. */
-  tryAcquire(): boolean {
-    if (this.#tokens < 1) return false
+  /** Takes a token for one hedged request. Returns false if the budget does not allow it. */
+  tryAcquire(kind: CallKind): boolean {
+    // Index queries can be slow on a healthy cluster, so gets decide for all reads.
+    const isClusterSlow = this.#slowClusterMs(kind === 'put' ? 'put' : 'get') !== undefined
+    if (isClusterSlow || this.#tokens < 1) return false
     this.#tokens--
     return true
+  }
+
+  #updateMean(kind: CallKind, node: number, ms: number): void {
+    const mean = this.#getStats(kind).means[node]
+    if (mean === undefined) return
+    const nowMs = this.#clock.monotonicMs()
+    const beforeMs = nowMs - mean.atMs < meanExpiryMs ? mean.ms : 0
+    mean.ms = beforeMs + meanWeight * (Math.min(ms, meanSampleMsMax) - beforeMs)
+    mean.atMs = nowMs
+  }
+
+  /** The mean latency of the fastest node that has responded recently, if even that node is slow. */
+  #slowClusterMs(kind: CallKind): number | undefined {
+    const nowMs = this.#clock.monotonicMs()
+    let fastestMs: number | undefined
+    for (const { ms, atMs } of this.#statsByKind.get(kind)?.means ?? []) {
+      if (nowMs - atMs >= meanExpiryMs) continue
+      if (ms <= riakLateMsMax) return undefined
+      fastestMs = Math.min(fastestMs ?? ms, ms)
+    }
+    return fastestMs
   }
 
   #getStats(kind: CallKind): CallStats {
@@ -111,6 +183,7 @@ export class HedgingPolicy {
       stats = {
         latencies: Array.from({ length: this.#nodeCount }, () => new LatencyHistogram()),
         latest: Array.from({ length: this.#nodeCount }, () => ({ late: 0, atMs: 0 })),
+        means: Array.from({ length: this.#nodeCount }, () => ({ ms: 0, atMs: -Infinity })),
         newSamples: 0,
         thresholdMs: riakLateMsMax,
       }

@@ -10,6 +10,8 @@ export interface Call<T = unknown> {
   readonly kind: CallKind
   /** The timeout for Riak, ms; the call ends at most `riakGraceMs` later. */
   readonly timeoutMs: number
+  /** The longest timeout while all nodes are slow. Set for calls that the caller retries after a timeout. */
+  readonly maxTimeoutMs?: number | undefined
   /** Whether the call is idempotent. */
   readonly isRepeatable: boolean
   /** The approximate memory it holds while queued. */
@@ -18,6 +20,8 @@ export interface Call<T = unknown> {
   readonly avoid?: string | undefined
   /** On "not found" or an unmet quorum, try each remaining node in turn. */
   readonly everywhere?: boolean | undefined
+  /** As in `GetOptions`. */
+  readonly skipsMembershipCheck?: boolean | undefined
   /** The names of the preferred nodes, which own the object's replicas. */
   readonly owners?: readonly string[] | undefined
   /** Builds the request for one attempt. @param timeoutMs - the remaining time. @throws for unsupported options. */

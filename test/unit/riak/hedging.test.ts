@@ -110,7 +110,7 @@ describe('HedgingPolicy', () => {
     const { late } = setUp()
     const allowed = (): number => {
       let count = 0
-      while (late.tryAcquire()) count++
+      while (late.tryAcquire('get')) count++
       return count
     }
     expect(allowed()).toBe(64)
@@ -118,5 +118,61 @@ describe('HedgingPolicy', () => {
     expect(allowed()).toBeGreaterThanOrEqual(49)
     for (let n = 0; n < 1_000_000; n++) late.refill()
     expect(allowed()).toBe(64)
+  })
+
+  const read = { kind: 'get', timeoutMs: 400, maxTimeoutMs: 15_000 } as const
+
+  test('keeps short timeouts and the whole burst while any node is fast', () => {
+    const w = setUp()
+    w.answers(0, 5)
+    for (const node of [1, 2]) w.answers(node, 900)
+    for (let n = 0; n < 1_000; n++) w.late.recordTimeout(read, 1 + (n % 2))
+    expect(w.late.chooseTimeoutMs(read)).toBe(400)
+    for (let n = 0; n < 64; n++) expect(w.late.tryAcquire('get')).toBe(true)
+  })
+
+  test('keeps short timeouts if requests get either a fast response or none', () => {
+    const w = setUp()
+    for (let n = 0; n < 1_000; n++) {
+      w.late.recordTimeout(read, n % 3)
+      expect(w.late.chooseTimeoutMs(read)).toBe(400)
+      w.answers((n + 1) % 3, 5, 1)
+    }
+  })
+
+  test('raises timeouts if requests to the last fast node time out', () => {
+    const w = setUp()
+    w.answers(0, 5)
+    for (const node of [1, 2]) w.answers(node, 900)
+    w.late.recordTimeout(read, 0)
+    expect(w.late.chooseTimeoutMs(read)).toBeGreaterThan(8_000)
+  })
+
+  test('raises timeouts while all nodes are slow, to the maximum once retries have used up the budget', () => {
+    const w = setUp()
+    for (const node of [0, 1, 2]) w.answers(node, 500)
+    expect(w.late.chooseTimeoutMs(read)).toBeCloseTo(5_000, -1)
+    expect(w.late.chooseTimeoutMs({ kind: 'get', timeoutMs: 400 })).toBe(400)
+    expect(w.late.chooseTimeoutMs({ ...read, kind: 'put' })).toBe(400)
+    for (let n = 0; n < 64; n++) w.late.recordTimeout(read, 0)
+    expect(w.late.chooseTimeoutMs(read)).toBe(15_000)
+    w.answers(0, 5, 4)
+    expect(w.late.chooseTimeoutMs(read)).toBe(400)
+  })
+
+  test('hedges no read while gets are slow on all nodes, whatever the latency of index queries', () => {
+    const w = setUp()
+    for (const node of [0, 1, 2]) w.late.recordLatency('queryIndex', node, 900)
+    expect(w.late.tryAcquire('queryIndex')).toBe(true)
+    for (const node of [0, 1, 2]) w.answers(node, 500)
+    expect([w.late.tryAcquire('get'), w.late.tryAcquire('queryIndex')]).toEqual([false, false])
+  })
+
+  test('counts a cluster as slow for 30 s after the last attempts of reads time out', () => {
+    const w = setUp()
+    for (const node of [0, 1, 2]) w.late.recordTimeout({ kind: 'get', timeoutMs: 4_000 }, node)
+    expect(w.late.chooseTimeoutMs(read)).toBeGreaterThan(3_000)
+    w.clock.advance(30_000)
+    expect(w.late.chooseTimeoutMs(read)).toBe(400)
   })
 })
