@@ -36,7 +36,8 @@ export function isSame<T>(bucket: Bucket<T>, a: T, b: T): boolean {
 
 /** Whether a put of `next` can be skipped, because the value, siblings and index entries are already correct. */
 export function isAlreadyStored<T>(bucket: Bucket<T>, next: T, found: MergedObject<T>): boolean {
-  if (!found.isUniform || found.unreadable.length > 0 || found.value === undefined) return false
+  // Retried puts leave identical siblings, which every read would transfer and parse again.
+  if (found.siblings > 1 || !found.isUniform || found.value === undefined) return false
   return isSame(bucket, next, found.value) && isIndexed(bucket, found)
 }
 

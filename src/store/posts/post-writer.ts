@@ -226,8 +226,7 @@ export class PostWriter {
       }
       if (read?.merged === undefined) return undefined
       const { found, merged } = read
-      const isResolved =
-        found.isUniform && found.unreadable.length === 0 && isIndexed(postBucket, found)
+      const isResolved = found.siblings === 1 && found.isUniform && isIndexed(postBucket, found)
       if (isResolved && headIds(merged.value).join() === headIds(found.value).join()) {
         if (merged.view.isPending || this.#source.isComplete(merged)) return unchanged(merged)
       }
