@@ -1,5 +1,6 @@
 /** Counts the Riak requests that the servers of a simulated world send. */
 
+import { decodeRequest } from '../../src/embedded/listen/pb/pb-session.ts'
 import type { World } from '../../src/simulator/world/world.ts'
 
 export interface RequestCounts {
@@ -7,6 +8,8 @@ export interface RequestCounts {
   coverage: number
   gets: number
   puts: number
+  /** Without the membership check that shares a packet with each write. */
+  preflists: number
 }
 
 const pbPort = 8087
@@ -17,13 +20,21 @@ const counters: Readonly<Record<number, keyof RequestCounts>> = {
   17: 'coverage',
   23: 'coverage',
   25: 'coverage',
+  33: 'preflists',
 }
+const noRequests: RequestCounts = { coverage: 0, gets: 0, puts: 0, preflists: 0 }
 
-/** Call it before the world starts. @returns a function that counts the requests made during `work`. */
-export function countRequests({
-  network,
-}: World): (work: () => Promise<unknown>) => Promise<RequestCounts> {
-  let counts: RequestCounts = { coverage: 0, gets: 0, puts: 0 }
+/**
+ * Call it before the world starts.
+ *
+ * @param isCounted - selects gets and puts by `<bucket type>/<key>`, and other requests by the name of their counter.
+ * @returns a function that counts the requests made during `work`.
+ */
+export function countRequests(
+  { network }: World,
+  isCounted: (request: string) => boolean = () => true,
+): (work: () => Promise<unknown>) => Promise<RequestCounts> {
+  let counts = { ...noRequests }
   const attach = network.attach.bind(network)
   network.attach = (owner) => {
     const port = attach(owner)
@@ -35,7 +46,7 @@ export function countRequests({
         const write = socket.write.bind(socket)
         socket.write = (bytes) => {
           const counter = counters[bytes[4] ?? 0]
-          if (counter !== undefined) counts[counter]++
+          if (counter && isCounted(describeRequest(counter, bytes))) counts[counter]++
           return write(bytes)
         }
         return socket
@@ -43,8 +54,15 @@ export function countRequests({
     }
   }
   return async (work) => {
-    counts = { coverage: 0, gets: 0, puts: 0 }
+    counts = { ...noRequests }
     await work()
     return { ...counts }
   }
+}
+
+function describeRequest(counter: keyof RequestCounts, packet: Uint8Array): string {
+  if (counter !== 'gets' && counter !== 'puts') return counter
+  const body = packet.subarray(5, 4 + Buffer.from(packet).readUInt32BE())
+  const { type, key } = decodeRequest(counter === 'gets' ? 'RpbGetReq' : 'RpbPutReq', body)
+  return [type, key].map((bytes) => Buffer.from(bytes ?? []).toString()).join('/')
 }

@@ -82,7 +82,8 @@ export class ListingReader<D> {
 
   async #toDirectory(name: string, found: Found<D>, purpose: ReadPurpose): Promise<Directory<D>> {
     if (purpose !== 'expectAbsent') {
-      if (found === undefined) await this.#cluster.assertAbsent(`the listing ${name}`)
+      const evidence = purpose === 'page' ? 'primaries' : 'ring'
+      if (found === undefined) await this.#cluster.assertAbsent(`the listing ${name}`, evidence)
       if (found?.value?.isPartial === true) throw unsettled(`part of the listing ${name}`)
     }
     if (found !== undefined && found.value === undefined) this.#damaged.add(name)

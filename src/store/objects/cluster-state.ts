@@ -22,6 +22,22 @@ import type { RiakKv } from '../../riak/riak-kv.ts'
 /** `unknown` means that monitoring has started but the first probe has not completed. */
 type RingKnowledge = 'unwatched' | 'unknown' | 'known'
 
+/** What a caller relies on when it trusts "not found". */
+export type AbsenceEvidence =
+  /** Any read or query. Every node must be up, so the whole ring is probed. */
+  | 'ring'
+  /** A `page` or `edit` read of the missing key, which confirms "not found" with the key's primaries. */
+  | 'primaries'
+
+/**
+ * Probes the ring. If the last probe started at this monotonic time or later, it only compares one preflist with the
+ * known owners. Resolves to false if that does not complete in time.
+ */
+type RingRefresh = (reuseSinceMs: number) => Promise<boolean>
+
+/** While all nodes respond, the last completed probe is never older than this. */
+const probeAgeMsMax = limits.ringPollMs + limits.ringProbeMs
+
 export class ClusterState {
   readonly #riak: RiakKv
   readonly #clock: Clock
@@ -37,7 +53,8 @@ export class ClusterState {
   #isRingOfOne = false
   /** Whether the ring once had more nodes, in which case the remaining node may lack data. */
   #hasHadOthers = false
-  #refresh: () => Promise<boolean> = () => Promise.resolve(true)
+  #unconfirmedMissMs = -Infinity
+  #refresh: RingRefresh = () => Promise.resolve(true)
 
   /**
    * @param options.isSingleNode - true for the embedded store, whose only node holds every replica and is settled
@@ -143,8 +160,12 @@ export class ClusterState {
     this.#remoteFailureMs = Math.max(this.#remoteFailureMs ?? -Infinity, atMs)
   }
 
-  /** @param refresh - probes the ring, and resolves to false if that fails. */
-  attachMonitor(refresh: () => Promise<boolean>): void {
+  /** Records that a `page` or `edit` read returned "not found" without a response from each of the key's primaries. */
+  recordUnconfirmedMiss(): void {
+    this.#unconfirmedMissMs = this.#clock.monotonicMs()
+  }
+
+  attachMonitor(refresh: RingRefresh): void {
     this.#ring = 'unknown'
     this.#refresh = refresh
   }
@@ -157,11 +178,21 @@ export class ClusterState {
   }
 
   /**
-   * @param subject - names the object in the error. @throws OperationError `BLOG_UNSETTLED` if "not found" is
-   *   unreliable.
+   * See "When "not found" is reliable" in the store's README.
+   *
+   * @param subject - names the object in the error.
+   * @throws OperationError `BLOG_UNSETTLED` if "not found" is unreliable.
    */
-  async assertAbsent(subject: string): Promise<void> {
-    if (!this.isSettled() || !(await this.#refresh()) || !this.isSettled()) throw unsettled(subject)
+  async assertAbsent(subject: string, evidence: AbsenceEvidence = 'ring'): Promise<void> {
+    const isReliable = this.isSettled() && (await this.#checkRing(evidence)) && this.isSettled()
+    if (!isReliable) throw unsettled(subject)
+  }
+
+  #checkRing(evidence: AbsenceEvidence): Promise<boolean> {
+    const nowMs = this.#clock.monotonicMs()
+    return this.#refresh(
+      evidence === 'ring' ? Infinity : Math.max(nowMs - probeAgeMsMax, this.#unconfirmedMissMs),
+    )
   }
 }
 

@@ -1,8 +1,12 @@
 /**
  * The quorums and timeouts for each type of read and write.
  *
- * `pr` and `pw` are used only if the caller sets them, and for `partial-values.ts`. They fail requests while primaries
- * are down, when the store must stay available, and they do not prove absence either (measured on Riak 3.2.3).
+ * `pr` and `pw` fail requests while primaries are down, when the store must stay available. They are used only if the
+ * caller sets them, and to confirm "not found". Even `pr=all` proves nothing while handoff may be pending (measured on
+ * Riak 3.2.3).
+ *
+ * The timeouts assume that responses take milliseconds. While all nodes are slow, the client raises them up to
+ * `maxTimeoutMs`, so that one attempt suffices (`../../riak/client/hedging.ts`).
  */
 
 import { OperationError, StoreError, type StoreErrorCode } from '../../kernel/errors.ts'
@@ -13,7 +17,7 @@ import type { ReadTuning, WriteTuning } from '../blog/blog.ts'
 /** After this timeout, a quorum write is retried with w=dw=1. */
 const quorumWriteTimeoutMs = 1_000
 /** The final attempt waits longer than a read, so that a busy disk does not fail an edit. */
-const lastWriteTimeoutMs = 15_000
+export const lastWriteTimeoutMs = 15_000
 /** After this timeout, a quorum read before a write is retried with r=1. */
 const quorumReadTimeoutMs = 1_000
 /** Timeout of r=1 reads for pages and for objects that usually do not exist. */
@@ -50,7 +54,7 @@ export interface ReadPlan {
   readonly failsFast?: boolean
   /** The last resort, if an earlier attempt failed and none found the object. */
   readonly ifFailed?: GetOptions
-  /** Accepts the first "not found". Otherwise absence is confirmed with `everyVnode`. */
+  /** Accepts the first "not found". Otherwise absence is confirmed with `allPrimaries` or `everyVnode`. */
   readonly mayMiss?: boolean
   /** A timeout counts as "not found". */
   readonly isBestEffort?: boolean
@@ -75,6 +79,17 @@ const allVnodes: GetOptions = {
   timeoutMs: absenceTimeoutMs,
   everywhere: true,
 }
+
+/** On a settled cluster, "not found" from every primary is final, whichever node coordinates the read. */
+export const allPrimaries: GetOptions = {
+  r: 'all',
+  pr: 'all',
+  notFoundOk: true,
+  timeoutMs: absenceTimeoutMs,
+}
+
+/** Like `allPrimaries`, for a write that has a fallback and must not wait long for an unresponsive primary. */
+export const allPrimariesBriefly: GetOptions = { ...allPrimaries, timeoutMs: allForPageTimeoutMs }
 
 /** For reads with `pr`, which fail immediately if Riak knows that too many primaries are down. */
 export const primaryVnodes: GetOptions = { ...everyVnode, notFoundOk: true }
@@ -174,6 +189,10 @@ const retryableCodes: ReadonlySet<StoreErrorCode> = new Set([
   'BLOG_UNAVAILABLE',
   'BLOG_OVERLOADED',
 ])
+
+export function isTimeout(error: unknown): boolean {
+  return error instanceof StoreError && error.code === 'BLOG_TIMEOUT'
+}
 
 /** Whether a request failed because too few vnodes responded in time. */
 export function isTimeoutOrUnmetQuorum(error: unknown): boolean {

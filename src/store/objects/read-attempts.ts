@@ -9,7 +9,9 @@
 import type { Fetched, GetOptions } from '../../riak/riak-kv.ts'
 import type { ClusterState } from './cluster-state.ts'
 import {
+  allPrimaries,
   everyVnode,
+  isTimeout,
   withShortTimeout,
   isTimeoutOrUnmetQuorum,
   isRetryableError,
@@ -17,7 +19,13 @@ import {
   type ReadPlan,
 } from './quorums.ts'
 
-type AttemptName = 'allReplicas' | 'bestEffort' | 'regular' | 'confirmAbsent' | 'lastResort'
+type AttemptName =
+  | 'allReplicas'
+  | 'bestEffort'
+  | 'regular'
+  | 'primaries'
+  | 'confirmAbsent'
+  | 'lastResort'
 
 /** One read in progress. */
 export interface ReadState {
@@ -42,6 +50,8 @@ interface ReadAttempt {
   timeoutKey?(plan: ReadPlan): GetOptions | undefined
   /** The attempt is expected to fail while a node is down, so an unmet quorum does not mark the cluster as degraded. */
   readonly isOpportunistic?: true
+  /** Whether a false "not found" is harmless, or is caught by a later attempt. */
+  toleratesFalseMiss?(plan: ReadPlan): boolean
 }
 
 export const readAttempts: readonly ReadAttempt[] = [
@@ -64,6 +74,7 @@ export const readAttempts: readonly ReadAttempt[] = [
       plan.isBestEffort ? adaptTimeout(cluster, plan.first) : undefined,
     isNotFoundFinal: () => true,
     tolerates: isTimeoutOrUnmetQuorum,
+    toleratesFalseMiss: () => true,
   },
   {
     // On a healthy cluster, this is the only request for an object that exists.
@@ -76,12 +87,22 @@ export const readAttempts: readonly ReadAttempt[] = [
     isNotFoundFinal: ({ plan }) => plan.mayMiss === true,
     tolerates: (error, { plan }) => plan.ifFailed !== undefined && isRetryableError(error),
     timeoutKey: (plan) => plan.first,
+    toleratesFalseMiss: (plan) => plan.mayMiss !== true,
   },
   {
-    // A quorum can miss an object that a single vnode has.
+    // A quorum can miss an object that a single vnode has. On a settled cluster, only a primary can have it.
+    name: 'primaries',
+    options: ({ cluster, notFound }) =>
+      notFound.regular && cluster.isSettled() ? allPrimaries : undefined,
+    isNotFoundFinal: () => true,
+    tolerates: isTimeoutOrUnmetQuorum,
+  },
+  {
+    // Otherwise a fallback may have it, which only some nodes may reach.
     name: 'confirmAbsent',
     options({ plan, cluster, errors }) {
-      if (plan.isBestEffort) return undefined
+      // After that timeout, this attempt would wait for the same vnode again.
+      if (plan.isBestEffort || isTimeout(errors.primaries)) return undefined
       return { ...adaptTimeout(cluster, everyVnode), ...avoidFailedNode(errors.regular) }
     },
     isNotFoundFinal: ({ notFound }) => notFound.regular === true,
@@ -94,7 +115,7 @@ export const readAttempts: readonly ReadAttempt[] = [
       if (plan.ifFailed === undefined) return undefined
       const options = { ...plan.ifFailed, ...avoidFailedNode(errors.regular) }
       if (plan.failsFast) return notFound.regular ? undefined : options
-      return { ...options, ...avoidFailedNode(errors.confirmAbsent) }
+      return { ...options, ...avoidFailedNode(errors.confirmAbsent ?? errors.primaries) }
     },
     isNotFoundFinal: () => true,
     tolerates: isTimeoutOrUnmetQuorum,

@@ -34,6 +34,8 @@ import { isParsedFrom, ParsedValueCache } from './parsed-value-cache.ts'
 import { SiblingStats, isSiblingLimit } from './sibling-stats.ts'
 import { confirmPartial, type PrimaryQuorum } from './partial-values.ts'
 import {
+  allPrimariesBriefly,
+  lastWriteTimeoutMs,
   primaryVnodes,
   preserveIndefinite,
   withShortTimeout,
@@ -46,10 +48,10 @@ import {
   type ReadPurpose,
 } from './quorums.ts'
 import { readAttempts, type ReadState } from './read-attempts.ts'
+import { RetryLog } from './retry-log.ts'
 
 /** Maximum read-merge-put rounds when Riak rejects a put for too many siblings. */
 const siblingRoundsMax = 3
-const retryLogIntervalMs = 60_000
 /** Default size of the parsed value cache, in stored bytes. Memory use is about double. */
 const parsedBytesMax = 33_554_432
 
@@ -80,8 +82,7 @@ export class Objects {
   readonly #siblings: SiblingStats
   /** When a read with these options last timed out or missed its quorum, in monotonic ms. */
   readonly #timedOutAtMs = new Map<GetOptions, number>()
-  #retries = 0
-  #retryLoggedMs = -Infinity
+  readonly #retryLog: RetryLog
 
   constructor(options: ObjectsOptions) {
     this.#riak = options.riak
@@ -90,6 +91,7 @@ export class Objects {
     this.#log = options.log
     this.#cluster = options.cluster
     this.#siblings = new SiblingStats(options.log)
+    this.#retryLog = new RetryLog(options.clock, options.log)
     this.#parsed = new ParsedValueCache(options.parsedBytes ?? parsedBytesMax)
   }
 
@@ -154,8 +156,12 @@ export class Objects {
   }
 
   async #readPrimaries<T>(bucket: Bucket<T>, key: string, pr: PrimaryQuorum) {
+    const at = this.at(bucket.type, key)
+    const queryEveryNode = () => this.#get(at, { ...primaryVnodes, pr })
     try {
-      const fetched = await this.#riak.get(this.at(bucket.type, key), { ...primaryVnodes, pr })
+      const fetched = await (this.#cluster.isSettled()
+        ? this.#get(at, allPrimariesBriefly).catch(queryEveryNode)
+        : queryEveryNode())
       return fetched && this.#resolve(bucket, key, fetched)
     } catch (error) {
       if (!isRetryableError(error)) throw error
@@ -196,13 +202,22 @@ export class Objects {
       notFound: {},
       errors: {},
     }
+    const found = await this.#runAttempts(at, read)
+    const mayProveAbsence = purpose !== 'merge' && purpose !== 'expectAbsent'
+    if (found === undefined && mayProveAbsence && !read.notFound.primaries)
+      this.#cluster.recordUnconfirmedMiss()
+    return found
+  }
+
+  async #runAttempts(at: Location, read: ReadState): Promise<Fetched | undefined> {
     for (const attempt of readAttempts) {
       const options = attempt.options(read)
       if (options === undefined) continue
       try {
-        const found = await this.#riak.get(at, options)
-        if (found !== undefined || attempt.isNotFoundFinal(read)) return found
+        const found = await this.#get(at, options, attempt.toleratesFalseMiss?.(read.plan))
+        if (found !== undefined) return found
         read.notFound[attempt.name] = true
+        if (attempt.isNotFoundFinal(read)) break
       } catch (error) {
         if (!attempt.isOpportunistic) this.#recordError(error)
         if (!attempt.tolerates(error, read)) throw error
@@ -212,6 +227,11 @@ export class Objects {
       }
     }
     return undefined
+  }
+
+  #get(at: Location, options: GetOptions, skipsMembershipCheck = false) {
+    const maxTimeoutMs = limits.riakTimeoutMsDefault
+    return this.#riak.get(at, { ...options, maxTimeoutMs, skipsMembershipCheck })
   }
 
   #timedOutRecently(options: GetOptions): boolean {
@@ -330,7 +350,7 @@ export class Objects {
     let failure: unknown
     const plan = planWrite(tuning)
     for (const [attempt, quorums] of plan.entries()) {
-      if (attempt > 0) this.#logRetry(at, failure)
+      if (attempt > 0) this.#retryLog.record(at, failure)
       try {
         return await this.#riak.put(at, content, {
           ...(quorums === plan.at(-1) ? quorums : this.#adaptTimeout(quorums)),
@@ -345,23 +365,6 @@ export class Objects {
       }
     }
     throw failure
-  }
-
-  /**
-   * Rate-limited, because a busy store can fail hundreds of writes together. Each line counts the retries since the
-   * last.
-   */
-  #logRetry(at: Location, failure: unknown): void {
-    this.#retries += 1
-    const nowMs = this.#clock.monotonicMs()
-    if (nowMs - this.#retryLoggedMs < retryLogIntervalMs) return
-    this.#log.write('warn', 'a write failed; retrying with w=1', {
-      at: formatLocation(at),
-      error: String(failure),
-      writes: this.#retries,
-    })
-    this.#retries = 0
-    this.#retryLoggedMs = nowMs
   }
 
   /**
@@ -416,7 +419,8 @@ export class Objects {
   }
 
   #adaptTimeout(options: PutOptions): PutOptions {
-    return this.#cluster.hasRecentTimeout() ? withShortTimeout(options) : options
+    const adapted = this.#cluster.hasRecentTimeout() ? withShortTimeout(options) : options
+    return { ...adapted, maxTimeoutMs: lastWriteTimeoutMs }
   }
 
   #recordError(error: unknown): void {

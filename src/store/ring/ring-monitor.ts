@@ -11,9 +11,14 @@
  * Invariant: a server publishes only failures that it observed, or servers would keep each other unsettled forever.
  */
 
-import { QuorumUnmetError, StoreError, logStoreError } from '../../kernel/errors.ts'
+import {
+  QuorumUnmetError,
+  StoreError,
+  ignoreStoreError,
+  logStoreError,
+} from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
-import type { PreflistEntry } from '../../riak/riak-kv.ts'
+import type { GetOptions, PreflistEntry } from '../../riak/riak-kv.ts'
 import type { Ring, RingState } from '../blog/blog.ts'
 import { mapConcurrent, waitAtMost, throwLater } from '../../kernel/async.ts'
 import type { Job } from '../../kernel/job-runner.ts'
@@ -31,6 +36,15 @@ export const ringWaitMs = 500
 export const ringFirstWaitMs = 1_500
 /** How long an ownership change is reported. */
 const moveRetentionMs = 3_600_000
+
+/** The probe's own preflists reveal a node that has left. */
+const presenceOptions: GetOptions = {
+  pr: 'all',
+  notFoundOk: true,
+  timeoutMs: limits.ringProbeMs,
+  maxTimeoutMs: limits.riakTimeoutMsDefault,
+  skipsMembershipCheck: true,
+}
 
 export interface RingMonitorOptions extends Omit<StoreCore, 'objects' | 'queue'> {
   /** When any server last saw a node down. */
@@ -80,7 +94,7 @@ export class RingMonitor implements Ring {
     if (this.#isStarted) return
     this.#isStarted = true
     const { clock, cluster } = this.#options
-    cluster.attachMonitor(() => this.#refresh())
+    cluster.attachMonitor((reuseSinceMs) => this.#refresh(reuseSinceMs))
     const first = this.#job.once().then(() => {
       if (this.#isStarted) this.#job.start()
     })
@@ -133,11 +147,10 @@ export class RingMonitor implements Ring {
     }
   }
 
-  /**
-   * Probes again after a read found nothing, in case a node just failed. @returns whether the probe finished in time.
-   */
-  async #refresh(): Promise<boolean> {
+  /** Checks the ring after a read found nothing, in case a node just failed. @returns whether it finished in time. */
+  async #refresh(reuseSinceMs: number): Promise<boolean> {
     if (!this.#isStarted) return true
+    if (this.#probedMs >= reuseSinceMs) return this.#checkOwners()
     const requestedMs = this.#options.clock.monotonicMs()
     const isProbed = (): boolean => this.#probedMs >= requestedMs
     const probe = async (): Promise<void> => {
@@ -147,6 +160,22 @@ export class RingMonitor implements Ring {
     }
     await waitAtMost(this.#options.clock, ringWaitMs, probe(), throwLater)
     return isProbed()
+  }
+
+  /**
+   * A node that was wiped or has left is a cluster of its own, whose primaries all respond and find nothing. Behind a
+   * load balancer, only its preflists reveal that.
+   */
+  async #checkOwners(): Promise<boolean> {
+    const key = this.#view.knownKey()
+    let isChecked = false
+    const check = async (): Promise<void> => {
+      const preflist = await this.#preflist(key)
+      this.#recordMoves(preflist === undefined ? [] : this.#view.recordOwners(key, preflist))
+      isChecked = true
+    }
+    await waitAtMost(this.#options.clock, ringWaitMs, check().catch(ignoreStoreError), throwLater)
+    return isChecked
   }
 
   /** Single-flight: concurrent calls share one probe. */
@@ -205,9 +234,8 @@ export class RingMonitor implements Ring {
   /** Reads a nonexistent key, requiring all primaries to respond. */
   async #presence(key: string): Promise<Presence> {
     const { riak, site } = this.#options
-    const options = { pr: 'all', notFoundOk: true, timeoutMs: limits.ringProbeMs } as const
     try {
-      await riak.get({ type: 'default', bucket: site, key }, options)
+      await riak.get({ type: 'default', bucket: site, key }, presenceOptions)
       return 0
     } catch (error) {
       if (error instanceof QuorumUnmetError) return Math.max(1, error.required - error.answered)
@@ -217,7 +245,12 @@ export class RingMonitor implements Ring {
   }
 
   #recordMoves(changes: readonly OwnerChange[]): void {
-    const nowMs = this.#options.clock.monotonicMs()
+    const { clock, cluster, log } = this.#options
+    if (changes.length > 0) {
+      log.write('info', 'partition ownership has changed', {})
+      cluster.recordFailure()
+    }
+    const nowMs = clock.monotonicMs()
     const latest = new Map(changes.map((change) => [change.partition, { ...change, atMs: nowMs }]))
     const earlier = this.#moves.filter(
       ({ partition, atMs }) => !latest.has(partition) && nowMs - atMs < moveRetentionMs,
@@ -234,10 +267,8 @@ export class RingMonitor implements Ring {
       else this.#view.recordPresence(key, presence)
     }
     this.#recordMoves(changes)
-    const hasMoved = changes.length > 0
-    if (hasMoved) log.write('info', 'partition ownership has changed', {})
     const isNodeDown = this.#view.fallbacks > 0
-    if (isNodeDown || hasMoved) cluster.recordFailure()
+    if (isNodeDown) cluster.recordFailure()
     if (isNodeDown !== this.#isNodeDown) {
       if (isNodeDown) {
         const suspects = this.#view.suspects()

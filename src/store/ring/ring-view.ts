@@ -42,6 +42,11 @@ export class RingView {
     return [...keys].slice(0, limits.ringKeysMax)
   }
 
+  /** A key whose owners the first probe has recorded. */
+  knownKey(): string {
+    return candidate(0)
+  }
+
   /** @returns the partitions with a new owner, which may not have all their data yet. */
   recordOwners(key: string, preflist: readonly PreflistEntry[]): readonly OwnerChange[] {
     const partitions = preflist.map(({ partition }) => partition)

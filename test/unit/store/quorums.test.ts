@@ -11,6 +11,8 @@ interface Call {
   readonly name: string
   readonly options: Readonly<Record<string, unknown>>
   readonly bytes?: Uint8Array
+  readonly maxTimeoutMs?: unknown
+  readonly skipsMembershipCheck?: unknown
 }
 
 /** Records every Riak get and put. `fail` selects the calls that fail (1-based). */
@@ -31,9 +33,16 @@ function setUp(fail: (call: Call, n: number) => Error | undefined = () => undefi
       if (typeof member !== 'function') return member
       if (name !== 'get' && name !== 'put') return member.bind(target) as unknown
       return async (...args: unknown[]): Promise<unknown> => {
-        const options = (args.at(name === 'get' ? 1 : 2) ?? {}) as Call['options']
+        const all = (args.at(name === 'get' ? 1 : 2) ?? {}) as Call['options']
+        const { maxTimeoutMs, skipsMembershipCheck, ...options } = all
         const bytes = name === 'put' ? (args[1] as { value: Uint8Array }).value : undefined
-        const call: Call = { name, options, ...(bytes === undefined ? {} : { bytes }) }
+        const call: Call = {
+          name,
+          options,
+          maxTimeoutMs,
+          skipsMembershipCheck,
+          ...(bytes === undefined ? {} : { bytes }),
+        }
         calls.push(call)
         const error = fail(call, calls.length)
         if (error !== undefined) throw error
@@ -64,6 +73,7 @@ describe('quorums', () => {
   const quorum = { r: 'quorum', notFoundOk: true, timeoutMs: 1_000 }
   const everyVnode = { r: 1, notFoundOk: false, timeoutMs: 500, everywhere: true }
   const all = { r: 'all', notFoundOk: true, timeoutMs: 500, everywhere: true }
+  const primaries = { r: 'all', pr: 'all', notFoundOk: true, timeoutMs: 500 }
   /** The options after a recent vnode timeout. */
   const shortened = (options: { readonly timeoutMs: number }) => ({
     ...options,
@@ -71,21 +81,29 @@ describe('quorums', () => {
   })
   const timeout = new OperationError('BLOG_TIMEOUT', 'no answer in time')
 
-  test('a page read uses r=1 and confirms "not found" with all vnodes', async () => {
+  test('a page read uses r=1 and confirms "not found" with all primaries', async () => {
     const { objects, calls, riak } = setUp()
     await objects.read(tokens, 'k', 'page')
     const first = { r: 1, notFoundOk: false, basicQuorum: true }
-    expect(calls.map(({ options }) => options)).toEqual([first, everyVnode])
+    expect(calls.map(({ options }) => options)).toEqual([first, primaries])
+    expect(calls.map((call) => call.skipsMembershipCheck)).toEqual([true, false])
     calls.length = 0
     await riak.put({ type: 'tokens', bucket: 'blog', key: 'k' }, content(value))
     expect(await objects.read(tokens, 'k', 'page')).toMatchObject({ value })
     expect(calls.map(({ options }) => options)).toEqual([first])
   })
 
-  test('an edit read uses a quorum and confirms "not found" with all vnodes', async () => {
+  test('an edit read uses a quorum and confirms "not found" with all primaries', async () => {
     const { objects, calls } = setUp()
     await objects.read(tokens, 'k', 'edit')
-    expect(calls.map(({ options }) => options)).toEqual([quorum, everyVnode])
+    expect(calls.map(({ options }) => options)).toEqual([quorum, primaries])
+  })
+
+  test('"not found" is confirmed through every node if a primary is down', async () => {
+    const { objects, calls, cluster } = setUp(({ options }) => (options['pr'] ? unmet : undefined))
+    await objects.read(tokens, 'k', 'edit')
+    expect(calls.map(({ options }) => options)).toEqual([quorum, primaries, shortened(everyVnode)])
+    expect(cluster.isSettled()).toBe(false)
   })
 
   test('mergeInto accepts "not found" from a quorum', async () => {
@@ -232,6 +250,7 @@ describe('quorums', () => {
     const { objects, calls } = setUp((_call, n) => (n < 3 ? late : undefined))
     await objects.put(tokens, 'k', value, undefined)
     expect(calls.map(({ options }) => options['timeoutMs'])).toEqual([1_000, 400, 15_000])
+    expect(calls.map((call) => call.maxTimeoutMs)).toEqual([15_000, 15_000, undefined])
   })
 
   test('read and write retries avoid the node that failed', async () => {
@@ -321,6 +340,24 @@ describe('quorums', () => {
     await expect(objects.put(tokens, 'k', value, found)).rejects.toBe(failure)
     expect((await riak.get(at))?.siblings).toHaveLength(1)
   })
+})
+
+test('a rebuild collapses the identical siblings that retried puts leave in a post and a comment', async () => {
+  const riak = memoryRiak()
+  const blog = await blogOn(riak)
+  for (const type of ['posts', 'comments'])
+    riak.faults.inject({ call: 'put', type }, { kind: 'lose-answer' })
+  const { post } = await blog.posts.create({ title: 'Twice', status: 'published' }, { by: 'ana' })
+  await blog.comments.add(post.id, { author: 'bob', body: 'Hello' }, { verdict: 'approved' })
+  await blog.settle()
+  const countSiblings = async (type: string): Promise<number | undefined> => {
+    const [key = ''] = await riak.listKeys({ type, bucket: 'blog' })
+    return (await riak.get({ type, bucket: 'blog', key }))?.siblings.length
+  }
+  expect([await countSiblings('posts'), await countSiblings('comments')]).toEqual([2, 2])
+  await blog.jobs.rebuild()
+  expect([await countSiblings('posts'), await countSiblings('comments')]).toEqual([1, 1])
+  expect(await blog.jobs.rebuild()).toMatchObject({ written: 0 })
 })
 
 test('a post can be saved while every Riak request takes three seconds', async () => {

@@ -105,7 +105,50 @@ describe('RingMonitor connected to one node of a cluster', () => {
     expect(events().filter((event) => /Riak node/.test(event))).toHaveLength(2)
   })
 
-  test('confirms "not found" with a probe that starts after the read', async () => {
+  test('confirms "not found" with the primaries of the key, without probing the ring', async () => {
+    const { clock, riak, open } = setUp(Array.from({ length: 12 }, (_, n) => `n${n}`))
+    const { blog } = await open()
+    clock.advance(1)
+    const before = riak.counts()
+    await expect(unknownSlug(blog)).resolves.toEqual({ kind: 'none' })
+    const sent = (call: string): number => riak.counts()[call]! - before[call]!
+    expect([sent('get'), sent('preflist')]).toEqual([2, 1])
+  })
+
+  test('does not trust "not found" from a node that has just returned as an empty cluster of its own', async () => {
+    const { clock, ring, open } = setUp()
+    const { blog } = await open()
+    clock.advance(1)
+    ring.owners.fill('n1')
+    await expect(unknownSlug(blog)).rejects.toEqual(unsettledError)
+  })
+
+  test('probes the ring after a miss with an explicit quorum, which the primaries do not confirm', async () => {
+    const { clock, ring, open } = setUp()
+    const { blog } = await open()
+    clock.advance(1)
+    ring.down.add('n2')
+    await expect(blog.posts.bySlug('nowhere', { r: 1 })).rejects.toEqual(unsettledError)
+  })
+
+  test('probes the ring before trusting the primaries if the last probe is overdue', async () => {
+    const { clock, riak, ring, open, advance } = setUp(['n1', 'n2', 'n3', 'n4', 'n5'])
+    const { blog, isSettled } = await open()
+    const error = new OperationError('BLOG_OVERLOADED', 'busy')
+    const clearFault = riak.faults.inject(
+      { call: 'preflist', times: Infinity },
+      { kind: 'fail', error },
+    )
+    await advance(2 * limits.ringPollMs)
+    clearFault()
+    clock.advance(1)
+    const owners = ring.preflist('nowhere').map(({ node }) => node)
+    ring.down.add(ring.owners.find((node) => !owners.includes(node))!)
+    expect(isSettled()).toBe(true)
+    await expect(unknownSlug(blog)).rejects.toEqual(unsettledError)
+  })
+
+  test('does not trust "not found" if a primary has failed since the last probe', async () => {
     const { clock, ring, open, probed } = setUp()
     const { blog, isSettled } = await open()
     clock.advance(1)
@@ -117,12 +160,13 @@ describe('RingMonitor connected to one node of a cluster', () => {
     ring.down.clear()
     clock.advance(limits.unsettledMs + 10_000)
     await turns()
+    const miss = () => blog.posts.bySlug('nowhere', { r: 1 })
     const before = probed.length
-    await unknownSlug(blog)
+    await miss()
     const once = probed.length - before
     clock.advance(1)
-    // A hundred concurrent misses share one or two probes.
-    await Promise.all(Array.from({ length: 100 }, () => unknownSlug(blog)))
+    // A hundred concurrent misses that need a probe share one or two.
+    await Promise.all(Array.from({ length: 100 }, miss))
     expect(probed.length - before).toBeLessThanOrEqual(4 * once)
   })
 
