@@ -5,6 +5,7 @@ import { resolve } from 'node:path'
 import { createSecureContext } from 'node:tls'
 import { z } from 'zod'
 import { StoreError, systemCode } from '../kernel/errors.ts'
+import { memoryMbMin } from '../kernel/memory-budget.ts'
 import type { LogLevel } from '../kernel/ports.ts'
 import { siteNamePattern, defaultSiteName } from '../kernel/site-names.ts'
 import { tryDecodeUri, decodeUri, isEmailAddress, parseUrl, trimmedParts } from '../kernel/text.ts'
@@ -48,6 +49,8 @@ export interface Environment {
   readonly trustProxy: number
   /** How long a caching proxy may serve a public page, or 0. */
   readonly sharedCacheSeconds: number
+  /** The memory budget. The default follows the machine or container. */
+  readonly memoryMb?: number | undefined
   readonly akismetKey: string | undefined
   readonly akismetUrl: string | undefined
   /** `log`: Akismet's verdicts are only logged, and every comment is held. */
@@ -170,6 +173,11 @@ const variables = {
     86_400,
     'a number of seconds from 0 to 86400',
   ).default(0),
+  RINGPOST_MEMORY_MB: integerVariable(
+    memoryMbMin,
+    999_999,
+    `a number of megabytes from ${memoryMbMin} to 999999 without a unit, such as 384`,
+  ).optional(),
   AKISMET_KEY: z.string().optional(),
   AKISMET_URL: z
     .string()
@@ -241,6 +249,7 @@ export function readEnvironment(
     url: data.RINGPOST_URL,
     trustProxy: data.TRUST_PROXY,
     sharedCacheSeconds: data.RINGPOST_SHARED_CACHE_SECONDS,
+    memoryMb: data.RINGPOST_MEMORY_MB,
     akismetKey: data.AKISMET_KEY,
     akismetUrl: data.AKISMET_URL,
     akismetMode: data.AKISMET_MODE,

@@ -21,8 +21,8 @@ export interface Machine extends SystemPorts {
   readonly judgePassword: CheckPasswordStrength
 }
 
-export function systemMachine(logLevel: LogLevel): Machine {
-  const ports = systemPorts(logLevel)
+export function systemMachine(logLevel: LogLevel, memoryMb?: number): Machine {
+  const ports = systemPorts(logLevel, memoryMb)
   return {
     ...ports,
     downloads: publicDownloads(),

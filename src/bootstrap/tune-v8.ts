@@ -2,10 +2,12 @@
 
 import { setFlagsFromString } from 'node:v8'
 
-export function tuneV8(kind: 'server' | 'command'): void {
+import type { MemoryBudget } from '../kernel/memory-budget.ts'
+
+export function tuneV8(kind: 'server' | 'command', memory: MemoryBudget): void {
   // How much the heap may grow before the next full collection. V8 chooses 30 to 300. With 70, an import needs a
   // quarter less memory and a busy server pauses a third as often.
-  setFlagsFromString('--heap-growing-percent=70')
+  setFlagsFromString(`--heap-growing-percent=${memory.heapGrowthPercent}`)
   // After a burst, V8 assumes that request objects are long-lived and allocates them in the old generation. That
   // triples a busy server's full collections and doubles the time of minor ones (`load.peak`).
   setFlagsFromString('--no-allocation-site-pretenuring')

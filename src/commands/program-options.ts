@@ -29,7 +29,7 @@ export async function open(
   const { systemMachine } = await import('../bootstrap/machine.ts')
   const { defaultLogLevel } = await import('../runtime/system-ports.ts')
   const logLevel = environment.logLevel ?? defaultLogLevel(kind === 'server')
-  return { environment, machine: systemMachine(logLevel) }
+  return { environment, machine: systemMachine(logLevel, environment.memoryMb) }
 }
 
 /** A command receives its context, followed by the arguments and flags from Commander. */
@@ -55,7 +55,7 @@ export function createActions<Code>(terminal: Terminal, load: () => Promise<Code
       const firstSite = site === undefined ? undefined : readEnvironment().site
       const request = { ...opened, firstSite, program: fullCommandName(this), terminal }
       const code = await load()
-      tuneV8('command')
+      tuneV8('command', opened.machine.memory)
       await choose(code)(request, ...args)
     }
   const onBlog: Actions<Code>['onBlog'] = (choose) =>

@@ -61,7 +61,7 @@ export async function serve(options: ServeOptions): Promise<void> {
   const stops: Stop[] = []
   try {
     await startServer(options, stops, shutdown)
-    tuneV8('server')
+    tuneV8('server', options.machine.memory)
     await shutdown.requested
   } finally {
     await closeAll(stops)

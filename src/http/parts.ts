@@ -1,5 +1,6 @@
 /** Creates the services of one site's app, and invalidates their caches when the store changes. */
 
+import { defaultMemory, type MemoryBudget } from '../kernel/memory-budget.ts'
 import type { AtomicFile } from '../kernel/ports.ts'
 import { createSpamClassifier } from '../spam/classifier.ts'
 import { unsetCheck, type SpamCheck } from '../spam/spam-check.ts'
@@ -17,6 +18,7 @@ import { createRelated } from './page-data/related-posts.ts'
 import type { AppContext } from './context/app-context.ts'
 import { loadAssets } from './files/assets.ts'
 import { createUploads } from './files/uploads.ts'
+import { resizeCommentCache } from './markdown/markdown.ts'
 import { createRenderedPosts } from './markdown/rendered-posts.ts'
 import { renderOutageNotice } from './pages/error-pages.tsx'
 import { getLayoutTag } from './pages/layout.tsx'
@@ -46,6 +48,8 @@ export interface SiteDeps extends Pick<
   readonly spam?: { readonly check: SpamCheck; readonly mode: 'act' | 'log' }
   /** The page snapshot file and the Ringpost version. If absent, cached pages are lost on restart. */
   readonly copies?: { readonly file: AtomicFile; readonly version: string }
+  /** The sizes of the caches. The default is that of a large machine. */
+  readonly memory?: MemoryBudget
   /** The labels of `ringpost_build_info`. */
   readonly buildInfo?: { readonly version: string; readonly build: string }
   /** The file for `blog.localState`. If absent, that state is lost on restart. */
@@ -90,7 +94,10 @@ const additionalSiteCacheDivisor = 16
 
 /** @param firstSite - the parts of the server's first site, if this is an additional one. */
 export function createParts(deps: SiteDeps, firstSite: AppParts | undefined): AppParts {
-  const share = firstSite ? 1 / additionalSiteCacheDivisor : 1
+  const { memory = defaultMemory } = deps
+  const share = (bytes: number): number =>
+    Math.ceil(bytes / (firstSite ? additionalSiteCacheDivisor : 1))
+  if (firstSite === undefined) resizeCommentCache(memory.renderedComments)
   const { changes } = deps.blog
   const ownRequest = { isUnderway: false }
   const crossposts = openCrossposts(deps)
@@ -102,7 +109,7 @@ export function createParts(deps: SiteDeps, firstSite: AppParts | undefined): Ap
     return current && getLayoutTag(web, current)
   }
   const admission = firstSite?.admission ?? new AdmissionQueue(deps.clock)
-  const cache = createPageCache({ ...deps, isFeedCurrent, peekLayoutTag }, 75_497_472 * share)
+  const cache = createPageCache({ ...deps, isFeedCurrent, peekLayoutTag }, share(memory.pages))
   const blog = deps.library === undefined ? deps.blog : withCrossposts(deps.blog, crossposts)
   // A check that is currently failing still counts as configured.
   const hasSpamCheck = deps.spam !== undefined && deps.spam.check.state() !== 'unset'
@@ -175,7 +182,7 @@ export function createParts(deps: SiteDeps, firstSite: AppParts | undefined): Ap
     }),
     assets: loadAssets(),
     links,
-    rendered: createRenderedPosts(deps, share),
+    rendered: createRenderedPosts(deps, { ...memory, renderedPosts: share(memory.renderedPosts) }),
     pages: createPageServer({
       cache,
       isFeedCurrent,
@@ -196,7 +203,7 @@ export function createParts(deps: SiteDeps, firstSite: AppParts | undefined): Ap
     renderMemo: createRenderMemo({
       clock: deps.clock,
       findCached: (key) => cache.findMemo(key),
-      bytesMax: 16_777_216 * share,
+      bytesMax: share(memory.renderMemo),
     }),
     uploads: firstSite?.web.uploads ?? createUploads(),
     spam: createSpamClassifier({

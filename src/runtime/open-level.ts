@@ -20,13 +20,14 @@ import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { ClassicLevel } from 'classic-level'
 import { diskFull, diskReadOnly, noPermission, OperationError } from '../kernel/errors.ts'
+import { defaultMemory, type MemoryBudget } from '../kernel/memory-budget.ts'
 
 /** The free space required to reopen LevelDB, beyond what log recovery writes. */
 const freeBytesMin = 8_388_608
 
 /** LevelDB memory settings, in bytes unless stated otherwise. */
 interface DiskMemory {
-  /** The block cache. */
+  /** The block cache, unless the memory budget allows less. The same applies to the write buffer. */
   readonly cache: number
   /** Writes are collected up to this size, then written to a file; meanwhile a second buffer is used. */
   readonly writeBuffer: number
@@ -38,8 +39,8 @@ interface DiskMemory {
 
 /** A larger write buffer saves writes of values that change often. */
 const serverMemory: DiskMemory = {
-  cache: 32 * 1_048_576,
-  writeBuffer: 48 * 1_048_576,
+  cache: Infinity,
+  writeBuffer: Infinity,
   file: 16 * 1_048_576,
   openFiles: 1_000,
 }
@@ -56,6 +57,7 @@ export interface LevelOptions {
   readonly folder: string
   /** Selects the memory settings. Defaults to `server`. */
   readonly lifetime?: 'server' | 'command'
+  readonly memory?: MemoryBudget
   readonly writeBufferBytes?: number
 }
 
@@ -69,13 +71,14 @@ export type Db = ClassicLevel<Uint8Array, Uint8Array>
  *   damaged or may not be read or written; the message names the folder.
  */
 export async function openLevel(options: LevelOptions): Promise<Db> {
-  const { folder, lifetime = 'server' } = options
+  const { folder, lifetime = 'server', memory: budget = defaultMemory } = options
   const memory = lifetime === 'server' ? serverMemory : commandMemory
   const db: Db = new ClassicLevel(folder, {
     keyEncoding: 'view',
     valueEncoding: 'view',
-    cacheSize: memory.cache,
-    writeBufferSize: options.writeBufferBytes ?? memory.writeBuffer,
+    cacheSize: Math.min(memory.cache, budget.diskCache),
+    writeBufferSize:
+      options.writeBufferBytes ?? Math.min(memory.writeBuffer, budget.diskWriteBuffer),
     maxFileSize: memory.file,
     maxOpenFiles: memory.openFiles,
     blockSize: blockBytes,

@@ -1,5 +1,8 @@
 /** The real implementations of the ports that a Riak node needs. */
 
+import { totalmem } from 'node:os'
+
+import { chooseDefaultMemoryMb, planMemory, type MemoryBudget } from '../kernel/memory-budget.ts'
 import type {
   Clock,
   Random,
@@ -25,6 +28,7 @@ export interface SystemPorts {
   readonly network: PeerNetwork
   readonly httpNetwork: HttpNetwork
   readonly threads: Threads
+  readonly memory: MemoryBudget
   /** @throws OperationError if another process has it open, or it cannot be read. */
   openDisk(folder: string, lifetime: 'server' | 'command'): Promise<Disk>
 }
@@ -34,7 +38,15 @@ export function defaultLogLevel(isServer: boolean): LogLevel {
   return isServer && !process.stderr.isTTY ? 'info' : 'warn'
 }
 
-export function systemPorts(level: LogLevel): SystemPorts {
+/** The container's limit if there is one, and otherwise the machine's memory. */
+function readAvailableBytes(): number {
+  // Without a limit, Node.js reports undefined, 0 or a huge number, depending on its version.
+  return Math.min(totalmem(), process.constrainedMemory() || Infinity)
+}
+
+/** @param memoryMb - RINGPOST_MEMORY_MB. */
+export function systemPorts(level: LogLevel, memoryMb?: number): SystemPorts {
+  const memory = planMemory(memoryMb ?? chooseDefaultMemoryMb(readAvailableBytes()))
   const log = openLog({ level })
   return {
     clock: systemClock(),
@@ -42,7 +54,8 @@ export function systemPorts(level: LogLevel): SystemPorts {
     log,
     network: tcpNetwork(),
     httpNetwork: httpNetwork({ log }),
-    threads: workerThreads(),
-    openDisk: (folder, lifetime) => openLevelDisk({ folder, lifetime, log }),
+    threads: workerThreads(memory.threadYoungHeapMb),
+    memory,
+    openDisk: (folder, lifetime) => openLevelDisk({ folder, lifetime, log, memory }),
   }
 }

@@ -26,11 +26,16 @@ function toDataUrl(source: string): URL {
   return new URL(`data:text/javascript,${encodeURIComponent(source)}`)
 }
 
-export function workerThreads(): Threads {
+/** @param youngHeapMb - V8's default is used without it. */
+export function workerThreads(youngHeapMb?: number): Threads {
   return {
     start(file, { stackMiB, heapMiB, data }): Thread {
       const worker = new Worker(resolveEntryPoint(file), {
-        resourceLimits: { stackSizeMb: stackMiB, maxOldGenerationSizeMb: heapMiB },
+        resourceLimits: {
+          stackSizeMb: stackMiB,
+          maxOldGenerationSizeMb: heapMiB,
+          maxYoungGenerationSizeMb: youngHeapMb,
+        },
         workerData: data,
       })
       let receive: ((message: unknown) => void) | undefined

@@ -12,12 +12,11 @@ import { correctedQuery, planQuery, withoutQuotes, type Plan } from './query/pla
 import { rank } from './query/rank.ts'
 import { SearchIndex, type SearchPost } from './index/search-index.ts'
 import { decodeSnapshot, encodeSnapshot, type SnapshotMetadata } from './index/snapshot.ts'
+import { defaultMemory } from '../kernel/memory-budget.ts'
 import type { Clock } from '../kernel/ports.ts'
 
 /** Compaction yields to waiting searches after this long. */
 const searchSliceMs = 10
-/** The size of the text cache for excerpts. A character takes two to four bytes. */
-const textCacheCharsMax = 25_165_824
 
 /** State of the index, returned with every change. */
 export interface IndexState {
@@ -110,10 +109,7 @@ export class SearchEngine {
   #index: SearchIndex
   #compaction: Generator<void, SearchIndex> | undefined
   /** The texts of recent results by post id, so that they need not be sent to the thread again. */
-  readonly #texts = new LRUCache<string, CachedText>({
-    maxSize: textCacheCharsMax,
-    sizeCalculation: ({ text }) => text.markdown.length + 1,
-  })
+  readonly #texts: LRUCache<string, CachedText>
   /** Puts and saves waiting for compaction to finish. */
   #waiting: (() => void)[] = []
 
@@ -122,6 +118,10 @@ export class SearchEngine {
     this.#site = options.site
     this.#bytesMax = options.bytesMax
     this.#elapsedMs = options.elapsedMs
+    this.#texts = new LRUCache({
+      maxSize: options.textCharsMax ?? defaultMemory.searchTextChars,
+      sizeCalculation: ({ text }) => text.markdown.length + 1,
+    })
     this.#index = new SearchIndex(this.#bytesMax)
   }
 
@@ -295,6 +295,7 @@ export function createSearchHandler(
 export interface WorkerSettings {
   readonly site: string
   readonly bytesMax?: number | undefined
+  readonly textCharsMax?: number | undefined
 }
 
 export interface ThreadRequest {

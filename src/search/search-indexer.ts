@@ -53,8 +53,10 @@ export interface SearchIndexerDeps {
   readonly program: URL
   /** Returns the server's request count. Indexing is throttled only while it increases. */
   readonly requestCount?: (() => number) | undefined
-  /** Largest size of the index; default `searchIndexBytesMax`. */
+  /** The largest size of the index. The default is that of `MemoryBudget.searchIndex`. */
   readonly bytesMax?: number | undefined
+  /** The size of the text cache for excerpts. The default is that of `MemoryBudget.searchTextChars`. */
+  readonly textCharsMax?: number | undefined
   /** Maximum number of changed posts queued for indexing. Default: `defaultPendingChangesMax`. */
   readonly pendingChangesMax?: number | undefined
 }
@@ -180,6 +182,7 @@ export class SearchIndexer {
       const thread = startSearchThread(this.#deps, {
         site: this.#deps.blog.site,
         bytesMax: this.#deps.bytesMax,
+        textCharsMax: this.#deps.textCharsMax,
       })
       this.#started = thread
       const startedMs = this.#deps.clock.monotonicMs()

@@ -84,6 +84,7 @@ export function openSite(
     blog,
     clock,
     log,
+    memory: machine.memory,
     config: { ...config, sendsMail: sender !== undefined },
     search,
     pictures,
@@ -190,7 +191,7 @@ async function maintainSite(
   const secret = siteSecret(server.secret, name)
   blog.comments.setIdSecret(secret)
   const spamCheck = openSpamCheck(environment, machine, url)
-  const rendered = createRenderedPosts({ ...machine, blog })
+  const rendered = createRenderedPosts({ ...machine, blog }, machine.memory)
   const workers = openWorkers(environment, machine, {
     blog,
     metrics,

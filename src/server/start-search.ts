@@ -19,12 +19,13 @@ const program = new URL(`./search-worker${extname(import.meta.url)}`, import.met
 export function startSearch(
   blog: Blog,
   { site, dataFolder }: Pick<Environment, 'site' | 'dataFolder'>,
-  { clock, log, threads }: Pick<Machine, 'clock' | 'log' | 'threads'>,
+  { clock, log, threads, memory }: Pick<Machine, 'clock' | 'log' | 'threads' | 'memory'>,
   requestCount: () => number,
 ): Search {
   // The snapshot is rebuilt if missing, so backups can omit it.
   const file = atomicFile(join(dataFolder, 'search', `${site}.index`))
-  const search = openSearch({ blog, clock, log, threads, file, program, requestCount })
+  const sizes = { bytesMax: memory.searchIndex, textCharsMax: memory.searchTextChars }
+  const search = openSearch({ blog, clock, log, threads, file, program, requestCount, ...sizes })
   search.start()
   return search
 }

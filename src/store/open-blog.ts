@@ -93,6 +93,8 @@ export interface BlogOptions {
   readonly isAlone?: boolean
   /** A longer-lived blog on the same `riak` client. This blog then shares its ring monitor and uses a smaller cache. */
   readonly firstBlog?: Blog | undefined
+  /** The size of the cache of parsed objects, by their stored size. Defaults to 32 MiB. */
+  readonly cacheBytes?: number | undefined
 }
 
 /** Cluster state shared by the blogs in one process. */
@@ -122,7 +124,7 @@ export function assembleBlog(options: BlogOptions): Blog {
   const clockCheck = shared?.clockCheck ?? new ClockMonitor({ riak, clock: options.clock, log })
   const { clock } = clockCheck
   const cluster = shared?.cluster ?? new ClusterState({ riak, clock, isSingleNode })
-  const parsedBytes = isAlone || firstBlog ? limits.smallParseCacheBytesMax : undefined
+  const parsedBytes = isAlone || firstBlog ? limits.smallParseCacheBytesMax : options.cacheBytes
   const objects = new Objects({ riak, site, clock, log, cluster, parsedBytes })
   const queue = new KeyedQueue(() => clockCheck.verify())
   const holder = freshId(clock, random)

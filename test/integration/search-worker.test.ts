@@ -6,6 +6,7 @@ import { join } from 'node:path'
 
 import { afterAll, beforeAll, expect, test } from 'vitest'
 
+import { defaultMemory } from '../../src/kernel/memory-budget.ts'
 import { startSearch } from '../../src/server/start-search.ts'
 import { workerThreads } from '../../src/runtime/worker-threads.ts'
 import type { Search } from '../../src/search/search.ts'
@@ -28,7 +29,7 @@ test('the search worker builds and saves its index, and loads it on the next sta
     const dated = { status: 'published', publishedAt: '2020-01-01T00:00:00Z' } as const
     await blog.posts.create({ title: `Otter ${n}`, body: `x${n} river`, ...dated }, { by: 'ann' })
   }
-  const machine = { clock, log: recordingLog(), threads: workerThreads() }
+  const machine = { clock, log: recordingLog(), threads: workerThreads(), memory: defaultMemory }
   const open = async (): Promise<Search> => {
     const search = startSearch(blog, { site: 'blog', dataFolder }, machine, () => 0)
     await until('all posts are indexed', 60_000, () => search.state().isWhole)

@@ -111,7 +111,7 @@ async function warnIfSiteUnlisted(request: StoreRequest, riak: RiakKv, blog: Blo
 export async function openBlogOn(
   riak: RiakKv,
   environment: Environment,
-  { clock, random, log, passwords, judgePassword }: Machine,
+  { clock, random, log, passwords, judgePassword, memory }: Machine,
   options: Pick<BlogOptions, 'isAlone' | 'firstBlog'> = {},
 ): Promise<Blog> {
   const isSingleNode = environment.riakNodes === undefined
@@ -127,6 +127,7 @@ export async function openBlogOn(
     // The embedded node does not replicate.
     centre: isSingleNode ? undefined : environment.centre,
     isSingleNode,
+    cacheBytes: memory.parsedValues,
     ...options,
   })
   await blog.ring.start()

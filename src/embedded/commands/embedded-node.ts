@@ -116,7 +116,7 @@ export async function startEmbeddedNode(options: EmbeddedNodeOptions): Promise<R
     if (peers !== undefined) closers.unshift(() => peers.close())
     const node = await openRiakNode({
       // A CLI command rarely reads an object twice, so disable the cache.
-      ...(options.lifetime === 'command' ? { objectCacheBytes: 0 } : {}),
+      objectCacheBytes: options.lifetime === 'command' ? 0 : machine.memory.replicas,
       name,
       disk,
       clock,

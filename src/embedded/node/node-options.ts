@@ -27,7 +27,7 @@ export interface NodeOptions {
   readonly deleteMode?: 'keep' | 'immediate' | number
   /** Maximum concurrent requests; further ones fail with `overload`. Default 50,000, like Riak's `fsm_limit`. */
   readonly fsmLimit?: number
-  /** Size of the object cache; 0 disables it. Default `objectCacheBytesDefault`. */
+  /** Size of the object cache; 0 disables it. Default 24 MiB. */
   readonly objectCacheBytes?: number
   /** MapReduce modules available in addition to the built-in one. */
   readonly modules?: RegisteredModules

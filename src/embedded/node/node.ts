@@ -10,6 +10,7 @@
  * Source: basho/riak_kv src/riak_kv_app.erl, riak_client.erl.
  */
 
+import { defaultMemory } from '../../kernel/memory-budget.ts'
 import { noBytes } from '../../kernel/bytes.ts'
 import { decodeVclock, type Vclock } from '../objects/vclock.ts'
 import { printTerm } from '../terms/print-term.ts'
@@ -61,7 +62,6 @@ import type { ObjectContent, RiakObject } from '../objects/riak-object.ts'
 
 const deleteModeDefault = 3_000
 const fsmLimitDefault = 50_000
-const objectCacheBytesDefault = 25_165_824
 
 /** @throws OperationError `BLOG_BAD_REQUEST` if the disk has a different node name or ring size, or a newer format. */
 export async function openRiakNode(options: NodeOptions): Promise<EmbeddedRiakNode> {
@@ -156,7 +156,7 @@ export class EmbeddedRiakNode {
       clock,
       log,
       deleteMode: options.deleteMode ?? deleteModeDefault,
-      objectCacheBytes: options.objectCacheBytes ?? objectCacheBytesDefault,
+      objectCacheBytes: options.objectCacheBytes ?? defaultMemory.replicas,
       counters: {
         onGet: () => stats.add('vnode_gets'),
         onPut: (postings) => {

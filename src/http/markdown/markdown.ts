@@ -10,6 +10,7 @@ import { Marked, Tokenizer, type MarkedExtension } from 'marked'
 
 import { firstCharacters } from '../../../buckets/names.ts'
 import { escapeFormulas } from '../../import/html/formulas.ts'
+import { defaultMemory } from '../../kernel/memory-budget.ts'
 import type { Rendering, RenderWarning } from '../../kernel/rendering.ts'
 import { escapeHtml, unescapeHtml, decodeUri } from '../../kernel/text.ts'
 import { renderPostCode } from './code-blocks.ts'
@@ -33,8 +34,6 @@ const renderInlineCharsMax = 16_384
  * comments as plain text.
  */
 const renderInlineMarksMax = 1_500
-/** Cache of rendered comments. */
-const renderedCommentsBytesMax = 8_388_608
 
 /** Rendered posts are cached with their warnings. */
 const warningsMax = 50
@@ -151,11 +150,19 @@ export function renderCommentMarkdown(source: string): string {
   return html
 }
 
-/** Pages with many comments may be re-rendered every few seconds. */
-const commentCache = new LRUCache<string, string>({
-  maxSize: renderedCommentsBytesMax,
-  sizeCalculation: (html, source) => 2 * (html.length + source.length) + 256,
-})
+function createCommentCache(bytesMax: number): LRUCache<string, string> {
+  return new LRUCache({
+    maxSize: bytesMax,
+    sizeCalculation: (html, source) => 2 * (html.length + source.length) + 256,
+  })
+}
+
+/** Pages with many comments may be re-rendered every few seconds. All sites of a process share this cache. */
+let commentCache = createCommentCache(defaultMemory.renderedComments)
+
+export function resizeCommentCache(bytesMax: number): void {
+  if (bytesMax !== commentCache.maxSize) commentCache = createCommentCache(bytesMax)
+}
 
 function renderComment(source: string): string {
   if (isHeavy(source)) return plainComment(source)

@@ -36,9 +36,9 @@ const closed = 'the renderer is closed'
 
 export function createRenderWorker(
   deps: { readonly clock: Clock; readonly log: Log },
-  options: { readonly msMax?: number; readonly file?: URL } = {},
+  options: { readonly msMax?: number; readonly file?: URL; readonly youngHeapMb?: number } = {},
 ): RenderWorker {
-  const { msMax = renderWorkerMsMax, file = workerFile } = options
+  const { msMax = renderWorkerMsMax, file = workerFile, youngHeapMb } = options
   const enqueue = limitConcurrency(1)
   let worker: Worker | undefined
   /** Resolves when the worker has started or exited. The timeout begins only then. */
@@ -59,7 +59,7 @@ export function createRenderWorker(
   function start(): Worker {
     const started = new Worker(file, {
       // 1 MB of Markdown needs about 60 MB. Exceeding the limit terminates the worker instead of the server.
-      resourceLimits: { maxOldGenerationSizeMb: 256 },
+      resourceLimits: { maxOldGenerationSizeMb: 256, maxYoungGenerationSizeMb: youngHeapMb },
     })
     ready = Promise.race([once(started, 'message'), once(started, 'exit')]).catch(() => undefined)
     started.on('message', (result: RenderResult | 'started') => {

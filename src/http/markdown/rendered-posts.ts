@@ -10,6 +10,7 @@ import { LRUCache } from 'lru-cache'
 
 import { limitConcurrency } from '../../kernel/async.ts'
 import { InvalidInputError } from '../../kernel/errors.ts'
+import { defaultMemory, type MemoryBudget } from '../../kernel/memory-budget.ts'
 import type { Clock, Log, ImageScaler } from '../../kernel/ports.ts'
 import type { Rendering, RenderWarning } from '../../kernel/rendering.ts'
 import type { Media, PostView } from '../../store/blog/blog.ts'
@@ -22,8 +23,6 @@ import { createRenderWorker } from './render-worker-pool.ts'
 
 /** A failed render is retried after this delay, because the machine may just have been busy. */
 const retryDelayMs = 600_000
-/** Cache of rendered posts. */
-const renderedCacheBytesMax = 67_108_864
 const conversionsWaitingMax = 8
 
 const compress = promisify(gzip)
@@ -66,7 +65,6 @@ function textBytes(text: string): number {
   return /[^\u0000-\u00ff]/.test(text) ? 2 * text.length : text.length
 }
 
-/** @param share - the fraction of the default memory limit to use. */
 export function createRenderedPosts(
   deps: {
     readonly clock: Clock
@@ -74,15 +72,15 @@ export function createRenderedPosts(
     readonly blog: { readonly media: Pick<Media, 'beginning'> }
     readonly pictures?: ImageScaler
   },
-  share = 1,
+  memory: Pick<MemoryBudget, 'renderedPosts' | 'threadYoungHeapMb'> = defaultMemory,
 ): RenderedPosts {
   const cache = new LRUCache<string, RenderedPost>({
-    maxSize: renderedCacheBytesMax * share,
+    maxSize: memory.renderedPosts,
     sizeCalculation: ({ html, description, warnings = [] }) =>
       textBytes(html) + textBytes(description) + 512 * (1 + warnings.length),
   })
   const inFlight = new Map<string, Promise<RenderOutcome>>()
-  const worker = createRenderWorker(deps)
+  const worker = createRenderWorker(deps, { youngHeapMb: memory.threadYoungHeapMb })
   const enqueue = limitConcurrency(1)
   // One at a time, so that a page waits for at most one conversion.
   const queueConversion = limitConcurrency(

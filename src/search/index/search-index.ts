@@ -12,12 +12,11 @@
 
 import { inTags, inText, inTitle, addPosting, Cursor, type Postings } from './postings.ts'
 import { readableText } from '../text/readable-text.ts'
+import { defaultMemory } from '../../kernel/memory-budget.ts'
 import { Vocabulary } from './vocabulary.ts'
 import { listTerms, tokens, type Token } from '../text/tokens.ts'
 import { createByteLists, measureByteLists } from './byte-lists.ts'
 
-/** Once the index exceeds this size, only the titles and tags of further posts are indexed. */
-const searchIndexBytesMax = 402_653_184
 /** The index is compacted when this percentage of its documents is dead. */
 const searchStalePercent = 25
 
@@ -62,7 +61,8 @@ export class SearchIndex {
   readonly #numbers = new Map<string, number>()
   readonly #bytesMax: number
 
-  constructor(bytesMax: number = searchIndexBytesMax, saved?: SavedIndex) {
+  /** @param bytesMax - once the index exceeds this size, only the titles and tags of further posts are indexed. */
+  constructor(bytesMax: number = defaultMemory.searchIndex, saved?: SavedIndex) {
     this.#bytesMax = bytesMax
     this.vocabulary = new Vocabulary(saved?.words)
     this.postings = saved?.postings ?? {

@@ -19,6 +19,7 @@ import { equalBytes } from '../../kernel/bytes.ts'
 import { OperationError, StoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { formatLocation, type Location } from '../../kernel/location.ts'
+import { defaultMemory } from '../../kernel/memory-budget.ts'
 import type { Clock, Log } from '../../kernel/ports.ts'
 import type { Content, Fetched, GetOptions, PutOptions, RiakKv } from '../../riak/riak-kv.ts'
 import type { ReadTuning, SiblingState, WriteTuning } from '../blog/blog.ts'
@@ -52,8 +53,6 @@ import { RetryLog } from './retry-log.ts'
 
 /** Maximum read-merge-put rounds when Riak rejects a put for too many siblings. */
 const siblingRoundsMax = 3
-/** Default size of the parsed value cache, in stored bytes. Memory use is about double. */
-const parsedBytesMax = 33_554_432
 
 /** What a put sent, after any merge, and what came back. */
 interface PutResult<T> {
@@ -68,7 +67,7 @@ export interface ObjectsOptions {
   readonly clock: Clock
   readonly log: Log
   readonly cluster: ClusterState
-  /** Size of the parsed value cache, in stored bytes. Defaults to `parsedBytesMax`. */
+  /** Size of the parsed value cache, in stored bytes. The default is that of `MemoryBudget.parsedValues`. */
   readonly parsedBytes?: number | undefined
 }
 
@@ -92,7 +91,7 @@ export class Objects {
     this.#cluster = options.cluster
     this.#siblings = new SiblingStats(options.log)
     this.#retryLog = new RetryLog(options.clock, options.log)
-    this.#parsed = new ParsedValueCache(options.parsedBytes ?? parsedBytesMax)
+    this.#parsed = new ParsedValueCache(options.parsedBytes ?? defaultMemory.parsedValues)
   }
 
   siblings(): SiblingState {
