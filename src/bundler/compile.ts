@@ -43,6 +43,7 @@ const bundles: Readonly<Record<string, Bundle>> = {
     'palette',
     'admin',
     'controls',
+    'dashboard',
     'moderation',
     'post-list',
     'editor',

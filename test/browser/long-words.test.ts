@@ -80,7 +80,7 @@ describe.skipIf(!hasBrowser)('long words', { timeout: 240_000 }, () => {
     const page = await admin.newPage()
     await page.goto(`${fixture.url}/admin`)
     const menu = await page.evaluate<string[]>(
-      "[...document.querySelectorAll('.top nav a, .doors a')].map(({ pathname }) => pathname)",
+      "[...document.querySelectorAll('.top nav a, .shortcuts a')].map(({ pathname }) => pathname)",
     )
     const post = `/admin/posts/${id}`
     for (const path of ['/admin', ...menu, post, `${post}/history`, `${post}/around`]) {

@@ -107,7 +107,7 @@ describe.skipIf(!hasBrowser)('two authors on two servers', { timeout: 600_000 },
     }
     await Promise.all([
       benPage.waitForURL(/\/conflicts$/),
-      benPage.locator('#said a', { hasText: /review the conflict/ }).click(),
+      benPage.locator('#said a', { hasText: /Review the conflict/ }).click(),
     ])
     await auditPage(benPage, 'two-authors-conflict')
     expect(await benPage.locator('.side ins').allTextContents()).toEqual(

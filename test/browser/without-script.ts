@@ -68,7 +68,7 @@ async function resolveConflictAndRestore(page: Page, fixture: BlogFixture): Prom
   await page.fill('#body', 'It hailed.')
   await fixture.change(post, { body: 'It snowed.' }, 'ben')
   await button(page, 'Update').first().click()
-  await page.getByRole('link', { name: 'review the conflict' }).click()
+  await page.getByRole('link', { name: 'Review the conflict' }).click()
   await page.getByLabel('Write a new version').check()
   await page.getByLabel('Your version').fill('It stormed.')
   await button(page, 'Save my choice').click()

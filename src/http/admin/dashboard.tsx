@@ -22,6 +22,7 @@ import {
 } from './common/admin-page.tsx'
 import { type Stat, Stats, formatCount } from './common/components.tsx'
 import { hasRole } from './common/signed-in.ts'
+import { activitySection } from './recent-activity.tsx'
 import { draftName, readOwnChanges } from './editor/autosave-notices.tsx'
 import { describePause } from './subscribers/delivery.tsx'
 import { path as subscribersPath } from './subscribers/subscribers.tsx'
@@ -159,19 +160,13 @@ const roleHints = {
 } as const
 
 /** Links to the pages that configure the blog. */
-function Shortcuts({ locale, menu }: AdminContext): Child {
-  const shortcuts = menu.flatMap(({ path, name }) => {
-    const entry = locale.admin.menu[name]
-    return 'about' in entry ? [{ path, ...entry }] : []
-  })
-  if (shortcuts.length === 0) return null
+function Shortcuts({ locale: { admin }, menu }: AdminContext): Child {
+  const shortcuts = menu.filter(({ name, under }) => under !== undefined || name === 'appearance')
   return (
-    <ul class="doors">
-      {shortcuts.map(({ path, label, about }) => (
+    <ul class="shortcuts">
+      {shortcuts.map(({ path, name }) => (
         <li>
-          <a href={path}>
-            {label} <small>{about}</small>
-          </a>
+          <a href={path}>{admin.menu[name].label}</a>
         </li>
       ))}
     </ul>
@@ -181,8 +176,9 @@ function Shortcuts({ locale, menu }: AdminContext): Child {
 export async function showDashboard(context: AdminContext): Promise<Response> {
   const { signedIn, locale } = context
   const messages = locale.admin.dashboard
-  const [{ needs, figures }, views] = await Promise.all([
+  const [{ needs, figures }, activity, views] = await Promise.all([
     readDashboard(context),
+    activitySection(context),
     viewsSection(context),
   ])
   const rights = roleHints[signedIn.role]
@@ -198,6 +194,7 @@ export async function showDashboard(context: AdminContext): Promise<Response> {
         {rights === undefined ? null : <p>{messages[rights]}</p>}
         <Alerts needs={needs} />
         <Stats figures={figures} />
+        {activity}
         {views}
         <Shortcuts {...context} />
       </>

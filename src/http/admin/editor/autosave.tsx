@@ -103,9 +103,8 @@ async function mergeConcurrentSaves(
   const { kinds } = (await context.web.layoutCache.load()).settings
   const merged = mergeIntoForm(values, base, pickPostFields(post), kinds)
   const locale = await negotiateLocale(context.web, context.c, values.zone)
-  const isOwn = saves.length > 0 && saves.every(({ by }) => by === context.signedIn.name)
   const said = renderToText(
-    <IncomingChangesNotice cameIn={cameIn} isMerged={merged !== undefined} isOwn={isOwn} />,
+    <IncomingChangesNotice cameIn={cameIn} isMerged={merged !== undefined} />,
     locale,
   )
   if (merged === undefined) return { parts: { said } }

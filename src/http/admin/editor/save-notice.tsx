@@ -20,7 +20,7 @@ import {
   getDisplayStatus,
   toFormValues,
 } from './post-form.ts'
-import { SavedAt, linkTo, Notice } from '../common/components.tsx'
+import { linkTo, Notice } from '../common/components.tsx'
 import { renderToText } from '../../pages/layout.tsx'
 import { computePatches, type Patch } from './text-patches.ts'
 import { toolbarProps, renderToolbarParts } from './toolbar.tsx'
@@ -28,37 +28,39 @@ import { toolbarProps, renderToolbarParts } from './toolbar.tsx'
 export interface SaveOutcome {
   readonly deed: SaveAction
   readonly merge: MergeOutcome
-  /** The most recent concurrent saves that were merged, newest first. */
-  readonly cameIn: readonly NamedSave[]
+  readonly cameIn: IncomingChanges
   /** The requested slug, if another post already uses it. */
   readonly lostSlug?: string
 }
 
-/** A concurrent save: the author's display name, the time, and a description of the changed fields if known. */
-export interface NamedSave {
-  readonly who: string
-  readonly savedAt: string
-  readonly what: string
+/** A summary of concurrent saves. */
+export interface IncomingChanges {
+  /** The authors' display names, each once. */
+  readonly names: readonly string[]
+  /** Whether the signed-in user made all of the saves, in another tab or on another device. */
+  readonly isOwn: boolean
+  /** The changed fields as a localised list. Empty if they are unknown. */
+  readonly fields: string
 }
 
-/** Kept small, because the list is passed in the redirect URL. */
-const mergedSavesMax = 5
-
-type Save = Pick<IncomingSave, 'by' | 'savedAt' | 'fields'>
+/** Kept small, because the summary is passed in the redirect URL. */
+const namesMax = 5
 
 export async function describeSaves(
   context: AdminContext,
-  saves: readonly Save[],
-): Promise<readonly NamedSave[]> {
-  const { signedIn, locale } = context
-  const recent = saves.slice(0, mergedSavesMax)
-  const displayNameOf = await loadDisplayNames(context, recent)
-  return recent.map(({ by, savedAt, fields }) => ({
-    // The user may also be editing on another device.
-    who: by === signedIn.name ? locale.admin.saveNotices.you : displayNameOf(by),
-    savedAt,
-    what: formatFieldList(locale, fields),
-  }))
+  saves: readonly Pick<IncomingSave, 'by' | 'fields'>[],
+): Promise<IncomingChanges> {
+  const authors = [...new Set(saves.map(({ by }) => by))].slice(0, namesMax)
+  const displayNameOf = await loadDisplayNames(
+    context,
+    authors.map((by) => ({ by })),
+  )
+  return {
+    // The empty name stands for an unknown author.
+    names: [...new Set((authors.length === 0 ? [''] : authors).map(displayNameOf))],
+    isOwn: authors.length === 1 && authors[0] === context.signedIn.name,
+    fields: formatFieldList(context.locale, [...new Set(saves.flatMap(({ fields }) => fields))]),
+  }
 }
 
 export async function buildSaveOutcome(
@@ -82,7 +84,7 @@ export async function buildSaveOutcome(
   }
 }
 
-const purpose = 'post saved 2'
+const purpose = 'post saved 3'
 
 export const sealSave = (outcome: SaveOutcome, secret: string): string =>
   seal(purpose, outcome, secret)
@@ -120,46 +122,51 @@ interface NoticeProps {
   readonly nowMs: number
 }
 
-/** "Ana (the text, at 14:03) and Ben (…)". */
-function Savers({ cameIn }: Pick<SaveOutcome, 'cameIn'>): Child {
-  const locale = useLocale()
-  const { somebody, savedBy, savedByWithoutFields } = useAdminMessages().saveNotices
-  if (cameIn.length === 0) return <>{somebody}</>
-  const savers = cameIn.map(({ who, savedAt, what }) =>
-    fillWith(what === '' ? savedByWithoutFields : savedBy, {
-      name: <strong>{who}</strong>,
-      what,
-      time: <SavedAt at={savedAt} />,
-    }),
+/** Says whose changes were merged and what they changed, or whose changes conflict. */
+function IncomingMessage({ cameIn, isMerged }: IncomingProps): Child {
+  const { saveNotices: messages, history } = useAdminMessages()
+  const names = formatElementList(
+    useLocale(),
+    cameIn.names.map((name) => <strong>{name}</strong>),
   )
-  return <>{formatElementList(locale, savers)}</>
+  if (!isMerged) {
+    return <>{cameIn.isOwn ? messages.conflictOwn : fillWith(messages.conflictWith, { names })}</>
+  }
+  return (
+    <>
+      {cameIn.isOwn ? messages.mergedOwn : fillWith(messages.mergedFrom, { names })}
+      {cameIn.fields === '' ? null : ` ${fill(history.changed, { fields: cameIn.fields })}`}
+    </>
+  )
 }
 
-function MergeMessage({ outcome, post }: NoticeProps): Child {
+function MergeMessage({ outcome: { merge, cameIn }, post }: NoticeProps): Child {
   const messages = useAdminMessages().saveNotices
-  if (outcome.merge === 'none') return null
-  if (outcome.merge === 'pending') return <p>{messages.pending}</p>
+  if (merge === 'none') return null
+  if (merge === 'pending') return <p>{messages.pending}</p>
+  const both = linkTo(conflictsPath(post.id))
   return (
     <p>
-      {fillWith(outcome.merge === 'clean' ? messages.merged : messages.conflict, {
-        savers: <Savers cameIn={outcome.cameIn} />,
-        both: linkTo(conflictsPath(post.id)),
-      })}
+      <IncomingMessage cameIn={cameIn} isMerged={merge === 'clean'} />{' '}
+      {merge === 'clean' ? null : fillWith(messages.bothSaved, { both })}
     </p>
   )
 }
 
-/** The notice about saves that arrive while the user is editing. @param isMerged - false if they conflict. */
-export function IncomingChangesNotice(props: {
-  cameIn: readonly NamedSave[]
-  isMerged: boolean
-  /** Whether the signed-in user made all of these saves. */
-  isOwn: boolean
-}): Child {
-  const { remoteSave, remoteSaveConflict, mergedOwn } = useAdminMessages().saveNotices
-  if (props.isMerged && props.isOwn) return <Notice>{mergedOwn}</Notice>
-  const savers = <Savers cameIn={props.cameIn} />
-  return <Notice>{fillWith(props.isMerged ? remoteSave : remoteSaveConflict, { savers })}</Notice>
+interface IncomingProps {
+  readonly cameIn: IncomingChanges
+  /** False if the changes conflict. */
+  readonly isMerged: boolean
+}
+
+/** The notice about saves that arrive while the user is editing. */
+export function IncomingChangesNotice(props: IncomingProps): Child {
+  const { keepWriting } = useAdminMessages().saveNotices
+  return (
+    <Notice isNeutral={!props.isMerged}>
+      <IncomingMessage {...props} /> {props.isMerged ? null : keepWriting}
+    </Notice>
+  )
 }
 
 export function SaveNotice(props: NoticeProps): Child {

@@ -66,3 +66,39 @@ test('an admin page renders when a menu count hangs', async () => {
   }
   expect(response?.status).toBe(200)
 })
+
+async function openActiveBlog(): Promise<TestApp> {
+  const app = openTestApp()
+  const { posts, comments, subscribers } = app.blog
+  await posts.create({ title: 'Own draft', status: 'draft' }, { by: 'ann' })
+  await posts.create({ title: 'Other draft', status: 'draft' }, { by: 'ben' })
+  await posts.create({ title: 'Submitted', status: 'draft', inReview: true }, { by: 'ben' })
+  const { post } = await posts.create({ title: 'Live', status: 'published' }, { by: 'ben' })
+  await comments.add(post.id, { author: 'Mara', body: 'A <b>question' }, { verdict: 'pending' })
+  await subscribers.importOne({ email: 'li@example.org', state: 'weekly', createdMs: 1 })
+  return app
+}
+
+const activity = ['Own draft', 'Other draft', 'Submitted', 'A &lt;b&gt;question', 'li@example.org']
+
+test.each([
+  ['admin', 5],
+  ['editor', 4],
+  ['author', 1],
+  ['contributor', 1],
+] as const)(
+  'the dashboard lists only the activity that the role %s may see',
+  async (role, count) => {
+    const html = await overview(await openActiveBlog(), role)
+    expect(activity.filter((text) => html.includes(text))).toEqual(activity.slice(0, count))
+  },
+)
+
+test('the dashboard marks an unreadable list as unavailable and shows the others', async () => {
+  const app = await openActiveBlog()
+  app.blog.failing.set('adminPosts.page', new OperationError('BLOG_TIMEOUT', 'no answer'))
+  const html = await overview(app, 'admin')
+  expect(html).toContain('temporarily unavailable')
+  expect(html).not.toContain('No drafts')
+  expect(activity.filter((text) => html.includes(text))).toEqual(activity.slice(3))
+})

@@ -299,7 +299,7 @@ describe('editing a post in two tabs', () => {
     const response = await app.form(path.split('?')[0]!, stale, headers)
     expect(stale.get('was')).toBe(revision)
     expect(await show(response.headers.get('location')!)).toMatch(
-      /<strong>You<\/strong> \(the content, .*All changes have been merged\./s,
+      /Merged changes from your other tab or device\. Changed the content\./,
     )
   })
 

@@ -72,7 +72,7 @@ describe('TryGhost/Ghost#8328 and #8898: a save based on an old revision', () =>
     hers.type('body', (body) => body.replace('One.', 'First.'))
     his.type('title', () => 'All together')
     await hers.press('keep')
-    expect(await his.press('keep')).toContain('saved this post after you opened it')
+    expect(await his.press('keep')).toMatch(/Merged changes by ana ?\. Changed the content\./i)
     expect(await readCurrent(post)).toMatchObject({ title: 'All together', conflicts: [] })
     expect((await readCurrent(post)).body).toContain('First.')
   })
@@ -105,7 +105,9 @@ test('TryGhost/Ghost#30514: a conflicting save preserves both versions', async (
   hers.type('body', (body) => body.replace('One.', 'Her long and careful beginning.'))
   his.type('body', (body) => body.replace('One.', 'His.'))
   await hers.press('keep')
-  expect(await his.press('keep')).toContain('saved conflicting changes')
+  expect(await his.press('keep')).toMatch(
+    /Your changes conflict with changes by ana ?\. Both versions/i,
+  )
   expect((await readCurrent(post)).body).toMatch(/^His\./)
   const page = await (await ana.get(`/admin/posts/${post.id}/conflicts`)).text()
   expect(plainText(page)).toContain('Her long and careful beginning')
