@@ -136,7 +136,7 @@ const tasks: Readonly<Record<string, (context: TaskContext) => Promise<void>>> =
     await page.locator('#body:focus').waitFor()
     await page.keyboard.type('Yes, it did.')
     await press(button(page, 'Post comment'))
-    await page.locator('.comment', { hasText: 'Yes, it did.' }).waitFor()
+    await page.locator('.queued', { hasText: 'Yes, it did.' }).waitFor()
   },
   async 'Import a WordPress blog'({ page, press, choose }) {
     await press(page.locator('main').getByRole('link', { name: 'Import' }))

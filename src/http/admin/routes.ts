@@ -31,6 +31,7 @@ import { showHistory, restoreRevision, compare } from './merging/history.tsx'
 import { showDeliveryRecord } from './publishing/delivery-record.tsx'
 import { showRelatedPosts } from './relations/related-posts.tsx'
 import { queuePath } from './moderation/moderation-form.ts'
+import { replyFormPath, submitReply } from './moderation/reply.tsx'
 import { appearancePath, themePreviewPath, themePath } from './appearance/appearance-page.tsx'
 import { nextStepPath } from './importing/undoing.tsx'
 import * as appearance from './appearance/appearance.tsx'
@@ -134,6 +135,7 @@ export const adminRoutes: readonly AdminRoute[] = [
     get: moderation.show,
     post: moderation.submit,
   },
+  { path: replyFormPath, role: 'editor', post: submitReply },
   {
     path: subscribers.path,
     ...admin,

@@ -79,7 +79,8 @@ function parseStatus(text: string): CommentStatus {
   throw new WebError('BLOG_BAD_PARAMETER', 'Choose what to do with the comments.')
 }
 
-function parseSelections(
+/** @throws WebError BLOG_BAD_PARAMETER */
+export function parseSelections(
   texts: readonly string[],
   { status }: QueueView,
 ): readonly CommentSelection[] {

@@ -34,7 +34,8 @@ import {
   encodeSelection,
   actions,
 } from './moderation-form.ts'
-import { QueueEntry } from './queued-comment.tsx'
+import { isRepliable, QueueEntry } from './queued-comment.tsx'
+import { ReplyForm } from './reply.tsx'
 import type { Child } from 'hono/jsx'
 import {
   countAll,
@@ -177,6 +178,9 @@ function ModerationPage(props: ModerationPageProps): Child {
   const isShort = isComplete && page.comments.length <= shortListMax
   // Show the outcome above the next comment, so that the moderator keeps their position.
   const next = context.c.req.query('next')
+  const replying = page.comments.find(
+    (comment) => comment.id === context.c.req.query('reply') && isRepliable(comment, view.status),
+  )
   const isInline = page.comments.some(({ id }) => id === next)
   const { moderation: messages, lists } = useAdminMessages()
   const findPath = (find: string): string => viewPath({ ...view, find, cursor: undefined })
@@ -216,9 +220,10 @@ function ModerationPage(props: ModerationPageProps): Child {
                   context={context}
                   comment={comment}
                   names={names}
-                  status={view.status}
                   checkbox={isAlone ? 'none' : failed.has(comment.id) ? 'set' : 'open'}
                   findPath={findPath}
+                  view={view}
+                  isReplying={comment === replying}
                 />
               </>
             ))}
@@ -226,6 +231,7 @@ function ModerationPage(props: ModerationPageProps): Child {
           {isAlone ? null : <BulkActionBar {...props} position="below" />}
         </form>
       )}
+      {replying === undefined ? null : <ReplyForm parent={encodeSelection(replying)} view={view} />}
       <Pagination
         first={view.cursor && [viewPath({ ...view, cursor: undefined }), lists.newest]}
         next={
@@ -266,6 +272,14 @@ function Outcome(
   const { context, view, outcome, reply, isWithin: isInline = false } = props
   const sealed = context.c.req.query('done')
   const messages = useAdminMessages().moderation
+  if (sealed === 'replied') {
+    const isHeld = context.c.req.query('as') === 'pending'
+    return (
+      <div class="notice" role="status" id={noticeId} tabindex={-1}>
+        <p>{isHeld ? formatPlural(context.locale, messages.done.pending, 1) : messages.replied}</p>
+      </div>
+    )
+  }
   if (outcome === undefined) {
     if (context.c.req.query('nothing') === undefined) return null
     return (

@@ -11,7 +11,7 @@ import {
   useLocale,
   useMessages,
 } from '../../i18n/locale.ts'
-import { commentAnchor, commentPath, postPath, replyPath } from '../../urls/links.ts'
+import { commentAnchor, commentPath, postPath } from '../../urls/links.ts'
 import { escapeHtml } from '../../../kernel/text.ts'
 import { renderCommentMarkdown } from '../../markdown/markdown.ts'
 import { commenterName } from '../../comments/comment-list.tsx'
@@ -19,7 +19,8 @@ import { erasePath } from '../common/paths.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
 import { hasRole } from '../common/signed-in.ts'
 import type { DisplayNames } from '../common/display-names.ts'
-import { encodeSelection, actions } from './moderation-form.ts'
+import { encodeSelection, actions, viewPath, type QueueView } from './moderation-form.ts'
+import { acceptsReplies, ReplyControls } from './reply.tsx'
 import { fill, fillWith, type AdminMessages } from '../../i18n/messages.ts'
 import { Prose } from '../../pages/entry.tsx'
 import { systemActors } from '../../../kernel/reserved-names.ts'
@@ -35,18 +36,24 @@ interface EntryProps {
   readonly comment: QueuedComment
   /** The display names of the moderators. */
   readonly names: DisplayNames
-  /** The status of the list being shown. */
-  readonly status: CommentStatus
+  readonly view: QueueView
+  /** Whether the reply form is open below this comment. */
+  readonly isReplying: boolean
   /** The checkbox state: `none` (omitted for a single comment), `open` (unchecked) or `set` (checked). */
   readonly checkbox: 'none' | 'open' | 'set'
   /** Builds the URL of a search within this list. */
   readonly findPath: (find: string) => string
 }
 
+export const isRepliable = ({ post }: QueuedComment, status: CommentStatus): boolean =>
+  post?.status === 'published' && acceptsReplies(status)
+
 export function QueueEntry(props: EntryProps): Child {
-  const { context, comment, status, checkbox, findPath } = props
+  const { context, comment, view, checkbox, findPath, isReplying } = props
+  const { status } = view
   const name = commenterName(comment, useMessages())
   const messages = useAdminMessages().moderation
+  const replyLabel = fill(useMessages().comments.replyTo, { name })
   const anchor = commentAnchor(comment.id)
   return (
     <li>
@@ -95,6 +102,11 @@ export function QueueEntry(props: EntryProps): Child {
               label={messages.actions[act]}
             />
           ))}
+          {isRepliable(comment, status) && !isReplying ? (
+            <a class="button" href={viewPath(view, { reply: comment.id })} aria-label={replyLabel}>
+              {messages.reply}
+            </a>
+          ) : null}
           <PublicLinks comment={comment} status={status} />
           {/* Erasing is rare, so it is not offered for pending comments. */}
           {status !== 'pending' && hasRole(context.signedIn.role, 'admin') ? (
@@ -106,6 +118,7 @@ export function QueueEntry(props: EntryProps): Child {
             </a>
           ) : null}
         </p>
+        {isReplying ? <ReplyControls label={replyLabel} status={status} /> : null}
       </article>
     </li>
   )
@@ -140,10 +153,7 @@ function PublicLinks({
   return (
     <>
       {status === 'approved' ? (
-        <>
-          <a href={replyPath(path, comment.id)}>{messages.reply}</a>
-          <a href={commentPath(path, comment.id)}>{messages.viewOnBlog}</a>
-        </>
+        <a href={commentPath(path, comment.id)}>{messages.viewOnBlog}</a>
       ) : null}
       {parent === null ? null : <a href={commentPath(path, parent)}>{messages.inReplyTo}</a>}
     </>

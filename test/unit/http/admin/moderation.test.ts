@@ -365,3 +365,62 @@ describe('untrusted content in the moderation queue', () => {
     expect(html).toContain('It ends.</p>')
   })
 })
+
+describe('replying from the queue', () => {
+  function reply(html: string, body: string): Promise<Response> {
+    const fields = sentForm(html, 'id="reply-form"')
+    fields.set('body', body)
+    return app.form(`${path}/reply`, fields, { cookie, ...sameOrigin })
+  }
+  const readReplies = async () =>
+    (await app.blog.comments.queue({ status: 'approved', limit: 10 })).comments.filter(
+      ({ parent }) => parent !== null,
+    )
+
+  test('approves a pending comment and stores one reply, even if it is sent twice', async () => {
+    const id = await add('question')
+    const html = await show(`?reply=${id}`)
+    await reply(html, 'Yes.')
+    const response = await reply(html, 'Yes.')
+    expect(await show(response.headers.get('location')!.slice(path.length))).toContain(
+      'Reply posted.',
+    )
+    expect(await readStatus(id)).toBe('approved')
+    expect(await readReplies()).toMatchObject([{ parent: id, body: 'Yes.' }])
+  })
+
+  test('stores the same text as a reply to each of two comments', async () => {
+    const ids = [await add('one', 'approved'), await add('two', 'approved')]
+    for (const id of ids) await reply(await show(`?status=approved&reply=${id}`), 'Thanks!')
+    expect(await readReplies()).toHaveLength(2)
+  })
+
+  test.each([
+    ['was deleted', 'deleted', (id: string) => app.blog.comments.moderate(id, 'deleted', 'ann')],
+    ['was edited', 'pending', (id: string) => app.blog.comments.edit(id, { body: 'Other text' })],
+    [
+      'is on a closed post',
+      'pending',
+      () => app.blog.changeSettings({ comments: 'closed' }, 'ann'),
+    ],
+  ])('keeps the text and approves nothing if the comment %s', async (_, status, change) => {
+    const id = await add('question')
+    const html = await show(`?reply=${id}`)
+    await change(id)
+    expect(await (await reply(html, 'My reply')).text()).toContain('My reply</textarea>')
+    expect(await readStatus(id)).toBe(status)
+    expect(await readReplies()).toEqual([])
+  })
+
+  test('keeps the text during an outage, in a form that can be sent again', async () => {
+    const id = await add('question')
+    const html = await show(`?reply=${id}`)
+    app.blog.failing.set('comments.add', new OperationError('BLOG_TIMEOUT', 'no answer'))
+    const failed = await reply(html, 'My reply')
+    const page = await failed.text()
+    expect([failed.status, await findHtmlErrors(page)]).toEqual([503, []])
+    app.blog.failing.clear()
+    await app.form(`${path}/reply`, sentForm(page, 'id="reply-form"'), { cookie, ...sameOrigin })
+    expect(await readReplies()).toMatchObject([{ body: 'My reply' }])
+  })
+})
