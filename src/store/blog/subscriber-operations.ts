@@ -152,6 +152,11 @@ export interface DeliveryRecord {
 export interface DeliveryRecords {
   /** All counts are 0 for a post that was not emailed. @throws OperationError `BLOG_UNSETTLED` */
   read(postId: string): Promise<DeliveryRecord>
+  /**
+   * Reads the counts of past attempts with one read per post, without counting the subscribers who are still queued.
+   * @returns null for a post that was not emailed, and no entry if that is unknown.
+   */
+  readCounts(postIds: readonly string[]): Promise<ReadonlyMap<string, DeliveryCounts | null>>
   /** Not idempotent. The caller holds the lease `Newsletter.postWork`. */
   add(postId: string, counts: DeliveryCounts): Promise<void>
 }

@@ -1,6 +1,12 @@
 /** The delivery record of each post: stored counts of past attempts, combined with the subscribers who are still queued. */
 
-import { deliveries, deliveryKey } from '../../../buckets/subscribers/delivery.ts'
+import {
+  deliveries,
+  deliveryKey,
+  type DeliveryCounts,
+} from '../../../buckets/subscribers/delivery.ts'
+import { mapConcurrent } from '../../kernel/async.ts'
+import { ignoreStoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { DeliveryRecords, Newsletter } from '../blog/subscriber-operations.ts'
 import type { StoreCore } from '../objects/core.ts'
@@ -22,6 +28,22 @@ export function openDeliveryRecords(
         }
         await objects.putUnion(deliveries, deliveryKey(id), { ...stored, ...sums }, before)
       }),
+
+    async readCounts(ids) {
+      const { isOn, posts } = await newsletter.read()
+      const queued = new Set(posts.filter(({ isMailed }) => isOn && isMailed).map(({ id }) => id))
+      const readOne = async (id: string): Promise<DeliveryCounts | null> => {
+        const found = await objects.readSource(deliveries, deliveryKey(id), 'edit')
+        if (found === undefined) await cluster.assertAbsent(`the delivery record of post ${id}`)
+        const { attempted = 0, sent = 0 } = found?.value ?? {}
+        return attempted > 0 || queued.has(id) ? { attempted, sent } : null
+      }
+      const entries = await mapConcurrent(ids, limits.storeConcurrency, async (id) => {
+        const counts = await readOne(id).catch(ignoreStoreError)
+        return counts === undefined ? [] : [[id, counts] as const]
+      })
+      return new Map(entries.flat())
+    },
 
     async read(id) {
       const [found, { isOn, posts }] = await Promise.all([

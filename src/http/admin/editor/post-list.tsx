@@ -53,6 +53,7 @@ import {
   readListView,
   statusFilters,
 } from './find-posts.ts'
+import { EmailStatus, readEmailStatuses, type EmailStatuses } from './email-status.tsx'
 import { KnownTags } from './editor-page.tsx'
 import { readSkippedTitles, BulkActionNotice, BulkActionBar, RenameTag } from './bulk-actions.tsx'
 import { mapCheckboxes, getDisplayStatus } from './post-form.ts'
@@ -83,6 +84,7 @@ interface PostListProps {
   readonly newPosts: NewPostPage
   readonly copies: ReadonlyMap<string, WorkingCopyView>
   readonly displayNameOf: DisplayNames
+  readonly emails: EmailStatuses
   /** The months that have published posts. */
   readonly months: readonly string[]
 }
@@ -276,6 +278,9 @@ function Entry(props: EntryProps): Child {
           </>
         ))}
       </p>
+      <p class="credits">
+        <bdi>{post.author}</bdi> <EmailStatus post={post} statuses={props.emails} />
+      </p>
       {post.status === 'deleted' ? null : (
         <a
           class="see button compact"
@@ -429,7 +434,10 @@ async function showList(context: AdminContext, view: ListView): Promise<Response
     by: savedBy,
     with: copies.get(id)?.writers ?? [],
   }))
-  const displayNameOf = await loadDisplayNames(context, saves)
+  const [displayNameOf, emails] = await Promise.all([
+    loadDisplayNames(context, saves),
+    readEmailStatuses(context, page.posts),
+  ])
   return adminPage(context, {
     title: locale.admin.posts.title,
     script: web.assets.listingScript.path,
@@ -447,6 +455,7 @@ async function showList(context: AdminContext, view: ListView): Promise<Response
           copies,
           isSettled,
           displayNameOf,
+          emails,
         }}
       />
     ),

@@ -1,6 +1,7 @@
 import { beforeEach, expect, test, vi } from 'vitest'
 
 import { unescapeHtml } from '../../../../../src/kernel/text.ts'
+import { OperationError } from '../../../../../src/kernel/errors.ts'
 import { limits } from '../../../../../src/kernel/limits.ts'
 import type { Search } from '../../../../../src/search/search.ts'
 import type { PostInput } from '../../../../../src/store/blog/blog.ts'
@@ -232,4 +233,19 @@ test('the post list shows the display name of another user who saved a post', as
   await app.blog.posts.create({ title: 'Hers' }, { by: 'ann' })
   const html = await (await app.get('/admin/posts', headers)).text()
   expect(html.match(/ by [\w ]+/g)).toEqual([' by Ann'])
+})
+
+test('shows each post’s author and email status, and no status that cannot be read', async () => {
+  app = openTestApp({ sendsMail: true })
+  app.blog.addAccount('ed', 'editor')
+  headers = await app.blog.signIn('ed')
+  await write('Quiet', { author: 'Mara' })
+  await app.blog.deliveries.add(await write('Sent'), { attempted: 12, sent: 10 })
+  const html = await show('/admin/posts')
+  expect(html).toContain('<bdi>Mara</bdi> <span>Not emailed</span>')
+  expect(html).toMatch(/\/delivery">Emails sent: 10<.*not received it: 2/)
+  const outage = new OperationError('BLOG_TIMEOUT', 'no answer')
+  vi.spyOn(app.blog.deliveries, 'readCounts').mockRejectedValue(outage)
+  expect(await titles()).toEqual(['Sent', 'Quiet'])
+  expect(await show('/admin/posts')).not.toMatch(/Not emailed|Emails sent/)
 })
