@@ -31,7 +31,7 @@ export interface ThemeSettings {
   readonly logo?: string
   readonly icon?: string
   readonly card?: string
-  /** How the front page shows posts: `full`, `excerpts` or `list`. */
+  /** The home page layout: `full`, `front` (a lead story above excerpts), `excerpts` or `list`. */
   readonly home?: string
   /** `typed` disables smart quotes, dashes and ellipses. */
   readonly punctuation?: string
@@ -69,7 +69,7 @@ export const presetNames = ['quiet', 'magazine', 'workshop', 'poster', 'letter']
 export const fontNames = ['book', 'modern', 'typewriter'] as const
 /** The `fonts` value that selects system fonts. */
 export const deviceFonts = 'device'
-export const homeNames = ['full', 'excerpts', 'list'] as const
+export const homeNames = ['full', 'front', 'excerpts', 'list'] as const
 export const blockNames = ['about', 'tags', 'stuff', 'spam', 'colophon'] as const
 export type PresetName = (typeof presetNames)[number]
 export type FontsName = (typeof fontNames)[number]

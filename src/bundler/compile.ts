@@ -57,6 +57,7 @@ const bundles: Readonly<Record<string, Bundle>> = {
     'appearance',
     'views',
   ),
+  'theme-front.css': stylesheet('looks/front'),
   'theme-home.css': stylesheet('looks/home'),
   'theme-letter.css': stylesheet('looks/letter'),
   'theme-logo.css': stylesheet('looks/logo'),

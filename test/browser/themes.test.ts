@@ -84,7 +84,7 @@ describe.skipIf(!hasBrowser)('theme', () => {
         })
         await page.addInitScript(watchShifts)
         const defaultHome = homeNames[presetNames.indexOf(preset) % homeNames.length] ?? 'full'
-        for (const home of isFullRun ? homeNames : [defaultHome]) {
+        for (const home of isFullRun ? homeNames : new Set([defaultHome, 'front'])) {
           await sample.blog.changeSettings({ look: { preset, home, accent: '#ffcc00' } }, 'ann')
           for (const path of home === 'full' ? ['/', '/posts/everything', '/archive'] : ['/']) {
             const response = await page.goto(sample.url + path, { waitUntil: 'load' })

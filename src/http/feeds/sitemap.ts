@@ -14,6 +14,7 @@ import { monthPath, pagePath, postPath, tagPath } from '../urls/links.ts'
 import { monthDependencies } from '../pages/archive.tsx'
 import { missingPage } from '../pages/error-pages.tsx'
 import type { LayoutData } from '../page-data/layout-data.ts'
+import { getHomePageSize } from '../themes/themes.ts'
 import type { AppContext } from '../context/app-context.ts'
 import { feedHeaders } from './atom.ts'
 import { xmlText as x } from './feed-source.ts'
@@ -156,7 +157,7 @@ async function listSiteUrls(web: AppContext) {
   const paths = [
     ...(isEmpty ? [] : ['/archive', '/tags']),
     ...(settings.about === '' && settings.colophon === '' ? [] : ['/about']),
-    ...listPagePaths('/', all.total, limits.homePosts).slice(1),
+    ...listPagePaths('/', all.total, getHomePageSize(settings.look)).slice(1),
     ...tags.flatMap(({ tag, count }) => listPagePaths(tagPath(tag), count, limits.listingPosts)),
     ...new Set(months.map(({ month }) => `/archive/${month.slice(0, 4)}`)),
     ...months.flatMap(({ month, count }) =>

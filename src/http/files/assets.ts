@@ -53,8 +53,8 @@ export interface Assets {
   /** For signing in with a passkey, and adding one. */
   readonly passkeyScript: Asset
   readonly icon: Asset
-  /** Additional theme CSS: for each preset, for home pages without full posts, and for a logo. */
-  readonly themeStyles: Readonly<Record<PresetName | 'home' | 'logo', string>>
+  /** Additional theme CSS: for each preset, for the home page layouts, and for a logo. */
+  readonly themeStyles: Readonly<Record<PresetName | 'front' | 'home' | 'logo', string>>
   /** Keyed by file name without the extension. */
   readonly fonts: ReadonlyMap<string, Asset>
   /** With `optional`, a late font is used from the next page on, which avoids layout shift. `block` waits for it. */
@@ -158,7 +158,7 @@ function readAssets(): Assets {
   const style = files.stylesheet.bytes.toString()
   assert(!/<|\/>/.test(style), 'the stylesheet must be safe to inline')
   const themeStyles = Object.fromEntries(
-    [...presetNames, 'home', 'logo'].map((name) => [
+    [...presetNames, 'front', 'home', 'logo'].map((name) => [
       name,
       name === 'quiet' ? '' : loadBundle(`theme-${name}.css`),
     ]),

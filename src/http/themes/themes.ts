@@ -17,6 +17,7 @@ import {
   type ThemeSettings,
   type PresetName,
 } from '../../../buckets/sites/theme.ts'
+import { limits } from '../../kernel/limits.ts'
 import type { Assets } from '../files/assets.ts'
 import { contentHash, type ContentHash } from '../request/security.ts'
 
@@ -184,7 +185,16 @@ const resolvePreset = (theme: ThemeSettings): Preset =>
   presets[knownOrDefault(presetNames, theme.preset)]
 
 export const getCoverWidths = (theme: ThemeSettings): Preset['leadWidths'] =>
-  resolvePreset(theme).leadWidths
+  theme.home === 'front' ? [700, 380] : resolvePreset(theme).leadWidths
+
+/** A lead story and two rows of three. */
+const frontPagePosts = 7
+
+/** The number of posts on each page of the home page. */
+export function getHomePageSize({ home }: ThemeSettings): number {
+  if (home === 'front') return frontPagePosts
+  return home === 'list' ? limits.listingPosts : limits.homePosts
+}
 
 /** Returns the accent colour if it is valid. */
 function parseAccent({ accent = '' }: ThemeSettings): string | undefined {
@@ -236,11 +246,12 @@ export interface ThemeStyle {
 export function buildThemeStyle(assets: Assets, theme: ThemeSettings): ThemeStyle {
   const { themeStyles, fonts, stylesheet, inlineStyle } = assets
   const name = knownOrDefault(presetNames, theme.preset)
+  const home = knownOrDefault(homeNames, theme.home)
   const pair = resolveFontPair(theme)
   const extraCss = [
     name === 'quiet' && parseAccent(theme) === undefined ? '' : colourRules(theme),
     pair === undefined ? '' : fontRules(assets, pair),
-    knownOrDefault(homeNames, theme.home) === 'full' ? '' : themeStyles.home,
+    home === 'full' ? '' : themeStyles[home === 'front' ? 'front' : 'home'],
     (theme.logo ?? '') === '' ? '' : themeStyles.logo,
     themeStyles[name],
     escapeInlineCss(theme.css ?? ''),

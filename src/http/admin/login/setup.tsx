@@ -230,9 +230,12 @@ async function createFirstAccount(
     systemActors.setUp,
   )
   const timeZone = zoneName(values.zone)
-  if (timeZone !== undefined) {
-    await web.blog.changeSettings({ timeZone }, systemActors.setUp, { isGuess: true })
-  }
+  // These defaults lose to any stored value, even one that is unreachable now.
+  await web.blog.changeSettings(
+    { look: { home: 'front' }, ...(timeZone === undefined ? {} : { timeZone }) },
+    systemActors.setUp,
+    { isGuess: true },
+  )
   return web.blog.authors.add(
     { ...newAccount(values), email: values.email, password, role: 'admin' },
     systemActors.setUp,

@@ -47,6 +47,17 @@ describe('the setup link', () => {
     expect((await app.blog.settings()).timeZone).toBe('Asia/Tokyo')
   })
 
+  test('selects the front page layout', async () => {
+    await send()
+    expect((await app.blog.settings()).look).toEqual({ home: 'front' })
+  })
+
+  test('keeps the appearance of a blog that already has one', async () => {
+    await app.blog.changeSettings({ look: { preset: 'letter' } }, 'operator')
+    await send()
+    expect((await app.blog.settings()).look).toEqual({ preset: 'letter' })
+  })
+
   test('creates the first account, sets the title and opens the editor', async () => {
     const page = await show()
     expect([page.status, page.headers.get('referrer-policy')]).toEqual([200, 'strict-origin'])
