@@ -218,6 +218,7 @@ describe.skipIf(!hasBrowser)('autosave', { timeout: 120_000 }, () => {
     )
     await edit(post.id)
     await page.locator('#slug').fill('new-address')
+    await page.getByRole('button', { name: 'Remove tag: one' }).click()
     await page.locator('#tags').fill('two, three')
     await page.locator('#summary').fill('Short')
     await page.getByLabel('Publish date').fill('2026-06-02T10:00')

@@ -206,6 +206,26 @@ describe.skipIf(!hasBrowser)('live collaboration', { timeout: 120_000 }, () => {
     for (const page of pages) await expectBody(page, marked)
   })
 
+  test('keeps a half-typed tag when a co-author adds one', async () => {
+    const [ann, ben] = await openBothEditors()
+    await ann.locator('#tags').pressSequentially('sk')
+    await ben.fill('#tags', 'snow,')
+    await ann.getByRole('button', { name: 'Remove tag: snow' }).waitFor()
+    await ann.keyboard.type('y,')
+    await expect
+      .poll(async () => (await ben.locator('.chips bdi').allTextContents()).sort(), pollOptions)
+      .toEqual(['sky', 'snow'])
+  })
+
+  test('shows a co-author’s caret inside a hidden URL', async () => {
+    const [ann, ben] = await openBothEditors('First.\n\nSee [the sky](https://sky.example/blue).')
+    await placeCaretAfter(ann, 'First')
+    await typeAfter(ben, 'https://sky', 's')
+    await expectBody(ann, 'First.\n\nSee [the sky](https://skys.example/blue).')
+    const caret = ann.locator('.cm-line:has(.md-hidden) .remote-caret')
+    expect((await caret.boundingBox())?.height).toBeGreaterThan(10)
+  })
+
   test('merges concurrent changes to the title and the tags', async () => {
     const pages = await openBothEditors()
     for (const page of pages) await page.context().setOffline(true)
@@ -217,8 +237,8 @@ describe.skipIf(!hasBrowser)('live collaboration', { timeout: 120_000 }, () => {
     for (const page of pages) await page.context().setOffline(false)
     for (const page of pages) {
       await expect
-        .poll(() => page.inputValue('#tags'), pollOptions)
-        .toMatch(/^(snow, sky|sky, snow)$/)
+        .poll(async () => (await page.locator('.chips bdi').allTextContents()).sort(), pollOptions)
+        .toEqual(['sky', 'snow'])
       expect(await page.inputValue('#title')).toBe('All Together now')
     }
   })

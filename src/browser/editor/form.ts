@@ -43,6 +43,7 @@ export function writeFields(values: Fields): void {
       control.setRangeText(insert, from, to, 'preserve')
     } else control.value = value
   }
+  form.dispatchEvent(new Event('fieldswritten'))
   reflectFields()
 }
 

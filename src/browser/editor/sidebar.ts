@@ -1,4 +1,4 @@
-/** Enhances the post settings with a cover image picker and tag suggestions. */
+/** Adds a cover image picker to the post settings. */
 
 import { ViewPlugin, type EditorView } from '@codemirror/view'
 
@@ -46,16 +46,3 @@ export const coverPicker = ViewPlugin.define((view) => {
   update()
   return { update }
 })
-
-/** Browsers complete the whole field, so each suggestion starts with the tags that are already there. */
-export function suggestTags(): void {
-  const field = requireElement('#tags', HTMLInputElement)
-  const list = requireElement('#known-tags', HTMLDataListElement)
-  const known = Array.from(list.options, ({ value }) => value)
-  field.addEventListener('input', () => {
-    const prefix = /^.*[,،、，]\s*/.exec(field.value)?.[0] ?? ''
-    const used = new Set(prefix.split(/[,،、，]/).map((tag) => tag.trim()))
-    const unused = known.filter((tag) => !used.has(tag))
-    list.replaceChildren(...unused.map((tag) => createElement('option', { value: prefix + tag })))
-  })
-}

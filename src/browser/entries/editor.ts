@@ -8,7 +8,7 @@ import { modifierLabel } from '../editor/formatting-toolbar.ts'
 import { setUpPanels } from '../editor/panels.ts'
 import { setUpPreview } from '../editor/preview.ts'
 import { Session } from '../editor/session.ts'
-import { suggestTags } from '../editor/sidebar.ts'
+import { setUpTagField } from '../editor/tag-field.ts'
 import { createElement, requireElement } from '../shared/dom.ts'
 
 // A form that was rejected before the script loaded has no working copy, and remains a plain form.
@@ -26,6 +26,6 @@ if (sync !== undefined) {
   bindActions(view, session)
   setUpPreview(() => session.client.capture())
   setUpPanels()
-  suggestTags()
+  setUpTagField()
   requireElement('#last-act', Element).after(createElement('kbd', {}, `${modifierLabel}Enter`))
 }

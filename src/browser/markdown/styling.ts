@@ -1,4 +1,4 @@
-/** Styles the visible Markdown and previews its images. The source stays visible; `editor-text.css` defines the classes. */
+/** Styles the visible Markdown and previews its images. `editor-text.css` defines the classes. */
 
 import { syntaxTree } from '@codemirror/language'
 import type { Extension, Range } from '@codemirror/state'
@@ -12,7 +12,9 @@ import {
 } from '@codemirror/view'
 
 import { createElement } from '../shared/dom.ts'
+import { hideMarks } from './hidden-marks.ts'
 import { markdownLanguage } from './language.ts'
+import { hasPreview } from './syntax.ts'
 
 const noSpellcheck = { spellcheck: 'false' }
 const marker = Decoration.mark({ class: 'md-marker' })
@@ -96,7 +98,7 @@ function decorate({ state, viewport }: EditorView): DecorationSet {
       // A URL that is being edited would be requested after every keystroke.
       if (url && (head < url.from || head > url.to)) {
         const src = state.sliceDoc(url.from, url.to)
-        if (!/^(?:https?:\/)?\//.test(src)) return
+        if (!hasPreview(src)) return
         ranges.push(Decoration.widget({ widget: new ImagePreview(src), side: 1 }).range(to))
       }
     },
@@ -106,6 +108,7 @@ function decorate({ state, viewport }: EditorView): DecorationSet {
 
 export const markdownStyling: Extension = [
   markdownLanguage,
+  hideMarks(),
   ViewPlugin.define(
     (view) => ({
       decorations: decorate(view),

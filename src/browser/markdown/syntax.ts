@@ -2,6 +2,9 @@
 
 export const isUrl = (text: string): boolean => /^(?:https?:\/\/|mailto:)\S+$/.test(text)
 
+/** Whether the editor can display an image. A relative URL would resolve against the editor's page. */
+export const hasPreview = (url: string): boolean => /^(?:https?:\/)?\//.test(url)
+
 export const escapeLabel = (text: string): string => text.replace(/[[\]\\]/g, '\\$&')
 
 /** Each Chinese or Japanese character counts as a word. */

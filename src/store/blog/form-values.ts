@@ -16,6 +16,7 @@ import {
 import { formatRelation, parseRelation } from '../../../buckets/relations.ts'
 import type { ContentType } from '../../../buckets/sites/content-types.ts'
 import { trimmedParts } from '../../kernel/text.ts'
+import { formatTagList, parseTagList } from '../../kernel/tag-list.ts'
 import { containsTex } from '../../kernel/tex.ts'
 import { localTimeToUtc, wallMs } from '../../kernel/time-zone.ts'
 import { formatFieldValue, parseFieldValue } from './custom-fields.ts'
@@ -131,23 +132,7 @@ function toLocalMinute(time: string | null, zone: string): string {
   return Number.isNaN(ms) ? '' : new Date(wallMs(ms, zone)).toISOString().slice(0, 16)
 }
 
-/** Quotes a tag name that contains a Latin, Arabic or CJK comma. */
-function withQuotes(name: string): string {
-  return /^"|[,،、，]/.test(name) ? `"${name.replaceAll('"', '""')}"` : name
-}
-
-export function formatTagList(names: readonly string[]): string {
-  return names.map(withQuotes).join(', ')
-}
-
-/** Splits tag names at Latin, Arabic and CJK commas. Names may be quoted. */
-export function parseTagList(text: string): readonly string[] {
-  const names = text.matchAll(/[ \t]*(?:"((?:[^"\n]|"")+)"[ \t]*(?=[,،、，\n]|$)|([^,،、，\n]+))/g)
-  return [...names].flatMap(([, quoted, plain = '']) => {
-    const name = (quoted?.replaceAll('""', '"') ?? plain).trim()
-    return name === '' ? [] : [name]
-  })
-}
+export { formatTagList, parseTagList }
 
 /** The form's date in ISO 8601 UTC, or null if it is empty. An invalid date is passed on for the store to reject. */
 export function parseFormDate({ at, zone }: Pick<PostFormValues, 'at' | 'zone'>): string | null {

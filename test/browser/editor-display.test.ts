@@ -1,0 +1,131 @@
+/** Hidden Markdown marks and the tag field. */
+
+import type { Browser, Page } from 'playwright-core'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+
+import type { PostInput } from '../../src/store/blog/blog.ts'
+import { closeContext, startBlogFixture, type BlogFixture } from './blog-fixture.ts'
+import { axeViolations, hasBrowser, openBrowser } from './chromium.ts'
+import { evaluateInEditor, placeCaretAfter, readBody } from './editor-body.ts'
+
+const link = '[the map](https://example.org/map)'
+const body = `Start.\n\n## Route\n\nTake **two** boats and ${link}\n\n> Quote\n\n$a*b*c$ and [](/empty)\n\nEnd.`
+
+const readHidden = async (page: Page): Promise<string> =>
+  (await page.locator('.md-hidden').allTextContents()).join('')
+const readSelection = (page: Page): Promise<string> =>
+  evaluateInEditor(page, 'text.slice(view.state.selection.main.from, view.state.selection.main.to)')
+const readChips = (page: Page): Promise<string[]> => page.locator('.chips bdi').allTextContents()
+
+describe.skipIf(!hasBrowser)('the editor', { timeout: 60_000 }, () => {
+  let browser: Browser
+  let fixture: BlogFixture
+
+  beforeAll(async () => {
+    ;[browser, fixture] = await Promise.all([openBrowser(), startBlogFixture()])
+    await fixture.post({ title: 'Tagged', tags: ['Boats', 'row boats'], status: 'published' })
+  })
+  afterAll(async () => {
+    await browser.close()
+    await fixture.stop()
+  })
+
+  async function edit(input: PostInput): Promise<{ page: Page; id: string }> {
+    const { id } = await fixture.post({ title: 'Trip', ...input })
+    const permissions = ['clipboard-read', 'clipboard-write']
+    const context = await fixture.signedInContext(browser, 'ann', { permissions })
+    onTestFinished(() => closeContext(context))
+    const page = await context.newPage()
+    await page.goto(`${fixture.url}/admin/posts/${id}`)
+    await placeCaretAfter(page, '')
+    return { page, id }
+  }
+
+  test('hides marks and URLs away from the caret, but not from screen readers or the clipboard', async () => {
+    const { page } = await edit({ body })
+    expect(await readHidden(page)).toBe('## ****[](https://example.org/map)> ')
+    expect((await page.locator('.md-hidden').first().boundingBox())?.width).toBe(0)
+    const devtools = await page.context().newCDPSession(page)
+    const { nodes } = await devtools.send('Accessibility.getFullAXTree')
+    expect(nodes.map(({ value }) => String(value?.value)).join()).toContain(
+      `**two** boats and ${link}`,
+    )
+    await placeCaretAfter(page, 'the m')
+    expect(await readHidden(page)).toBe('## ****> ')
+    await page.keyboard.press('Control+a')
+    await page.keyboard.press('Control+c')
+    expect(await page.evaluate('navigator.clipboard.readText()')).toBe(body)
+  })
+
+  test('moves the caret through lines with hidden marks, and to their ends', async () => {
+    const { page } = await edit({ body })
+    const lines = []
+    for (let step = 0; step < 6; step++) {
+      await page.keyboard.press('ArrowDown')
+      lines.push(
+        await evaluateInEditor(
+          page,
+          'view.state.doc.lineAt(view.state.selection.main.head).number',
+        ),
+      )
+    }
+    expect(lines).toEqual([2, 3, 4, 5, 6, 7])
+    await placeCaretAfter(page, 'Take')
+    await page.keyboard.press('End')
+    await page.keyboard.type('!')
+    expect(await readBody(page)).toContain(`${link}!`)
+    await page.keyboard.press('Backspace')
+    await placeCaretAfter(page, 'Start')
+    const line = page.locator('.cm-line', { hasText: 'Take' })
+    await line.click({ position: { x: (await line.boundingBox())!.width - 5, y: 12 } })
+    await page.keyboard.type('?')
+    expect(await readBody(page)).toContain(`${link}?`)
+  })
+
+  test('does not move the text during a mouse selection', async () => {
+    const { page } = await edit({ body })
+    const locate = (word: string): Promise<{ left: number; top: number }> =>
+      evaluateInEditor(
+        page,
+        `JSON.parse(JSON.stringify(view.coordsAtPos(text.indexOf('${word}'))))`,
+      )
+    const [from, to] = [await locate('ake'), await locate(' and [the')]
+    await page.mouse.move(from.left, from.top + 8)
+    await page.mouse.down()
+    await page.mouse.move(to.left, to.top + 8, { steps: 8 })
+    await page.mouse.up()
+    expect(await readSelection(page)).toBe('ake **two** boats')
+    await expect.poll(() => readHidden(page)).not.toContain('**')
+  })
+
+  test('composes text with an input method beside a mark', async () => {
+    const { page } = await edit({ body })
+    await placeCaretAfter(page, '**two**')
+    const devtools = await page.context().newCDPSession(page)
+    for (const text of ['n', 'に', 'にほ', 'にほん']) {
+      const caret = { selectionStart: text.length, selectionEnd: text.length }
+      await devtools.send('Input.imeSetComposition', { text, ...caret })
+    }
+    await devtools.send('Input.insertText', { text: '日本' })
+    await expect.poll(() => readBody(page)).toBe(body.replace('**two**', '**two**日本'))
+  })
+
+  test('adds, suggests and removes tags by keyboard, and saves a tag that is still being typed', async () => {
+    const { page, id } = await edit({ body, tags: ['old'] })
+    const input = page.getByRole('combobox', { name: 'Tags' })
+    await input.press('Backspace')
+    await input.pressSequentially('sea,SEA,"salt, fine",boa')
+    expect(await page.locator('#tag-options li').allTextContents()).toEqual(['Boats', 'row boats'])
+    await input.press('ArrowUp')
+    expect(await axeViolations(page)).toEqual([])
+    await input.press('Enter')
+    expect(await readChips(page)).toEqual(['sea', 'salt, fine', 'row boats'])
+    await page.getByRole('button', { name: 'Remove tag: sea' }).press('Enter')
+    await page.keyboard.type('late')
+    await page.keyboard.press('Control+s')
+    await expect
+      .poll(async () => (await fixture.readPost(id)).tags.length, { timeout: 20_000 })
+      .toBe(3)
+    expect((await readChips(page)).sort()).toEqual(['late', 'row boats', 'salt, fine'])
+  })
+})
