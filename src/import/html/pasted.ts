@@ -37,12 +37,31 @@ export function pastedToMarkdown(html: string): string | undefined {
   }
   const nodes = parseHtml(html)
   if (nodes === undefined) return undefined
-  const images = flattenElements(nodes).filter(({ name }) => name === 'img')
+  const elements = flattenElements(nodes)
+  const hasReviewMarkup = elements.some(isReviewMarkup)
+  const images = elements.filter(({ name }) => name === 'img')
   for (const [number, image] of images.entries()) {
     if (!isPublicUrl(attribute(image, 'src'))) image.attribs['src'] = `pasted:${number}`
   }
   const tidy = normalizeNodes(nodes, { isBold: false, heading: '' })
-  return hasFormatting(tidy) ? nodesToMarkdown(tidy) : undefined
+  // The clipboard's plain text can include comments and tracked deletions too.
+  return hasReviewMarkup || hasFormatting(tidy) ? nodesToMarkdown(tidy) : undefined
+}
+
+/** Whether the element is a tracked deletion, a comment or a comment's marker in a Word document. */
+function isReviewMarkup(node: HtmlElement): boolean {
+  return (
+    isTrackedChange(node, 'del') ||
+    /\b(?:msoDel|MsoCommentReference|MsoCommentText|msocom(?:anchor|off|txt))\b/i.test(
+      attribute(node, 'class'),
+    ) ||
+    /mso-(?:element|special-character):\s*comment/i.test(attribute(node, 'style'))
+  )
+}
+
+/** Word names the reviewer in `cite`. On a web page, `<del>` is visible strikethrough text. */
+function isTrackedChange(node: HtmlElement, name: 'del' | 'ins'): boolean {
+  return node.name === name && attribute(node, 'cite').startsWith('mailto:')
 }
 
 interface Ancestors {
@@ -69,7 +88,7 @@ function normalizeNodes(nodes: readonly HtmlNode[], ancestors: Ancestors): HtmlN
       if (node.data.trim() !== '') lists = []
       output.push(node)
     }
-    if (!isElement(node) || invisibleElements.has(node.name)) continue
+    if (!isElement(node) || invisibleElements.has(node.name) || isReviewMarkup(node)) continue
     const style = attribute(node, 'style')
     if (/display:\s*none|mso-list:\s*Ignore/i.test(style)) continue
     const level = /mso-list:\s*l\d+\s+level([1-9])/i.exec(style)?.[1]
@@ -78,10 +97,14 @@ function normalizeNodes(nodes: readonly HtmlNode[], ancestors: Ancestors): HtmlN
     if (level === undefined) {
       if (!/^(?:o:p|meta|link)$/.test(node.name)) lists = []
       output.push(...normalized)
-    } else addItem(output, lists, Number(level), list, normalized)
+    } else if (rawText(normalized).trim() !== '' || hasImage(normalized))
+      addItem(output, lists, Number(level), list, normalized)
   }
   return output
 }
+
+const hasImage = (nodes: readonly HtmlNode[]): boolean =>
+  flattenElements(nodes).some(({ name }) => name === 'img')
 
 function normalizeElement(node: HtmlElement, style: string, ancestors: Ancestors): HtmlNode[] {
   const { name } = node
@@ -94,6 +117,7 @@ function normalizeElement(node: HtmlElement, style: string, ancestors: Ancestors
   const heading = isHeading ? attribute(node, 'id') : ancestors.heading
   const inner = normalizeNodes(getChildren(node), { ...ancestors, isBold, heading })
   if (name === 'img') return [node]
+  if (isTrackedChange(node, 'ins')) return inner
   if (isHeading) return [createElement(name === 'p' ? 'h1' : name, inner)]
   if (/^(?:td|tr|thead|tbody|table)$/.test(name)) return [normalizeTable(node, inner)]
   // Drop links within the source document, and a heading's link to itself.

@@ -75,3 +75,28 @@ test.each([
 ])('falls back to plain text when pasting %s', (_what, html) => {
   expect(pastedToMarkdown(html)).toBeUndefined()
 })
+
+test.each([
+  [
+    'a tracked deletion',
+    '<p>It was <span class=msoDel><del cite="mailto:Eva">awful</del></span><span class=msoIns><ins cite="mailto:Eva">fine</ins></span>.</p>',
+    'It was fine.',
+  ],
+  [
+    'a deleted list item',
+    `<p style='mso-list:l0 level1'>Stays</p><p style='mso-list:l0 level1'><del cite="mailto:Eva">Goes</del></p>`,
+    '- Stays',
+  ],
+  [
+    'a comment',
+    `<p><a style='mso-comment-reference:E_1'>Prices</a><span class=MsoCommentReference><a class=msocomanchor href="#_msocom_1">[E1]</a></span> rose.</p>
+     <div style='mso-element:comment-list'><hr class=msocomoff><div><p>Is this true?</p></div></div>`,
+    'Prices rose.',
+  ],
+])('omits %s from Word', (_name, html, markdown) => {
+  expect(pastedToMarkdown(html)?.trim()).toBe(markdown)
+})
+
+test('keeps the strikethrough text of a web page', () => {
+  expect(pastedToMarkdown('<p>Now <del>ten</del> five</p>')?.trim()).toBe('Now ~~ten~~ five')
+})
