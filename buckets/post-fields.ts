@@ -161,6 +161,11 @@ export interface PostFields extends TextFields, Flags {
   readonly webOnly?: boolean
   /** The draft was submitted for review. */
   readonly inReview?: boolean
+  /**
+   * Whether a draft's slug follows its `title` in the editor, or a `user` has typed it. Stored only if the other fields
+   * suggest the opposite (`src/store/blog/draft-slug.ts`), and removed on publication.
+   */
+  readonly slugSource?: string
   /** The name of its custom content type, such as `recipe` (`sites/content-types.ts`). */
   readonly type?: string
   /** The values of the content type's custom fields. */
@@ -175,6 +180,7 @@ const systemFieldNames = [
   'revisedAt',
   'webOnly',
   'inReview',
+  'slugSource',
 ] as const
 export type SystemFields = Pick<PostFields, (typeof systemFieldNames)[number]>
 
@@ -259,6 +265,7 @@ const stored = {
   revisedAt: timeTextSchema.exactOptional(),
   webOnly: z.boolean().exactOptional(),
   inReview: z.boolean().exactOptional(),
+  slugSource: z.string().exactOptional(),
   language: z.string().exactOptional(),
   type: z.string().exactOptional(),
   data: postDataSchema.exactOptional(),
@@ -288,6 +295,7 @@ const unreportedFields = [
   'revisedAt',
   'webOnly',
   'inReview',
+  'slugSource',
   'type',
   'data',
 ] as const
@@ -359,6 +367,7 @@ export function normaliseFields(
     // Restoring a post clears its withdrawal.
     ...(status === 'deleted' ? {} : { withdrawn: '' }),
     ...(status === 'draft' ? {} : { inReview: false }),
+    ...(status === 'published' ? { slugSource: '' } : {}),
     data: type === '' ? {} : normaliseData(data),
   }
   const empty = allFieldNames.filter(

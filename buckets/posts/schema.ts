@@ -107,6 +107,15 @@ export function withoutMetadata(fields: RevisionFields): PostFields {
   return content
 }
 
+/** Whether the text is still only in the working copy. Every other saved post has a title and a slug. */
+export function isEmptyDraft({
+  title,
+  slug,
+  deferred,
+}: Pick<RevisionFields, 'title' | 'slug' | 'deferred'>): boolean {
+  return title === '' && slug === '' && deferred === undefined
+}
+
 /** A saved version of a post. `id`: SHA-256 of {schema, parents, fields, author, conflicts} as canonical JSON. */
 export interface Revision {
   readonly schema: 1

@@ -27,6 +27,7 @@ import {
 } from './graph.ts'
 import { isLater, restrict } from './retractions.ts'
 import {
+  isEmptyDraft,
   makeRevision,
   isReference,
   type OpenConflict,
@@ -265,6 +266,7 @@ class HeadMerger {
   /**
    * The base of sides without a common ancestor. A create that was retried on another server has two first revisions
    * that differ only in the date that each server set. The later one is the base, so the retry changes nothing.
+   * The empty first revision of an editor's draft is the base too, so it changes nothing either.
    */
   #duplicateCreate(left: readonly string[], right: string): () => Side {
     const roots = (ids: readonly string[]): readonly (() => Side)[] =>
@@ -281,7 +283,12 @@ class HeadMerger {
           .find((other) => isSameJson(undated(one), undated(other)))
         if (duplicate !== undefined) return isLater(one.fields, duplicate.fields) ? one : duplicate
       }
-      return emptyBase
+      const empty = [...ours, ...theirs]
+        .map((read) => read())
+        .filter(({ fields }) => isEmptyDraft(fields))
+      const isHead = ({ revisions }: Side): boolean =>
+        revisions.some(({ id }) => id === right || left.includes(id))
+      return empty.find(isHead) ?? empty[0] ?? emptyBase
     }
   }
 

@@ -16,6 +16,7 @@ import { appendFileSync, createReadStream } from 'node:fs'
 import { join } from 'node:path'
 
 import { sha256, Sha256 } from '../kernel/ids.ts'
+import { copies, isCopyKey } from '../../buckets/collaboration/copies.ts'
 import { toShortHash, findMediaUrls } from '../../buckets/media/urls.ts'
 import { joinPostText } from '../../buckets/post-text.ts'
 import { media as mediaBucket, type MediaValue } from '../../buckets/media/bucket.ts'
@@ -24,6 +25,7 @@ import { limits } from '../kernel/limits.ts'
 import type { Clock } from '../kernel/ports.ts'
 import { decodeUri } from '../kernel/text.ts'
 import type { Blog, ExportRecord, ExportGap, ExportScanStep, PostView } from '../store/blog/blog.ts'
+import { withWorkingCopy } from '../store/blog/current-draft.ts'
 import { createZipWriter, createFolderWriter, type ArchiveWriter } from './archive-writer.ts'
 import {
   exportFormat,
@@ -39,7 +41,7 @@ import {
 import type { ExportCounts, Layout, Manifest } from './format.ts'
 import { sleep, peekable, type Peekable } from '../kernel/async.ts'
 import { encodeLines, hashChunks } from './lines.ts'
-import { formatPostFile } from './post-file.ts'
+import { formatPostFile, type ExportedPost } from './post-file.ts'
 import { openWorkspace } from './workspace.ts'
 
 /** A file is exported under every URL that posts use for it, up to this limit. */
@@ -108,6 +110,8 @@ class ExportRun {
   readonly #gaps: string[] = []
   #gapCount = 0
   readonly #media: MediaValue[] = []
+  /** The ids of the working copies that have no revision. */
+  readonly #unsavedDrafts: string[] = []
   /** The file names that posts link to, by short media hash. */
   readonly #linked = new Map<string, Set<string>>()
   #sliceStartMs = 0
@@ -183,8 +187,44 @@ class ExportRun {
     return hash.digest()
   }
 
+  async addPostFile(folder: string, post: ExportedPost): Promise<void> {
+    this.#link(joinPostText(post))
+    await this.add(`${folder}/index.md`, encodeLines([formatPostFile(post)]))
+  }
+
+  /** Returns a draft with the content of its working copy, and any other post as it was saved. */
+  async readCurrent(post: PostView): Promise<PostView & ExportedPost> {
+    return (post.status === 'draft' ? await this.#readDraft(post.id, post) : undefined) ?? post
+  }
+
+  /** Yields the drafts that have no revision, which earlier releases stored. Call it after all steps. */
+  async *readUnsavedDrafts(): AsyncGenerator<PostView & ExportedPost> {
+    for (const id of this.#unsavedDrafts) {
+      const draft = await this.#readDraft(id, undefined)
+      if (draft !== undefined) yield draft
+    }
+  }
+
+  /** @returns undefined if the working copy has no changes, or is unavailable. */
+  async #readDraft(
+    id: string,
+    post: PostView | undefined,
+  ): Promise<(PostView & ExportedPost) | undefined> {
+    const { blog } = this.#request
+    try {
+      const copy = await blog.workingCopies.readChanged(id, 'UTC')
+      if (copy === undefined || (post === undefined && copy.basedOn.length > 0)) return undefined
+      const { kinds } = await blog.settings()
+      return { ...withWorkingCopy(post, copy, kinds), workingCopy: copy.version }
+    } catch (error) {
+      if (!(error instanceof StoreError)) throw error
+      this.#recordMissing(`the current text of draft ${id}: ${error.message}`)
+      return undefined
+    }
+  }
+
   /** Records the media files that a post links to. */
-  link(text: string): void {
+  #link(text: string): void {
     for (const { mark, path } of findMediaUrls(text)) {
       const name = decodeUri(path.slice(1))
       if (!isSafeName(name)) continue
@@ -196,6 +236,11 @@ class ExportRun {
 
   #count(record: ExportRecord): void {
     if (record.type in this.#counts) this.#counts[record.type as keyof Counts] += 1
+    if (isCopyKey(record.key)) {
+      const copy = copies.parse(new TextEncoder().encode(record.json))
+      if (copy.kind === 'value' && copy.value.owner !== '')
+        this.#unsavedDrafts.push(copy.value.postId)
+    }
     if (record.type !== 'media') return
     const parsed = mediaBucket.parse(new TextEncoder().encode(record.json))
     if (parsed.kind === 'value') this.#media.push(parsed.value)
@@ -272,7 +317,7 @@ async function writeJson(run: ExportRun): Promise<void> {
  * The Markdown layout: one folder per post, as Hugo expects.
  *
  *     posts/2014-03-07-notes/index.md        the post, for people (`post-file.ts`)
- *     pages/… drafts/…                       the same
+ *     pages/… drafts/…                       the same; a draft has the text of its working copy
  *     media/boat-7v3m9g2qf8t4.jpg            where links in index.md lead
  *     records/posts/2014-03-07-notes.ndjson  the post with revisions, drafts and comments, for the import
  *     records/deleted/<id>.ndjson            deleted posts have no index.md
@@ -289,14 +334,14 @@ async function writeMarkdown(run: ExportRun): Promise<void> {
       if (step.kind === 'copy') break
       steps.take()
       if (step.kind === 'rest') break
-      const folder = choosePostFolder(step.id, step.view, folders)
-      if (step.view !== undefined && step.view.status !== 'deleted') {
-        run.link(joinPostText(step.view))
-        await run.add(`${folder}/index.md`, encodeLines([formatPostFile(step.view)]))
-      }
+      const post = step.view && (await run.readCurrent(step.view))
+      const folder = choosePostFolder(step.id, post, folders)
+      if (post !== undefined && post.status !== 'deleted') await run.addPostFile(folder, post)
       await run.add(`records/${folder}.ndjson`, encodeLines(takeRecords(steps)))
     }
     await run.add(recordsName, encodeLines(takeRecords(steps)))
+    for await (const post of run.readUnsavedDrafts())
+      await run.addPostFile(choosePostFolder(post.id, post, folders), post)
   } finally {
     await steps.end()
   }

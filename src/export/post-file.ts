@@ -4,6 +4,7 @@
  *     ---
  *     title: …                  date, lastmod, slug, draft, type, data, author, tags, summary, aliases, relations
  *     ringpost:                 id and revision of the post
+ *       workingCopy: …                 the version of a draft's working copy, if the file has its text
  *       conflicts: [{field, hidden}]   conflicting texts that readers do not see
  *       home: {site, post}             the text is that of a post of another site
  *     ---
@@ -33,6 +34,8 @@ export type ExportedPost = PostFields & {
   readonly revision: string
   readonly updatedAt?: string
   readonly conflicts?: PostView['conflicts']
+  /** The version of the working copy that a draft's fields come from. */
+  readonly workingCopy?: string
 }
 
 /** The relative path from `posts/<name>/index.md` to the media folder. */
@@ -60,6 +63,7 @@ export function formatPostFile(post: ExportedPost): string {
     ringpost: {
       id: post.id,
       revision: post.revision,
+      ...(post.workingCopy === undefined ? {} : { workingCopy: post.workingCopy }),
       ...(post.carries === undefined
         ? {}
         : { home: { site: post.carries.site, post: post.carries.post } }),
@@ -74,6 +78,7 @@ export interface ParsedPostFile {
   readonly id: string
   /** Head revision ids, joined by `.`. */
   readonly revision: string
+  readonly workingCopy?: string | undefined
   readonly fields: Required<Omit<EditableFields, 'tagNames'>>
 }
 
@@ -96,7 +101,11 @@ const frontMatterSchema = z.looseObject({
   aliases: stringList.optional(),
   relations: stringList.optional(),
   ...mapFlags(() => z.enum(['true', 'false']).optional()),
-  ringpost: z.looseObject({ id: z.string(), revision: z.string() }),
+  ringpost: z.looseObject({
+    id: z.string(),
+    revision: z.string(),
+    workingCopy: z.string().optional(),
+  }),
 })
 
 /** @returns an error message if the file is invalid. */
@@ -142,7 +151,7 @@ export function parsePostFile(text: string): ParsedPostFile | string {
     ...mapFlags((name) => frontMatter[name] === 'true'),
     body: body.replace(linkFromFile, '/media/'),
   }
-  return { id: ringpost.id, revision: ringpost.revision, fields }
+  return { id: ringpost.id, revision: ringpost.revision, workingCopy: ringpost.workingCopy, fields }
 }
 
 /** The fields that somebody has changed in a file. @param base - the post as exported. */

@@ -65,6 +65,7 @@ import { openTokens } from './accounts/tokens.ts'
 import { sharedRing, openRing, type OpenedRing } from './ring/ring-monitor.ts'
 import { openCollaboration } from './legacy/collaboration.ts'
 import { ContentBackfill } from './legacy/content-backfill.ts'
+import { includeUnsavedDrafts } from './legacy/unsaved-drafts.ts'
 import { backfillIndexes } from './legacy/index-backfill.ts'
 import { openWorkingCopies } from './working-copies/working-copies.ts'
 import { openMaintenance } from './maintenance/maintenance.ts'
@@ -187,7 +188,6 @@ export function assembleBlog(options: BlogOptions): Blog {
     log,
     derived,
   })
-  const desk = openAdminPostList({ ...core, source })
 
   const commentSource = new CommentSource(core)
   const commentDeriver = new CommentDeriver({
@@ -317,12 +317,17 @@ export function assembleBlog(options: BlogOptions): Blog {
     ...editing,
     recoverLegacyText: together.recoverLegacyText,
   })
+  const adminPosts = openAdminPostList({
+    ...core,
+    source,
+    readChangedCopy: (postId) => workingCopies.readChanged(postId, 'UTC'),
+  })
   const mentions = openSentMentions(core, source)
   const others = openOtherSites(core)
   const blog: Blog = {
     site,
     posts,
-    adminPosts: desk,
+    adminPosts: includeUnsavedDrafts(adminPosts, workingCopies),
     drafts,
     listings: { ...pages, ...queries },
     relations: openRelations({ reader: listings.reader, clock, posts }),

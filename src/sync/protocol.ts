@@ -60,3 +60,6 @@ export interface EditorSyncResponse extends SyncResponse {
   /** Display names by account. */
   readonly names?: Readonly<Record<string, string>>
 }
+
+/** The version of a working copy that includes none of its changes. `AA==` is the empty state vector. */
+export const emptyVersion = (epoch: string): string => `${epoch}.AA==`

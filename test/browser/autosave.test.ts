@@ -33,9 +33,6 @@ describe.skipIf(!hasBrowser)('autosave', { timeout: 120_000 }, () => {
   })
   afterEach(async () => {
     await closeContext(cho)
-    const { workingCopies } = fixture.blog
-    const { copies } = await workingCopies.listByWriter('cho', { limit: 20, isNew: true })
-    for (const { postId, version } of copies) await workingCopies.discard(postId, version)
   })
 
   const parsePostId = (targetPage: Page): string => /[0-9A-Z]{26}/.exec(targetPage.url())![0]
@@ -59,7 +56,7 @@ describe.skipIf(!hasBrowser)('autosave', { timeout: 120_000 }, () => {
       async () => (await readAutosave(id)) === body,
     )
   const waitUntilListed = (words: string): Promise<void> =>
-    page.locator('#unsaved li', { hasText: words }).waitFor()
+    page.locator('.many .posts li', { hasText: words }).waitFor()
 
   test('runs every few seconds during continuous typing', async () => {
     const id = await startNewPost('No pause')
@@ -104,7 +101,7 @@ describe.skipIf(!hasBrowser)('autosave', { timeout: 120_000 }, () => {
   test('restores the last keystroke after a reload', async () => {
     const id = await startNewPost('Anew')
     await page.keyboard.type('One two')
-    await waitForSaveStatus(page, 'Autosaved')
+    await waitForSaveStatus(page, 'Saved')
     await page.keyboard.type(' three')
     await page.reload()
 
@@ -189,7 +186,7 @@ describe.skipIf(!hasBrowser)('autosave', { timeout: 120_000 }, () => {
     await edit(post.id)
     expect(await readBody(page)).toBe('As published. One. Two. Three.\n')
     await page.getByText('Unpublished changes by Cho').waitFor()
-    await page.getByRole('link', { name: 'View changes' }).click()
+    await page.getByRole('link', { name: 'Unpublished changes' }).click()
     await page.waitForURL('**/changes')
     // Only the body differs. The status and the seconds of the date must not appear as changes.
     expect(await page.locator('main dt').count()).toBe(0)
@@ -198,7 +195,7 @@ describe.skipIf(!hasBrowser)('autosave', { timeout: 120_000 }, () => {
     expect(await readBody(page)).toBe(published)
     await edit(post.id)
     expect(await readBody(page)).toBe(published)
-    expect(await page.locator('.unpublished-changes').count()).toBe(0)
+    expect(await page.locator('#unpublished a').count()).toBe(0)
     await restoreSnapshot(page, 'Discarded changes')
     expect(await readBody(page)).toBe('As published. One. Two. Three.\n')
     expect((await fixture.readPost(post.id)).body).toBe(published)
@@ -222,8 +219,8 @@ describe.skipIf(!hasBrowser)('autosave', { timeout: 120_000 }, () => {
     await page.locator('#tags').fill('two, three')
     await page.locator('#summary').fill('Short')
     await page.getByLabel('Publish date').fill('2026-06-02T10:00')
-    await waitForSaveStatus(page, 'Autosaved')
-    await page.getByRole('link', { name: 'View changes' }).click()
+    await waitForSaveStatus(page, 'Saved')
+    await page.getByRole('link', { name: 'Unpublished changes' }).click()
     await page.waitForURL('**/changes')
     const diff = page.locator('main')
     const names = await diff.locator('dt').allTextContents()
@@ -249,7 +246,7 @@ describe.skipIf(!hasBrowser)('autosave', { timeout: 120_000 }, () => {
       async () => (await readAutosave(id)).length === 0,
     )
     await edit(id)
-    expect(await page.locator('.unpublished-changes').count()).toBe(0)
+    expect(await page.locator('#unpublished a').count()).toBe(0)
   })
 
   test('asks before leaving the page while Publish is still waiting for the server', async () => {
@@ -267,18 +264,14 @@ describe.skipIf(!hasBrowser)('autosave', { timeout: 120_000 }, () => {
     await page.locator('#confirm').waitFor()
   })
 
-  test('can be restored with Undo after it is discarded', async () => {
-    await startNewPost('Thrown')
+  test('can be restored from the history after the changes to a new draft are discarded', async () => {
+    const id = await startNewPost('Thrown')
     await page.keyboard.type('Dear me')
-    await waitForSaveStatus(page, 'Autosaved')
-    await page.goto(`${fixture.url}/admin/posts`)
-    await page.getByRole('link', { name: 'Discard autosave' }).click()
-    await page.getByRole('button', { name: 'Discard changes' }).click()
-    await page.getByText('Autosave discarded.').waitFor()
-    expect(await page.locator('#unsaved li').count()).toBe(0)
-    await page.getByRole('link', { name: 'Undo' }).click()
-    await page.getByRole('link', { name: 'Discarded changes' }).click()
-    await page.getByRole('button', { name: 'Restore snapshot' }).click()
+    await waitForSaveStatus(page, 'Saved')
+    await page.goto(`${fixture.url}/admin/posts/${id}/changes`)
+    await discardChanges(page)
+    expect(await readBody(page)).toBe('')
+    await restoreSnapshot(page, 'Discarded changes')
     expect((await readBody(page)).trim()).toBe('Dear me')
   })
 })

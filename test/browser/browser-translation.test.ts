@@ -57,7 +57,7 @@ describe.skipIf(!hasBrowser)('editor under browser translation', { timeout: 60_0
     const saveStatus = page.locator('#kept')
     await page.locator('#body').press('Control+End')
     await page.keyboard.type(' Water.')
-    await saveStatus.getByText('AUTOSAVED').waitFor()
+    await saveStatus.getByText('SAVED', { exact: true }).waitFor()
     await page.evaluate(`{
       window.said = []
       new MutationObserver(() => kept.ariaLive !== 'off' && said.push(kept.textContent)).observe(kept, { childList: true, subtree: true })

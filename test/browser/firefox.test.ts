@@ -64,7 +64,7 @@ describe.skipIf(!hasFirefox)('Firefox', { timeout: 120_000 }, () => {
     await page.waitForFunction(
       "document.querySelector('iframe').contentDocument.querySelector('li + li')?.textContent === 'two'",
     )
-    await waitForSaveStatus('Autosaved')
+    await waitForSaveStatus('Saved')
     await page.reload()
     expect([await readValue('#title'), await body()]).toEqual(['By fox', written])
     await page.click('#do-publish')

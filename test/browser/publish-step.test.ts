@@ -143,7 +143,7 @@ describe.skipIf(!hasBrowser)('the publish step', { timeout: 120_000 }, () => {
     await waitForErrorBanner(page, 'Publishing failed')
     await page.locator('#body').fill('Calmer text.')
     await page.context().setOffline(false)
-    await waitForSaveStatus(page, 'Autosaved')
+    await waitForSaveStatus(page, 'Saved')
     await waitForErrorBanner(page, 'Publishing failed')
     expect((await fixture.readPost(post.id)).revision).toBe(post.revision)
     await button(page, 'Update').click()

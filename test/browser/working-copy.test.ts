@@ -19,7 +19,7 @@ const pollOptions = { timeout: 30_000 }
 const expectBody = (page: Page, body: string): Promise<void> =>
   expect.poll(() => readBody(page), pollOptions).toBe(body)
 
-async function append(page: Page, addition: string, status = 'Autosaved'): Promise<void> {
+async function append(page: Page, addition: string, status = 'Saved'): Promise<void> {
   await placeCaretAfter(page, await readBody(page))
   await page.keyboard.insertText(addition)
   await waitForSaveStatus(page, status)
@@ -162,7 +162,7 @@ describe.skipIf(!hasBrowser)('the working copy', { timeout: 120_000 }, () => {
       await ann.keyboard.press('Control+s')
       await fixture.change(post, { status: 'published' }, 'a program')
       await ann.context().setOffline(false)
-      await waitForSaveStatus(ann, 'Autosaved')
+      await waitForSaveStatus(ann, 'Saved')
       expect(await fixture.readPost(post.id)).toMatchObject({ body: text, status: 'published' })
     },
   )

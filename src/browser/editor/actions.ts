@@ -30,11 +30,13 @@ const text = messages.editorScript
 const signOutWaitMs = 5_000
 /** A publication that could not be sent within this time fails, because its text may no longer be wanted. */
 const publishDelayMsMax = 15_000
-/** "Unpublish" has the same id, but is in the "More" menu. */
+/** Hidden, and present only for a draft. "Unpublish" has the same id, but is in the "More" menu. */
 const saveDraftButton = '#acts > #do-draft'
 
 /** The serialised submissions that have no response yet. */
 const pending = new Set<string>()
+/** The editor itself is opening another page, such as the publish step. */
+let isNavigating = false
 
 async function submit(session: Session, content: Fields): Promise<Outcome> {
   const fields = { ...content, writer: session.writer }
@@ -42,9 +44,10 @@ async function submit(session: Session, content: Fields): Promise<Outcome> {
     const { parts, confirm, next } = await postForm<SaveResponse>(form.action, fields, true)
     if (confirm || next) {
       pending.clear()
+      isNavigating = true
       if (next) location.assign(next)
       else navigateWithFields(form.action, fields)
-      return { status: text.autosaved }
+      return { status: '' }
     }
     showFieldErrors([])
     showParts(parts)
@@ -71,9 +74,7 @@ async function saveWithoutPublishing(session: Session): Promise<void> {
     // Captured after any earlier save has finished, so that it is based on that revision.
     content ??= { ...session.client.capture(), do: 'draft', ifDraft: 'yes' }
     if (session.client.isPending) await session.sync()
-    return form.querySelector(saveDraftButton)
-      ? submit(session, content)
-      : { status: text.autosaved }
+    return form.querySelector(saveDraftButton) ? submit(session, content) : { status: text.saved }
   })
 }
 
@@ -90,7 +91,7 @@ async function pressButton(session: Session, { name, value }: HTMLButtonElement)
   pending.add(key)
   const abandon = (): Outcome => {
     pending.delete(key)
-    return { status: text.autosaved, error: text.publishFailed }
+    return { status: text.saved, error: text.publishFailed }
   }
   const send = async (): Promise<Outcome> => {
     if (isPublishing && performance.now() - pressedAtMs > publishDelayMsMax) return abandon()
@@ -113,6 +114,12 @@ async function toggleMenuEntry(button: HTMLButtonElement): Promise<void> {
   }
 }
 
+/** A scheduled post goes out as it was last updated, without these changes. */
+function isScheduledWithChanges({ client }: Session): boolean {
+  const hasChanges = client.isPending || form.querySelector('#unpublished a') !== null
+  return hasChanges && form.querySelector('#standing .scheduled') !== null
+}
+
 function closeMoreMenu(): void {
   form.querySelector('.more')?.removeAttribute('open')
 }
@@ -125,7 +132,6 @@ export function bindActions(view: EditorView, session: Session): void {
     closeMoreMenu()
     removeEmptyItem(view)
     if (button.name === 'menu') void toggleMenuEntry(button)
-    else if (button.matches(saveDraftButton)) void saveWithoutPublishing(session)
     else void pressButton(session, button)
   })
   addEventListener('keydown', (event) => {
@@ -146,8 +152,11 @@ export function bindActions(view: EditorView, session: Session): void {
     if (target instanceof Element && !target.closest('.more')) closeMoreMenu()
   })
   addEventListener('beforeunload', (event) => {
-    if (pending.size > 0 || isUploading()) event.preventDefault()
+    const hasUnsentWork = pending.size > 0 || isScheduledWithChanges(session)
+    if (isUploading() || (hasUnsentWork && !isNavigating)) event.preventDefault()
   })
+  // The Back button can restore this page from the browser's cache.
+  addEventListener('pageshow', () => (isNavigating = false))
   const signOut = requireElement('.who', HTMLFormElement)
   signOut.addEventListener('submit', (event) => {
     if (!session.client.isPending) return

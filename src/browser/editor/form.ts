@@ -88,8 +88,8 @@ export function showParts(parts: Fields = {}): void {
     if (updated.innerHTML === element.innerHTML) continue
     element.replaceChildren(...updated.childNodes)
     if (!hadFocus) continue
-    const next =
-      document.getElementById(focused.id) ?? element.querySelector('button') ?? titleField
+    const candidates = [document.getElementById(focused.id), ...element.querySelectorAll('button')]
+    const next = candidates.find((each) => each?.offsetParent) ?? titleField
     next.focus()
   }
   reflectFields()

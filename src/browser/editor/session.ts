@@ -41,7 +41,7 @@ const pollMs = { together: 200, alone: 2_000, hidden: 15_000 }
 const editDelayMs = { together: 60, alone: 700 }
 const retryMsMax = 5_000
 const backupDelayMs = 1_000
-/** The status changes to "Autosaved" after this pause, so that it does not flicker during typing. */
+/** The status changes to "Saved" after this pause, so that it does not flicker during typing. */
 const typingPauseMs = 500
 /** The number of failed polls that are ignored while there is nothing to save. */
 const quietFailuresMax = 2
@@ -84,13 +84,7 @@ export class Session {
     this.#schedule(0)
   }
 
-  enqueue(task: Task, abandon?: QueuedTask['abandon']): void {
-    const editedAtMs = this.#editedAtMs
-    const run: Task = async () => {
-      const outcome = await task()
-      // A save does not cover what was typed while it was in progress.
-      return editedAtMs === this.#editedAtMs ? outcome : { ...outcome, status: text.autosaved }
-    }
+  enqueue(run: Task, abandon?: QueuedTask['abandon']): void {
     this.#tasks.push({ run, abandon })
     showStatus(text.saving)
     this.#schedule(0)
@@ -139,7 +133,7 @@ export class Session {
 
   #handleEdit(): void {
     this.#editedAtMs = performance.now()
-    this.#outcome = { ...this.#outcome, status: text.autosaved }
+    this.#outcome = { ...this.#outcome, status: text.saved }
     if (this.#backupTimer === undefined) this.#restartBackupTimer()
     if (this.#failures > 0) return
     showStatus(text.saving, false)

@@ -5,4 +5,4 @@ import { requireElement } from '../shared/dom.ts'
 import { readBackups, uploadBackups } from '../working-copy/backups.ts'
 
 const { writer = '' } = requireElement('[data-writer]', HTMLElement).dataset
-if (await uploadBackups(writer, readBackups(writer))) await reloadElement('unsaved')
+if (await uploadBackups(writer, readBackups(writer))) await reloadElement('main')

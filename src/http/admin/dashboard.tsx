@@ -43,7 +43,7 @@ async function readDashboard(context: AdminContext) {
   const by = hasRole(signedIn.role, 'editor') ? undefined : signedIn.name
   const mayModerate = hasRole(signedIn.role, 'editor')
   const count = (status: PostStatusFilter): Promise<BoundedCount | undefined> =>
-    blog.adminPosts.count(status, by).catch(ignoreStoreError)
+    blog.adminPosts.count(status, by, signedIn.name).catch(ignoreStoreError)
   const autosaves = blog.drafts.listByAuthor(signedIn.name, { limit: 1 })
   const countComments = async (status: CommentStatus): Promise<BoundedCount | undefined> =>
     mayModerate ? blog.comments.queueCount(status).catch(ignoreStoreError) : undefined

@@ -21,10 +21,11 @@ import { InvalidInputError, StoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock } from '../../kernel/ports.ts'
 import type { Blog, RestoreOutcome, ExportRecord, ExportRecordType } from '../../store/blog/blog.ts'
+import { toPostInput } from '../../store/blog/form-values.ts'
 import { isItemError, createLogEntry, type LogEntry } from '../run/import-target.ts'
 import type { ExportArchive } from './export-archive.ts'
 import type { ImportOptions } from '../run/import-run.ts'
-import { changedFields, parsePostFile } from '../../export/post-file.ts'
+import { changedFields, parsePostFile, type ParsedPostFile } from '../../export/post-file.ts'
 import { systemActors } from '../../kernel/reserved-names.ts'
 
 /** The maximum number of records in flight. */
@@ -272,23 +273,54 @@ function emptyCounts(): Record<keyof RestoreCounts, number> {
  *
  * @param text - an `index.md`. @throws ArchiveError where it cannot be read; InvalidInputError; OperationError.
  */
-async function saveEditedPage(
-  { posts, backups }: Blog,
-  entry: LogEntry,
-  text: string,
-): Promise<RestoreOutcome> {
+async function saveEditedPage(blog: Blog, entry: LogEntry, text: string): Promise<RestoreOutcome> {
   const read = parsePostFile(text)
   if (typeof read === 'string') throw new ArchiveError(read)
-  const { id, revision } = read
-  const fields = await backups.fieldsAt(id, revision.split('.'))
+  const { id } = read
+  const revision = (await saveWorkingCopy(blog, entry, read)) ?? read.revision
+  const fields = await blog.backups.fieldsAt(id, revision.split('.'))
   if (fields === undefined) throw new ArchiveError('the post it refers to is not among the records')
   const changed = changedFields(read, { ...fields, id, revision })
   if (Object.keys(changed).length === 0) return 'unchanged'
   await entry.begin()
-  const saved = await posts.save(id, changed, {
+  const saved = await blog.posts.save(id, changed, {
     ifMatch: revision.split('.'),
     mode: 'change',
     by: systemActors.importer,
   })
   return saved?.changed === true ? 'updated' : 'unchanged'
+}
+
+/**
+ * Saves the working copy that a draft's file was exported from. Otherwise its text would be merged into it a second time,
+ * together with the file's edits.
+ *
+ * @returns the revision, or undefined if the working copy has changed since.
+ */
+async function saveWorkingCopy(
+  blog: Blog,
+  entry: LogEntry,
+  { id, workingCopy }: ParsedPostFile,
+): Promise<string | undefined> {
+  if (workingCopy === undefined) return undefined
+  const copy = await blog.workingCopies.readChanged(id, 'UTC')
+  if (copy?.version !== workingCopy) return undefined
+  const { title, ...fields } = toPostInput(copy.values, (await blog.settings()).kinds)
+  const input = title?.trim() ? { ...fields, title } : fields
+  const options = {
+    by: systemActors.importer,
+    together: { mark: workingCopy, writers: copy.writers },
+  }
+  await entry.begin()
+  const base =
+    copy.basedOn.length > 0
+      ? copy.basedOn
+      : (
+          await blog.posts.create(
+            { author: copy.values.author },
+            { by: copy.owner, id, isEmpty: true },
+          )
+        ).own
+  const saved = await blog.posts.save(id, input, { ...options, ifMatch: base, mode: 'change' })
+  return saved?.own.join('.')
 }

@@ -28,6 +28,11 @@ export interface AdminPostQuery {
   readonly find?: string | undefined
   /** Only posts that this account created or that have its name as the byline. */
   readonly by?: string | undefined
+  /**
+   * The account that views the list in the admin. With it, `find` also searches working copies, and drafts have the
+   * fields of theirs.
+   */
+  readonly viewer?: string | undefined
   readonly limit: number
   readonly cursor?: string | undefined
 }
@@ -50,7 +55,7 @@ export interface AdminPostList {
    */
   page(request: AdminPostQuery): Promise<AdminPostPage>
   /** Up to a few seconds old; counts posts and pages together. */
-  count(filter: PostStatusFilter, by?: string): Promise<BoundedCount>
+  count(filter: PostStatusFilter, by?: string, viewer?: string): Promise<BoundedCount>
 }
 
 /** One autosaved version. */

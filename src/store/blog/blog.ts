@@ -102,18 +102,24 @@ export interface SaveOptions extends WriteTuning {
   readonly isForm?: boolean
   /** Set if the body comes from a collaborative working copy. */
   readonly together?: CollaborationInfo | undefined
+  /** No user chose the input's slug, so it must not take another post's former URL. */
+  readonly isSlugImplicit?: boolean
   /** Set if this save undoes a restore (`Revision.returnsTo`). */
   readonly returnsTo?: readonly string[] | undefined
 }
 
-export interface CreateOptions extends WriteTuning, Pick<SaveOptions, 'together'> {
+export interface CreateOptions
+  extends WriteTuning, Pick<SaveOptions, 'together' | 'isSlugImplicit'> {
   readonly by: string
   /** The same key always means the same post id. */
   readonly idempotencyKey?: string
   /** Set by importers. Defaults to a new ULID. */
   readonly id?: string
-  /** No user chose the input's slug, so it must not take another post's former URL. */
-  readonly isSlugImplicit?: boolean
+  /**
+   * Creates a draft without a title, body or slug. Merging it with any other first revision changes nothing,
+   * so it is safe to store late or repeatedly.
+   */
+  readonly isEmpty?: boolean
   /** Awaited before a new post is stored. */
   readonly beforeNew?: () => Promise<void>
   /** Defers listing the post to the next `flushListings` batch. Import its comments before that call. */

@@ -20,12 +20,14 @@ import { formatTagList, parseTagList } from '../../kernel/tag-list.ts'
 import { containsTex } from '../../kernel/tex.ts'
 import { localTimeToUtc, wallMs } from '../../kernel/time-zone.ts'
 import { formatFieldValue, parseFieldValue } from './custom-fields.ts'
+import { followsTitle } from './draft-slug.ts'
 import type { PostInput } from './post-view.ts'
 
 const basicNames = [
   'title',
   'body',
   'tags',
+  /** Empty while it follows the title (`draft-slug.ts`). */
   'slug',
   'kind',
   'author',
@@ -92,7 +94,7 @@ export function toFormValues(post: FormPost, zone: string = 'UTC'): PostFormValu
     body: post.body,
     ...pickTextFields(post),
     tags: formatTagList(tagDisplayNames(post)),
-    slug: post.slug,
+    slug: followsTitle(post) ? '' : post.slug,
     kind: post.type ?? post.kind,
     author: post.author,
     language: post.language ?? '',

@@ -80,6 +80,7 @@ const systemChecks: Checks<SystemFields> = {
   withdrawn: (_issues, value) => value as SystemFields['withdrawn'],
   webOnly: (_issues, value) => value === true,
   inReview: (_issues, value) => value === true,
+  slugSource: (issues, value, name) => issues.choice(name, value, ['', 'title', 'user']),
 }
 
 const block: Check<string> = (issues, value, name) =>
@@ -126,6 +127,14 @@ export function checkPostInput(input: PostInput, mode: 'whole' | 'change'): Chec
   const checked = checkFields(issues, fields, { ...editableChecks, ...systemChecks })
   issues.throwIfAny()
   return checked
+}
+
+/** The fields of a draft whose text is still only in its working copy (`CreateOptions.isEmpty`). @throws InvalidInputError */
+export function checkEmptyDraft({ title: _title, ...input }: PostInput): CheckedPost {
+  const issues = new Issues()
+  const checked = checkFields(issues, input, editableChecks)
+  issues.throwIfAny()
+  return { ...checked, title: '', body: '', slug: '', status: 'draft' }
 }
 
 export function checkAutosave(issues: Issues, input: PostInput): Partial<EditableFields> {

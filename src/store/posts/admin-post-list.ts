@@ -17,7 +17,10 @@ import type {
   AdminPostEntry,
   AdminPostQuery,
   PostView,
+  WorkingCopyView,
 } from '../blog/blog.ts'
+import { withWorkingCopy } from '../blog/current-draft.ts'
+import { ignoreStoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { containsAll, parseSearchTerms } from '../../kernel/text.ts'
 import {
@@ -33,6 +36,7 @@ import type { StoreCore } from '../objects/core.ts'
 
 export interface AdminPostListOptions extends StoreCore {
   readonly source: PostSource
+  readonly readChangedCopy: (postId: string) => Promise<WorkingCopyView | undefined>
 }
 
 export function openAdminPostList(options: AdminPostListOptions): AdminPostList {
@@ -98,7 +102,7 @@ export function openAdminPostList(options: AdminPostListOptions): AdminPostList 
 
 /** Reads a quorum, so that authors see what they just saved. */
 async function readEntry(
-  { source, cluster, clock }: AdminPostListOptions,
+  { source, cluster, clock, readChangedCopy }: AdminPostListOptions,
   request: AdminPostQuery,
   terms: readonly string[],
   { key, term }: IndexPosition,
@@ -108,12 +112,15 @@ async function readEntry(
     return found && merged && { found, merged }
   })
   if (typeof read === 'string') return read
-  const post = read.merged.forAuthors
-  const matches =
-    matchesFilter(request.shelf, post, clock.nowMs()) &&
-    (request.kind === undefined || post.kind === request.kind) &&
-    !wasOnEarlierPage(read, request, term) &&
-    matchesSearch(post, terms)
+  const saved = read.merged.forAuthors
+  if (!matchesFilter(request.shelf, saved, clock.nowMs()) || wasOnEarlierPage(read, request, term))
+    return 'nothing'
+  const isPublished = saved.status === 'published'
+  const needsCopy = request.viewer !== undefined && !(isPublished && matchesSearch(saved, terms))
+  const copy = needsCopy ? await readChangedCopy(key).catch(ignoreStoreError) : undefined
+  const current = copy === undefined ? saved : withWorkingCopy(saved, copy)
+  const post = isPublished ? saved : current
+  const matches = (request.kind ?? post.kind) === post.kind && matchesSearch(current, terms)
   return matches ? toAdminEntry(post, read.merged) : 'nothing'
 }
 
@@ -145,7 +152,7 @@ function toAdminEntry(post: PostView, { value }: MergedPost): AdminPostEntry {
   return { ...withoutBody(post), savedBy, conflicts: post.conflicts.length }
 }
 
-function withoutBody(post: PostView): Omit<PostView, 'body' | 'aliases'> {
+export function withoutBody(post: PostView): Omit<PostView, 'body' | 'aliases'> {
   const shown: Partial<PostView> & Omit<PostView, 'body' | 'aliases'> = { ...post }
   delete (shown as { body?: string }).body
   delete (shown as { aliases?: readonly string[] }).aliases

@@ -70,6 +70,8 @@ function toPostView(value: PostValue, view: View): PostView {
   return {
     ...pickPostFields(fields),
     id: value.id,
+    // An empty draft has no slug yet. The id always resolves.
+    slug: fields.slug || value.id.toLowerCase(),
     ...(startedBy === undefined ? {} : { startedBy }),
     updatedAt: changedAt(view),
     savedAt: new Date(updatedAtMs).toISOString(),

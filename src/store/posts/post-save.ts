@@ -11,6 +11,7 @@
  */
 
 import { nextClock, sortedUnique } from '../../../buckets/lattice.ts'
+import { slugify } from '../../../buckets/names.ts'
 import { isFlag } from '../../../buckets/post-fields.ts'
 import { addRevision, classifyRevision } from '../../../buckets/posts/bucket.ts'
 import { deferSave, type SaveDetails } from '../../../buckets/posts/deferred.ts'
@@ -18,6 +19,7 @@ import { applyEdit } from '../../../buckets/posts/edit.ts'
 import { buildRevisionGraph, collectAncestors } from '../../../buckets/posts/graph.ts'
 import { statedRetractions } from '../../../buckets/posts/retractions.ts'
 import {
+  isEmptyDraft,
   makeRevision,
   isReference,
   type Edit,
@@ -30,7 +32,7 @@ import { isHash } from '../../kernel/ids.ts'
 import { systemActors } from '../../kernel/reserved-names.ts'
 import type { Random } from '../../kernel/ports.ts'
 import type { MergeOutcome, SaveOptions } from '../blog/blog.ts'
-import type { CheckedPost } from '../blog/post-input.ts'
+import { checkPostInput, type CheckedPost } from '../blog/post-input.ts'
 import type { ClusterState } from '../objects/cluster-state.ts'
 import type { History } from './history.ts'
 import type { MergedPost } from './merged-post.ts'
@@ -74,7 +76,8 @@ export async function planSave(
   const parents = options.ifMatch === '*' ? latest : sortedUnique(options.ifMatch)
   const view = await readBase(context, current, parents)
   const resent = findResentBase(view, options)
-  const edit = toEdit(parents, input, options, context, resent)
+  const completed = view === undefined ? input : completeEmptyDraft(current.value.id, view, input)
+  const edit = toEdit(parents, completed, options, context, resent)
   // Advance the clock past everything this server has seen, so that the later of two saves wins.
   const details = describeSave(options, context.nowMs, [view?.clock ?? 0, current.view.clock])
   const put = async (saved: Revision): Promise<AuthorSavePlan> => {
@@ -121,6 +124,22 @@ export async function planSave(
     return { kind: 'nothing', known: [...parents, before], own: [before] }
   }
   return put(saved)
+}
+
+/**
+ * An empty draft (`CreateOptions.isEmpty`) gets a slug with its first title, and cannot be published without one.
+ *
+ * @throws InvalidInputError
+ */
+function completeEmptyDraft(
+  id: string,
+  { fields, provisional }: View,
+  input: CheckedPost,
+): CheckedPost {
+  if (!isEmptyDraft(fields) || provisional !== undefined) return input
+  if (input.status === 'published') checkPostInput({ title: input.title ?? '' }, 'whole')
+  if (input.title === undefined) return input
+  return { slug: slugify(input.title) || id.toLowerCase(), ...input }
 }
 
 /** Plans the provisional revision for a save while no replica of the post is reachable. */

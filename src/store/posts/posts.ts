@@ -26,7 +26,7 @@ import {
 import { limits } from '../../kernel/limits.ts'
 import { derivedId, freshId, isHash, isId } from '../../kernel/ids.ts'
 import type { CreateOptions, Posts, PostView, SaveOptions, SaveResult } from '../blog/blog.ts'
-import { checkPostInput, type CheckedPost } from '../blog/post-input.ts'
+import { checkEmptyDraft, checkPostInput, type CheckedPost } from '../blog/post-input.ts'
 import { listIncomingSaves } from './conflict-views.ts'
 import { postChange, type PostDeriver } from './deriver.ts'
 import { openPostReads, type PostReadsOptions } from './post-reads.ts'
@@ -51,7 +51,8 @@ export function openPosts(options: PostsOptions): Posts {
     freshId: () => freshId(clock, options.random),
 
     async create(input, create) {
-      const checked = checkPostInput(input, 'whole')
+      const isEmpty = create.isEmpty === true
+      const checked = isEmpty ? checkEmptyDraft(input) : checkPostInput(input, 'whole')
       const { id, isNewId } = chooseId(options, create)
       let submitted = ''
       const first = (nowMs: number): Revision => {
@@ -63,7 +64,9 @@ export function openPosts(options: PostsOptions): Posts {
         .create(id, first, {
           isNewId,
           isKnownToExist: async ({ fields }) =>
-            !isNewId && !cluster.isSettled() && hasDerivedObjects(options, id, fields.slug),
+            !isNewId &&
+            !cluster.isSettled() &&
+            (isEmpty || hasDerivedObjects(options, id, fields.slug)),
           assertRetry: async (current, revision) => {
             submitted = await findEarlierAttempt(options, current.value, revision)
           },
@@ -89,7 +92,8 @@ export function openPosts(options: PostsOptions): Posts {
         save.mode === 'replace' ? 'whole' : 'change',
       )
       // The id-based slug is a fallback that clients echo back, not a request to change the slug.
-      const checked = slug === undefined || slug === slugOfId(id) ? others : { ...others, slug }
+      const isEcho = slug === slugOfId(id) && save.isSlugImplicit !== true
+      const checked = slug === undefined || isEcho ? others : { ...others, slug }
       if (!isId(id)) return undefined
       let slugBefore: string | undefined
       let submitted: readonly string[] = []
@@ -111,7 +115,7 @@ export function openPosts(options: PostsOptions): Posts {
       )
       if (written !== undefined) {
         const [saved, incoming] = await Promise.all([
-          afterWrite(options, written, !('slug' in checked), slugBefore),
+          afterWrite(options, written, save.isSlugImplicit ?? !('slug' in checked), slugBefore),
           listIncomingSaves(history, written.merged.value, known),
         ])
         return { ...saved, own: submitted, cameIn: incoming }
@@ -263,7 +267,7 @@ function chooseId(
 function firstRevision(
   id: string,
   checked: Partial<PostFields>,
-  { by, together }: CreateOptions,
+  { by, together, isEmpty = false }: CreateOptions,
   nowMs: number,
 ): Revision {
   const fields = normaliseFields({ author: by, ...checked })
@@ -271,7 +275,7 @@ function firstRevision(
     parents: [],
     // A title without letters or digits yields an empty slug.
     fields: withPublication(
-      { ...fields, slug: fields.slug === '' ? slugOfId(id) : fields.slug },
+      { ...fields, slug: fields.slug === '' && !isEmpty ? slugOfId(id) : fields.slug },
       nowMs,
     ),
     author: by,

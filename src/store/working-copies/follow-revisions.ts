@@ -130,7 +130,12 @@ export async function findResolvedConflicts(
   post: MergedPost,
   version: Version,
 ): Promise<readonly string[]> {
-  const conflicts = post.view.conflicts.filter(({ field }) => field === 'body' || field === 'title')
+  const all = post.view.conflicts
+  // A draft's slug follows its title.
+  const hasTitleConflict = all.some(({ field }) => field === 'title')
+  const conflicts = all.filter(
+    ({ field }) => field === 'body' || field === 'title' || (field === 'slug' && hasTitleConflict),
+  )
   const sides = sortedUnique(conflicts.flatMap(({ shown, hidden }) => [shown, hidden]))
   const included = (await readRevisions(history, post, sides)).flatMap(({ id, together }) => {
     const saved = parseVersion(together?.mark)

@@ -179,7 +179,7 @@ export async function readUnfinished({
   ])
   const found = new Map<string, Unfinished>()
   for (const { id, title, savedAt } of saved?.posts ?? []) {
-    found.set(id, { postId: id, title, at: savedAt })
+    found.set(id, { postId: id, title: title || locale.admin.autosaves.untitled, at: savedAt })
   }
   for (const { postId, versions } of autosaves?.drafts ?? []) {
     const [newest] = versions

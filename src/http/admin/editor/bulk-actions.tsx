@@ -27,7 +27,8 @@ import { readDraftChanges } from '../../queries/current-draft.ts'
 import { planRetag, renameTag, retagPosts, type RetagResult } from '../../queries/retag.ts'
 import { checkPostInput } from '../../../store/blog/post-input.ts'
 import { readSeen, reversesUnseenStatus, toPostsVersion } from '../common/seen.ts'
-import { buildInput } from './save-post.ts'
+import { buildInput } from './build-input.ts'
+import { createDraftIfEdited } from './first-edit.ts'
 
 /** The maximum number of posts on a page of the list. */
 const selectedMax = 2 * limits.adminPagePosts
@@ -95,10 +96,14 @@ function plan(post: PostView, change: Change): { input: PostInput; back: Change 
 
 /** @returns undefined if the post is unavailable, or this user may not change it in bulk. */
 async function readChangeable(
-  { web, signedIn }: AdminContext,
+  context: AdminContext | AdminFormContext,
   id: string,
 ): Promise<PostView | undefined> {
-  const post = await web.blog.posts.read(id, { seen: [] }).catch(ignoreStoreError)
+  const { web, signedIn } = context
+  // The list can show a draft that has no revision yet.
+  const post =
+    (await web.blog.posts.read(id, { seen: [] }).catch(ignoreStoreError)) ??
+    ('form' in context ? await createDraftIfEdited(context, id) : undefined)
   // Crossposts are managed on their own page, because deleting one cannot be undone.
   if (post === undefined || post.carries !== undefined || !mayWrite(signedIn, post))
     return undefined
@@ -106,7 +111,7 @@ async function readChangeable(
 }
 
 /** A post, with the content of its working copy if that is to be saved too. */
-interface Target extends Pick<SaveOptions, 'together'> {
+interface Target extends Pick<SaveOptions, 'together' | 'isSlugImplicit'> {
   readonly post: PostView
   readonly content?: PostInput
   /** The change would reverse a retraction that the user has not seen. */
@@ -114,7 +119,7 @@ interface Target extends Pick<SaveOptions, 'together'> {
 }
 
 async function readTarget(
-  context: AdminContext,
+  context: AdminFormContext,
   [id, { status }, seen]: Outcome['undo'][number],
 ): Promise<Target | undefined> {
   const post = await readChangeable(context, id)
@@ -139,11 +144,12 @@ async function readForPublishing(
   if (seen === undefined && post.status === 'deleted' && context.c.req.query('shelf') !== 'deleted')
     return { post, isSkipped: true }
   const copy = await readDraftChanges(context.web, post, { isStrict: true })
-  if (copy === undefined) return target
+  if (copy === undefined) return post.title === '' ? undefined : target
   if (copy.basedOn.join('.') !== post.revision) return undefined
-  const content = await buildInput(context, copy.values, post)
+  const content = await buildInput(context, id, copy.values, post)
   checkPostInput(content, 'change')
-  return { ...target, content, together: { mark: copy.version, writers: copy.writers } }
+  const together = { mark: copy.version, writers: copy.writers }
+  return { ...target, content, together, isSlugImplicit: copy.values.slug === '' }
 }
 
 /**
@@ -165,7 +171,7 @@ async function changeEach(
     if (target === undefined) failed++
     else if (target.isSkipped) skipped.push(id)
     if (target === undefined || target.isSkipped) continue
-    const { post, content, together } = target
+    const { post, content, together, isSlugImplicit = true } = target
     const nowMs = context.web.clock.nowMs()
     if (change.status === 'published' && !isPublic({ ...post, ...content, ...change }, nowMs))
       scheduled++
@@ -178,7 +184,7 @@ async function changeEach(
       id,
       post,
       input: { ...content, ...input },
-      options: { ifMatch: post.revision.split('.'), isForm: true, together },
+      options: { ifMatch: post.revision.split('.'), isForm: true, together, isSlugImplicit },
       writers: together?.writers,
       isFromStore: true,
       wasPublished: context.form.has('undo') && toPostsVersion([post]) === seen,
@@ -366,7 +372,9 @@ export async function readSkippedTitles(context: AdminContext): Promise<readonly
   const posts = await mapConcurrent(ids, limits.storeConcurrency, (id) =>
     readChangeable(context, id),
   )
-  return posts.flatMap((post) => (post ? post.title || post.slug : []))
+  return posts.flatMap((post) =>
+    post ? post.title || context.locale.admin.autosaves.untitled : [],
+  )
 }
 
 /** The bulk action buttons. @param props.ids - the ids of all selectable posts on the page. */

@@ -146,6 +146,8 @@ export interface EditorState {
   /** The notice about other users who have the post open. */
   readonly others?: Child
   readonly unsaved?: Child
+  /** The toolbar's notice about unpublished changes. */
+  readonly unpublished?: Child
 }
 
 interface FormProps {
@@ -326,7 +328,11 @@ export function EditorPage({ context, ...state }: EditorState & { context: Admin
       {/* The audience that was selected when the user went back from the publish step. */}
       {context.c.req.query('audience') === 'web' && <Hidden audience="web" />}
       <Hidden exact={typed.exact} zone={typed.zone} />
-      <EditorToolbar {...bar} previewPath={adminPreviewPath(postId)} />
+      <EditorToolbar
+        {...bar}
+        previewPath={adminPreviewPath(postId)}
+        unpublished={state.unpublished}
+      />
       <div class="panes" id="panes">
         <div class="writing-column">
           <noscript>

@@ -1,7 +1,7 @@
 /**
  * `/admin/posts/ID`: the post editor.
  *
- *     /admin/posts/new ─303─▶ /admin/posts/ID     allocates an id; nothing is stored yet
+ *     /admin/posts/new ─303─▶ /admin/posts/ID     allocates an id; nothing is stored until the first edit
  *     GET                                         shows the working copy in the form
  *     POST             ─303─▶ the same URL        saves, and shows the outcome
  *
@@ -50,20 +50,21 @@ import {
   sealSave,
 } from './save-notice.tsx'
 import { readVersions } from './store-autosave.ts'
-import { readUnfinished, UnfinishedPosts } from './autosave-notices.tsx'
+import { draftName, readUnfinished, UnfinishedPosts } from './autosave-notices.tsx'
 import { Notice, linkTo } from '../common/components.tsx'
 import { getTimeZone, previewFields, readDraftChanges } from '../../queries/current-draft.ts'
 import { PresenceNotice, readOtherEditors } from './presence.tsx'
 import { savePost } from './save-post.ts'
 import { applyCopyAction, isCopyAction } from './working-copy-actions.ts'
-import { readCopyNotices } from './working-copy-notices.tsx'
+import { readCopyNotices, readUnpublishedChanges } from './working-copy-notices.tsx'
 
 function renderEditor(context: AdminContext, state: EditorState, status = 200): Promise<Response> {
   const { post } = state
   const { locale } = context
   const messages = locale.admin.editor
+  const title = post?.status === 'published' ? post.title : draftName(state.typed, locale.admin)
   return adminPage(context, {
-    title: post === undefined ? messages.newPost : fill(messages.edit, { title: post.title }),
+    title: post === undefined ? messages.newPost : fill(messages.edit, { title }),
     status,
     isFullWidth: true,
     script: context.web.assets.editorScript.path,
@@ -141,7 +142,10 @@ export async function show(context: AdminContext): Promise<Response> {
     post && workingCopies.recoverLegacyText(id, signedIn.name).catch(ignoreStoreError),
   ])
   if (isStored) requireCopyAccess(context, post, copy.owner)
-  const notices = await readCopyNotices(context, post, copy)
+  const [notices, unpublished] = await Promise.all([
+    readCopyNotices(context, post, copy),
+    readUnpublishedChanges(context, post, copy),
+  ])
   const isBlank = c.req.query('new') !== undefined && post === undefined && !copy.isChanged
   const response = await renderEditor(context, {
     post,
@@ -149,6 +153,7 @@ export async function show(context: AdminContext): Promise<Response> {
     was: state.was,
     copy: copy.version,
     sync: state,
+    unpublished,
     others: others && <PresenceNotice writers={others} />,
     unsaved:
       isBlank && notices.length === 0 ? (

@@ -97,7 +97,8 @@ async function readCandidates(
     if (month !== undefined) return fromListing(web, { kind: 'month', month, timeZone }, cursor)
   }
   const by = getOwnerFilter(context, view) ?? view.author
-  return web.blog.adminPosts.page({ shelf: status, limit, kind, find, by, cursor })
+  const viewer = context.signedIn.name
+  return web.blog.adminPosts.page({ shelf: status, limit, kind, find, by, viewer, cursor })
 }
 
 function matchesFilter(

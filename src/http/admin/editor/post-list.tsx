@@ -58,12 +58,7 @@ import { KnownTags } from './editor-page.tsx'
 import { readSkippedTitles, BulkActionNotice, BulkActionBar, RenameTag } from './bulk-actions.tsx'
 import { mapCheckboxes, getDisplayStatus } from './post-form.ts'
 import { draftName } from './autosave-notices.tsx'
-import {
-  NewPostList,
-  readChangedCopies,
-  withDraftChanges,
-  type NewPostPage,
-} from './listed-copies.tsx'
+import { readChangedCopies, withDraftChanges } from './listed-copies.tsx'
 import { describeUnpublished } from './working-copy-notices.tsx'
 
 /** The number of autosaves listed above the posts. */
@@ -81,7 +76,6 @@ interface PostListProps {
   readonly unsaved: { readonly drafts: readonly DraftView[]; readonly next: string | null }
   /** False while nodes are down or recovering, when indexes may be incomplete. */
   readonly isSettled: boolean
-  readonly newPosts: NewPostPage
   readonly copies: ReadonlyMap<string, WorkingCopyView>
   readonly displayNameOf: DisplayNames
   readonly emails: EmailStatuses
@@ -89,18 +83,12 @@ interface PostListProps {
   readonly months: readonly string[]
 }
 
-/** `listing.js` adds autosaves that exist only in this browser. */
-function AutosaveList({
-  context,
-  view,
-  newPosts,
-  unsaved: { drafts, next },
-}: PostListProps): Child {
+/** The user's private drafts, from the drafts API or an earlier release. */
+function AutosaveList({ context, view, unsaved: { drafts, next } }: PostListProps): Child {
   const { admin } = context.locale
   const messages = admin.posts
   return (
     <div id="unsaved" data-writer={context.signedIn.name}>
-      {view.find === '' ? <NewPostList context={context} page={newPosts} /> : null}
       {drafts.length === 0 || view.find !== '' ? null : (
         <section class="unsaved" aria-labelledby="unsaved-title">
           <h2 id="unsaved-title">{messages.autosaves}</h2>
@@ -415,17 +403,12 @@ export async function show(context: AdminContext): Promise<Response> {
 async function showList(context: AdminContext, view: ListView): Promise<Response> {
   const { web, c, signedIn, locale } = context
   const cursor = c.req.query('unsaved')
-  const [page, counts, unsaved, newPosts, { isSettled }, months = []] = await Promise.all([
+  const [page, counts, unsaved, { isSettled }, months = []] = await Promise.all([
     web.layoutCache.load().then(() => findPosts(context, view)),
     countAll(statusFilters, (shelf) =>
-      web.blog.adminPosts.count(shelf, getOwnerFilter(context, view)),
+      web.blog.adminPosts.count(shelf, getOwnerFilter(context, view), signedIn.name),
     ),
     web.blog.drafts.listByAuthor(signedIn.name, { limit: autosavesListed, cursor }),
-    web.blog.workingCopies.listByWriter(signedIn.name, {
-      limit: autosavesListed,
-      cursor: c.req.query('new'),
-      isNew: true,
-    }),
     web.blog.health(),
     web.layoutCache.months().catch(ignoreStoreError),
   ])
@@ -451,7 +434,6 @@ async function showList(context: AdminContext, view: ListView): Promise<Response
           counts,
           months,
           unsaved,
-          newPosts,
           copies,
           isSettled,
           displayNameOf,

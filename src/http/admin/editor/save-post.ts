@@ -6,48 +6,33 @@
  */
 
 import type { PostFields } from '../../../../buckets/post-fields.ts'
-import { OperationError } from '../../../kernel/errors.ts'
+import { ignoreStoreError, OperationError } from '../../../kernel/errors.ts'
 import { reason } from '../../../kernel/faults.ts'
-import type { PostInput, PostView, PreparedSave, SaveResult } from '../../../store/blog/blog.ts'
-import { validateCustomFields } from '../../content-types/validate-fields.ts'
+import type { PostView, PreparedSave, SaveResult } from '../../../store/blog/blog.ts'
 import { getTimeZone, previewFields } from '../../queries/current-draft.ts'
 import { requireFound, WebError } from '../../request/problem.ts'
 import { editorPath } from '../common/paths.ts'
-import { wantsJson, type AdminContext, type AdminFormContext } from '../common/admin-page.tsx'
+import { wantsJson, type AdminFormContext } from '../common/admin-page.tsx'
 import { attempt } from '../common/best-effort.ts'
 import { getPostId, readEditableOrNewPost, readEditablePost } from '../common/post-access.ts'
 import { reversesUnseenStatus, toPostsVersion } from '../common/seen.ts'
 import { hasRole } from '../common/signed-in.ts'
 import { isDateChanged, isStepCurrent, saveOrPublish } from '../publishing/publish.ts'
+import { buildInput } from './build-input.ts'
 import { readForSave, requireCopyAccess } from './edit-access.ts'
+import { createDraftIfEdited, findEmptyRevision } from './first-edit.ts'
 import {
   readBaseRevisions,
   readFormValues,
   readSaveAction,
   readSnapshot,
   statusAfter,
-  toPostInput,
-  type PostFormValues,
 } from './post-form.ts'
 
 /** A longer version string is not stored. The save is then merged into the working copy by comparing text. */
 const versionCharsMax = 48_000
 
 export const discardedError = (): WebError => new WebError('BLOG_DISCARDED', reason('discarded'))
-
-/** Builds the fields to save, limited to those that this user may change. @throws InvalidInputError */
-export async function buildInput(
-  { web, signedIn }: AdminContext,
-  values: PostFormValues,
-  post: PostView | undefined,
-): Promise<PostInput> {
-  const { kinds } = (await web.layoutCache.load()).settings
-  const { author, ...input } = toPostInput(values, kinds, post)
-  const { type = '', data: submitted } = input
-  const data = submitted && { data: validateCustomFields(kinds, type, submitted, `data.${type}`) }
-  const isChosen = hasRole(signedIn.role, 'editor') && author !== undefined
-  return { ...input, ...data, ...(isChosen ? { author } : {}) }
-}
 
 /** A form without base revisions has had no permission check yet, but its id may be in use. */
 async function requireOwnId(context: AdminFormContext): Promise<void> {
@@ -109,19 +94,34 @@ async function rebaseForm(context: AdminFormContext, post: PostView): Promise<Po
  * @returns a response instead if the user has to confirm first.
  */
 export async function savePost(context: AdminFormContext): Promise<SaveResult | Response> {
+  const { form, field } = context
   // A date from the publish step is not in the working copy yet.
-  if (isDateChanged(context)) context.form.delete('synced')
-  if (readBaseRevisions(context.form).length > 0) {
+  if (isDateChanged(context)) form.delete('synced')
+  if (readBaseRevisions(form).length > 0) {
     const { post, isAbsent } = await readForSave(context)
     if (isAbsent) throw new WebError('BLOG_GONE', reason('erased'))
     return saveForm(context, { post, isNew: false })
   }
   await requireOwnId(context)
+  // The form was captured before its editor learned of the empty first revision, which is its base.
+  if (field('copy') !== '') {
+    const isSynced = form.has('synced') && field('title') !== ''
+    const draft =
+      (await readEditablePost(context).catch(ignoreStoreError)) ??
+      (await createDraftIfEdited(context, getPostId(context), isSynced))
+    const base = draft && (await findEmptyRevision(context, draft))
+    if (base !== undefined) {
+      form.set('was', base)
+      return saveForm(context, { post: draft, isNew: false })
+    }
+  }
   try {
     return await saveForm(context, { post: undefined, isNew: true })
   } catch (error) {
     if (!(error instanceof OperationError && error.code === 'BLOG_KEY_REUSED')) throw error
-    return saveForm(context, { post: await readEditablePost(context), isNew: false })
+    const post = await readEditablePost(context)
+    form.set('was', (post && (await findEmptyRevision(context, post))) ?? '')
+    return saveForm(context, { post, isNew: false })
   }
 }
 
@@ -148,30 +148,38 @@ async function saveForm(
   }
 
   const after = statusAfter(action, web.clock.nowMs())
-  const content = await buildInput(context, readFormValues(form), post)
+  const values = readFormValues(form)
+  // A draft needs no title to be deleted or restored. Its text stays in the working copy.
+  const isStatusOnly =
+    !isNew && values.title.trim() === '' && (action === 'delete' || action === 'restore')
+  const content = isStatusOnly ? {} : await buildInput(context, id, values, isNew ? 'new' : post)
   const { isDiscarded, version, writers, resolves } = await prepare(context)
   // Unpublishing and deleting still take effect after a discard, but the discarded text is not saved.
   const isRetraction =
     after.status === 'deleted' || (after.status === 'draft' && post?.status === 'published')
   if (isDiscarded && !isRetraction) throw discardedError()
   const input = isDiscarded ? after : { ...content, ...after }
-  const together = version === undefined ? undefined : { mark: version, writers }
+  const together = version === undefined || isStatusOnly ? undefined : { mark: version, writers }
+  const options = { together, isSlugImplicit: values.slug === '' }
   const result = await saveOrPublish(context, [
     {
       id,
       post,
       writers,
       reviewed,
-      input: isNew ? { author: signedIn.displayName, ...input } : input,
+      input,
       options: isNew
-        ? { together }
-        : { together, ifMatch: readBaseRevisions(form), isForm: true, resolves },
+        ? options
+        : { ...options, ifMatch: readBaseRevisions(form), isForm: true, resolves },
       isUpdate: action === 'keep' || (action === 'publish' && !isStale),
     },
   ])
   if (result instanceof Response) return result
   const saved = requireFound(result[0])
-  if (version !== undefined)
-    await attempt(context, web.blog.workingCopies.finishSave(id, version, saved.post.revision))
+  if (together !== undefined)
+    await attempt(
+      context,
+      web.blog.workingCopies.finishSave(id, together.mark, saved.post.revision),
+    )
   return saved
 }

@@ -49,7 +49,7 @@ function shownStatus(post: PostView | undefined, nowMs: number): DisplayStatus |
   return isPlaceholder && post.status === 'draft' ? 'unknown' : getDisplayStatus(post, nowMs)
 }
 
-/** The buttons for each status. `overflow` buttons are in the "More" menu. */
+/** The buttons for each status. `overflow` buttons are in the "More" menu. "Save draft" is hidden once autosave runs. */
 const actionsByStatus: Readonly<
   Record<
     DisplayStatus | 'unknown',
@@ -225,7 +225,9 @@ export function BottomAction(props: ToolbarProps): Child {
   )
 }
 
-export function EditorToolbar(props: ToolbarProps & { readonly previewPath: string }): Child {
+export function EditorToolbar(
+  props: ToolbarProps & { readonly previewPath: string; readonly unpublished: Child },
+): Child {
   const messages = useAdminMessages().editorBar
   const { settings } = useAdminMessages().editor
   return (
@@ -237,6 +239,7 @@ export function EditorToolbar(props: ToolbarProps & { readonly previewPath: stri
         </span>{' '}
         <span id="kept" role="status"></span>
       </p>
+      <p id="unpublished">{props.unpublished}</p>
       <p id="others" role="status"></p>
       <div class="acts">
         {' '}

@@ -22,6 +22,7 @@ import { getPostId, readEditableOrNewPost } from '../common/post-access.ts'
 import { isDateChanged } from '../publishing/publish.ts'
 import { readArchivedAutosaves, readAutosaves } from './autosave-notices.tsx'
 import { requireCopyAccess } from './edit-access.ts'
+import { createDraftIfEdited } from './first-edit.ts'
 import { readBaseRevisions, readFormValues, toFormValues } from './post-form.ts'
 import { discardedError } from './save-post.ts'
 import { matchesStoredPost, storeAutosave } from './store-autosave.ts'
@@ -128,6 +129,8 @@ export async function applyCopyAction(context: AdminFormContext): Promise<Respon
   else if (form.has('drop')) await drafts.archive(id, account, [field('drop')])
   const handled = field('dismiss') || field('restore') || field('revert')
   if (handled !== '') await workingCopies.dismiss(id, account, handled)
+
+  if (post === undefined) await createDraftIfEdited(context, id)
 
   const isEmptied = form.has('discard') || (form.has('drop') && copy?.isChanged !== true)
   const editor = editorPath(id) + (field('audience') === 'web' ? '?audience=web' : '')

@@ -1,4 +1,4 @@
-/** The notices above the editor: unpublished changes, and text that only the signed-in user can recover. */
+/** The editor's notices about the working copy: unpublished changes, and text that only the signed-in user can recover. */
 
 import type { Child } from 'hono/jsx'
 
@@ -45,31 +45,36 @@ function Offer({ postId, offer }: { postId: string; offer: SnapshotEntry }): Chi
   )
 }
 
+/** For the editor's sticky bar, where it stays in view. @returns null unless the post is published or scheduled. */
+export async function readUnpublishedChanges(
+  context: AdminContext,
+  post: PostView | undefined,
+  { postId, isChanged, writers }: WorkingCopyView,
+): Promise<Child> {
+  if (!isChanged || post?.status !== 'published') return null
+  const { locale } = context
+  const { viewChanges, discardChanges } = locale.admin.autosaves
+  const displayNameOf = await loadDisplayNames(context, [{ by: '', with: writers }])
+  return (
+    <>
+      <a href={changesPath(postId)} title={viewChanges}>
+        {describeUnpublished(locale, writers.map(displayNameOf))}
+      </a>{' '}
+      <Button name="discard" value="yes" label={discardChanges} />
+    </>
+  )
+}
+
 /** Render the result inside the editor's form, which its buttons submit. */
 export async function readCopyNotices(
   context: AdminContext,
   post: PostView | undefined,
   copy: WorkingCopyView,
 ): Promise<Child[]> {
-  const { locale, signedIn } = context
-  const { postId, writers } = copy
-  const [versions, displayNameOf] = await Promise.all([
-    readAutosaves(context, post),
-    loadDisplayNames(context, [{ by: '', with: writers }]),
-  ])
-  const [offer] = listOffers(copy, signedIn.name)
+  const { postId } = copy
+  const versions = await readAutosaves(context, post)
+  const [offer] = listOffers(copy, context.signedIn.name)
   const notices: Child[] = []
-  if (copy.isChanged && post?.status === 'published') {
-    notices.push(
-      <div class="notice unpublished-changes">
-        <p>{describeUnpublished(locale, writers.map(displayNameOf))}</p>
-        <p class="acts">
-          <a href={changesPath(postId)}>{locale.admin.autosaves.viewChanges}</a>
-          <Button name="discard" value="yes" label={locale.admin.autosaves.discardChanges} />
-        </p>
-      </div>,
-    )
-  }
   if (offer !== undefined) notices.push(<Offer postId={postId} offer={offer} />)
   if (versions.length > 0) {
     const hasOlder = (await readArchivedAutosaves(context)).length > 0

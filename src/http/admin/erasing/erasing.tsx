@@ -120,7 +120,9 @@ function Confirm({
   )
   return (
     <>
-      <h2>{isRepeated ? messages.erasedBefore[kind] : title}</h2>
+      <h2>
+        {isRepeated ? messages.erasedBefore[kind] : title || useAdminMessages().autosaves.untitled}
+      </h2>
       <p>
         {fillWith(accounts.length === 0 ? messages.erases : messages.erasesAccounts, {
           what: <strong>{formatCounts(counts, locale, true)}</strong>,

@@ -123,7 +123,10 @@ function RestoreForm({ post, restore }: { post: PostView; restore: string }): Ch
   )
 }
 
-function quoteTitle({ title }: PostView, { history: messages }: AdminMessages): string {
+function quoteTitle(
+  { title }: Pick<PostView, 'title'>,
+  { history: messages }: AdminMessages,
+): string {
   return title === '' ? messages.untitled : fill(messages.quoted, { title })
 }
 
@@ -170,8 +173,9 @@ export async function showHistory(context: AdminContext): Promise<Response> {
   const copy =
     cursor === undefined ? await readEditableCopy(context, post).catch(ignoreStoreError) : undefined
   const snapshots = await readSnapshotHistory(context, copy)
+  const current = (post.status === 'draft' ? copy?.values : undefined) ?? post
   return adminPage(context, {
-    title: fill(locale.admin.history.title, { post: quoteTitle(post, locale.admin) }),
+    title: fill(locale.admin.history.title, { post: quoteTitle(current, locale.admin) }),
     children: (
       <>
         <HistoryPage
@@ -289,7 +293,9 @@ export async function restoreRevision(context: AdminFormContext): Promise<Respon
   }
   const copy = await readEditableCopy(context, post)
   const current = copy === undefined ? post : previewFields(web, copy.values, post)
-  const values = toFormValues(restoreFields(old.fields, current), getTimeZone(web))
+  // The slug field stays as it is, so a slug that follows the title continues to.
+  const { slug } = copy?.values ?? toFormValues(post)
+  const values = { ...toFormValues(restoreFields(old.fields, current), getTimeZone(web)), slug }
   await web.blog.workingCopies.restore(post.id, signedIn.name, values)
   return c.redirect(`${editorPath(post.id)}?restored`, 303)
 }

@@ -36,7 +36,7 @@ export interface IntendedSave {
   /** Without `ifMatch`, the post is created. */
   readonly options:
     | Omit<SaveOptions, 'by' | 'mode'>
-    | Pick<CreateOptions, 'together' | 'isSlugImplicit'>
+    | Pick<CreateOptions, 'together' | 'isSlugImplicit' | 'isEmpty'>
   /** `input` was read from the store, so it can change although the form does not. */
   readonly isFromStore?: boolean
   /** The user pressed Update, on a page that showed the post as published. */

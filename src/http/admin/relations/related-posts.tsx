@@ -141,7 +141,7 @@ export async function showRelatedPosts(context: AdminContext): Promise<Response>
   const graph = requireFound(await walkGraph(web, query, post))
   const centre = requireFound(graph.nodes[0])
   return adminPage(context, {
-    title: fill(messages.title, { post: post.title }),
+    title: fill(messages.title, { post: post.title || context.locale.admin.autosaves.untitled }),
     children: (
       <>
         <p>

@@ -76,7 +76,7 @@ async function append(as: Session, text: string) {
 describe('a published post', () => {
   test('names who has unpublished changes in the editor and the list, and shows them as a diff', async () => {
     const tab = await append(ben, ' Unfinished')
-    expect((await tab.sync()).parts?.['unsaved']).toContain('Unpublished changes by Ben')
+    expect((await tab.sync()).parts?.['unpublished']).toContain('Unpublished changes by Ben')
     for (const url of [path, '/admin/posts', `${path}/changes`, `${path}/history`]) {
       const html = await show(url)
       expect(html).toContain('Unpublished changes by Ben')
@@ -217,10 +217,10 @@ describe('a new post', () => {
     await first.sync()
     expect(first.capture()).toMatchObject({
       body: 'Hellooo',
-      slug: 'greeting',
+      slug: '',
       was: (await readPost()).revision,
     })
-    expect(await show('/admin/posts', cho)).not.toContain('New drafts')
+    expect(await readPost()).toMatchObject({ slug: 'greeting', author: 'Cho', conflicts: [] })
   })
 
   test('can be restored from the history after it was discarded', async () => {

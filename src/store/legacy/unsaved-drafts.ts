@@ -1,0 +1,48 @@
+/**
+ * Earlier releases kept a new post only in its working copy until it was saved, and listed it only for its owner. Such a
+ * post is listed among its owner's drafts, and nobody else's, until the owner opens it and it gets a revision.
+ */
+
+import { limits } from '../../kernel/limits.ts'
+import { parseSearchTerms } from '../../kernel/text.ts'
+import type { AdminPostList, AdminPostQuery, PostView, WorkingCopies } from '../blog/blog.ts'
+import { withWorkingCopy } from '../blog/current-draft.ts'
+import { matchesSearch, withoutBody } from '../posts/admin-post-list.ts'
+
+export function includeUnsavedDrafts(
+  list: AdminPostList,
+  workingCopies: Pick<WorkingCopies, 'listByWriter'>,
+): AdminPostList {
+  async function readUnsaved({
+    shelf,
+    by,
+    viewer,
+    cursor,
+  }: Omit<AdminPostQuery, 'limit'>): Promise<readonly PostView[]> {
+    if (shelf !== 'draft' || cursor !== undefined) return []
+    if (viewer === undefined || (by ?? viewer) !== viewer) return []
+    const page = { limit: limits.queueSearchedMax, isNew: true }
+    const { copies } = await workingCopies.listByWriter(viewer, page)
+    return copies.map((copy) => withWorkingCopy(undefined, copy))
+  }
+
+  return {
+    ...list,
+    async page(request) {
+      const [page, unsaved] = await Promise.all([list.page(request), readUnsaved(request)])
+      const terms = parseSearchTerms(request.find ?? '')
+      const entries = unsaved
+        .filter((post) => (request.kind ?? post.kind) === post.kind && matchesSearch(post, terms))
+        .filter(({ id }) => !page.posts.some((post) => post.id === id))
+        .map((post) => ({ ...withoutBody(post), savedBy: '', conflicts: 0 }))
+      return { ...page, posts: [...entries, ...page.posts] }
+    },
+    async count(shelf, by, viewer) {
+      const [saved, unsaved] = await Promise.all([
+        list.count(shelf, by),
+        readUnsaved({ shelf, by, viewer }),
+      ])
+      return { ...saved, count: saved.count + unsaved.length }
+    },
+  }
+}
