@@ -35,7 +35,7 @@ export const optionalWorkloads: readonly string[] = [...workloads.keys()].filter
 const inFlightMs = 40
 
 /** `withExtraWorkloads` adds these to the workloads that a seed has drawn. */
-const extraWorkloads = ['archive', 'crossposts', 'restore']
+const extraWorkloads = ['archive', 'crossposts', 'restore', 'firstEdits']
 
 /** Posts and comments have the most intricate merges, so they are chosen more often. */
 const candidates = [
@@ -134,6 +134,7 @@ function withExtraWorkloads(drawn: Plan, choose: Choices): Plan {
   const extra = new Choices(plan.seed ^ 0x5eed_0000)
   if (extra.oneIn(8)) plan = withWorkload(plan, extra, 'crossposts', 2)
   if (extra.oneIn(12)) plan = withWorkload(plan, extra, 'restore', 12)
+  if (extra.oneIn(8)) plan = withWorkload(plan, extra, 'firstEdits', 2)
   return plan
 }
 

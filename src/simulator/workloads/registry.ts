@@ -9,6 +9,7 @@ import { crossposts } from './crossposts.ts'
 import { deliveries } from './deliveries.ts'
 import { faults } from './faults.ts'
 import { fields } from './fields.ts'
+import { firstEdits } from './first-edits.ts'
 import { heartbeats } from './heartbeats.ts'
 import { maintenance } from './maintenance.ts'
 import { media } from './media.ts'
@@ -46,6 +47,7 @@ export const workloads: ReadonlyMap<string, Workload<World>> = new Map(
     merges,
     undo,
     workingCopies,
+    firstEdits,
     changes,
     webhooks,
     heartbeats,

@@ -2,14 +2,12 @@
 
 import { z } from 'zod'
 
-import { KeyedQueue } from '../../kernel/async.ts'
 import { assert, ignoreStoreError } from '../../kernel/errors.ts'
 import type { Blog } from '../../store/blog/blog.ts'
-import { SyncClient } from '../../sync/client.ts'
-import type { SyncResponse, SyncState } from '../../sync/protocol.ts'
 import type { Actor } from '../clients/actor.ts'
 import { conflictsSchema, createPost, postSchema, savePostRequest } from '../clients/api.ts'
 import type { HttpRequest, HttpResponse } from '../clients/client.ts'
+import { asEdit, EditorTab, editorRequest } from '../clients/editor-tab.ts'
 import type { Observer } from '../clients/observer.ts'
 import { Write } from '../model/history.ts'
 import { findMarkers, paragraphCount } from '../model/text.ts'
@@ -29,16 +27,7 @@ const reconnectRounds = 3
 /** Few enough that no snapshot is evicted. */
 const discardsMax = 3
 
-type Send = (request: HttpRequest) => Promise<HttpResponse | undefined>
-
-class NoResponse extends Error {}
-
 const getEpoch = (version = ''): string => version.split('.')[0] ?? ''
-
-const asEdit =
-  (actor: Actor): Send =>
-  (request) =>
-    actor.send(new Write(actor.label), request, { what: 'a change to a working copy' })
 
 /** The position at which a step inserts its word. */
 function choosePosition(actor: Actor, body: string): number {
@@ -46,43 +35,9 @@ function choosePosition(actor: Actor, body: string): number {
   return body.includes(paragraph) ? body.indexOf(paragraph) + paragraph.length : body.length
 }
 
-class Tab {
-  readonly client: SyncClient
-  readonly #queue = new KeyedQueue()
-  #send: Send | undefined
-
-  constructor(post: SharedPost, state: SyncState, number: number) {
-    this.client = new SyncClient({
-      state,
-      window: number.toString(16).padStart(16, '0'),
-      send: async (request) => {
-        const response = await this.#send?.(
-          post.request('/sync', { sync: JSON.stringify(request) }),
-        )
-        if (response === undefined) throw new NoResponse()
-        return response.parse(z.custom<SyncResponse>())
-      },
-    })
-  }
-
-  /** @returns whether a server responded. */
-  sync(send: Send): Promise<boolean> {
-    return this.#queue.run('sync', async () => {
-      this.#send = send
-      try {
-        await this.client.sync()
-        return true
-      } catch (error) {
-        if (error instanceof NoResponse) return false
-        throw error
-      }
-    })
-  }
-}
-
 class SharedPost {
   readonly id: string
-  readonly tabs: Tab[] = []
+  readonly tabs: EditorTab[] = []
   /** Marker words, by what has happened to them. */
   readonly typed = new Set<string>()
   /** Words included in a save or an API edit, whether or not it was acknowledged. */
@@ -99,15 +54,14 @@ class SharedPost {
     this.id = id
   }
 
-  request(path: string, form: Readonly<Record<string, string>>): HttpRequest {
-    const headers = { ...this.#fixture.session, accept: 'application/json' }
-    return { to: `POST /admin/posts/${this.id}${path}`, headers, form }
+  request(form: Readonly<Record<string, string>>): HttpRequest {
+    return editorRequest(this.#fixture.session, this.id, form)
   }
 
-  async openTab({ posts, workingCopies }: Blog): Promise<Tab | undefined> {
+  async openTab({ posts, workingCopies }: Blog): Promise<EditorTab | undefined> {
     const post = await posts.read(this.id, { seen: [] }).catch(ignoreStoreError)
     const opened = post && (await workingCopies.open(this.id, post, 'UTC'))
-    return opened && new Tab(this, opened.state, ++this.#opened)
+    return opened && new EditorTab(this.#fixture.session, this.id, opened.state, ++this.#opened)
   }
 
   async read({ workingCopies }: Blog) {
@@ -223,7 +177,7 @@ export const workingCopies: Workload = defineWorkload(weights, async (fixture) =
           what: 'an edit',
           mayReject: ({ status }: HttpResponse) => status === 409 && discards > 0,
         }
-        const response = await actor.send(new Write(actor.label), post.request('', form), guarantee)
+        const response = await actor.send(new Write(actor.label), post.request(form), guarantee)
         const own = response?.parse(z.object({ own: z.string() })).own
         if (own === undefined) return
         const stored = await actor.store(({ posts }) =>
@@ -260,7 +214,7 @@ export const workingCopies: Workload = defineWorkload(weights, async (fixture) =
       async discard(actor) {
         if (++discards > discardsMax) return
         const { copy, body } = actor.choose.one(post.tabs).client.capture()
-        const request = post.request('', { discard: 'yes', copy })
+        const request = post.request({ discard: 'yes', copy })
         if (!(await actor.send(new Write(actor.label), request))) return
         post.discardedEpochs.add(getEpoch(copy))
         for (const word of findMarkers(body)) post.discarded.add(word)
@@ -271,7 +225,7 @@ export const workingCopies: Workload = defineWorkload(weights, async (fixture) =
         if (snapshots.length === 0) return
         const { id, body } = actor.choose.one(snapshots)
         for (const word of findMarkers(body)) post.restored.add(word)
-        await actor.send(new Write(actor.label), post.request('', { restore: id }))
+        await actor.send(new Write(actor.label), post.request({ restore: id }))
       },
     },
     async reconnect() {

@@ -251,6 +251,18 @@ const checks = {
     find: 'await readEpoch(objects)',
     replace: '0',
   },
+  'publication-without-confirmation': {
+    workloads: ['publishing'],
+    file: 'src/http/admin/publishing/publish.ts',
+    find: 'await confirm(context, saves)',
+    replace: '{}',
+  },
+  'first-edit-has-a-slug': {
+    workloads: ['firstEdits'],
+    file: 'src/store/posts/posts.ts',
+    find: "fields.slug === '' && !isEmpty",
+    replace: "fields.slug === ''",
+  },
 }
 
 /** By group and name. The runner reports each group's share separately. */
