@@ -1,5 +1,7 @@
 /** The posts that a post's page links to: related posts, the previous and next post, and explicit relations. */
 
+import { sortKey } from '../../../buckets/listing.ts'
+import { isListed } from '../../../buckets/post-fields.ts'
 import { partOf, slugOfTarget, translationOf, type Relation } from '../../../buckets/relations.ts'
 import { createLruCache } from '../../kernel/promise-cache.ts'
 import { languageTag } from '../../kernel/languages.ts'
@@ -8,13 +10,14 @@ import type { Clock, Log } from '../../kernel/ports.ts'
 import { compareText, upperFirst } from '../../kernel/text.ts'
 import type {
   Blog,
+  Listings,
   PostEntry,
   PostView,
   RelatedEntry,
   SlugResolution,
 } from '../../store/blog/blog.ts'
 import type { Crossposts } from './crossposts.ts'
-import type { LayoutData, LayoutCache } from './layout-data.ts'
+import type { LayoutData } from './layout-data.ts'
 
 // Related posts share tags with the post. Rare tags weigh more, and ties are broken by title similarity, then by
 // closeness in time.
@@ -42,16 +45,23 @@ export interface Related {
   ): Promise<readonly PostEntry[]>
   /** Lists the newest posts of a `yyyy-mm` month, with crossposts unresolved. Store errors propagate. */
   month(name: string): Promise<readonly PostEntry[]>
+  /** Finds the previous and next post with a constant number of reads, ignoring read errors. */
+  neighbours(post: PostView): Promise<Neighbours>
   /** @param language - the site's language. @returns undefined if the relations are unreadable. */
   relations(post: PostView, language: string): Promise<PostRelations | undefined>
   readonly forget: (postId: string) => void
 }
 
-/** How much a shared tag counts: 1 for the blog's most frequent tag, more for rarer ones. */
-function createTagWeight(tags: LayoutData['tags']): (tag: string) => number {
+interface TagIndex {
+  readonly counts: ReadonlyMap<string, number>
+  /** How much a shared tag counts: 1 for the blog's most frequent tag, more for rarer ones. */
+  readonly weight: (tag: string) => number
+}
+
+function indexTags(tags: LayoutData['tags']): TagIndex {
   const counts = new Map(tags.map(({ tag, count }) => [tag, Math.max(1, count)]))
-  const most = Math.max(1, ...counts.values())
-  return (tag) => 1 + Math.log(most / (counts.get(tag) ?? 1))
+  const most = [...counts.values()].reduce((a, b) => Math.max(a, b), 1)
+  return { counts, weight: (tag) => 1 + Math.log(most / (counts.get(tag) ?? 1)) }
 }
 
 function tokenise(title: string): ReadonlySet<string> {
@@ -72,10 +82,9 @@ function similarity(a: ReadonlySet<string>, b: ReadonlySet<string>): number {
 function rankRelated(
   post: PostView,
   candidates: readonly PostEntry[],
-  tags: LayoutData['tags'],
+  { weight }: TagIndex,
   neighbours: ReadonlySet<string> = new Set(),
 ): readonly PostEntry[] {
-  const weight = createTagWeight(tags)
   const postTags = new Set(post.tags)
   const title = tokenise(post.title)
   const atMs = Date.parse(post.publishedAt ?? post.updatedAt)
@@ -113,6 +122,8 @@ export function createRelated(deps: {
     readonly entries: readonly PostEntry[]
     readonly untilMs: number
   }>(cacheSizeMax)
+  /** The layout data keeps its tag list until something changes. */
+  const tagIndexes = new WeakMap<LayoutData['tags'], TagIndex>()
   // An erasure or a bulk change on another server is announced without post ids.
   blog.events.on('many', () => cache.clear())
 
@@ -133,9 +144,10 @@ export function createRelated(deps: {
     tags: LayoutData['tags'],
     around: readonly PostEntry[],
   ): Promise<readonly PostEntry[]> {
-    const counts = new Map(tags.map(({ tag, count }) => [tag, count]))
+    const index = tagIndexes.get(tags) ?? indexTags(tags)
+    tagIndexes.set(tags, index)
     const rarest = post.tags
-      .map((tag) => ({ tag, count: counts.get(tag) ?? 0 }))
+      .map((tag) => ({ tag, count: index.counts.get(tag) ?? 0 }))
       .filter(({ count }) => count > 1)
       .sort((a, b) => a.count - b.count || compareText(a.tag, b.tag))
       .slice(0, relatedTags)
@@ -145,7 +157,7 @@ export function createRelated(deps: {
     const at = around.findIndex(({ id }) => id === post.id)
     const neighbours = [around[at - 1], around[at + 1]].flatMap((entry) => entry?.id ?? [])
     const candidates = [...around, ...found.flat()]
-    return rankRelated(post, candidates, tags, new Set(neighbours)).slice(0, relatedPosts)
+    return rankRelated(post, candidates, index, new Set(neighbours)).slice(0, relatedPosts)
   }
 
   return {
@@ -164,11 +176,8 @@ export function createRelated(deps: {
         return cached?.entries ?? []
       }
     },
-    async month(month) {
-      const tuning = { unchangedSinceMs: blog.changes.unchangedSinceMs('post') }
-      const at = { limit: limits.apiLimitMax }
-      return (await blog.listings.page({ kind: 'month', month }, at, tuning)).entries
-    },
+    month: (name) => readMonth(blog, name),
+    neighbours: (post) => readNeighbours(blog, post, clock.nowMs()).catch(() => none),
     relations: (post, language) => loadRelations({ blog, log, language }, post),
     forget(postId) {
       for (const [key, { entries }] of cache.entries()) {
@@ -181,7 +190,7 @@ export function createRelated(deps: {
 export interface Neighbours {
   readonly older: PostEntry | undefined
   readonly newer: PostEntry | undefined
-  /** The posts of the same month, newest first, including this one. */
+  /** The newest posts of the same month, newest first. */
   readonly around: readonly PostEntry[]
 }
 
@@ -205,38 +214,35 @@ export async function resolveCrosspostLinks(
 
 const none: Neighbours = { older: undefined, newer: undefined, around: [] }
 
-/**
- * Finds the previous and next post in the listing of the post's month or an adjacent month, with a constant number of
- * reads. Read errors are ignored.
- */
-export async function findNeighbours(
-  { related, layoutCache }: { readonly related: Related; readonly layoutCache: LayoutCache },
-  post: PostView,
-): Promise<Neighbours> {
+const readListing = async (
+  { listings, changes }: Blog,
+  ...[name, at]: Parameters<Listings['page']>
+): Promise<readonly PostEntry[]> =>
+  (await listings.page(name, at, { unchangedSinceMs: changes.unchangedSinceMs('post') })).entries
+
+const readMonth = (blog: Blog, month: string): Promise<readonly PostEntry[]> =>
+  readListing(blog, { kind: 'month', month }, { limit: limits.apiLimitMax })
+
+/** Looks in the first page of the post's month, which usually suffices, and then in the listing of all posts. */
+async function readNeighbours(blog: Blog, post: PostView, nowMs: number): Promise<Neighbours> {
   if (post.publishedAt === null || post.kind === 'page') return none
-  const month = post.publishedAt.slice(0, 7)
-  try {
-    const around = await related.month(month)
-    const index = around.findIndex((entry) => entry.id === post.id)
-    if (index === -1) return { ...none, around }
-    const newer = around[index - 1]
-    const older = around[index + 1]
-    if (newer && older) return { newer, older, around }
-    const names = await layoutCache.months()
-    const at = names.indexOf(month)
-    if (at === -1) return { newer, older, around }
-    const readMonth = async (name: string | undefined): Promise<readonly PostEntry[]> =>
-      name === undefined ? [] : related.month(name)
-    // If the month's listing is truncated, the previous post is unknown.
-    const isTruncated = around.length >= limits.apiLimitMax
-    return {
-      around,
-      newer: newer ?? (await readMonth(names[at - 1])).at(-1),
-      older: older ?? (isTruncated ? undefined : (await readMonth(names[at + 1]))[0]),
-    }
-  } catch {
-    return none
+  const around = await readMonth(blog, post.publishedAt.slice(0, 7))
+  const index = around.findIndex((entry) => entry.id === post.id)
+  if (index === -1 && !isListed(post, nowMs)) return { ...none, around }
+
+  const cursor = sortKey(Date.parse(post.publishedAt), post.id)
+  const findNeighbour = async (order: 'newest' | 'oldest', step: number) => {
+    const inMonth = index === -1 ? undefined : around[index + step]
+    if (inMonth !== undefined) return inMonth
+    // An oldest-first page begins with the post at the cursor.
+    const entries = await readListing(blog, { kind: 'all' }, { order, cursor, limit: 2 })
+    return entries.find(({ id }) => id !== post.id)
   }
+  const [older, newer] = await Promise.all([
+    findNeighbour('newest', 1),
+    findNeighbour('oldest', -1),
+  ])
+  return { older, newer, around }
 }
 
 // The relations on a post's page: backlinks, series and translations.

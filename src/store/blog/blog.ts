@@ -228,6 +228,8 @@ export interface Listings {
       readonly cursor?: string | undefined
       readonly page?: number | undefined
       readonly olderThan?: string | undefined
+      /** Which posts come first. Defaults to `newest`, which `olderThan` requires. */
+      readonly order?: 'newest' | 'oldest'
       /** Excludes crossposts from other sites. */
       readonly isHomeOnly?: boolean
     },

@@ -72,7 +72,7 @@ export function openListings(options: {
       const { page, nextShowingMs } = await reader.page(
         range.key,
         {
-          order: 'descending',
+          order: at.order === 'oldest' ? 'ascending' : 'descending',
           limit: at.limit,
           below: sortKey(Math.min(nowMs + 1, range.untilMs), ''),
           from: range.fromMs === undefined ? undefined : sortKey(range.fromMs, ''),

@@ -88,6 +88,21 @@ describe('related posts', () => {
     expect(await relatedTitles('Keys')).toEqual(['Rings', 'Buckets'])
   })
 
+  test('read the tag counts once for any number of posts', async () => {
+    let reads = 0
+    const unrelatedTag = {
+      tag: 'unrelated',
+      name: 'Unrelated',
+      get count() {
+        return ++reads
+      },
+    }
+    const tags = [...(await blog.listings.tags()), unrelatedTag]
+    for (const post of posts.values())
+      await related.find(post, { tags, nextPublicationMs: undefined }, [])
+    expect(reads).toBe(1)
+  })
+
   test('omit a deleted post despite cached results', async () => {
     const app = openTestApp()
     const write = (title: string): Promise<unknown> =>
@@ -121,4 +136,29 @@ test('a post that another server erased is removed from cached related posts', a
   await eraser.erasures.erase({ kind: 'post', id: second.id }, 'x')
   await blog.changes.caughtUp()
   expect(await related.find(first, frame, [])).toEqual([])
+})
+
+test('previous and next links connect the posts of a month that is longer than a page', async () => {
+  const app = openTestApp()
+  const create = (slug: string, atMs: number, unlisted = false): Promise<unknown> => {
+    const publishedAt = new Date(atMs).toISOString()
+    const input = { title: slug, slug, publishedAt, unlisted, status: 'published' } as const
+    return app.blog.posts.create(input, { by: 'x', isOneOfMany: true })
+  }
+  await create('february', Date.UTC(2015, 1, 1))
+  await create('april', Date.UTC(2015, 3, 1))
+  await create('unlisted', Date.UTC(2015, 2, 1, 1, 30), true)
+  for (let n = 0; n < 105; n++) await create(`p${n}`, Date.UTC(2015, 2, 1, n))
+  await app.blog.posts.flushListings()
+  const readLinks = async (slug: string) => {
+    const page = await (await app.get(`/posts/${slug}`)).text()
+    return ['prev', 'next'].map((rel) => page.match(`<a href="/posts/(\\w+)" rel="${rel}"`)?.[1])
+  }
+  expect(await readLinks('february')).toEqual([undefined, 'p0'])
+  expect(await readLinks('p0')).toEqual(['february', 'p1'])
+  expect(await readLinks('p2')).toEqual(['p1', 'p3'])
+  expect(await readLinks('p5')).toEqual(['p4', 'p6'])
+  expect(await readLinks('p104')).toEqual(['p103', 'april'])
+  expect(await readLinks('april')).toEqual(['p104', undefined])
+  expect(await readLinks('unlisted')).toEqual([undefined, undefined])
 })
