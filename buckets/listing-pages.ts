@@ -236,7 +236,7 @@ function isBetween(sort: string, { below, from }: PageRequest): boolean {
 }
 
 /** Descending pages continue below the cursor, ascending ones at it. */
-function isWithin(sort: string, request: PageRequest): boolean {
+export function isWithin(sort: string, request: PageRequest): boolean {
   if (!isBetween(sort, request)) return false
   if (request.cursor === undefined) return true
   return request.order === 'descending' ? sort < request.cursor : sort >= request.cursor

@@ -158,20 +158,30 @@ export function countPresent(directory: Directory<unknown>, value: Listing<unkno
     .length
 }
 
-/** Updates a segment's count. Returns the same object if the count is unchanged. */
+/**
+ * Updates a segment's count. Returns the same object if nothing changes.
+ *
+ * @param clockMin - the reference's clock is raised to at least this, even if the count is unchanged.
+ */
 export function withSegmentCount<D>(
   directory: Directory<D>,
   from: string,
   count: number,
   clock: number,
+  clockMin = 0,
 ): Directory<D> {
   const ref = directory.segments.find((other) => other.from === from)
-  if (ref === undefined || ref.count === count) return directory
-  const updated = { ...ref, count, clock: Math.max(clock, ref.clock + 1) }
+  if (ref === undefined || (ref.count === count && ref.clock >= clockMin)) return directory
+  const updated = { ...ref, count, clock: Math.max(clock, ref.clock + 1, clockMin) }
   return {
     ...directory,
     segments: directory.segments.map((other) => (other === ref ? updated : other)),
   }
+}
+
+/** The latest clock of these entries or segment references, or 0. */
+export function latestClock(items: readonly { readonly clock: number }[]): number {
+  return items.reduce((latest, { clock }) => Math.max(latest, clock), 0)
 }
 
 /**

@@ -50,6 +50,15 @@ export interface ListingPart<D> {
   readonly inconsistentAt: string | undefined
 }
 
+interface PageRead<D> {
+  readonly page: Page<D>
+  /** The time of the first entry that the request's `below` hides, epoch ms. */
+  readonly nextShowingMs: number | undefined
+  /** The objects that the page was built from, including their tombstones. */
+  readonly directory: Directory<D>
+  readonly segments: readonly Segment<D>[]
+}
+
 type Found<D> = MergedObject<Listing<D>> | undefined
 
 /** Segments that a scan reads concurrently. Kept low, because several scans run at a time. */
@@ -91,13 +100,12 @@ export class ListingReader<D> {
     return found?.value?.kind === 'directory' ? found.value : emptyDirectory<D>()
   }
 
-  /** A page. `nextShowingMs`: time of the first entry that `request.below` hides, epoch ms. */
   async page(
     name: string,
     request: PageRequest,
     tuning?: ReadTuning,
     purpose: 'page' | 'expectAbsent' = 'page',
-  ): Promise<{ readonly page: Page<D>; readonly nextShowingMs: number | undefined }> {
+  ): Promise<PageRead<D>> {
     const directory = await this.directory(name, purpose, tuning)
     const boundarySegments = await this.segments(
       name,
@@ -111,9 +119,11 @@ export class ListingReader<D> {
     const plan = planPage(directory, request, counted)
     const others = plan.segments.filter(({ id }) => !boundarySegments.has(id))
     const read = await this.segments(name, others, 'page', tuning)
-    const page = assemblePage(directory, plan, new Map([...boundarySegments, ...read]))
+    const segments = new Map([...boundarySegments, ...read])
     return {
-      page,
+      page: assemblePage(directory, plan, segments),
+      directory,
+      segments: [...segments.values()],
       nextShowingMs: nextShowingMs(directory, boundarySegments.values(), request.below),
     }
   }

@@ -33,6 +33,7 @@ export function openLists(core: StoreCore): Lists {
     ...core,
     bucket: postListings,
     lost,
+    tracksSegmentClocks: true,
     onFlush: (name, directory, mode) => counts.update(name, directory, mode),
   })
   const threads = {

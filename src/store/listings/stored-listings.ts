@@ -23,6 +23,7 @@ import {
   emptyDirectory,
   emptySegment,
   entryKey,
+  latestClock,
   mergeDirectories,
   withSegmentCount,
   segmentFor,
@@ -82,6 +83,8 @@ export interface StoredListingsOptions<D> extends Pick<StoreCore, 'objects' | 'c
   readonly bucket: Bucket<Listing<D>>
   /** Collects the names of damaged listings for the sweeper to rebuild. */
   readonly lost: Set<string>
+  /** Whether every change to a segment advances a clock in the directory, from which paging takes its snapshot. */
+  readonly tracksSegmentClocks?: boolean
 }
 
 export class StoredListings<D> {
@@ -89,6 +92,7 @@ export class StoredListings<D> {
   readonly #objects: Objects
   readonly #clock: Clock
   readonly #damaged: Set<string>
+  readonly #tracksSegmentClocks: boolean
   readonly #cache = createLruCache<CachedObject<D>>(cacheSize)
 
   constructor(options: StoredListingsOptions<D>) {
@@ -96,6 +100,7 @@ export class StoredListings<D> {
     this.#objects = options.objects
     this.#clock = options.clock
     this.#damaged = options.lost
+    this.#tracksSegmentClocks = options.tracksSegmentClocks ?? false
   }
 
   /** Marks a listing as new, so that its first write skips the read. */
@@ -125,12 +130,10 @@ export class StoredListings<D> {
     const segments = await mapConcurrent([...bySegment], limits.storeConcurrency, ([from, group]) =>
       this.#putInSegment(name, from, group, isCached),
     )
-    const counts = new Map(
-      segments
-        .filter(({ value }) => value.isPartial !== true)
-        .map(({ value }) => [value.from, countPresent(read.value, value)]),
+    const next = this.#withCounts(
+      this.#applyChanges(read.value, directoryChanges),
+      segments.map(({ value }) => value),
     )
-    const next = this.#withCounts(this.#applyChanges(read.value, directoryChanges), counts)
     let directory = await this.#putObject(read, next)
     let isWritten = directory.isWritten || segments.some((segment) => segment.isWritten)
     if (!directory.isWritten && segments.some((segment) => segment.isWritten)) {
@@ -220,21 +223,24 @@ export class StoredListings<D> {
     plan: Relocation<D>,
   ): Promise<Directory<D>> {
     const from = segmentStart(source)
-    const counts = new Map<string, number>()
+    const targets: Segment<D>[] = []
     for (const move of plan.moves) {
       const key = segmentKey(name, segmentId(move.from))
       // The moved entries are a complete segment only if it is new, and is split from a complete part.
       const exists = directory.segments.some((ref) => ref.from === move.from)
       const delta = markPartial(move, exists || source.isPartial === true)
       const { value } = await this.#objects.mergeInto<Listing<D>>(this.#bucket, key, delta)
-      if (value.isPartial !== true) counts.set(move.from, countPresent(plan.directory, value))
+      if (value.kind === 'segment') targets.push(value)
     }
     const fresh = await this.#readDirectory(name)
     const laidOut =
       from === undefined
         ? applyRelocation<Directory<D>, D>(fresh.value, plan)
         : mergeDirectories(fresh.value, plan.directory)
-    const { value } = await this.#putObject(fresh, this.#withCounts(laidOut, counts))
+    const { value } = await this.#putObject(
+      fresh,
+      this.#withCounts(laidOut, targets, plan.directory),
+    )
     if (from === undefined) return value
     const object = await this.#readSegment(name, from)
     const trimmed = await this.#putObject(
@@ -242,19 +248,25 @@ export class StoredListings<D> {
       applyRelocation<Segment<D>, D>(object.value, plan),
     )
     if (trimmed.value.isPartial === true) return value
-    const left = new Map([[from, countPresent(value, trimmed.value)]])
     const last = await this.#readDirectory(name)
-    return (await this.#putObject(last, this.#withCounts(last.value, left))).value
+    return (await this.#putObject(last, this.#withCounts(last.value, [trimmed.value], value))).value
   }
 
   #addToCache(object: ListingObject<D, Listing<D>>): void {
     this.#cache.set(object.key, { place: object, untilMs: this.#clock.monotonicMs() + cacheTtlMs })
   }
 
-  #withCounts(directory: Directory<D>, counts: ReadonlyMap<string, number>): Directory<D> {
+  /** @param layout - the directory that decides which entries belong to a segment. */
+  #withCounts(
+    directory: Directory<D>,
+    segments: readonly Segment<D>[],
+    layout = directory,
+  ): Directory<D> {
     let updated = directory
-    for (const [from, count] of counts) {
-      updated = withSegmentCount(updated, from, count, this.#clock.nowMs())
+    for (const segment of segments.filter(({ isPartial }) => isPartial !== true)) {
+      const count = countPresent(layout, segment)
+      const clockMin = this.#tracksSegmentClocks ? latestClock(segment.entries) : 0
+      updated = withSegmentCount(updated, segment.from, count, this.#clock.nowMs(), clockMin)
     }
     return updated
   }

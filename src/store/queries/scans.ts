@@ -2,7 +2,8 @@
 
 import { newestFirstTerm, oldestFirstTerm } from '../../../buckets/bucket.ts'
 import type { PostRow } from '../../../buckets/indexes/bucket.ts'
-import { sortKey } from '../../../buckets/listing.ts'
+import { isWithin } from '../../../buckets/listing-pages.ts'
+import { latestClock, sortKey, tombstoneRetentionMs } from '../../../buckets/listing.ts'
 import {
   adminListField,
   posts as postBucket,
@@ -51,6 +52,15 @@ export interface Row {
 
 export interface ScanPage extends Omit<PostQueryPage, 'posts'> {
   readonly rows: readonly Row[]
+  /** Only a listing records when its posts were saved. */
+  readonly saves?: ListedSaves
+}
+
+export interface ListedSaves {
+  /** The time of the latest save in the whole listing. */
+  readonly latestMs: number
+  /** The posts saved after a time that are, or once were, at a position that the scan read. */
+  readonly after: (atMs: number) => readonly { readonly id: string; readonly position: string }[]
 }
 
 export interface Scan {
@@ -89,10 +99,25 @@ export function scanListing({ reader, clock, query, tuning }: QueryContext): Sca
         cursor,
       } as const
       const key = listingKey(chooseListing(query))
-      const { page, nextShowingMs = Infinity } = await reader.page(key, request, tuning)
+      const read = await reader.page(key, request, tuning)
+      const { page, directory, segments, nextShowingMs = Infinity } = read
+      const entries = [directory, ...segments].flatMap((part) => part.entries)
+      const saves: ListedSaves = {
+        // A save's logical clock is 1 ms ahead of its time.
+        latestMs: Math.max(1, latestClock([...directory.entries, ...directory.segments])) - 1,
+        after(atMs) {
+          // Without its tombstone, a post would not be found at its former position.
+          const sinceMs = Math.max(atMs, clock.nowMs() - tombstoneRetentionMs)
+          return entries
+            .filter((entry) => entry.clock - 1 > sinceMs && isWithin(entry.sort, request))
+            .filter((entry) => toPostEntry(entry).every((post) => matchesEntry(query, post)))
+            .map(({ id, sort }) => ({ id, position: sort + suffix }))
+        },
+      }
       const posts = page.entries.flatMap(toPostEntry).filter((post) => matchesEntry(query, post))
       return {
         rows: posts.map((post) => ({ position: locate(post), post })),
+        saves,
         next: page.next?.replace('\u0000', suffix) ?? null,
         unread: [],
         isIncomplete: false,

@@ -8,7 +8,11 @@
  *     page   = scan after the position − posts that moved + those whose former position is on this page
  *
  * The snapshot is the time of the latest save rather than of the request, so unchanged lists keep their cursors and
- * ETags. It advances whenever no moved post straddles the cursor, which keeps the set of saves to check small.
+ * ETags. The saves after it are found in one of two ways:
+ *
+ * - A listing has an entry or a tombstone at every position that a post has had, so a page checks only its own range.
+ * - An index has no former positions, so a page queries all saves. Its snapshot advances whenever no moved post
+ *   straddles the cursor, which keeps their number small.
  */
 
 import { rangeEndSince, termRange } from '../../../buckets/bucket.ts'
@@ -27,11 +31,13 @@ import type { PostQueryPage, PostView } from '../blog/blog.ts'
 import { unsettled } from '../objects/cluster-state.ts'
 import type { MergedPost } from '../posts/merged-post.ts'
 import { matchesPost } from './post-filter.ts'
-import type { QueryContext, Row, Scan } from './scans.ts'
+import type { ListedSaves, QueryContext, Row, Scan } from './scans.ts'
 
-/** The number of saves since the snapshot that one page checks. With more, the page is marked incomplete. */
+/** The number of saved posts that a page of a listing checks. With more, the page ends early. */
+const checkedPostsMax = 20
+/** The number of saves since the snapshot that a page of an index checks. With more, it is marked incomplete. */
 export const trackedSavesMax = 200
-/** Listings stay readable when index queries hang, so the wait for the latest saves is limited. */
+/** A page is returned even if the query for the latest saves hangs. */
 const indexWaitMs = { settled: 3_000, unsettled: 250 }
 /** Saves within one millisecond push a post's logical clock ahead of the time. This many are allowed for. */
 const clockLeadMs = 8
@@ -43,8 +49,10 @@ interface MovedRow extends Row {
 
 interface Moves {
   readonly moved: readonly MovedRow[]
-  /** The time of the latest save that was checked. */
+  /** The snapshot for the next page, unless a moved post straddles its cursor. */
   readonly latestMs: number
+  /** The position at which the page must end, because later ones were not checked. */
+  readonly checkedUpTo?: string | undefined
   readonly isIncomplete: boolean
 }
 
@@ -53,24 +61,28 @@ export async function readStablePage(context: QueryContext, scan: Scan): Promise
   // A cursor from an earlier release has no snapshot.
   const [, after = cursor, snapshot] = /^(.+)~(\d{1,15})$/.exec(cursor ?? '') ?? []
   const startedMs = context.clock.nowMs()
-  const { rows: scanned, ...page } = await scan.read(after)
+  const { rows: scanned, saves, ...page } = await scan.read(after)
   if (snapshot === undefined && page.next === null && scanned.length <= limit) {
     return { ...page, posts: scanned.map(({ post }) => post) }
   }
 
-  // Saves are queried after the scan, so they include any that the scan was affected by.
-  const snapshotMs = snapshot === undefined ? startedMs : Number(snapshot)
-  const find = snapshot === undefined ? findMovesOnFirstPage : findMoves
-  const { moved, latestMs, isIncomplete } = await find(context, scan, snapshotMs)
-
+  const snapshotMs = Number(snapshot ?? Math.min(saves?.latestMs ?? Infinity, startedMs))
   const isUpTo = (position: string, end: string | null): boolean =>
     end === null || scan.compare(position, end) <= 0
+  // An index is queried for saves after the scan, so they include any that the scan was affected by.
+  const findInIndex = snapshot === undefined ? findMovesOnFirstPage : findMoves
+  const { moved, latestMs, checkedUpTo, isIncomplete } = await (saves === undefined
+    ? findInIndex(context, scan, snapshotMs)
+    : findListedMoves(context, scan, snapshotMs, saves, (position) => isUpTo(position, page.next)))
+
+  const next = checkedUpTo ?? page.next
   const isOnPage = ({ position }: Row): boolean =>
-    isUpTo(position, page.next) && (after === undefined || !isUpTo(position, after))
+    isUpTo(position, next) && (after === undefined || !isUpTo(position, after))
   const movedIds = new Set(moved.map(({ post }) => post.id))
-  const rows = [...scanned.filter(({ post }) => !movedIds.has(post.id)), ...moved.filter(isOnPage)]
+  const unmoved = scanned.filter((row) => !movedIds.has(row.post.id) && isUpTo(row.position, next))
+  const rows = [...unmoved, ...moved.filter(isOnPage)]
   const shown = rows.sort((a, b) => scan.compare(a.position, b.position)).slice(0, limit)
-  const end = rows.length > limit ? (shown.at(-1)?.position ?? null) : page.next
+  const end = rows.length > limit ? (shown.at(-1)?.position ?? null) : next
 
   const straddles = (row: MovedRow): boolean =>
     isUpTo(row.position, end) !== isUpTo(row.currentPosition, end)
@@ -80,6 +92,25 @@ export async function readStablePage(context: QueryContext, scan: Scan): Promise
     posts: shown.map(({ post }) => post),
     next: end === null ? null : `${end}~${nextSnapshotMs}`,
     isIncomplete: page.isIncomplete || isIncomplete,
+  }
+}
+
+async function findListedMoves(
+  context: QueryContext,
+  scan: Scan,
+  snapshotMs: number,
+  saves: ListedSaves,
+  isScanned: (position: string) => boolean,
+): Promise<Moves> {
+  const saved = saves
+    .after(snapshotMs)
+    .filter(({ position }) => isScanned(position))
+    .sort((a, b) => scan.compare(a.position, b.position))
+  const checked = saved.slice(0, checkedPostsMax)
+  return {
+    ...(await checkPosts(context, scan, checked, snapshotMs)),
+    latestMs: snapshotMs,
+    checkedUpTo: checked.length < saved.length ? checked.at(-1)?.position : undefined,
   }
 }
 
@@ -96,15 +127,26 @@ async function findMovesOnFirstPage(
 async function findMoves(context: QueryContext, scan: Scan, snapshotMs: number): Promise<Moves> {
   const saves = await listSaves(context, snapshotMs + 1, trackedSavesMax + 1)
   if (saves === undefined) return { moved: [], latestMs: snapshotMs, isIncomplete: true }
-  const ids = [...new Set(saves.slice(0, trackedSavesMax).map(({ id }) => id))]
+  const tracked = saves.slice(0, trackedSavesMax)
+  const { moved, isIncomplete } = await checkPosts(context, scan, tracked, snapshotMs)
+  return {
+    moved,
+    latestMs: saves[0]?.savedMs ?? snapshotMs,
+    isIncomplete: isIncomplete || tracked.length < saves.length,
+  }
+}
+
+async function checkPosts(
+  context: QueryContext,
+  scan: Scan,
+  posts: readonly { readonly id: string }[],
+  snapshotMs: number,
+): Promise<Pick<Moves, 'moved' | 'isIncomplete'>> {
+  const ids = [...new Set(posts.map(({ id }) => id))]
   const results = await mapConcurrent(ids, limits.storeConcurrency, (id) =>
     findMove(context, scan, id, snapshotMs).catch(ignoreStoreError),
   )
-  return {
-    moved: results.flatMap((rows) => rows ?? []),
-    latestMs: saves[0]?.savedMs ?? snapshotMs,
-    isIncomplete: saves.length > trackedSavesMax || results.includes(undefined),
-  }
+  return { moved: results.flatMap((rows) => rows ?? []), isIncomplete: results.includes(undefined) }
 }
 
 /** Lists the saves of posts with the query's status, newest first. @returns undefined if the index is unavailable. */

@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest'
 
+import { tombstoneRetentionMs } from '../../../../buckets/listing.ts'
+import { adminListField } from '../../../../buckets/posts/bucket.ts'
 import { seededRandom } from '../../../../src/simulator/world/seeded-random.ts'
 import type { PostInput } from '../../../../src/store/blog/blog.ts'
 import { lost } from '../../../support/intercept-riak.ts'
@@ -82,9 +84,38 @@ test('an unchanged list has the same cursor later and on another server', async 
   expect((await (await openQueryBlog(site)).list('limit=2')).next).toBe(next)
 })
 
-test('public lists stay available when index queries fail, and are marked incomplete', async () => {
-  const { list, hooks } = await openFilledBlog()
+test('paging through a listing needs no index query', async () => {
+  const { list, edit, hooks, ids } = await openFilledBlog()
   hooks.beforeQuery = () => Promise.reject(lost())
-  const page = await list(`cursor=${(await list('limit=7')).next}`)
+  const { next } = await list('limit=7')
+  await edit(ids[0]!, { publishedAt: day(99) })
+  const page = await list(`cursor=${next}`)
+  expect(page).toMatchObject({ posts: [{ slug: 'a' }], next: null })
+  expect(page).not.toHaveProperty('incomplete')
+})
+
+test('a page is marked incomplete if a post that may have moved is unreadable', async () => {
+  const { list, edit, hooks, ids } = await openFilledBlog()
+  const { next } = await list('view=summary&limit=6')
+  await edit(ids[0]!, { publishedAt: day(99) })
+  hooks.beforeGet = ({ type }) => (type === 'posts' ? Promise.reject(lost()) : undefined)
+  const page = await list(`view=summary&cursor=${next}`)
+  expect(page).toMatchObject({ posts: [{ slug: 'b' }], incomplete: true })
+})
+
+test('a page of an index scan is marked incomplete if the query for recent saves fails', async () => {
+  const { list, hooks } = await openFilledBlog({ kind: 'page' })
+  const { next } = await list('kind=page&limit=7')
+  hooks.beforeQuery = (field) => (field === adminListField ? Promise.reject(lost()) : undefined)
+  const page = await list(`kind=page&cursor=${next}`)
   expect(page).toMatchObject({ posts: [{ slug: 'a' }], incomplete: true })
+})
+
+test('a cursor whose snapshot is older than the tombstones skips no post', async () => {
+  const { list, walk, edit, clock, ids } = await openFilledBlog()
+  const { next } = await list('limit=2')
+  await edit(ids[0]!, { publishedAt: day(1) })
+  clock.advance(tombstoneRetentionMs + 1_000)
+  await edit(ids[7]!, { body: 'This write drops the expired tombstone.' })
+  expect(await walk(`cursor=${next}`)).toEqual(slugs.slice(0, 6).reverse())
 })
