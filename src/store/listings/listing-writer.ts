@@ -6,6 +6,9 @@
  *     put(name, entry) ─┘      ▲                 │
  *                              └ more came meanwhile
  *
+ * Every put sends a whole object, so servers whose puts of a listing collide back off exponentially. Together they
+ * then write it about as often as one server would.
+ *
  * Entries of an import are `batched`: `flush` writes each listing once for all of them.
  *
  * Invariant: only the newest version of each entry is pending.
@@ -19,6 +22,7 @@ import {
   supersedeEntry,
 } from '../../../buckets/listing.ts'
 import { limits } from '../../kernel/limits.ts'
+import { createLruCache } from '../../kernel/promise-cache.ts'
 import type { Clock, Log } from '../../kernel/ports.ts'
 import { mapConcurrent, sleep } from '../../kernel/async.ts'
 import type { ListingReader } from './listing-reader.ts'
@@ -27,6 +31,7 @@ import {
   type EntryChange,
   type EntryUpdater,
   type StoredListingsOptions,
+  type WriteResult,
 } from './stored-listings.ts'
 
 const flushConcurrency = 32
@@ -35,6 +40,19 @@ const pauseMsMin = 40
 /** The pause is this multiple of the last write's duration, up to `pauseMsMax`. */
 const pauseFactor = 3
 const pauseMsMax = 250
+/** A collision doubles the time between writes, up to this limit. Other writes shorten it by `backoffDecay`. */
+const backoffMsMax = 2_000
+const backoffDecay = 0.95
+/** The first backoff, as a multiple of the usual pause. */
+const backoffFirstFactor = 4
+/** The number of listings whose backoff is remembered. */
+const backoffsMax = 128
+
+interface Backoff {
+  readonly ms: number
+  /** The monotonic time before which the listing is not written again. */
+  readonly untilMs: number
+}
 
 export interface FlushResult {
   readonly isWritten: boolean
@@ -71,6 +89,7 @@ export class ListingWriter<D> {
   readonly #onFlush: (name: string, directory: Directory<D>, mode: WriteMode) => Promise<void>
   readonly #pending = new Map<string, Batch<D>>()
   readonly #running = new Map<string, Promise<void>>()
+  readonly #backoffs = createLruCache<Backoff>(backoffsMax)
 
   constructor(
     options: StoredListingsOptions<D> & {
@@ -212,13 +231,16 @@ export class ListingWriter<D> {
     for (let isFirst = true; ; isFirst = false) {
       if (this.#pending.get(name)?.isDue !== true) return
       // A pause between writes collects more entries under load.
-      if (!isFirst) await sleep(this.#clock, pauseMs)
+      const backoffMs = (this.#backoffs.get(name)?.untilMs ?? 0) - this.#clock.monotonicMs()
+      const waitMs = Math.max(isFirst ? 0 : pauseMs, backoffMs)
+      if (waitMs > 0) await sleep(this.#clock, waitMs)
       const batch = this.#pending.get(name)
       if (batch === undefined) return
       this.#pending.delete(name)
       const startedMs = this.#clock.monotonicMs()
       try {
-        const { directory, isWritten } = await this.#flushAll(name, batch)
+        const { directory, isWritten, hasCollided } = await this.#flushAll(name, batch)
+        this.#updateBackoff(name, startedMs, hasCollided)
         // This updates another listing: the next write of this one need not wait for it.
         this.#onFlush(name, directory, batch.mode).then(() => {
           batch.resolve({ isWritten })
@@ -234,18 +256,32 @@ export class ListingWriter<D> {
     }
   }
 
-  async #flushAll(
-    name: string,
-    { waiting, mode }: Batch<D>,
-  ): Promise<{ readonly directory: Directory<D>; readonly isWritten: boolean }> {
+  #updateBackoff(name: string, startedMs: number, hasCollided: boolean): void {
+    const nowMs = this.#clock.monotonicMs()
+    const last = this.#backoffs.get(name)
+    const wasIdle = last === undefined || startedMs > last.untilMs + backoffMsMax
+    const lastMs = wasIdle ? 0 : last.ms
+    const ms = hasCollided
+      ? Math.min(
+          Math.max(2 * lastMs, backoffFirstFactor * pauseAfter(nowMs - startedMs)),
+          backoffMsMax,
+        )
+      : lastMs * backoffDecay
+    if (ms < pauseMsMin) this.#backoffs.delete(name)
+    else this.#backoffs.set(name, { ms, untilMs: nowMs + ms })
+  }
+
+  async #flushAll(name: string, { waiting, mode }: Batch<D>): Promise<WriteResult<D>> {
     let isWritten = false
+    let hasCollided = false
     let directory = emptyDirectory<D>()
     for (const chunk of chunkBySize([...waiting.values()])) {
       const flushed = await this.#stored.write(name, chunk, mode === 'cached')
       directory = flushed.directory
       isWritten ||= flushed.isWritten
+      hasCollided ||= flushed.hasCollided
     }
-    return { directory, isWritten }
+    return { directory, isWritten, hasCollided }
   }
 }
 

@@ -8,7 +8,8 @@
  * and entries in the wrong segment are moved.
  *
  * A write may start from objects cached a few seconds ago. The put's causal context makes this safe: another server's
- * intervening write comes back as a sibling and is merged.
+ * intervening write comes back as a sibling and is merged. That costs a second put, so such an object is then read
+ * before each write for a while.
  *
  * Invariant: no-op writes are skipped.
  */
@@ -51,6 +52,8 @@ import type { StoreCore } from '../objects/core.ts'
 /** Size and TTL of the cache of recently written objects, each up to 64 KiB. */
 const cacheSize = 128
 const cacheTtlMs = 5_000
+/** How long the cache is bypassed for an object that another server also writes. */
+const sharedForMs = 60_000
 
 /** Computes the new entry from the stored one, or returns undefined to leave it unchanged. */
 export type EntryUpdater<D> = (stored: Entry<D> | undefined) => Entry<D> | undefined
@@ -68,6 +71,19 @@ interface ListingObject<D, L extends Listing<D>> {
   readonly value: L
   readonly byteLength: number
   readonly found: MergedObject<Listing<D>> | undefined
+}
+
+interface PutResult<D, L extends Listing<D>> extends ListingObject<D, L> {
+  readonly isWritten: boolean
+  /** Another server wrote the object between this server's read and its put. */
+  readonly hasCollided: boolean
+}
+
+export interface WriteResult<D> extends Pick<
+  PutResult<D, Listing<D>>,
+  'isWritten' | 'hasCollided'
+> {
+  readonly directory: Directory<D>
 }
 
 /** Maximum number of repeated splits per write. The next write continues the work. */
@@ -94,6 +110,8 @@ export class StoredListings<D> {
   readonly #damaged: Set<string>
   readonly #tracksSegmentClocks: boolean
   readonly #cache = createLruCache<CachedObject<D>>(cacheSize)
+  /** Object key → the monotonic time until which it counts as shared with another server. */
+  readonly #sharedUntilMs = createLruCache<number>(cacheSize)
 
   constructor(options: StoredListingsOptions<D>) {
     this.#bucket = options.bucket
@@ -113,12 +131,12 @@ export class StoredListings<D> {
     this.#cache.clear()
   }
 
-  /** Writes the changed entries of one listing. @returns the resulting directory. */
+  /** Writes the changed entries of one listing. */
   async write(
     name: string,
     changes: readonly EntryChange<D>[],
     isCached: boolean,
-  ): Promise<{ readonly directory: Directory<D>; readonly isWritten: boolean }> {
+  ): Promise<WriteResult<D>> {
     const read = await this.#readDirectory(name, isCached)
     const bySegment = new Map<string, EntryChange<D>[]>()
     const directoryChanges: EntryChange<D>[] = []
@@ -134,14 +152,15 @@ export class StoredListings<D> {
       this.#applyChanges(read.value, directoryChanges),
       segments.map(({ value }) => value),
     )
-    let directory = await this.#putObject(read, next)
-    let isWritten = directory.isWritten || segments.some((segment) => segment.isWritten)
-    if (!directory.isWritten && segments.some((segment) => segment.isWritten)) {
-      directory = { ...(await this.#readDirectory(name)), isWritten: false }
-    }
+    const put = await this.#putObject(read, next)
+    const isSegmentWritten = segments.some((segment) => segment.isWritten)
+    const directory = !put.isWritten && isSegmentWritten ? await this.#readDirectory(name) : put
     const settled = await this.#relocate(name, directory, segments)
-    isWritten ||= settled.isWritten
-    return { directory: settled.directory, isWritten }
+    return {
+      directory: settled.directory,
+      isWritten: put.isWritten || isSegmentWritten || settled.isWritten,
+      hasCollided: [put, ...segments].some(({ hasCollided }) => hasCollided),
+    }
   }
 
   async #putInSegment(
@@ -149,7 +168,7 @@ export class StoredListings<D> {
     from: string,
     group: readonly EntryChange<D>[],
     isCached: boolean,
-  ): Promise<ListingObject<D, Segment<D>> & { readonly isWritten: boolean }> {
+  ): Promise<PutResult<D, Segment<D>>> {
     const object = await this.#readSegment(name, from, isCached)
     return this.#putObject(object, this.#applyChanges(object.value, group))
   }
@@ -171,20 +190,25 @@ export class StoredListings<D> {
   async #putObject<L extends Listing<D>>(
     object: ListingObject<D, L>,
     next: L,
-  ): Promise<ListingObject<D, L> & { readonly isWritten: boolean }> {
+  ): Promise<PutResult<D, L>> {
     const isResolved = object.found === undefined || object.found.isUniform
     // Identity comparison suffices, because each earlier step returns the same object if it changed nothing.
-    if (isResolved && next === object.value) return { ...object, isWritten: false }
+    if (isResolved && next === object.value)
+      return { ...object, isWritten: false, hasCollided: false }
     this.#cache.delete(object.key)
-    const found = await this.#objects.putUnion<Listing<D>>(
-      this.#bucket,
-      object.key,
-      compact(markPartial(next, object.value.isPartial === true), this.#clock.nowMs()),
-      object.found,
-    )
+    const sent = compact(markPartial(next, object.value.isPartial === true), this.#clock.nowMs())
+    const found = await this.#objects.putUnion(this.#bucket, object.key, sent, object.found)
+    // A put returns the very same value unless there were siblings. At first, they may only mean a stale cache.
+    const hasCollided = found.value !== sent && this.#isShared(object.key)
+    if (found.value !== sent)
+      this.#sharedUntilMs.set(object.key, this.#clock.monotonicMs() + sharedForMs)
     const stored = { ...object, value: found.value as L, byteLength: found.byteLength, found }
     this.#addToCache(stored)
-    return { ...stored, isWritten: true }
+    return { ...stored, isWritten: true, hasCollided }
+  }
+
+  #isShared(key: string): boolean {
+    return (this.#sharedUntilMs.get(key) ?? -Infinity) > this.#clock.monotonicMs()
   }
 
   /** Splits segments that are too large, and moves misplaced entries: steps 1–4 of `listing-split.ts`. */
@@ -300,7 +324,7 @@ export class StoredListings<D> {
   ): Promise<
     Omit<ListingObject<D, Listing<D>>, 'value'> & { readonly value: Listing<D> | undefined }
   > {
-    const cached = isCached ? this.#cache.get(key) : undefined
+    const cached = isCached && !this.#isShared(key) ? this.#cache.get(key) : undefined
     if (cached !== undefined && cached.untilMs > this.#clock.monotonicMs()) return cached.place
     const found = await this.#objects.read(this.#bucket, key, 'merge')
     return { key, value: found?.value, byteLength: found?.byteLength ?? 0, found }

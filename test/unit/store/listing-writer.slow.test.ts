@@ -5,6 +5,8 @@ import type { Directory, Entry } from '../../../buckets/listing-schema.ts'
 import { limits } from '../../../src/kernel/limits.ts'
 import type { Clock } from '../../../src/kernel/ports.ts'
 import type { RiakKv } from '../../../src/riak/riak-kv.ts'
+import { Scheduler } from '../../../src/simulator/world/scheduler.ts'
+import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
 import { ListingReader } from '../../../src/store/listings/listing-reader.ts'
 import { ListingWriter } from '../../../src/store/listings/listing-writer.ts'
 import { Objects } from '../../../src/store/objects/read-merge-write.ts'
@@ -254,3 +256,52 @@ test('a tombstone removes a same-version entry written by an older server', asyn
   await writer.put('all', buildEntry(1, 1_000, false), 'fresh')
   expect(await reader.all('all', 'edit')).toEqual([])
 })
+
+/** Adds entries through random servers, on virtual time. @returns the bytes that were put. */
+async function measureBusyListing(serverCount: number, gapMs: number, latencyMs: number) {
+  const scheduler = new Scheduler()
+  const clock: Clock = {
+    nowMs: () => scheduler.epochMs + scheduler.nowMs,
+    monotonicMs: () => scheduler.nowMs,
+    after: (ms, task) => scheduler.after(ms, task),
+    afterTurn: (task) => void scheduler.after(0, task),
+  }
+  const [arrivals, network] = [seededRandom(1), seededRandom(2)]
+  const delay = () => scheduler.sleep(latencyMs / 2 + (network.uint32() % latencyMs))
+  let bytes = 0
+  const riak = interceptRiak(memoryRiak(clock), {
+    beforeGet: delay,
+    afterPut: delay,
+    beforePut(_at, { value }) {
+      bytes += value.length
+      return delay()
+    },
+  })
+  const servers = Array.from({ length: serverCount }, () => openServer(riak, clock))
+  await scheduler.run(async () => {
+    const puts = []
+    for (let n = 0; n < 200; n++) {
+      const { writer } = servers[arrivals.uint32() % serverCount]!
+      puts.push(writer.put('all', buildEntry(n), 'cached'))
+      await scheduler.sleep(arrivals.uint32() % (2 * gapMs))
+    }
+    const lastMs = scheduler.nowMs
+    await Promise.all(puts)
+    expect(scheduler.nowMs - lastMs).toBeLessThan(3_000)
+    expect(await idsIn(servers[0]!)).toHaveLength(200)
+  })
+  return bytes
+}
+
+test.each([
+  [10, 4, 2],
+  [25, 40, 2.5],
+  [200, 4, 1.2],
+])(
+  'with an entry every %i ms and %i ms of latency, four servers put less than %d times the bytes of one',
+  async (gapMs, latencyMs, factor) => {
+    const one = await measureBusyListing(1, gapMs, latencyMs)
+    const four = await measureBusyListing(4, gapMs, latencyMs)
+    expect(four).toBeLessThan(factor * one)
+  },
+)
