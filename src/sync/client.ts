@@ -111,11 +111,15 @@ export class SyncClient<Response extends SyncResponse = SyncResponse> {
     }
   }
 
-  /** Sends the local edits and applies everybody else's. Calls are queued. */
-  sync(): Promise<Response> {
+  /**
+   * Sends the local edits and applies everybody else's. Calls are queued.
+   *
+   * @param options.mayDefer - lets the server relay the edits without storing them. They then stay pending.
+   */
+  sync({ mayDefer = false }: { readonly mayDefer?: boolean } = {}): Promise<Response> {
     const result = this.#queue.then(async () => {
-      const response = await this.#exchange(this.#state.vector)
-      return response.state === undefined ? this.#exchange('') : response
+      const response = await this.#exchange(this.#state.vector, mayDefer)
+      return response.state === undefined ? this.#exchange('', false) : response
     })
     this.#queue = result.catch(() => undefined)
     return result
@@ -142,16 +146,20 @@ export class SyncClient<Response extends SyncResponse = SyncResponse> {
     }
   }
 
-  async #exchange(since: string): Promise<Response> {
+  async #exchange(since: string, mayDefer: boolean): Promise<Response> {
     const sentEdits = this.#edits
     const [orphan] = this.#orphans
-    const response = await this.#options.send({ ...this.#buildRequest(since), orphan })
+    const response = await this.#options.send({ ...this.#buildRequest(since), orphan, mayDefer })
     const { state } = response
     if (state === undefined) return response
-    this.#orphans = this.#orphans.filter((each) => each !== orphan)
-    for (const [client, edit] of this.#pending) if (edit <= sentEdits) this.#pending.delete(client)
+    if (state.isDeferred !== true) {
+      this.#orphans = this.#orphans.filter((each) => each !== orphan)
+      for (const [client, edit] of this.#pending)
+        if (edit <= sentEdits) this.#pending.delete(client)
+    }
     if (state.epoch === this.#state.epoch) {
-      this.#state = state
+      // Updates depend only on stored changes, so that any server can apply them.
+      this.#state = state.isDeferred === true ? { ...state, vector: this.#state.vector } : state
       applyUpdate(this.#doc, state.update, this)
     } else {
       this.#orphans = this.backup()

@@ -23,6 +23,8 @@ export interface SyncRequest extends DocumentUpdate {
   /** Passed on to the other editors. */
   readonly caret: string
   readonly isClosed: boolean
+  /** Allows a response with `isDeferred`. Editors of earlier releases take every state as an acknowledgement. */
+  readonly mayDefer?: boolean | undefined
   /** A whole document of another epoch, with edits that no server has acknowledged. */
   readonly orphan?: DocumentUpdate | undefined
 }
@@ -37,6 +39,8 @@ export interface SyncState {
   readonly was: string
   /** The fields of those revisions, without the body. */
   readonly saved: FieldValues
+  /** The server has not stored this state yet, so the editor must send its edits again. */
+  readonly isDeferred?: true
 }
 
 export interface Peer {
@@ -46,7 +50,7 @@ export interface Peer {
 }
 
 export interface SyncResponse {
-  /** Acknowledges the request. Absent if the server lacks `since` and needs the whole document. */
+  /** Acknowledges the request, unless it is deferred. Absent if the server lacks `since` and needs the whole document. */
   readonly state?: SyncState | undefined
   readonly others: readonly Peer[]
 }

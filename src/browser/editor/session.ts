@@ -63,6 +63,7 @@ export class Session {
   #mode: 'alone' | 'together' = 'alone'
   #outcome: Outcome = { status: '' }
   #editedAtMs = -Infinity
+  #sentAtMs = -Infinity
   #failures = 0
   #isRunning = false
   #dueMs = Infinity
@@ -167,7 +168,9 @@ export class Session {
     this.#dueMs = Infinity
     const [task] = this.#tasks
     try {
-      await this.sync()
+      // A pause in typing, a task or a hidden page stores the edits immediately.
+      const isWaiting = this.client.isPending && (!this.#isTyping() || document.hidden)
+      await this.sync({ mayDefer: task === undefined && !isWaiting })
       if (task) await this.#runTask(task.run)
       this.#failures = 0
       showError(this.#outcome.error ?? '')
@@ -206,15 +209,17 @@ export class Session {
   #nextDelayMs(): number {
     if (this.#failures > 0) return Math.min(retryMsMax, 250 * 2 ** this.#failures)
     if (this.#tasks.length > 0) return 0
-    if (this.client.isPending) return editDelayMs[this.#mode]
+    const { isPending } = this.client
+    if (isPending && this.#editedAtMs >= this.#sentAtMs) return editDelayMs[this.#mode]
     const delayMs = pollMs[document.hidden ? 'hidden' : this.#mode]
-    return this.#isTyping() ? Math.min(delayMs, typingPauseMs) : delayMs
+    return isPending || this.#isTyping() ? Math.min(delayMs, typingPauseMs) : delayMs
   }
 
-  async sync(): Promise<void> {
+  async sync({ mayDefer = false }: { readonly mayDefer?: boolean } = {}): Promise<void> {
     const { client } = this
     client.caret = this.#binding.encodeCaret()
-    const { others, shown, parts, names } = await client.sync()
+    this.#sentAtMs = performance.now()
+    const { state, others, shown, parts, names } = await client.sync({ mayDefer })
     writeFields(client.fields())
     showParts(parts)
     this.#shown = shown
@@ -227,11 +232,10 @@ export class Session {
     this.#binding.afterSync(peers)
     const coauthors = peers.filter((peer) => peer.account !== account).map(({ name }) => name)
     showPresence([...new Set(coauthors)].sort())
-    if (client.isPending) this.#restartBackupTimer()
-    else {
+    if (!client.isPending) {
       this.#backUp()
       this.#recovered.splice(0).forEach(removeBackup)
-    }
+    } else if (state?.isDeferred !== true) this.#restartBackupTimer()
   }
 
   #showFailure(error: RequestError, hasAbandoned: boolean): void {

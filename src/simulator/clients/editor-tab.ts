@@ -48,11 +48,11 @@ export class EditorTab {
   }
 
   /** @returns whether a server responded. */
-  sync(send: Send): Promise<boolean> {
+  sync(send: Send, options?: { readonly mayDefer: boolean }): Promise<boolean> {
     return this.#queue.run('sync', async () => {
       this.#send = send
       try {
-        await this.client.sync()
+        await this.client.sync(options)
         return true
       } catch (error) {
         if (error instanceof NoResponse) return false

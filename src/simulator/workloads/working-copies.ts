@@ -2,6 +2,7 @@
 
 import { z } from 'zod'
 
+import { hashId } from '../../../buckets/canonical-json.ts'
 import { assert, ignoreStoreError } from '../../kernel/errors.ts'
 import type { Blog } from '../../store/blog/blog.ts'
 import type { Actor } from '../clients/actor.ts'
@@ -26,6 +27,8 @@ const tabCount = 2
 const reconnectRounds = 3
 /** Few enough that no snapshot is evicted. */
 const discardsMax = 3
+/** Incompressible text that makes the document long enough for a server to defer puts. */
+const padding = Array.from({ length: 200 }, (_, n) => hashId(n)).join(' ')
 
 const getEpoch = (version = ''): string => version.split('.')[0] ?? ''
 
@@ -145,6 +148,8 @@ export const workingCopies: Workload = defineWorkload(weights, async (fixture) =
     assert(tab !== undefined, 'the post was created')
     post.tabs.push(tab)
   }
+  const first = post.tabs[0]?.client.body
+  first?.insert(first.length, `\n\n${padding}\n`)
   await synchronise()
   let discards = 0
 
@@ -156,15 +161,20 @@ export const workingCopies: Workload = defineWorkload(weights, async (fixture) =
         body.insert(choosePosition(actor, body.toJSON()), ` ${actor.word}`)
         // The tab resends its text, so the word must arrive even if this request fails.
         post.typed.add(actor.word)
-        await tab.sync(asEdit(actor))
+        await tab.sync(asEdit(actor), { mayDefer: true })
       },
       // Nobody resends this text, so it survives only if the acknowledgement was true.
       async typeAndClose(actor) {
         const tab = await actor.store((blog) => post.openTab(blog))
         if (tab === undefined) return
         const { body } = tab.client
+        if (actor.choose.below(2) === 0) {
+          // A put just before the word lets the server defer the next one.
+          body.insert(body.length, '\n')
+          await tab.sync(asEdit(actor))
+        }
         body.insert(choosePosition(actor, body.toJSON()), ` ${actor.word}`)
-        await tab.sync(asEdit(actor))
+        await tab.sync(asEdit(actor), { mayDefer: true })
         if (!tab.client.isPending) post.typed.add(actor.word)
       },
       async publish(actor) {

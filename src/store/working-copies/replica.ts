@@ -3,8 +3,11 @@
  *
  *     requests ──▶ one round for all that are waiting: read ─▶ change ─▶ put ─▶ respond
  *
- * Invariant: a response shows only changes that are stored. Every put holds the whole document, and an editor resends
- * whatever a server lacks, so neither a stale read nor a switch of servers loses anything.
+ * Every put holds the whole document. While an author types, most rounds therefore skip the put: they relay the
+ * keystrokes to this server's other editors, and respond as deferred. The editor keeps sending them until one is not.
+ *
+ * Invariant: a response that is not deferred shows only changes that are stored. An editor resends whatever a server
+ * lacks, so neither a stale read nor a switch of servers loses anything.
  */
 
 import { isSameJson } from '../../../buckets/canonical-json.ts'
@@ -26,17 +29,21 @@ const readEveryMs = 250
 const putEveryMs = 100
 /** Both intervals grow with the document, which limits its traffic to the store. */
 const bytesPerMs = 4_000
+/** A put is deferred for as long as it takes to write the document at this rate, so short posts hardly wait. */
+const deferredBytesPerMs = 10
 
 export interface Operation<Result, Response> {
   readonly post: MergedPost | undefined
   /** A `poll` changes nothing and tolerates slightly stale data. `typing` may be delayed to batch keystrokes. */
   readonly pace?: 'poll' | 'typing'
+  /** How long after this server's last put the response may be deferred. By default, it is not. */
+  readonly deferMsMax?: number
   readonly change: (state: CopyState) => Result | Promise<Result>
-  /** Called once the change is stored. */
-  readonly respond: (result: Result, state: CopyState) => Response
+  /** Called once the change is stored or deferred. */
+  readonly respond: (result: Result, state: CopyState, isDeferred: boolean) => Response
 }
 
-interface Waiter extends Pick<Operation<unknown, unknown>, 'post' | 'pace'> {
+interface Waiter extends Pick<Operation<unknown, unknown>, 'post' | 'pace' | 'deferMsMax'> {
   /** @returns the function that responds. */
   readonly run: () => Promise<() => void>
   readonly fail: (error: unknown) => void
@@ -52,6 +59,10 @@ export class Replica {
   /** Monotonic times of the last successful round's start, and of the last put. */
   #readAtMs = -Infinity
   #putAtMs = -Infinity
+  /** The monotonic start of the last put if it succeeded, so that deferring never hides a failure. */
+  #storedAtMs = -Infinity
+  /** Whether the last round left changes that are only in memory. */
+  #isDeferred = false
 
   constructor(core: Dependencies, postId: string) {
     this.#core = core
@@ -63,7 +74,7 @@ export class Replica {
     return new Promise((resolve, fail) => {
       const run = async (): Promise<() => void> => {
         const result = await operation.change(this.#state)
-        return () => resolve(operation.respond(result, this.#state))
+        return () => resolve(operation.respond(result, this.#state, this.#isDeferred))
       }
       this.#waiters.push({ ...operation, run, fail })
       if (!this.#isBusy) void this.#drain()
@@ -102,21 +113,34 @@ export class Replica {
         const responses = this.#canUseMemory(waiters) ? runAll(waiters) : this.#round(waiters)
         for (const respond of await responses) respond()
       } catch (error) {
-        this.#readAtMs = -Infinity
+        this.#readAtMs = this.#storedAtMs = -Infinity
         for (const { fail } of waiters) fail(error)
       }
     }
     this.#isBusy = false
   }
 
+  #measureCheckpoint(): number {
+    return this.#state.document?.toStored().checkpoint.length ?? 0
+  }
+
   #stretch(ms: number): number {
-    return Math.max(ms, (this.#state.document?.toStored().checkpoint.length ?? 0) / bytesPerMs)
+    return Math.max(ms, this.#measureCheckpoint() / bytesPerMs)
+  }
+
+  #mayDefer(waiters: readonly Waiter[]): boolean {
+    const elapsedMs = this.#core.clock.monotonicMs() - this.#storedAtMs
+    return (
+      waiters.every(({ deferMsMax }) => deferMsMax !== undefined && elapsedMs < deferMsMax) &&
+      elapsedMs < this.#measureCheckpoint() / deferredBytesPerMs
+    )
   }
 
   #canUseMemory(waiters: readonly Waiter[]): boolean {
     const heads = this.#state.post?.view.heads.join()
     return (
       this.#core.clock.monotonicMs() - this.#readAtMs < this.#stretch(readEveryMs) &&
+      (!this.#isDeferred || this.#mayDefer(waiters)) &&
       waiters.every(({ pace, post }) => pace === 'poll' && post?.view.heads.join() === heads)
     )
   }
@@ -134,35 +158,47 @@ export class Replica {
     this.#changedAtMs = stored?.atMs ?? this.#changedAtMs
     state.snapshots.load(stored?.snapshots ?? state.snapshots.entries)
     const corrupt = state.load(stored?.documents ?? [])
+    const base = state.document?.content.base.heads.join()
     // Keystrokes go first, so that outside edits are merged into the latest text.
     if (waiters.some(({ pace }) => pace === undefined)) await state.reconcile()
     const responses = await runAll(waiters)
     await state.reconcile()
-    await this.#store(found, corrupt)
+    const isSameBase = state.document?.content.base.heads.join() === base
+    this.#isDeferred = await this.#store(found, corrupt, isSameBase && this.#mayDefer(waiters))
     this.#readAtMs = beganMs
     return responses
   }
 
-  /** @param corrupt - stored documents to preserve although they cannot be decoded. */
+  /**
+   * @param corrupt - stored documents to preserve although they cannot be decoded.
+   * @returns whether the put was deferred.
+   */
   async #store(
     found: MergedObject<CopyValue> | undefined,
     corrupt: CopyValue['documents'],
-  ): Promise<void> {
+    mayDefer: boolean,
+  ): Promise<boolean> {
     const { objects, clock } = this.#core
     const { document, snapshots, owner } = this.#state
     const stored = found?.value
-    if (document === undefined) return
+    if (document === undefined) return false
     const { base, changes, isChanged, writers } = document.content
     await snapshots.prepare()
     // Opening a new post stores nothing until somebody types.
     const isPristine = !isChanged && parseEpoch(document.epoch).discards === 0
     if (stored === undefined && isPristine && base.heads.length + snapshots.entries.length === 0)
-      return
+      return false
+    const hasSameMetadata =
+      stored?.owner === owner && isSameJson(stored.snapshots, snapshots.entries)
     const isStored =
-      found?.isUniform === true &&
-      stored?.version === document.content.version &&
-      stored.owner === owner &&
-      isSameJson(stored.snapshots, snapshots.entries)
+      found?.isUniform === true && stored?.version === document.content.version && hasSameMetadata
+    // Lists and erasure rely on these fields, so only a change to the content alone is deferred.
+    const isContentOnly =
+      hasSameMetadata &&
+      stored.isChanged === isChanged &&
+      isSameJson(stored.writers, writers) &&
+      stored.documents.every(({ epoch }) => epoch === document.epoch)
+    if (!isStored && mayDefer && isContentOnly) return true
     if (!isStored) {
       this.#putAtMs = clock.monotonicMs()
       this.#changedAtMs = clock.nowMs()
@@ -182,8 +218,10 @@ export class Replica {
       }
       // The next round merges any siblings.
       await objects.putWithoutReturn(copies, copyKey(this.#postId), value, found)
+      this.#storedAtMs = this.#putAtMs
     }
     await snapshots.commit()
+    return false
   }
 }
 

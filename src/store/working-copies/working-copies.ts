@@ -23,6 +23,8 @@ import type { Replica } from './replica.ts'
 
 /** Maximum number of working copies held in memory. */
 const replicasMax = 64
+/** The longest time between two puts during typing. Co-authors on other servers see only what is stored. */
+const deferMsMax = { alone: 3_000, together: 1_200 }
 
 type Options = Dependencies & RoomOptions & Pick<WorkingCopies, 'recoverLegacyText'>
 
@@ -115,8 +117,15 @@ export function openWorkingCopies(options: Options): InternalWorkingCopies {
       if (room?.isErased === true) throw new ErasedPostError(postId)
       const post = unlessBlank(room?.post)
       const replica = await getReplica(postId)
+      const listOthers = () =>
+        (room === undefined ? [] : rooms.listOpen(room))
+          .filter(([window]) => window !== request.window)
+          .map(([window, other]) => ({ window, account: other.account, caret: other.caret }))
       return replica.run({
         post,
+        ...(request.mayDefer === true && {
+          deferMsMax: deferMsMax[listOthers().length === 0 ? 'alone' : 'together'],
+        }),
         pace: request.update === '' && request.orphan === undefined ? 'poll' : 'typing',
         change(state) {
           const isNew = state.document === undefined && room?.post === undefined
@@ -124,14 +133,12 @@ export function openWorkingCopies(options: Options): InternalWorkingCopies {
           if (room !== undefined) rooms.recordPresence(room, { ...request, account, text: '' })
           return state.receive(request, account)
         },
-        respond(isReceived, { document }) {
+        respond(isReceived, { document }, isDeferred) {
           const since = document?.epoch === request.epoch ? request.vector : ''
-          const others = (room === undefined ? [] : rooms.listOpen(room))
-            .filter(([window]) => window !== request.window)
-            .map(([window, other]) => ({ window, account: other.account, caret: other.caret }))
+          const state = isReceived ? document?.toState(since, zone) : undefined
           return {
-            state: isReceived ? document?.toState(since, zone) : undefined,
-            others,
+            state: state && isDeferred ? { ...state, isDeferred } : state,
+            others: listOthers(),
             post: post?.forAuthors,
             copy: document && replica.toView(document, zone),
           }

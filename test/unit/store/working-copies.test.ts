@@ -3,6 +3,7 @@
 import fc from 'fast-check'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 
+import { hashId } from '../../../buckets/canonical-json.ts'
 import {
   copies,
   copyKey,
@@ -21,6 +22,7 @@ import {
   snapshotsPerReasonMax,
 } from '../../../src/store/working-copies/snapshot-log.ts'
 import { SyncClient } from '../../../src/sync/client.ts'
+import { interceptRiak, lost, type Hooks } from '../../support/intercept-riak.ts'
 import { mergeLaws } from '../../support/laws.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { realClock } from '../../support/real-clock.ts'
@@ -444,4 +446,114 @@ describe('stored working copies', () => {
     files: names,
   })
   mergeLaws((a, b) => copies.merge(a, b), values)
+})
+
+describe('deferred puts', () => {
+  const mayDefer = { mayDefer: true }
+  const stepMs = 200
+  /** Advances only with each request. */
+  let nowMs = 0
+  const steppedClock: Clock = { ...clock, monotonicMs: () => nowMs }
+  let server: Blog
+  let hooks: Hooks
+  let puts: number
+
+  const openTyping = async (account: string): Promise<SyncClient> => {
+    const { state } = await left.blog.workingCopies.open(
+      id,
+      (await left.blog.posts.read(id))!,
+      'UTC',
+    )
+    const editor = { account, zone: 'UTC', authorize: () => undefined }
+    return new SyncClient({
+      state,
+      window: String(++count).padStart(16, '0'),
+      send(request) {
+        nowMs += stepMs
+        return server.workingCopies.sync(id, request, editor)
+      },
+    })
+  }
+  const readStoredBody = async (): Promise<string> =>
+    (await (await blogOn(left.riak, { clock })).workingCopies.read(id, 'UTC'))!.values.body
+
+  beforeEach(async () => {
+    const words = Array.from({ length: 6_000 }, (_, n) => hashId(n).slice(0, 9))
+    await editByApi(left, { body: words.join(' ') })
+    puts = 0
+    hooks = { beforePut: ({ key }) => void (puts += Number(key === copyKey(id))) }
+    server = await blogOn(interceptRiak(left.riak, hooks), { clock: steppedClock })
+    ann = await openTyping('ann')
+    ann.body.insert(0, 'First. ')
+    await ann.sync(mayDefer)
+  })
+
+  test('never delay the first edit of an author', async () => {
+    expect(ann.isPending).toBe(false)
+    ben = await openTyping('ben')
+    ben.body.insert(0, 'Ben. ')
+    await ben.sync(mayDefer)
+    expect(ben.isPending).toBe(false)
+    expect(await readStoredBody()).toMatch(/^Ben. First. /)
+  })
+
+  test('store steady typing every three seconds, and acknowledge only what is stored', async () => {
+    puts = 0
+    for (let key = 0; key < 30; key++) {
+      const putsBefore = puts
+      ann.body.insert(0, 'x')
+      await ann.sync(mayDefer)
+      expect(ann.isPending).toBe(puts === putsBefore)
+    }
+    expect(puts).toBe(2)
+    expect(await readStoredBody()).toBe(ann.body.toJSON())
+  })
+
+  test('relay keystrokes to a co-author before they are stored', async () => {
+    ben = await openTyping('ben')
+    ann.body.insert(0, 'Live. ')
+    await ann.sync(mayDefer)
+    await ben.sync(mayDefer)
+    expect(ben.body.toJSON()).toMatch(/^Live. /)
+    expect(await readStoredBody()).toMatch(/^First. /)
+    expect(ann.backup()).toHaveLength(1)
+  })
+
+  test('end with a poll from an editor of an earlier release', async () => {
+    ben = await openTyping('ben')
+    ann.body.insert(0, 'Live. ')
+    await ann.sync(mayDefer)
+    expect((await ben.sync()).state?.isDeferred).toBeUndefined()
+    expect(await readStoredBody()).toMatch(/^Live. /)
+  })
+
+  test('lose nothing when the server stops, and need no full upload to the next one', async () => {
+    ann.body.insert(0, 'Live. ')
+    await ann.sync(mayDefer)
+    expect(ann.isPending).toBe(true)
+    server = await blogOn(left.riak, { clock: steppedClock })
+    const sentAtMs = nowMs
+    await ann.sync(mayDefer)
+    expect((nowMs - sentAtMs) / stepMs).toBe(1)
+    expect(ann.isPending).toBe(false)
+    expect(await readStoredBody()).toMatch(/^Live. First. /)
+  })
+
+  test('do not hide that the store rejects writes', async () => {
+    hooks.beforePut = () => Promise.reject(lost())
+    ann.body.insert(0, 'Live. ')
+    await expect(ann.sync()).rejects.toThrow('died')
+    await expect(ann.sync(mayDefer)).rejects.toThrow('died')
+  })
+
+  test('offer deferred text as a snapshot after a discard on another server', async () => {
+    const { copy } = ann.capture()
+    ann.body.insert(0, 'Live. ')
+    await ann.sync(mayDefer)
+    await left.blog.workingCopies.discard(id, copy)
+    await ann.sync(mayDefer)
+    expect(ann.body.toJSON()).not.toMatch(/^Live|^First/)
+    expect(ann.isPending).toBe(false)
+    expect(JSON.stringify(await readSnapshots(left))).toContain('Live. First. ')
+  })
 })

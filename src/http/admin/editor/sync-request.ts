@@ -20,6 +20,7 @@ const requestSchema: z.ZodType<SyncRequest> = updateSchema.extend({
   vector: z.string(),
   caret: z.string().max(400),
   isClosed: z.boolean(),
+  mayDefer: z.boolean().optional(),
   orphan: updateSchema.optional(),
 })
 
