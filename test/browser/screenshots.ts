@@ -118,22 +118,34 @@ async function captureThemes(browser: Browser, blogs: ReadonlyMap<string, TestAp
   console.log('.github/themes.webp')
 }
 
+/** Selects the home page of a new blog, with its signup form. */
+async function useFrontPage({ blog }: TestApp): Promise<void> {
+  blog.site_settings = {
+    ...blog.site_settings,
+    look: { ...blog.site_settings.look, home: 'front' },
+  }
+  await blog.newsletter.setEnabled(true, 'vilem')
+}
+
 if (!hasBrowser) process.exit(1)
 // Launch the browser first, because the blogs' test clocks do not keep the process alive.
 const browser = await openBrowser()
 // Populate all blogs first, because sharp stops loading SVG once the image scaler has run.
 const themeBlogs = new Map<string, TestApp>()
 for (const name of ['quiet', 'magazine', 'workshop', 'poster', 'letter']) {
-  const each = openTestApp({ publicUrl: 'http://127.0.0.1', pictures })
+  const each = openTestApp({ publicUrl: 'http://127.0.0.1', pictures, sendsMail: true })
   await fillDemoBlog(each, name)
+  await useFrontPage(each)
   themeBlogs.set(name, each)
 }
 const app = openTestApp({
   publicUrl: 'http://127.0.0.1',
   pictures,
+  sendsMail: true,
   spam: { check: scriptedCheck(), mode: 'act' },
 })
 await fillScreenshotBlog(app.blog, app.clock)
+await useFrontPage(app)
 app.blog.addAccount('vilem', 'editor')
 const { cookie } = await app.blog.signIn('vilem')
 const { url, close } = await serveApp(app)
