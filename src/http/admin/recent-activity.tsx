@@ -96,7 +96,12 @@ async function readPosts(context: AdminContext, shelf: 'draft' | 'review'): Prom
   const { web, signedIn } = context
   const by = hasRole(signedIn.role, 'editor') ? undefined : signedIn.name
   // Posts in review are also drafts, but have a list of their own.
-  const page = await web.blog.adminPosts.page({ shelf, by, limit: 2 * limit })
+  const page = await web.blog.adminPosts.page({
+    shelf,
+    by,
+    viewer: signedIn.name,
+    limit: 2 * limit,
+  })
   const posts = page.posts
     .filter((post) => mayWrite(signedIn, post) && (shelf === 'review' || post.inReview !== true))
     .slice(0, limit)
