@@ -143,7 +143,7 @@ async function writeFor(writers: readonly Writer[], urls: readonly string[], sec
     const syncLoop = async (): Promise<void> => {
       while (performance.now() < endMs + 2_000) {
         const reported = pressed
-        await writer.exchange(url)
+        await writer.exchange(url, performance.now() < endMs)
         const woken = new Promise<void>((resolve) => (wake = resolve))
         await Promise.race([woken, rest(pressed > reported ? pausesMs.typing : pausesMs.together)])
       }

@@ -117,7 +117,7 @@ async function prepare(context: Context) {
 async function type(writer: Writer, url: string): Promise<void> {
   for (let key = 0; key < keysPerRound; key++) {
     writer.press(writer.client.body.length - 1, key)
-    await Promise.all([writer.exchange(url), rest(keyMs)])
+    await Promise.all([writer.exchange(url, key < keysPerRound - 1), rest(keyMs)])
   }
 }
 

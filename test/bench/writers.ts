@@ -70,10 +70,10 @@ export class Writer {
     })
   }
 
-  async exchange(url: string): Promise<void> {
+  async exchange(url: string, isTyping = false): Promise<void> {
     this.#server = url
     this.client.caret = randomBytes(12).toString('base64')
-    await this.client.sync()
+    await this.client.sync({ mayDefer: isTyping })
   }
 
   async #send(request: SyncRequest): Promise<EditorSyncResponse> {
