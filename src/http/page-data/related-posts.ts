@@ -128,15 +128,14 @@ export function createRelated(deps: {
   blog.events.on('many', () => cache.clear())
 
   /** For a rare tag, reads all its posts. For a frequent tag, reads those published before this post. */
-  async function readTagCandidates(
+  function readTagCandidates(
     post: PostView,
     tag: string,
     count: number,
   ): Promise<readonly PostEntry[]> {
     const limit = candidatesPerTag
     const olderThan = count > limit && post.publishedAt !== null ? post.publishedAt : undefined
-    const at = { limit, olderThan }
-    return (await blog.listings.page({ kind: 'tag', tag }, at)).entries
+    return readListing(blog, { kind: 'tag', tag }, { limit, olderThan })
   }
 
   async function read(
