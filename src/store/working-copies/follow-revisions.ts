@@ -7,17 +7,19 @@
  * While something is unavailable, the base stays where it is. Saves are then stale, and are merged like any other.
  */
 
-import { byClock, sortedUnique } from '../../../buckets/lattice.ts'
+import { byClock, sortedUnique, type Lineage } from '../../../buckets/lattice.ts'
 import {
   buildRevisionGraph,
   collectAncestors,
   findSuperseded,
+  type Graph,
 } from '../../../buckets/posts/graph.ts'
 import type { Revision } from '../../../buckets/posts/schema.ts'
 import { mergeText, type TextMerge } from '../../../buckets/text/merge-text.ts'
 import { mapConcurrent } from '../../kernel/async.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock } from '../../kernel/ports.ts'
+import { systemActors } from '../../kernel/reserved-names.ts'
 import type { History } from '../posts/history.ts'
 import type { MergedPost } from '../posts/merged-post.ts'
 import { emptyContent, hashBody, type SavedContent } from './base.ts'
@@ -58,6 +60,57 @@ export async function readSavedContent(
     : history.viewAt(post.value, heads.toSorted(byClock), mergeBody)
 }
 
+/** Completes the post's lineage back to `oldest`, because a post stores only its latest ancestors. */
+async function extendGraph(
+  history: History,
+  post: MergedPost,
+  graph: Graph,
+  oldest: readonly Lineage[],
+): Promise<Graph> {
+  const known = new Map(graph.known)
+  const sinceClock = Math.min(...oldest.map(({ clock }) => clock))
+  let frontier: readonly Lineage[] = [...known.values(), ...oldest]
+  while (frontier.length > 0) {
+    for (const { id, parents, clock } of frontier) known.set(id, { id, parents, clock })
+    const ids = frontier.flatMap(({ parents, clock }) => (clock > sinceClock ? parents : []))
+    const unread = sortedUnique(ids).filter((id) => !known.has(id))
+    frontier = await readRevisions(history, post, unread)
+  }
+  return { known }
+}
+
+/** The ids of these revisions, with each merge that a server made replaced by its parents. */
+const expandMerges = (revisions: readonly Revision[]): readonly string[] =>
+  sortedUnique(
+    revisions.flatMap(({ id, author, parents }) => (author === systemActors.merge ? parents : id)),
+  )
+
+/**
+ * Finds the post's lineage back to a base. A merge that a read computed may never become an ancestor, because a later
+ * read that finds one more head merges all of them again (`stored-merge.ts`). Its parents stand in for it.
+ *
+ * @returns undefined if the post lacks a save that the base includes, or if a revision is unavailable.
+ */
+async function traceBase(
+  history: History,
+  post: MergedPost,
+  stored: Graph,
+  ids: readonly string[],
+): Promise<Graph | undefined> {
+  const { heads } = post.view
+  const revisions = await readRevisions(history, post, ids)
+  if (revisions.length < ids.length) return undefined
+  const sources = expandMerges(revisions)
+  const oldest = [...revisions, ...(await readRevisions(history, post, sources))]
+  const graph = await extendGraph(history, post, stored, oldest)
+  const all = collectAncestors(graph, heads)
+  if (ids.every((id) => all.has(id))) return graph
+  if (!sources.every((id) => all.has(id))) return undefined
+  // Another merge of the same heads is not newer, and two servers could move the base back and forth.
+  const current = expandMerges(await readRevisions(history, post, heads))
+  return current.join() === sources.join() ? undefined : graph
+}
+
 /**
  * @param onOverlap - receives the content from before an outside edit that overlapped it.
  * @returns false if the base is permanently lost, so that the document can never catch up.
@@ -73,10 +126,14 @@ export async function followRevisions(
   if (base.heads.join() === view.heads.join() || view.isPending || view.provisional) return true
   const isLost = async (sinceMs: number): Promise<boolean> =>
     clock.nowMs() - sinceMs > lostAfterMs && (await history.canTrustAbsence())
-  const graph = buildRevisionGraph(post.value, post.bases)
-  const all = collectAncestors(graph, view.heads)
+  const stored = buildRevisionGraph(post.value, post.bases)
+  const lineage = collectAncestors(stored, view.heads)
+  const graph =
+    base.heads.every((id) => lineage.has(id)) || (await isLost(base.clock))
+      ? stored
+      : await traceBase(history, post, stored, base.heads)
   // Usually this means that another server has seen a newer post than this one.
-  if (!base.heads.every((id) => all.has(id)) && !(await isLost(base.clock))) return true
+  if (graph === undefined) return true
   const merged = await readSavedContent(history, post, base.heads, mergeText)
   // An earlier release may have merged the base's heads differently.
   const start =
@@ -86,7 +143,7 @@ export async function followRevisions(
   if (start === undefined) return !(await isLost(view.clock))
 
   const included = collectAncestors(graph, base.heads)
-  const missing = [...all].filter((id) => !included.has(id))
+  const missing = [...collectAncestors(graph, view.heads)].filter((id) => !included.has(id))
   const revisions = await readRevisions(history, post, missing)
   if (revisions.length < missing.length && !(await isLost(view.clock))) return true
 
