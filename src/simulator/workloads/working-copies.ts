@@ -69,9 +69,9 @@ class SharedPost {
 
   async read({ workingCopies }: Blog) {
     const copy = await workingCopies.read(this.id, 'UTC')
-    const snapshots = (copy?.snapshots ?? []).map(async ({ id }) => {
+    const snapshots = (copy?.snapshots ?? []).map(async ({ id, reason }) => {
       const snapshot = await workingCopies.readSnapshot(this.id, id).catch(ignoreStoreError)
-      return { id, body: snapshot?.changes['body'] ?? '' }
+      return { id, reason, body: snapshot?.changes['body'] ?? '' }
     })
     return { copy, snapshots: await Promise.all(snapshots) }
   }
@@ -127,8 +127,14 @@ class SharedPost {
         'discarded text does not return',
         describe(word),
       )
+      // A reported overlap keeps both versions of a line, and each can contain a word that was saved before.
+      const overlaps = snapshots.filter(
+        (snapshot) => snapshot.reason === 'conflict' && snapshot.body.includes(word),
+      )
+      const lines = new Set(body.split('\n').filter((line) => line.includes(word)))
+      const countMax = this.submitted.has(word) ? Math.min(lines.size, 1 + overlaps.length) : 1
       report.require(
-        body.split(word).length === 2,
+        body.split(word).length - 1 <= countMax,
         'uniqueness',
         'text appears once in a working copy',
         describe(word),

@@ -246,6 +246,17 @@ describe('an external edit', () => {
     expect(await readSnapshots(left)).toMatchObject([{ reason: 'conflict', offeredTo: ['ann'] }])
   })
 
+  test('that rewrites a line with unsaved changes keeps both lines, and reports the overlap', async () => {
+    const [ours, theirs] = ['Grass is green today.', 'Grass grows on every hill.']
+    ann.set('body', body.replace('Grass is green.', ours))
+    await editByApi(left, { body: body.replace('Grass is green.', theirs) })
+    await ann.sync()
+    expect(ann.body.toJSON()).toBe(body.replace('Grass is green.', `${ours}\n\n${theirs}`))
+    expect(await readSnapshots(left)).toMatchObject([
+      { reason: 'conflict', changes: { body: expect.stringContaining(ours) as string } },
+    ])
+  })
+
   test.each([
     ['kind', 'post', { data: { cookTime: 5 } }],
     ['data.recipe.cookTime', '5', { type: '' }],
