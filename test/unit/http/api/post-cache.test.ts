@@ -135,3 +135,10 @@ test('a list without html, excerpt and cover renders no Markdown', async () => {
   await list('fields=excerpt')
   expect(reads).toHaveBeenCalled()
 })
+
+test('no-cache bypasses the cache in any letter case', async () => {
+  const { warm, list, queries } = await openCachingBlog()
+  await warm('/api/posts?slug=a')
+  await list('slug=a', { 'cache-control': 'max-age=0, No-Cache' })
+  expect(queries).toHaveBeenCalledOnce()
+})
