@@ -80,6 +80,8 @@ export interface GetOptions extends CallOptions {
   readonly everywhere?: boolean
   /** Saves the request that checks, after "not found", that the node has not just left its cluster. */
   readonly skipsMembershipCheck?: boolean
+  /** One of many reads for a list. While all connections are busy, other requests are sent first. */
+  readonly isBulk?: boolean
   /** Read only the first primary replica. Fails while its node is down. */
   readonly firstOwnerOnly?: boolean
 }

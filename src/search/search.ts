@@ -69,7 +69,7 @@ export function openSearch(options: SearchIndexerDeps): Search {
       const nowMs = clock.nowMs()
       const pageSize = Math.max(0, Math.min(limit, limits.searchResultsMax - offset))
       const found = await thread.request('find', { query, nowMs, offset, limit: pageSize }, signal)
-      const tuning = { unchangedSinceMs: blog.changes.unchangedSinceMs('post') }
+      const tuning = { unchangedSinceMs: blog.changes.unchangedSinceMs('post'), isBulk: true }
       const current = await blog.postScan.readMany(found.ids, tuning)
       const posts = found.ids
         .map((id) => current.get(id)?.post)

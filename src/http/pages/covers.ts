@@ -18,6 +18,7 @@ export async function readPost(web: AppContext, entry: PostEntry): Promise<ReadP
     const { posts, changes } = web.blog
     const cached = await posts.read(entry.id, {
       unchangedSinceMs: changes.unchangedSinceMs('post'),
+      isBulk: true,
     })
     // The listing may reflect a save that the change watcher has not yet reported.
     const stored = cached?.revision === entry.revision ? cached : await posts.read(entry.id)

@@ -3,7 +3,9 @@
  * centres.
  */
 
+import { mapConcurrent } from '../../kernel/async.ts'
 import { StoreError } from '../../kernel/errors.ts'
+import { limits } from '../../kernel/limits.ts'
 import type { PostEntry, PostView } from '../../store/blog/blog.ts'
 import type { AppContext } from '../context/app-context.ts'
 
@@ -16,20 +18,20 @@ export async function readEntries(
   entries: readonly PostEntry[],
   tuning?: Parameters<AppContext['blog']['posts']['read']>[1],
 ): Promise<{ posts: readonly (PostView | undefined)[]; unread: readonly string[] }> {
-  const reads = await Promise.allSettled(
-    entries.map(async ({ id }) => {
-      const post = await blog.posts.read(id, tuning)
-      return post && crossposts.post(post)
-    }),
-  )
-  const unread: string[] = []
-  const posts = reads.map((read, at) => {
-    if (read.status === 'fulfilled') return read.value
-    const error: unknown = read.reason
-    const isUnsettled = error instanceof StoreError && error.code === 'BLOG_UNSETTLED'
-    unread.push(entries[at]?.id ?? '')
-    if (!isUnsettled || unread.length === entries.length) throw error
-    return undefined
+  const unread = new Set<string>()
+  let hasFailed = false
+  const posts = await mapConcurrent(entries, limits.storeConcurrency, async ({ id }) => {
+    if (hasFailed) return undefined
+    try {
+      const post = await blog.posts.read(id, { ...tuning, isBulk: true })
+      return post && (await crossposts.post(post))
+    } catch (error) {
+      const isUnsettled = error instanceof StoreError && error.code === 'BLOG_UNSETTLED'
+      unread.add(id)
+      if (isUnsettled && unread.size < entries.length) return undefined
+      hasFailed = true
+      throw error
+    }
   })
-  return { posts, unread }
+  return { posts, unread: entries.map(({ id }) => id).filter((id) => unread.has(id)) }
 }

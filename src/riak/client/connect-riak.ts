@@ -77,6 +77,7 @@ type SendOptions = Partial<
     | 'owners'
     | 'maxTimeoutMs'
     | 'skipsMembershipCheck'
+    | 'isBulk'
   >
 > & { readonly timeoutMs?: number | undefined }
 
@@ -94,6 +95,7 @@ function createClient(dispatcher: Dispatcher, minTimeoutMs = 0): kv.RiakKv {
       timeoutMs,
       maxTimeoutMs: maxTimeoutMs === undefined ? undefined : checkTimeout(maxTimeoutMs),
       skipsMembershipCheck: options.skipsMembershipCheck,
+      isBulk: options.isBulk,
       isRepeatable,
       bytes,
       avoid,

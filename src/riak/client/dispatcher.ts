@@ -6,7 +6,8 @@
  *                  └─ connection broke, safe to retry ─┘    └─ slow read: hedge to a second node
  *
  * Requests wait in one shared queue rather than for a particular connection, so an unresponsive node delays no other
- * request. A retry goes to the front of the queue, and to another node if possible.
+ * request. A retry goes to the front of the queue, and to another node if possible. Bulk reads go last, so that a
+ * flood of list requests cannot delay a write, or a read that precedes it, until it times out.
  *
  * A hedged request returns the first value ("not found" counts as one), and fails only if both attempts fail. The
  * slower connection stays open until the deadline, so that its response can be read and discarded. A node with overdue
@@ -43,7 +44,7 @@ const riakReconnectMs = 1_000
 /** Extra time after a call's timeout, so that Riak's own timeout error can arrive. */
 export const riakGraceMs = 500
 /** Queue limits. Further requests are rejected with BLOG_OVERLOADED. */
-const riakQueueMax = 4_096
+export const riakQueueMax = 4_096
 const riakQueueBytesMax = 67_108_864
 
 interface DispatcherOptions extends Omit<NodePoolOptions, 'address' | 'onReady' | 'onChange'> {
@@ -65,6 +66,8 @@ export class Dispatcher {
   readonly completedCalls: Listeners<[CompletedCall]> = new Listeners()
   /** Waiting jobs, in FIFO order. */
   readonly #queue = new Set<Job>()
+  /** Waiting bulk reads, which are sent only while `#queue` is empty. */
+  readonly #bulkReads = new Set<Job>()
   /** Jobs to retry, which take priority. */
   readonly #retries = new Set<Job>()
   /** Jobs that are waiting because the only free node is one they should avoid. */
@@ -130,7 +133,7 @@ export class Dispatcher {
         })
       })
       job.deadline = deadline(this.#clock, lifeMs, () => this.#expire(job))
-      this.#enqueue(job, this.#queue)
+      this.#enqueue(job, call.isBulk === true ? this.#bulkReads : this.#queue)
     })
   }
 
@@ -147,9 +150,9 @@ export class Dispatcher {
     for (const pool of this.#pools) pool.stop()
   }
 
-  #admit({ kind, bytes }: Call): void {
+  #admit({ kind, bytes, isBulk = false }: Call): void {
     if (this.#isStopped) throw new OperationError('BLOG_UNAVAILABLE', 'the client was stopped')
-    const waiting = this.#waiting
+    const waiting = this.#waiting - (isBulk ? 0 : this.#bulkReads.size)
     if (
       waiting >= riakQueueMax ||
       (waiting > 0 && this.#waitingBytes + bytes > riakQueueBytesMax)
@@ -169,7 +172,7 @@ export class Dispatcher {
   }
 
   get #waiting(): number {
-    return this.#parked.size + this.#retries.size + this.#queue.size
+    return this.#parked.size + this.#retries.size + this.#queue.size + this.#bulkReads.size
   }
 
   #enqueue(job: Job, queue: Set<Job>): void {
@@ -193,7 +196,7 @@ export class Dispatcher {
   }
 
   #waitingJobs(): readonly Job[] {
-    return [...this.#parked, ...this.#retries, ...this.#queue]
+    return [...this.#parked, ...this.#retries, ...this.#queue, ...this.#bulkReads]
   }
 
   #dequeue(job: Job): void {
@@ -203,6 +206,7 @@ export class Dispatcher {
     this.#parked.delete(job)
     this.#retries.delete(job)
     this.#queue.delete(job)
+    this.#bulkReads.delete(job)
     this.#waitingBytes -= job.call.bytes
   }
 
@@ -217,7 +221,7 @@ export class Dispatcher {
         if (pool !== undefined && this.#rank(job, pool) < lastRank) this.#send(job, pool)
       }
       for (const attempt of this.#pendingHedges) this.#sendHedge(attempt)
-      if (this.#drain(this.#retries)) this.#drain(this.#queue)
+      if (this.#drain(this.#retries) && this.#drain(this.#queue)) this.#drain(this.#bulkReads)
     } finally {
       this.#isPumping = false
     }

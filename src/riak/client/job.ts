@@ -22,6 +22,8 @@ export interface Call<T = unknown> {
   readonly everywhere?: boolean | undefined
   /** As in `GetOptions`. */
   readonly skipsMembershipCheck?: boolean | undefined
+  /** As in `GetOptions`. */
+  readonly isBulk?: boolean | undefined
   /** The names of the preferred nodes, which own the object's replicas. */
   readonly owners?: readonly string[] | undefined
   /** Builds the request for one attempt. @param timeoutMs - the remaining time. @throws for unsupported options. */

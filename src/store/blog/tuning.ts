@@ -8,6 +8,8 @@ export interface ReadTuning {
   readonly pr?: Quorum
   /** Monotonic time from `changes.unchangedSinceMs`. Values read since then are served from the cache. */
   readonly unchangedSinceMs?: number
+  /** One of many reads for a list. While all Riak connections are busy, other requests are sent first. */
+  readonly isBulk?: boolean
 }
 /** Gives an author read-your-writes consistency. */
 export interface AuthorReadTuning extends ReadTuning {

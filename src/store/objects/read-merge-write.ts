@@ -201,19 +201,20 @@ export class Objects {
       notFound: {},
       errors: {},
     }
-    const found = await this.#runAttempts(at, read)
+    const found = await this.#runAttempts(at, read, tuning?.isBulk)
     const mayProveAbsence = purpose !== 'merge' && purpose !== 'expectAbsent'
     if (found === undefined && mayProveAbsence && !read.notFound.primaries)
       this.#cluster.recordUnconfirmedMiss()
     return found
   }
 
-  async #runAttempts(at: Location, read: ReadState): Promise<Fetched | undefined> {
+  async #runAttempts(at: Location, read: ReadState, isBulk = false): Promise<Fetched | undefined> {
     for (const attempt of readAttempts) {
       const options = attempt.options(read)
       if (options === undefined) continue
       try {
-        const found = await this.#get(at, options, attempt.toleratesFalseMiss?.(read.plan))
+        const sent = isBulk ? { ...options, isBulk } : options
+        const found = await this.#get(at, sent, attempt.toleratesFalseMiss?.(read.plan))
         if (found !== undefined) return found
         read.notFound[attempt.name] = true
         if (attempt.isNotFoundFinal(read)) break

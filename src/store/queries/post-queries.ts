@@ -24,7 +24,7 @@ export function openPostQueries(options: PostQueryOptions): PostQueries {
       const tag = text === undefined ? undefined : await resolveTagFilter(options.tagSources, text)
       const query = { ...filters, tag }
       const { slug, status, type, kind = 'post' } = query
-      const context = { ...options, query, tuning }
+      const context = { ...options, query, tuning: { ...tuning, isBulk: slug === undefined } }
       if (slug !== undefined) return queryBySlug(context, slug)
       if (status !== undefined) return readStablePage(context, scanStatusIndex(context, status))
       const ofKind = { ...context, query: { ...query, kind } }

@@ -141,3 +141,44 @@ describe('an overloaded server', () => {
     expect([status, headers.has('ringpost-stale')]).toEqual([200, false])
   })
 })
+
+describe('the Riak requests of a list', () => {
+  async function openLongBlog() {
+    const site = await openQueryBlog()
+    for (let n = 0; n < 2 * limits.storeConcurrency; n++) await site.publish(`post-${n}`)
+    site.clock.advance(120_000)
+    return site
+  }
+
+  test.each(['/api/posts', '/feed.atom'])('%s reads a few posts at a time', async (path) => {
+    const { hooks, request } = await openLongBlog()
+    let [running, peak] = [0, 0]
+    hooks.beforeGet = async ({ type }) => {
+      if (type !== 'posts') return
+      peak = Math.max(peak, ++running)
+      await nextTurn()
+      running--
+    }
+    expect((await request(path)).status).toBe(200)
+    expect(peak).toBe(limits.storeConcurrency)
+  })
+
+  test('lists read posts in bulk, and a comment does not', async () => {
+    const { riak, request, auth, publish } = await openLongBlog()
+    const { id } = await publish('commented')
+    const gets = vi.spyOn(riak, 'get')
+    async function listBulkFlags(path: string, init?: RequestInit): Promise<boolean[]> {
+      gets.mockClear()
+      expect((await request(path, init)).ok, path).toBe(true)
+      const ofPosts = gets.mock.calls.filter(([{ type }]) => type === 'posts')
+      return [...new Set(ofPosts.map(([, options]) => options?.isBulk === true))]
+    }
+    for (const path of ['/api/posts', '/api/posts?status=published', '/feed.atom']) {
+      const headers = path.includes('status') ? auth : {}
+      expect(await listBulkFlags(path, { headers }), path).toEqual([true])
+    }
+    const headers = { ...auth, 'content-type': 'application/json' }
+    const comment = { method: 'POST', headers, body: '{"author": "Ada", "body": "Hello"}' }
+    expect(await listBulkFlags(`/api/posts/${id}/comments`, comment)).toEqual([false])
+  })
+})

@@ -4,7 +4,8 @@ import { describe, expect, test } from 'vitest'
 import type { StoreError } from '../../../src/kernel/errors.ts'
 import { riakLateMsMax, riakSlowMs } from '../../../src/riak/client/hedging.ts'
 import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
-import { Dispatcher } from '../../../src/riak/client/dispatcher.ts'
+import { Dispatcher, riakQueueMax } from '../../../src/riak/client/dispatcher.ts'
+import { riakConnectionsPerNodeMax } from '../../../src/riak/client/node-pool.ts'
 import type { CallKind } from '../../../src/riak/riak-kv.ts'
 import { fakeClock, type FakeClock } from '../../support/fake-clock.ts'
 import { serverInfo } from '../../../src/riak/client/requests.ts'
@@ -22,6 +23,7 @@ interface CallOverrides {
   avoid?: string
   isRepeatable?: boolean
   everywhere?: boolean
+  isBulk?: boolean
   /** The first attempt that finds the object. Defaults to 1. */
   foundFrom?: number
 }
@@ -362,5 +364,39 @@ describe('a read with the everywhere option', () => {
     const [read, nodes] = await readEverywhere(Infinity)
     expect(read).toEqual({ tries: 4, ended: undefined })
     expect(nodes).toEqual(['riak0', 'riak1', 'riak2', 'riak3'])
+  })
+})
+
+describe('bulk reads', () => {
+  async function saturate(waiting: number) {
+    const w = await setUp(1)
+    const send = (length: number) => Array.from({ length }, () => w.call('get', { isBulk: true }))
+    send(riakConnectionsPerNodeMax)
+    await w.pass(5)
+    const reads = send(waiting)
+    expect(w.busy()).toHaveLength(riakConnectionsPerNodeMax)
+    async function respondToAll(): Promise<void> {
+      for (const connection of w.busy()) connection.answer()
+      await w.pass(5)
+    }
+    return { ...w, reads, respondToAll }
+  }
+
+  test('a put and a single read overtake a backlog of bulk reads, which then completes', async () => {
+    const w = await saturate(5 * riakConnectionsPerNodeMax)
+    const others = [w.call('put'), w.call('get')]
+    await w.respondToAll()
+    expect(others.map(({ tries }) => tries)).toEqual([1, 1])
+    for (let round = 0; round < 6; round++) await w.respondToAll()
+    expect(w.reads.filter(({ ended }) => ended !== 1)).toEqual([])
+  })
+
+  test('a queue that is full of bulk reads rejects further ones, but not a put', async () => {
+    const w = await saturate(riakQueueMax)
+    const [read, put] = [w.call('get', { isBulk: true }), w.call('put')]
+    await w.respondToAll()
+    await w.respondToAll()
+    expect(read.ended).toMatchObject({ code: 'BLOG_OVERLOADED' })
+    expect(put.ended).toBe(1)
   })
 })
