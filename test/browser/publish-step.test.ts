@@ -167,6 +167,33 @@ describe.skipIf(!hasBrowser)('the publish step', { timeout: 120_000 }, () => {
     await closeContext(page.context())
   })
 
+  test.each([true, false])(
+    'Enter in a field, checkbox or radio button neither publishes nor discards changes (JavaScript: %s)',
+    async (javaScriptEnabled) => {
+      const { id } = await fixture.post({ title: 'Live', body: 'Public.', status: 'published' })
+      const context = await fixture.signedInContext(browser, 'ann', { javaScriptEnabled })
+      const page = await context.newPage()
+      await page.goto(`${fixture.url}/admin/posts/${id}`)
+      // The first visible button is Preview or Update, and later Discard changes.
+      for (const text of ['Half a thought', 'Another half']) {
+        if (javaScriptEnabled) await page.locator('.cm-content').waitFor()
+        await page.fill('#body', text)
+        for (const name of ['slug', 'at', 'pinned', 'kind', 'comments'])
+          await page.locator(`[name=${name}]`).first().press('Enter')
+        if (javaScriptEnabled) {
+          await page.keyboard.press('Control+s')
+          await waitForSaveStatus(page, 'Saved')
+        } else await button(page, 'Save without publishing').click()
+        await page.waitForLoadState()
+        await page.reload()
+        expect((await fixture.readPost(id)).body).toBe('Public.')
+        expect(await page.textContent('#unpublished')).toContain('Unpublished changes')
+      }
+      expect(context.pages()).toHaveLength(1)
+      await closeContext(context)
+    },
+  )
+
   test('remembers “Web only” after Go back, and confirms a changed date before it publishes', async () => {
     const { id } = await fixture.post({ title: 'Dated', body })
     const page = await edit('ann', id)

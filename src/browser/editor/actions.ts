@@ -128,7 +128,8 @@ export function bindActions(view: EditorView, session: Session): void {
   form.addEventListener('submit', (event) => {
     event.preventDefault()
     const button = event.submitter
-    if (!(button instanceof HTMLButtonElement)) return
+    // The hidden default button is pressed by Enter in a field.
+    if (!(button instanceof HTMLButtonElement) || button.formMethod === 'dialog') return
     closeMoreMenu()
     removeEmptyItem(view)
     if (button.name === 'menu') void toggleMenuEntry(button)

@@ -322,8 +322,9 @@ export function EditorPage({ context, ...state }: EditorState & { context: Admin
       data-sync={JSON.stringify(state.sync)}
     >
       {resolveFontPair(settings.look) && <link rel="stylesheet" href={`${themeStylePath}?fonts`} />}
-      {/* Enter in a field presses the first button: this one does nothing. */}
-      {raw('<button type="submit" disabled hidden></button>')}
+      {/* Enter in a field presses the first button. Outside a dialog, this one does nothing. It cannot be disabled,
+          because Chromium then presses the next button if the field is a checkbox or a radio button. */}
+      {raw('<button type="submit" formmethod="dialog" hidden></button>')}
       <Hidden was={was} writer={writer} copy={state.copy} />
       {/* The audience that was selected when the user went back from the publish step. */}
       {context.c.req.query('audience') === 'web' && <Hidden audience="web" />}
