@@ -79,6 +79,18 @@ describe.skipIf(!hasBrowser)('drafts', { timeout: 120_000 }, () => {
     expect((await fixture.readPost(id)).slug).toBe('a-year-at-sea')
   })
 
+  test('Ctrl+S reports a draft without a title as saved', async () => {
+    const id = await edit()
+    await page.fill('#body', 'The title comes last.')
+    await page.getByRole('link', { name: 'History' }).waitFor()
+    await page.keyboard.press('Control+s')
+    await expect.poll(() => page.textContent('#kept'), { timeout: 30_000 }).not.toMatch(/Saving/)
+    expect(await page.textContent('#kept')).toBe('Saved')
+    expect(await page.locator('#title-error').count()).toBe(0)
+    await edit(id)
+    expect(await readBody(page)).toBe('The title comes last.')
+  })
+
   test('a scheduled post shows unpublished changes in the sticky bar, and warns on leaving until it is updated', async () => {
     const body = `${'A paragraph.\n\n'.repeat(100)}The end.`
     const input = { title: 'Later', body, publishedAt: '2999-01-01T09:00:00Z' }

@@ -160,7 +160,7 @@ describe.skipIf(!hasBrowser)('editor failure recovery', { timeout: 120_000 }, ()
   test('shows a validation error next to its field and keeps the body', async () => {
     await page.keyboard.type(' good')
     await page.locator('#title').fill('')
-    await page.keyboard.press('Control+s')
+    await page.keyboard.press('Control+Enter')
     await waitForErrorBanner(page, 'Correct the errors below.')
     expect(await page.locator('#title-error').textContent()).toContain('Must not be empty')
     expect(await page.locator('#title').getAttribute('aria-describedby')).toContain('title-error')

@@ -65,7 +65,7 @@ async function submit(session: Session, content: Fields): Promise<Outcome> {
   }
 }
 
-/** Stores the working copy, and also saves a revision if the post turns out to be still a draft. */
+/** Stores the working copy, and also saves a revision if the post turns out to be still a draft and has a title. */
 async function saveWithoutPublishing(session: Session): Promise<void> {
   showStatus(text.saving)
   await waitForUploads()
@@ -74,7 +74,9 @@ async function saveWithoutPublishing(session: Session): Promise<void> {
     // Captured after any earlier save has finished, so that it is based on that revision.
     content ??= { ...session.client.capture(), do: 'draft', ifDraft: 'yes' }
     if (session.client.isPending) await session.sync()
-    return form.querySelector(saveDraftButton) ? submit(session, content) : { status: text.saved }
+    const isRevision =
+      form.querySelector(saveDraftButton) !== null && content['title']?.trim() !== ''
+    return isRevision ? submit(session, content) : { status: text.saved }
   })
 }
 
