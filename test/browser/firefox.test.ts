@@ -75,6 +75,17 @@ describe.skipIf(!hasFirefox)('Firefox', { timeout: 120_000 }, () => {
     expect(await page.$eval('.prose strong', (word) => word.textContent)).toBe('bold')
   })
 
+  test('saves an added tag and keeps the existing ones', async () => {
+    const { id } = await fixture.post({ title: 'Tagged', body: text, tags: ['old'] })
+    await open(`/admin/posts/${id}`, 'ann')
+    await page.waitForSelector('.tag-field')
+    await page.type('#tags', 'new,')
+    await pressWithControl('s')
+    await expect
+      .poll(async () => (await fixture.readPost(id)).tags, { timeout: 20_000 })
+      .toHaveLength(2)
+  })
+
   test('converts pasted HTML to Markdown, undoes the paste and inserts a dropped image', async () => {
     const { id } = await fixture.post({ title: 'Pasted', body: text })
     await open(`/admin/posts/${id}`, 'ann')

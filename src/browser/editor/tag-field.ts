@@ -48,7 +48,8 @@ class TagField {
     input.setAttribute('aria-controls', this.#options.id)
     const box = createElement('div', { className: 'tag-field' }, this.#chips, input, this.#options)
     field.hidden = true
-    field.before(box)
+    // Removing an id that equals the name makes Firefox drop that name from `form.elements`. Reinsertion restores it.
+    field.replaceWith(box, field)
 
     // Keep the focus in the input: losing it would add the typed text, and move what is being clicked.
     box.addEventListener('mousedown', (event) => {
@@ -62,6 +63,7 @@ class TagField {
       else this.#onInput()
     })
     input.addEventListener('compositionend', () => this.#onInput())
+    input.addEventListener('paste', (event) => this.#onPaste(event))
     input.addEventListener('click', () => this.#suggest())
     input.addEventListener('blur', () => this.#commit())
     addEventListener('beforeunload', () => this.#commit())
@@ -97,6 +99,16 @@ class TagField {
     if (!isQuoteOpen && /[,،、，]/.test(value.replace(/^\s*"[^"]*"/, ''))) this.#commit()
     else if (value.trim() === '') this.#showSuggestions([])
     else this.#suggest()
+  }
+
+  /** Each pasted line or spreadsheet cell is a tag. The input would join them into one. */
+  #onPaste(event: ClipboardEvent): void {
+    const text = event.clipboardData?.getData('text/plain') ?? ''
+    if (!/[\t\r\n]/.test(text)) return
+    event.preventDefault()
+    const { value, selectionStart, selectionEnd } = this.#input
+    const joined = value.slice(0, selectionStart ?? 0) + text + value.slice(selectionEnd ?? 0)
+    this.#commit(parseTagList(joined.replaceAll(/[\t\r]/g, '\n')))
   }
 
   #onKey(event: KeyboardEvent): void {
