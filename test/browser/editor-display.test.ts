@@ -98,6 +98,27 @@ describe.skipIf(!hasBrowser)('the editor', { timeout: 60_000 }, () => {
     await expect.poll(() => readHidden(page)).not.toContain('**')
   })
 
+  test('selects the double-clicked word, although the first click shows its marks', async () => {
+    const { page } = await edit({ body: 'Start.\n\nWe ***go on a*** trip.' })
+    const { left, top } = await evaluateInEditor<{ left: number; top: number }>(
+      page,
+      "JSON.parse(JSON.stringify(view.coordsAtPos(text.indexOf('n a'))))",
+    )
+    await page.mouse.click(left, top + 8)
+    await expect.poll(() => readHidden(page)).toBe('')
+    await page.mouse.down({ clickCount: 2 })
+    await page.mouse.up({ clickCount: 2 })
+    expect(await readSelection(page)).toBe('on')
+    await expect.poll(() => readHidden(page)).toBe('')
+  })
+
+  test('adds a tag for each pasted line or spreadsheet cell', async () => {
+    const { page } = await edit({ body })
+    await page.evaluate(`navigator.clipboard.writeText('sea\\r\\nrow boats\\tsalt, sand\\n')`)
+    await page.getByRole('combobox', { name: 'Tags' }).press('Control+v')
+    await expect.poll(() => readChips(page)).toEqual(['sea', 'row boats', 'salt', 'sand'])
+  })
+
   test('composes text with an input method beside a mark', async () => {
     const { page } = await edit({ body })
     await placeCaretAfter(page, '**two**')

@@ -118,17 +118,14 @@ class HiddenMarks {
   readonly #listeners = new AbortController()
   /** The selection whose marks are shown. It does not follow a drag, which would move the text under the pointer. */
   #active: SelectionRange | undefined
+  #activeBeforeClick: SelectionRange | undefined
   #isDragging = false
 
   constructor(view: EditorView) {
     this.#view = view
     this.#decorate()
     const options = { capture: true, signal: this.#listeners.signal }
-    view.contentDOM.addEventListener(
-      'mousedown',
-      ({ button }) => (this.#isDragging = button === 0),
-      options,
-    )
+    view.contentDOM.addEventListener('mousedown', (event) => this.#startDrag(event), options)
     // A context menu can swallow the `mouseup`.
     for (const type of ['mouseup', 'dragend', 'keydown']) {
       addEventListener(type, () => this.#endDrag(), options)
@@ -140,6 +137,7 @@ class HiddenMarks {
     // The search panel selects its match while it has the focus itself.
     const current = view.hasFocus || !main.empty ? main : undefined
     this.#active = this.#isDragging ? this.#active?.map(changes) : current
+    this.#activeBeforeClick = this.#activeBeforeClick?.map(changes)
     this.#decorate()
   }
 
@@ -153,6 +151,16 @@ class HiddenMarks {
       this.marks.map(({ from, to }) => hidden.range(from, to)),
       true,
     )
+  }
+
+  #startDrag({ button, detail: clicks }: MouseEvent): void {
+    this.#isDragging = button === 0
+    if (clicks <= 1) this.#activeBeforeClick = this.#active
+    else if (this.#isDragging) {
+      // The first click of a double click showed marks and moved the text. Restore the layout that the user aimed at.
+      this.#active = this.#activeBeforeClick
+      this.#view.dispatch({})
+    }
   }
 
   #endDrag(): void {
