@@ -13,6 +13,9 @@ import { getDisplayStatus } from './post-form.ts'
 /** By post id. Null if the post was not emailed. */
 export type EmailStatuses = ReadonlyMap<string, DeliveryCounts | null>
 
+/** How long after publication a post may still be waiting to enter the email queue. */
+const queueDelayMs = 120_000
+
 /** Omits the posts whose status is unknown, and all posts if the server cannot send email. */
 export async function readEmailStatuses(
   context: AdminContext,
@@ -23,17 +26,22 @@ export async function readEmailStatuses(
     .filter((post) => post.kind === 'post' && getDisplayStatus(post, clock.nowMs()) === 'published')
     .map(({ id }) => id)
   if (config.sendsMail !== true || ids.length === 0) return new Map()
-  return (await attempt(context, blog.deliveries.readCounts(ids))) ?? new Map()
+  const statuses = new Map(await attempt(context, blog.deliveries.readCounts(ids)))
+  for (const { id, publishedAt, webOnly } of posts) {
+    const isRecent = clock.nowMs() - Date.parse(publishedAt ?? '') < queueDelayMs
+    if (isRecent && webOnly !== true && statuses.get(id) === null) statuses.delete(id)
+  }
+  return statuses
 }
 
 export function EmailStatus(props: { post: AdminPostEntry; statuses: EmailStatuses }): Child {
   const { post, statuses } = props
-  const { posts, subscribers } = useAdminMessages()
+  const { posts, publishing, subscribers } = useAdminMessages()
   const { number } = useLocale()
   const counts = statuses.get(post.id)
   if (counts === undefined) return null
-  // A web-only post has a badge that says so.
-  if (counts === null) return post.webOnly === true ? null : <span>{subscribers.notMailed}</span>
+  if (counts === null)
+    return <span>{post.webOnly === true ? publishing.webOnly : subscribers.notMailed}</span>
   const { attempted, sent } = counts
   return (
     <>

@@ -241,6 +241,8 @@ test('shows each post’s author and email status, and no status that cannot be 
   headers = await app.blog.signIn('ed')
   await write('Quiet', { author: 'Mara' })
   await app.blog.deliveries.add(await write('Sent'), { attempted: 12, sent: 10 })
+  expect(await show('/admin/posts'), 'before it can be queued').not.toContain('Not emailed')
+  app.clock.advance(120_000)
   const html = await show('/admin/posts')
   expect(html).toContain('<bdi>Mara</bdi> <span>Not emailed</span>')
   expect(html).toMatch(/\/delivery">Emails sent: 10<.*not received it: 2/)
@@ -248,4 +250,12 @@ test('shows each post’s author and email status, and no status that cannot be 
   vi.spyOn(app.blog.deliveries, 'readCounts').mockRejectedValue(outage)
   expect(await titles()).toEqual(['Sent', 'Quiet'])
   expect(await show('/admin/posts')).not.toMatch(/Not emailed|Emails sent/)
+})
+
+test('marks a web-only post as soon as it is published', async () => {
+  app = openTestApp({ sendsMail: true })
+  app.blog.addAccount('ed', 'editor')
+  headers = await app.blog.signIn('ed')
+  await write('Quiet', { author: 'Mara', webOnly: true })
+  expect(await show('/admin/posts')).toContain('<bdi>Mara</bdi> <span>Web only</span>')
 })
