@@ -58,6 +58,20 @@ describe.skipIf(!hasBrowser)('autosave', { timeout: 120_000 }, () => {
   const waitUntilListed = (words: string): Promise<void> =>
     page.locator('.many .posts li', { hasText: words }).waitFor()
 
+  test('causes a dashboard alert for a published post, but not for a draft', async () => {
+    const readAlerts = async (status: 'draft' | 'published'): Promise<string[]> => {
+      const { id } = await fixture.post({ title: 'Alert', body: 'One', status }, 'cho')
+      await edit(id)
+      await placeCaretAfter(page, 'One')
+      await page.keyboard.type('!')
+      await waitForAutosave(id, 'One!')
+      await page.goto(`${fixture.url}/admin`)
+      return page.locator('.notice li', { hasText: 'Alert' }).allTextContents()
+    }
+    expect(await readAlerts('draft')).toEqual([])
+    expect(await readAlerts('published')).toEqual(['Unpublished changes: Alert'])
+  })
+
   test('runs every few seconds during continuous typing', async () => {
     const id = await startNewPost('No pause')
     const startedAt = Date.now()

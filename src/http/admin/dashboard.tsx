@@ -75,12 +75,21 @@ async function readDashboard(context: AdminContext) {
   const privateDrafts = (unsaved?.drafts ?? []).flatMap(({ postId, versions }) =>
     versions.map(({ fields }) => ({ postId, values: fields })),
   )
-  const autosaveAlerts = [...copies, ...privateDrafts].slice(0, 1).map(({ postId, values }) => {
+  const autosaveAlerts = privateDrafts.slice(0, 1).map(({ postId, values }) => {
     const title = draftName(values, locale.admin)
     return { message: fill(messages.unsaved, { title }), path: editorPath(postId) }
   })
+  // The working copy of a draft is the draft itself, so it needs no attention.
+  const unpublishedAlerts = copies
+    .filter(({ isPublished }) => isPublished)
+    .map(({ postId, values }) => ({
+      message: locale.admin.workingCopy.unpublished,
+      detail: draftName(values, locale.admin),
+      path: editorPath(postId),
+    }))
   return {
     needs: [
+      ...unpublishedAlerts,
       ...autosaveAlerts,
       ...toAlert(messages.conflicts, conflicts, openConflictsPath),
       ...(review?.count

@@ -152,14 +152,15 @@ export function draftName(
 export async function readOwnChanges(
   { web: { blog }, signedIn }: Pick<AdminContext, 'web' | 'signedIn'>,
   limit: number,
-): Promise<readonly WorkingCopyView[]> {
+): Promise<readonly (WorkingCopyView & { readonly isPublished: boolean })[]> {
   const page = await blog.workingCopies
     .listByWriter(signedIn.name, { limit })
     .catch(ignoreStoreError)
   const editable = (page?.copies ?? []).map(async (copy) => {
-    if (copy.owner === signedIn.name) return [copy]
+    if (copy.owner === signedIn.name) return [{ ...copy, isPublished: false }]
     const post = await blog.posts.read(copy.postId, { seen: [] }).catch(ignoreStoreError)
-    return post !== undefined && post.status !== 'deleted' && mayWrite(signedIn, post) ? [copy] : []
+    if (post === undefined || post.status === 'deleted' || !mayWrite(signedIn, post)) return []
+    return [{ ...copy, isPublished: post.status === 'published' }]
   })
   return (await Promise.all(editable)).flat()
 }
