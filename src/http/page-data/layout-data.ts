@@ -286,7 +286,9 @@ async function resolveMenu({ posts }: Pick<Blog, 'posts'>, menu: Menu): Promise<
       const slug = pageSlug(link.url)
       if (slug === undefined) return [link]
       // A link stays if its page cannot be read just now.
-      const resolution = await posts.bySlug(slug).catch(() => undefined)
+      const resolution = await posts
+        .bySlug(slug, { includeDraftSlugs: true })
+        .catch(() => undefined)
       if (resolution?.kind === 'gone' || resolution?.kind === 'hidden') return []
       if (resolution?.kind !== 'moved') return [link]
       return [{ ...link, url: postPath({ slug: resolution.slug, kind: resolution.kindOfPost }) }]

@@ -346,7 +346,7 @@ async function read(deps: Deps, post: PostView): Promise<PostRelations> {
 async function resolveTarget({ blog }: Deps, target: string) {
   const slug = slugOfTarget(target)
   if (slug === undefined) return { names: [target] }
-  const resolution = await followSlug(blog, slug)
+  const resolution = await followSlug(blog, slug, { includeDraftSlugs: true })
   if (resolution.kind !== 'post' || resolution.post.unlisted === true) return { names: [target] }
   const names = new Set([target, ...(await blog.relations.namesOf(resolution.post))])
   return { post: resolution.post, names: [...names] }
@@ -417,7 +417,8 @@ export function getPostLanguage({ language, relations = [] }: LanguageFields): s
 export async function followSlug(
   { posts }: Pick<Blog, 'posts'>,
   slug: string,
+  options?: Parameters<Blog['posts']['bySlug']>[1],
 ): Promise<SlugResolution> {
-  const resolution = await posts.bySlug(slug)
+  const resolution = await posts.bySlug(slug, options)
   return resolution.kind === 'moved' ? posts.bySlug(resolution.slug) : resolution
 }

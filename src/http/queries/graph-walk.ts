@@ -245,7 +245,9 @@ class GraphWalk {
   async #target(to: string, depth: number, by?: PostView): Promise<GraphNode | undefined> {
     const slug = slugOfTarget(to)
     if (slug !== undefined) {
-      const resolution = await followSlug(this.#web.blog, slug)
+      // The starting node comes from the request, and any other target from a post.
+      const includeDraftSlugs = by !== undefined
+      const resolution = await followSlug(this.#web.blog, slug, { includeDraftSlugs })
       if (resolution.kind === 'post' && resolution.post.unlisted !== true) {
         this.#posts.set(resolution.post.id, resolution.post)
         return this.#addPost(resolution.post, depth)

@@ -162,7 +162,11 @@ export interface Posts {
   flushListings(): Promise<void>
   /** Reads a post of any status. @throws OperationError `BLOG_UNSETTLED` if it was not found but may exist. */
   read(id: string, options?: AuthorReadTuning): Promise<PostView | undefined>
-  bySlug(slug: string, options?: ReadTuning): Promise<SlugResolution>
+  /** A slug that the post gave up before it was published resolves only with `includeDraftSlugs`, for editors' links. */
+  bySlug(
+    slug: string,
+    options?: ReadTuning & { readonly includeDraftSlugs?: boolean },
+  ): Promise<SlugResolution>
   /** An imported old path (without leading slash). */
   byAlias(path: string): Promise<SlugResolution>
   /**

@@ -1,15 +1,20 @@
 /** A slug that was public stays with its post, unless a save explicitly gives it to another public post. */
 
+import { byClock } from '../../../buckets/lattice.ts'
 import { isPublic, type Publication } from '../../../buckets/post-fields.ts'
 import { closedClaims, type Claim, type SlugValue } from '../../../buckets/slugs/bucket.ts'
 import { isId } from '../../kernel/ids.ts'
 import type { PostView } from '../blog/blog.ts'
 import { unsettled } from '../objects/cluster-state.ts'
+import type { History } from './history.ts'
 import type { MergedPost } from './merged-post.ts'
 import type { PostSource } from './post-source.ts'
 
 /** Maximum number of posts that are read to find the owner of a former slug or an alias. */
 export const claimantsMax = 8
+
+/** Maximum number of revisions that are read to prove that a former slug was never public. */
+const draftRevisionsMax = 100
 
 export interface SlugLookup {
   readonly source: PostSource
@@ -98,4 +103,42 @@ export async function isReserved(
   const owner = await findPublicOwner(lookup, former, sinceMs)
   // A published post can replace a deleted one.
   return owner?.status === 'deleted' ? isNew && post.status !== 'published' : owner !== undefined
+}
+
+/**
+ * Whether the post gave up the slug before it was first published or scheduled. Such a slug may contain a private
+ * working title. The revisions decide, because the publication date can be changed.
+ *
+ * @returns false if they are unavailable or too many, so that a public URL never stops working.
+ */
+export async function isDraftOnlySlug(
+  history: History,
+  { post, value }: MergedPost,
+  slug: string,
+): Promise<boolean> {
+  if (slug === post.slug || slug === post.id.toLowerCase()) return false
+  const periods = value.slugs.filter((held) => held.slug === slug)
+  const endMs = Math.max(0, ...periods.map(({ untilMs = Infinity }) => untilMs))
+  const lineage = [...value.heads, ...value.ancestors].sort(byClock)
+  // The slug ended with this save, or with the merge that followed it.
+  const rename = lineage.findLast(({ clock, parents }) => clock <= endMs && parents.length === 1)
+  if (rename === undefined) return false
+
+  // Every revision that is earlier than the rename, or concurrent with it, must be unpublished.
+  const descendants = new Set([rename.id])
+  const others = new Set<string>()
+  for (const { id, parents } of lineage) {
+    if (id === rename.id || parents.some((parent) => descendants.has(parent))) descendants.add(id)
+    else others.add(id)
+  }
+  const known = new Set(lineage.map(({ id }) => id))
+  const isComplete = lineage.every(({ parents }) => parents.every((id) => known.has(id)))
+  if (!isComplete || others.size > draftRevisionsMax) return false
+  for (const id of [...others].toReversed()) {
+    const fields = (await history.snapshot(value, id))?.fields
+    if (fields === undefined || fields.deferred !== undefined) return false
+    if (fields.status === 'published') return false
+    if (rename.parents.includes(id) && fields.slug !== slug) return false
+  }
+  return ((await history.snapshot(value, rename.id))?.fields.slug ?? slug) !== slug
 }

@@ -18,7 +18,7 @@ import { aliasPath } from '../blog/post-input.ts'
 import { unsettled } from '../objects/cluster-state.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { readConflictViews, toRevisionView } from './conflict-views.ts'
-import { claimantsMax, resolveClaim } from './former-slugs.ts'
+import { claimantsMax, isDraftOnlySlug, resolveClaim } from './former-slugs.ts'
 import { listRevisions, type History } from './history.ts'
 import { findLastListed } from './last-listed.ts'
 import type { MergedPost } from './merged-post.ts'
@@ -106,7 +106,7 @@ export function openPostReads(options: PostReadsOptions): PostReads {
       return (await findOwner(options, key, undefined))?.postId
     },
 
-    byAlias: (path) => resolveSlug(options, aliasKey(aliasPath(path)), undefined, undefined),
+    byAlias: (path) => resolveSlug(options, aliasKey(aliasPath(path)), undefined),
 
     async revisions(id, page) {
       const result = await readAsAuthor(id, page)
@@ -186,7 +186,7 @@ export async function findOwner(
 }
 
 /**
- * Costs two reads: the slug, then its post.
+ * Costs two reads: the slug, then its post. A former slug also costs reads of revisions.
  *
  * @param slug - undefined for an alias, which always redirects.
  */
@@ -194,17 +194,23 @@ async function resolveSlug(
   options: PostReadsOptions,
   key: string,
   slug: string | undefined,
-  tuning: ReadTuning | undefined,
+  { includeDraftSlugs = false, ...tuning }: Parameters<Posts['bySlug']>[1] = {},
 ): Promise<SlugResolution> {
   const claim = await findOwner(options, key, tuning, true)
   if (claim === undefined) return { kind: 'none' }
-  const { source, clock } = options
+  const { source, history, clock } = options
   const found = await source.read(claim.postId, 'page', tuning)
   // The claim proves that the post exists, so its replicas must be unreachable.
   if (found === undefined) throw unsettled(`post ${claim.postId}`)
   if (found.merged === undefined) return { kind: 'gone' }
   const post = found.merged.post
   if (post.isUnconfirmed === true) throw unsettled(`post ${post.id}`)
+  if (
+    slug !== undefined &&
+    !includeDraftSlugs &&
+    (await isDraftOnlySlug(history, found.merged, key))
+  )
+    return { kind: 'none' }
   if (post.status === 'deleted') return { kind: 'gone' }
   // defence: unpublished-posts
   if (!isPublic(post, clock.nowMs())) return { kind: 'hidden' }

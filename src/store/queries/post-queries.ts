@@ -4,6 +4,7 @@ import { isSlug } from '../../../buckets/names.ts'
 import type { PostQueries, PostQueryPage, PostView } from '../blog/blog.ts'
 import { unsettled } from '../objects/cluster-state.ts'
 import { unknownCursor } from '../objects/keys.ts'
+import { isDraftOnlySlug } from '../posts/former-slugs.ts'
 import { findOwner } from '../posts/post-reads.ts'
 import type { Slugs } from '../posts/slugs.ts'
 import { matchesPost, selectView } from './post-filter.ts'
@@ -48,14 +49,15 @@ async function queryBySlug(context: SlugContext, slug: string): Promise<PostQuer
 }
 
 async function readBySlug(context: SlugContext, slug: string): Promise<PostView | undefined> {
-  const { source, tuning, query } = context
-  const owner = isSlug(slug)
-    ? await findOwner(context, slug, tuning, query.status === undefined)
-    : undefined
+  const { source, history, tuning, query } = context
+  const isForReaders = query.status === undefined
+  const owner = isSlug(slug) ? await findOwner(context, slug, tuning, isForReaders) : undefined
   if (owner === undefined) return undefined
   const read = await source.read(owner.postId, 'edit', tuning)
   const post = read?.merged && selectView(query, read.merged)
   // The claim proves that the post exists, so its replicas must be unreachable.
   if (read === undefined || post?.isUnconfirmed === true) throw unsettled(`the slug ${slug}`)
-  return post
+  const isPrivate =
+    isForReaders && read.merged !== undefined && (await isDraftOnlySlug(history, read.merged, slug))
+  return isPrivate ? undefined : post
 }

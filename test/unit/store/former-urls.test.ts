@@ -83,6 +83,41 @@ describe('the former slug of a public post', () => {
   })
 })
 
+describe('a slug that a draft gave up', () => {
+  test('does not resolve once the post is published or deleted', async () => {
+    let post = await createRenamed(blog, { status: 'draft' })
+    for (const status of ['published', 'deleted'] as const) {
+      post = await savePost(blog, post, { status })
+      expect(await blog.posts.bySlug('post')).toEqual({ kind: 'none' })
+    }
+    // Publishing apps identify a draft by the URL that they were given.
+    expect(await blog.posts.findOwnerId({ slug: 'post' })).toBe(post.id)
+  })
+
+  test('does not resolve if the rename was merged with another edit', async () => {
+    const draft = await createPost(blog, { status: 'draft' })
+    await savePost(blog, draft, { tags: ['other'] })
+    await savePost(blog, draft, { slug: 'renamed', status: 'published' })
+    expect(await blog.posts.bySlug('post')).toEqual({ kind: 'none' })
+  })
+
+  test('redirects if it was public before the post was unpublished and its date cleared', async () => {
+    const draft = await savePost(blog, await createPost(blog), {
+      status: 'draft',
+      publishedAt: null,
+    })
+    await savePost(blog, await savePost(blog, draft, { slug: 'renamed' }), { status: 'published' })
+    expect(await blog.posts.bySlug('post')).toMatchObject(redirect)
+  })
+
+  test('redirects if the post was published concurrently, as on the other side of a partition', async () => {
+    const draft = await createPost(blog, { status: 'draft' })
+    await savePost(blog, draft, { slug: 'renamed' })
+    await savePost(blog, draft, { status: 'published' })
+    expect(await blog.posts.bySlug('post')).toMatchObject(redirect)
+  })
+})
+
 test('the former slug of a draft is free', async () => {
   await createRenamed(blog, { status: 'draft' })
   expect((await createPost(blog, { status: 'draft' })).slug).toBe('post')

@@ -235,6 +235,33 @@ describe('the slug', () => {
     expect(await readPost()).not.toHaveProperty('slugSource')
   })
 
+  test.each([
+    ['now', {}],
+    ['with an earlier date', { at: '2020-01-01T10:00' }],
+  ])('of a working title is not revealed by a post published %s', async (_name, fields) => {
+    await press('draft', { title: 'Wip rant' })
+    await press('publish', { title: 'Final title', ...fields })
+    await app.blog.settle()
+    expect((await app.get('/posts/wip-rant')).status).toBe(404)
+    expect(await show('/api/posts?slug=wip-rant', {})).not.toContain(id)
+    expect(await show('/api/graph?from=post:wip-rant', {})).not.toContain(id)
+    expect((await app.get(`/posts/${id.toLowerCase()}`)).status).toBe(301)
+    for (const url of ['/api/posts', `/api/posts/${id}`, '/feed.atom', '/posts/final-title']) {
+      const text = await show(url, {})
+      expect(text).toContain('final-title')
+      expect(text).not.toMatch(/wip.rant/i)
+    }
+  })
+
+  test('of a working title still identifies the post in a relation', async () => {
+    await press('draft', { title: 'Working title' })
+    const relations = [{ type: 'cites', to: 'post:working-title' }]
+    await app.blog.posts.create({ title: 'Other', status: 'published', relations }, { by: 'ann' })
+    await press('publish', { title: 'Final title' })
+    await app.blog.settle()
+    expect(await show('/api/graph?from=post:other', {})).toContain(id)
+  })
+
   test('stays after the first publication, even if the post is unpublished', async () => {
     await press('publish', { title: 'Public' })
     await press('draft', { title: 'Withdrawn' })
