@@ -11,9 +11,29 @@ export const commentHighlightCharsMax = 2_560
 /** TeX in a comment: `\(n^2\)`, `\[x^2\]`, `\{`. Importers escape other characters, so those escapes still apply. */
 const typedBackslash =
   /^\\(?:\([^\n]{0,200}?\\\)|\[(?=[^\]\n]{0,200}(?:\^|\\[a-z]))[^\n]{0,200}?\\\]|[({},;])/
-/** Asterisks between two operands, as in `a*b` or `2**8`, do not start emphasis in a comment. */
-const operandEnd = /[a-z\d)]/i
-const multiplication = /^\*{1,2}(?=[a-z\d(])/i
+/** The rest of a word from a backslash on, up to any code, link, formula or emphasis. */
+const backslashWord = /^(?=\\)(?:\\\S?|[^\s\\`*[<&$]){1,260}/
+/** Text that a comment shows as typed: what it follows, and the text. Importers escape it, so theirs does not match. */
+const literals: readonly (readonly [before: RegExp, text: RegExp])[] = [
+  // Multiplication: `a*b`, `2**8`.
+  [/[a-z\d)]$/i, /^\*{1,2}(?=[a-z\d(])/i],
+  // Globs: `src/*.js`, `src/**/`.
+  [/\/$/, /^\*{1,2}(?=[./])/],
+  // Identifiers: `__init__`.
+  [/$/, /^__[a-z]\w{0,60}__(?!\w)/i],
+  // Emoticons: `^_^`, `>_<`, `¯\_(ツ)_/¯`.
+  [/[\^>-]$/, /^_+(?=[\^<>-])/],
+  [/¯$/, /^\\?_[^_\\\n]{1,20}_\//],
+  // A drive's root: `C:\_new`.
+  [/\b[A-Z]:$/, /^\\_(?=\w)/],
+]
+
+/** A backslash before a letter escapes nothing. A word that has one, such as a path, is not written with escapes. */
+function matchUnescapedWord(source: string): string | undefined {
+  const [word] = backslashWord.exec(source) ?? []
+  if (word === undefined || !/\\[^\p{L}\p{N}]|_/u.test(word)) return undefined
+  return /\\[\p{L}\p{N}]/u.test(word.replaceAll('\\\\', '')) ? word : undefined
+}
 
 /** `<AlertBox level="warning">`, `</AlertBox>`, `<Figure … />` alone on a line (MDX). */
 const componentLine = /^ {0,3}<\/?[A-Z][\w.]*(?:\s[^<>\n]*)?\/?>[ \t]*(?:\n+|$)/
@@ -160,15 +180,17 @@ export function commentRules(): readonly MarkedExtension[] {
     {
       extensions: [
         {
-          name: 'multiplication',
+          name: 'literal',
           level: 'inline',
           tokenizer(source, tokens) {
-            const [raw] = multiplication.exec(source) ?? []
-            const before = tokens.at(-1)
-            const isAfterOperand = before?.type === 'text' && operandEnd.test(before.raw.slice(-1))
-            return raw !== undefined && isAfterOperand
-              ? { type: 'escape', raw, text: raw }
-              : undefined
+            const last = tokens.at(-1)
+            const preceding = last?.type === 'text' ? last.raw.slice(-3) : ''
+            for (const [before, text] of literals) {
+              const [raw] = text.exec(source) ?? []
+              if (raw !== undefined && before.test(preceding))
+                return { type: 'escape', raw, text: raw }
+            }
+            return undefined
           },
         },
       ],
@@ -180,7 +202,7 @@ export function commentRules(): readonly MarkedExtension[] {
         // `--` under a line starts a signature.
         lheading: () => undefined,
         escape(source) {
-          const [typed] = typedBackslash.exec(source) ?? []
+          const typed = typedBackslash.exec(source)?.[0] ?? matchUnescapedWord(source)
           return typed === undefined ? false : { type: 'escape', raw: typed, text: typed }
         },
       },
