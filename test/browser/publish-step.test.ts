@@ -218,6 +218,26 @@ describe.skipIf(!hasBrowser)('the publish step', { timeout: 120_000 }, () => {
     await closeContext(page.context())
   })
 
+  test('aligns “Change date” with its field, and gives “Go back” a visible edge', async () => {
+    const page = await edit('dora', await createDraft())
+    // At this width the step has one column, in which the field and the button fit on one line.
+    await page.setViewportSize({ width: 800, height: 800 })
+    await button(page, 'Publish').click()
+    await page.waitForSelector('#confirm')
+    await page.waitForLoadState()
+    const findCentre = async (box: ReturnType<Page['locator']>): Promise<number> => {
+      const { y, height } = (await box.boundingBox())!
+      return y + height / 2
+    }
+    const changeDate = button(page, 'Change date')
+    expect.soft(await findCentre(changeDate)).toBeCloseTo(await findCentre(page.locator('#at')), 0)
+    // Without a border, the padding of a wrapped button looks like an indent.
+    const readBorder = (value: string): Promise<string> =>
+      page.evaluate(`getComputedStyle(document.querySelector('[value=${value}]')).borderColor`)
+    expect(await readBorder('back')).toBe(await readBorder('date'))
+    await closeContext(page.context())
+  })
+
   test('warns that a future date takes a live post offline', async () => {
     const post = await fixture.post({ title: 'Online', body, status: 'published' })
     const page = await edit('ann', post.id)

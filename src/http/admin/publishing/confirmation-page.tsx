@@ -225,7 +225,7 @@ export function confirmationPage(
             {emails.length === 0 ? null : <Audience {...props} />}
             <p class="acts">
               <ConfirmButton {...props} action={action} />
-              <Button name="step" value="back" class="quiet" label={messages.back} />
+              <Button name="step" value="back" label={messages.back} />
             </p>
           </div>
           {emails.length === 0 ? null : <EmailPreview {...props} />}
