@@ -32,10 +32,14 @@ export async function runExport(
   flags: ExportFlags,
 ): Promise<void> {
   const store = await openStore(request)
-  const manifest = await writeExport(request, store, destination, flags).finally(() =>
-    store.close(),
-  )
-  printSummary(destination, manifest, request.terminal)
+  const result = await writeExport(request, store, destination, flags).finally(() => store.close())
+  printSummary(destination, result, request.terminal)
+}
+
+interface ExportResult {
+  readonly manifest: Manifest
+  /** The number of posts written, including drafts that have no revision. */
+  readonly posts: number
 }
 
 async function writeExport(
@@ -43,8 +47,13 @@ async function writeExport(
   { blog, isShared }: OpenStore,
   destination: string,
   { format, withoutAddresses = false, replace = false, version }: ExportFlags,
-): Promise<Manifest> {
+): Promise<ExportResult> {
   const progress = showProgress(terminal, machine.clock, 'posts')
+  let posts = 0
+  const done = (count: number): void => {
+    posts = count
+    progress.reached(count)
+  }
   let missingCount = 0
   const missing = (label: string): void => {
     missingCount += 1
@@ -60,13 +69,13 @@ async function writeExport(
     isAlive,
     isPaced: isShared,
     url: publicUrl(environment),
-    listener: { found: progress.begin, done: progress.reached, missing },
+    listener: { found: progress.begin, done, missing },
   })
     .catch((error: unknown) => {
       throw toCommandError(destination, error)
     })
     .finally(progress.end)
-  if (!manifest.complete) return manifest
+  if (!manifest.complete) return { manifest, posts }
   // Recording the export is optional: an export matters most when the store's disk rejects writes.
   await blog.backups.noteExport(Date.parse(manifest.begunAt)).catch((error: unknown) => {
     if (!(error instanceof StoreError)) throw error
@@ -74,7 +83,7 @@ async function writeExport(
       `the export is complete, but could not be recorded for ringpost doctor: ${error.message}`,
     )
   })
-  return manifest
+  return { manifest, posts }
 }
 
 function toCommandError(destination: string, error: unknown): unknown {
@@ -97,8 +106,12 @@ function toCommandError(destination: string, error: unknown): unknown {
   return new CommandError(`cannot write ${destination}: ${error.message}`, 1, { cause: error })
 }
 
-function printSummary(destination: string, manifest: Manifest, terminal: Terminal): void {
-  const { posts, revisions, comments, media } = manifest.counts
+function printSummary(
+  destination: string,
+  { manifest, posts }: ExportResult,
+  terminal: Terminal,
+): void {
+  const { revisions, comments, media } = manifest.counts
   terminal.printStderr(exportOmissions)
   terminal.print(
     `exported ${pluralise(posts, 'post')}, ${pluralise(revisions, 'older revision')}, ` +

@@ -72,6 +72,7 @@ export interface ExportRequest {
 export interface ExportListener {
   /** Called first, with the number of posts in the index. */
   found(posts: number): void
+  /** Includes drafts that were written without a revision. The manifest counts only post records. */
   done(posts: number): void
   missing(description: string): void
 }
@@ -199,9 +200,12 @@ class ExportRun {
 
   /** Yields the drafts that have no revision, which earlier releases stored. Call it after all steps. */
   async *readUnsavedDrafts(): AsyncGenerator<PostView & ExportedPost> {
+    let { posts } = this.#counts
     for (const id of this.#unsavedDrafts) {
       const draft = await this.#readDraft(id, undefined)
-      if (draft !== undefined) yield draft
+      if (draft === undefined) continue
+      yield draft
+      this.#request.listener.done(++posts)
     }
   }
 

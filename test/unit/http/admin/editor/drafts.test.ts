@@ -1,7 +1,7 @@
 /** A post is a draft from its first edit, and its slug follows its title. */
 
 import { readFileSync, writeFileSync } from 'node:fs'
-import { afterAll, beforeEach, describe, expect, test } from 'vitest'
+import { afterAll, beforeEach, describe, expect, test, vi } from 'vitest'
 
 import { defaultFields } from '../../../../../buckets/post-fields.ts'
 import type { PostInput } from '../../../../../src/store/blog/blog.ts'
@@ -198,6 +198,17 @@ describe('an unsaved draft of an earlier release', () => {
     await confirmIfAsked(await send(new URLSearchParams({ 'post[]': id, do: 'published' })), send)
     expect(await show('/posts/left-over')).toContain('From before')
   })
+})
+
+test('the Markdown export reports an unsaved draft as a post, but its manifest counts records', async () => {
+  await storeUnsavedDraft({ title: 'Left over' })
+  const listener = { found: vi.fn(), done: vi.fn(), missing: vi.fn() }
+  const { manifest } = await runTestExport(app.blog, folder.at('count'), {
+    layout: 'markdown',
+    listener,
+  })
+  expect(listener.done).toHaveBeenLastCalledWith(1)
+  expect(manifest.counts.posts).toBe(0)
 })
 
 test.each([
