@@ -254,7 +254,7 @@ const checks = {
   'publication-without-confirmation': {
     workloads: ['publishing'],
     file: 'src/http/admin/publishing/publish.ts',
-    find: 'await confirm(context, saves)',
+    find: 'await confirm(context, saves, warning)',
     replace: '{}',
   },
   'first-edit-has-a-slug': {

@@ -46,6 +46,8 @@ interface Outcome {
   readonly failed: number
   /** The ids of the posts left unchanged because of a retraction that the user had not seen. */
   readonly skipped?: readonly string[]
+  /** The number of drafts that were not published because they have no title. */
+  readonly untitled?: number
   /** The status that the bulk action set. Absent after tagging, renaming and undoing. */
   readonly status?: Change['status'] | undefined
   /** The action, if it did not set a status. */
@@ -116,6 +118,8 @@ interface Target extends Pick<SaveOptions, 'together' | 'isSlugImplicit'> {
   readonly content?: PostInput
   /** The change would reverse a retraction that the user has not seen. */
   readonly isSkipped: boolean
+  /** It is to be published, but has no title. */
+  readonly isUntitled?: boolean
 }
 
 async function readTarget(
@@ -144,7 +148,8 @@ async function readForPublishing(
   if (seen === undefined && post.status === 'deleted' && context.c.req.query('shelf') !== 'deleted')
     return { post, isSkipped: true }
   const copy = await readDraftChanges(context.web, post, { isStrict: true })
-  if (copy === undefined) return post.title === '' ? undefined : target
+  if ((copy?.values ?? post).title.trim() === '') return { ...target, isUntitled: true }
+  if (copy === undefined) return target
   if (copy.basedOn.join('.') !== post.revision) return undefined
   const content = await buildInput(context, id, copy.values, post)
   checkPostInput(content, 'change')
@@ -170,7 +175,7 @@ async function changeEach(
     const target = targets[at]
     if (target === undefined) failed++
     else if (target.isSkipped) skipped.push(id)
-    if (target === undefined || target.isSkipped) continue
+    if (target === undefined || target.isSkipped || target.isUntitled === true) continue
     const { post, content, together, isSlugImplicit = true } = target
     const nowMs = context.web.clock.nowMs()
     if (change.status === 'published' && !isPublic({ ...post, ...content, ...change }, nowMs))
@@ -191,7 +196,11 @@ async function changeEach(
       back: planned?.back,
     })
   }
-  const results = await saveOrPublish(context, saves, ignoreStoreError)
+  const untitled = targets.filter((target) => target?.isUntitled === true).length
+  const results = await saveOrPublish(context, saves, {
+    onError: ignoreStoreError,
+    warning: describeUntitled(context, untitled),
+  })
   if (results instanceof Response) return results
   const undo = saves.flatMap(({ id, back }, at): Outcome['undo'] => {
     const saved = results[at]
@@ -199,7 +208,14 @@ async function changeEach(
     return [back.status === undefined ? [id, back] : [id, back, toVersion(saved.own)]]
   })
   failed += results.filter((saved) => saved === undefined).length
-  return { changed: undo.length, failed, skipped, scheduled, undo }
+  return { changed: undo.length, failed, skipped, untitled, scheduled, undo }
+}
+
+function describeUntitled(
+  { locale }: Pick<AdminContext, 'locale'>,
+  count: number,
+): string | undefined {
+  return count === 0 ? undefined : formatPlural(locale, locale.admin.posts.needTitle, count)
 }
 
 async function publishEach(
@@ -325,8 +341,9 @@ export function BulkActionNotice({
   const sealed = context.c.req.query('done')
   const outcome = verifyOutcome(context, sealed)
   if (outcome === undefined) return null
-  const { changed, failed, undo, renamed, scheduled = 0, isMore = false } = outcome
+  const { changed, failed, undo, renamed, untitled = 0, scheduled = 0, isMore = false } = outcome
   const skipped = outcome.skipped?.length ?? 0
+  const notChanged = failed + skipped + untitled
   const { locale } = context
   const { posts: messages, moderation } = locale.admin
   // Scheduled posts are not public yet, so the notice must not call them published.
@@ -336,13 +353,14 @@ export function BulkActionNotice({
       : messages.statusChanged[outcome.status]
   return (
     <div
-      class={failed + skipped > 0 ? 'notice bad' : 'notice'}
-      role={failed + skipped > 0 ? 'alert' : 'status'}
+      class={notChanged > 0 ? 'notice bad' : 'notice'}
+      role={notChanged > 0 ? 'alert' : 'status'}
     >
       <p>
-        {changed + failed + skipped + scheduled === 0 ? messages.unchanged : null}
+        {changed + notChanged + scheduled === 0 ? messages.unchanged : null}
         {changed + failed === 0 ? null : formatPlural(locale, summary, changed)}{' '}
         {scheduled === 0 ? null : `${formatPlural(locale, messages.stillScheduled, scheduled)} `}
+        {untitled === 0 ? null : `${describeUntitled(context, untitled)} `}
         {skipped === 0 ? null : `${formatPlural(locale, messages.skipped, skipped)} `}
         {failed === 0 ? null : formatPlural(locale, messages.failed, failed)}{' '}
         {isMore

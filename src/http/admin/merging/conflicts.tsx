@@ -231,14 +231,9 @@ function listResolutions(
   if (isDeletion(conflict)) {
     return [later, ['shown', messages.keepPost], ['hidden', fill(messages.deletePost, theirs)]]
   }
-  // A deletion is shown rather than a later move.
-  const byAge =
-    hidden.savedAt > shown.savedAt
-      ? ([messages.keepAsIs, messages.otherVersion] as const)
-      : ([messages.keepNewer, messages.useOlder] as const)
   const [keep, replace] =
     hidden.by === shown.by
-      ? byAge
+      ? [messages.currentVersion, messages.otherVersion]
       : [fill(messages.keepVersionBy, ours), fill(messages.useVersionBy, theirs)]
   return [
     later,

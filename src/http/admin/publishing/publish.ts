@@ -43,6 +43,7 @@ export const isDateChanged = ({ form }: AdminFormContext): boolean =>
 async function confirm(
   context: AdminFormContext,
   saves: readonly IntendedSave[],
+  warning: string | undefined,
 ): Promise<Response | Pick<PostInput, 'webOnly'>> {
   const { c, field, signedIn, locale } = context
   // Contributors need no confirmation, because their attempt to publish is rejected.
@@ -71,6 +72,7 @@ async function confirm(
   const describeState = async () => {
     if (isOutdated) return { text: messages.outdated, isBad: true }
     if (field('step') === 'test' && emails.length > 0) return sendTestEmails(context, emails)
+    if (warning !== undefined) return { text: warning, isBad: true }
     return isDateChanged(context) ? { text: messages.dateChanged, isBad: false } : undefined
   }
   return confirmationPage(context, {
@@ -82,20 +84,26 @@ async function confirm(
   })
 }
 
+interface PublishOptions {
+  /** Handles the failure of one save. By default, it is thrown. */
+  readonly onError?: (error: unknown) => undefined
+  /** Shown on the publish step. */
+  readonly warning?: string | undefined
+}
+
 /**
  * Saves the posts, after the user has confirmed whatever that makes public. A caller must handle the step's Go back
  * button, `step=back`.
  *
- * @param onError - handles the failure of one save. By default, it is thrown.
  * @returns a response to send instead, or else the result of each save: undefined if its post does not exist.
  * @throws InvalidInputError
  */
 export async function saveOrPublish(
   context: AdminFormContext,
   saves: readonly IntendedSave[],
-  onError?: (error: unknown) => undefined,
+  { onError, warning }: PublishOptions = {},
 ): Promise<Response | readonly (SaveResult | undefined)[]> {
-  const decision = await confirm(context, saves)
+  const decision = await confirm(context, saves, warning)
   if (decision instanceof Response) return decision
   const posts: Posts = context.web.blog.posts
   const by = context.signedIn.name

@@ -211,6 +211,31 @@ test('the Markdown export reports an unsaved draft as a post, but its manifest c
   expect(manifest.counts.posts).toBe(0)
 })
 
+test('bulk Publish says that untitled drafts need a title, on the step and afterwards', async () => {
+  const selection = new URLSearchParams({ do: 'published' })
+  for (const fields of [{ body: 'A thought' }, { title: ' ', body: 'More' }, { title: 'Ready' }]) {
+    id = app.blog.posts.freshId()
+    await type(fields)
+    selection.append('post[]', id)
+  }
+  const send = (form: URLSearchParams) => app.form('/admin/posts', form, author)
+  const notice = '2 posts need a title before they can be published.'
+  expect(await (await send(selection)).text()).toContain(notice)
+  const response = await confirmIfAsked(await send(selection), send)
+  const html = await show(response.headers.get('location')!)
+  expect(html).toContain(`1 post published. ${notice}`)
+  expect(html).not.toContain('Try again')
+})
+
+test('the choices on the conflict page are named like its cards', async () => {
+  const { post } = await app.blog.posts.create({ title: 'One' }, { id, by: 'cho' })
+  const options = { ifMatch: [post.revision], mode: 'change', by: 'cho' } as const
+  for (const title of ['Two', 'Three']) await app.blog.posts.save(id, { title }, options)
+  const html = await show(`/admin/posts/${id}/conflicts`)
+  expect(html).toMatch(/<h3>Other version<[^]*<h3>Current version</)
+  expect(html).toMatch(/answer-shown-[^>]*>Current version<[^]*answer-hidden-[^>]*>Other version</)
+})
+
 test.each([
   ['a draft', type],
   ['an unsaved draft of an earlier release', storeUnsavedDraft],
