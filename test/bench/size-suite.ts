@@ -8,6 +8,7 @@
 
 import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
+import { dayMs } from '../../src/kernel/time-zone.ts'
 import { systemClock } from '../../src/runtime/system-clock.ts'
 import type { HttpLoad } from './http-load.ts'
 import { makeStore } from './generate-store.ts'
@@ -96,7 +97,9 @@ export async function prepareStore(
   rmSync(partialPath, { recursive: true, force: true })
   mkdirSync(partialPath, { recursive: true })
   await startProgram({ args: ['index', 'verify'], env: { RINGPOST_DATA: partialPath } }).done()
-  await makeStore(partialPath, posts, systemClock(), length)
+  // All posts get one save time. If it were within the last day, every poll for changes would list them all.
+  const clock = { ...systemClock(), nowMs: () => Date.now() - 2 * dayMs }
+  await makeStore(partialPath, posts, clock, length)
   renameSync(partialPath, path)
   return path
 }
