@@ -162,7 +162,7 @@ export interface Posts {
   flushListings(): Promise<void>
   /** Reads a post of any status. @throws OperationError `BLOG_UNSETTLED` if it was not found but may exist. */
   read(id: string, options?: AuthorReadTuning): Promise<PostView | undefined>
-  /** A slug that the post gave up before it was published resolves only with `includeDraftSlugs`, for editors' links. */
+  /** A slug that the editor replaced before publication resolves only with `includeDraftSlugs`, for editors' links. */
   bySlug(
     slug: string,
     options?: ReadTuning & { readonly includeDraftSlugs?: boolean },

@@ -106,8 +106,8 @@ export async function isReserved(
 }
 
 /**
- * Whether the post gave up the slug before it was first published or scheduled. Such a slug may contain a private
- * working title. The revisions decide, because the publication date can be changed.
+ * Whether a save in the editor replaced the slug before the post was first published or scheduled. Such a slug may
+ * contain a private working title. The revisions decide, because the publication date can be changed.
  *
  * @returns false if they are unavailable or too many, so that a public URL never stops working.
  */
@@ -123,6 +123,9 @@ export async function isDraftOnlySlug(
   // The slug ended with this save, or with the merge that followed it.
   const rename = lineage.findLast(({ clock, parents }) => clock <= endMs && parents.length === 1)
   if (rename === undefined) return false
+  const renamed = await history.snapshot(value, rename.id)
+  // API clients and publishing apps were given the draft's URL, and rely on its redirect.
+  if (renamed?.together === undefined || renamed.fields.slug === slug) return false
 
   // Every revision that is earlier than the rename, or concurrent with it, must be unpublished.
   const descendants = new Set([rename.id])
@@ -140,5 +143,5 @@ export async function isDraftOnlySlug(
     if (fields.status === 'published') return false
     if (rename.parents.includes(id) && fields.slug !== slug) return false
   }
-  return ((await history.snapshot(value, rename.id))?.fields.slug ?? slug) !== slug
+  return true
 }

@@ -83,9 +83,17 @@ describe('the former slug of a public post', () => {
   })
 })
 
-describe('a slug that a draft gave up', () => {
+describe('a slug that the editor replaced in a draft', () => {
+  const inEditor = { together: { mark: 'version', writers: [] } }
+
+  test('redirects if an API client replaced it instead', async () => {
+    await savePost(blog, await createRenamed(blog, { status: 'draft' }), { status: 'published' })
+    expect(await blog.posts.bySlug('post')).toMatchObject(redirect)
+  })
+
   test('does not resolve once the post is published or deleted', async () => {
-    let post = await createRenamed(blog, { status: 'draft' })
+    const draft = await createPost(blog, { status: 'draft' })
+    let post = await savePost(blog, draft, { slug: 'renamed' }, inEditor)
     for (const status of ['published', 'deleted'] as const) {
       post = await savePost(blog, post, { status })
       expect(await blog.posts.bySlug('post')).toEqual({ kind: 'none' })
@@ -97,7 +105,7 @@ describe('a slug that a draft gave up', () => {
   test('does not resolve if the rename was merged with another edit', async () => {
     const draft = await createPost(blog, { status: 'draft' })
     await savePost(blog, draft, { tags: ['other'] })
-    await savePost(blog, draft, { slug: 'renamed', status: 'published' })
+    await savePost(blog, draft, { slug: 'renamed', status: 'published' }, inEditor)
     expect(await blog.posts.bySlug('post')).toEqual({ kind: 'none' })
   })
 
@@ -106,13 +114,15 @@ describe('a slug that a draft gave up', () => {
       status: 'draft',
       publishedAt: null,
     })
-    await savePost(blog, await savePost(blog, draft, { slug: 'renamed' }), { status: 'published' })
+    await savePost(blog, await savePost(blog, draft, { slug: 'renamed' }, inEditor), {
+      status: 'published',
+    })
     expect(await blog.posts.bySlug('post')).toMatchObject(redirect)
   })
 
   test('redirects if the post was published concurrently, as on the other side of a partition', async () => {
     const draft = await createPost(blog, { status: 'draft' })
-    await savePost(blog, draft, { slug: 'renamed' })
+    await savePost(blog, draft, { slug: 'renamed' }, inEditor)
     await savePost(blog, draft, { status: 'published' })
     expect(await blog.posts.bySlug('post')).toMatchObject(redirect)
   })
