@@ -25,7 +25,7 @@ import {
   collectAncestors,
   type Graph,
 } from './graph.ts'
-import { isLater, restrict } from './retractions.ts'
+import { isLater, isRetracted, restrict } from './retractions.ts'
 import {
   isEmptyDraft,
   makeRevision,
@@ -99,7 +99,11 @@ export function view(
   const isPending = merge === undefined
   const canShow = (id: string): boolean =>
     !heads.missing.has(id) && (audience === 'authors' || !heads.isUnconfirmed(id))
-  const shown = isPending ? heads.ids.filter(canShow).slice(-1) : heads.ids
+  const showable = heads.ids.filter(canShow)
+  // A stale save of a draft does not unpublish the post in a merge, so it must not hide the post until then.
+  const preferred =
+    audience === 'readers' ? showable.filter((id) => !heads.isUnretractedDraft(id)) : []
+  const shown = isPending ? (preferred.length > 0 ? preferred : showable).slice(-1) : heads.ids
   if (shown[0] === undefined) return undefined
   const provisional = isPending ? heads.deferredSave(shown[0]) : undefined
   const { fields, conflicts } = isPending ? heads.planMerge(shown)() : merge()
@@ -203,6 +207,12 @@ class HeadMerger {
 
   isUnconfirmed(id: string): boolean {
     return this.deferredSave(id) !== undefined && this.#revision(id)?.fields.isUnconfirmed === true
+  }
+
+  /** Whether the revision is a draft that nobody has unpublished. */
+  isUnretractedDraft(id: string): boolean {
+    const fields = this.#revision(id)?.fields
+    return fields?.status === 'draft' && !isRetracted(fields, 'unpublished')
   }
 
   deferredSave(id: string): string | undefined {

@@ -36,10 +36,9 @@ export class MergedPost {
     return (this.#post ??= this.#forReaders())
   }
 
-  /** Includes a deferred save or a partial value that readers must not see yet. */
+  /** Includes a pending save or a partial value that readers must not see yet. */
   get forAuthors(): PostView {
-    const isSameView = this.view.provisional === undefined && this.value.isPartial !== true
-    return isSameView ? this.post : toPostView(this.value, this.view)
+    return this.isDerivable ? this.post : toPostView(this.value, this.view)
   }
 
   /** False if the view may lack changes, in which case only its retractions may reach derived data. */
@@ -54,8 +53,7 @@ export class MergedPost {
   }
 
   #forReaders(): PostView {
-    const mergedView =
-      this.view.provisional === undefined ? this.view : view(this.value, this.bases, 'readers')
+    const mergedView = this.view.isPending ? view(this.value, this.bases, 'readers') : this.view
     const post = toPostView(this.value, mergedView ?? this.view)
     const isConfirmed = mergedView !== undefined && this.value.isPartial !== true
     return isConfirmed || isRetracted(this.view.fields, 'unpublished')

@@ -294,6 +294,17 @@ describe('view with unreadable revisions', () => {
     })
   })
 
+  test.each([
+    ['a stale edit of the draft', { body: 'Ben\n' }, 'published'],
+    ['a deletion', { status: 'deleted' }, 'deleted'],
+  ] as const)('applies only the retractions of %s to a published post', (_name, change, status) => {
+    const draft = revisionOf({ ...rootFields, status: 'draft', publishedAt: null })
+    const stale = save([draft], change, 3_000)
+    const pending = post(draft, save([draft], { status: 'published' }, 2_000), stale)
+    expect(view(pending, new Map(), 'readers')?.fields.status).toBe(status)
+    expect(view(pending, new Map(), 'authors')?.heads).toEqual([stale.id])
+  })
+
   test('rejects saving a pending view as a merge', () => {
     expect(() => mergeRevision(view(value, new Map())!)).toThrow('pending')
   })
