@@ -173,12 +173,13 @@ export const workingCopies: Workload = defineWorkload(weights, async (fixture) =
       async typeAndClose(actor) {
         const tab = await actor.store((blog) => post.openTab(blog))
         if (tab === undefined) return
-        const { body } = tab.client
         if (actor.choose.below(2) === 0) {
           // A put just before the word lets the server defer the next one.
-          body.insert(body.length, '\n')
+          tab.client.body.insert(tab.client.body.length, '\n')
           await tab.sync(asEdit(actor))
         }
+        // After a discard, that sync has replaced the tab's document.
+        const { body } = tab.client
         body.insert(choosePosition(actor, body.toJSON()), ` ${actor.word}`)
         await tab.sync(asEdit(actor), { mayDefer: true })
         if (!tab.client.isPending) post.typed.add(actor.word)
