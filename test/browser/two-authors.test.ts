@@ -94,7 +94,7 @@ describe.skipIf(!hasBrowser)('two authors on two servers', { timeout: 600_000 },
     await replaceInBody(benPage, 'Grass is green.', 'Grass is what cows eat.')
     await save(anaPage)
     await save(benPage)
-    await benPage.locator('#said', { hasText: 'conflicting changes' }).waitFor()
+    await benPage.locator('#said', { hasText: 'conflict with changes by ana' }).waitFor()
     await auditPage(benPage, 'two-authors-clash')
     const fetchPublicPage = async ({ server }: Author): Promise<string> =>
       (await fetch(`${server.url}/posts/clash`)).text()
