@@ -34,10 +34,17 @@ export function isSame<T>(bucket: Bucket<T>, a: T, b: T): boolean {
   return equalBytes(bucket.encode(a), bucket.encode(b))
 }
 
+/**
+ * Retried puts leave identical siblings, which every read would transfer and parse again. Two are left alone: two data
+ * centres that both collapse them produce two again, and would never stop.
+ */
+export function hasResolvedSiblings<T>(found: MergedObject<T>): boolean {
+  return found.isUniform && found.unreadable.length === 0 && found.siblings <= 2
+}
+
 /** Whether a put of `next` can be skipped, because the value, siblings and index entries are already correct. */
 export function isAlreadyStored<T>(bucket: Bucket<T>, next: T, found: MergedObject<T>): boolean {
-  // Retried puts leave identical siblings, which every read would transfer and parse again.
-  if (found.siblings > 1 || !found.isUniform || found.value === undefined) return false
+  if (!hasResolvedSiblings(found) || found.value === undefined) return false
   return isSame(bucket, next, found.value) && isIndexed(bucket, found)
 }
 

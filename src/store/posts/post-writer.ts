@@ -30,7 +30,12 @@ import type { MergeOutcome, RecordImportSteps, WriteTuning } from '../blog/blog.
 import { hasWriteQuorum } from '../objects/quorums.ts'
 import type { KeyedQueue } from '../../kernel/async.ts'
 import { unsettled } from '../objects/cluster-state.ts'
-import { isIndexed, isSame, type MergedObject } from '../objects/merged-object.ts'
+import {
+  hasResolvedSiblings,
+  isIndexed,
+  isSame,
+  type MergedObject,
+} from '../objects/merged-object.ts'
 import type { PrimaryQuorum } from '../objects/partial-values.ts'
 import type { History } from './history.ts'
 import type { SavePlan } from './post-save.ts'
@@ -226,7 +231,7 @@ export class PostWriter {
       }
       if (read?.merged === undefined) return undefined
       const { found, merged } = read
-      const isResolved = found.siblings === 1 && found.isUniform && isIndexed(postBucket, found)
+      const isResolved = hasResolvedSiblings(found) && isIndexed(postBucket, found)
       if (isResolved && headIds(merged.value).join() === headIds(found.value).join()) {
         if (merged.view.isPending || this.#source.isComplete(merged)) return unchanged(merged)
       }
