@@ -321,12 +321,18 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
     await page.click('#preview')
     await page.frameLocator('iframe').locator('img[alt="One pixel"][width="1"]').waitFor()
     // A save during a slow upload includes the image.
+    let finishUpload = (): void => undefined
+    const upload = new Promise<void>((resolve) => (finishUpload = resolve))
     await page.route('**/admin/media', async (route) => {
+      await upload
       await setTimeout(1_000)
       await route.continue()
     })
     await paste('image/png', pixelPng, "new ClipboardEvent('paste', how)")
     await page.keyboard.press('Control+s')
+    for (let polls = 0; polls < 2; polls++) await page.waitForResponse('**/sync')
+    expect(await page.locator('#kept').textContent()).toBe('Saving…')
+    finishUpload()
     await waitForSaveStatus(page, 'Saved')
     expect((await fixture.readPost(post.id)).body.split('/media/')).toHaveLength(4)
     await paste('image/png', pixelPng, "new ClipboardEvent('paste', how)")

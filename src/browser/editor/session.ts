@@ -21,6 +21,7 @@ import {
 import { BodyBinding } from '../working-copy/binding.ts'
 import { form, showParts, writeFields } from './form.ts'
 import { showError, showPresence, showStatus } from './status.ts'
+import { isUploading } from './uploads.ts'
 
 /** What to show after a task. An error stays visible until the next task. */
 export interface Outcome {
@@ -174,7 +175,8 @@ export class Session {
       if (task) await this.#runTask(task.run)
       this.#failures = 0
       showError(this.#outcome.error ?? '')
-      const isIdle = this.#tasks.length === 0 && !this.client.isPending
+      // A save becomes a task only after the uploads that it must include.
+      const isIdle = this.#tasks.length === 0 && !this.client.isPending && !isUploading()
       if (isIdle && (task || !this.#isTyping()))
         showStatus(this.#outcome.status, task !== undefined)
     } catch (error) {
