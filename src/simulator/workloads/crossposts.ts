@@ -2,7 +2,6 @@
 
 import { z } from 'zod'
 
-import { limits } from '../../kernel/limits.ts'
 import type { Actor } from '../clients/actor.ts'
 import {
   createPost,
@@ -71,11 +70,12 @@ async function checkTarget(observer: Observer, target: Target): Promise<void> {
   const page = await observer.find(`/posts/${name}`, reader)
   const mentions = async (path: string): Promise<boolean> =>
     (await observer.find(path, reader))?.text.includes(name) === true
+  // A retracted original keeps its place in the listing, so a short first page may have a second.
+  const hasSecondPage = (await observer.find('/', reader))?.text.includes('rel="next"') === true
   const shown = {
     listing: listed.length > 0,
     page: page !== undefined,
-    'home page':
-      (await mentions('/')) || (entries.length > limits.homePosts && (await mentions('/?page=2'))),
+    'home page': (await mentions('/')) || (hasSecondPage && (await mentions('/?page=2'))),
     feed: await mentions('/feed.atom'),
   }
 
