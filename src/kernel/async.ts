@@ -142,6 +142,11 @@ export function limitConcurrency(
   }
 }
 
+/** Lets waiting I/O and timers run, between the steps of a long computation. */
+export function nextTurn(clock: Pick<Clock, 'afterTurn'>): Promise<void> {
+  return new Promise((resolve) => clock.afterTurn(resolve))
+}
+
 export function sleep(clock: Clock, ms: number): Promise<void> {
   return new Promise((resolve) => {
     clock.after(ms, resolve)

@@ -9,6 +9,7 @@
  * Source: basho/riak_kv src/riak_kv_index_hashtree.erl.
  */
 
+import { nextTurn } from '../../kernel/async.ts'
 import type { Clock } from '../../kernel/ports.ts'
 import { firstPrimary, hashKey } from '../ring/preflist.ts'
 import type { Buckets } from '../ring/buckets.ts'
@@ -135,8 +136,7 @@ export class PartitionTrees {
     const { backend, clock } = this.#options
     let read = 0
     for await (const { at, bytes } of backend.objects(partition)) {
-      if (++read % sliceObjects === 0)
-        await new Promise<void>((resolve) => clock.afterTurn(resolve))
+      if (++read % sliceObjects === 0) await nextTurn(clock)
       // Treat a corrupt object as missing, so that another replica repairs it.
       const object = tryDecodeObject(bytes)
       if (object !== undefined) yield { at, object }

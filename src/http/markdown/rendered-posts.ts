@@ -8,7 +8,7 @@ import { promisify } from 'node:util'
 import { gzip } from 'node:zlib'
 import { LRUCache } from 'lru-cache'
 
-import { limitConcurrency } from '../../kernel/async.ts'
+import { limitConcurrency, nextTurn } from '../../kernel/async.ts'
 import { InvalidInputError } from '../../kernel/errors.ts'
 import { defaultMemory, type MemoryBudget } from '../../kernel/memory-budget.ts'
 import type { Clock, Log, ImageScaler } from '../../kernel/ports.ts'
@@ -115,7 +115,7 @@ export function createRenderedPosts(
     try {
       if (isHeavyPost(post.body)) return await worker.render(post.body, post.math)
       return await enqueue(async () => {
-        await new Promise<void>((resolve) => deps.clock.afterTurn(resolve))
+        await nextTurn(deps.clock)
         return renderPost(post.body, post)
       })
     } catch (error) {
@@ -148,7 +148,7 @@ export function createRenderedPosts(
         ])
       }
       if (isHeavy(html)) return queueConversion(() => worker.convert(html, task).catch(reject))
-      await new Promise<void>((resolve) => deps.clock.afterTurn(resolve))
+      await nextTurn(deps.clock)
       return convertHtml(html, task).catch(reject)
     },
     close: () => worker.close(),

@@ -3,6 +3,7 @@
 import { pipeline } from 'node:stream'
 import { CsvError, parse } from 'csv-parse'
 
+import { nextTurn } from '../../kernel/async.ts'
 import type { Clock } from '../../kernel/ports.ts'
 import { SourceError } from '../source/import-source.ts'
 
@@ -34,7 +35,7 @@ export async function* streamCsv(
     for (let offset = 0; offset < utf8.length; offset += chunkBytes) {
       const rowsBefore = countRows()
       yield utf8.subarray(offset, offset + chunkBytes)
-      await new Promise<void>((resolve) => clock.afterTurn(resolve))
+      await nextTurn(clock)
       // The parser's own limit does not count empty cells.
       rowBytes = countRows() === rowsBefore ? rowBytes + chunkBytes : 0
       if (rowBytes > rowBytesMax) throw malformedRow()

@@ -21,7 +21,7 @@ import {
 } from '../../../buckets/media/bucket.ts'
 import { hashId } from '../../../buckets/canonical-json.ts'
 import { writeRetractable } from '../../../buckets/retractable.ts'
-import { mapConcurrent } from '../../kernel/async.ts'
+import { mapConcurrent, nextTurn } from '../../kernel/async.ts'
 import { OperationError } from '../../kernel/errors.ts'
 import { Issues } from '../../kernel/input-issues.ts'
 import { createLruCache } from '../../kernel/promise-cache.ts'
@@ -331,7 +331,7 @@ async function hashIncrementally(bytes: Uint8Array, clock: Clock): Promise<strin
   const hasher = new Sha256()
   for (let at = 0; at < bytes.length; at += limits.mediaChunkBytesMax) {
     if (at > 0) {
-      await new Promise<void>((resolve) => clock.afterTurn(resolve))
+      await nextTurn(clock)
     }
     hasher.update(bytes.subarray(at, at + limits.mediaChunkBytesMax))
   }
