@@ -134,6 +134,7 @@ const folders = {
   'src/search/text': [],
   'src/search/index': ['text'],
   'src/search/query': ['text', 'index'],
+  'src/search/opensearch': ['text', 'index', 'query'],
 
   'src/http/request': [],
   'src/http/locales': [],
@@ -316,6 +317,8 @@ const packageOwners = {
   pino: '^src/runtime/',
   sharp: '^src/runtime/',
   'akismet-api': '^src/spam/',
+  '@opensearch-project/opensearch': '^src/search/opensearch/',
+  porter2: '^src/search/text/',
   standardwebhooks: '^src/webhooks/',
   '@zxcvbn-ts/(?:core|language-common|language-en)': '^src/runtime/',
   yauzl: '^src/export/',

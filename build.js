@@ -26,8 +26,9 @@ const dist = fromRoot('dist')
 const staging = fromRoot(`.dist-${process.pid}`)
 const temporaryTools = `${staging}-tools`
 
-/** These packages load files relative to their own location, so they cannot be bundled. */
+/** These packages load files relative to their own location, or are large and rarely used. */
 const external = [
+  '@opensearch-project/opensearch',
   '@jitl/quickjs-wasmfile-release-sync',
   'classic-level',
   'quickjs-emscripten-core',

@@ -158,6 +158,8 @@ services:
       SMTP_URL: ${SMTP_URL:-}
       MAIL_FROM: ${MAIL_FROM:-}
       MAIL_RATE: ${MAIL_RATE:-}
+      # http://opensearch:9200 with the `search` profile. Empty selects the built-in search.
+      RINGPOST_SEARCH_URL: ${RINGPOST_SEARCH_URL:-}
       LOG_LEVEL: ${LOG_LEVEL:-}
     ports: ['127.0.0.1:3000:3000']
     # Holds the search index and the pages cached for store outages. Both are rebuilt if lost.
@@ -172,9 +174,24 @@ services:
     ports: ['127.0.0.1:3001:3000']
     volumes: ['blog2:/data', 'blog:/first:ro']
 
+  # Search for large blogs: RINGPOST_SEARCH_URL=http://opensearch:9200 docker compose --profile search up -d
+  opensearch:
+    image: ${OPENSEARCH_IMAGE:-opensearchproject/opensearch:3.5.0}
+    profiles: [search]
+    environment:
+      discovery.type: single-node
+      OPENSEARCH_JAVA_OPTS: -Xms1g -Xmx1g
+      # It has no password, and is reachable only within this network.
+      DISABLE_SECURITY_PLUGIN: 'true'
+      DISABLE_INSTALL_DEMO_CONFIG: 'true'
+    ulimits: { nofile: { soft: 65536, hard: 65536 } }
+    volumes: ['opensearch:/usr/share/opensearch/data']
+    restart: unless-stopped
+
 volumes:
   blog:
   blog2:
+  opensearch:
   riak1:
   riak1-etc:
   riak2:

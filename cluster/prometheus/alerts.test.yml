@@ -389,6 +389,25 @@ tests:
               value: 1,
             }
 
+  - name: OpenSearch is down for a quarter of an hour
+    interval: 1m
+    input_series:
+      - series: up{job="ringpost", instance="a"}
+        values: 1x30
+      - series: ringpost_search_lag_seconds{job="ringpost", instance="a"}
+        values: 30+60x15 30x14
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 9m
+        exp_samples: []
+      - expr: *firing
+        eval_time: 13m
+        exp_samples:
+          - { labels: '{alertname="RingpostSearchBehind", severity="warning"}', value: 1 }
+      - expr: *firing
+        eval_time: 20m
+        exp_samples: []
+
   - name: a server without build information is upgraded late
     interval: 1m
     input_series:

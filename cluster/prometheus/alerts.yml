@@ -206,6 +206,15 @@ groups:
           summary: 'Index verification found differences on two consecutive nights.'
           runbook_url: cluster/monitoring.md#ringpostindexdifferences
 
+      - alert: RingpostSearchBehind
+        expr: max by (job) (ringpost_search_lag_seconds) > 600
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'The OpenSearch index has not been up to date for ten minutes.'
+          runbook_url: cluster/monitoring.md#ringpostsearchbehind
+
       # Older versions have no ringpost_build_info, and count as one more build.
       - alert: RingpostMixedVersions
         expr: |

@@ -14,6 +14,7 @@ import { parseAddresses, formatAddress } from '../riak/addresses.ts'
 import type { MailAccount, MailRate } from '../mail/mailer.ts'
 import type { RiakLogin } from '../riak/riak-kv.ts'
 import { distanceWithin } from '../search/index/edit-distance.ts'
+import { parseOpenSearchUrls, type OpenSearchSettings } from '../search/opensearch/settings.ts'
 import { CommandError } from '../terminal/command-error.ts'
 import { nodeVariables, port, readVariables, integerVariable } from '../terminal/variables.ts'
 
@@ -51,6 +52,8 @@ export interface Environment {
   readonly sharedCacheSeconds: number
   /** The memory budget. The default follows the machine or container. */
   readonly memoryMb?: number | undefined
+  /** Set if search runs on OpenSearch. */
+  readonly openSearch?: OpenSearchSettings | undefined
   readonly akismetKey: string | undefined
   readonly akismetUrl: string | undefined
   /** `log`: Akismet's verdicts are only logged, and every comment is held. */
@@ -62,7 +65,13 @@ export interface Environment {
   readonly logLevel: LogLevel | undefined
 }
 
-const secrets = new Set(['SESSION_SECRET', 'AKISMET_KEY', 'RIAK_PASSWORD', 'SMTP_URL'])
+const secrets = new Set([
+  'SESSION_SECRET',
+  'AKISMET_KEY',
+  'RIAK_PASSWORD',
+  'SMTP_URL',
+  'RINGPOST_SEARCH_URL',
+])
 const secretCharsMin = 32
 /** Only variables with these prefixes are checked for typos. Others may belong to other programs. */
 const ownPrefixes = /^(?:RINGPOST|RIAK|AKISMET)_/
@@ -178,6 +187,14 @@ const variables = {
     999_999,
     `a number of megabytes from ${memoryMbMin} to 999999 without a unit, such as 384`,
   ).optional(),
+  RINGPOST_SEARCH_URL: schemaFromParser(
+    'one or more URLs such as https://NAME:PASSWORD@search.example:9200, separated by commas, with special characters percent-encoded (%40 for @)',
+    parseOpenSearchUrls,
+  ).optional(),
+  RINGPOST_SEARCH_PREFIX: z
+    .string()
+    .regex(/^[a-z\d][a-z\d_-]{0,62}$/, 'up to 63 lower-case letters, digits, _ and -')
+    .default('ringpost'),
   AKISMET_KEY: z.string().optional(),
   AKISMET_URL: z
     .string()
@@ -250,6 +267,10 @@ export function readEnvironment(
     trustProxy: data.TRUST_PROXY,
     sharedCacheSeconds: data.RINGPOST_SHARED_CACHE_SECONDS,
     memoryMb: data.RINGPOST_MEMORY_MB,
+    openSearch: data.RINGPOST_SEARCH_URL && {
+      ...data.RINGPOST_SEARCH_URL,
+      prefix: data.RINGPOST_SEARCH_PREFIX,
+    },
     akismetKey: data.AKISMET_KEY,
     akismetUrl: data.AKISMET_URL,
     akismetMode: data.AKISMET_MODE,

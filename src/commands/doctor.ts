@@ -9,6 +9,7 @@ import {
   assessConfiguration,
   assessRuntime,
 } from './checks/configuration.ts'
+import { checkSearch } from './checks/search.ts'
 import { quietLog } from './checks/probe-nodes.ts'
 import { examineStore, storeToExamine } from './checks/examine-store.ts'
 import { CommandError } from '../terminal/command-error.ts'
@@ -49,6 +50,7 @@ export async function examine(request: StoreRequest, options: DoctorOptions): Pr
     report({ check: 'akismet', ...assessAkismetKey(await verifyAkismetKey(request)) })
   }
   report({ check: 'mail', ...(await checkMail(environment.mail)) })
+  withCheckName('search', await checkSearch(environment, machine)).forEach(report)
   await openAndExamineStore(request, options, report)
   const problemCount = findings.filter(({ state }) => state === 'wrong').length
   if (options.json) terminal.print(JSON.stringify({ findings, wrong: problemCount }, undefined, 2))

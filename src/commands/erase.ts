@@ -39,7 +39,7 @@ export const eraseComment: Erase = createEraseCommand('comment')
 export const erasePerson: Erase = createEraseCommand('person')
 
 async function erase(
-  { blog, terminal, machine }: BlogCommand,
+  { blog, terminal, machine, environment }: BlogCommand,
   target: ErasureTarget,
   isConfirmed: boolean,
 ) {
@@ -66,8 +66,9 @@ async function erase(
     terminal.printStderr(`Not erased: ${pluralise(preview.postsLeft, 'post')} by this person.`)
   terminal.printStderr('Exports and backups still contain this data: see docs/erasing.md.')
   if (result.isPending === true) {
+    const nodes = environment.openSearch === undefined ? 'nodes' : 'Riak or OpenSearch nodes'
     terminal.printStderr(
-      'Some nodes are unreachable. A running server completes the erasure when they are back.',
+      `Some ${nodes} are unreachable. A running server completes the erasure when they are back.`,
     )
   }
 }

@@ -3,6 +3,7 @@
 import { pluralise } from '../kernel/text.ts'
 import { CommandError } from '../terminal/command-error.ts'
 import type { BlogCommand } from './store/open-store.ts'
+import { rebuildSearchIndex } from './rebuild-search.ts'
 import { showProgress, type Progress } from '../terminal/progress.ts'
 
 export async function rebuildIndexes(command: BlogCommand): Promise<void> {
@@ -10,6 +11,7 @@ export async function rebuildIndexes(command: BlogCommand): Promise<void> {
     command.blog.jobs.rebuild(onProgress),
   )
   command.terminal.print(`${pluralise(posts, 'post')} looked at, ${pluralise(written, 'repair')}`)
+  await rebuildSearchIndex(command)
 }
 
 /** Prints each difference. @throws CommandError (1) if there is one. */

@@ -215,7 +215,7 @@ function addIndex(program: Command, terminal: Terminal): void {
   const { onBlog } = createActions(terminal, () => import('./index-jobs.ts'))
   index
     .command('rebuild')
-    .description('rebuild all listings from the posts; concurrent writes are preserved')
+    .description('rebuild all listings, and any OpenSearch index; concurrent writes are preserved')
     .action(onBlog((commands) => commands.rebuildIndexes))
   index
     .command('verify')

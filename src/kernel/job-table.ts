@@ -55,6 +55,10 @@ const webhookLease = kept(perCentre('webhooks/lease'), 10_000)
 const changesLease = kept(perCentre('sweep/lease'), 20_000)
 // The key is versioned: a run by an older server, which checks less, must not postpone this version's first run.
 const verifyLease = perCentre('keeper/lease-2')
+const search = {
+  lease: kept(perCentre('search/lease'), 20_000),
+  backoff: { firstMs: 1_000, maxMs: 8_000 },
+}
 const tenMinutes = { firstMs: 10 * minute, maxMs: 10 * minute }
 
 export const jobTable: JobTable = {
@@ -74,6 +78,10 @@ export const jobTable: JobTable = {
   'save-page-snapshots': { everyMs: minute, firstMs: 5_000, isExact: true },
   'sync-local-state': { everyMs: 15_000, firstMs: 0, isExact: true },
   'poll-sites': { everyMs: 5_000, isExact: true },
+  // OpenSearch
+  'sync-search-index': { ...search, everyMs: 4_000, firstMs: 0 },
+  'index-recent-posts': { ...search, everyMs: 500 },
+  'read-search-status': { everyMs: 15_000, firstMs: 0 },
   // Deliveries
   'email-moderators': { ...mail, lease: keptForMail('mail/lease') },
   'email-replies': { ...mail, lease: perSite('mail/answers') },
@@ -104,6 +112,8 @@ export type LeasedJobName =
   | 'repair-changes'
   | 'verify-indexes'
   | 'publish-shared-scan'
+  | 'sync-search-index'
+  | 'index-recent-posts'
   | 'email-moderators'
   | 'email-replies'
   | 'email-confirmations'
@@ -123,6 +133,7 @@ type LocalJobName =
   | 'save-page-snapshots'
   | 'sync-local-state'
   | 'poll-sites'
+  | 'read-search-status'
   | 'purge-unconfirmed'
   | 'poll-webhooks'
   | 'report-spam'

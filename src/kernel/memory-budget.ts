@@ -26,7 +26,7 @@ export interface MemoryBudget {
   readonly renderedComments: number
   /** Posts, listings and other objects that were read from the store, by their stored size. */
   readonly parsedValues: number
-  /** Not a cache: beyond this limit, only titles and tags are indexed. */
+  /** Not a cache: beyond this limit, the oldest posts are indexed without their text. */
   readonly searchIndex: number
   /** The texts for search excerpts. A character takes two to four bytes. */
   readonly searchTextChars: number

@@ -1,14 +1,16 @@
 /**
  * Handles search index requests sequentially, in a worker thread (`src/server/search-worker.ts`).
  *
- * When there are too many dead documents or a post is erased, the index is compacted in slices of `searchSliceMs`.
+ * When the index is too large, has too many dead documents, or a post is erased, the index is compacted in slices of `searchSliceMs`.
  * Meanwhile searches use the old index, and puts and saves wait.
  */
 
 import { LRUCache } from 'lru-cache'
 import { buildExcerpt, highlight, type Piece } from './query/excerpt.ts'
 import { PreparedQuery, PreparedText, type HighlightTerms } from './query/passages.ts'
-import { correctedQuery, planQuery, withoutQuotes, type Plan } from './query/plan.ts'
+import { correctedQuery, withoutQuotes } from './query/parse-query.ts'
+import { planQuery, type Plan } from './query/plan.ts'
+import { withoutFormulas } from './text/readable-text.ts'
 import { rank } from './query/rank.ts'
 import { SearchIndex, type SearchPost } from './index/search-index.ts'
 import { decodeSnapshot, encodeSnapshot, type SnapshotMetadata } from './index/snapshot.ts'
@@ -17,6 +19,7 @@ import type { Clock } from '../kernel/ports.ts'
 
 /** Compaction yields to waiting searches after this long. */
 const searchSliceMs = 10
+const slicesPerReport = 100
 
 /** State of the index, returned with every change. */
 export interface IndexState {
@@ -25,7 +28,7 @@ export interface IndexState {
   /** The number of posts read, including drafts and deleted posts. */
   readonly known: number
   readonly bytes: number
-  /** Once the index is full, only titles and tags are indexed. */
+  /** The index has reached its size limit, so the oldest posts are indexed without their text. */
   readonly isFull: boolean
 }
 
@@ -57,8 +60,10 @@ export interface ExcerptSource {
   readonly id: string
   readonly version: number
   readonly title: string
-  /** Markdown, already shortened to `searchTextCharsMax`. */
+  /** Markdown. */
   readonly text: string
+  /** The post's `math` setting. */
+  readonly hasMath?: boolean
 }
 
 /** The request and response type of each operation. */
@@ -81,6 +86,8 @@ export interface SearchProtocol {
   find: {
     request: {
       readonly query: string
+      /** The language of posts that name none. */
+      readonly language?: string | undefined
       readonly nowMs: number
       readonly offset: number
       readonly limit: number
@@ -104,7 +111,6 @@ export type EngineReply = SearchProtocol[keyof SearchProtocol]['response']
 
 export class SearchEngine {
   readonly #site: string
-  readonly #bytesMax: number | undefined
   readonly #elapsedMs: () => number
   #index: SearchIndex
   #compaction: Generator<void, SearchIndex> | undefined
@@ -116,13 +122,12 @@ export class SearchEngine {
   /** @param options.elapsedMs - a monotonic clock. */
   constructor(options: WorkerSettings & { readonly elapsedMs: () => number }) {
     this.#site = options.site
-    this.#bytesMax = options.bytesMax
     this.#elapsedMs = options.elapsedMs
     this.#texts = new LRUCache({
       maxSize: options.textCharsMax ?? defaultMemory.searchTextChars,
       sizeCalculation: ({ text }) => text.markdown.length + 1,
     })
-    this.#index = new SearchIndex(this.#bytesMax)
+    this.#index = new SearchIndex(options.bytesMax)
   }
 
   /** Whether `work` must be called. */
@@ -130,14 +135,14 @@ export class SearchEngine {
     return this.#compaction !== undefined
   }
 
-  /** @param respond - called once and synchronously, except for a `put` or `save` during compaction. */
+  /** @param respond - called once and synchronously, except for a `put` or `save` that waits for compaction. */
   handle(request: EngineRequest, respond: (value: EngineReply) => void): void {
     if (request.kind === 'load') respond(this.#load(request.bytes))
     else if (request.kind === 'unknown') respond(this.#unknown(request.changes))
     else if (request.kind === 'find') respond(this.#find(request))
     else if (request.kind === 'excerpts') respond(this.#excerpts(request))
     else if (this.#compaction !== undefined) this.#waiting.push(() => this.handle(request, respond))
-    else if (request.kind === 'put') respond(this.#put(request.posts))
+    else if (request.kind === 'put') this.#put(request.posts, respond)
     else {
       const { markMs, importedMs, isWhole, resetAtMs } = request
       const facts = { site: this.#site, markMs, importedMs, isWhole, resetAtMs }
@@ -150,9 +155,9 @@ export class SearchEngine {
     texts,
   }: SearchProtocol['excerpts']['request']): readonly VersionExcerpt[] {
     const query = new PreparedQuery(highlightTerms)
-    return texts.map(({ id, version, title, text }) => {
-      const cached = { version, title, text: new PreparedText(text) }
-      this.#texts.set(id, cached)
+    return texts.map((source) => {
+      const cached = prepareSource(source)
+      this.#texts.set(source.id, cached)
       return excerptFrom(cached, query)
     })
   }
@@ -164,33 +169,37 @@ export class SearchEngine {
       const step = this.#compaction.next()
       if (step.done !== true) continue
       this.#index = step.value
-      this.#compaction = undefined
+      this.#compaction = this.#index.needsRewrite ? this.#index.rewrite() : undefined
       // If one of these starts another compaction, the rest are queued again.
       for (const waiting of this.#waiting.splice(0)) waiting()
     }
   }
 
   #state(): IndexState {
-    const { shown, known, bytes, isFull } = this.#index
-    return { posts: shown, known, bytes, isFull }
+    const { shown, known, bytes, cutoff } = this.#index
+    return { posts: shown, known, bytes, isFull: cutoff !== undefined }
   }
 
   #load(bytes: Uint8Array): SearchProtocol['load']['response'] {
-    const snapshot = decodeSnapshot(bytes, this.#site)
+    const { bytesMax } = this.#index
+    const snapshot = decodeSnapshot(bytes, this.#site, bytesMax)
     if (typeof snapshot === 'string') return { unusable: snapshot, state: this.#state() }
-    this.#index = new SearchIndex(this.#bytesMax, snapshot)
+    this.#index = new SearchIndex(bytesMax, snapshot)
     return { facts: snapshot.facts, state: this.#state() }
   }
 
-  #put(posts: readonly SearchPost[]): IndexState {
+  /** If the index has outgrown its limit, responds after it has been reduced. */
+  #put(posts: readonly SearchPost[], respond: (state: IndexState) => void): void {
     let isErased = false
     for (const post of posts) {
       const isChanged = this.#index.put(post)
       isErased ||= isChanged && post.isErased === true
       if (isChanged) this.#texts.delete(post.id)
     }
-    if (isErased || this.#index.isStale) this.#compaction ??= this.#index.rewrite()
-    return this.#state()
+    if (isErased || this.#index.needsRewrite) this.#compaction ??= this.#index.rewrite()
+    const isOverLimit = this.#compaction !== undefined && this.#index.bytes > this.#index.bytesMax
+    if (isOverLimit) this.#waiting.push(() => respond(this.#state()))
+    else respond(this.#state())
   }
 
   #unknown(changes: SearchProtocol['unknown']['request']['changes']): readonly string[] {
@@ -200,9 +209,15 @@ export class SearchEngine {
     return [...new Set(unknown.map(({ id }) => id))]
   }
 
-  #find({ query, nowMs, offset, limit }: SearchProtocol['find']['request']): FoundIds {
+  #find({
+    query,
+    language = 'en',
+    nowMs,
+    offset,
+    limit,
+  }: SearchProtocol['find']['request']): FoundIds {
     const index = this.#index
-    const plan = planQuery(index, query)
+    const plan = planQuery(index, query, { language, nowMs })
     const { best, total, isLoose } = rank(index, plan, nowMs)
     const highlightTerms = collectHighlightTerms(index, plan)
     const ids = best.slice(offset, offset + limit)
@@ -217,27 +232,39 @@ export class SearchEngine {
       isLoose,
       meant:
         correctedQuery(query, plan.queryWords) ??
-        (total === 0 ? suggestUnquoted(index, query, nowMs) : undefined),
+        (total === 0 ? suggestUnquoted(index, query, language, nowMs) : undefined),
       highlightTerms,
     }
   }
 }
 
-interface CachedText {
+export interface CachedText {
   readonly version: number
   readonly title: string
   readonly text: PreparedText
 }
 
-function excerptFrom({ version, title, text }: CachedText, query: PreparedQuery): VersionExcerpt {
+export function prepareSource({ version, title, text, hasMath }: ExcerptSource): CachedText {
+  return { version, title, text: new PreparedText(withoutFormulas(text, hasMath)) }
+}
+
+export function excerptFrom(
+  { version, title, text }: CachedText,
+  query: PreparedQuery,
+): VersionExcerpt {
   return { version, title: highlight(title, query), text: buildExcerpt(text, query) }
 }
 
 /** The query without its quotes, if that finds something. */
-function suggestUnquoted(index: SearchIndex, query: string, nowMs: number): string | undefined {
+function suggestUnquoted(
+  index: SearchIndex,
+  query: string,
+  language: string,
+  nowMs: number,
+): string | undefined {
   const unquoted = withoutQuotes(query)
   if (unquoted === undefined) return undefined
-  const plan = planQuery(index, unquoted)
+  const plan = planQuery(index, unquoted, { language, nowMs })
   return rank(index, plan, nowMs).total === 0
     ? undefined
     : (correctedQuery(unquoted, plan.queryWords) ?? unquoted)
@@ -269,6 +296,7 @@ export function createSearchHandler(
 ): (request: ThreadRequest) => void {
   const engine = new SearchEngine({ ...settings, elapsedMs: () => clock.monotonicMs() })
   let isScheduled = false
+  let slices = 0
 
   /** Requests that have arrived meanwhile go first. */
   const workLater = (): void => {
@@ -277,6 +305,7 @@ export function createSearchHandler(
     clock.afterTurn(() => {
       isScheduled = false
       engine.work()
+      if (++slices % slicesPerReport === 0) post('busy')
       workLater()
     })
   }
@@ -303,7 +332,8 @@ export interface ThreadRequest {
   readonly request: EngineRequest
 }
 
-export type Reply = { readonly id: number } & (
-  | { readonly value: EngineReply }
-  | { readonly error: string }
-)
+export type Reply =
+  | { readonly id: number; readonly value: EngineReply }
+  | { readonly id: number; readonly error: string }
+  /** Sent during compaction, which can take minutes for a full index. */
+  | 'busy'

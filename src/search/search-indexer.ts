@@ -42,6 +42,11 @@ const outageRetryMsMax = 4_000
 /** The queue limit for changed posts. Overflow triggers a rescan. */
 const defaultPendingChangesMax = 1_000
 
+export const fullIndexProblem =
+  'the search index is full: older posts are found only by title, tags and author'
+export const fullIndexAdvice =
+  'set RINGPOST_SEARCH_URL to use OpenSearch (docs/opensearch.md), or raise RINGPOST_MEMORY_MB if it is below 768'
+
 export interface SearchIndexerDeps {
   readonly blog: Pick<Blog, 'site' | 'postScan' | 'listings' | 'changes' | 'events' | 'follower'> &
     Partial<Pick<Blog, 'localState'>>
@@ -62,12 +67,14 @@ export interface SearchIndexerDeps {
 }
 
 export interface SearchIndexerState extends IndexState {
-  /** Whether all posts have been indexed. */
+  /** Whether all posts have been indexed. If `isFull`, the oldest are indexed without their text. */
   readonly isWhole: boolean
   /** The number of posts written since the initial build that are not searchable yet. */
   readonly unread: number
   /** The approximate number of posts in the blog, if known. */
   readonly archive: number | undefined
+  /** With OpenSearch, the time since the index was last known to have every change. */
+  readonly lagMs?: number
 }
 
 /** The longest a search waits for other servers' changes. */
@@ -360,9 +367,9 @@ export class SearchIndexer {
       // Save now, because the snapshot still contains the erased post's words.
       if (batch.some(({ isErased }) => isErased)) this.#savedAtMs = -Infinity
       if (this.#index.isFull && !wasFull) {
-        this.#warn('the search index is full: only titles and tags of new posts are indexed', {
-          bytes: this.#index.bytes,
-        })
+        // `doctor` reads this state from the snapshot.
+        this.#savedAtMs = -Infinity
+        this.#deps.log.write('warn', fullIndexProblem, { advice: fullIndexAdvice })
       }
     }
   }

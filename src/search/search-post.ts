@@ -6,8 +6,6 @@ import type { PostUpdate, PostView } from '../store/blog/blog.ts'
 import type { ExcerptSource } from './engine.ts'
 import type { SearchPost } from './index/search-index.ts'
 
-/** Only the beginning of a longer text is indexed; 99 % of the posts of large blogs are shorter. */
-const searchTextCharsMax = 65_536
 /** The maximum number of characters per indexing batch. */
 const searchBatchChars = 262_144
 
@@ -22,19 +20,17 @@ export function toSearchPost({ post, changedMs, isErased }: PostUpdate): SearchP
     shownFromMs,
     title: isPublic ? post.title : '',
     tags: isPublic ? post.tags : [],
-    text: isPublic ? searchedText(post) : '',
+    author: isPublic ? post.author : '',
+    language: post.language ?? '',
+    text: isPublic ? joinPostText(post) : '',
+    hasMath: post.math === true,
     ...(isErased === undefined ? {} : { isErased }),
   }
 }
 
 export function toExcerptSource(post: PostView): ExcerptSource {
-  const text = searchedText(post)
-  return { id: post.id, version: hashRevision(post.revision), title: post.title, text }
-}
-
-/** The text that is searched, and from which excerpts are taken. */
-function searchedText(post: PostView): string {
-  return joinPostText(post).slice(0, searchTextCharsMax)
+  const { id, revision, title, math = false } = post
+  return { id, version: hashRevision(revision), title, text: joinPostText(post), hasMath: math }
 }
 
 /** Groups posts so that searches do not wait long behind a `put`. */
@@ -61,7 +57,7 @@ function getPublishedMs(post: PostView): number | undefined {
 }
 
 /** A 48-bit hash of the head revision ids. */
-function hashRevision(revision: string): number {
+export function hashRevision(revision: string): number {
   return revision
     .split('.')
     .reduce(

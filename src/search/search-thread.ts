@@ -5,7 +5,7 @@
  * computed. Excerpt requests take priority over new searches. Once the oldest search has waited `searchQueueWaitMsMax`,
  * new ones are rejected immediately. Index updates bypass the queue.
  *
- * A thread that does not respond for `searchHangTimeoutMs` is terminated. Invariant: every request settles, at the
+ * A compacting thread reports that it is busy, and index updates wait for it. A thread that does not respond for `searchHangTimeoutMs` is terminated. Invariant: every request settles, at the
  * latest when the thread exits.
  */
 
@@ -35,6 +35,9 @@ export const searchHangTimeoutMs = 30_000
 
 /** The search thread is starting (`BLOG_UNAVAILABLE`) or busy (`BLOG_OVERLOADED`, `BLOG_TIMEOUT`). */
 export class SearchUnavailableError extends OperationError {}
+
+/** OpenSearch is unreachable, slow or failing. */
+export class SearchOutageError extends SearchUnavailableError {}
 
 /** The heap limit of the search thread. 50,000 posts need about 60 MiB. */
 const searchThreadHeapMiB = 512
@@ -83,6 +86,7 @@ export function startSearchThread(
   const inFlightSearches = new Set<number>()
   let lastId = 0
   let lastReplyMs = clock.monotonicMs()
+  let lastBusyMs = -Infinity
   let hasExited = false
   let resolveExit: (reason: string) => void = () => undefined
   const over = new Promise<string>((resolve) => {
@@ -136,6 +140,10 @@ export function startSearchThread(
   thread.onMessage((message) => {
     lastReplyMs = clock.monotonicMs()
     const reply = message as Reply
+    if (reply === 'busy') {
+      lastBusyMs = lastReplyMs
+      return
+    }
     outstanding.delete(reply.id)
     if (inFlightSearches.delete(reply.id)) sendNext()
     const entry = take(reply.id)
@@ -158,7 +166,12 @@ export function startSearchThread(
       const id = ++lastId
       return new Promise<EngineReply>((resolve, reject) => {
         const msMax = isInteractive ? limits.searchTimeoutMs : searchHangTimeoutMs
-        const timer = clock.after(msMax, () => expire(id))
+        const onTimeout = (): void => {
+          const isBusy = !isInteractive && clock.monotonicMs() - lastBusyMs < searchHangTimeoutMs
+          if (isBusy) timer = clock.after(msMax, onTimeout)
+          else expire(id)
+        }
+        let timer = clock.after(msMax, onTimeout)
         const onAbort = (): void => {
           take(id)?.reject(cancelledError())
         }

@@ -9,11 +9,11 @@
 
 import { isListed } from '../../buckets/post-fields.ts'
 import { limits } from '../kernel/limits.ts'
-import type { PostView } from '../store/blog/blog.ts'
+import type { Blog, PostView } from '../store/blog/blog.ts'
 import type { Excerpt } from './engine.ts'
 import { SearchUnavailableError } from './search-thread.ts'
 import { SearchIndexer, type SearchIndexerDeps, type SearchIndexerState } from './search-indexer.ts'
-import { toExcerptSource } from './search-post.ts'
+import { hashRevision, toExcerptSource } from './search-post.ts'
 
 export interface SearchResult extends Excerpt {
   readonly post: PostView
@@ -31,6 +31,13 @@ export interface SearchResponse {
   readonly state: SearchIndexerState
 }
 
+export interface SearchOptions {
+  readonly offset: number
+  readonly limit: number
+  /** The site's language, which selects the stemmer for posts that name none. Defaults to English. */
+  readonly language?: string
+}
+
 export interface Search {
   /** Loads or builds the index in the background. Idempotent. */
   start(): void
@@ -44,10 +51,21 @@ export interface Search {
    */
   find(
     query: string,
-    at: { readonly offset: number; readonly limit: number },
+    at: SearchOptions,
     /** Cancels the search. */
     signal?: AbortSignal,
   ): Promise<SearchResponse>
+}
+
+/** Reads the posts that an index has found, and leaves out those that are no longer listed. */
+export async function readListedPosts(
+  blog: Pick<Blog, 'changes' | 'postScan'>,
+  ids: readonly string[],
+  nowMs: number,
+): Promise<readonly PostView[]> {
+  const tuning = { unchangedSinceMs: blog.changes.unchangedSinceMs('post'), isBulk: true }
+  const current = await blog.postScan.readMany(ids, tuning)
+  return ids.flatMap((id) => current.get(id)?.post ?? []).filter((post) => isListed(post, nowMs))
 }
 
 /** Nothing is read before `start`. */
@@ -60,7 +78,7 @@ export function openSearch(options: SearchIndexerDeps): Search {
     stop: () => indexer.stop(),
     state: () => indexer.state(),
 
-    async find(query, { offset, limit }, signal) {
+    async find(query, { offset, limit, language }, signal) {
       await indexer.prepare()
       const { thread } = indexer
       if (thread === undefined) {
@@ -68,17 +86,16 @@ export function openSearch(options: SearchIndexerDeps): Search {
       }
       const nowMs = clock.nowMs()
       const pageSize = Math.max(0, Math.min(limit, limits.searchResultsMax - offset))
-      const found = await thread.request('find', { query, nowMs, offset, limit: pageSize }, signal)
-      const tuning = { unchangedSinceMs: blog.changes.unchangedSinceMs('post'), isBulk: true }
-      const current = await blog.postScan.readMany(found.ids, tuning)
-      const posts = found.ids
-        .map((id) => current.get(id)?.post)
-        .filter((post) => post !== undefined)
-        .filter((post) => isListed(post, nowMs))
+      const found = await thread.request(
+        'find',
+        { query, language, nowMs, offset, limit: pageSize },
+        signal,
+      )
+      const posts = await readListedPosts(blog, found.ids, nowMs)
       const excerpts = new Map(found.ids.map((id, at) => [id, found.excerpts[at]]))
       const missing = posts
+        .filter(({ id, revision }) => excerpts.get(id)?.version !== hashRevision(revision))
         .map(toExcerptSource)
-        .filter(({ id, version }) => excerpts.get(id)?.version !== version)
       if (missing.length > 0) {
         const built = await thread.request(
           'excerpts',

@@ -150,6 +150,7 @@ export function createSiteOpener(
     const environment = { ...server.environment, site: name, url }
     const blog = await server.openBlog(environment)
     const secret = siteSecret(server.secret, name)
+    const begin = (): Search => startSearch(blog, environment, machine, requestCount)
     const site = openSite(server, {
       blog,
       environment,
@@ -160,7 +161,8 @@ export function createSiteOpener(
         secret,
       },
       importFolder: `import-${name}`,
-      search: searches.add(() => startSearch(blog, environment, machine, requestCount)),
+      // OpenSearch needs no thread.
+      search: environment.openSearch === undefined ? searches.add(begin) : begin(),
       more: { firstApp },
     })
     await site.app.start()

@@ -1,4 +1,4 @@
-/** A site's background workers for Akismet reports, email, webmentions and webhooks. */
+/** A site's background workers for Akismet reports, email, webmentions, webhooks and OpenSearch. */
 
 import {
   type Metrics,
@@ -27,6 +27,8 @@ import { createConfirmationMail } from '../mail/subscribers/confirmation-mail.ts
 import type { Blog } from '../store/blog/blog.ts'
 import type { Environment } from '../bootstrap/environment.ts'
 import type { Machine } from '../bootstrap/machine.ts'
+import { findSearchCluster } from '../bootstrap/search-cluster.ts'
+import { OpenSearchFeeder } from '../search/opensearch/feeder.ts'
 import { isIP } from 'node:net'
 import { isPublic } from '../../buckets/post-fields.ts'
 import { createMentionSender } from '../mail/mentions/sender.ts'
@@ -71,6 +73,7 @@ export function openWorkers(
     ...(mentions && { webmention: () => countMentions(blog) }),
     webhook: () => blog.webhooks.backlog(),
   }
+  const cluster = findSearchCluster(environment, clock)
   const workers = [
     createReportWorker({ reports: blog.reports, check, clock, jobRunner, log }),
     ...(isSender && mail !== undefined ? openMail(mail, machine, site) : []),
@@ -84,6 +87,7 @@ export function openWorkers(
           log,
         })
       : undefined,
+    cluster && new OpenSearchFeeder({ blog, clock, log, ...cluster }),
     createBacklogSampler({ jobRunner, log, site: blog.site, counters, metrics: site.metrics }),
   ].filter((worker) => worker !== undefined)
   const jobs = combineJobs(workers)

@@ -1,4 +1,4 @@
-/** Starts the search of a site, with its thread and the file of its index. */
+/** Starts the search of a site: on OpenSearch, or with its own thread and index file. */
 
 import { extname, join } from 'node:path'
 
@@ -7,6 +7,8 @@ import { openSearch, type Search } from '../search/search.ts'
 import type { Blog } from '../store/blog/blog.ts'
 import type { Environment } from '../bootstrap/environment.ts'
 import type { Machine } from '../bootstrap/machine.ts'
+import { findSearchCluster, type SearchEnvironment } from '../bootstrap/search-cluster.ts'
+import { searchOnOpenSearch } from '../search/opensearch/search.ts'
 import { sleep } from '../kernel/async.ts'
 import { limits } from '../kernel/limits.ts'
 import type { Clock } from '../kernel/ports.ts'
@@ -15,17 +17,28 @@ import { SearchUnavailableError } from '../search/search-thread.ts'
 /** In `dist` it is a JavaScript file, in `src` a TypeScript one. */
 const program = new URL(`./search-worker${extname(import.meta.url)}`, import.meta.url)
 
+/** The snapshot is rebuilt if missing, so backups can omit it. */
+export function searchSnapshotPath({
+  site,
+  dataFolder,
+}: Pick<Environment, 'site' | 'dataFolder'>): string {
+  return join(dataFolder, 'search', `${site}.index`)
+}
+
 /** Loads the index in the background. @param requestCount - returns the server's request count. */
 export function startSearch(
   blog: Blog,
-  { site, dataFolder }: Pick<Environment, 'site' | 'dataFolder'>,
+  environment: SearchEnvironment & Pick<Environment, 'dataFolder'>,
   { clock, log, threads, memory }: Pick<Machine, 'clock' | 'log' | 'threads' | 'memory'>,
   requestCount: () => number,
 ): Search {
-  // The snapshot is rebuilt if missing, so backups can omit it.
-  const file = atomicFile(join(dataFolder, 'search', `${site}.index`))
+  const cluster = findSearchCluster(environment, clock)
+  const file = atomicFile(searchSnapshotPath(environment))
   const sizes = { bytesMax: memory.searchIndex, textCharsMax: memory.searchTextChars }
-  const search = openSearch({ blog, clock, log, threads, file, program, requestCount, ...sizes })
+  const search =
+    cluster === undefined
+      ? openSearch({ blog, clock, log, threads, file, program, requestCount, ...sizes })
+      : searchOnOpenSearch({ blog, clock, log, ...cluster })
   search.start()
   return search
 }

@@ -72,6 +72,7 @@ import { openMaintenance } from './maintenance/maintenance.ts'
 import { openMonitoring } from './maintenance/monitoring.ts'
 import { openViews } from './views/views.ts'
 import { openWebhooks } from './webhooks/webhooks.ts'
+import type { EraseFromSearch } from './blog/erasure-operations.ts'
 import type { StoreCore } from './objects/core.ts'
 
 export interface BlogOptions {
@@ -96,6 +97,7 @@ export interface BlogOptions {
   readonly firstBlog?: Blog | undefined
   /** The size of the cache of parsed objects, by their stored size. Defaults to 32 MiB. */
   readonly cacheBytes?: number | undefined
+  readonly eraseFromSearch?: EraseFromSearch | undefined
 }
 
 /** Cluster state shared by the blogs in one process. */
@@ -234,6 +236,7 @@ export function assembleBlog(options: BlogOptions): Blog {
       await together.eraseWriters(isErased)
       await workingCopies.eraseWriters(isErased)
     },
+    eraseFromSearch: options.eraseFromSearch,
     isReplicationBehind: () =>
       centres.lateSinceMs() !== undefined || centres.others().some(({ isSilent }) => isSilent),
   })

@@ -7,7 +7,7 @@ import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 import { MemoryRiakKv } from './memory-riak/memory-riak-kv.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
 import type { Blog } from '../../src/store/blog/blog.ts'
-import { openBlog } from '../../src/store/open-blog.ts'
+import { openBlog, type BlogOptions } from '../../src/store/open-blog.ts'
 import { cheapPasswords } from '../../src/simulator/world/cheap-passwords.ts'
 import { patientClock } from './patient-clock.ts'
 import { realClock } from './real-clock.ts'
@@ -64,6 +64,7 @@ export async function blogOn(
     readonly isSingleNode?: boolean
     readonly isAlone?: boolean
     readonly passwords?: Passwords
+    readonly eraseFromSearch?: BlogOptions['eraseFromSearch']
     /** Off by default, because the real check takes a second to load. */
     readonly judgePassword?: CheckPasswordStrength
   } = {},
@@ -77,6 +78,7 @@ export async function blogOn(
     ...(options.judgePassword === undefined ? {} : { judgePassword: options.judgePassword }),
     site: options.site ?? 'blog',
     centre: options.centre,
+    eraseFromSearch: options.eraseFromSearch,
     isSingleNode: options.isSingleNode ?? true,
     isAlone: options.isAlone ?? false,
   })

@@ -20,6 +20,8 @@ export function searchable(id: string, post: Partial<SearchPost> = {}): SearchPo
     shownFromMs: 1_000,
     title: id,
     tags: [],
+    author: '',
+    language: '',
     text: '',
   }
   return { ...defaults, id, ...post }

@@ -9,6 +9,7 @@ export type CheckName =
   | 'configuration'
   | 'akismet'
   | 'mail'
+  | 'search'
   | 'accounts'
   | 'comments'
   | 'nodes'

@@ -24,6 +24,7 @@ import { openBlog, type BlogOptions } from '../../store/open-blog.ts'
 import { readNodeFile, startNode, whenFolderIsFree, type NodeFile } from '../../embedded/index.ts'
 import { blogTenant } from './tenant.ts'
 import { publicUrl, type Environment } from '../../bootstrap/environment.ts'
+import { createSearchEraser } from '../../bootstrap/search-cluster.ts'
 import type { Machine } from '../../bootstrap/machine.ts'
 import { CommandError } from '../../terminal/command-error.ts'
 import type { Terminal } from '../../terminal/terminal.ts'
@@ -128,6 +129,7 @@ export async function openBlogOn(
     centre: isSingleNode ? undefined : environment.centre,
     isSingleNode,
     cacheBytes: memory.parsedValues,
+    eraseFromSearch: createSearchEraser(environment, { clock, log }),
     ...options,
   })
   await blog.ring.start()

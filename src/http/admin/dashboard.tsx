@@ -119,7 +119,7 @@ function toStat(name: string, found: BoundedCount | undefined, path: string): re
   return found === undefined ? [] : [{ name, value: formatCount(found), path }]
 }
 
-/** Alerts for administrators: store problems, a paused newsletter and an overdue backup. */
+/** Alerts for administrators: store problems, a full search index, a paused newsletter and an overdue backup. */
 async function readSiteAlerts({ web, locale }: AdminContext): Promise<readonly Alert[]> {
   const { blog, clock } = web
   const messages = locale.admin.dashboard
@@ -137,6 +137,9 @@ async function readSiteAlerts({ web, locale }: AdminContext): Promise<readonly A
   const isOld = clock.nowMs() - (backupMs ?? Math.min(...creationTimes)) > limits.exportAgeNoteMs
   return [
     ...(health.isSettled ? [] : [{ message: messages.clusterDegraded, path }]),
+    ...(web.search?.state().isFull === true
+      ? [{ message: messages.searchFull, detail: messages.searchFullAdvice, path: '/search' }]
+      : []),
     ...(pause === undefined
       ? []
       : [{ message: locale.admin.menu.subscribers.label, detail: pause, path: subscribersPath }]),

@@ -32,7 +32,15 @@ const resultsSchema = defineResponse('Found', 'Search results, best match first.
   meant: z.string().nullable().describe('The corrected query, if a term was unknown.'),
   isWhole: z
     .boolean()
-    .describe('False while the index is still being built, when results may be incomplete.'),
+    .describe(
+      'False if results may be incomplete, because the index is still being built or is full.',
+    ),
+  isFull: z
+    .boolean()
+    .describe(
+      'True if the built-in index is full, so that older posts match only by title, tags and author. ' +
+        'The operator can raise `RINGPOST_MEMORY_MB` or set `RINGPOST_SEARCH_URL`.',
+    ),
 })
 
 const queryError = `q must have 1 to ${limits.searchQueryCharsMax} characters.`
@@ -83,7 +91,8 @@ export const searchEndpoints: readonly Endpoint[] = [
       const next =
         nextOffset < Math.min(total, limits.searchResultsMax) ? `found-${String(nextOffset)}` : null
       const posts = results.map((result) => serializeResult(web, result))
-      return { value: { posts, next, total, isLoose, meant, isWhole: state.isWhole } }
+      const { isWhole, isFull } = state
+      return { value: { posts, next, total, isLoose, meant, isWhole: isWhole && !isFull, isFull } }
     },
   }),
 ]

@@ -96,8 +96,12 @@ export function searchGauges(search: Pick<Search, 'state'>): Gauges {
       'Approximate memory used by the search index.',
       () => search.state().bytes,
     ],
+    ringpost_search_lag_seconds: [
+      'Time since the OpenSearch index was last known to have every change. It is checked once a minute.',
+      () => inSeconds(search.state().lagMs),
+    ],
     ringpost_search_full: [
-      '1 if the search index is full, so that only titles and tags of further posts are indexed.',
+      '1 if the search index is full, so that the oldest posts are indexed without their text.',
       () => Number(search.state().isFull),
     ],
   }

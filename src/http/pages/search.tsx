@@ -3,7 +3,7 @@
 import type { Child } from 'hono/jsx'
 
 import { limits } from '../../kernel/limits.ts'
-import { SearchUnavailableError } from '../../search/search-thread.ts'
+import { SearchOutageError, SearchUnavailableError } from '../../search/search-thread.ts'
 import type { Piece } from '../../search/query/excerpt.ts'
 import type { Search, SearchResponse, SearchResult } from '../../search/search.ts'
 import { withHeaders, type Page } from '../cache/cached-page.ts'
@@ -81,7 +81,8 @@ export function requireSearch(web: AppContext): Pick<Search, 'find'> {
     throw new SearchUnavailableError('BLOG_UNAVAILABLE', 'Search is not enabled on this server.')
   return {
     async find(words, at, signal) {
-      const response = await search.find(words, at, signal)
+      const { language } = (await web.layoutCache.load()).settings
+      const response = await search.find(words, { ...at, language }, signal)
       const results = await Promise.all(
         response.results.map(async (result) => {
           const post = await crossposts.post(result.post)
@@ -185,9 +186,10 @@ function SearchOutcome(props: {
 
 function IndexingNotice({ response }: { readonly response: SearchResponse }): Child {
   const locale = useLocale()
-  return response.state.isWhole ? null : (
+  const { isWhole, isFull } = response.state
+  return isWhole && !isFull ? null : (
     <p class="notice" role="status">
-      {describeProgress(response, locale)}
+      {isWhole ? locale.messages.search.indexFull : describeProgress(response, locale)}
     </p>
   )
 }
@@ -264,6 +266,7 @@ function UnavailableNotice({ error }: { readonly error: unknown }): Child {
 }
 
 function describeUnavailability(error: unknown, { search }: Messages): string {
-  if (!(error instanceof SearchUnavailableError)) return search.databaseUnavailable
+  if (!(error instanceof SearchUnavailableError) || error instanceof SearchOutageError)
+    return search.databaseUnavailable
   return error.code === 'BLOG_UNAVAILABLE' ? search.starting : search.busy
 }

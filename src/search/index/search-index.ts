@@ -6,19 +6,24 @@
  * A post that changes is added again under a new number, and its old number is marked as dead. When
  * `searchStalePercent` of all numbers are dead, `rewrite` builds the index without them.
  *
+ * A full index keeps the text of the newest posts: `rewrite` reduces the others to their title, tags and author.
+ *
  * Invariant: unless the index is full, results depend only on the current posts, not on insertion order. An older
  * version read from a stale replica is ignored.
  */
 
 import { inTags, inText, inTitle, addPosting, Cursor, type Postings } from './postings.ts'
-import { readableText } from '../text/readable-text.ts'
+import { readableText, withoutFormulas } from '../text/readable-text.ts'
 import { defaultMemory } from '../../kernel/memory-budget.ts'
+import { compareText } from '../../kernel/text.ts'
 import { Vocabulary } from './vocabulary.ts'
 import { listTerms, tokens, type Token } from '../text/tokens.ts'
 import { createByteLists, measureByteLists } from './byte-lists.ts'
 
 /** The index is compacted when this percentage of its documents is dead. */
 const searchStalePercent = 25
+/** A full index is reduced to this share of its limit, so that it is not rewritten for every post. */
+const reducedShare = 0.85
 
 export interface SearchPost {
   readonly id: string
@@ -30,24 +35,41 @@ export interface SearchPost {
   readonly shownFromMs: number | undefined
   readonly title: string
   readonly tags: readonly string[]
-  /** Markdown, already shortened to `searchTextCharsMax`. */
+  readonly author: string
+  /** A BCP 47 tag, or '' for the site's language. */
+  readonly language: string
+  /** Markdown. */
   readonly text: string
+  /** The post's `math` setting. */
+  readonly hasMath?: boolean
   /** The post was erased: its words must leave the index. */
   readonly isErased?: true
 }
 
 /** A post in the index. Non-public posts are recorded without their words, so that they are not read again. */
-export interface Document extends Pick<SearchPost, 'id' | 'version' | 'shownFromMs'> {
+export interface Document extends Pick<SearchPost, 'id' | 'version' | 'shownFromMs' | 'language'> {
   changedMs: number
   readonly titleWords: number
   readonly textWords: number
 }
 
+/** A post's position in the order of publication. */
+type Age = Pick<Document, 'id' | 'shownFromMs'>
+
+const newestFirst = (a: Age, b: Age): number =>
+  (b.shownFromMs ?? 0) - (a.shownFromMs ?? 0) || compareText(b.id, a.id)
+
+const isCutOff = (post: Age, cutoff: Age | undefined): boolean =>
+  cutoff !== undefined && newestFirst(post, cutoff) >= 0
+
 /** The index as plain data. */
 export interface SavedIndex {
   readonly documents: readonly (Document | undefined)[]
   readonly words: readonly string[]
+  readonly spellings: Vocabulary['spellings']
   readonly postings: Postings
+  readonly deadWords: number
+  readonly cutoff: Age | undefined
 }
 
 export class SearchIndex {
@@ -58,13 +80,20 @@ export class SearchIndex {
   /** The number of public or scheduled posts, and their total word count. */
   shown = 0
   textWords = 0
+  /** The word count of dead documents. */
+  deadWords: number
+  /** The newest post whose text did not fit. Older posts have no text in the index either. */
+  cutoff: Age | undefined
+  /** The number of public or scheduled posts in each language. */
+  readonly languages: Map<string, number> = new Map()
   readonly #numbers = new Map<string, number>()
-  readonly #bytesMax: number
+  readonly bytesMax: number
 
-  /** @param bytesMax - once the index exceeds this size, only the titles and tags of further posts are indexed. */
   constructor(bytesMax: number = defaultMemory.searchIndex, saved?: SavedIndex) {
-    this.#bytesMax = bytesMax
-    this.vocabulary = new Vocabulary(saved?.words)
+    this.bytesMax = bytesMax
+    this.deadWords = saved?.deadWords ?? 0
+    this.cutoff = saved?.cutoff
+    this.vocabulary = new Vocabulary(saved?.words, saved?.spellings)
     this.postings = saved?.postings ?? {
       documents: createByteLists(),
       places: createByteLists(),
@@ -88,12 +117,8 @@ export class SearchIndex {
     return lists + this.documents.length * 240 + this.vocabulary.words.length * 104
   }
 
-  /** Once the index is full, only titles and tags are indexed. */
-  get isFull(): boolean {
-    return this.bytes > this.#bytesMax
-  }
-
-  get isStale(): boolean {
+  get needsRewrite(): boolean {
+    if (this.bytes > this.bytesMax && this.textWords + this.deadWords > 0) return true
     const size = this.documents.length
     return size > 1_000 && (size - this.known) * 100 > size * searchStalePercent
   }
@@ -109,7 +134,7 @@ export class SearchIndex {
 
   /** @returns whether anything has changed. */
   put(post: SearchPost): boolean {
-    const { id, version, changedMs, shownFromMs } = post
+    const { id, version, changedMs, shownFromMs, language } = post
     const existing = this.find(id)
     if (existing !== undefined && changedMs < existing.changedMs) return false
     if (existing?.version === version) {
@@ -119,33 +144,69 @@ export class SearchIndex {
     }
     const found = new TermCollector()
     const isPublic = shownFromMs !== undefined
-    const textWords = isPublic && !this.isFull ? found.read(readableText(post.text), inText) : 0
+    const text = isPublic && !isCutOff(post, this.cutoff) ? post.text : ''
+    const textWords = found.read(readableText(withoutFormulas(text, post.hasMath)), inText)
     const titleWords = isPublic ? found.read(post.title, inTitle) : 0
-    if (isPublic) for (const tag of post.tags) found.read(tag, inTags)
-    const number = this.#add({ id, version, changedMs, shownFromMs, titleWords, textWords })
+    if (isPublic) for (const tag of [...post.tags, post.author]) found.read(tag, inTags)
+    const number = this.#add({
+      id,
+      version,
+      changedMs,
+      shownFromMs,
+      language,
+      titleWords,
+      textWords,
+    })
     for (const [word, posting] of found.terms) {
       addPosting(this.postings, this.vocabulary.number(word), number, posting)
+    }
+    for (const [spelling, word] of found.spellings) {
+      this.vocabulary.addSpelling(this.vocabulary.number(word), spelling)
     }
     return true
   }
 
   /** Incrementally builds a compacted copy. This index remains usable meanwhile. */
   *rewrite(): Generator<void, SearchIndex> {
-    const next = new SearchIndex(this.#bytesMax)
+    const next = new SearchIndex(this.bytesMax)
+    next.cutoff = this.#chooseCutoff()
     const numbers: (number | undefined)[] = []
     for (const document of this.documents) {
-      if (numbers.push(document && next.#add(document)) % 1_024 === 0) yield
+      const kept =
+        document && isCutOff(document, next.cutoff) ? { ...document, textWords: 0 } : document
+      if (numbers.push(kept && next.#add(kept)) % 1_024 === 0) yield
     }
     for (const [term, word] of this.vocabulary.words.entries()) {
       for (const cursor = new Cursor(this.postings, term); cursor.next();) {
         const number = numbers[cursor.document]
         if (number === undefined) continue
-        const posting = { fields: cursor.fields, times: cursor.times, places: cursor.places() }
-        addPosting(next.postings, next.vocabulary.number(word), number, posting)
+        const hasText = next.documents[number]?.textWords !== 0
+        const fields = hasText ? cursor.fields : cursor.fields & ~inText
+        if (fields === 0) continue
+        const places = hasText ? cursor.places() : cursor.places().filter((at) => at > titleStart)
+        addPosting(next.postings, next.vocabulary.number(word), number, {
+          fields,
+          times: cursor.times,
+          places,
+        })
       }
+      const [spellings, kept] = [this.vocabulary.spellings.get(term), next.vocabulary.find(word)]
+      if (spellings !== undefined && kept !== undefined)
+        next.vocabulary.spellings.set(kept, spellings)
       if (term % 64 === 0) yield
     }
     return next
+  }
+
+  /** Assumes that the size is proportional to the word count. If too much remains, the next rewrite removes more. */
+  #chooseCutoff(): Age | undefined {
+    if (this.bytes <= this.bytesMax) return this.cutoff
+    let wordsLeft = ((this.textWords + this.deadWords) * reducedShare * this.bytesMax) / this.bytes
+    const withText = this.documents.flatMap((each) =>
+      each === undefined || each.textWords === 0 ? [] : [each],
+    )
+    const first = withText.sort(newestFirst).find(({ textWords }) => (wordsLeft -= textWords) < 0)
+    return first === undefined ? this.cutoff : { id: first.id, shownFromMs: first.shownFromMs }
   }
 
   /** Marks the post's previous document as dead. @returns the new document number. */
@@ -153,6 +214,7 @@ export class SearchIndex {
     const before = this.#numbers.get(document.id)
     if (before !== undefined) {
       this.#tally(this.documents[before], -1)
+      this.deadWords += this.documents[before]?.textWords ?? 0
       this.documents[before] = undefined
     }
     this.#tally(document, 1)
@@ -164,16 +226,19 @@ export class SearchIndex {
     if (document?.shownFromMs === undefined) return
     this.shown += sign
     this.textWords += sign * document.textWords
+    const posts = (this.languages.get(document.language) ?? 0) + sign
+    if (posts === 0) this.languages.delete(document.language)
+    else this.languages.set(document.language, posts)
   }
 }
 
-/** The position range of each field, which exceeds any post's word count. */
-const positionsPerField = 131_072
+/** The position before a title. It exceeds any text's word count. */
+const titleStart = 16_000_000
 
 /**
  * Collects the terms of one post, with their fields, frequencies and positions.
  *
- *     text   1 │ 2    │ 3    │ 4        title   131073 …        tags   262145 …
+ *     text   1 │ 2    │ 3    │ 4        then the title, the tags and the author
  *            I │ node │ js   │ again
  *                nodejs nodejs          a name has the positions of its first and its last part
  *
@@ -181,12 +246,13 @@ const positionsPerField = 131_072
  */
 class TermCollector {
   readonly terms: Map<string, { fields: number; times: number; places: number[] }> = new Map()
+  /** The term of each word that has accents. */
+  readonly spellings: Map<string, string> = new Map()
   #position = 0
 
   /** Call it with the text, then the title, then each tag: positions must ascend. @returns the number of words. */
   read(text: string, field: number): number {
-    const first =
-      field === inText ? 0 : field === inTitle ? positionsPerField : positionsPerField * 2
+    const first = field === inText ? 0 : titleStart
     // Leave a gap, so that two tags are not successive words.
     this.#position = Math.max(first, this.#position + 1)
     let words = 0
@@ -198,7 +264,13 @@ class TermCollector {
   }
 
   #add(token: Token, field: number): void {
-    const { parts } = token
+    const { parts, spellings } = token
+    if (spellings !== parts) {
+      for (const [index, spelling] of spellings.entries()) {
+        const part = parts[index] ?? spelling
+        if (part !== spelling) this.spellings.set(spelling, part)
+      }
+    }
     const first = this.#position + 1
     const last = this.#position + Math.max(1, parts.length)
     for (const [index, part] of parts.entries()) this.#addTerm(part, field, first + index)

@@ -1,7 +1,7 @@
 /**
  * Serialises and deserialises snapshots of the search index.
  *
- *     "RPSEARCH" │ format │ CRC-32 of what follows │ the index and its metadata, by `v8.serialize`
+ *     "RPSEARCH" │ format │ CRC-32 of what follows │ size limit if full, else 0 │ the index and its metadata, by `v8.serialize`
  *
  * The bytes are in shared memory, so that they need not be copied to the thread that writes the file.
  */
@@ -11,9 +11,11 @@ import { crc32 } from 'node:zlib'
 import { type SearchIndex, type SavedIndex } from './search-index.ts'
 
 /** Increment this whenever an old snapshot would give different results, e.g. after changing `tokens.ts`. */
-const format = 5
+const format = 6
 const magic = 'RPSEARCH'
-const preambleBytes = 16
+const checkedFrom = 16
+/** The number of bytes that `readFullLimit` needs. */
+export const snapshotHeaderBytes = 24
 
 export interface SnapshotMetadata {
   readonly site: string
@@ -31,25 +33,48 @@ export interface Snapshot extends SavedIndex {
 }
 
 export function encodeSnapshot(index: SearchIndex, facts: SnapshotMetadata): Uint8Array {
-  const { documents, vocabulary, postings } = index
-  const body = serialize({ facts, documents, words: vocabulary.words, postings } satisfies Snapshot)
-  const bytes = Buffer.from(new SharedArrayBuffer(preambleBytes + body.length))
+  const { documents, vocabulary, postings, deadWords, cutoff } = index
+  const { words, spellings } = vocabulary
+  const body = serialize({
+    facts,
+    documents,
+    words,
+    spellings,
+    postings,
+    deadWords,
+    cutoff,
+  } satisfies Snapshot)
+  const bytes = Buffer.from(new SharedArrayBuffer(snapshotHeaderBytes + body.length))
   bytes.write(magic)
   bytes.writeUInt32LE(format, 8)
-  bytes.writeUInt32LE(crc32(body), 12)
-  bytes.set(body, preambleBytes)
+  bytes.writeDoubleLE(cutoff === undefined ? 0 : index.bytesMax, checkedFrom)
+  bytes.set(body, snapshotHeaderBytes)
+  bytes.writeUInt32LE(crc32(bytes.subarray(checkedFrom)), 12)
   return new Uint8Array(bytes.buffer)
 }
 
+/** @returns the size limit that the saved index has reached, or undefined if it is not full or has another format. */
+export function readFullLimit(snapshot: Uint8Array): number | undefined {
+  const header = Buffer.from(snapshot.subarray(0, snapshotHeaderBytes))
+  if (header.length < snapshotHeaderBytes || header.readUInt32LE(8) !== format) return undefined
+  return header.readDoubleLE(checkedFrom) || undefined
+}
+
 /** Never throws. @returns an error message unless the snapshot is intact and matches this site and format. */
-export function decodeSnapshot(saved: Uint8Array, site: string): Snapshot | string {
+export function decodeSnapshot(
+  saved: Uint8Array,
+  site: string,
+  bytesMax: number,
+): Snapshot | string {
   // Copy the bytes, because the index mutates them.
   const bytes = Buffer.from(saved)
-  const body = bytes.subarray(preambleBytes)
+  const body = bytes.subarray(snapshotHeaderBytes)
   if (body.length === 0 || bytes.toString('latin1', 0, 8) !== magic) return 'not a search index'
   const found = bytes.readUInt32LE(8)
   if (found !== format) return `it has format ${found}, this version reads ${format}`
-  if (bytes.readUInt32LE(12) !== crc32(body)) return 'it is damaged'
+  if (bytes.readUInt32LE(12) !== crc32(bytes.subarray(checkedFrom))) return 'it is damaged'
+  if ((readFullLimit(bytes) ?? Infinity) < bytesMax)
+    return 'it was full, and the limit is higher now'
   try {
     const snapshot = deserialize(body) as Snapshot
     return snapshot.facts.site === site ? snapshot : `it belongs to the site ${snapshot.facts.site}`

@@ -8,6 +8,7 @@
  * masks therefore reduces 300,000 words to a few hundred candidates. Pure.
  */
 
+import { namePartMark } from '../text/tokens.ts'
 import { distanceWithin } from './edit-distance.ts'
 
 /** An indexed word and its edit distance from a query word. */
@@ -24,7 +25,11 @@ export class Vocabulary {
   readonly #byPrefix = new Map<string, number[]>()
   readonly #byLength: { readonly terms: number[]; readonly letters: number[] }[] = []
 
-  constructor(words: readonly string[] = []) {
+  /** How the terms that have accents are written, for stemming. */
+  readonly spellings: Map<number, readonly string[]>
+
+  constructor(words: readonly string[] = [], spellings: Vocabulary['spellings'] = new Map()) {
+    this.spellings = spellings
     for (const word of words) this.number(word)
   }
 
@@ -46,11 +51,17 @@ export class Vocabulary {
     samePrefix.push(term)
     this.#byPrefix.set(prefixKey(word), samePrefix)
     this.#terms.set(word, term)
-    if (threeDigits.test(word)) return term
+    if (word.startsWith(namePartMark) || threeDigits.test(word)) return term
     const sameLength = (this.#byLength[word.length] ??= { terms: [], letters: [] })
     sameLength.terms.push(term)
     sameLength.letters.push(letterMask(word))
     return term
+  }
+
+  addSpelling(term: number, spelling: string): void {
+    const known = this.spellings.get(term) ?? []
+    if (!known.includes(spelling) && known.length < spellingsMax)
+      this.spellings.set(term, [...known, spelling])
   }
 
   /** Finds longer words with this prefix. */
@@ -81,8 +92,10 @@ export class Vocabulary {
   }
 }
 
-/** The minimum searchable prefix: three characters in Latin script, otherwise one. */
-const prefixKey = (word: string): string => word.slice(0, word.charCodeAt(0) <= 0x24f ? 3 : 1)
+/** The minimum searchable prefix: two characters in Latin script, otherwise one. */
+const prefixKey = (word: string): string => word.slice(0, word.charCodeAt(0) <= 0x24f ? 2 : 1)
+
+const spellingsMax = 8
 
 /**
  * Words with three digits are over two edits from any fuzzy query. In release notes, most words are such commit ids.

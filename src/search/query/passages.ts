@@ -9,7 +9,7 @@
 
 import { limits } from '../../kernel/limits.ts'
 import { fold } from '../../kernel/text.ts'
-import { readableText } from '../text/readable-text.ts'
+import { readableText, softBreaks } from '../text/readable-text.ts'
 import { isDense, tokens, type Token } from '../text/tokens.ts'
 import { groupBy } from '../../kernel/group-by.ts'
 
@@ -60,7 +60,8 @@ export class PreparedPassage {
   /** The case-folded text without intra-word punctuation. */
   get letters(): string {
     const { from, to } = this.#at
-    return (this.#letters ??= fold(this.#markdown.slice(from, to)).replace(punctuationRuns, ''))
+    this.#letters ??= fold(this.#markdown.slice(from, to)).replace(separators, '')
+    return this.#letters
   }
 
   get shown(): ReadablePassage {
@@ -106,7 +107,8 @@ function withSurroundings(text: string, { from, to }: Passage): Passage {
 }
 
 /** Punctuation in and around words. Removing it turns `Node.js` into `nodejs`. */
-const punctuation = "[.'’_\\-*`~\\\\]"
+const punctuation = "[.'’_\\-*`~^\\\\]"
+const separators = new RegExp(`${punctuation}+|${softBreaks.source}`, 'g')
 const punctuationRuns = new RegExp(`${punctuation}+`, 'g')
 
 /** A query compiled once for all texts. It finds its terms in a passage by substring search. */

@@ -1,9 +1,9 @@
 /**
  * Finds the posts that match a query, and sorts them, the best first.
  *
- * A post must have every word, except words that half of all posts have. If no post has them all, posts with
+ * A post must have every word, except stop words and words that half of all posts have. If no post has them all, posts with
  * some of them are returned (`isLoose`). Words in quotes are always required. A word in the title counts more
- * than one in the tags, and that more than one in the text; a rare word counts more than a common one (BM25).
+ * than one in the tags or the author, and that more than one in the text; a rare word counts more than a common one (BM25).
  * The newer of two posts with equal scores comes first. Pure.
  *
  * Source: Robertson and Zaragoza, "The Probabilistic Relevance Framework: BM25 and Beyond" (2009).
@@ -11,21 +11,11 @@
 
 import { limits } from '../../kernel/limits.ts'
 import { compareText } from '../../kernel/text.ts'
-import type { Alternative, Choice, Phrase, Plan, QueryWord } from './plan.ts'
+import type { Phrase } from './parse-query.ts'
+import type { Alternative, Choice, Plan, QueryWord } from './plan.ts'
 import { inTags, inTitle, Cursor } from '../index/postings.ts'
 import type { SearchIndex, Document } from '../index/search-index.ts'
-
-const titleWeight = 5
-/** Added for a title that consists of this word only; less for longer titles. */
-const shortTitleBonus = 2
-const tagWeight = 3.5
-/** k1 + 1, k1 and b of BM25. */
-const textWeight = 2.2
-const saturation = 1.2
-const lengthShare = 0.75
-/** Words in more than this share of posts are optional, once there are `commonPostsMin` posts. */
-const commonShare = 0.5
-const commonPostsMin = 20
+import { bm25, fieldWeights, rarity, selectRequired } from './weights.ts'
 
 export interface Ranked {
   /** Ids of posts, at most `searchResultsMax`. */
@@ -41,9 +31,13 @@ interface Hits {
 }
 
 export function rank(index: SearchIndex, { queryWords, phrases }: Plan, nowMs: number): Ranked {
-  const hits = queryWords.map((queryWord) => matchWord(index, queryWord, nowMs))
+  const hits = queryWords.map((word) => {
+    const found = matchWord(index, word, nowMs)
+    return { ...found, posts: found.documents.length, isStopWord: word.isStopWord }
+  })
   const quoted = phrases.map((phrase) => matchPhrase(index, phrase, queryWords, hits))
-  const strict = combineHits(index, hits, [...quoted, ...selectRequired(index, hits)])
+  const required = selectRequired(hits, index.shown)
+  const strict = combineHits(index, hits, [...quoted, ...required])
   if (strict.documents.length > 0 || hits.length < 2)
     return { ...selectTopResults(index, strict), isLoose: false }
   return { ...selectTopResults(index, combineHits(index, hits, quoted)), isLoose: true }
@@ -86,14 +80,6 @@ function matchPhrase(
   return { documents, scores }
 }
 
-/** The words that a post must have: those that are not common, or all if all are common. */
-function selectRequired(index: SearchIndex, hits: readonly Hits[]): readonly Hits[] {
-  const { shown } = index
-  if (shown < commonPostsMin) return hits
-  const selective = hits.filter(({ documents }) => documents.length <= shown * commonShare)
-  return selective.length === 0 ? hits : selective
-}
-
 /** @param required - a document must match each of them; if there are none, any of `hits` is enough. */
 function combineHits(index: SearchIndex, hits: readonly Hits[], required: readonly Hits[]): Hits {
   const scores = new Float32Array(index.documents.length)
@@ -126,17 +112,20 @@ function matchTerms(index: SearchIndex, choices: readonly Choice[], nowMs: numbe
   const scores = new Float32Array(index.documents.length)
   const documents: number[] = []
   const average = Math.max(1, index.textWords / Math.max(1, index.shown))
-  for (const { term, weight } of choices) {
+  for (const { term, weight, languages } of choices) {
     for (const cursor = new Cursor(index.postings, term); cursor.next();) {
-      const { document, fields, times } = cursor
+      const { document, fields } = cursor
       const post = index.documents[document]
       if (post?.shownFromMs === undefined || post.shownFromMs > nowMs) continue
+      if (languages?.includes(post.language) === false) continue
+      // An inexact match counts once, so that repeating it does not outrank the exact word.
+      const times = weight < 1 ? Math.min(1, cursor.times) : cursor.times
       let score = 0
       if ((fields & inTitle) !== 0)
-        score += titleWeight + shortTitleBonus / Math.max(1, post.titleWords)
-      if ((fields & inTags) !== 0) score += tagWeight
-      const length = 1 - lengthShare + (lengthShare * post.textWords) / average
-      score += (textWeight * times) / (times + saturation * length)
+        score += fieldWeights.title + fieldWeights.shortTitle / Math.max(1, post.titleWords)
+      if ((fields & inTags) !== 0) score += fieldWeights.tag
+      const length = 1 - bm25.b + (bm25.b * post.textWords) / average
+      score += ((bm25.k1 + 1) * times) / (times + bm25.k1 * length)
       const before = scores[document] ?? 0
       if (before === 0) documents.push(document)
       scores[document] = Math.max(before, score * weight)
@@ -157,9 +146,8 @@ function matchWord(index: SearchIndex, queryWord: QueryWord, nowMs: number): Hit
       scores[document] = Math.max(before, hits.scores[document] ?? 0)
     }
   }
-  const frequency = documents.length
-  const rarity = Math.max(0.01, Math.log(1 + (index.shown - frequency + 0.5) / (frequency + 0.5)))
-  for (const document of documents) scores[document] = (scores[document] ?? 0) * rarity
+  const weight = rarity(documents.length, index.shown)
+  for (const document of documents) scores[document] = (scores[document] ?? 0) * weight
   return { documents, scores }
 }
 

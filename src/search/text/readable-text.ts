@@ -1,10 +1,12 @@
-/** Strips markup and link URLs from Markdown, in linear time. */
+/** Strips markup, formulas and link URLs from Markdown, in linear time. */
+
+import { findFormulas } from '../../kernel/tex.ts'
 
 const elements =
   'a|abbr|article|aside|audio|b|blockquote|body|br|button|caption|center|cite|code|col|dd|del|details|div|' +
   'dl|dt|em|figcaption|figure|font|footer|form|h[1-6]|header|hr|html|i|iframe|img|input|ins|kbd|li|main|' +
   'mark|nav|ol|p|picture|pre|q|s|samp|script|section|small|source|span|strike|strong|style|sub|summary|' +
-  'sup|svg|table|tbody|td|tfoot|th|thead|time|tr|tt|u|ul|var|video|wbr'
+  'sup|svg|table|tbody|td|tfoot|th|thead|time|tr|tt|u|ul|var|video'
 
 /** Only known HTML elements: `Vec<String>` is text. */
 const element = new RegExp(`</?(?:${elements})(?:\\s[^<>]*)?/?>`, 'gi')
@@ -38,9 +40,41 @@ const entities: Readonly<Record<string, string>> = {
   '&nbsp;': ' ',
 }
 
+/** Marks that only allow a line break inside a word. */
+export const softBreaks: RegExp = /\u00ad|&shy;|&#173;|&#xad;|<wbr ?\/?>/gi
+
+const mathFence = /^[ \t>]{0,20}(```|~~~)[`~]{0,20} {0,4}math[ \t]*\n(?:(?!\1)[^]){0,10000}\1/gm
+/** A formula such as `n + 1` is readable as it is. */
+const plainFormula = /^[\p{L}\p{N} =<>+*/(),.'-]{1,40}$/u
+const formulaText = /\\text(?:rm|it|bf)?\{([^\\{}$]{1,200})\}/g
+
+function describeFormula(tex: string): string {
+  if (plainFormula.test(tex)) return tex
+  const words = Array.from(tex.matchAll(formulaText), ([, text = '']) => ` ${text} …`)
+  return `…${words.join('')}`
+}
+
+/**
+ * Replaces each formula with an ellipsis, keeping the words in `\text{}`. It needs the whole text, because a part may
+ * begin inside a formula.
+ *
+ * @param hasMath - the post's `math` setting.
+ */
+export function withoutFormulas(markdown: string, hasMath = false): string {
+  let text = ''
+  let at = 0
+  for (const { start, end, tex } of findFormulas(markdown, hasMath)) {
+    text += markdown.slice(at, start) + describeFormula(tex)
+    at = end
+  }
+  text += markdown.slice(at)
+  return text.includes('math') ? text.replace(mathFence, describeFormula) : text
+}
+
 /** @returns one line. */
 export function readableText(markdown: string): string {
   return markdown
+    .replace(softBreaks, '')
     .replace(spaces, ' ')
     .replace(comment, ' ')
     .replace(encoded, ' ')

@@ -5,6 +5,7 @@
  *     "v20.11.1"   20, 20.11.1             "C++"       c, c++
  *     "l'été"      l, ete, lete            "搜索引擎"   搜索, 索引, 引擎, 擎
  *     "הספר"       ספר, הספר               "والكتاب"   كتاب, والكتاب
+ *     "getUserId"  getuserid, ^get, ^getuser, ^user, ^userid
  *
  * Scripts without spaces are split into overlapping bigrams. Pure.
  */
@@ -21,6 +22,10 @@ export interface Token {
   readonly end: number
   /** The segments between punctuation marks. */
   readonly parts: readonly string[]
+  /** The parts in lower case with their accents, which stemmers need. */
+  readonly spellings: readonly string[]
+  /** The parts of a camelCase name, alone and with their neighbours, each after `namePartMark`. */
+  readonly nameParts: readonly string[]
   /** The concatenated parts, e.g. `nodejs`. Undefined if there is only one part. */
   readonly joined: string | undefined
   /** The word with its leading or trailing symbol, e.g. `c++` or `$bigcms`. */
@@ -29,8 +34,12 @@ export interface Token {
   readonly isDense: boolean
 }
 
+/** Keeps the parts of camelCase names apart from whole words, so that `"java"` does not match `JavaScript`. */
+export const namePartMark = '^'
+
+const none: readonly string[] = []
 const word =
-  /[$@#.]?[\p{L}\p{N}\p{M}]+(?:[.'’_-][\p{L}\p{N}\p{M}]+)*(?:\+\+|(?<=(?<![\p{L}\p{N}])\p{L})#)?/gu
+  /[$@#.]?[\p{L}\p{N}\p{M}]+(?:[.'’_\u00ad-][\p{L}\p{N}\p{M}]+)*(?:\+\+|(?<=(?<![\p{L}\p{N}])\p{L})#)?/gu
 const symbols = /^[$@#.]|(?:\+\+|#)$/g
 const connectors = /[.'’_-]/
 const version = /^v?\d+$/
@@ -49,7 +58,10 @@ export function isDense(term: string): boolean {
 }
 
 /** The fast path for words without punctuation or accents. */
-const plain = /^[A-Za-z]+$/
+const plain = /^(?:[A-Z]?[a-z]+|[A-Z]+)$/
+const caseChange = /(?<=\p{Ll}\d{0,4})(?=\p{Lu})|(?<=[\p{Lu}\d])(?=\p{Lu}\p{Ll}{2})/u
+const namePartsJoinedMax = 3
+const nameCharsMax = 100
 
 /** @param from - the text's offset within a longer text, added to all token offsets. */
 export function* tokens(text: string, from = 0): Generator<Token> {
@@ -63,53 +75,85 @@ export function* tokens(text: string, from = 0): Generator<Token> {
 function plainToken(raw: string, at: number): Token {
   const parts = isIndexable(raw) ? [raw.toLowerCase()] : []
   const end = at + raw.length
-  return { at, end, parts, joined: undefined, signed: undefined, isDense: false }
+  return simpleToken(at, end, parts, false)
+}
+
+function simpleToken(at: number, end: number, parts: readonly string[], isDense: boolean): Token {
+  return {
+    at,
+    end,
+    parts,
+    spellings: parts,
+    nameParts: none,
+    joined: undefined,
+    signed: undefined,
+    isDense,
+  }
 }
 
 export function listTerms(token: Token): readonly string[] {
-  const { parts, joined, signed } = token
-  if (joined === undefined && signed === undefined) return parts
+  const { parts, nameParts, joined, signed } = token
+  if (joined === undefined && signed === undefined && nameParts.length === 0) return parts
   return [
     ...parts,
+    ...nameParts,
     ...(joined === undefined ? [] : [joined]),
     ...(signed === undefined ? [] : [signed]),
   ]
 }
 
-function toSpacedToken(raw: string, at: number): Token {
-  const end = at + raw.length
+function toSpacedToken(written: string, at: number): Token {
+  const raw = written.replaceAll('\u00ad', '')
   const unsigned = raw.replace(symbols, '')
   const bare = fold(unsigned)
   const signed = unsigned === raw ? undefined : keepIndexable(fold(raw))
-  const segments = connectors.test(bare) ? bare.split(connectors) : [bare]
-  if (segments.every((part) => version.test(part))) {
-    const numbers = segments.map((part) => part.replace(/^v/, ''))
-    const joined = numbers.length > 1 ? keepIndexable(numbers.join('.')) : undefined
-    // Only the first number of a version is a term of its own: many texts have a 1 somewhere.
+  const toToken = (
+    parts: readonly string[],
+    joined: string | undefined,
+    spellings = parts,
+    nameParts = none,
+  ): Token => {
     return {
       at,
-      end,
-      parts: numbers.slice(0, 1).filter(isIndexable),
+      end: at + written.length,
+      parts,
+      spellings,
+      nameParts,
       joined,
       signed,
       isDense: false,
     }
   }
-  const withoutArticle = outsideAscii.test(bare) ? bare.replace(article, '') : bare
-  if (withoutArticle !== bare) {
-    return {
-      at,
-      end,
-      parts: [withoutArticle].filter(isIndexable),
-      joined: keepIndexable(bare),
-      signed,
-      isDense: false,
-    }
+  const segments = connectors.test(bare) ? bare.split(connectors) : [bare]
+  if (segments.every((part) => version.test(part))) {
+    const numbers = segments.map((part) => part.replace(/^v/, ''))
+    const joined = numbers.length > 1 ? keepIndexable(numbers.join('.')) : undefined
+    // Only the first number of a version is a term of its own: many texts have a 1 somewhere.
+    return toToken(numbers.slice(0, 1).filter(isIndexable), joined)
   }
+  const withoutArticle = outsideAscii.test(bare) ? bare.replace(article, '') : bare
+  if (withoutArticle !== bare)
+    return toToken([withoutArticle].filter(isIndexable), keepIndexable(bare))
   const parts = segments.filter(isIndexable)
   const isName = segments.length > 1 && segments.length <= partsJoinedMax
   const joined = isName ? keepIndexable(parts.join('')) : undefined
-  return { at, end, parts, joined, signed, isDense: false }
+  const lower = unsigned.toLowerCase()
+  const accented = lower === bare ? parts : lower.normalize('NFC').split(connectors)
+  const nameParts = lower === unsigned ? none : unsigned.split(connectors).flatMap(splitName)
+  return toToken(parts, joined, accented.length === parts.length ? accented : parts, nameParts)
+}
+
+function splitName(name: string): readonly string[] {
+  const parts = name.length > nameCharsMax ? [] : name.split(caseChange)
+  const lengthMax = Math.min(namePartsJoinedMax, parts.length - 1)
+  const terms: string[] = []
+  for (let length = 1; length <= lengthMax; length++) {
+    for (let from = 0; from + length <= parts.length; from++) {
+      const term = fold(parts.slice(from, from + length).join(''))
+      if (term.length > 2 && isIndexable(term)) terms.push(namePartMark + term)
+    }
+  }
+  return terms
 }
 
 /** Longer terms are checksums, keys or URLs. */
@@ -138,7 +182,7 @@ function* toBigrams(run: string, from: number): Generator<Token> {
     const next = letters[index + 1] ?? ''
     const end = at + letter.length + next.length
     const term = toHiragana(fold(letter + next))
-    yield { at, end, parts: [term], joined: undefined, signed: undefined, isDense: true }
+    yield simpleToken(at, end, [term], true)
     at += letter.length
   }
 }

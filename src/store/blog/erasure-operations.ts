@@ -103,3 +103,10 @@ export interface Erasures {
   /** @deprecated Use `blog.events.on('erased', …)`. */
   onErased(listener: (postId: string) => void): () => void
 }
+
+/**
+ * Removes erased posts from a search index outside the store. Without ids, it only checks that the index is reachable.
+ *
+ * @returns false if that failed, which keeps the erasure pending.
+ */
+export type EraseFromSearch = (postIds: readonly string[]) => Promise<boolean>

@@ -12,6 +12,7 @@ import { isApplied, type ErasureValue } from '../../../buckets/erasures/bucket.t
 import { hashEmail } from '../../../buckets/subscribers/reader.ts'
 import type { Pace } from '../../kernel/background-pace.ts'
 import { ignoreUnsettled } from '../../kernel/errors.ts'
+import type { EraseFromSearch } from '../blog/erasure-operations.ts'
 import type { CommentSource } from '../comments/comment-source.ts'
 import { postOfKey } from '../objects/keys.ts'
 import type { PostSource } from '../posts/post-source.ts'
@@ -25,6 +26,7 @@ import {
   eraseComments,
   erasePosts,
   findOrphanedFiles,
+  listErasedPosts,
   collectFootprint,
   type PostEraserOptions,
 } from './post-eraser.ts'
@@ -34,6 +36,7 @@ export interface EraserOptions extends PostEraserOptions, AccountEraserOptions {
   readonly commentSource: CommentSource
   /** Whether replication from another data centre is interrupted or catching up. */
   readonly isReplicationBehind: () => boolean
+  readonly eraseFromSearch: EraseFromSearch | undefined
 }
 
 /** Whether "not found" can be trusted now. */
@@ -44,6 +47,9 @@ export async function isFullyReachable({
   if (isReplicationBehind()) return false
   return (await cluster.assertAbsent('data to erase').then(() => true, ignoreUnsettled)) === true
 }
+
+export const erasesPosts = ({ kind, withPosts }: ErasureValue): boolean =>
+  kind === 'post' || withPosts
 
 interface AttemptOptions {
   /** Names of the person's accounts, if known: these can be read without a secondary index. */
@@ -68,7 +74,7 @@ export class ErasureAttempt {
     this.#options = options
   }
 
-  /** @returns whether all nodes were reachable throughout, so that nothing can have been missed. */
+  /** @returns whether all nodes and the search cluster were reachable throughout, so that nothing can have been missed. */
   async run(): Promise<boolean> {
     const wasReachable = await isFullyReachable(this.#store)
     const { kind, target } = this.record
@@ -78,7 +84,18 @@ export class ErasureAttempt {
       const key = await findCommentKey(this.#store, this.#lookups, target)
       await this.#eraseComments(key === undefined ? [] : [key])
     }
-    return wasReachable && (await this.#isComplete())
+    const isSearchClear = !erasesPosts(this.record) || (await this.#eraseFromSearch())
+    return isSearchClear && wasReachable && (await this.#isComplete())
+  }
+
+  /** A tombstone does not name its author, so a person's erasure covers all erased posts. */
+  async #eraseFromSearch(): Promise<boolean> {
+    const { eraseFromSearch } = this.#store
+    if (eraseFromSearch === undefined) return true
+    const { kind, target } = this.record
+    const ids =
+      kind === 'post' ? [target] : await this.#lookups.attempt(() => listErasedPosts(this.#store))
+    return ids !== undefined && eraseFromSearch(ids)
   }
 
   /** Stays false after an outage has ended, because steps such as deleting the files were skipped. */

@@ -287,7 +287,7 @@ export async function purgeErasedData(
   pace: Pace = unpaced,
 ): Promise<number> {
   const { riak, site, writer } = options
-  const posts = await tombstoneKeys(options, postBucket.type, adminListField)
+  const posts = await listErasedPosts(options)
   const comments = new Set(await tombstoneKeys(options, commentBucket.type, queueField))
   let written = 0
   for (const id of posts) {
@@ -318,6 +318,10 @@ export async function purgeErasedData(
     written += await pace(() => removeFromListings(options, batch, isErased))
   }
   return written + (await pace(() => emptyQuarantine(options, isErased)))
+}
+
+export function listErasedPosts(core: StoreCore): Promise<readonly string[]> {
+  return tombstoneKeys(core, postBucket.type, adminListField)
 }
 
 async function tombstoneKeys(

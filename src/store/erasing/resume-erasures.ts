@@ -6,7 +6,12 @@ import { type Pace } from '../../kernel/background-pace.ts'
 import { logStoreError } from '../../kernel/errors.ts'
 import type { Job } from '../../kernel/job-runner.ts'
 import { closeAccount, deleteAccounts, eraseTokens } from './account-eraser.ts'
-import { ErasureAttempt, isFullyReachable, type EraserOptions } from './apply-erasure.ts'
+import {
+  ErasureAttempt,
+  erasesPosts,
+  isFullyReachable,
+  type EraserOptions,
+} from './apply-erasure.ts'
 import { listRecords, listUnverified, updateRecord } from './erasure-log.ts'
 import { removeResurrectedFiles } from './orphaned-files.ts'
 import { writeTombstones } from './person-tombstones.ts'
@@ -38,10 +43,16 @@ export function scheduleErasures(
     }
     onPolled(records)
     const isOutage = options.isReplicationBehind() || !(cluster.isSettled() || cluster.isHealing())
-    const dueBeforeMs = clock.monotonicMs() - (isOutage ? outageRetryMs : 0)
-    const due = records.filter(
-      ({ id }) => !isRunning(id) && (attemptedAtMs.get(id) ?? -Infinity) <= dueBeforeMs,
-    )
+    const { eraseFromSearch } = options
+    const isSearchDown =
+      eraseFromSearch !== undefined && records.some(erasesPosts) && !(await eraseFromSearch([]))
+    const due = records.filter((record) => {
+      const pauseMs = isOutage || (isSearchDown && erasesPosts(record)) ? outageRetryMs : 0
+      return (
+        !isRunning(record.id) &&
+        (attemptedAtMs.get(record.id) ?? -Infinity) <= clock.monotonicMs() - pauseMs
+      )
+    })
     if (due.length === 0) return
     const repeated = new Set(attemptedAtMs.keys())
     for (const { id } of due) attemptedAtMs.set(id, clock.monotonicMs())

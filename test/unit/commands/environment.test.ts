@@ -21,6 +21,33 @@ const validationError = (from: Record<string, string>): string => {
   return ''
 }
 
+describe('RINGPOST_SEARCH_URL', () => {
+  test('separates the credentials from the nodes', () => {
+    const RINGPOST_SEARCH_URL =
+      'https://blog:a%40b,c@one.example:9200/, https://two.example/search,'
+    expect(readEnvironment({ RINGPOST_SEARCH_URL }).openSearch).toEqual({
+      nodes: ['https://one.example:9200', 'https://two.example/search'],
+      login: { username: 'blog', password: 'a@b,c' },
+      prefix: 'ringpost',
+    })
+  })
+
+  test.each([
+    'localhost:9200',
+    'blog:hunter2@localhost:9200',
+    'ftp://blog:hunter2@localhost',
+    'https://blog:hunter2#@localhost',
+    'https://blog:123/hunter2@localhost',
+    'https://blog:hunter2%@localhost',
+    'https://blog:hunter2@one,two',
+    'http://',
+  ])('rejects %s without printing it', (RINGPOST_SEARCH_URL) => {
+    expect(validationError({ RINGPOST_SEARCH_URL })).toMatch(
+      /^RINGPOST_SEARCH_URL is invalid: expected one or more URLs/,
+    )
+  })
+})
+
 describe('readEnvironment', () => {
   test('defaults to a local blog with an embedded node', () => {
     expect(readEnvironment({})).toEqual({

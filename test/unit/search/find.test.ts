@@ -1,7 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { limits } from '../../../src/kernel/limits.ts'
 import { SearchEngine } from '../../../src/search/engine.ts'
-import { searchWordsMax } from '../../../src/search/query/plan.ts'
+import type { SearchPost } from '../../../src/search/index/search-index.ts'
+import { readFullLimit } from '../../../src/search/index/snapshot.ts'
+import { searchWordsMax } from '../../../src/search/query/parse-query.ts'
 import { wrapEngine, createTestEngine, searchable } from '../../support/search-posts.ts'
 
 const aboutRiak = searchable('riak', {
@@ -235,22 +237,75 @@ describe('the search index', () => {
     expect(find('"word0x5"').total).toBe(0)
   })
 
-  test('indexes only titles and tags when full', () => {
-    const engine = new SearchEngine({ site: 'blog', elapsedMs: () => 0, bytesMax: 3_000_000 })
-    const { put, find } = wrapEngine(engine)
-    let state = put()
-    for (let n = 0; !state.isFull; n++) {
-      const text = Array.from({ length: 2_000 }, (_, at) => `w${n}x${at}`).join(' ')
-      state = put(searchable(`p${n}`, { text }))
+  describe('when full', () => {
+    const bytesMax = 5_000_000
+    const count = 40
+    const long = (n: number, more: Partial<SearchPost> = {}) => {
+      const words = Array.from({ length: 2_000 }, (_, at) => `w${n}x${at}`).join(' ')
+      return searchable(`p${n}`, {
+        title: `Old Tale ${n}`,
+        tags: ['heron'],
+        text: `otter ${words}`,
+        shownFromMs: n,
+        ...more,
+      })
     }
-    const bytes = state.bytes
-    for (let n = 0; n < 50; n++) {
-      const text = Array.from({ length: 2_000 }, (_, at) => `v${n}x${at}`).join(' ')
-      state = put(searchable(`late${n}`, { title: `Late ${n}`, tags: ['heron'], text }))
+    const fill = (order: (n: number) => number) => {
+      const client = wrapEngine(
+        new SearchEngine({ site: 'blog', elapsedMs: () => performance.now(), bytesMax }),
+      )
+      for (let n = 0; n < count; n++)
+        expect(client.put(long(order(n))).bytes).toBeLessThanOrEqual(bytesMax)
+      return client
     }
-    expect(find('heron').total).toBe(50)
-    expect(find('v3x7').total).toBe(0)
-    expect(state.bytes - bytes).toBeLessThan(200_000)
+    const newest = (length: number) => Array.from({ length }, (_, n) => `p${count - 1 - n}`)
+
+    test.each([
+      ['oldest first', (n: number) => n],
+      ['newest first', (n: number) => count - 1 - n],
+      ['shuffled', (n: number) => (n * 17) % count],
+    ])('keeps the text of the newest posts, and all titles and tags: %s', (_name, order) => {
+      const { put, find } = fill(order)
+      const { ids } = find('otter')
+      expect(put().isFull).toBe(true)
+      expect(ids.length).toBeGreaterThan(5)
+      expect(ids).toEqual(newest(ids.length))
+      expect([find('heron').total, find('"old tale"').total]).toEqual([count, count])
+    })
+
+    test('keeps the text of an edited post, and adds that of a new one', () => {
+      const { put, find } = fill((n) => n)
+      put(
+        long(count - 2, { text: 'badger' }),
+        long(count, { text: 'badger' }),
+        long(0, { text: 'badger' }),
+      )
+      expect(find('badger').ids).toEqual([`p${count}`, `p${count - 2}`])
+    })
+
+    test('stays full after a restart, unless the limit was raised', () => {
+      const bytes = fill((n) => n).ask('save', { markMs: 1, isWhole: true })
+      const load = (limit: number) =>
+        wrapEngine(new SearchEngine({ site: 'blog', elapsedMs: () => 0, bytesMax: limit })).ask(
+          'load',
+          { bytes },
+        )
+      expect(readFullLimit(bytes)).toBe(bytesMax)
+      expect(load(bytesMax).state.isFull).toBe(true)
+      expect(load(bytesMax * 2).unusable).toContain('the limit is higher')
+    })
+  })
+
+  test('never becomes full from edits alone', () => {
+    const { put, find } = wrapEngine(
+      new SearchEngine({ site: 'blog', elapsedMs: () => performance.now(), bytesMax: 4_000_000 }),
+    )
+    put(searchable('old', { text: 'otter', shownFromMs: 1 }))
+    for (let edit = 0; edit < 30; edit++) {
+      const text = Array.from({ length: 2_000 }, (_, at) => `w${edit}x${at}`).join(' ')
+      expect(put(searchable('new', { text })).isFull).toBe(false)
+    }
+    expect(find('otter').ids).toEqual(['old'])
   })
 })
 

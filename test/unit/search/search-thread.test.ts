@@ -49,6 +49,17 @@ describe('the search thread client', () => {
     expect(fake.isTerminated).toBe(false)
   })
 
+  test('lets an index update wait for a long compaction', async () => {
+    const { clock, fake, thread } = setUp()
+    const pending = thread.request('put', { posts: [] })
+    for (let step = 0; step < 6; step++) {
+      fake.emit('busy')
+      clock.advance(searchHangTimeoutMs / 2)
+    }
+    fake.emit({ id: 1, value: 'done' })
+    expect([await pending, fake.isTerminated]).toEqual(['done', false])
+  })
+
   test('limits requests in flight and sends the next after each reply', async () => {
     const { fake, ask } = setUp()
     const all = Array.from({ length: searchInFlightMax + 2 }, ask)

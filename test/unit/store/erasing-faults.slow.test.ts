@@ -6,6 +6,7 @@ import { hashEmail } from '../../../buckets/subscribers/reader.ts'
 import { emptyUpdate, sharedDocuments } from '../../../buckets/legacy/shared-document.ts'
 import { OperationError } from '../../../src/kernel/errors.ts'
 import type { Blog, ExportRecord, ErasureTarget } from '../../../src/store/blog/blog.ts'
+import type { EraseFromSearch } from '../../../src/store/blog/erasure-operations.ts'
 import { by, fillErasable, word } from '../../support/erasable-blog.ts'
 import { interceptRiak, lost, type Hooks } from '../../support/intercept-riak.ts'
 import { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
@@ -49,10 +50,11 @@ beforeEach(async () => {
 })
 
 /** Runs another server, whose minute lasts a millisecond, until it has verified all erasures. */
-async function runBackgroundJobs(): Promise<void> {
+async function runBackgroundJobs(eraseFromSearch?: EraseFromSearch): Promise<void> {
   const real = realClock()
   const server = await blogOn(riak, {
     clock: { ...real, after: (ms, task) => real.after(ms === 60_000 ? 1 : ms, task) },
+    eraseFromSearch,
   })
   server.sweeper.start()
   const query = { type: 'sites', bucket: 'blog', field: 'erasure_bin', equals: 'unverified' }
@@ -70,6 +72,40 @@ async function exportAll(from: Blog): Promise<readonly ExportRecord[]> {
   }
   return copies
 }
+
+describe('an erasure with a search index outside the store', () => {
+  const whileDown = (): Promise<Blog> =>
+    blogOn(riak, { eraseFromSearch: () => Promise.resolve(false) })
+
+  test.each(['post', 'person'] as const)(
+    'of a %s is verified only after the index has removed the post',
+    async (kind) => {
+      await blog.authors.add(account, by)
+      const { id } = (await blog.posts.create({ title: name, status: 'published' }, { by: name }))
+        .post
+      const target = kind === 'post' ? { kind, id } : { ...person, withPosts: true }
+      expect(await (await whileDown()).erasures.erase(target, by)).toMatchObject({
+        isPending: true,
+      })
+      expect(await blog.posts.read(id)).toBeUndefined()
+      let failures = 6
+      const removed = new Set<string>()
+      await runBackgroundJobs(async (ids) => {
+        if (failures-- > 0) return false
+        for (const each of ids) removed.add(each)
+        return true
+      })
+      expect([...removed]).toEqual([id])
+    },
+  )
+
+  test('of a comment does not wait for the index', async () => {
+    const id = await comment(blog, 'gone')
+    expect(
+      await (await whileDown()).erasures.erase({ kind: 'comment', id }, by),
+    ).not.toHaveProperty('isPending')
+  })
+})
 
 describe('an erased person', () => {
   test('stays erased after the other side of a partition recorded a delivery', async () => {

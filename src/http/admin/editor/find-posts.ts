@@ -55,11 +55,12 @@ const toListEntry = (post: PostView): AdminPostEntry => ({
 /**
  * @returns undefined if the index is unavailable or has no full match. The fallback scan also matches partial words.
  */
-async function fromSearch({ search }: AppContext, { find, cursor = '0' }: ListView) {
+async function fromSearch({ search, layoutCache }: AppContext, { find, cursor = '0' }: ListView) {
   if (search === undefined || !/^\d+$/.test(cursor)) return undefined
   const offset = Number(cursor)
   const query = find.slice(0, limits.searchQueryCharsMax)
-  const found = await search.find(query, { offset, limit }).catch(ignoreStoreError)
+  const { language } = layoutCache.cached().settings
+  const found = await search.find(query, { offset, limit, language }).catch(ignoreStoreError)
   if (found === undefined || found.isLoose || found.total === 0) return undefined
   if (offset === 0 && !found.state.isWhole) return undefined
   const isMore = offset + limit < Math.min(found.total, limits.searchResultsMax)

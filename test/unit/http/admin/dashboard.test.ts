@@ -5,6 +5,7 @@ import { expect, test } from 'vitest'
 import { OperationError } from '../../../../src/kernel/errors.ts'
 import type { Role } from '../../../../src/store/blog/blog.ts'
 import { findHtmlErrors } from '../../../support/validate-html.ts'
+import { searchOn } from '../../../support/open-search.ts'
 import { fillSampleBlog } from '../../../support/sample-blog.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 
@@ -27,6 +28,16 @@ test('the dashboard warns about an overdue backup and links each count to its li
   expect(html).toMatch(/<dt>Published posts<\/dt><dd><a href="\/admin\/posts\?shelf=published">\d/)
   expect(html).toMatch(/<dt>Comments<\/dt><dd><a href="\/admin\/comments\?status=approved">\d/)
   expect(html).not.toMatch(/sibling|index repairs/i)
+})
+
+test('the dashboard tells administrators how to get past a full search index', async () => {
+  const app = openTestApp({
+    search({ blog, clock }) {
+      const search = searchOn(blog, { clock })
+      return { ...search, state: () => ({ ...search.state(), isFull: true }) }
+    },
+  })
+  expect(await overview(app, 'admin')).toMatch(/The search index is full.*RINGPOST_SEARCH_URL/)
 })
 
 test('the dashboard shows authors their post counts but no site information', async () => {

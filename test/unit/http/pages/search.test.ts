@@ -28,12 +28,12 @@ interface Fixture extends TestApp {
   api(query: string): Promise<{ readonly status: number; readonly json: Record<string, unknown> }>
 }
 
-function setUp(): Fixture {
+function setUp(options: { readonly bytesMax?: number } = {}): Fixture {
   const opened: { search?: Search; threads?: SearchThreads } = {}
   const app = openTestApp({
     search: ({ blog, clock, log }) => {
       opened.threads = searchThreads(clock)
-      opened.search = searchOn(blog, { clock, log, threads: opened.threads })
+      opened.search = searchOn(blog, { ...options, clock, log, threads: opened.threads })
       return opened.search
     },
   })
@@ -68,6 +68,27 @@ async function startSearch(fixture: Fixture): Promise<Fixture> {
 }
 
 describe('/search', () => {
+  test('says that a full index misses the text of older posts, on the page and in the API', async () => {
+    const fixture = setUp({ bytesMax: 1 })
+    await fixture.publish('Otter', 'river')
+    const { status, html } = await (await startSearch(fixture)).page('?q=river')
+    expect(status).toBe(200)
+    expect(html).toContain('Older posts are searched only by title, tags and author.')
+    expect((await fixture.api('?q=otter')).json).toMatchObject({
+      total: 1,
+      isWhole: false,
+      isFull: true,
+    })
+  })
+
+  test('stems words in the language of the site, also after that changes', async () => {
+    const fixture = setUp()
+    await fixture.publish('Ferme', 'Les chevaux')
+    expect((await (await startSearch(fixture)).api('?q=cheval')).json).toMatchObject({ total: 0 })
+    await fixture.blog.changeSettings({ language: 'fr' }, 'ann')
+    expect((await fixture.api('?q=cheval')).json).toMatchObject({ total: 1 })
+  })
+
   test('shows titles, snippets and tags, with matches highlighted', async () => {
     const fixture = setUp()
     await fixture.publish('The otter', 'An **otter** swims in the river.', { tags: ['animals'] })

@@ -1,0 +1,263 @@
+/**
+ * The jobs that keep a site's index up to date. They share one lease, which only saves work: see `copy-posts.ts`.
+ *
+ *     index-recent-posts   copies the latest changes, and scheduled posts that are due
+ *     sync-search-index    catches up from the index's checkpoint; builds a new index and then switches the alias
+ */
+
+import { sha256 } from '../../kernel/ids.ts'
+import { combineJobs, type JobGroup, type JobRun } from '../../kernel/job-runner.ts'
+import type { Clock, Log } from '../../kernel/ports.ts'
+import type { Blog, ChangeBatch, ChangeSubscription } from '../../store/blog/blog.ts'
+import { primaryLanguage } from '../text/stems.ts'
+import { OpenSearchError, type OpenSearchConnection } from './connection.ts'
+import { copyChanges, type CopyOptions } from './copy-posts.ts'
+import { indexFormat } from './documents.ts'
+import { SiteIndexes, type Progress, type SiteIndex } from './site-indexes.ts'
+
+export interface FeederDeps {
+  readonly blog: Pick<
+    Blog,
+    'site' | 'postScan' | 'events' | 'follower' | 'jobRunner' | 'localState' | 'ring' | 'settings'
+  >
+  readonly clock: Clock
+  readonly log: Log
+  readonly connection: OpenSearchConnection
+  readonly alias: string
+}
+
+/** How often to look for changes that this server was not told about, and for scheduled posts. */
+const recentPollMs = 5_000
+/** The pause between complete passes over the live index. */
+const passPauseMs = 60_000
+const requestTimeoutMs = 30_000
+/** The time at which this store first used OpenSearch. It tells its indexes from those of a store that it replaced. */
+const storeMarkKey = 'search/first-use'
+
+/** The complete passes over one index. */
+interface Feed {
+  readonly changes: ChangeSubscription
+  progress: Progress
+  run: JobRun
+  hasSkipped: boolean
+  /** Monotonic. */
+  nextPassMs: number
+}
+
+export class OpenSearchFeeder implements JobGroup {
+  readonly #deps: FeederDeps
+  readonly #indexes: SiteIndexes
+  readonly #jobs: JobGroup
+  readonly #recent: ChangeSubscription
+  /** By index name. */
+  readonly #feeds = new Map<string, Feed>()
+  readonly #stopping = new AbortController()
+  #nextRecentMs = -Infinity
+  #live: SiteIndex | undefined
+  #unsubscribe: (() => void) | undefined
+  /** The last failure of each job, until it succeeds. */
+  readonly failures: Map<string, string> = new Map()
+
+  constructor(deps: FeederDeps) {
+    const { blog, connection, alias } = deps
+    this.#deps = deps
+    this.#indexes = new SiteIndexes(
+      alias,
+      connection.sender({ timeoutMs: requestTimeoutMs, signal: this.#stopping.signal }),
+    )
+    this.#recent = blog.follower.follow({
+      types: ['posts'],
+      checkpoint: { read: () => Promise.resolve({ throughMs: 0 }), save: () => Promise.resolve() },
+      handle: (batch) => this.#copyToAll(batch),
+    })
+    this.#jobs = combineJobs([
+      this.#define('sync-search-index', (run) => this.#sync(run)),
+      this.#define('index-recent-posts', () => this.#indexRecent()),
+    ])
+  }
+
+  start(): void {
+    this.#unsubscribe ??= this.#deps.blog.events.on('seen', () => (this.#nextRecentMs = -Infinity))
+    this.#jobs.start()
+  }
+
+  /** Final. Requests in flight are cancelled, because each can be repeated. */
+  stop(): Promise<void> {
+    this.#unsubscribe?.()
+    this.#stopping.abort()
+    return this.#jobs.stop()
+  }
+
+  once(): Promise<void> {
+    return this.#jobs.once()
+  }
+
+  /** Creates an empty index, which the holder of the lease fills and activates. @throws OpenSearchError, StoreError */
+  async beginRebuild(): Promise<SiteIndex> {
+    return this.#create(
+      (await this.#indexes.list()).at(-1),
+      await this.#readSignature(),
+      'requested',
+    )
+  }
+
+  #define(
+    name: 'sync-search-index' | 'index-recent-posts',
+    work: (run: JobRun) => Promise<void>,
+  ): JobGroup {
+    const { blog, log } = this.#deps
+    return blog.jobRunner.define(name, {
+      run: async (run) => {
+        await work(run)
+        this.failures.delete(name)
+      },
+      onError: (error) => {
+        if (this.#stopping.signal.aborted) return
+        const level = this.failures.size === 0 ? 'warn' : 'debug'
+        this.failures.set(name, error instanceof Error ? error.message : String(error))
+        log.write(level, 'search indexing failed and will be retried', {
+          site: blog.site,
+          why: String(error),
+        })
+      },
+    })
+  }
+
+  async #indexRecent(): Promise<void> {
+    const { clock } = this.#deps
+    if (clock.monotonicMs() < this.#nextRecentMs && !this.failures.has('index-recent-posts')) return
+    this.#nextRecentMs = clock.monotonicMs() + recentPollMs
+    await this.#recent.catchUpRecent()
+    const index = (await this.#indexes.list()).findLast(({ isLive }) => isLive)
+    const due = index === undefined ? [] : await this.#indexes.findDue(index, clock.nowMs())
+    if (due.length > 0)
+      await this.#copyToAll({ changes: due.map((key) => ({ key, changedMs: 0 })), isRecheck: true })
+  }
+
+  async #copyToAll(batch: Omit<ChangeBatch, 'type'>): Promise<boolean> {
+    let isCopied = true
+    for (const index of await this.#indexes.list()) {
+      if (!(await copyChanges(await this.#copyOptions(index), batch))) isCopied = false
+    }
+    return isCopied
+  }
+
+  async #copyOptions(index: SiteIndex): Promise<CopyOptions> {
+    const { blog, clock } = this.#deps
+    return {
+      blog,
+      clock,
+      index,
+      indexes: this.#indexes,
+      siteLanguage: (await blog.settings()).language,
+    }
+  }
+
+  async #sync(run: JobRun): Promise<void> {
+    const { blog, log } = this.#deps
+    const existing = await this.#indexes.list()
+    let newest = existing.at(-1)
+    if (newest === undefined)
+      newest = await this.#create(newest, await this.#readSignature(), 'there is no index')
+    // While nodes are down, the signature may be based on old values.
+    else if (blog.ring.state().isSettled) {
+      const signature = await this.#readSignature()
+      const why =
+        'the index is from before a cache reset, language change or upgrade, or from another store'
+      if (newest.signature !== signature) newest = await this.#create(newest, signature, why)
+    }
+    const live = existing.findLast(({ isLive }) => isLive) ?? newest
+    const others = existing.filter(({ name }) => name !== live.name && name !== newest.name)
+    // Without an older index, searches use the new one while it is being built.
+    if (!live.isLive || others.length > 0) await this.#indexes.activate(live, others)
+    for (const name of this.#feeds.keys())
+      if (name !== live.name && name !== newest.name) this.#feeds.delete(name)
+    this.#live = live
+    const isRebuilding = newest.name !== live.name
+    if (isRebuilding) await this.#maintainLive(run)
+    const isComplete = await this.#passIfDue(newest, run)
+    if (!isRebuilding || !isComplete) return
+    await this.#indexes.activate(newest, [live])
+    log.write('info', 'switched to the new search index', { site: blog.site, index: newest.name })
+  }
+
+  /** A damaged index must not prevent the rebuild that replaces it. */
+  async #maintainLive(run: JobRun): Promise<void> {
+    try {
+      if (this.#live !== undefined) await this.#passIfDue(this.#live, run)
+    } catch (error) {
+      if (!(error instanceof OpenSearchError)) throw error
+    }
+  }
+
+  async #readSignature(): Promise<string> {
+    const { blog, clock } = this.#deps
+    const mark = blog.follower.storedCheckpoint(storeMarkKey, 'site')
+    if ((await mark.read()).throughMs === 0) await mark.save({ throughMs: clock.nowMs() })
+    const [{ throughMs }, resetAtMs, { language }] = await Promise.all([
+      mark.read(),
+      blog.localState.resetAtMs(),
+      blog.settings(),
+    ])
+    return sha256([indexFormat, throughMs, resetAtMs, primaryLanguage(language)].join('/')).slice(
+      0,
+      8,
+    )
+  }
+
+  async #create(newest: SiteIndex | undefined, signature: string, why: string): Promise<SiteIndex> {
+    const { blog, clock, log } = this.#deps
+    const generation = Math.max(Math.floor(clock.nowMs()), (newest?.generation ?? 0) + 1)
+    const index = await this.#indexes.create(generation, signature)
+    log.write('info', 'building a new search index', { site: blog.site, index: index.name, why })
+    return index
+  }
+
+  /** @returns whether a pass has run, and has indexed every post of a settled cluster. */
+  async #passIfDue(index: SiteIndex, run: JobRun): Promise<boolean> {
+    const { clock } = this.#deps
+    const feed = this.#feeds.get(index.name) ?? this.#follow(index, run)
+    if (clock.monotonicMs() < feed.nextPassMs && !feed.changes.isRecheckDue()) return false
+    const startedMs = clock.nowMs()
+    feed.progress = await this.#indexes.readProgress(index)
+    Object.assign(feed, { run, hasSkipped: false })
+    const { isComplete } = await feed.changes.catchUp({ pace: run.pace })
+    if (feed.hasSkipped)
+      throw new OpenSearchError(`OpenSearch rejected some writes to ${index.name}`)
+    await this.#indexes.saveProgress(index, { ...feed.progress, syncedAtMs: startedMs })
+    // A new index is activated after its first complete pass, which is repeated if that fails.
+    if (!isComplete || index.name === this.#live?.name)
+      feed.nextPassMs = clock.monotonicMs() + passPauseMs
+    return isComplete
+  }
+
+  #follow(index: SiteIndex, run: JobRun): Feed {
+    const changes = this.#deps.blog.follower.follow({
+      types: ['posts'],
+      includesImports: true,
+      comparesEntries: true,
+      checkpoint: {
+        read: () => Promise.resolve(feed.progress),
+        save: (checkpoint) => Promise.resolve(void (feed.progress = checkpoint)),
+      },
+      handle: async (batch) => {
+        if (index.name !== this.#live?.name) await this.#maintainLive(feed.run)
+        const isCopied = await copyChanges(
+          { ...(await this.#copyOptions(index)), pace: feed.run.pace },
+          batch,
+        )
+        feed.hasSkipped ||= !isCopied
+        return isCopied
+      },
+    })
+    const feed: Feed = {
+      changes,
+      run,
+      progress: { throughMs: 0 },
+      hasSkipped: false,
+      nextPassMs: -Infinity,
+    }
+    this.#feeds.set(index.name, feed)
+    return feed
+  }
+}

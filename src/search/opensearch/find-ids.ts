@@ -1,0 +1,273 @@
+/**
+ * Runs a query on OpenSearch by the rules of `../query`.
+ *
+ *     count each word's posts ─▶ find corrections of rare words ─▶ rank, requiring the selective words ─▶ or any word
+ *
+ * A reader's text reaches OpenSearch only as terms, never through its query parser.
+ */
+
+import { z } from 'zod'
+
+import { compareText } from '../../kernel/text.ts'
+import { distanceWithin } from '../index/edit-distance.ts'
+import {
+  correctedQuery,
+  exactTerm,
+  parseQuery,
+  searchWordsMax,
+  withoutQuotes,
+} from '../query/parse-query.ts'
+import type { ParsedQuery, ParsedWord, Phrase, QueryTerm } from '../query/parse-query.ts'
+import { fieldWeights, matchWeights, rareMax, rarity, selectRequired } from '../query/weights.ts'
+import { listStems } from '../text/stems.ts'
+import { namePartMark } from '../text/tokens.ts'
+import { stemTerm, toPositions } from './documents.ts'
+import type { IndexStatus, SiteIndexes } from './site-indexes.ts'
+
+/** An indexed word that a query term may be a typo of. */
+export interface Typo {
+  readonly word: string
+  readonly distance: number
+  readonly posts: number
+}
+
+export interface Found {
+  readonly ids: readonly string[]
+  readonly total: number
+  readonly isLoose: boolean
+  readonly meant: string | undefined
+  readonly query: ParsedQuery
+  /** By query term, the most likely first. */
+  readonly typos: ReadonlyMap<string, readonly Typo[]>
+}
+
+interface Context {
+  readonly indexes: SiteIndexes
+  readonly status: IndexStatus
+}
+
+const fields = ['title', 'tags', 'text'] as const
+const typosMax = 3
+/** The share of a word that a prefix is assumed to cover. */
+const prefixShare = 0.5
+const prefixScores = { title: fieldWeights.title, tags: fieldWeights.tag, text: 0.5 }
+
+const anyOf = (queries: readonly object[], boost = 1): object =>
+  queries.length === 0 ? { match_none: {} } : { dis_max: { queries, boost } }
+
+const matchTerm = (value: string, boost: number): object => ({
+  bool: { should: fields.map((field) => ({ term: { [field]: { value, boost } } })) },
+})
+
+function matchPrefix(value: string): object {
+  const weight = matchWeights.prefix * prefixShare
+  return {
+    bool: {
+      should: fields.map((field) => ({
+        prefix: { [field]: { value, boost: weight * prefixScores[field] } },
+      })),
+    },
+  }
+}
+
+function expandTerm(
+  { term, spelling, isPrefix }: QueryTerm,
+  languages: readonly string[],
+  typos: readonly Typo[] = [],
+): object {
+  const stems =
+    spelling === undefined
+      ? []
+      : languages.flatMap((language) =>
+          listStems(term, [spelling], language).map((stem) => stemTerm(language, stem)),
+        )
+  return anyOf([
+    matchTerm(term, 1),
+    ...stems.map((stem) => matchTerm(stem, matchWeights.stem)),
+    ...(spelling === undefined ? [] : [matchTerm(namePartMark + term, matchWeights.namePart)]),
+    ...(isPrefix ? [matchPrefix(term)] : []),
+    ...typos.map(({ word, distance }) => matchTerm(word, matchWeights.typo[distance] ?? 0)),
+  ])
+}
+
+/** Parts of one word, such as `node` and `js`, get the mean of their scores. */
+function matchWord(
+  { alternatives }: ParsedWord,
+  { languages }: IndexStatus,
+  typos: Found['typos'],
+  boost = 1,
+): object {
+  const queries = alternatives.map((terms) => ({
+    bool: {
+      must: terms.map((each) => expandTerm(each, languages, typos.get(each.term))),
+      boost: 1 / terms.length,
+    },
+  }))
+  return anyOf(queries, boost)
+}
+
+/** A name matches by its parts or as one word. Text without spaces has a term for the last character of each run. */
+function matchPhrase(phrase: Phrase, words: readonly ParsedWord[]): object {
+  const steps = phrase.flatMap(({ queryWord, mayFollowLetter }) => {
+    const [before, token] = [words[queryWord - 1]?.token, words[queryWord]?.token]
+    const tail = mayFollowLetter ? Array.from(before?.parts[0] ?? '').slice(-1) : []
+    return token === undefined ? [] : [{ token, tail }]
+  })
+  const positions = ({ token }: (typeof steps)[number]): readonly string[] =>
+    token.joined?.includes('.') === true ? [token.joined] : toPositions(token)
+  const variants = [
+    steps.flatMap(positions),
+    steps.flatMap((step, at) => [...(at === 0 ? [] : step.tail), ...positions(step)]),
+    steps.flatMap((step) => step.token.joined ?? positions(step)),
+  ]
+  const texts = [...new Set(variants.map((terms) => terms.join(' ')))]
+  return anyOf(
+    texts.flatMap((text) => fields.map((field) => ({ match_phrase: { [field]: text } }))),
+  )
+}
+
+/** Only the first terms match inexactly, because OpenSearch accepts 1,024 clauses in a query. */
+function limitExpansion({ words, phrases }: ParsedQuery, languages: number): ParsedQuery {
+  let left = Math.min(searchWordsMax * 2, Math.floor(180 / (3 + typosMax + 2 * languages)))
+  const limit = (term: QueryTerm): QueryTerm => (left-- > 0 ? term : exactTerm(term.term))
+  return {
+    phrases,
+    words: words.map((word) => ({
+      ...word,
+      alternatives: word.alternatives.map((terms) => terms.map(limit)),
+    })),
+  }
+}
+
+const totalSchema = z.object({ total: z.object({ value: z.number() }) })
+
+async function countPosts(
+  { indexes }: Context,
+  queries: readonly object[],
+): Promise<readonly number[]> {
+  if (queries.length === 0) return []
+  const { responses } = await indexes.send({
+    method: 'POST',
+    path: `/${indexes.alias}/_msearch`,
+    lines: queries.flatMap((query) => [{}, { size: 0, track_total_hits: true, query }]),
+    response: z.object({ responses: z.array(z.object({ hits: totalSchema })) }),
+  })
+  return responses.map(({ hits }) => hits.total.value)
+}
+
+/** The suggester also knows the words of deleted documents, so each suggestion's posts are counted. */
+async function findTypos(context: Context, terms: readonly QueryTerm[]): Promise<Found['typos']> {
+  const suggesters = terms.flatMap(({ term, typosMax: max_edits }) =>
+    fields.map((field) => ({
+      text: term,
+      term: {
+        field,
+        max_edits,
+        size: 10,
+        prefix_length: 0,
+        suggest_mode: 'always',
+        max_term_freq: 1e9,
+        sort: 'score',
+      },
+    })),
+  )
+  if (suggesters.length === 0) return new Map()
+  const entry = z.object({ text: z.string(), options: z.array(z.object({ text: z.string() })) })
+  const { suggest } = await context.indexes.search(
+    { size: 0, query: { match_none: {} }, suggest: Object.fromEntries(suggesters.entries()) },
+    z.object({ suggest: z.record(z.string(), z.array(entry)) }),
+  )
+  const entries = Object.values(suggest).flat()
+  const pairs = terms.flatMap(({ term }) => {
+    const options = entries.filter(({ text }) => text === term).flatMap((each) => each.options)
+    const words = new Set(options.map(({ text }) => text).filter((word) => !/^[~^]/.test(word)))
+    return Array.from(words, (word) => ({ term, word, distance: distanceWithin(2, term, word) }))
+  })
+  const counts = await countPosts(
+    context,
+    pairs.map(({ word }) => matchTerm(word, 1)),
+  )
+  const ranked = pairs
+    .map((pair, at) => ({ ...pair, posts: counts[at] ?? 0 }))
+    .filter(({ posts }) => posts > 0)
+    .sort((a, b) => a.distance - b.distance || b.posts - a.posts || compareText(a.word, b.word))
+  return new Map(
+    terms.map(({ term }) => [term, ranked.filter((each) => each.term === term).slice(0, typosMax)]),
+  )
+}
+
+/** @throws OpenSearchError */
+export async function findIds(
+  context: Context,
+  text: string,
+  page: { readonly offset: number; readonly limit: number },
+): Promise<Found> {
+  const { indexes, status } = context
+  const query = limitExpansion(parseQuery(text), status.languages.length)
+  const { words } = query
+  const countWords = (typos: Found['typos']) =>
+    countPosts(
+      context,
+      words.map((word) => matchWord(word, status, typos)),
+    )
+  const exactCounts = await countWords(new Map())
+  const rare = words
+    .filter((_, at) => (exactCounts[at] ?? 0) <= rareMax)
+    .flatMap(({ alternatives }) => alternatives.flat())
+  const typos = await findTypos(
+    context,
+    rare.filter((term) => term.typosMax > 0),
+  )
+  const hasTypos = [...typos.values()].some(({ length }) => length > 0)
+  const counts = hasTypos ? await countWords(typos) : exactCounts
+  const scored = words.map((word, at) => {
+    const posts = counts[at] ?? 0
+    return {
+      posts,
+      isStopWord: word.isStopWord,
+      clause: matchWord(word, status, typos, rarity(posts, status.posts)),
+    }
+  })
+  const rank = async (required: typeof scored): Promise<Pick<Found, 'ids' | 'total'>> => {
+    if (scored.length === 0 || required.some(({ posts }) => posts === 0))
+      return { ids: [], total: 0 }
+    const bool = {
+      must: required.map(({ clause }) => clause),
+      should: scored.filter((word) => !required.includes(word)).map(({ clause }) => clause),
+      minimum_should_match: required.length === 0 ? 1 : 0,
+      filter: query.phrases.map((phrase) => matchPhrase(phrase, words)),
+    }
+    const sort = ['_score', { publishedMs: 'desc' }, { id: 'asc' }]
+    const { hits } = await indexes.search(
+      {
+        query: { bool },
+        sort,
+        from: page.offset,
+        size: page.limit,
+        _source: false,
+        track_total_hits: true,
+      },
+      z.object({ hits: totalSchema.extend({ hits: z.array(z.object({ _id: z.string() })) }) }),
+    )
+    return { ids: hits.hits.map(({ _id }) => _id), total: hits.total.value }
+  }
+  const strict = await rank([...selectRequired(scored, status.posts)])
+  const isLoose = strict.total === 0 && words.length > 1
+  const found = isLoose ? await rank([]) : strict
+  const corrections = words.map(({ token: { at, end, parts } }, index) => {
+    const isUnknown = exactCounts[index] === 0 && parts.length === 1
+    return { at, end, correction: isUnknown ? typos.get(parts[0] ?? '')?.[0]?.word : undefined }
+  })
+  const meant =
+    correctedQuery(text, corrections) ??
+    (found.total === 0 ? await suggestUnquoted(context, text) : undefined)
+  return { ...found, isLoose, meant, query, typos }
+}
+
+/** The query without its quotes, if that finds something. */
+async function suggestUnquoted(context: Context, text: string): Promise<string | undefined> {
+  const unquoted = withoutQuotes(text)
+  if (unquoted === undefined) return undefined
+  const { total, meant } = await findIds(context, unquoted, { offset: 0, limit: 0 })
+  return total === 0 ? undefined : (meant ?? unquoted)
+}

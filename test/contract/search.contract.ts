@@ -1,0 +1,299 @@
+/** What every implementation of `Search` must do. */
+
+import { describe, expect, test } from 'vitest'
+
+import { limits } from '../../src/kernel/limits.ts'
+import type { Piece } from '../../src/search/query/excerpt.ts'
+import type { Search, SearchOptions, SearchResponse } from '../../src/search/search.ts'
+import type { Blog, PostInput } from '../../src/store/blog/blog.ts'
+import { blogOn, memoryRiak } from '../support/open-blog.ts'
+import { until } from '../support/program.ts'
+
+/** Starts a search on the blog, and stops it when the test ends. */
+export type StartSearch = (blog: Blog) => Search
+
+export const waitMs = 60_000
+const change = { ifMatch: '*', mode: 'change', by: 'ann' } as const
+
+export async function publish(blog: Blog, input: PostInput): Promise<string> {
+  const defaults = {
+    status: 'published',
+    publishedAt: '2020-01-01T00:00:00Z',
+    author: 'Ann',
+  } as const
+  return (await blog.posts.create({ ...defaults, ...input }, { by: 'ann' })).post.id
+}
+
+export const edit = (blog: Blog, id: string, input: PostInput): Promise<unknown> =>
+  blog.posts.save(id, input, change)
+
+export const titlesOf = ({ results }: SearchResponse): readonly string[] =>
+  results.map(({ post }) => post.title)
+
+/** Waits until the index itself has exactly these posts, whatever the check against the store would hide. */
+export function waitForHits(
+  search: Search,
+  query: string,
+  titles: readonly string[],
+): Promise<boolean> {
+  return until(`"${query}" finds ${titles.join()}`, waitMs, async () => {
+    const response = await search.find(query, { offset: 0, limit: 100 })
+    expect([titlesOf(response).toSorted(), response.total]).toEqual([
+      titles.toSorted(),
+      titles.length,
+    ])
+    return true
+  })
+}
+
+const marked = (pieces: readonly Piece[] = []): string =>
+  pieces.map(({ text, isMatch }) => (isMatch ? `[${text}]` : text)).join('')
+
+export function describeSearchContract(start: StartSearch): void {
+  async function open(posts: readonly PostInput[], language = 'en') {
+    const blog = await blogOn(memoryRiak())
+    await blog.changeSettings({ language }, 'ann')
+    const ids: string[] = []
+    for (const post of posts) ids.push(await publish(blog, post))
+    const search = start(blog)
+    const at = { offset: 0, limit: 10, language }
+    await until(
+      'the index is built',
+      waitMs,
+      async () => (await search.find('the', at)).state.isWhole,
+    )
+    // A cold JVM can exceed the time limit of a search.
+    const find = (query: string, options: Partial<SearchOptions> = {}) =>
+      until(`"${query}" gets a response`, waitMs, () => search.find(query, { ...at, ...options }))
+    const expectTitles = async (
+      expected: Readonly<Record<string, readonly string[]>>,
+    ): Promise<void> => {
+      const found: Record<string, readonly string[]> = {}
+      for (const query of Object.keys(expected)) found[query] = titlesOf(await find(query))
+      expect(found).toEqual(expected)
+    }
+    return { blog, ids, search, find, expectTitles }
+  }
+
+  describe('matching', () => {
+    test('finds other forms of a word by the language of the post', async () => {
+      const { expectTitles } = await open([
+        { title: 'A', body: 'One cherry for the bug bounty. We used the news.' },
+        { title: 'B', body: 'Zwei alte Häuser', language: 'de-AT' },
+        { title: 'C', body: 'Это новый дом', language: 'ru' },
+        { title: 'D', body: 'Um coração', language: 'pt-BR' },
+        { title: 'E', body: 'A new hauser' },
+      ])
+      await expectTitles({
+        cherries: ['A'],
+        'bug bounties': ['A'],
+        using: ['A'],
+        Hauses: ['B', 'E'],
+        новая: ['C'],
+        corações: ['D'],
+        'altem Haus': ['B'],
+      })
+    })
+
+    test('stems posts without a language in that of the site', async () => {
+      const { expectTitles } = await open([{ title: 'A', body: 'Les chevaux mangeaient' }], 'fr')
+      await expectTitles({ cheval: ['A'], manger: ['A'] })
+    })
+
+    test('finds authors, parts of names, hyphenated words and Korean nouns', async () => {
+      const { expectTitles } = await open([
+        { title: 'A', author: 'Ines Okafor', body: 'Call `readHTTPHeaderList()`.' },
+        { title: 'Sonnen\u00adblume', body: 'Ein Dampf&shy;kessel, ein Rad<wbr>weg.' },
+        { title: 'C', body: '책을 읽었다' },
+        { title: 'D', body: '책임과 JavaScript' },
+      ])
+      await expectTitles({
+        okafor: ['A'],
+        HeaderList: ['A'],
+        header: ['A'],
+        http: ['A'],
+        Dampfkessel: ['Sonnen\u00adblume'],
+        radweg: ['Sonnen\u00adblume'],
+        sonnenblume: ['Sonnen\u00adblume'],
+        책: ['C'],
+        책이: ['C'],
+        '"java"': [],
+      })
+    })
+
+    test('finds names with punctuation, prefixes and text without spaces', async () => {
+      const { expectTitles } = await open([
+        { title: 'A', body: 'Templates in C++ on Node.js v20.11.1' },
+        { title: 'B', body: 'Plain C, and 全文搜索引擎' },
+      ])
+      await expectTitles({
+        'c++': ['A'],
+        nodejs: ['A'],
+        'node js': ['A'],
+        '20.11': ['A'],
+        templ: ['A'],
+        搜索: ['B'],
+        擎: ['B'],
+        '?!': [],
+      })
+    })
+
+    test('matches a quoted phrase exactly', async () => {
+      const { expectTitles, find } = await open([
+        { title: 'A', body: 'The event loop of Node.js streams, 全文搜索引擎 很快' },
+        { title: 'B', body: 'Event loops and a loop event in nodejs streams' },
+      ])
+      await expectTitles({
+        '"event loop"': ['A'],
+        '"loops"': ['B'],
+        '"搜索引擎"': ['A'],
+        '"引擎 很快"': ['A'],
+        '"引擎搜索"': [],
+      })
+      expect((await find('"node.js streams"')).total).toBe(2)
+      expect(await find('"streams event"')).toMatchObject({ total: 0, meant: 'streams event' })
+    })
+
+    test('finds the end of a long post', async () => {
+      const { find } = await open([
+        { title: 'A', body: `${'Some filler text.\n\n'.repeat(8_000)}Two walruses at last.` },
+      ])
+      expect(marked((await find('walruses')).results[0]?.text)).toContain('Two [walruses] at last.')
+      expect((await find('"walruses at last"')).total).toBe(1)
+    })
+
+    test('corrects a typo, but never to a word that is not public', async () => {
+      const { find, blog, ids, search } = await open([
+        { title: 'A', body: 'We receive letters' },
+        { title: 'B', body: 'A surprise', publishedAt: '2999-01-01T00:00:00Z' },
+        { title: 'C', body: 'A password' },
+      ])
+      await edit(blog, ids[2] ?? '', { status: 'draft' })
+      await waitForHits(search, 'password', [])
+      expect(await find('recieve letters')).toMatchObject({
+        total: 1,
+        isLoose: false,
+        meant: 'receive letters',
+      })
+      for (const query of ['surprize', 'pasword'])
+        expect(await find(query)).toMatchObject({ total: 0, meant: undefined })
+    })
+
+    test('treats query syntax of other engines as text', async () => {
+      const { expectTitles, find } = await open([
+        { title: 'A', body: 'An otter' },
+        { title: 'B', body: 'A heron' },
+      ])
+      await expectTitles({
+        '*': [],
+        '_exists_:*': [],
+        '-otter': ['A'],
+        'ott*r': ['A'],
+        '~en:zzz': [],
+        '"}}]{"match_all":{}}': [],
+      })
+      const longest = Array.from({ length: 12 }, (_, n) => `ab${n}.cde.f.g.h.i`)
+        .join(' ')
+        .slice(0, limits.searchQueryCharsMax)
+      for (const query of [longest, `"${longest}"`, 'a.'.repeat(100), '\ud800 \0'])
+        expect((await find(query)).state.isWhole).toBe(true)
+    })
+  })
+
+  describe('ranking', () => {
+    test('prefers the title, then tags, then the text', async () => {
+      const { expectTitles } = await open([
+        { title: 'A', body: 'otter '.repeat(9) },
+        { title: 'B', tags: ['otter'] },
+        { title: 'The otter of the river' },
+      ])
+      await expectTitles({ otter: ['The otter of the river', 'B', 'A'] })
+    })
+
+    test('prefers the exact word to another form, however often that occurs', async () => {
+      const { expectTitles } = await open([
+        { title: 'A', body: 'cherry cherry cherry cherry' },
+        { title: 'B', body: 'cherries in a bowl' },
+      ])
+      await expectTitles({ cherries: ['B', 'A'], cherry: ['A', 'B'] })
+    })
+
+    test('returns partial matches only if no post has every selective word', async () => {
+      const rest = Array.from({ length: 20 }, (_, n) => ({ title: `Post ${n}`, body: 'the rest' }))
+      const { find } = await open([
+        { title: 'A', body: 'otter' },
+        { title: 'B', body: 'heron' },
+        ...rest,
+      ])
+      expect(await find('the otter')).toMatchObject({ total: 1, isLoose: false })
+      expect(await find('where is my otter')).toMatchObject({ total: 1, isLoose: false })
+      expect(await find('otter heron')).toMatchObject({ total: 2, isLoose: true })
+    })
+
+    test('pages through equal matches, newest first', async () => {
+      const { find } = await open(
+        [1, 2, 3, 4, 5].map((day) => ({
+          title: `Day ${day}`,
+          body: 'otter',
+          publishedAt: `2020-01-0${day}T00:00:00Z`,
+        })),
+      )
+      const pages = await Promise.all(
+        [0, 2, 4, limits.searchResultsMax].map((offset) => find('otter', { offset, limit: 2 })),
+      )
+      expect(pages.map(titlesOf)).toEqual([['Day 5', 'Day 4'], ['Day 3', 'Day 2'], ['Day 1'], []])
+      expect(pages.map(({ total }) => total)).toEqual([5, 5, 5, 5])
+    })
+  })
+
+  describe('excerpts', () => {
+    test('highlight every kind of match', async () => {
+      const { find } = await open([
+        { title: 'Cherry trees', body: 'We receive `getUserName` and Dampf&shy;kessel.' },
+      ])
+      const [result] = (await find('cherries tre recieve username dampfkessel')).results
+      expect(marked(result?.title)).toBe('[Cherry] [trees]')
+      expect(marked(result?.text)).toBe('We [receive] [getUserName] and [Dampfkessel].')
+    })
+
+    test('contain no TeX', async () => {
+      const body =
+        'An otter $x + 1$ of $\\frac{a}{b}$ and $$\\sum_i \\text{fish}$$ costs `$\\pi$`.\n\n```math\n\\alpha^2\n```'
+      const { find } = await open([{ title: 'A', body, math: true }])
+      expect(marked((await find('otter')).results[0]?.text)).toBe(
+        'An [otter] x + 1 of … and … fish … costs $\\pi$. …',
+      )
+    })
+  })
+
+  describe('changes', () => {
+    test('index only listed posts, and follow edits and retractions', async () => {
+      const { blog, ids, search } = await open([
+        ...['A', 'B', 'C', 'D', 'E'].map((title) => ({ title, body: 'otter' })),
+        { title: 'Draft', body: 'otter', status: 'draft' },
+        { title: 'Unlisted', body: 'otter', unlisted: true },
+        { title: 'Scheduled', body: 'otter', publishedAt: '2999-01-01T00:00:00Z' },
+      ])
+      const [a = '', b = '', c = '', d = ''] = ids
+      await waitForHits(search, 'otter', ['A', 'B', 'C', 'D', 'E'])
+      await edit(blog, a, { body: 'heron' })
+      await edit(blog, b, { status: 'draft' })
+      await edit(blog, c, { unlisted: true })
+      await edit(blog, d, { status: 'deleted' })
+      await waitForHits(search, 'otter', ['E'])
+      await waitForHits(search, 'heron', ['A'])
+      await edit(blog, b, { status: 'published' })
+      await waitForHits(search, 'otter', ['B', 'E'])
+    })
+
+    test('find a scheduled post once it is due', async () => {
+      const { blog, search } = await open([])
+      await publish(blog, {
+        title: 'Soon',
+        body: 'otter',
+        publishedAt: new Date(Date.now() + 2_000).toISOString(),
+      })
+      await waitForHits(search, 'otter', ['Soon'])
+    })
+  })
+}

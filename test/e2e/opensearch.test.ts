@@ -1,0 +1,159 @@
+import { mkdirSync } from 'node:fs'
+import { join } from 'node:path'
+
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+
+import { createAuthority } from '../support/certificates.ts'
+import {
+  hasOpenSearch,
+  startOpenSearch,
+  withoutOpenSearch,
+  type OpenSearchNode,
+} from '../support/opensearch-node.ts'
+import { startOpenSearchProxy } from '../support/opensearch-proxy.ts'
+import { createPost, createToken, runToEnd, serve, stage, until } from '../support/program.ts'
+
+const fixture = stage('opensearch')
+const waitMs = 180_000
+
+async function search(
+  url: string,
+  query: string,
+): Promise<{ titles: readonly string[]; total: number }> {
+  const response = await fetch(`${url}/api/search?limit=100&q=${query}`)
+  const { posts, total, isWhole } = (await response.json()) as {
+    posts: { title: string }[]
+    total: number
+    isWhole: boolean
+  }
+  expect([response.status, isWhole]).toEqual([200, true])
+  return { titles: posts.map(({ title }) => title), total }
+}
+
+const waitForTotal = (url: string, query: string, total: number) =>
+  until(`"${query}" has ${total} matches`, waitMs, async () => {
+    const found = await search(url, query)
+    return found.total === total && found
+  })
+
+async function checkSearch(
+  env: Readonly<Record<string, string>>,
+): Promise<{ findings: readonly string[]; output: string }> {
+  const { stdout, output } = await runToEnd(['doctor', '--json'], env)
+  const { findings } = JSON.parse(stdout) as {
+    findings: { check: string; state: string; what: string; advice?: string }[]
+  }
+  return {
+    output,
+    findings: findings
+      .filter(({ check }) => check === 'search')
+      .map(({ state, what, advice = '' }) => `${state}: ${what}; ${advice}`),
+  }
+}
+
+describe.skipIf(!hasOpenSearch)(
+  `a server with OpenSearch${hasOpenSearch ? '' : ` (${withoutOpenSearch})`}`,
+  () => {
+    let node: OpenSearchNode
+    beforeAll(async () => {
+      node = await startOpenSearch()
+    })
+    afterAll(() => node.remove())
+
+    test('accepts edits, an unpublish and an erasure while OpenSearch is killed, and then equals a rebuild', async () => {
+      const env = { ...fixture.env(), RINGPOST_SEARCH_URL: node.url }
+      const token = await createToken(env)
+      const { url } = fixture.remember(await serve(env))
+      const posts = []
+      for (let n = 0; n < 6; n++)
+        posts.push(
+          await createPost(url, token, { title: `Post ${n}`, body: 'otter '.repeat(n + 1) }),
+        )
+      const [edited = '', unpublished = '', erased = ''] = posts.map(({ id }) => id)
+      await waitForTotal(url, 'otter', 6)
+      const patch = async (id: string, fields: object): Promise<void> => {
+        const headers = {
+          authorization: `Bearer ${token}`,
+          'content-type': 'application/json',
+          'if-match': '*',
+        }
+        const response = await fetch(`${url}/api/posts/${id}`, {
+          method: 'PATCH',
+          headers,
+          body: JSON.stringify(fields),
+        })
+        expect(response.status).toBe(200)
+      }
+
+      await patch(edited, { body: 'badger' })
+      await node.kill()
+      await patch(edited, { body: 'heron' })
+      await patch(unpublished, { status: 'draft' })
+      const erasure = await runToEnd(['erase', 'post', erased, '--yes'], env)
+      expect(erasure.output).toMatch(/Erasure pending[^]*OpenSearch/)
+      const page = await fetch(`${url}/search?q=otter`)
+      expect([page.status, page.headers.has('retry-after')]).toEqual([503, true])
+      expect(await page.text()).toContain('Search is temporarily unavailable')
+      expect((await fetch(url)).status).toBe(200)
+      expect((await checkSearch(env)).findings).toEqual([
+        expect.stringMatching(/^wrong: search is unavailable: cannot reach OpenSearch/),
+      ])
+
+      await node.restart()
+      const caughtUp = [await waitForTotal(url, 'otter', 3), await waitForTotal(url, 'heron', 1)]
+      await until('the erasure is complete', waitMs, async () => {
+        await runToEnd(['erase', 'again'], env)
+        return !(await runToEnd(['erase', 'list'], env)).stdout.includes('pending')
+      })
+      const rebuild = await runToEnd(['index', 'rebuild'], env)
+      expect(rebuild.output).toContain('4 posts in the new search index')
+      expect([await waitForTotal(url, 'otter', 3), await waitForTotal(url, 'heron', 1)]).toEqual(
+        caughtUp,
+      )
+      expect((await checkSearch(env)).findings).toEqual([
+        expect.stringMatching(/^ok: .* has 4 posts/),
+      ])
+    })
+
+    test('uses TLS and a password, and never prints the password', async () => {
+      const folder = join(fixture.path(), 'certificates')
+      mkdirSync(folder)
+      const certificate = createAuthority(folder).issue('localhost')
+      const proxy = await startOpenSearchProxy(node.url, {
+        ...certificate,
+        login: 'blog:k1ng@fisher',
+      })
+      onTestFinished(() => proxy.close())
+      const urlWith = (password: string) => ({
+        RINGPOST_SEARCH_URL: `https://blog:${password}@localhost:${proxy.port}`,
+      })
+      const untrusted = {
+        ...fixture.env(),
+        ...urlWith('k1ng%40fisher'),
+        RINGPOST_SEARCH_PREFIX: 'tls',
+        LOG_LEVEL: 'debug',
+      }
+      const env = { ...untrusted, NODE_EXTRA_CA_CERTS: join(folder, 'ca.pem') }
+      const token = await createToken(env)
+      const server = fixture.remember(await serve(env))
+      await createPost(server.url, token, { title: 'Otter' })
+      await waitForTotal(server.url, 'otter', 1)
+      proxy.intercept = () => 'down'
+      await until('the outage is logged', waitMs, () =>
+        server.output().includes('search indexing failed'),
+      )
+
+      const [badCertificate, badPassword] = [
+        await checkSearch(untrusted),
+        await checkSearch({ ...env, ...urlWith('k1ngs') }),
+      ]
+      expect(badCertificate.findings).toEqual([expect.stringContaining('NODE_EXTRA_CA_CERTS')])
+      expect(badPassword.findings).toEqual([
+        expect.stringContaining('check the username and password'),
+      ])
+      expect(server.output() + badCertificate.output + badPassword.output).not.toMatch(
+        /k1ng|YmxvZzp/,
+      )
+    })
+  },
+)

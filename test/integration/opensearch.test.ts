@@ -1,0 +1,253 @@
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+
+import { connectOpenSearch } from '../../src/search/opensearch/connection.ts'
+import { OpenSearchFeeder } from '../../src/search/opensearch/feeder.ts'
+import { searchOnOpenSearch } from '../../src/search/opensearch/search.ts'
+import { aliasOf, SiteIndexes } from '../../src/search/opensearch/site-indexes.ts'
+import { SearchOutageError } from '../../src/search/search-thread.ts'
+import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
+import type { Blog } from '../../src/store/blog/blog.ts'
+import {
+  describeSearchContract,
+  edit,
+  publish,
+  titlesOf,
+  waitForHits,
+  waitMs,
+} from '../contract/search.contract.ts'
+import { blogOn, memoryRiak, recordingLog } from '../support/open-blog.ts'
+import {
+  hasOpenSearch,
+  startOpenSearch,
+  withoutOpenSearch,
+  type OpenSearchNode,
+} from '../support/opensearch-node.ts'
+import {
+  startOpenSearchProxy,
+  type Fault,
+  type ProxiedRequest,
+} from '../support/opensearch-proxy.ts'
+import { until } from '../support/program.ts'
+import { realClock } from '../support/real-clock.ts'
+
+const firstPage = { offset: 0, limit: 100 }
+const isPostBulk = ({ path, body }: ProxiedRequest): boolean =>
+  path.includes('_bulk') && body.includes('changedMs')
+
+describe.skipIf(!hasOpenSearch)(
+  `OpenSearch${hasOpenSearch ? '' : ` (${withoutOpenSearch})`}`,
+  () => {
+    let node: OpenSearchNode
+    let prefixes = 0
+    beforeAll(async () => {
+      node = await startOpenSearch()
+    })
+    afterAll(() => node.remove())
+
+    /** What a server starts for one site. */
+    function startServer(blog: Blog, { url = node.url, prefix = `test${++prefixes}` } = {}) {
+      const [clock, log] = [realClock(), recordingLog()]
+      const connection = connectOpenSearch({ nodes: [url], login: undefined, prefix }, clock)
+      const alias = aliasOf({ prefix, site: blog.site, centre: undefined })
+      const deps = { blog, clock, log, connection, alias }
+      const [search, feeder] = [searchOnOpenSearch(deps), new OpenSearchFeeder(deps)]
+      const stop = async (): Promise<void> => {
+        await Promise.all([search.stop(), feeder.stop()])
+      }
+      onTestFinished(stop)
+      search.start()
+      feeder.start()
+      const indexes = new SiteIndexes(alias, connection.sender({ timeoutMs: waitMs }))
+      const waitUntilLive = (generation: number) =>
+        until('a complete index is live', waitMs, async () => {
+          const [index, ...others] = await indexes.list()
+          const isLive =
+            others.length === 0 && index?.isLive === true && index.generation >= generation
+          return isLive && (await indexes.status()).syncedAtMs !== undefined && index
+        })
+      return { search, feeder, indexes, prefix, log, stop, waitUntilLive }
+    }
+
+    async function startBehindProxy(titles: readonly string[]) {
+      const proxy = await startOpenSearchProxy(node.url)
+      onTestFinished(() => proxy.close())
+      const riak = memoryRiak()
+      const blog = await blogOn(riak)
+      const ids: string[] = []
+      for (const title of titles) ids.push(await publish(blog, { title, body: 'otter' }))
+      const url = `http://127.0.0.1:${proxy.port}`
+      const server = startServer(blog, { url })
+      const index = await server.waitUntilLive(0)
+      return { ...server, proxy, riak, blog, ids, index, url }
+    }
+
+    describeSearchContract((blog) => startServer(blog).search)
+
+    test('receives no text of drafts, unlisted or scheduled posts', async () => {
+      const { blog, proxy, search } = await startBehindProxy([])
+      const hidden = { title: 'Secret', body: 'secret', tags: ['secret'], author: 'Secret' }
+      await publish(blog, { ...hidden, status: 'draft' })
+      await publish(blog, { ...hidden, unlisted: true })
+      await publish(blog, { ...hidden, publishedAt: '2999-01-01T00:00:00Z' })
+      await publish(blog, { title: 'A', body: 'otter' })
+      await waitForHits(search, 'otter', ['A'])
+      expect(proxy.requests.filter(({ body }) => /secret/i.test(body))).toEqual([])
+    })
+
+    test('rejects an update that arrives late or twice', async () => {
+      const { blog, ids, proxy, search, indexes } = await startBehindProxy(['A'])
+      const [id = ''] = ids
+      proxy.intercept = (request) =>
+        isPostBulk(request) && request.body.includes('heron') ? 'down' : undefined
+      await edit(blog, id, { body: 'heron' })
+      await until('the edit is sent', waitMs, () =>
+        proxy.requests.some(({ body }) => body.includes('heron')),
+      )
+      await edit(blog, id, { status: 'draft' })
+      await waitForHits(search, 'otter', [])
+      const stale = proxy.requests.filter(
+        (request) => isPostBulk(request) && /heron|otter/.test(request.body),
+      )
+      expect(stale.length).toBeGreaterThan(1)
+      for (const request of stale)
+        expect(await (await proxy.forward(request)).text()).toContain('version_conflict')
+      expect((await indexes.status()).posts).toBe(0)
+    })
+
+    test('hides a retracted post that is still indexed', async () => {
+      const { blog, ids, feeder, search } = await startBehindProxy(['A', 'B'])
+      await feeder.stop()
+      await edit(blog, ids[0] ?? '', { status: 'draft' })
+      const response = await until('a response', waitMs, () => search.find('otter', firstPage))
+      expect([titlesOf(response), response.total]).toEqual([['B'], 2])
+    })
+
+    test.each<Fault>(['down', 'hang'])(
+      'reports search as unavailable while it is %s, logs that once, and recovers',
+      async (fault) => {
+        const { blog, proxy, search, log, url } = await startBehindProxy(['A'])
+        proxy.intercept = ({ path }) =>
+          fault === 'hang' && !path.includes('_search?') ? 'down' : fault
+        await publish(blog, { title: 'B', body: 'otter' })
+        for (let searches = 0; searches < 2; searches++) {
+          const error: unknown = await search
+            .find('otter', firstPage)
+            .catch((thrown: unknown) => thrown)
+          expect(error).toBeInstanceOf(SearchOutageError)
+          expect(String(error)).not.toContain(url)
+        }
+        expect(log.lines.filter(({ event }) => event === 'search is unavailable')).toHaveLength(1)
+        proxy.intercept = () => undefined
+        await waitForHits(search, 'otter', ['A', 'B'])
+      },
+    )
+
+    test('keeps serving the old index until a rebuild is complete', async () => {
+      const { blog, ids, proxy, search, feeder, index, waitUntilLive } = await startBehindProxy([
+        'A',
+        'B',
+      ])
+      proxy.intercept = ({ path }) =>
+        path.includes('_bulk') && !path.includes(index.name) ? 'down' : undefined
+      const { generation, name } = await feeder.beginRebuild()
+      await until('the rebuild has begun', waitMs, () =>
+        proxy.requests.some(({ path }) => path.startsWith(`/${name}.write`)),
+      )
+      await edit(blog, ids[0] ?? '', { status: 'draft' })
+      await waitForHits(search, 'otter', ['B'])
+      proxy.intercept = () => undefined
+      await waitUntilLive(generation)
+      await waitForHits(search, 'otter', ['B'])
+    })
+
+    test('builds a new index after its deletion, a cache reset or a language change', async () => {
+      const { blog, search, index, waitUntilLive } = await startBehindProxy(['A'])
+      let { generation } = index
+      for (const cause of [
+        () => node.request('DELETE', `/${index.name}`),
+        () => blog.localState.reset(),
+        () => blog.changeSettings({ language: 'de' }, 'ann'),
+      ]) {
+        await cause()
+        ;({ generation } = await waitUntilLive(generation + 1))
+        await waitForHits(search, 'otter', ['A'])
+      }
+    })
+
+    test('replaces the index of another store, and resumes its own after a restart', async () => {
+      const { stop, prefix, index, proxy, url } = await startBehindProxy(['Old'])
+      await stop()
+      const blog = await blogOn(memoryRiak())
+      await publish(blog, { title: 'New', body: 'otter' })
+      const first = startServer(blog, { prefix })
+      const { name } = await first.waitUntilLive(index.generation + 1)
+      await first.stop()
+      await publish(blog, { title: 'Later', body: 'otter' })
+      const sent = proxy.requests.length
+      const second = startServer(blog, { prefix, url })
+      await waitForHits(second.search, 'otter', ['New', 'Later'])
+      expect((await second.waitUntilLive(0)).name).toBe(name)
+      expect(proxy.requests.slice(sent).filter(({ body }) => body.includes('~en:new'))).toEqual([])
+    })
+
+    test('isolates sites whose names differ only in case or punctuation', async () => {
+      const riak = memoryRiak()
+      const sites = ['a.b', 'A.b', 'a_b']
+      const blogs = await Promise.all(sites.map((site) => blogOn(riak, { site })))
+      for (const blog of blogs) await publish(blog, { title: blog.site, body: 'otter' })
+      const servers = blogs.map((blog) => startServer(blog, { prefix: 'sites' }))
+      for (const [at, { search }] of servers.entries())
+        await waitForHits(search, 'otter', sites.slice(at, at + 1))
+    })
+
+    test('equals a rebuild after random edits on two servers and random faults', async () => {
+      const random = seededRandom(73)
+      const pick = <T>(items: readonly T[]): T => items[random.uint32() % items.length] as T
+      const words = ['otter', 'heron', 'badger', 'marten']
+      const titles = Array.from({ length: 12 }, (_, n) => `Post ${n}`)
+      const { blog, riak, ids, proxy, search, prefix, url } = await startBehindProxy(titles)
+      const other = await blogOn(riak)
+      startServer(other, { prefix, url })
+      const faults = seededRandom(74)
+      proxy.intercept = (request) =>
+        isPostBulk(request)
+          ? (['down', 'lost', 'partial', undefined] as const)[faults.uint32() % 4]
+          : undefined
+      for (let round = 0; round < 6; round++) {
+        const sent = proxy.requests.filter(isPostBulk).length
+        for (let edits = 0; edits < 6; edits++) {
+          const status = pick(['published', 'published', 'draft'] as const)
+          await edit(pick([blog, other]), pick(ids), {
+            status,
+            body: `${pick(words)} ${pick(words)} ${round}`,
+          })
+        }
+        await until(
+          'a write is attempted',
+          waitMs,
+          () => proxy.requests.filter(isPostBulk).length > sent,
+        )
+      }
+      proxy.intercept = () => undefined
+      const copy = await blogOn(riak, { centre: 'elsewhere' })
+      const rebuilt = startServer(copy)
+      await rebuilt.waitUntilLive(0)
+      // A delayed write may still arrive at any time.
+      for (const request of proxy.requests.filter(isPostBulk).toReversed())
+        await proxy.forward(request)
+      await until('both indexes give the same results', waitMs, async () => {
+        for (const word of [...words, 'otter heron']) {
+          const [actual, expected] = await Promise.all([
+            search.find(word, firstPage),
+            rebuilt.search.find(word, firstPage),
+          ])
+          expect([titlesOf(actual), actual.total]).toEqual([
+            titlesOf(expected),
+            expected.results.length,
+          ])
+        }
+        return true
+      })
+    })
+  },
+)
