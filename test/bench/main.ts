@@ -30,6 +30,8 @@ import {
 import { riakSuite } from './riak-suite.ts'
 import { mailSuite } from './mail-suite.ts'
 import { peerSuite } from './peer-suite.ts'
+import { openSearchSuite } from './opensearch-suite.ts'
+import { relevanceSuite } from './relevance-suite.ts'
 import { searchSuite } from './search-suite.ts'
 import { simulatorSuite } from './simulator-suite.ts'
 import { sizeSuite } from './size-suite.ts'
@@ -46,6 +48,8 @@ const suites: readonly Suite[] = [
   wordpressSuite,
   mapReduceSuite,
   searchSuite,
+  relevanceSuite,
+  openSearchSuite,
   clusterSuite,
   loadSuite,
   tailSuite,

@@ -3,7 +3,7 @@
 import { type Pair, median, percentile } from './statistics.ts'
 
 /** Units for which higher is better. For all others, lower is better. */
-const rates = new Set<Unit>(['ops/s', 'requests/s', 'posts/s', 'seeds/min', 'merges'])
+const rates = new Set<Unit>(['ops/s', 'requests/s', 'posts/s', 'seeds/min', 'merges', 'hits'])
 
 export type Unit =
   | 'ops/s'
@@ -11,6 +11,7 @@ export type Unit =
   | 'posts/s'
   | 'seeds/min'
   | 'merges'
+  | 'hits'
   | 'pairs'
   | 'requests'
   | 'ms'
