@@ -66,9 +66,9 @@ async function erase(
     terminal.printStderr(`Not erased: ${pluralise(preview.postsLeft, 'post')} by this person.`)
   terminal.printStderr('Exports and backups still contain this data: see docs/erasing.md.')
   if (result.isPending === true) {
-    const nodes = environment.openSearch === undefined ? 'nodes' : 'Riak or OpenSearch nodes'
+    const orSearch = environment.openSearch === undefined ? '' : ', or OpenSearch accepts no writes'
     terminal.printStderr(
-      `Some ${nodes} are unreachable. A running server completes the erasure when they are back.`,
+      `Some nodes are unreachable${orSearch}. A running server completes the erasure when they are back.`,
     )
   }
 }

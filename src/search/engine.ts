@@ -10,7 +10,7 @@ import { buildExcerpt, highlight, type Piece } from './query/excerpt.ts'
 import { PreparedQuery, PreparedText, type HighlightTerms } from './query/passages.ts'
 import { correctedQuery, withoutQuotes } from './query/parse-query.ts'
 import { planQuery, type Plan } from './query/plan.ts'
-import { withoutFormulas } from './text/readable-text.ts'
+import { prepareMarkdown } from './text/readable-text.ts'
 import { rank } from './query/rank.ts'
 import { SearchIndex, type SearchPost } from './index/search-index.ts'
 import { decodeSnapshot, encodeSnapshot, type SnapshotMetadata } from './index/snapshot.ts'
@@ -245,7 +245,7 @@ export interface CachedText {
 }
 
 export function prepareSource({ version, title, text, hasMath }: ExcerptSource): CachedText {
-  return { version, title, text: new PreparedText(withoutFormulas(text, hasMath)) }
+  return { version, title, text: new PreparedText(prepareMarkdown(text, hasMath)) }
 }
 
 export function excerptFrom(

@@ -95,6 +95,33 @@ export function describeSearchContract(start: StartSearch): void {
       })
     })
 
+    test('stems every language of a multilingual blog', async () => {
+      const others = ['ar', 'da', 'de', 'es', 'fi', 'fr', 'it', 'ja', 'nl', 'pt', 'sv'].map(
+        (language) => ({ title: language, language }),
+      )
+      const { expectTitles, find } = await open([
+        ...others,
+        { title: 'A', body: 'kitaplar', language: 'tr' },
+      ])
+      await expectTitles({ kitaplardan: ['A'] })
+      const longest = Array.from({ length: 12 }, () => 'fées-xyzw-b-c-d').join(' ')
+      expect((await find(longest)).total).toBe(0)
+    })
+
+    test('finds HTML in code, and words that markup or special hyphens interrupt', async () => {
+      const body =
+        'Wi\u2011Fi, H<sub>2</sub>O, CO$_2$, work\u200bflow, <video controls></video>\n\n```html\n<video autoplay>\n```'
+      const { expectTitles } = await open([{ title: 'A', body, math: true }])
+      await expectTitles({
+        wifi: ['A'],
+        h2o: ['A'],
+        co2: ['A'],
+        '"workflow"': ['A'],
+        autoplay: ['A'],
+        controls: [],
+      })
+    })
+
     test('stems posts without a language in that of the site', async () => {
       const { expectTitles } = await open([{ title: 'A', body: 'Les chevaux mangeaient' }], 'fr')
       await expectTitles({ cheval: ['A'], manger: ['A'] })
@@ -254,6 +281,14 @@ export function describeSearchContract(start: StartSearch): void {
       const [result] = (await find('cherries tre recieve username dampfkessel')).results
       expect(marked(result?.title)).toBe('[Cherry] [trees]')
       expect(marked(result?.text)).toBe('We [receive] [getUserName] and [Dampfkessel].')
+    })
+
+    test('highlight katakana and a version', async () => {
+      const { find } = await open([
+        { title: 'A', body: `${'Filler. '.repeat(400)}\n\n熱い ラーメン v20.11.1` },
+      ])
+      expect(marked((await find('ラーメン')).results[0]?.text)).toContain('[ラーメン]')
+      expect(marked((await find('20.11')).results[0]?.text)).toContain('[v20.11.1]')
     })
 
     test('contain no TeX', async () => {

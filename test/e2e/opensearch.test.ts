@@ -60,61 +60,6 @@ describe.skipIf(!hasOpenSearch)(
     })
     afterAll(() => node.remove())
 
-    test('accepts edits, an unpublish and an erasure while OpenSearch is killed, and then equals a rebuild', async () => {
-      const env = { ...fixture.env(), RINGPOST_SEARCH_URL: node.url }
-      const token = await createToken(env)
-      const { url } = fixture.remember(await serve(env))
-      const posts = []
-      for (let n = 0; n < 6; n++)
-        posts.push(
-          await createPost(url, token, { title: `Post ${n}`, body: 'otter '.repeat(n + 1) }),
-        )
-      const [edited = '', unpublished = '', erased = ''] = posts.map(({ id }) => id)
-      await waitForTotal(url, 'otter', 6)
-      const patch = async (id: string, fields: object): Promise<void> => {
-        const headers = {
-          authorization: `Bearer ${token}`,
-          'content-type': 'application/json',
-          'if-match': '*',
-        }
-        const response = await fetch(`${url}/api/posts/${id}`, {
-          method: 'PATCH',
-          headers,
-          body: JSON.stringify(fields),
-        })
-        expect(response.status).toBe(200)
-      }
-
-      await patch(edited, { body: 'badger' })
-      await node.kill()
-      await patch(edited, { body: 'heron' })
-      await patch(unpublished, { status: 'draft' })
-      const erasure = await runToEnd(['erase', 'post', erased, '--yes'], env)
-      expect(erasure.output).toMatch(/Erasure pending[^]*OpenSearch/)
-      const page = await fetch(`${url}/search?q=otter`)
-      expect([page.status, page.headers.has('retry-after')]).toEqual([503, true])
-      expect(await page.text()).toContain('Search is temporarily unavailable')
-      expect((await fetch(url)).status).toBe(200)
-      expect((await checkSearch(env)).findings).toEqual([
-        expect.stringMatching(/^wrong: search is unavailable: cannot reach OpenSearch/),
-      ])
-
-      await node.restart()
-      const caughtUp = [await waitForTotal(url, 'otter', 3), await waitForTotal(url, 'heron', 1)]
-      await until('the erasure is complete', waitMs, async () => {
-        await runToEnd(['erase', 'again'], env)
-        return !(await runToEnd(['erase', 'list'], env)).stdout.includes('pending')
-      })
-      const rebuild = await runToEnd(['index', 'rebuild'], env)
-      expect(rebuild.output).toContain('4 posts in the new search index')
-      expect([await waitForTotal(url, 'otter', 3), await waitForTotal(url, 'heron', 1)]).toEqual(
-        caughtUp,
-      )
-      expect((await checkSearch(env)).findings).toEqual([
-        expect.stringMatching(/^ok: .* has 4 posts/),
-      ])
-    })
-
     test('uses TLS and a password, and never prints the password', async () => {
       const folder = join(fixture.path(), 'certificates')
       mkdirSync(folder)
@@ -154,6 +99,62 @@ describe.skipIf(!hasOpenSearch)(
       expect(server.output() + badCertificate.output + badPassword.output).not.toMatch(
         /k1ng|YmxvZzp/,
       )
+    })
+
+    test('accepts edits, an unpublish and an erasure while OpenSearch is killed, and then equals a rebuild', async () => {
+      const env = { ...fixture.env(), RINGPOST_SEARCH_URL: node.url }
+      const token = await createToken(env)
+      const { url } = fixture.remember(await serve(env))
+      const posts = []
+      for (let n = 0; n < 6; n++)
+        posts.push(
+          await createPost(url, token, { title: `Post ${n}`, body: 'otter '.repeat(n + 1) }),
+        )
+      const [edited = '', unpublished = '', erased = ''] = posts.map(({ id }) => id)
+      await waitForTotal(url, 'otter', 6)
+      const patch = async (id: string, fields: object): Promise<void> => {
+        const headers = {
+          authorization: `Bearer ${token}`,
+          'content-type': 'application/json',
+          'if-match': '*',
+        }
+        const response = await fetch(`${url}/api/posts/${id}`, {
+          method: 'PATCH',
+          headers,
+          body: JSON.stringify(fields),
+        })
+        expect(response.status).toBe(200)
+      }
+
+      await patch(edited, { body: 'badger' })
+      await node.kill()
+      await patch(edited, { body: 'heron' })
+      await patch(unpublished, { status: 'draft' })
+      const erasure = await runToEnd(['erase', 'post', erased, '--yes'], env)
+      expect(erasure.stdout).toContain('Erasure pending')
+      expect(erasure.output).toContain('OpenSearch accepts no writes')
+      const page = await fetch(`${url}/search?q=otter`)
+      expect([page.status, page.headers.has('retry-after')]).toEqual([503, true])
+      expect(await page.text()).toContain('Search is temporarily unavailable')
+      expect((await fetch(url)).status).toBe(200)
+      expect((await checkSearch(env)).findings).toEqual([
+        expect.stringMatching(/^wrong: search is unavailable: cannot reach OpenSearch/),
+      ])
+
+      await node.restart()
+      const caughtUp = [await waitForTotal(url, 'otter', 3), await waitForTotal(url, 'heron', 1)]
+      await until('the erasure is complete', waitMs, async () => {
+        await runToEnd(['erase', 'again'], env)
+        return !(await runToEnd(['erase', 'list'], env)).stdout.includes('pending')
+      })
+      const rebuild = await runToEnd(['index', 'rebuild'], env)
+      expect(rebuild.output).toContain('4 posts in the new search index')
+      expect([await waitForTotal(url, 'otter', 3), await waitForTotal(url, 'heron', 1)]).toEqual(
+        caughtUp,
+      )
+      expect((await checkSearch(env)).findings).toEqual([
+        expect.stringMatching(/^ok: .* has 4 posts/),
+      ])
     })
   },
 )

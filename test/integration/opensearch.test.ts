@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { connectOpenSearch } from '../../src/search/opensearch/connection.ts'
 import { OpenSearchFeeder } from '../../src/search/opensearch/feeder.ts'
 import { searchOnOpenSearch } from '../../src/search/opensearch/search.ts'
-import { aliasOf, SiteIndexes } from '../../src/search/opensearch/site-indexes.ts'
+import { aliasOf, lagMsMax, SiteIndexes } from '../../src/search/opensearch/site-indexes.ts'
 import { SearchOutageError } from '../../src/search/search-thread.ts'
 import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 import type { Blog } from '../../src/store/blog/blog.ts'
@@ -141,6 +141,31 @@ describe.skipIf(!hasOpenSearch)(
         await waitForHits(search, 'otter', ['A', 'B'])
       },
     )
+
+    test('detects a write block, flags results once they are stale, and catches up afterwards', async () => {
+      const { blog, search, indexes, index, prefix } = await startBehindProxy(['A'])
+      const block = (isBlocked: boolean) =>
+        node.request('PUT', `/${index.name}/_settings`, { 'index.blocks.write': isBlocked })
+      await indexes.assertWritable(index)
+      await block(true)
+      await publish(blog, { title: 'B', body: 'otter' })
+      await expect(indexes.assertWritable(index)).rejects.toMatchObject({
+        type: 'cluster_block_exception',
+      })
+      const clock = { ...realClock(), nowMs: () => Date.now() + lagMsMax }
+      const connection = connectOpenSearch({ nodes: [node.url], login: undefined, prefix }, clock)
+      const later = searchOnOpenSearch({
+        blog,
+        clock,
+        log: recordingLog(),
+        connection,
+        alias: indexes.alias,
+      })
+      const stale = await until('a response', waitMs, () => later.find('otter', firstPage))
+      expect([titlesOf(stale), stale.state.isWhole]).toEqual([['A'], false])
+      await block(false)
+      await waitForHits(search, 'otter', ['A', 'B'])
+    })
 
     test('keeps serving the old index until a rebuild is complete', async () => {
       const { blog, ids, proxy, search, feeder, index, waitUntilLive } = await startBehindProxy([

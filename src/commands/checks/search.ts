@@ -7,9 +7,13 @@ import type { Machine } from '../../bootstrap/machine.ts'
 import { findSearchCluster, openSiteIndexes } from '../../bootstrap/search-cluster.ts'
 import { pluralise } from '../../kernel/text.ts'
 import { readFullLimit, snapshotHeaderBytes } from '../../search/index/snapshot.ts'
-import { OpenSearchError } from '../../search/opensearch/connection.ts'
+import { isMissingIndex, OpenSearchError } from '../../search/opensearch/connection.ts'
 import type { OpenSearchAddress } from '../../search/opensearch/settings.ts'
-import type { IndexStatus, SiteIndexes } from '../../search/opensearch/site-indexes.ts'
+import {
+  lagMsMax,
+  type IndexStatus,
+  type SiteIndexes,
+} from '../../search/opensearch/site-indexes.ts'
 import { fullIndexAdvice, fullIndexProblem } from '../../search/search-indexer.ts'
 import { searchSnapshotPath } from '../../server/start-search.ts'
 import { formatAge, note, ok, wrong, type Finding, type Findings } from './finding.ts'
@@ -21,9 +25,6 @@ export interface SearchIndexFacts {
   /** The number of posts in an index that will replace it. */
   readonly rebuiltPosts: number | undefined
 }
-
-/** The threshold of the alert in `cluster/prometheus/alerts.yml`. */
-const lagMsMax = 600_000
 
 export async function checkSearch(
   environment: Environment,
@@ -56,6 +57,12 @@ async function checkSnapshot(path: string): Promise<Findings> {
 async function readIndexFacts(indexes: SiteIndexes): Promise<SearchIndexFacts> {
   const all = await indexes.list()
   const [live, newest] = [all.findLast(({ isLive }) => isLive), all.at(-1)]
+  if (live !== undefined) await indexes.assertWritable(live)
+  // Another service may also respond with an empty list, but not with this error.
+  else
+    await indexes.status().catch((error: unknown) => {
+      if (!isMissingIndex(error)) throw error
+    })
   return {
     alias: indexes.alias,
     live: live && (await indexes.status(live.name)),
@@ -76,6 +83,11 @@ export function assessSearchAddress({ nodes, login }: OpenSearchAddress): Findin
 
 export function assessSearchError({ message, status, type }: OpenSearchError): Finding {
   const advise = (advice: string): Finding => wrong(`search is unavailable: ${message}`, advice)
+  if (type === 'cluster_block_exception')
+    return wrong(
+      `the search index is read-only: ${message}`,
+      'free disk space on the OpenSearch nodes, or remove the block from the index',
+    )
   if (status === 401) return advise('check the username and password in RINGPOST_SEARCH_URL')
   if (status === 403) return advise('give the user the permissions listed in docs/opensearch.md')
   if (/certificate/i.test(message))

@@ -138,7 +138,7 @@ async function readSiteAlerts({ web, locale }: AdminContext): Promise<readonly A
   return [
     ...(health.isSettled ? [] : [{ message: messages.clusterDegraded, path }]),
     ...(web.search?.state().isFull === true
-      ? [{ message: messages.searchFull, detail: messages.searchFullAdvice, path: '/search' }]
+      ? [{ message: messages.searchFull, detail: messages.searchFullAdvice, path }]
       : []),
     ...(pause === undefined
       ? []

@@ -33,7 +33,7 @@ const resultsSchema = defineResponse('Found', 'Search results, best match first.
   isWhole: z
     .boolean()
     .describe(
-      'False if results may be incomplete, because the index is still being built or is full.',
+      'False if results may be incomplete, because the index is being built, behind or full.',
     ),
   isFull: z
     .boolean()

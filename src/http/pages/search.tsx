@@ -142,7 +142,9 @@ function SearchOutcome(props: {
   readonly response: SearchResponse
 }): Child {
   const { words, page, response } = props
-  const { results, total, isLoose, meant } = response
+  const { results, isLoose, meant } = response
+  // The index may still count posts that are no longer public.
+  const total = page === 1 && response.total <= searchPagePosts ? results.length : response.total
   const pages = Math.min(pagesMax, Math.ceil(total / searchPagePosts))
   const locale = useLocale()
   const { search } = locale.messages

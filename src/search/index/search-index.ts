@@ -13,7 +13,7 @@
  */
 
 import { inTags, inText, inTitle, addPosting, Cursor, type Postings } from './postings.ts'
-import { readableText, withoutFormulas } from '../text/readable-text.ts'
+import { readableText, prepareMarkdown } from '../text/readable-text.ts'
 import { defaultMemory } from '../../kernel/memory-budget.ts'
 import { compareText } from '../../kernel/text.ts'
 import { Vocabulary } from './vocabulary.ts'
@@ -145,7 +145,7 @@ export class SearchIndex {
     const found = new TermCollector()
     const isPublic = shownFromMs !== undefined
     const text = isPublic && !isCutOff(post, this.cutoff) ? post.text : ''
-    const textWords = found.read(readableText(withoutFormulas(text, post.hasMath)), inText)
+    const textWords = found.read(readableText(prepareMarkdown(text, post.hasMath)), inText)
     const titleWords = isPublic ? found.read(post.title, inTitle) : 0
     if (isPublic) for (const tag of [...post.tags, post.author]) found.read(tag, inTags)
     const number = this.#add({

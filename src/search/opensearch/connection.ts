@@ -87,7 +87,10 @@ export function connectOpenSearch(
   function describe(error: unknown): OpenSearchError {
     const failure = failureSchema.safeParse(error).data?.meta
     if (failure === undefined) {
-      const reason = error instanceof Error ? error.message : String(error)
+      const message = error instanceof Error ? error.message : String(error)
+      const reason = /wrong version number|packet length too long/.test(message)
+        ? 'it does not use TLS'
+        : message
       return new OpenSearchError(`cannot reach ${name}: ${reason.trim().slice(0, reasonCharsMax)}`)
     }
     const { statusCode: status, body } = failure
@@ -97,7 +100,8 @@ export function connectOpenSearch(
       status === 401 || status === 403
         ? cause?.type
         : cause && `${cause.type}: ${cause.reason ?? ''}`
-    const detail = reason === undefined ? '' : ` (${reason.slice(0, reasonCharsMax)})`
+    const unexplained = status === 404 || status === 405 ? ', so it may be another service' : ''
+    const detail = reason === undefined ? unexplained : ` (${reason.slice(0, reasonCharsMax)})`
     return new OpenSearchError(`${name} responded with ${status}${detail}`, status, cause?.type)
   }
 

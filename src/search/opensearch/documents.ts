@@ -9,7 +9,7 @@
 
 import type { SearchPost } from '../index/search-index.ts'
 import { bm25, fieldWeights } from '../query/weights.ts'
-import { readableText, withoutFormulas } from '../text/readable-text.ts'
+import { readableText, prepareMarkdown } from '../text/readable-text.ts'
 import { listStems, primaryLanguage } from '../text/stems.ts'
 import { tokens, type Token } from '../text/tokens.ts'
 
@@ -97,7 +97,7 @@ export async function toDocument(post: SearchPost, options: DocumentOptions): Pr
   if (shownFromMs === undefined) return { changedMs, version }
   if (shownFromMs > options.nowMs) return { changedMs, version, dueMs: shownFromMs }
   const language = primaryLanguage(post.language || options.siteLanguage)
-  const text = readableText(withoutFormulas(post.text, post.hasMath))
+  const text = readableText(prepareMarkdown(post.text, post.hasMath))
   const fields = {
     id,
     language,

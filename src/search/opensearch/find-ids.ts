@@ -10,13 +10,7 @@ import { z } from 'zod'
 
 import { compareText } from '../../kernel/text.ts'
 import { distanceWithin } from '../index/edit-distance.ts'
-import {
-  correctedQuery,
-  exactTerm,
-  parseQuery,
-  searchWordsMax,
-  withoutQuotes,
-} from '../query/parse-query.ts'
+import { correctedQuery, exactTerm, parseQuery, withoutQuotes } from '../query/parse-query.ts'
 import type { ParsedQuery, ParsedWord, Phrase, QueryTerm } from '../query/parse-query.ts'
 import { fieldWeights, matchWeights, rareMax, rarity, selectRequired } from '../query/weights.ts'
 import { listStems } from '../text/stems.ts'
@@ -47,10 +41,13 @@ interface Context {
 }
 
 const fields = ['title', 'tags', 'text'] as const
+/** OpenSearch accepts 1,024 clauses in a query. */
+const expandedTermsMax = 18
+const scoredStemsMax = 4
 const typosMax = 3
 /** The share of a word that a prefix is assumed to cover. */
 const prefixShare = 0.5
-const prefixScores = { title: fieldWeights.title, tags: fieldWeights.tag, text: 0.5 }
+const constantScores = { title: fieldWeights.title, tags: fieldWeights.tag, text: 0.5 }
 
 const anyOf = (queries: readonly object[], boost = 1): object =>
   queries.length === 0 ? { match_none: {} } : { dis_max: { queries, boost } }
@@ -59,15 +56,29 @@ const matchTerm = (value: string, boost: number): object => ({
   bool: { should: fields.map((field) => ({ term: { [field]: { value, boost } } })) },
 })
 
-function matchPrefix(value: string): object {
-  const weight = matchWeights.prefix * prefixShare
-  return {
-    bool: {
-      should: fields.map((field) => ({
-        prefix: { [field]: { value, boost: weight * prefixScores[field] } },
-      })),
-    },
-  }
+/** OpenSearch gives every match of a `prefix` or `terms` query the same score. */
+const matchUnscored = (
+  clause: (field: string, boost: number) => object,
+  weight: number,
+): object => ({
+  bool: { should: fields.map((field) => clause(field, weight * constantScores[field])) },
+})
+
+const matchPrefix = (value: string): object =>
+  matchUnscored(
+    (field, boost) => ({ prefix: { [field]: { value, boost } } }),
+    matchWeights.prefix * prefixShare,
+  )
+
+/** @param stems - those of the most frequent languages first. The rest share one clause. */
+function matchStems(stems: readonly string[]): readonly object[] {
+  const scored = stems.slice(0, scoredStemsMax).map((stem) => matchTerm(stem, matchWeights.stem))
+  const rest = stems.slice(scoredStemsMax)
+  if (rest.length === 0) return scored
+  return [
+    ...scored,
+    matchUnscored((field, boost) => ({ terms: { [field]: rest, boost } }), matchWeights.stem),
+  ]
 }
 
 function expandTerm(
@@ -75,15 +86,13 @@ function expandTerm(
   languages: readonly string[],
   typos: readonly Typo[] = [],
 ): object {
-  const stems =
+  const stemsIn = (language: string): readonly string[] =>
     spelling === undefined
       ? []
-      : languages.flatMap((language) =>
-          listStems(term, [spelling], language).map((stem) => stemTerm(language, stem)),
-        )
+      : listStems(term, [spelling], language).map((stem) => stemTerm(language, stem))
   return anyOf([
     matchTerm(term, 1),
-    ...stems.map((stem) => matchTerm(stem, matchWeights.stem)),
+    ...matchStems(languages.flatMap(stemsIn)),
     ...(spelling === undefined ? [] : [matchTerm(namePartMark + term, matchWeights.namePart)]),
     ...(isPrefix ? [matchPrefix(term)] : []),
     ...typos.map(({ word, distance }) => matchTerm(word, matchWeights.typo[distance] ?? 0)),
@@ -126,9 +135,9 @@ function matchPhrase(phrase: Phrase, words: readonly ParsedWord[]): object {
   )
 }
 
-/** Only the first terms match inexactly, because OpenSearch accepts 1,024 clauses in a query. */
-function limitExpansion({ words, phrases }: ParsedQuery, languages: number): ParsedQuery {
-  let left = Math.min(searchWordsMax * 2, Math.floor(180 / (3 + typosMax + 2 * languages)))
+/** Only the first terms match inexactly. */
+function limitExpansion({ words, phrases }: ParsedQuery): ParsedQuery {
+  let left = expandedTermsMax
   const limit = (term: QueryTerm): QueryTerm => (left-- > 0 ? term : exactTerm(term.term))
   return {
     phrases,
@@ -203,7 +212,7 @@ export async function findIds(
   page: { readonly offset: number; readonly limit: number },
 ): Promise<Found> {
   const { indexes, status } = context
-  const query = limitExpansion(parseQuery(text), status.languages.length)
+  const query = limitExpansion(parseQuery(text))
   const { words } = query
   const countWords = (typos: Found['typos']) =>
     countPosts(

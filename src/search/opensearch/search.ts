@@ -13,7 +13,7 @@ import { readListedPosts, type Search, type SearchResult } from '../search.ts'
 import { isMissingIndex, OpenSearchError, type OpenSearchConnection } from './connection.ts'
 import { findIds } from './find-ids.ts'
 import { findHighlightTerms } from './highlight-terms.ts'
-import { SiteIndexes, type IndexStatus } from './site-indexes.ts'
+import { lagMsMax, SiteIndexes, type IndexStatus } from './site-indexes.ts'
 
 export interface OpenSearchDeps {
   readonly blog: Pick<Blog, 'site' | 'postScan' | 'listings' | 'changes' | 'jobRunner'>
@@ -81,9 +81,9 @@ export function searchOnOpenSearch({
     known: status.posts,
     bytes: 0,
     isFull: false,
-    isWhole: status.syncedAtMs !== undefined,
+    isWhole: status.syncedAtMs !== undefined && clock.nowMs() - syncedAtMs <= lagMsMax,
     unread: 0,
-    archive,
+    archive: status.syncedAtMs === undefined ? archive : undefined,
     lagMs: Math.max(0, clock.nowMs() - syncedAtMs),
   })
 

@@ -71,8 +71,10 @@ const itemSchema = z.object({
 const progressId = 'progress'
 /** No later read of an erased post can replace this. */
 const erasedMarker: PostMarker = { changedMs: Number.MAX_SAFE_INTEGER, version: 0 }
-/** Each further language makes queries larger. */
-const languagesMax = 8
+const languagesMax = 200
+
+/** An index that has not been up to date for this long has missed two passes. */
+export const lagMsMax = 180_000
 
 export interface SiteName {
   readonly prefix: string
@@ -194,6 +196,12 @@ export class SiteIndexes {
     return this.#bulk(index, lines, isUrgent)
   }
 
+  /** Sends a write whose condition cannot hold. @throws OpenSearchError if the index rejects it for another reason. */
+  async assertWritable(index: SiteIndex): Promise<void> {
+    const condition = { if_seq_no: Number.MAX_SAFE_INTEGER, if_primary_term: 1 }
+    await this.#bulk(index, [{ index: { _id: progressId, ...condition } }, {}], false)
+  }
+
   /** Removes the posts from every index, and keeps them out. */
   async erase(ids: readonly string[]): Promise<void> {
     for (const index of await this.list())
@@ -235,6 +243,7 @@ export class SiteIndexes {
       throw new OpenSearchError(
         `OpenSearch rejected a write to ${name} (${first.error?.type ?? first.status})`,
         first.status,
+        first.error?.type,
       )
     }
     return failed.map(({ _id }) => _id)

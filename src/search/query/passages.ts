@@ -10,7 +10,7 @@
 import { limits } from '../../kernel/limits.ts'
 import { fold } from '../../kernel/text.ts'
 import { readableText, softBreaks } from '../text/readable-text.ts'
-import { isDense, tokens, type Token } from '../text/tokens.ts'
+import { isDense, toHiragana, tokens, type Token } from '../text/tokens.ts'
 import { groupBy } from '../../kernel/group-by.ts'
 
 /** The query terms to find and highlight. */
@@ -60,7 +60,7 @@ export class PreparedPassage {
   /** The case-folded text without intra-word punctuation. */
   get letters(): string {
     const { from, to } = this.#at
-    this.#letters ??= fold(this.#markdown.slice(from, to)).replace(separators, '')
+    this.#letters ??= toHiragana(fold(this.#markdown.slice(from, to))).replace(separators, '')
     return this.#letters
   }
 
@@ -107,7 +107,7 @@ function withSurroundings(text: string, { from, to }: Passage): Passage {
 }
 
 /** Punctuation in and around words. Removing it turns `Node.js` into `nodejs`. */
-const punctuation = "[.'’_\\-*`~^\\\\]"
+const punctuation = "[.'’_\\-*`~^\\u2010\\\\]"
 const separators = new RegExp(`${punctuation}+|${softBreaks.source}`, 'g')
 const punctuationRuns = new RegExp(`${punctuation}+`, 'g')
 
@@ -194,6 +194,6 @@ function minimalPrefixes(words: readonly string[]): readonly string[] {
   return prefixes
 }
 
-function escapeRegExp(word: string): string {
+export function escapeRegExp(word: string): string {
   return word.replace(/[$()*+.?[\\\]^{|}/]/g, '\\$&')
 }

@@ -1,5 +1,6 @@
 /** Strips markup, formulas and link URLs from Markdown, in linear time. */
 
+import { codeRanges, fencedRanges, isInside } from '../../kernel/markdown-code.ts'
 import { findFormulas } from '../../kernel/tex.ts'
 
 const elements =
@@ -40,8 +41,8 @@ const entities: Readonly<Record<string, string>> = {
   '&nbsp;': ' ',
 }
 
-/** Marks that only allow a line break inside a word. */
-export const softBreaks: RegExp = /\u00ad|&shy;|&#173;|&#xad;|<wbr ?\/?>/gi
+/** Marks that do not split a word, such as a soft hyphen. */
+export const softBreaks: RegExp = /[\u00ad\u200b\u2060]|&shy;|&#173;|&#xad;|<wbr ?\/?>|<\/?sub>/gi
 
 const mathFence = /^[ \t>]{0,20}(```|~~~)[`~]{0,20} {0,4}math[ \t]*\n(?:(?!\1)[^]){0,10000}\1/gm
 /** A formula such as `n + 1` is readable as it is. */
@@ -50,17 +51,32 @@ const formulaText = /\\text(?:rm|it|bf)?\{([^\\{}$]{1,200})\}/g
 
 function describeFormula(tex: string): string {
   if (plainFormula.test(tex)) return tex
+  // As in `CO$_2$`.
+  if (/^_\{?\d{1,3}\}?$/.test(tex)) return tex.replace(/\D/g, '')
   const words = Array.from(tex.matchAll(formulaText), ([, text = '']) => ` ${text} …`)
   return `…${words.join('')}`
 }
 
 /**
- * Replaces each formula with an ellipsis, keeping the words in `\text{}`. It needs the whole text, because a part may
- * begin inside a formula.
+ * The steps before `readableText` that need the whole post, because a passage may begin inside a formula or code.
  *
  * @param hasMath - the post's `math` setting.
  */
-export function withoutFormulas(markdown: string, hasMath = false): string {
+export function prepareMarkdown(markdown: string, hasMath = false): string {
+  return escapeCode(replaceFormulas(markdown, hasMath))
+}
+
+/** HTML in code is text. */
+function escapeCode(markdown: string): string {
+  if (markdown.search(element) === -1) return markdown
+  const code = codeRanges(markdown, fencedRanges(markdown, 'indented'))
+  return markdown.replace(element, (tag, at: number) =>
+    isInside(code, at) ? `&lt;${tag.slice(1)}` : tag,
+  )
+}
+
+/** Replaces each formula with an ellipsis, keeping the words in `\text{}`. */
+function replaceFormulas(markdown: string, hasMath: boolean): string {
   let text = ''
   let at = 0
   for (const { start, end, tex } of findFormulas(markdown, hasMath)) {

@@ -39,9 +39,10 @@ export const namePartMark = '^'
 
 const none: readonly string[] = []
 const word =
-  /[$@#.]?[\p{L}\p{N}\p{M}]+(?:[.'’_\u00ad-][\p{L}\p{N}\p{M}]+)*(?:\+\+|(?<=(?<![\p{L}\p{N}])\p{L})#)?/gu
+  /[$@#.]?[\p{L}\p{N}\p{M}]+(?:[.'’_\u00ad\u2010\u2011-][\p{L}\p{N}\p{M}]+)*(?:\+\+|(?<=(?<![\p{L}\p{N}])\p{L})#)?/gu
 const symbols = /^[$@#.]|(?:\+\+|#)$/g
 const connectors = /[.'’_-]/
+const otherHyphens = /[\u00ad\u2010\u2011]/g
 const version = /^v?\d+$/
 const outsideAscii = /[^\u0000-\u007f]/
 const dense =
@@ -103,7 +104,7 @@ export function listTerms(token: Token): readonly string[] {
 }
 
 function toSpacedToken(written: string, at: number): Token {
-  const raw = written.replaceAll('\u00ad', '')
+  const raw = written.replace(otherHyphens, (hyphen) => (hyphen === '\u00ad' ? '' : '-'))
   const unsigned = raw.replace(symbols, '')
   const bare = fold(unsigned)
   const signed = unsigned === raw ? undefined : keepIndexable(fold(raw))
@@ -188,6 +189,6 @@ function* toBigrams(run: string, from: number): Generator<Token> {
 }
 
 /** Japanese words are written in either of two scripts: `りんご`, `リンゴ`. */
-function toHiragana(term: string): string {
+export function toHiragana(term: string): string {
   return term.replace(/[ァ-ヶ]/g, (letter) => String.fromCharCode(letter.charCodeAt(0) - 0x60))
 }

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { fold } from '../../../src/kernel/text.ts'
 import { toPositions } from '../../../src/search/opensearch/documents.ts'
 import { parseQuery, searchWordsMax } from '../../../src/search/query/parse-query.ts'
-import { withoutFormulas } from '../../../src/search/text/readable-text.ts'
+import { prepareMarkdown } from '../../../src/search/text/readable-text.ts'
 import { listStems } from '../../../src/search/text/stems.ts'
 import { createTestEngine, searchable } from '../../support/search-posts.ts'
 
@@ -60,8 +60,8 @@ test('any text can be stemmed, parsed as a query and stripped of formulas', () =
           for (const part of token.parts)
             expect(listStems(part, [query.slice(token.at, token.end)], language)).not.toContain('')
         }
-        expect(fold(withoutFormulas(query.replace(/[$\\`~]/g, ''), true))).toBe(
-          fold(query.replace(/[$\\`~]/g, '')),
+        expect(fold(prepareMarkdown(query.replace(/[$\\`~<]/g, ''), true))).toBe(
+          fold(query.replace(/[$\\`~<]/g, '')),
         )
       },
     ),

@@ -59,6 +59,7 @@ describe('the search check', () => {
   test.each([
     [new OpenSearchError('401', 401), 'password'],
     [new OpenSearchError('403', 403, 'security_exception'), 'permissions'],
+    [new OpenSearchError('403', 403, 'cluster_block_exception'), 'disk space'],
     [new OpenSearchError('self-signed certificate'), 'NODE_EXTRA_CA_CERTS'],
     [new OpenSearchError('503', 503, 'no_shard_available_action_exception'), 'index rebuild'],
     [new OpenSearchError('ECONNREFUSED'), 'host and port'],
