@@ -10,6 +10,7 @@
  * Reads revisions, and writes nothing: `post-writer.ts` puts the plan.
  */
 
+import { isSameJson } from '../../../buckets/canonical-json.ts'
 import { nextClock, sortedUnique } from '../../../buckets/lattice.ts'
 import { slugify } from '../../../buckets/names.ts'
 import { isFlag } from '../../../buckets/post-fields.ts'
@@ -17,13 +18,15 @@ import { addRevision, classifyRevision } from '../../../buckets/posts/bucket.ts'
 import { deferSave, type SaveDetails } from '../../../buckets/posts/deferred.ts'
 import { applyEdit } from '../../../buckets/posts/edit.ts'
 import { buildRevisionGraph, collectAncestors } from '../../../buckets/posts/graph.ts'
-import { statedRetractions } from '../../../buckets/posts/retractions.ts'
+import { restrict, statedRetractions } from '../../../buckets/posts/retractions.ts'
 import {
   isEmptyDraft,
   makeRevision,
   isReference,
+  withoutMetadata,
   type Edit,
   type Revision,
+  type RevisionFields,
   type PostValue,
 } from '../../../buckets/posts/schema.ts'
 import { mergeRevision, type View } from '../../../buckets/posts/view.ts'
@@ -114,12 +117,17 @@ export async function planSave(
   const saved = buildRevision(fields.publishedAt)
   const isServerDated =
     input.publishedAt === undefined && fields.publishedAt !== view.fields.publishedAt
-  const before = await findEarlierAttempt(
-    context,
-    current.value,
-    saved,
-    isServerDated ? buildRevision : undefined,
-  )
+  // A save that adds or reverses a retraction is new in any case.
+  const mayRepeatRestricted =
+    current.view.isPending &&
+    edit.retracts.length === 0 &&
+    equalsRestricted(saved.fields, saved.fields, view.fields)
+  const before = await findEarlierAttempt(context, current.value, saved, [
+    ...(isServerDated
+      ? [(other: Revision) => buildRevision(other.fields.publishedAt).id === other.id]
+      : []),
+    ...(mayRepeatRestricted ? [(other: Revision) => isRestrictedCopy(other, saved)] : []),
+  ])
   if (before !== undefined) {
     return { kind: 'nothing', known: [...parents, before], own: [before] }
   }
@@ -264,27 +272,45 @@ function toEdit(
   return { base, input, mode, resolves, retracts, nonce: random.bytes(8).join('.') }
 }
 
+/** Whether `expected` has the content of `fields` with the retractions of `source` applied. */
+function equalsRestricted(
+  expected: RevisionFields,
+  fields: RevisionFields,
+  source: RevisionFields,
+): boolean {
+  return isSameJson(withoutMetadata(expected), withoutMetadata(restrict(fields, source)))
+}
+
+/**
+ * A save on a pending view takes over the retractions of the unmerged heads. Its retry does not, because its base is no
+ * longer the head that is shown.
+ */
+function isRestrictedCopy(earlier: Revision, saved: Revision): boolean {
+  return (
+    earlier.author === saved.author &&
+    isSameJson(earlier.conflicts, saved.conflicts) &&
+    equalsRestricted(earlier.fields, saved.fields, earlier.fields)
+  )
+}
+
 /**
  * Detects a retry by finding a revision with the same parents and content.
  *
- * @param buildDated - set if the server chooses the publication date. Each candidate is then compared using its own
- *   date.
+ * @param variants - recognise an attempt that differs in what the server added, such as the publication date.
  */
 async function findEarlierAttempt(
   { history }: SaveContext,
   value: PostValue,
   saved: Revision,
-  buildDated: ((publishedAt: string | null) => Revision) | undefined,
+  variants: readonly ((earlier: Revision) => boolean)[],
 ): Promise<string | undefined> {
   if (classifyRevision(value, saved.id) !== undefined) return saved.id
-  if (buildDated === undefined) return undefined
+  if (variants.length === 0) return undefined
   const parents = saved.parents.join('.')
   for (const known of [...value.heads, ...value.ancestors]) {
     if (known.parents.join('.') !== parents) continue
     const revision = await history.snapshot(value, known.id)
-    if (revision !== undefined && buildDated(revision.fields.publishedAt).id === known.id) {
-      return known.id
-    }
+    if (revision !== undefined && variants.some((matches) => matches(revision))) return known.id
   }
   return undefined
 }

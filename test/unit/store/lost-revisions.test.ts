@@ -67,3 +67,21 @@ describe('a permanently lost revision', () => {
     expect(saved.post.body).toContain('three, changed')
   })
 })
+
+test('a retried save of a pending post is recognised, although the first attempt took over a retraction', async () => {
+  const riak = memoryRiak()
+  const blog = await blogOn(riak, { isSingleNode: false })
+  const { id, revision } = await publish(blog, 'one')
+  await blog.settle()
+  riak.setHealth(2, 3)
+  const deferred = await edit(blog, id, 'a1'.repeat(32), 'one two')
+  await blog.posts.save(id, { status: 'draft' }, { by, ifMatch: [revision], mode: 'change' })
+  const { post } = await edit(blog, id, deferred.own[0]!, 'one two three')
+  expect(post).toMatchObject({ isPending: true, status: 'draft' })
+
+  const first = await edit(blog, id, post.revision, 'one two three four')
+  const retry = await edit(blog, id, post.revision, 'one two three four')
+  expect(retry.own).toEqual(first.own)
+  const different = await edit(blog, id, post.revision, 'one two three five')
+  expect(different.own).not.toEqual(first.own)
+})
