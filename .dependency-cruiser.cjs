@@ -134,7 +134,6 @@ const folders = {
   'src/search/text': [],
   'src/search/index': ['text'],
   'src/search/query': ['text', 'index'],
-  'src/search/opensearch': ['text', 'index', 'query'],
 
   'src/http/request': [],
   'src/http/locales': [],

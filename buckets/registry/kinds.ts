@@ -430,10 +430,10 @@ export const recordKinds: readonly RecordKind[] = [
     deletion: 'never',
   },
   {
-    // Node failures, canary watermarks, heartbeats and maintenance progress.
+    // Node failures, canary watermarks, heartbeats, maintenance progress and the OpenSearch jobs.
     name: 'cluster-state',
     bucket: catalogs,
-    keys: ['ring/*', 'sweep/*', 'keeper/*', 'jobs/*'],
+    keys: ['ring/*', 'sweep/*', 'keeper/*', 'jobs/*', 'search/*'],
     owner: 'cluster',
     export: serverState,
     erase: noContent,

@@ -5,6 +5,7 @@ import { promisify } from 'node:util'
 import { expect, onTestFinished, test, type TestContext } from 'vitest'
 
 import { alertRules, dashboard, dashboardQueries } from '../support/monitoring-files.ts'
+import { searchOn } from '../support/open-search.ts'
 import { freshFolder } from '../support/program.ts'
 import { openTestApp } from '../support/test-app.ts'
 
@@ -43,7 +44,8 @@ test.each(alertRules)('$alert is tested and links to its runbook section', (rule
 })
 
 test('the server exposes every metric that the rules and the dashboard use', async () => {
-  const text = await (await openTestApp().get('/metrics')).text()
+  const app = openTestApp({ search: ({ blog, clock }) => searchOn(blog, { clock }) })
+  const text = await (await app.get('/metrics')).text()
   const exposed = [...text.matchAll(/^# TYPE (\w+) (\w+)$/gm)].flatMap(([, name = '', type]) =>
     type === 'histogram' ? [`${name}_bucket`, `${name}_count`, `${name}_sum`] : [name],
   )

@@ -1,5 +1,7 @@
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 
+import { catalogs } from '../../buckets/indexes/bucket.ts'
+import { findKind } from '../../buckets/registry/lookup.ts'
 import { connectOpenSearch } from '../../src/search/opensearch/connection.ts'
 import { OpenSearchFeeder } from '../../src/search/opensearch/feeder.ts'
 import { searchOnOpenSearch } from '../../src/search/opensearch/search.ts'
@@ -92,6 +94,18 @@ describe.skipIf(!hasOpenSearch)(
       await publish(blog, { title: 'A', body: 'otter' })
       await waitForHits(search, 'otter', ['A'])
       expect(proxy.requests.filter(({ body }) => /secret/i.test(body))).toEqual([])
+    })
+
+    test('stores only registered kinds of records in Riak', async () => {
+      const { riak } = await startBehindProxy([])
+      const { type } = catalogs
+      const keys = (await riak.listKeys({ type, bucket: 'blog' })).filter((key) =>
+        key.startsWith('search/'),
+      )
+      expect(keys.map((key) => findKind({ type, key })?.name)).toEqual([
+        'cluster-state',
+        'cluster-state',
+      ])
     })
 
     test('rejects an update that arrives late or twice', async () => {

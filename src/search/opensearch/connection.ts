@@ -79,7 +79,7 @@ export function connectOpenSearch(
       ({ Client }) =>
         new Client({
           nodes: [...nodes],
-          maxRetries: nodes.length - 1,
+          maxRetries: nodes.length,
           ...(login && { auth: login }),
         }),
     ))

@@ -7,6 +7,7 @@
 
 import { sha256 } from '../../kernel/ids.ts'
 import { combineJobs, type JobGroup, type JobRun } from '../../kernel/job-runner.ts'
+import type { JobName } from '../../kernel/job-table.ts'
 import type { Clock, Log } from '../../kernel/ports.ts'
 import type { Blog, ChangeBatch, ChangeSubscription } from '../../store/blog/blog.ts'
 import { primaryLanguage } from '../text/stems.ts'
@@ -55,8 +56,8 @@ export class OpenSearchFeeder implements JobGroup {
   #nextRecentMs = -Infinity
   #live: SiteIndex | undefined
   #unsubscribe: (() => void) | undefined
-  /** The last failure of each job, until it succeeds. */
-  readonly failures: Map<string, string> = new Map()
+  /** The jobs whose last run has failed. */
+  readonly #failing = new Set<JobName>()
 
   constructor(deps: FeederDeps) {
     const { blog, connection, alias } = deps
@@ -101,20 +102,17 @@ export class OpenSearchFeeder implements JobGroup {
     )
   }
 
-  #define(
-    name: 'sync-search-index' | 'index-recent-posts',
-    work: (run: JobRun) => Promise<void>,
-  ): JobGroup {
+  #define(name: JobName, work: (run: JobRun) => Promise<void>): JobGroup {
     const { blog, log } = this.#deps
     return blog.jobRunner.define(name, {
       run: async (run) => {
         await work(run)
-        this.failures.delete(name)
+        this.#failing.delete(name)
       },
       onError: (error) => {
         if (this.#stopping.signal.aborted) return
-        const level = this.failures.size === 0 ? 'warn' : 'debug'
-        this.failures.set(name, error instanceof Error ? error.message : String(error))
+        const level = this.#failing.size === 0 ? 'warn' : 'debug'
+        this.#failing.add(name)
         log.write(level, 'search indexing failed and will be retried', {
           site: blog.site,
           why: String(error),
@@ -125,7 +123,7 @@ export class OpenSearchFeeder implements JobGroup {
 
   async #indexRecent(): Promise<void> {
     const { clock } = this.#deps
-    if (clock.monotonicMs() < this.#nextRecentMs && !this.failures.has('index-recent-posts')) return
+    if (clock.monotonicMs() < this.#nextRecentMs && !this.#failing.has('index-recent-posts')) return
     this.#nextRecentMs = clock.monotonicMs() + recentPollMs
     await this.#recent.catchUpRecent()
     const index = (await this.#indexes.list()).findLast(({ isLive }) => isLive)
@@ -199,10 +197,8 @@ export class OpenSearchFeeder implements JobGroup {
       blog.localState.resetAtMs(),
       blog.settings(),
     ])
-    return sha256([indexFormat, throughMs, resetAtMs, primaryLanguage(language)].join('/')).slice(
-      0,
-      8,
-    )
+    const inputs = [indexFormat, throughMs, resetAtMs, primaryLanguage(language)]
+    return sha256(inputs.join('/')).slice(0, 8)
   }
 
   async #create(newest: SiteIndex | undefined, signature: string, why: string): Promise<SiteIndex> {

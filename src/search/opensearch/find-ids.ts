@@ -15,6 +15,7 @@ import type { ParsedQuery, ParsedWord, Phrase, QueryTerm } from '../query/parse-
 import { fieldWeights, matchWeights, rareMax, rarity, selectRequired } from '../query/weights.ts'
 import { listStems } from '../text/stems.ts'
 import { namePartMark } from '../text/tokens.ts'
+import { OpenSearchError } from './connection.ts'
 import { stemTerm, toPositions } from './documents.ts'
 import type { IndexStatus, SiteIndexes } from './site-indexes.ts'
 
@@ -149,6 +150,10 @@ function limitExpansion({ words, phrases }: ParsedQuery): ParsedQuery {
 }
 
 const totalSchema = z.object({ total: z.object({ value: z.number() }) })
+const countSchema = z.union([
+  z.object({ hits: totalSchema }),
+  z.object({ error: z.object({ type: z.string() }) }),
+])
 
 async function countPosts(
   { indexes }: Context,
@@ -159,9 +164,13 @@ async function countPosts(
     method: 'POST',
     path: `/${indexes.alias}/_msearch`,
     lines: queries.flatMap((query) => [{}, { size: 0, track_total_hits: true, query }]),
-    response: z.object({ responses: z.array(z.object({ hits: totalSchema })) }),
+    response: z.object({ responses: z.array(countSchema) }),
   })
-  return responses.map(({ hits }) => hits.total.value)
+  return responses.map((response) => {
+    if ('hits' in response) return response.hits.total.value
+    const { type } = response.error
+    throw new OpenSearchError(`OpenSearch rejected a search (${type})`, undefined, type)
+  })
 }
 
 /** The suggester also knows the words of deleted documents, so each suggestion's posts are counted. */
