@@ -1,8 +1,8 @@
 /**
  * Handles search index requests sequentially, in a worker thread (`src/server/search-worker.ts`).
  *
- * When the index is too large, has too many dead documents, or a post is erased, the index is compacted in slices of `searchSliceMs`.
- * Meanwhile searches use the old index, and puts and saves wait.
+ * The index is compacted in slices of `searchSliceMs` when it is too large, has too many dead documents, or a post is
+ * erased. Meanwhile searches use the old index, and puts and saves wait.
  */
 
 import { LRUCache } from 'lru-cache'

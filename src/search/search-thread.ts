@@ -5,8 +5,8 @@
  * computed. Excerpt requests take priority over new searches. Once the oldest search has waited `searchQueueWaitMsMax`,
  * new ones are rejected immediately. Index updates bypass the queue.
  *
- * A compacting thread reports that it is busy, and index updates wait for it. A thread that does not respond for `searchHangTimeoutMs` is terminated. Invariant: every request settles, at the
- * latest when the thread exits.
+ * A compacting thread reports that it is busy, and index updates wait for it. A thread that does not respond for
+ * `searchHangTimeoutMs` is terminated. Invariant: every request settles, at the latest when the thread exits.
  */
 
 import { limits } from '../kernel/limits.ts'
