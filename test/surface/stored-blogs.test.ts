@@ -10,6 +10,10 @@ import { fileURLToPath } from 'node:url'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { bucketTypes } from '../../buckets/bucket-types.ts'
 import { matchKinds } from '../../buckets/registry/lookup.ts'
+import { hashEmail } from '../../buckets/subscribers/reader.ts'
+import { scanStore } from '../../src/commands/checks/scan-store.ts'
+import { atomicFile } from '../../src/runtime/atomic-file.ts'
+import { searchSnapshotPath } from '../../src/server/start-search.ts'
 import { readEnvironment } from '../../src/bootstrap/environment.ts'
 import { systemMachine } from '../../src/bootstrap/machine.ts'
 import { systemTerminal } from '../../src/terminal/terminal.ts'
@@ -21,28 +25,39 @@ import {
   closedAccount,
   comments,
   drawnTokens,
+  generated,
   keptTags,
   pictureHash,
   picture,
   posts,
+  records,
   settings,
   sides,
   tokens,
   unsaved,
 } from '../golden/blog/words.ts'
-import { freshFolder } from '../support/program.ts'
+import { searchOn } from '../support/open-search.ts'
+import { freshFolder, until } from '../support/program.ts'
 import { runTestRestore, newBlog, sumCounts } from '../support/round-trip.ts'
 
 const golden = (name: string): string =>
   fileURLToPath(new URL(`../golden/blog/${name}`, import.meta.url))
 
-/** A copy of the packed data folder, opened as every command opens its store. */
-async function openPackedStore(packed: string): Promise<OpenStore> {
+/**
+ * A copy of the packed data folder, opened as every command opens its store.
+ *
+ * @param startMs - the time at which its clock starts, for records that expire.
+ */
+async function openPackedStore(packed: string, startMs = Date.now()) {
   const { path, remove } = freshFolder('stored-blog')
   expect(spawnSync('tar', ['-xzf', golden(packed), '-C', path]).status).toBe(0)
+  const environment = readEnvironment({ RINGPOST_DATA: join(path, 'data') })
+  const system = systemMachine('error')
+  const offsetMs = startMs - Date.now()
+  const machine = { ...system, clock: { ...system.clock, nowMs: () => Date.now() + offsetMs } }
   const store = await openStore({
-    environment: readEnvironment({ RINGPOST_DATA: join(path, 'data') }),
-    machine: systemMachine('error'),
+    environment,
+    machine,
     program: 'the test of stored blogs',
     terminal: systemTerminal(),
   })
@@ -50,7 +65,7 @@ async function openPackedStore(packed: string): Promise<OpenStore> {
     await store.close()
     remove()
   })
-  return store
+  return { ...store, environment, machine }
 }
 
 const openFolder = async (packed: string): Promise<Blog> => (await openPackedStore(packed)).blog
@@ -161,7 +176,7 @@ describe('a data folder that an earlier version wrote', () => {
 })
 
 describe('an export that an earlier version wrote', () => {
-  test.each(['export.zip', 'export-markdown.zip', 'd67d9d79.zip'])(
+  test.each(['export.zip', 'export-markdown.zip', 'd67d9d79.zip', 'adce8297.zip'])(
     '%s restores the entire blog, and a second restore writes nothing',
     async (name) => {
       const { blog } = await newBlog()
@@ -181,16 +196,100 @@ describe('an export that an earlier version wrote', () => {
   )
 })
 
-test.each(['format-2.tar.gz', 'd67d9d79.tar.gz'])(
-  'every key in %s has one kind',
+async function listKeys({ riak, blog }: OpenStore): Promise<{ type: string; key: string }[]> {
+  const stored = []
+  for (const { type } of bucketTypes) {
+    for await (const keys of pageKeys(riak, { type, bucket: blog.site }))
+      stored.push(...keys.map((key) => ({ type, key })))
+  }
+  return stored
+}
+
+test.each(['format-2.tar.gz', 'd67d9d79.tar.gz', 'adce8297.tar.gz'])(
+  'every key in %s has one kind and a readable value',
   async (packed) => {
-    const { riak, blog } = await openPackedStore(packed)
-    const stored: { type: string; key: string }[] = []
-    for (const { type } of bucketTypes) {
-      for await (const keys of pageKeys(riak, { type, bucket: blog.site }))
-        stored.push(...keys.map((key) => ({ type, key })))
-    }
+    const store = await openPackedStore(packed)
+    const stored = await listKeys(store)
     expect(stored).not.toEqual([])
     expect(stored.filter((at) => matchKinds(at).length !== 1)).toEqual([])
+    const { riak, blog, machine } = store
+    const scans = await scanStore({ ...machine, riak, site: blog.site, isFullScan: true })
+    expect(scans.flatMap(({ unreadable }) => unreadable)).toEqual([])
   },
 )
+
+describe.each(Object.entries(generated))('the other records of %s', (release, values) => {
+  const open = () => openPackedStore(`${release}.tar.gz`, values.atMs + 60_000)
+
+  async function expectExportedRecords(blog: Blog): Promise<void> {
+    const { workingCopies } = blog
+    expect(await blog.posts.read(values.autosavedId)).toMatchObject({ status: 'draft' })
+    const autosaved = await workingCopies.readChanged(values.autosavedId, 'UTC')
+    expect(autosaved).toMatchObject({ values: records.autosavedDraft, writers: ['ann'] })
+
+    const { id } = await postAt(blog, 'kettle')
+    const copy = await workingCopies.readChanged(id, 'UTC')
+    expect(copy?.values).toMatchObject(records.workingCopy)
+    const snapshot = await workingCopies.readSnapshot(id, copy?.snapshots[0]?.id ?? '')
+    expect(snapshot?.changes).toMatchObject(records.snapshot)
+
+    const { subscribers } = await blog.subscribers.page({ limit: 10 })
+    expect(subscribers.toSorted((a, b) => a.email.localeCompare(b.email))).toMatchObject(
+      records.subscribers,
+    )
+    expect(await blog.otherSites.list()).toMatchObject([records.otherSite])
+  }
+
+  test('are restored from its export', async () => {
+    const { blog } = await newBlog()
+    onTestFinished(() => blog.stop())
+    await runTestRestore(blog, golden(`${release}.zip`))
+    await expectExportedRecords(blog)
+  })
+
+  test('are intact in its data folder', async () => {
+    const { blog } = await open()
+    await expectExportedRecords(blog)
+    const { id } = await postAt(blog, 'kettle')
+    expect((await blog.sessions.authenticate(values.session))?.account.name).toBe('ann')
+    expect(await blog.newsletter.read()).toMatchObject({ isOn: true })
+    expect((await blog.deliveries.readCounts([id])).get(id)).toMatchObject(records.deliveries)
+    const reader = hashEmail(comments[0].email)
+    expect(await blog.replyNotifications.choicesOf(reader)).toMatchObject({ wants: false })
+    expect(await blog.mentions.read(id)).toMatchObject(records.mentions)
+    const views = await blog.views.report('UTC', 2)
+    expect(views).toMatchObject({ posts: [[id, 1]], referrers: [[records.referrer, 1]] })
+
+    expect(await blog.erasures.list()).toMatchObject([{ kind: 'post', by: 'ann' }])
+    expect((await blog.posts.read(values.erasedId))?.title).not.toBe('Erased')
+    expect(await blog.importLog.history()).toHaveLength(1)
+
+    expect(await blog.webhooks.dispatch.targets()).toMatchObject([values.webhook])
+    const { pending, recent } = await blog.webhooks.deliveries(values.webhook.id)
+    expect(pending).toBeGreaterThan(0)
+    expect(recent).toMatchObject([{ status: 503 }, { status: 503 }])
+    expect(recent.filter(({ type }) => type === 'webhook.test')).toHaveLength(1)
+  })
+
+  test('let a feed client continue from its cursor', async () => {
+    const { blog } = await open()
+    const { id } = await postAt(blog, 'apart')
+    const { changes } = await until('the feed has caught up', 30_000, async () => {
+      const page = await blog.changeLog.read({ audience: 'public', since: values.cursor, limit: 9 })
+      return !page.hasMore && page
+    })
+    expect(changes).toMatchObject([{ type: 'post', id }])
+  })
+
+  test('let search load or rebuild its snapshot', async () => {
+    const { blog, environment, machine } = await open()
+    const file = atomicFile(searchSnapshotPath(environment))
+    expect(await file.read()).toBeDefined()
+    const search = searchOn(blog, { clock: machine.clock, file })
+    onTestFinished(() => search.stop())
+    search.start()
+    await until('the index is complete', 30_000, () => search.state().isWhole)
+    const { results } = await search.find('boils', { offset: 0, limit: 10 })
+    expect(results.map(({ post }) => post.slug)).toEqual(['kettle'])
+  })
+})

@@ -21,6 +21,11 @@ export const tokens = [
 
 /** The generated token secrets for each archive, in the order of `tokens`. */
 export const drawnTokens = {
+  'adce8297.tar.gz': [
+    'ringpost_NThn_qQJeotHGoroUc8KKk4IID4X6zPivdfeSLoz4tk',
+    'ringpost_MC59s8APV1hKiLTySMJ3b-OXoweC2dUwI_Xtzw5FAew',
+    'ringpost_cu84p5dyzca9wQPmRo0StP0FkrvlCjI9VetSFKROveo',
+  ],
   'd67d9d79.tar.gz': [
     'ringpost_vOvPtiDbDmWdFTYronno-2EdQSglisD-qOfHu5hbkkk',
     'ringpost_mNWuK65722LvKYQa0l9LQ31Uyt8kRkMy4y_J2-ejBC8',
@@ -107,3 +112,43 @@ export const comments = [
   { author: 'Gus', email: '', body: 'Buy cheap kettles!', status: 'spam' },
   { author: 'Hana', email: '', body: 'Never mind.', status: 'deleted' },
 ] as const
+
+/** What the archives also hold from adce8297 on. Records of a post belong to the first post. */
+export const records = {
+  /** A new post that was typed in the editor and never saved. */
+  autosavedDraft: { title: 'Only autosaved', body: 'Typed, not saved.' },
+  workingCopy: { title: 'The kettle whistles', body: 'Not published yet.' },
+  /** The content that `workingCopy` replaced. */
+  snapshot: { title: 'The kettle hums', body: 'An earlier attempt.' },
+  subscribers: [
+    { email: 'ida@blog.example', state: 'each' },
+    { email: 'jon@blog.example', state: 'weekly' },
+    { email: 'kim@blog.example', state: 'left' },
+  ],
+  deliveries: { attempted: 3, sent: 2 },
+  mentions: {
+    source: 'https://blog.example/posts/kettle',
+    version: 'first',
+    links: ['https://tea.example/'],
+    waiting: [],
+    tries: 0,
+  },
+  otherSite: { name: 'garden', url: 'https://garden.example' },
+  referrer: 'tea.example',
+} as const
+
+/** The values that each release generated for `records`. */
+export const generated = {
+  adce8297: {
+    atMs: 1798570446243,
+    session: '5wj-7TDA_xj3MMYkrCt5BXClUGmOPCsycK9BCrbJPAQ',
+    cursor: 'WyJiMjUzNDliMyIsMTc5ODU3MDM5NzA1NywxNzk4NTcwNDQ2MTMwLG51bGwsbnVsbF0g',
+    autosavedId: '01MB1JDNC76GG82Z94KF6J9HTX',
+    erasedId: '01MB1JDPS4EXWK52BGAJREXVFF',
+    webhook: {
+      id: '50M1NHMQGME6Q5ETY9VS7F4ZKG',
+      url: 'http://127.0.0.1:27114/hook',
+      secret: 'whsec_v8uSMM1QrLPkS5Ypzhe49dyIdhw7hjc0zojodDrVYC8='
+    }
+  },
+} as const

@@ -7,6 +7,7 @@
  * `test/surface/stored-blogs.test.ts` checks the result.
  */
 
+import { createServer } from 'node:http'
 import { resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Blog, Location, RiakKv } from '../../../src/index.ts'
@@ -25,16 +26,19 @@ import {
   tokens,
   unsaved,
 } from './words.ts'
+import { writeRecords } from './write-records.ts'
 
 const [program = '', data = ''] = process.argv.slice(2).map((path) => resolve(path))
 const script = `${program}/bin/ringpost.js`
 
 const pbPort = await freePort()
+const webhookPort = await freePort()
 const env = {
   PORT: String(await freePort()),
   RINGPOST_DATA: data,
   RINGPOST_PB_PORT: String(pbPort),
   RINGPOST_RIAK_HTTP_PORT: String(await freePort()),
+  RINGPOST_WEBHOOK_HOSTS: `127.0.0.1:${webhookPort}`,
 }
 
 async function command(args: readonly string[], input = ''): Promise<string> {
@@ -43,10 +47,13 @@ async function command(args: readonly string[], input = ''): Promise<string> {
   return stdout.trimEnd()
 }
 
+const receiver = createServer((_request, response) => response.writeHead(503).end())
+receiver.listen(webhookPort, '127.0.0.1')
 const server = run(['serve'], env, { script })
 try {
-  const ready = `http://127.0.0.1:${env.PORT}/readyz`
-  await until('the server is ready', 60_000, async () => (await fetch(ready)).ok)
+  const url = `http://127.0.0.1:${env.PORT}`
+  await until('the server is ready', 60_000, async () => (await fetch(`${url}/readyz`)).ok)
+  await command(['cache', 'reset'])
   await addAccounts()
   await addTokens()
   const { connectRiak, openBlog } = (await import(
@@ -67,11 +74,14 @@ try {
   }
   const blog = await open(riak)
   await fill(blog)
+  const webhookUrl = `http://${env.RINGPOST_WEBHOOK_HOSTS}/hook`
+  console.log(await writeRecords({ blog, url, webhookUrl, command }))
   await saveConcurrently(blog, riak, open)
   await blog.stop()
   await riak.stop()
 } finally {
   await server.kill('SIGTERM')
+  receiver.close()
 }
 
 async function addAccounts(): Promise<void> {
