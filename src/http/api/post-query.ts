@@ -99,11 +99,8 @@ const listParams = {
   ...readParams,
 }
 
-/** The parameters that earlier releases ignored. */
-export const lenientParams: readonly string[] = [
-  ...['slug', 'tag', 'author', 'type', 'from', 'before', 'order'],
-  ...['fields', 'include', 'urls'],
-]
+/** Parameters that earlier releases ignored. Never add a filter: ignoring one would select more posts. */
+export const lenientParams: readonly string[] = ['order', 'fields', 'include', 'urls']
 
 export const postReadQuery: z.ZodType<PostReadQuery> = z.object(readParams)
 export const taggedPostsQuery: z.ZodType<PostListQuery> = z.object(listParams)
@@ -137,15 +134,20 @@ const allListParams = z.object({
 
 /** Also finds the combinations that no index can serve. */
 export const postListQuery: z.ZodType<PostListQuery> = allListParams.superRefine(
-  ({ status, order, find, by, author }, context) => {
+  ({ status, order, find, by, author, tag }, context) => {
+    const reject = (name: string, message: string): void => {
+      context.addIssue({ code: 'custom', path: [name], message })
+    }
     const ignore = (name: string, message: string): void => {
       context.addIssue({ code: 'custom', path: [name], message, params: { isIgnorable: true } })
     }
     if (status && order)
       ignore('order', 'order cannot be combined with status. Omit status to sort by date.')
+    // The only filter that may be ignored: existing front ends send `tag=` for all public posts.
+    if (!status && tag === '') ignore('tag', 'Omit tag to list posts with any tag.')
     if (!status && find)
-      ignore('find', 'find requires status. To search public posts, use /api/search?q=.')
-    if (!status && by && author) ignore('by', 'Without status, send either author or by.')
+      reject('find', 'find requires status. To search public posts, use /api/search?q=.')
+    if (!status && by && author) reject('by', 'Without status, send either author or by.')
   },
 )
 

@@ -44,7 +44,7 @@ export const tagEndpoints: readonly Endpoint[] = [
     details: 'The tag is normalised, so `Eventual Consistency` matches `eventual-consistency`.',
     scope: 'none',
     query: taggedPostsQuery,
-    lenient: [...lenientParams, 'kind'],
+    lenient: lenientParams,
     response: tagSchema,
     statuses: { 200: 'A page of posts, which is empty for an unknown tag.' },
     isCached: isCachedList,

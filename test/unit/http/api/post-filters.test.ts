@@ -82,13 +82,8 @@ describe('post filters', () => {
   test.each([
     ['status=draft', 'order=oldest', 'order cannot be combined'],
     ['', 'order=date', 'order must be'],
-    ['', 'find=soup', '/api/search'],
-    ['author=bo', 'by=a', 'either author or by'],
-    ['by=bo', 'author=', 'author must have'],
-    ['', 'slug=', 'slug must have'],
     ['', 'tag=', 'tag must have'],
     ['', 'pr=0', 'pr must be'],
-    ['', 'from=2020-02-30', 'from must be a date'],
     ['', 'fields=title,content', 'excerpt'],
   ])('?%s ignores and reports %s, unless handling is strict', async (valid, invalid, detail) => {
     const list = (query: string, prefer = '') =>
@@ -110,6 +105,14 @@ describe('post filters', () => {
 
   test.each([
     ['tag=&kind=note', 'kind must be'],
+    ['status=draft&before=2020-1-1', 'before must be a date'],
+    ['from=2020-02-30', 'from must be a date'],
+    ['before=2020-01-03T01:00:00+01:00', '%2B'],
+    ['slug=', 'slug must have'],
+    ['status=draft&tag=', 'tag must have'],
+    ['find=soup', '/api/search'],
+    ['find=soup&order=date&tag=', '/api/search'],
+    ['author=bo&by=a', 'either author or by'],
     ['pr=most', 'pr must be'],
     ['kind=page&cursor=zzz~1', 'zzz'],
   ])('?%s is rejected with an explanation', async (query, detail) => {
