@@ -35,6 +35,15 @@ const cases: readonly (readonly [before: string, after: string, ...reported: str
     'f<T>(): T extends 1 ? { y: 1 } : null',
     'f().x: removed',
   ],
+  [
+    'f<K extends "a" | "b">(): Extract<{ k: "a"; x: 1 }, { k: K }>',
+    'f<K extends "a" | "b">(): Extract<{ k: "a"; x: 1; y: 1 }, { k: K }>',
+  ],
+  [
+    'f<K extends "a" | "b">(): Extract<{ k: "a"; x: 1 }, { k: K }>',
+    'f<K extends "a" | "b">(): Extract<{ k: "a"; y: 1 }, { k: K }>',
+    'f().x: removed',
+  ],
   ['next: Api', 'next: Api; previous: Api'],
 ]
 

@@ -28,6 +28,10 @@ const compilerOptions: ts.CompilerOptions = {
 const isOptional = (symbol: ts.Symbol): boolean => (symbol.flags & ts.SymbolFlags.Optional) !== 0
 const isObject = (type: ts.Type): boolean =>
   type.isIntersection() ? type.types.every(isObject) : (type.flags & ts.TypeFlags.Object) !== 0
+const isGeneric = (type: ts.Type): boolean =>
+  type.isIntersection()
+    ? type.types.some(isGeneric)
+    : (type.flags & (ts.TypeFlags.TypeParameter | ts.TypeFlags.Conditional)) !== 0
 const members = (type: ts.Type): readonly ts.Type[] => (type.isUnion() ? type.types : [type])
 const isExternal = (symbol: ts.Symbol | undefined): boolean =>
   symbol?.declarations?.some((node) => node.getSourceFile().fileName.includes('/node_modules/')) ===
@@ -97,7 +101,7 @@ export class DeclarationComparer {
     const { old, now, flow } = comparison
     if (old.isUnion() || now.isUnion()) return this.#compareUnions(comparison)
     if (isObject(old) && isObject(now)) return this.#compareObjects(comparison)
-    if ((old.flags & now.flags & (ts.TypeFlags.TypeParameter | ts.TypeFlags.Conditional)) !== 0) {
+    if (isGeneric(old) && isGeneric(now)) {
       const bound = (type: ts.Type): ts.Type => type.getConstraint() ?? checker.getUnknownType()
       return this.#compare({ ...comparison, old: bound(old), now: bound(now) })
     }
