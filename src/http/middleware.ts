@@ -4,6 +4,7 @@ import type { Context, Hono, MiddlewareHandler, NotFoundHandler } from 'hono'
 
 import { OperationError } from '../kernel/errors.ts'
 import { addCorsHeaders } from './api/cors.ts'
+import { authenticate } from './api/endpoint.ts'
 import { PageBody, type Page } from './cache/cached-page.ts'
 import type { AppContext } from './context/app-context.ts'
 import type { LayoutData } from './page-data/layout-data.ts'
@@ -12,6 +13,7 @@ import { errorPage } from './pages/error-pages.tsx'
 import { isRevalidation, type Env, type NodeBindings } from './request/env.ts'
 import { createMethodCheck } from './request/method-check.ts'
 import { WebError, problemResponse, logFailure } from './request/problem.ts'
+import type { UnverifiedToken } from './request/read-admission.ts'
 import { defaultSecurityHeaders } from './request/security.ts'
 import { addressGroup, clientAddress } from './request/sender.ts'
 import type { Metrics } from './metrics/metrics.ts'
@@ -37,7 +39,16 @@ function isQueued(c: Context<Env>): boolean {
   return kind === 'api' || (kind === 'page' && !unqueuedPath.test(c.req.path))
 }
 
-/** Passes uncached reads through the admission queue. Writes, probes, the admin and cached pages do not wait. */
+function findToken({ blog }: AppContext, headers: Headers): UnverifiedToken | undefined {
+  const header = headers.get('authorization')
+  if (header === null) return undefined
+  return {
+    key: `${blog.site} ${header}`,
+    verify: async () => (await authenticate(blog, headers)) !== undefined,
+  }
+}
+
+/** Passes uncached reads through an admission queue. Writes, probes, the admin and cached pages do not wait. */
 export function admitReads({ web, admission, metrics }: AppParts): MiddlewareHandler<Env> {
   const { pages, config } = web
   const reject = createOverloadResponder(web)
@@ -45,11 +56,14 @@ export function admitReads({ web, admission, metrics }: AppParts): MiddlewareHan
     const bindings = c.env as NodeBindings | undefined
     if (!isQueued(c) || pages.sharesRender(c.req.raw, bindings)) return next()
     const client = addressGroup(clientAddress(c.req.raw.headers, bindings, config.trustProxy))
-    const isAdmitted = await admission.run(client, async () => {
+    const serve = async (): Promise<void> => {
+      // A cancelled build can leave thousands of requests waiting.
+      if (bindings?.incoming?.socket.destroyed === true) return
       if (bindings?.uncachedTurn !== undefined) await bindings.uncachedTurn()
       await next()
-    })
-    if (isAdmitted) return undefined
+    }
+    await admission.run(client, serve, findToken(web, c.req.raw.headers))
+    if (c.finalized) return undefined
     // Another request may have started the render meanwhile.
     if (pages.sharesRender(c.req.raw, bindings)) return next()
     const expired = await pages.expired(c)

@@ -22,7 +22,7 @@ import { resizeCommentCache } from './markdown/markdown.ts'
 import { createRenderedPosts } from './markdown/rendered-posts.ts'
 import { renderOutageNotice } from './pages/error-pages.tsx'
 import { getLayoutTag } from './pages/layout.tsx'
-import { AdmissionQueue } from './request/admission-queue.ts'
+import { ReadAdmission } from './request/read-admission.ts'
 import { defaultSecurityHeaders } from './request/security.ts'
 import { createRateLimit } from './request/sender.ts'
 import { createMetrics, type Metrics } from './metrics/metrics.ts'
@@ -81,7 +81,7 @@ export interface AppParts {
   readonly web: AppContext
   readonly cache: PageCache
   /** Shared by all sites of a server. */
-  readonly admission: AdmissionQueue
+  readonly admission: ReadAdmission
   readonly metrics: Metrics
   /** Set while the server requests one of its own pages, which must not keep the change watcher polling. */
   readonly internalRequest: { isUnderway: boolean }
@@ -108,7 +108,7 @@ export function createParts(deps: SiteDeps, firstSite: AppParts | undefined): Ap
     const current = layout.current()
     return current && getLayoutTag(web, current)
   }
-  const admission = firstSite?.admission ?? new AdmissionQueue(deps.clock)
+  const admission = firstSite?.admission ?? new ReadAdmission(deps.clock)
   const cache = createPageCache({ ...deps, isFeedCurrent, peekLayoutTag }, share(memory.pages))
   const blog = deps.library === undefined ? deps.blog : withCrossposts(deps.blog, crossposts)
   // A check that is currently failing still counts as configured.

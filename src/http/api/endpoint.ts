@@ -244,7 +244,7 @@ function challenge(detail: string): WebError {
 }
 
 /** @returns undefined without an `Authorization` header. @throws WebError BLOG_UNAUTHENTICATED for a wrong token. */
-async function authenticate(blog: Blog, headers: Headers): Promise<Caller | undefined> {
+export async function authenticate(blog: Blog, headers: Headers): Promise<Caller | undefined> {
   const header = headers.get('authorization')
   if (header === null) return undefined
   const token = /^Bearer +([\w.~+/=-]{1,512})$/i.exec(header.trim())?.[1]

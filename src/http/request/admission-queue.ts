@@ -10,14 +10,24 @@
 
 import type { Clock, Timer } from '../../kernel/ports.ts'
 
-/** Concurrent requests. More would not use the CPU better, and every write waits for their Riak responses. */
-export const admissionSlots = 32
-/** Further slots, for clients that have no request in progress. */
-export const reservedSlots = 32
-/** A request that has waited this long is shed. Clients and proxies wait longer, so no work is done for nobody. */
-export const admissionDeadlineMs = 2_000
-/** Beyond this many waiting requests, each client may add only its first. Connections are limited too. */
-export const admissionWaitingMax = 1_024
+export interface AdmissionLimits {
+  /** Concurrent requests. */
+  readonly slots: number
+  /** Further slots, for clients that have no request in progress. */
+  readonly reservedSlots: number
+  /** A request that has waited this long is shed. */
+  readonly deadlineMs: number
+  /** Beyond this many waiting requests, each client may add only its first. Connections are limited too. */
+  readonly waitingMax: number
+}
+
+/** More slots would not use the CPU better, and every write waits for their Riak responses. */
+export const mainLimits: AdmissionLimits = {
+  slots: 32,
+  reservedSlots: 32,
+  deadlineMs: 2_000,
+  waitingMax: 1_024,
+}
 
 interface Waiter {
   readonly timer: Timer
@@ -26,14 +36,21 @@ interface Waiter {
 
 export class AdmissionQueue {
   readonly #clock: Clock
+  readonly #limits: AdmissionLimits
   /** Each client's waiting requests, oldest first. The first client has the next turn. */
   readonly #waiting = new Map<string, Set<Waiter>>()
   readonly #runningByClient = new Map<string, number>()
   #running = 0
   #waitingCount = 0
 
-  constructor(clock: Clock) {
+  constructor(clock: Clock, limits: AdmissionLimits) {
     this.#clock = clock
+    this.#limits = limits
+  }
+
+  /** Whether only reserved slots, or none, are free. */
+  get isBusy(): boolean {
+    return this.#running >= this.#limits.slots
   }
 
   get waitingCount(): number {
@@ -55,8 +72,8 @@ export class AdmissionQueue {
 
   #hasSlot(client: string): boolean {
     // defence: admission-limit
-    if (this.#running >= admissionSlots + reservedSlots) return false
-    return this.#running < admissionSlots || !this.#runningByClient.has(client)
+    if (this.#running >= this.#limits.slots + this.#limits.reservedSlots) return false
+    return !this.isBusy || !this.#runningByClient.has(client)
   }
 
   #count(client: string, change: 1 | -1): void {
@@ -68,9 +85,11 @@ export class AdmissionQueue {
 
   #wait(client: string): Promise<boolean> | false {
     const waiters = this.#waiting.get(client) ?? new Set()
-    if (waiters.size > 0 && this.#waitingCount >= admissionWaitingMax) return false
+    if (waiters.size > 0 && this.#waitingCount >= this.#limits.waitingMax) return false
     return new Promise((resolve) => {
-      const timer = this.#clock.after(admissionDeadlineMs, () => this.#end(client, waiter, false))
+      const timer = this.#clock.after(this.#limits.deadlineMs, () =>
+        this.#end(client, waiter, false),
+      )
       const waiter = { timer, resolve }
       this.#waiting.set(client, waiters.add(waiter))
       this.#waitingCount += 1
@@ -79,7 +98,7 @@ export class AdmissionQueue {
 
   #admitWaiting(): void {
     for (const [client, waiters] of this.#waiting) {
-      if (this.#running >= admissionSlots + reservedSlots) return
+      if (this.#running >= this.#limits.slots + this.#limits.reservedSlots) return
       const [oldest] = waiters
       if (oldest === undefined || !this.#hasSlot(client)) continue
       this.#count(client, 1)

@@ -5,7 +5,7 @@ export interface NodeBindings {
   readonly incoming?: {
     readonly url?: string
     readonly headers: Readonly<Record<string, string | string[] | undefined>>
-    readonly socket: { readonly remoteAddress?: string | undefined }
+    readonly socket: { readonly remoteAddress?: string | undefined; readonly destroyed?: boolean }
   }
   /** Resolves when an admitted cache miss may start, which spreads them over event loop turns. */
   readonly uncachedTurn?: () => Promise<void>

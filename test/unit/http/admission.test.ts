@@ -2,22 +2,18 @@
 
 import { describe, expect, test, vi } from 'vitest'
 
-import {
-  admissionDeadlineMs,
-  AdmissionQueue,
-  admissionSlots,
-  admissionWaitingMax,
-  reservedSlots,
-} from '../../../src/http/request/admission-queue.ts'
+import { AdmissionQueue, mainLimits } from '../../../src/http/request/admission-queue.ts'
+import { ReadAdmission, tokenLimits } from '../../../src/http/request/read-admission.ts'
 import { limits } from '../../../src/kernel/limits.ts'
+import type { Blog } from '../../../src/store/blog/blog.ts'
 import { openQueryBlog } from '../../support/query-blog.ts'
 import { createVirtualClock } from '../../support/virtual-clock.ts'
 
-const nextTurn = () => new Promise((resolve) => setImmediate(resolve))
+const nextTurn = () => new Promise<void>((resolve) => setImmediate(resolve))
 
 function openQueue() {
   const clock = createVirtualClock()
-  const queue = new AdmissionQueue(clock)
+  const queue = new AdmissionQueue(clock, mainLimits)
   const started: string[] = []
   const finishes: (() => void)[] = []
   const send = (client: string, count = 1): Promise<boolean>[] =>
@@ -33,32 +29,32 @@ function openQueue() {
 describe('the admission queue', () => {
   test('limits concurrent requests from any number of clients, and sheds at the deadline', async () => {
     const { clock, queue, started, send } = openQueue()
-    const slots = admissionSlots + reservedSlots
+    const slots = mainLimits.slots + mainLimits.reservedSlots
     const requests = Array.from({ length: slots + 2 }, (_, n) => send(`client ${n}`)).flat()
     expect([started.length, queue.waitingCount]).toEqual([slots, 2])
-    clock.advance(admissionDeadlineMs)
+    clock.advance(mainLimits.deadlineMs)
     expect(await Promise.all(requests.slice(slots))).toEqual([false, false])
     expect([started.length, queue.waitingCount]).toEqual([slots, 0])
   })
 
   test('lets waiting clients take turns', async () => {
     const { started, finishes, send } = openQueue()
-    void send('flood', admissionSlots + 50)
+    void send('flood', mainLimits.slots + 50)
     void send('browser', 3)
     for (const finish of finishes.slice(0, 5)) {
       finish()
       await nextTurn()
     }
-    expect(started.slice(admissionSlots).join(' ')).toBe('browser flood browser flood browser')
+    expect(started.slice(mainLimits.slots).join(' ')).toBe('browser flood browser flood browser')
   })
 
   test('admits a sequential client while a flood fills every slot and the queue', async () => {
     const { clock, queue, send } = openQueue()
-    const flood = send('flood', admissionSlots + admissionWaitingMax + 1)
+    const flood = send('flood', mainLimits.slots + mainLimits.waitingMax + 1)
     expect(await flood.at(-1)).toBe(false)
     for (let n = 0; n < 3; n++) {
       const slow = async () => {
-        clock.advance(2 * admissionDeadlineMs)
+        clock.advance(2 * mainLimits.deadlineMs)
       }
       expect(await queue.run('crawler', slow)).toBe(true)
     }
@@ -66,11 +62,45 @@ describe('the admission queue', () => {
 
   test('frees the slot of a request that throws', async () => {
     const { queue } = openQueue()
-    for (let n = 0; n <= admissionSlots; n++) {
+    for (let n = 0; n <= mainLimits.slots; n++) {
       await expect(queue.run('a', () => Promise.reject(new Error('broken')))).rejects.toThrow(
         'broken',
       )
     }
+  })
+})
+
+describe('reads with a token', () => {
+  const hang = () => new Promise<never>(() => undefined)
+  const valid = { key: 'valid', verify: async () => true }
+
+  test('wait up to their own bound and deadline, and leave the main slots to readers', async () => {
+    const clock = createVirtualClock()
+    const admission = new ReadAdmission(clock)
+    const first = Array.from({ length: mainLimits.slots }, () =>
+      admission.run('a', nextTurn, valid),
+    )
+    const length = tokenLimits.slots + tokenLimits.waitingMax + 1
+    const build = Array.from({ length }, () => admission.run('a', hang, valid))
+    expect(await build.at(-1)).toBe(false)
+    await Promise.all(first)
+
+    const read = vi.fn<typeof hang>(hang)
+    for (let n = 0; n < mainLimits.slots; n++) void admission.run('a', read)
+    expect(read).toHaveBeenCalledTimes(mainLimits.slots)
+
+    clock.advance(tokenLimits.deadlineMs - 1)
+    expect(admission.waitingCount).toBe(tokenLimits.waitingMax)
+    clock.advance(1)
+    expect([await build.at(-2), admission.waitingCount]).toEqual([false, 0])
+  })
+
+  test('verify few unknown tokens at a time, without delaying another client', async () => {
+    const admission = new ReadAdmission(createVirtualClock())
+    const verify = vi.fn<typeof hang>(hang)
+    for (let n = 0; n < 100; n++) void admission.run('a', hang, { key: String(n), verify })
+    expect(verify).toHaveBeenCalledTimes(4)
+    expect(await admission.run('b', async () => undefined, valid)).toBe(true)
   })
 })
 
@@ -90,16 +120,24 @@ describe('an overloaded server', () => {
     site.clock.advance(120_000)
     await site.request('/archive')
     const reads = vi.spyOn(site.blog.posts, 'read').mockReturnValue(new Promise(() => undefined))
-    for (let n = 0; n < admissionSlots; n++) void site.request(`/api/posts/${id}`)
-    await vi.waitFor(() => expect(reads).toHaveBeenCalledTimes(admissionSlots))
+    for (let n = 0; n < mainLimits.slots; n++) void site.request(`/api/posts/${id}`)
+    await vi.waitFor(() => expect(reads).toHaveBeenCalledTimes(mainLimits.slots))
     reads.mockRestore()
-    async function shed(path: string): Promise<Response> {
-      const response = site.request(path)
+    async function shed(path: string, headers: Record<string, string> = {}): Promise<Response> {
+      const response = site.request(path, { headers })
       await vi.waitFor(() => expect(site.app.parts.admission.waitingCount).toBe(1))
-      site.clock.advance(admissionDeadlineMs)
+      site.clock.advance(mainLimits.deadlineMs)
       return response
     }
     return { ...site, commentId, shed }
+  }
+
+  /** @returns a function that lets the blocked and all later calls finish. */
+  function blockTagList(blog: Blog): () => void {
+    let release = (): void => undefined
+    const tags = new Promise<[]>((resolve) => (release = () => resolve([])))
+    vi.spyOn(blog.listings, 'tags').mockReturnValue(tags)
+    return release
   }
 
   test('still serves probes, cached pages, the admin and writes', async () => {
@@ -132,6 +170,47 @@ describe('an overloaded server', () => {
     const { shed, blog, commentId } = await overload()
     await blog.comments.moderate(commentId, 'deleted', 'ann')
     expect((await shed('/posts/a')).status).toBe(503)
+  })
+
+  test('serves 1,500 parallel reads with a valid token, and readers while those wait', async () => {
+    const { app, blog, request, auth, clock, hooks } = await overload()
+    let tokenReads = 0
+    hooks.beforeGet = async ({ type }) => void (tokenReads += Number(type === 'tokens'))
+    const release = blockTagList(blog)
+    const build = Array.from({ length: 1_500 }, () => request('/api/tags', { headers: auth }))
+    await vi.waitFor(() => expect(app.parts.admission.waitingCount).toBeGreaterThan(1_000), 20_000)
+    // One read verifies the token, and one records its use.
+    expect(tokenReads).toBeLessThanOrEqual(2)
+    clock.advance(2 * mainLimits.deadlineMs)
+    const incoming = { headers: {}, socket: { remoteAddress: '192.0.2.7' } }
+    expect((await app.request('/api/posts', {}, { incoming })).status).toBe(200)
+    release()
+    expect((await Promise.all(build)).filter(({ ok }) => !ok).length).toBe(0)
+  })
+
+  test('sheds a read with a malformed, unknown or revoked token like an anonymous one', async () => {
+    const { shed, blog } = await overload()
+    const revoked = await blog.tokens.create({ name: 'revoked', scope: 'read' })
+    await blog.tokens.revoke(revoked.id)
+    for (const token of ['', 'x', `ringpost_${'a'.repeat(43)}`, revoked.token])
+      expect((await shed('/api/tags', { authorization: `Bearer ${token}` })).status).toBe(503)
+  })
+
+  test('skips a waiting read whose client has disconnected or whose token was revoked', async () => {
+    const { app, blog } = await overload()
+    const { id, token } = await blog.tokens.create({ name: 'build', scope: 'read' })
+    const release = blockTagList(blog)
+    const init = { headers: { authorization: `Bearer ${token}` } }
+    const send = async (socket = {}) =>
+      app.request('/api/tags', init, { incoming: { ...init, socket } })
+    for (let n = 0; n < tokenLimits.slots; n++) void send()
+    const socket = { destroyed: false }
+    const waiting = [send(socket), send()]
+    await vi.waitFor(() => expect(app.parts.admission.waitingCount).toBe(2))
+    socket.destroyed = true
+    await blog.tokens.revoke(id)
+    release()
+    expect((await Promise.all(waiting)).map(({ status }) => status)).toEqual([503, 401])
   })
 
   test('admits another client', async () => {
