@@ -95,6 +95,14 @@ export function describeSearchContract(start: StartSearch): void {
       })
     })
 
+    test('indexes and finds words on which the stemmer throws', async () => {
+      const { expectTitles } = await open([
+        { title: 'A', body: 'Три въпроси за книгите', language: 'bg' },
+        { title: 'B', body: 'Cherries' },
+      ])
+      await expectTitles({ въпроси: ['A'], въпрос: ['A'], книга: ['A'], cherry: ['B'] })
+    })
+
     test('stems every language of a multilingual blog', async () => {
       const others = ['ar', 'da', 'de', 'es', 'fi', 'fr', 'it', 'ja', 'nl', 'pt', 'sv'].map(
         (language) => ({ title: language, language }),

@@ -62,6 +62,20 @@ function findStemmer(language: string): Stemmer {
   return stemmer
 }
 
+/** Bounds a stemmer's work. Terms are shorter, but a spelling may have any number of combining marks. */
+const wordCharsMax = 200
+
+/** @returns the folded stem, or an empty string if there is none. */
+function tryStem(stemmer: Stemmer, word: string): string {
+  if (word.length > wordCharsMax) return ''
+  try {
+    return fold(stemmer(word))
+  } catch {
+    // The Bulgarian stemmer assigns to a character of a string in every rule that replaces a letter.
+    return ''
+  }
+}
+
 /** Korean attaches particles to the noun. Snowball has no stemmer for it. */
 const koreanParticle =
   /(?<=\p{sc=Hangul})(?:들?(?:에서|에게|으로|까지|부터|처럼|보다|[에로와과])[는도의]?|들?[은는이가을를의도만]|들)$/u
@@ -74,7 +88,8 @@ const ascii = /^[a-z]+$/
  * @param term - a folded word, which is stemmed too, because readers often omit accents.
  * @param spellings - the ways in which the term is written with accents.
  * @param language - a BCP 47 tag.
- * @returns folded stems. Two words are forms of each other if they share one. Numbers and codes have none.
+ * @returns folded stems. Two words are forms of each other if they share one. Numbers and codes have none. If the
+ *   stemmer throws or returns nothing, the term is its own stem.
  */
 export function listStems(
   term: string,
@@ -84,9 +99,9 @@ export function listStems(
   const isAscii = ascii.test(term)
   if (!isAscii && notALetter.test(term)) return []
   const stemmer = findStemmer(language)
-  if (isAscii && spellings.length === 0) return [fold(stemmer(term)) || term]
+  if (isAscii && spellings.length === 0) return [tryStem(stemmer, term) || term]
   const stem = (word: string): string =>
-    fold(stemmer(word.replace(koreanParticle, '').replace(portuguesePlural, 'ão'))) || term
+    tryStem(stemmer, word.replace(koreanParticle, '').replace(portuguesePlural, 'ão')) || term
   return [...new Set([term, ...spellings].map(stem))]
 }
 

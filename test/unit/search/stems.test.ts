@@ -1,3 +1,4 @@
+import { readdirSync, readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 
@@ -41,6 +42,34 @@ test.each([
     const posts = ['a', 'b', 'c'].map((id) => searchable(id, { text, language }))
     expect(createTestEngine(...posts).find(query)).toMatchObject({ total: 3, meant: undefined })
   }
+})
+
+const locales = new URL('../../../src/http/locales/', import.meta.url)
+
+test.each(readdirSync(locales).filter((name) => name.endsWith('.json')))(
+  'every word in %s has a stem',
+  (name) => {
+    const text = readFileSync(new URL(name, locales), 'utf8').replace(/"\w+":/g, '')
+    const words = [...new Set(text.toLowerCase().match(/\p{L}[\p{L}\p{M}]*/gu))]
+    const language = name.replace('.json', '')
+    expect(words.length).toBeGreaterThan(100)
+    expect(words.flatMap((word) => listStems(fold(word), [word], language))).not.toContain('')
+  },
+)
+
+test.each([
+  ['throws', 'bg', 'въпроси'],
+  ['throws', 'bg', 'ученици'],
+  ['throws', 'bg', 'театър'],
+  ['throws', 'bg', 'червен'],
+  ['returns nothing', 'tr', 'leri'],
+])('if the stemmer %s, the %s word %s is found unstemmed', (_failure, language, text) => {
+  expect(listStems(text, [], language)).toEqual([text])
+  expect(createTestEngine(searchable('a', { text, language })).find(text).total).toBe(1)
+})
+
+test('a spelling with thousands of combining marks is not stemmed', () => {
+  expect(listStems('hauser', [`ha${'\u0308'.repeat(5_000)}user`], 'de')).toContain('hauser')
 })
 
 test('any text can be stemmed, parsed as a query and stripped of formulas', () => {
