@@ -55,6 +55,7 @@ import {
 import { isRest, restToMarkdown } from '../rest/rest-to-markdown.ts'
 import { markProtected, readFlags, resolveStatus } from '../front-matter/publication.ts'
 import { isNavigationFile, skipReasons, type ClassifiedFile, type Site } from '../sites/site.ts'
+import { isErrorPage } from '../sites/theme-pages.ts'
 import { LiquidScope, type LiquidValues } from './liquid.ts'
 import { fromPandoc } from './pandoc.ts'
 import { convertTemplateTags, anyTag, type TemplateOptions } from './template-tags.ts'
@@ -128,6 +129,7 @@ export function readMarkdownPost(source: SourceText, site?: Site): ReadPost {
     path,
   }
   if (typeof classified === 'string') return { kind: 'skipped', reason: classified }
+  if (isErrorPage(classified)) return { kind: 'skipped', reason: skipReasons.errors }
   if (text.trim() === '') return { kind: 'unreadable', reason: 'the file is empty' }
   const evaluated = evaluateSource(path, classified.metadata, body, notes, site)
   const fields = flattenFields(ownMetadata ?? noMetadata)

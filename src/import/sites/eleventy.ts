@@ -13,15 +13,9 @@ import { slugFromFile } from '../front-matter/post-paths.ts'
 import { isTable, parseMetadata, type MetadataTable } from '../front-matter/parse-metadata.ts'
 import { readNames, getString, getList } from '../front-matter/accessors.ts'
 import { slugFromImportedName } from '../../../buckets/names.ts'
-import {
-  readFirstFile,
-  normalizeFolder,
-  hasOwnText,
-  isTemplate,
-  inferContentType,
-  skipReasons,
-} from './site.ts'
+import { readFirstFile, normalizeFolder, inferContentType, skipReasons } from './site.ts'
 import type { PermalinkValues, ClassifiedFile, Site, SiteFolder, SiteFile } from './site.ts'
+import { hasOwnText, isTemplate } from './theme-pages.ts'
 import { matchesGlob, readListedStrings, replaceAllOrFail, strftime } from './patterns.ts'
 import { markUnpublished } from '../front-matter/publication.ts'
 
@@ -126,7 +120,9 @@ function classifyFile(eleventy: Eleventy, text: SiteFile): ClassifiedFile | stri
   const tags = readNames(all.get('tags')).flatMap((tag) => tag.split(','))
   const metadata = new Map([...all, ['tags', tags.filter((tag) => !collections.test(tag.trim()))]])
   if (isTemplate(path, text.body)) return skipReasons.templates
-  const isList = /\{%-?\s*for\s+\w+\s+in\s+(?:collections|pagination)\b/.test(text.body)
+  const isList =
+    (metadata.has('pagination') && /\{%-?\s*for\s/.test(text.body)) ||
+    /\{%-?\s*for\s+\w+\s+in\s+(?:collections|pagination)\b/.test(text.body)
   if ((isList && !hasOwnText(text.body)) || text.body.trim() === '') return skipReasons.lists
   const hasPostTag = tags.some((tag) => postTag.test(tag.trim()))
   const pattern = eleventy.excluded.find(

@@ -25,16 +25,9 @@ import {
 } from '../front-matter/accessors.ts'
 import { markUnpublished } from '../front-matter/publication.ts'
 import { stripExtension } from '../source/file-names.ts'
-import {
-  readConfig,
-  normalizeFolder,
-  hasOwnText,
-  isTemplate,
-  inferContentType,
-  skipReasons,
-  relativeTo,
-} from './site.ts'
+import { readConfig, normalizeFolder, inferContentType, skipReasons, relativeTo } from './site.ts'
 import type { PermalinkValues, ClassifiedFile, Site, SiteFolder, SiteFile } from './site.ts'
+import { hasOwnText, isTemplate } from './theme-pages.ts'
 import {
   datePart,
   fillPattern,
@@ -164,7 +157,7 @@ function classifyFile(jekyll: Jekyll, text: SiteFile): ClassifiedFile | string {
   const isPage = location.type === 'pages'
   // Jekyll copies files without front matter unchanged (a README). Plain text files such as robots.txt are not pages.
   if (isPage && (text.metadata === undefined || /\.txt$/i.test(path))) return skipReasons.outside
-  if (isPage && /^404\.\w+$/.test(path)) return skipReasons.errors
+  if (isPage && /^(?:_pages\/)?404\.\w+$/.test(path)) return skipReasons.errors
   if (isPage && isList(text.body)) return skipReasons.lists
   if (isPage && isTemplate(path, text.body)) return skipReasons.templates
   const defaulted = withDefaults(
@@ -269,7 +262,7 @@ function findExcludingPattern(path: string, { config, isHexo }: Jekyll): string 
 /** A page that is empty or only lists posts. */
 function isList(body: string): boolean {
   const lists =
-    /\{%-?\s*(?:for\s+\w+\s+in\s+(?:site(?!\.data\b)|paginator|collections)\b|assign\s+\w+\s*=\s*site\.(?:posts|categories|tags)\b[^{}]*%\}[^]*\{%-?\s*for\s)/
+    /\bpaginator\.\w|\{%-?\s*(?:for\s+\w+\s+in\s+(?:site(?!\.data\b)|paginator|collections)\b|assign\s+\w+\s*=\s*site\.(?:posts|categories|tags)\b[^{}]*%\}[^]*\{%-?\s*for\s)/
   return body.trim() === '' || (lists.test(body) && !hasOwnText(body))
 }
 

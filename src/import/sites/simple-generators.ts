@@ -14,7 +14,6 @@ import {
   normalizeFolder,
   isBlogFolder,
   inferContentType,
-  hasOwnText,
   skipReasons,
   scriptNames,
   relativeTo,
@@ -27,6 +26,7 @@ import type {
   SiteFile,
   OpenSite,
 } from './site.ts'
+import { hasOwnText } from './theme-pages.ts'
 import { markUnpublished } from '../front-matter/publication.ts'
 import type { MetadataTable } from '../front-matter/parse-metadata.ts'
 import { requirePublishFlag } from './obsidian.ts'

@@ -14,12 +14,9 @@ import {
   type FrontMatter,
   type MetadataTable,
 } from '../front-matter/parse-metadata.ts'
-import { htmlToLine } from '../html/html-tree.ts'
-import { splitWords } from '../text/words.ts'
 import type { Dialect } from '../text/dialects.ts'
 import type { SourceFolder } from '../source/source-folder.ts'
 import { dateFromLocation, findDateField } from '../front-matter/post-date.ts'
-import { isHtmlName } from '../source/file-names.ts'
 
 /** A parsed content file. */
 export interface SiteFile {
@@ -148,34 +145,6 @@ export function isNavigationFile(path: string, body: string): boolean {
     (/(?:^|\/)SUMMARY\.md$/.test(path) &&
       /\]\([^)]*\.md\b/.test(body) &&
       !/^\s*[^\s#*+[-]/m.test(body))
-  )
-}
-
-/** Leaves room for a link such as "subscribe via RSS". */
-const listingWordsMax = 3
-const loopTag = /\{%-?\s*(?:end)?for\b/g
-
-/** Whether a page says something besides its headings, loops and template tags. Only a page that does not is skipped. */
-export function hasOwnText(body: string): boolean {
-  const opensLoop = (body.match(loopTag) ?? []).map((tag) => !tag.endsWith('endfor'))
-  let depth = 0
-  const outsideLoops = body.split(loopTag).filter((_, at) => {
-    if (at > 0) depth = Math.max(0, depth + (opensLoop[at - 1] === true ? 1 : -1))
-    return depth === 0
-  })
-  const markup = /\{[{%][^{}]*\}\}?|^#{1,6} .*|<h[1-6]\b[^<>]*>[^<]*|\]\([^()]*\)/gm
-  const text = htmlToLine(outsideLoops.join('\n').replace(markup, ' '))
-  return splitWords(text).length > listingWordsMax
-}
-
-/** Whether an HTML page consists of template code. */
-export function isTemplate(path: string, body: string): boolean {
-  return (
-    isHtmlName(path) &&
-    /\{%-?\s*(?:for|include\w*|assign|capture|paginate|layout|render|block|extends|if)\b/.test(
-      body,
-    ) &&
-    !hasOwnText(body)
   )
 }
 

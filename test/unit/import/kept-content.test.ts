@@ -42,6 +42,44 @@ test.each([
   expect(notes).toContain('unsupported template tags')
 })
 
+const paginated = '{% for p in paginator.posts %}{{ p.title }}{% endfor %}\n'
+
+test.each([
+  '{% if paginator.next_page %}<a href="/2">Go back in time</a>{% else %}This is the end{% endif %}',
+  '<a href="{{ paginator.next_page_path }}">See all the older entries</a>',
+  '[See all the older entries]({{ paginator.next_page_path }})',
+  '<p>You are on page {{ paginator.page }} of {{ paginator.total_pages }}</p>',
+  '<ul class="pager"><li>Older log entries</li><li>Newer log entries</li></ul>',
+  '{% unless site.posts.size > 0 %}Nothing has been written yet.{% endunless %}',
+  '{% comment %}The theme lists all of the posts here, newest first{% endcomment %}',
+  '<h1><i></i>All of my older posts</h1><script>var list = new List(document.body)</script>',
+])('a Jekyll listing with %s is imported only if it also has prose', async (controls) => {
+  const notes = await importFiles({
+    ...jekyll,
+    'index.html': page(paginated + controls),
+    'crew.html': page(`{% if paginator.page == 1 %}${prose}{% endif %}${paginated}${controls}`),
+  })
+  expect(notes).toContain('skipped: listing pages, which Ringpost generates')
+  expect((await anyPostAt(blog, 'crew')).status).toBe('published')
+})
+
+const hugo = { 'hugo.toml': 'title = "Log"', 'content/posts/first.md': page('First.') }
+
+test.each([
+  ['pages/404.md', '', true, jekyll],
+  ['lost.md', 'permalink: /404.html', true, jekyll],
+  ['lost.md', 'layout: 404', true, jekyll],
+  ['de/404/index.md', '', true, jekyll],
+  ['500.html', '', true, jekyll],
+  ['content/404.md', '', true, hugo],
+  ['content/pages/lost.md', 'save_as: 404.html', true, pelican],
+  ['rooms/404.md', '', false, jekyll],
+  ['_posts/2020-02-02-404.md', 'permalink: /404.html', false, jekyll],
+])('%s with the field %j is an error page: %s', async (path, field, isSkipped, site) => {
+  const notes = await importFiles({ ...site, [path]: page(prose, field) })
+  expect(notes.includes('skipped: error pages')).toBe(isSkipped)
+})
+
 test('a Jekyll page with only a heading and a list of posts is skipped', async () => {
   const list =
     '# All of my older posts\n{% for p in site.posts %}Read the post named {{ p.title }}{% endfor %}'
