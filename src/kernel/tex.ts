@@ -1,4 +1,4 @@
-/** Finds TeX formulas in Markdown, in linear time. Code, URLs, prices and shell variables are not formulas. */
+/** Finds TeX formulas in Markdown, in linear time. Code, URLs, prices, variables and regexes are not formulas. */
 
 import { codeRanges, fencedRanges, isInside, type Range } from './markdown-code.ts'
 
@@ -17,16 +17,19 @@ const environments =
 /** Content ends before the next opening delimiter, so that unclosed formulas are scanned only once. */
 const contentWithout = (opening: string): string => `(?:(?!${opening})[^\`]){1,${formulaCharsMax}}?`
 
-/** Backslashes may be doubled; see `unescapeTex`. The last alternatives skip escapes, URLs and HTML attributes. */
+/**
+ * Backslashes may be doubled; see `unescapeTex`. The last alternatives skip escapes, URLs, HTML attributes and regexes
+ * such as `^a+$`.
+ */
 const candidatePattern = [
   String.raw`(?<!\$)\$\$(?!\$)(?<dollars>${contentWithout('\\$\\$')})\$\$(?!\$)`,
   '\\$`(?<quoted>[^`\\n]+)`\\$',
-  String.raw`(?<!\$)\$(?<dollar>(?:[^$\x60\\]|\\[^]){1,1000})\$(?![$\{])`,
+  String.raw`(?<!\$)\$(?<dollar>(?:[^$\x60\\]|\\[^]){1,1000})\$(?!\$)`,
   String.raw`(?<p>\\{1,2})\((?<parens>${contentWithout('\\\\\\(')})\k<p>\)`,
   String.raw`(?<b>\\{1,3})\[(?![-\d.]+[a-z]{2}\])(?<brackets>${contentWithout('\\k<b>\\[(?![-\\d.]+[a-z]{2}\\])')})\k<b>\]`,
   String.raw`(?<environment>\\{1,2}begin\{(?<name>${environments}(?:\\?\*)?)\}${contentWithout('begin\\{\\k<name>\\}')}\\end\{\k<name>\})`,
   String.raw`(?<reference>\\{1,2}(?:eq)?ref\{[\w:. -]{1,100}\})`,
-  String.raw`(?<skipped>\\[\\$]|https?://[!-;=?-~]+|\]\([^\s()]*\)|<\w+ +[\w-]+=["'][^<>]*>)`,
+  String.raw`(?<skipped>\\[\\$]|https?://[!-;=?-~]+|\]\([^\s()]*\)|<\w+ +[\w-]+=["'][^<>]*>|\^(?<![^\s/"'“‘(]\^)[^\s$]{0,200}\$(?![\w\\$]))`,
 ].join('|')
 
 const texSyntax =
@@ -41,23 +44,67 @@ const isClearlyMath = (tex: string): boolean =>
 /** A price or variable that the next word follows, or a dollar sign that a word precedes: `$5 or`, `, and $`. */
 const continuesSentence = /^\P{L}*\p{L}{2,}[\s,.:;]|\p{L}{2}[^\p{L}\s]*\s+$/u
 
+/** Words that formulas often contain without a backslash. */
+const mathWords =
+  /\b(?:times|plus|minus|mod|div|xor|log|ln|lg|exp|sqrt|sin|cos|tan|min|max|lim|det|gcd|pi|d[rstuvxyz])\b/g
+/** A word between two others, unless it is an operand or an item of a list. */
+const proseWord =
+  /(?<=[^\s=<>+*&|-] [("“]?)(?<! \/ |, (?=\p{L}+,))\p{L}[\p{Ll}\p{Lo}\p{M}'’]+(?=[,.:;!?)"”]? (?:[^\s=<>+*&|-]|\*+\w))/gu
+/** What follows the sign in `$HOME`, `${name}`, `$(date)`, `$?`, `$4.50` and `/a$/`. */
+const variableStart =
+  /^(?:\/|[a-zA-Z]{2}(?!\w*\()|_[a-zA-Z]{2}|\{[#!]?\w|\([a-z]{2}|[?!@#*_][\s,]|\d[\d.,]*[kKM]?(?:\s(?![=<>+*\\-])|\/[a-z]{2}))/
+/** What precedes the sign in `^a$`, `.*$`, `\d+$` and `\.md$`. */
+const regexEnd = /(?:\s["'“/]?\^\S*|(?:[.\]]|\\[dswDSW])[*+]\)?|\\\.\w+|\\b)$/
+/** `$HOME, foo$`, `$HOME，foo$` and `$HOME ^foo$` have no word in the middle. */
+const variableBeforeText =
+  /^[A-Z][A-Z\d_]{2,}(?:(?:[,.:;]| [&–—])? (?:[a-z]{3}|\^[^\d{])|\s?[，。、\p{Lo}])/u
+
+/** Whether the content is part of a sentence, as in `$HOME and end it with foo$`. */
+function isSentence(content: string): boolean {
+  // Words in braces are arguments, as in `\text{for all}`.
+  const bare = content
+    .replace(/(?<=.)\{[^{}]*\}/gs, '{}')
+    .replace(mathWords, '+')
+    .replace(/\s+/g, ' ')
+  const words = bare.match(proseWord)?.length ?? 0
+  if (words > 0 && regexEnd.test(bare)) return true
+  if (/\\[a-zA-Z]{2}/.test(bare)) return words > 1 && /^[A-Z_]{3}/.test(bare)
+  if (words === 0) return variableBeforeText.test(bare)
+  return (
+    variableStart.test(bare) || (!texSyntax.test(bare) && (words > 2 || /\p{L}{3}$/u.test(bare)))
+  )
+}
+
 /**
- * Whether either of two dollar signs belongs to a price or a shell variable. Otherwise they delimit a formula.
+ * Whether either of two dollar signs belongs to a price, a variable or a regex. Otherwise they delimit a formula.
  *
  * @param before - the character before the first sign. @param after - the text after the second sign.
  */
-function isPriceOrVariable(before: string, content: string, after: string): boolean {
+function isLiteralDollar(before: string, content: string, after: string): boolean {
+  if (isSentence(content)) return true
   const isPadded = /^\s|\s$/.test(content)
-  // `US$7` and `8$`, but not `CO$_2$` or `5$\mu$m`.
-  if (/\w/.test(before)) return isPadded || !/^(?:\^|_[\d{\\]|_[a-zA-Z]$|\\\S+$)/.test(content)
-  // `$5-$10` and `$HOME/$USER`, but not `$n$th` or `$\sim$10`.
-  if (/^(?!(?:th|st|nd|rd|s)\b)\w/.test(after))
+  // `US$7` and `8$`, but not `CO$_2$`, `5$\mu$m` or `n$)$`.
+  if (/\w/.test(before))
+    return isPadded || !/^(?:\^|_[\d{\\]|_[a-zA-Z]$|\\\S+$|[)\]]+$)/.test(content)
+  // The rest of a formula may be written as text: `$k \le$10`, `$O($n$)$`.
+  const isUnfinished =
+    /\\[a-zA-Z]{2,} ?$/.test(content) ||
+    (/(?:\w|\\[a-z]+ )[([]$/.test(content) && /\$[)\]][^$]*\$/.test(after))
+  // `$env:TEMP\logs $x` is a Windows path.
+  if (isUnfinished && !/^(?:\s|[A-Z_]{3}|[\w:]{3,}\\)/.test(content)) return false
+  // `${a}:${b}`, but not `$S=${1, 2}`.
+  const isExpansion =
+    after.startsWith('{') && (variableStart.test(content) || /^\{[^\s,]*\}/.test(after))
+  // `$5-$10` and `$HOME/$USER`, but not `$n$th` or `$^{14}$C`.
+  if (isExpansion || /^(?!(?:th|st|nd|rd|s)\b)\w/.test(after))
     return isPadded || !/^(?:\\[a-zA-Z]|\^|_[\d{])/.test(content)
   // `$5 and $\pi$`, `$a = $(date)`
   if (/^\S.*\s$/s.test(content) && /^[\\(]/.test(after)) return true
   if (isClearlyMath(content)) return false
   // `5 $ or 8 $`, `$? and $!`, `| $ | $ |`
   if (isPadded) return continuesSentence.test(content) || !/\p{L}|^\s*[\d.]+\s*$/u.test(content)
+  // `$f($` and `$n-$`, but not `$a/$(date)`.
+  if (/^[a-zA-Z][(/-]$/.test(content)) return /^[({]/.test(after)
   // `$5 ($\pi$)`, `$5 or 8$`, `($) and ($)`
   return /.[(/"“–—-]$/.test(content) || (/^[\d,.;:)"”?!]/.test(content) && hasWords.test(content))
 }
@@ -81,6 +128,9 @@ function unescapeTex(source: string, hasEscapedDelimiters: boolean): string {
     .replace(/(\\(?:left|right))\\(?=\\[{}|])/g, '$1')
   return hasEscapedDelimiters ? repaired.replace(/\\(\\[{},;])|\\\\(\\\\)/g, '$1$2') : repaired
 }
+
+/** Enough to see the rest of a variable or of a split formula. */
+const lookaheadChars = 80
 
 /** An empty line, or the start of a list item, heading or table row. */
 const endsBlock = /\n[ \t]*(?:\r?\n|(?:[-*+#|]|\d+\.) )/
@@ -108,7 +158,7 @@ function toFormula(match: RegExpExecArray, hasMath: boolean): Formula | undefine
 
   const formula = { start, end, tex: tex.trim(), isDisplay: environment !== undefined }
   const isText = (): boolean =>
-    isPriceOrVariable(text.charAt(start - 1), tex, text.slice(end, end + 3))
+    isLiteralDollar(text.charAt(start - 1), tex, text.slice(end, end + lookaheadChars))
   if (dollars !== undefined) {
     // `$$` is also a price range and the shell's process id.
     const isProse = hasWords.test(tex) || /^\s*[|,.)]\s|\n|^\W*$|^ \p{L}{2} $/u.test(tex)

@@ -11,7 +11,8 @@ import {
   presetNames,
   type ThemeSettings,
 } from '../../../buckets/sites/theme.ts'
-import { contrast, buildPalette } from '../../../src/http/themes/themes.ts'
+import { contrast } from '../../../src/kernel/colours.ts'
+import { buildPalette } from '../../../src/http/themes/themes.ts'
 import { loadAssets } from '../../../src/http/files/assets.ts'
 import { png } from '../../support/files.ts'
 import { fillSampleBlog } from '../../support/sample-blog.ts'

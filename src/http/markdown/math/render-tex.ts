@@ -5,6 +5,7 @@ import { escapeHtml } from '../../../kernel/text.ts'
 import { Equations } from './equations.ts'
 import { acceptLenientTokens } from './lenient-tokens.ts'
 import { defaultMacros, replaceEnvironments, replaceRawArguments } from './macros.ts'
+import { adjustColours } from './readable-colours.ts'
 import { serializeMathml } from './serialize-mathml.ts'
 import { parseTex, textContent, type Expander, type Macro, type MathNode } from './temml.ts'
 import { TexBudget } from './tex-budget.ts'
@@ -56,6 +57,7 @@ function createParser(equations: Equations): (formula: TexInput) => MathNode {
     const { children = [] } = parseTex(`\\@prepare ${body}`, isDisplay, macros)
     const content = { type: 'mrow', children }
     equations.number(content)
+    adjustColours(content)
     return content
   }
 }

@@ -45,8 +45,8 @@ type Properties = Readonly<Record<string, string | number | boolean | null | und
 export interface MathNode {
   readonly type?: string
   readonly text?: string
-  readonly attributes?: Properties
-  readonly classes?: readonly string[]
+  attributes?: Properties
+  classes?: readonly string[]
   readonly style?: Properties
   /** The argument of `\label`. */
   readonly label?: string

@@ -1,10 +1,11 @@
 import { expect, test, vi } from 'vitest'
 
-import { plainText } from '../../../../src/http/markdown/html-fragments.ts'
+import { leadText, plainText } from '../../../../src/http/markdown/html-fragments.ts'
 import { isHeavyPost, renderPostMarkdown } from '../../../../src/http/markdown/markdown.ts'
 import { MathPlaceholders } from '../../../../src/http/markdown/math/placeholders.ts'
 import { withPunctuation } from '../../../../src/http/markdown/punctuation.ts'
 import { simplifyForEmail } from '../../../../src/http/subscribers/email-markup.ts'
+import { contrast } from '../../../../src/kernel/colours.ts'
 import { containsTex, findFormulas } from '../../../../src/kernel/tex.ts'
 import { unescapeHtml } from '../../../../src/kernel/text.ts'
 import { emptySettings } from '../../../../src/store/blog/blog.ts'
@@ -49,6 +50,18 @@ test.each([
   [r`H$_2$O, 5$\mu$m, 2$^{8}$ and $\sim$40`, ['_2', r`\mu`, '^{8}', r`\sim`]],
   [r`It costs $5 and $\pi$ more`, [r`\pi`]],
   [r`$\exp\left\\{x\right\\}$`, [r`\exp\left\{x\right\}`]],
+  [r`In $f($\|$S$\|$)$ or $g($n$)$ moves`, ['f(', 'S', ')', 'g(', ')']],
+  [r`For $j \notin${'$'}{a} and $S=${'$'}{3, 4}`, [r`j \notin`, 'S=']],
+  [r`Up to $2\times$faster if $j \le$10, or $n-$ fold`, [r`2\times`, r`j \le`, 'n-']],
+  ['Set $EDITOR to match ^vi$ and then $x^2$ or $AB$', ['x^2', 'AB']],
+  [
+    r`$dx dy dz$, $x in S$, $e ^x$, $net cost = unit price * n$ and $AB \text{ is as long as } CD$`,
+    ['dx dy dz', 'x in S', 'e ^x', 'net cost = unit price * n', r`AB \text{ is as long as } CD`],
+  ],
+  [
+    r`$t \in [$0, 1$]$, $m \to $5, $ax, by, cz$ and $Pr(A or B)$`,
+    [r`t \in [`, ']', r`m \to`, 'ax, by, cz', 'Pr(A or B)'],
+  ],
   ['设$x$为$latex y^2&s=2$', ['x', 'y^2']],
 ])('detects %j, and renders it only with the math setting', (source, formulas) => {
   expect(containsTex(source)).toBe(true)
@@ -62,6 +75,26 @@ test.each([
   'Either 5 $ or 8 $ here',
   'Either $ 5 or $ 8, and "$" or "$"',
   'Use $PATH or $(pwd), $_GET or $_POST, and Outer$Inner$Class',
+  'Print $SHELL and anchor the pattern as bash$ there',
+  'Try $name or end$',
+  'Try $i and stop at end$',
+  'Both $USER, root$ and more',
+  'Does $TERM match ^xterm$?',
+  r`Is $ARG_1 like \bword\b$ or not`,
+  r`Put $1 in ^(\w+)$`,
+  r`Either ^[a-f]+$ or ^\d{2}$`,
+  'Either /^a.*$/ or /b+$/',
+  'Either /[ab]$/ or /^c$/',
+  'Take ${name} and end$',
+  'Take $(date) and end$',
+  'Take $this->name and end$',
+  'Join ${a}:${b}, $c${d}, $e=${f} and ${g + 1}-${h + 1}',
+  'Call $f($x) or $run($)',
+  'It is $20 per m^2 or 18$ in bulk',
+  'Задайте $HOME и закончите на foo$',
+  '设置$HOME，并以foo$结尾',
+  'Try $LANG (or end$)',
+  'Run s/ *$// and s/y+$//',
   'Run $ ls and then $ cd',
   'Cheap is $, fair is $$ and dear is $$$. We chose $$.',
   '| A | B |\n|---|---|\n| Inn | $$ |\n| Bar | $$ |',
@@ -181,6 +214,12 @@ test.each([
 test.each([
   [r`\pmb{u}`, 'class="tml-bold"'],
   [r`\textcolor{#336699}{u}`, 'mathcolor="#336699"'],
+  [r`\textcolor{navy}{u}`, 'class="tml-hue-8"'],
+  [r`\textcolor{black}{u}`, 'class="tml-black"'],
+  [r`\textcolor{transparent}{u}`, 'mathcolor="transparent"'],
+  [r`\colorbox{yellow}{u}`, 'mathcolor="#000000"'],
+  [r`\colorbox{black}{\textcolor{yellow}{u}}`, 'mathcolor="#ffff00">'],
+  [r`\rule{1em}{1em}`, 'mathbackground="currentcolor"'],
   [r`\boxed{u}`, 'class="tml-fbox"'],
   [r`\begin{array}{c|c}u&v\end{array}`, 'tml-rule-right'],
   [r`\overline{u}`, '<mo>‾</mo></mover>'],
@@ -242,18 +281,20 @@ test('excerpts, emails and quotation marks treat a formula as part of its senten
 })
 
 test.each([
-  r`\binom{a}{2}`,
-  r`3\frac{1}{4}`,
-  r`\frac{1}{2}x`,
-  r`\sqrt[3]{x}`,
-  r`\overline{z}`,
-  r`\cancel{x}y`,
-  r`\pmb{v}`,
-  r`{x^2}^3`,
-  r`\begin{pmatrix}1\\2\end{pmatrix}`,
-])('excerpts and emails show %s as TeX', (tex) => {
+  [r`\binom{a}{2}`, 'C(a, 2)'],
+  [r`3\frac{1}{4}`, '3 1/4'],
+  [r`\frac{1}{2}x`, '(1/2)x'],
+  [r`\frac{a}{b}^2`, '(a/b)^2'],
+  [r`2\sqrt[3]{x}`, '2∛x'],
+  [r`\sqrt[n]{x}`, '(x^(1/n))'],
+  [r`\overline{z} + \hat{y}`, 'z\u0305 + y\u0302'],
+  [r`\cancel{x}y`, '…'],
+  [r`\pmb{v}\phantom{w}`, 'v'],
+  [r`{x^2}^3`, '(x^2)^3'],
+  [r`\begin{pmatrix}1\\2\end{pmatrix}`, '(1; 2)'],
+])('emails show %s as TeX, and excerpts as %s', (tex, text) => {
   const html = render(`$${tex}$`)
-  expect(plainText(html)).toBe(tex)
+  expect(plainText(html)).toBe(text)
   expect(simplifyForEmail(html)).toContain(`<code>${tex}</code>`)
 })
 
@@ -262,7 +303,12 @@ test.each([
   [r`$\sqrt{2}x$`, '√2 x'],
   [r`$a \bmod b$`, 'a mod b'],
   [r`$\frac{a+1}{b}$`, '(a + 1)/b'],
-  [r`3$\frac{1}{4}$`, r`3\frac{1}{4}`],
+  [r`3$\frac{1}{4}$`, '3 1/4'],
+  [r`$\frac{1}{4}$th`, '1/4 th'],
+  [r`So \begin{align}a&=1\label{a}\\b&=2&c&=3\end{align}`, 'So a = 1; b = 2, c = 3'],
+  [r`$$\begin{bmatrix}1&-2\\3&4\end{bmatrix}$$`, '[1, − 2; 3, 4]'],
+  [r`$$\sum_{i=1}^n i \tag{S}$$`, '∑_(i = 1)^n i'],
+  [r`See $\oops{x}$ here`, 'See … here'],
   ['<math><mn>3</mn><mfrac><mn>1</mn><mn>4</mn></mfrac></math>', '3 1/4'],
   ['<math><mfrac linethickness="0"><mi>a</mi><mn>2</mn></mfrac></math>', 'a; 2'],
 ])('the excerpt of %s is %s', (source, text) => {
@@ -284,3 +330,15 @@ test.each([
   expect(mathml(lenient)).toContain('<math')
   expect(mathml(lenient)).toBe(mathml(strict))
 })
+
+test('the excerpt of a very long formula contains no TeX', () => {
+  expect(leadText(render(`So $$${r`\alpha+`.repeat(1_200)}${'x'.repeat(1_100)}$$`))).toBe('So …')
+})
+
+test.each(['green', 'yellow', 'Apricot', 'gold', 'RoyalBlue', 'white', '#0ff'])(
+  'the colour %s is readable on a light page',
+  (name) => {
+    const [, colour = ''] = /mathcolor="(#\w{6})"/.exec(render(r`$\color{${name}}x$`)) ?? []
+    expect(contrast(colour, '#f2efe8')).toBeGreaterThan(4.5)
+  },
+)
