@@ -81,6 +81,12 @@ export function withSlugSuffix(slug: string, end: string | number): string {
   return firstCharacters(slug, limits.slugCharsMax - suffix.length) + suffix
 }
 
+/** Whether `slug` is `base` with the number or post id that the store adds if a slug is taken. */
+export function isNumberedSlug(slug: string, base: string): boolean {
+  const suffix = /-(\d{1,2}|\w{26})$/.exec(slug)?.[1]
+  return suffix !== undefined && slug === withSlugSuffix(base, suffix)
+}
+
 const isOpen = (claim: Claim): boolean => claim.untilMs === undefined
 const byAge = (a: Claim, b: Claim): number =>
   a.sinceMs - b.sinceMs || compareText(a.postId, b.postId)

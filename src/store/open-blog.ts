@@ -176,7 +176,7 @@ export function assembleBlog(options: BlogOptions): Blog {
   const source = new PostSource({ objects, history, log, ownHost: parseHost(options.url) })
   const erased = new ErasedPosts(core, history)
   const writer = new PostWriter({ source, history, queue, clock, erased, events })
-  const slugs = new Slugs(objects, queue)
+  const slugs = new Slugs(objects, queue, clock)
   const absence = new PostAbsence(core)
   const emptyThreads = new EmptyThreads(objects)
   const deriver = new PostDeriver({

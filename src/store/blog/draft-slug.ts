@@ -2,7 +2,7 @@
 
 import { slugify, slugKey } from '../../../buckets/names.ts'
 import { defaultFields, type PostFields } from '../../../buckets/post-fields.ts'
-import { withSlugSuffix } from '../../../buckets/slugs/bucket.ts'
+import { isNumberedSlug } from '../../../buckets/slugs/bucket.ts'
 import { isId } from '../../kernel/ids.ts'
 import type { PostInput } from './post-view.ts'
 
@@ -13,8 +13,7 @@ type SlugFields = Pick<PostFields, 'title' | 'slug' | 'publishedAt' | 'slugSourc
 function matchesTitle({ slug, title }: Pick<PostFields, 'slug' | 'title'>): boolean {
   const derived = slugify(title)
   if (derived === '') return slug === '' || isId(slug.toUpperCase())
-  const suffix = /-(\d{1,2}|\w{26})$/.exec(slug)?.[1]
-  return slug === derived || (suffix !== undefined && slug === withSlugSuffix(derived, suffix))
+  return slug === derived || isNumberedSlug(slug, derived)
 }
 
 /** Unpublishing keeps the date, so a draft with a date may have been public, unless `slugSource` rules that out. */

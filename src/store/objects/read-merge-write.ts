@@ -298,17 +298,18 @@ export class Objects {
     bucket: Bucket<T>,
     key: string,
     delta: T,
-    shouldSkip: (current: T) => boolean = () => false,
+    shouldSkip: (current: T) => boolean | Promise<boolean> = () => false,
     initial?: () => Promise<T>,
   ): Promise<{
     readonly value: T
     readonly isWritten: boolean
+    readonly isSkipped?: true
     readonly before: MergedObject<T> | undefined
   }> {
     const before = await this.read(bucket, key, 'merge')
     const current = before?.value
-    if (current !== undefined && shouldSkip(current)) {
-      return { value: current, isWritten: false, before }
+    if (current !== undefined && (await shouldSkip(current))) {
+      return { value: current, isWritten: false, isSkipped: true, before }
     }
     const next =
       current === undefined ? ((await initial?.()) ?? delta) : bucket.merge(current, delta)

@@ -49,6 +49,8 @@ export interface DeriveResult {
 }
 
 interface SlugOptions extends Partial<Pick<ClaimOptions, 'isSlugImplicit'>> {
+  /** The slug to try again, because the post is being published with a numbered one. */
+  readonly requestedSlug?: string | undefined
   /** Called as soon as the slug is claimed. */
   readonly onSlugClaimed?: (merged: MergedPost) => void
 }
@@ -62,6 +64,12 @@ interface BatchedPost {
 
 /** Numbered slugs tried per save. An attempt fails only if another post claims the same number concurrently. */
 const slugRetriesMax = 5
+
+/** How often a claim to one slug is retried after it collides with a concurrent claim. */
+const collisionRetriesMax = 5
+
+/** The options for claiming a slug that the store chose. */
+const automaticClaim: ClaimOptions = { isBlind: false, isSave: true, isSlugImplicit: true }
 
 export class PostDeriver {
   readonly #slugs: Slugs
@@ -191,15 +199,17 @@ export class PostDeriver {
     merged: MergedPost,
     isFresh: boolean,
     mode: WriteMode,
-    { isSlugImplicit = false, onSlugClaimed }: SlugOptions,
+    { isSlugImplicit = false, requestedSlug, onSlugClaimed }: SlugOptions,
   ): Promise<DeriveResult> {
     if (!merged.isDerivable)
       return { merged, isWritten: mode === 'cached' && (await this.#delist(merged)) }
-    const claimResult = await this.#claim(merged, {
+    const claimed = await this.#claim(merged, {
       isBlind: isFresh && mode === 'batched',
       isSave: mode !== 'fresh',
       isSlugImplicit,
     })
+    const claimResult =
+      requestedSlug === undefined ? claimed : await this.#reclaim(claimed, requestedSlug)
     onSlugClaimed?.(claimResult.merged)
     const { value, view } = claimResult.merged
     const { id } = value
@@ -244,34 +254,79 @@ export class PostDeriver {
     return isWritten
   }
 
-  async #claim(start: MergedPost, first: ClaimOptions): Promise<DeriveResult> {
+  /** Claims the post's slug, or else another. @param fallback - tried before the numbered slugs. */
+  async #claim(start: MergedPost, first: ClaimOptions, fallback?: string): Promise<DeriveResult> {
     const requestedSlug = start.view.fields.slug
     let merged = start
     let isWritten = false
     for (let retries = 0; ; retries++) {
-      const options = retries === 0 ? first : { isBlind: false, isSave: true, isSlugImplicit: true }
-      const claimed = await this.#slugs.claimAll(merged, this.#source, options)
+      const claimed = await this.#claimCurrentSlug(merged, retries === 0 ? first : automaticClaim)
+      merged = claimed.merged
       isWritten ||= claimed.isWritten
-      for (const loser of claimed.losers) this.#rederiveLater(loser)
       if (!claimed.isLost || retries > slugRetriesMax) return { merged, isWritten }
+      const preferred = retries === 0 ? fallback : undefined
       const slug =
         retries === slugRetriesMax
           ? uniqueSlug(requestedSlug, merged.value.id)
-          : await this.#slugs.numbered(requestedSlug, merged, this.#source)
-      const written = await this.#changeSlug(merged, slug)
+          : (preferred ?? (await this.#slugs.numbered(requestedSlug, merged, this.#source)))
+      const written = await this.#changeSlug(merged, slug, 'rejected')
       if (written === undefined || !written.merged.isDerivable) return { merged, isWritten }
       merged = written.merged
       isWritten = true
     }
   }
 
-  /** Saves a new slug for a post that lost its claim. */
-  async #changeSlug(merged: MergedPost, slug: string): Promise<PostWriteResult | undefined> {
+  /** Writes the post's claims, and retries after a collision (see `slugs.ts`). */
+  async #claimCurrentSlug(
+    merged: MergedPost,
+    options: ClaimOptions,
+    attempt = 0,
+  ): Promise<DeriveResult & { readonly isLost: boolean }> {
+    const { collision, losers, ...result } = await this.#slugs.claimAll(
+      merged,
+      this.#source,
+      options,
+    )
+    for (const loser of losers) this.#rederiveLater(loser)
+    if (collision === undefined || attempt === collisionRetriesMax) return { ...result, merged }
+    // An ended claim cannot be reopened. The post records a new period first, so that a sweep can claim it after a crash.
+    const renewed = await this.#writer.update(merged.value.id, (current): SavePlan => {
+      if (!current.isDerivable || current.view.fields.slug !== collision.key)
+        return { kind: 'nothing' }
+      const next = this.#source.complete(current.with(rejectSlug(current.value, collision.key)))
+      return { kind: 'put', next, fresh: [], merge: 'none' }
+    })
+    if (renewed?.changed !== true || !renewed.merged.isDerivable) return { ...result, merged }
+    await this.#slugs.withdraw(collision, attempt)
+    const retried = await this.#claimCurrentSlug(
+      renewed.merged,
+      { ...options, isBlind: false },
+      attempt + 1,
+    )
+    return { ...retried, isWritten: true }
+  }
+
+  /** Moves the post to the slug that it requested, if that has become free. Its numbered slug then redirects. */
+  async #reclaim(claimed: DeriveResult, slug: string): Promise<DeriveResult> {
+    const { merged } = claimed
+    if (!(await this.#slugs.hasBecomeFree(slug, merged, this.#source))) return claimed
+    const moved = await this.#changeSlug(merged, slug, 'redirects')
+    if (moved?.changed !== true || !moved.merged.isDerivable) return claimed
+    const result = await this.#claim(moved.merged, automaticClaim, merged.view.fields.slug)
+    return { ...result, isWritten: true }
+  }
+
+  /** Saves a slug that the store chose. @param previous - what becomes of the slug that it replaces. */
+  async #changeSlug(
+    merged: MergedPost,
+    slug: string,
+    previous: 'rejected' | 'redirects',
+  ): Promise<PostWriteResult | undefined> {
     const { id } = merged.value
-    const lost = merged.view.fields.slug
+    const replaced = merged.view.fields.slug
     return this.#writer.update(id, async (current, nowMs): Promise<SavePlan> => {
       const { view, value } = current
-      if (view.isPending || view.fields.slug !== lost) return { kind: 'nothing' }
+      if (view.isPending || view.fields.slug !== replaced) return { kind: 'nothing' }
       const revision: Revision = makeRevision({
         parents: value.heads.map((head) => head.id),
         fields: { ...view.fields, slug },
@@ -283,7 +338,10 @@ export class PostDeriver {
         ),
         savedAtMs: nowMs,
       })
-      const renamed = addRevision(rejectSlug(value, lost), revision)
+      const renamed = addRevision(
+        previous === 'rejected' ? rejectSlug(value, replaced) : value,
+        revision,
+      )
       const next = this.#source.complete(await this.#source.merged(renamed))
       return { kind: 'put', next, fresh: [revision], merge: 'none' }
     })

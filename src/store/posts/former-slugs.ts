@@ -2,8 +2,15 @@
 
 import { byClock } from '../../../buckets/lattice.ts'
 import { isPublic, type Publication } from '../../../buckets/post-fields.ts'
-import { closedClaims, type Claim, type SlugValue } from '../../../buckets/slugs/bucket.ts'
+import {
+  closedClaims,
+  isNumberedSlug,
+  type Claim,
+  type SlugValue,
+} from '../../../buckets/slugs/bucket.ts'
+import { mapConcurrent } from '../../kernel/async.ts'
 import { isId } from '../../kernel/ids.ts'
+import { limits } from '../../kernel/limits.ts'
 import type { PostView } from '../blog/blog.ts'
 import { unsettled } from '../objects/cluster-state.ts'
 import type { History } from './history.ts'
@@ -103,6 +110,40 @@ export async function isReserved(
   const owner = await findPublicOwner(lookup, former, sinceMs)
   // A published post can replace a deleted one.
   return owner?.status === 'deleted' ? isNew && post.status !== 'published' : owner !== undefined
+}
+
+/**
+ * Returns the slug that a post requested before the store gave it its numbered one.
+ *
+ * @returns undefined if somebody has chosen another slug since, or if the post may have been public at the numbered one.
+ */
+export async function findRequestedSlug(
+  history: History,
+  { post, value }: MergedPost,
+  nowMs: number,
+): Promise<string | undefined> {
+  if (isPublic(post, nowMs)) return undefined
+  const others = value.slugs.filter(({ slug }) => slug !== post.slug)
+  const ownedSinceMs = Math.max(
+    ...others.flatMap(({ sinceMs, untilMs }) => (untilMs === 0 ? [] : sinceMs)),
+  )
+  const [requested] = others
+    .filter(({ slug, sinceMs }) => sinceMs > ownedSinceMs && isNumberedSlug(post.slug, slug))
+    .sort((a, b) => a.sinceMs - b.sinceMs)
+  if (requested === undefined) return undefined
+  // The revisions decide, because a draft can be backdated and an unpublished post can lose its date.
+  const lineage = [...value.heads, ...value.ancestors]
+  if (lineage.length > draftRevisionsMax)
+    return mayHaveBeenPublic(post, nowMs) ? undefined : requested.slug
+  const revisions = await mapConcurrent(lineage, limits.storeConcurrency, ({ id }) =>
+    history.snapshot(value, id),
+  )
+  const wasPublic = revisions.some((revision) =>
+    revision === undefined
+      ? mayHaveBeenPublic(post, nowMs)
+      : revision.fields.slug === post.slug && isPublic(revision.fields, nowMs),
+  )
+  return wasPublic ? undefined : requested.slug
 }
 
 /**

@@ -91,7 +91,7 @@ export class PostWriter {
    */
   update(
     id: string,
-    plan: (current: MergedPost, nowMs: number) => Promise<SavePlan>,
+    plan: (current: MergedPost, nowMs: number) => SavePlan | Promise<SavePlan>,
     options: UpdateOptions = {},
   ): Promise<PostWriteResult | undefined> {
     return this.#queue.run(`posts/${id}`, async () => {

@@ -29,6 +29,7 @@ import type { CreateOptions, Posts, PostView, SaveOptions, SaveResult } from '..
 import { checkEmptyDraft, checkPostInput, type CheckedPost } from '../blog/post-input.ts'
 import { listIncomingSaves } from './conflict-views.ts'
 import { postChange, type PostDeriver } from './deriver.ts'
+import { findRequestedSlug } from './former-slugs.ts'
 import { openPostReads, type PostReadsOptions } from './post-reads.ts'
 import { planSave, planUnseenSave } from './post-save.ts'
 import type { MergedPost } from './merged-post.ts'
@@ -95,14 +96,14 @@ export function openPosts(options: PostsOptions): Posts {
       const isEcho = slug === slugOfId(id) && save.isSlugImplicit !== true
       const checked = slug === undefined || isEcho ? others : { ...others, slug }
       if (!isId(id)) return undefined
-      let slugBefore: string | undefined
+      let before: MergedPost | undefined
       let submitted: readonly string[] = []
       let known: readonly string[] = []
       const written = await writer.update(
         id,
         async (current, nowMs) => {
           const context = { source, history, cluster, random: options.random, nowMs }
-          slugBefore = current.view.fields.slug
+          before = current
           const planned = await planSave(context, current, checked, save)
           known = planned.known
           submitted = planned.own
@@ -115,7 +116,7 @@ export function openPosts(options: PostsOptions): Posts {
       )
       if (written !== undefined) {
         const [saved, incoming] = await Promise.all([
-          afterWrite(options, written, save.isSlugImplicit ?? !('slug' in checked), slugBefore),
+          afterWrite(options, written, save.isSlugImplicit ?? !('slug' in checked), before),
           listIncomingSaves(history, written.merged.value, known),
         ])
         return { ...saved, own: submitted, cameIn: incoming }
@@ -136,13 +137,13 @@ type SaveOutcome = Omit<SaveResult, 'own' | 'cameIn'>
 /**
  * Emits the change, derives slugs and listings, and returns the resulting post.
  *
- * @param slugBefore - the slug before this save. If it changed, the response waits for the new claim.
+ * @param before - the post before this save. If its slug may change, the response waits for the new claim.
  */
 async function afterWrite(
-  { clock, log, deriver, events, skipAnnouncement }: PostsOptions,
+  { clock, log, history, deriver, events, skipAnnouncement }: PostsOptions,
   written: PostWriteResult,
   isSlugImplicit: boolean,
-  slugBefore?: string,
+  before?: MergedPost,
 ): Promise<SaveOutcome> {
   const { merged, merge, changed } = written
   const saved = { merge, changed }
@@ -157,12 +158,19 @@ async function afterWrite(
       })
     })
   }
+  const { fields } = merged.view
+  const isSameSlug = before?.view.fields.slug === fields.slug
+  const requestedSlug =
+    isSameSlug && fields.status === 'published'
+      ? await findRequestedSlug(history, before, clock.nowMs())
+      : undefined
   let onSlugClaimed: (merged: MergedPost) => void = () => undefined
   const slugClaimed = new Promise<MergedPost>((resolve) => {
     onSlugClaimed = resolve
   })
   const deriving = deriver.derive(merged, written.isFresh, 'cached', {
     isSlugImplicit,
+    requestedSlug,
     onSlugClaimed,
   })
   const derived = await waitAtMost(clock, limits.derivedInlineMsMax, deriving, (error) => {
@@ -174,10 +182,9 @@ async function afterWrite(
   if (derived.kind === 'done') {
     return { ...saved, post: derived.value.merged.forAuthors, isTrailing: false }
   }
-  const isSameSlug = slugBefore === merged.view.fields.slug
   const claim = await waitAtMost(
     clock,
-    isSameSlug ? 0 : slugClaimWaitMs,
+    isSameSlug && requestedSlug === undefined ? 0 : slugClaimWaitMs,
     Promise.race([slugClaimed, deriving.then((done) => done.merged)]),
     () => undefined,
   )

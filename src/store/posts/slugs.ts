@@ -2,6 +2,10 @@
  * Slug ownership. Claims are derived from the slugs recorded in each post, and the second post to claim one gets a
  * numbered slug.
  *
+ * Riak has no compare-and-set, so a new claim wins only if its put returns no other open claim. Quorums overlap, so at
+ * most one of several concurrent claims wins, but they may all see each other. A claim that collides is therefore
+ * withdrawn and tried again. The last post to withdraw finds the slug free, unless another has claimed it again.
+ *
  * A save never takes a slug that is in use, but both sides of a partition may assign the same one. The post that was
  * published under it first then keeps it; between drafts, the earlier claim wins (`chooseOwner`). See
  * `former-slugs.ts` for slugs that redirect.
@@ -19,9 +23,10 @@ import {
 } from '../../../buckets/slugs/bucket.ts'
 import { markPartial } from '../../../buckets/partial.ts'
 import { claimRows as postClaims, type ClaimRow } from '../../../mapreduce/rows.ts'
-import { mapConcurrent, type KeyedQueue } from '../../kernel/async.ts'
+import { mapConcurrent, sleep, type KeyedQueue } from '../../kernel/async.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
+import type { Clock } from '../../kernel/ports.ts'
 import type { ReadTuning } from '../blog/blog.ts'
 import { unsettled } from '../objects/cluster-state.ts'
 import type { Objects } from '../objects/read-merge-write.ts'
@@ -32,16 +37,27 @@ import type { PostSource } from './post-source.ts'
 /** The highest numeric suffix (`slug-2`, …) tried before falling back to the post id. */
 const slugNumbersMax = 50
 
+/** The unit of the backoff after repeated collisions: about the duration of one claim. */
+const backoffSlotMs = 20
+
 /** A key of the bucket `slugs`, and the claim of one post to it. */
 export interface KeyedClaim {
   readonly key: string
   readonly claim: Claim
 }
 
+/** A new claim whose put returned another post's open claim. */
+export interface Collision extends KeyedClaim {
+  /** The number of competing posts with a smaller id. */
+  readonly rank: number
+}
+
 export interface ClaimResult {
   readonly isWritten: boolean
   /** The post's current slug belongs to another post. */
   readonly isLost: boolean
+  /** Set if the other post may have lost the slug too. */
+  readonly collision?: Collision
   /** Other posts that claim this post's slug and need a new one. */
   readonly losers: readonly string[]
 }
@@ -53,6 +69,13 @@ export interface ClaimOptions {
   readonly isSave: boolean
   /** The save did not name the slug. */
   readonly isSlugImplicit: boolean
+}
+
+interface StoredClaim extends KeyedClaim {
+  readonly value: SlugValue
+  readonly isWritten: boolean
+  /** `existing` if the claim was already stored or has ended. */
+  readonly outcome: 'new' | 'skipped' | 'existing'
 }
 
 /** All claims of a post, by the same function that the index jobs use. */
@@ -68,10 +91,12 @@ export function claimOfRow([, key, postId, sinceMs, untilMs]: ClaimRow): KeyedCl
 export class Slugs {
   readonly #objects: Objects
   readonly #queue: KeyedQueue
+  readonly #clock: Clock
 
-  constructor(objects: Objects, queue: KeyedQueue) {
+  constructor(objects: Objects, queue: KeyedQueue, clock: Clock) {
     this.#objects = objects
     this.#queue = queue
+    this.#clock = clock
   }
 
   async read(key: string, tuning?: ReadTuning): Promise<SlugValue | undefined> {
@@ -94,25 +119,54 @@ export class Slugs {
       isSave && slugs.some(({ slug, sinceMs }) => slug === fields.slug && sinceMs >= clock)
     // The claim of a published post may only be missing because its replicas have not caught up after a partition.
     const yields = isNewSlug || fields.status !== 'published'
-    const results = await mapConcurrent(
-      claimRows(merged),
-      limits.storeConcurrency,
-      ({ key, claim }) => this.#claim(key, claim, { isBlind, yields }),
-    )
-    const isWritten = results.some((result) => result.isWritten)
-    const current = results.find(({ key }) => key === fields.slug)
-    if (current?.isTaken === true) return { isWritten, isLost: true, losers: [] }
-    const claimants =
-      current === undefined ? [] : openClaims(current.value).map(({ postId }) => postId)
-    if (current === undefined || !claimants.includes(id))
-      return { isWritten, isLost: false, losers: [] }
     const yieldsToFormerOwner = isNewSlug
       ? isSlugImplicit || !isPublic(merged.post, clock)
       : fields.publishedAt === null
+    const hasFormerOwner = async (value: SlugValue): Promise<boolean> =>
+      yieldsToFormerOwner &&
+      this.#isReserved(source, { key: fields.slug, value }, merged, isNewSlug)
+    // A claim that cannot win is not written, because it would turn away a concurrent one that can.
+    const isUnavailable = async (value: SlugValue): Promise<boolean> =>
+      (yields && isTaken(value, id)) || hasFormerOwner(value)
+    const results = await mapConcurrent(claimRows(merged), limits.storeConcurrency, (row) =>
+      this.#claim(row, isBlind, isUnavailable),
+    )
+    const isWritten = results.some((result) => result.isWritten)
+    const current = results.find(({ key }) => key === fields.slug)
+    if (current === undefined) return { isWritten, isLost: false, losers: [] }
+    const { key, claim, value, outcome } = current
+    if (outcome === 'skipped') return { isWritten, isLost: true, losers: [] }
+    const claimants = openClaims(value).map(({ postId }) => postId)
+    // Even the earliest claim yields, because the other post's author may have been given the URL.
+    if (outcome === 'new' && yields && isTaken(value, id)) {
+      const rank = claimants.filter((other) => other < id).length
+      return { isWritten, isLost: true, losers: [], collision: { key, claim, rank } }
+    }
+    if (!claimants.includes(id)) return { isWritten, isLost: false, losers: [] }
     const isLost =
-      (yieldsToFormerOwner && (await this.#isReserved(source, current, merged, isNewSlug))) ||
-      (await chooseOwner(source, current.key, current.value))?.postId !== id
+      (await hasFormerOwner(value)) || (await chooseOwner(source, key, value))?.postId !== id
     return { isWritten, isLost, losers: isLost ? [] : claimants.filter((other) => other !== id) }
+  }
+
+  /**
+   * Ends a claim that collided. After repeated collisions, each post then waits for a different time.
+   *
+   * @param attempt - the number of earlier collisions.
+   */
+  async withdraw({ key, claim, rank }: Collision, attempt: number): Promise<void> {
+    await this.#claim({ key, claim: { ...claim, untilMs: 0 } }, false)
+    const backoffMs = rank * backoffSlotMs * (2 ** attempt - 1)
+    if (backoffMs > 0) await sleep(this.#clock, backoffMs)
+  }
+
+  /** Whether a slug that the post once lost is now known to be free for it. */
+  async hasBecomeFree(key: string, merged: MergedPost, source: PostSource): Promise<boolean> {
+    const value = await this.readFresh(key).catch(ignoreStoreError)
+    if (value === undefined || value.isPartial === true || isTaken(value, merged.value.id))
+      return false
+    // The post has lost the slug, so an earlier period in which it held it gives it no precedence.
+    const claimant = merged.with({ ...merged.value, slugs: [] })
+    return !(await this.#isReserved(source, { key, value }, claimant, true))
   }
 
   /** Finds the first free `<slug>-<n>`. If two servers pick the same one, the second post gets the next number. */
@@ -141,21 +195,16 @@ export class Slugs {
     return (await isReserved(lookup, claimant, isNew).catch(ignoreStoreError)) ?? isNew
   }
 
+  /** @param isUnavailable - returns true to skip an open claim that is not stored yet. */
   #claim(
-    key: string,
-    claim: Claim,
-    { isBlind, yields }: { readonly isBlind: boolean; readonly yields: boolean },
-  ): Promise<{
-    readonly key: string
-    readonly value: SlugValue
-    readonly isWritten: boolean
-    readonly isTaken: boolean
-  }> {
+    { key, claim }: KeyedClaim,
+    isBlind: boolean,
+    isUnavailable?: (stored: SlugValue) => Promise<boolean>,
+  ): Promise<StoredClaim> {
     const isNew = (stored: SlugValue | undefined): boolean =>
       claim.untilMs === undefined && stored?.claims.some(isSame) !== true
     const isSame = (other: Claim): boolean =>
       other.postId === claim.postId && other.untilMs === undefined
-    const isTakenIn = (stored: SlugValue): boolean => yields && isTaken(stored, claim.postId)
     return this.#queue.run(`slugs/${key}`, async () => {
       // One claim says nothing about the others, so merging it must not complete a partial value.
       const delta = markPartial(fromClaims([claim]), true)
@@ -163,17 +212,23 @@ export class Slugs {
         markPartial(delta, await this.#objects.mayExist(slugBucket, key, 1))
       if (isBlind) {
         const { value } = await this.#objects.putUnion(slugBucket, key, await initial(), undefined)
-        return { key, value, isWritten: true, isTaken: isNew(undefined) && isTakenIn(value) }
+        return {
+          key,
+          claim,
+          value,
+          isWritten: true,
+          outcome: isNew(undefined) ? 'new' : 'existing',
+        }
       }
-      const { value, isWritten, before } = await this.#objects.mergeInto(
+      const { value, isWritten, isSkipped, before } = await this.#objects.mergeInto(
         slugBucket,
         key,
         delta,
-        (stored) => isNew(stored) && isTakenIn(stored),
+        async (stored) => isNew(stored) && (await isUnavailable?.(stored)) === true,
         initial,
       )
-      // A concurrent claim also counts as taken, because its author may have seen the URL.
-      return { key, value, isWritten, isTaken: isNew(before?.value) && isTakenIn(value) }
+      const outcome = isNew(before?.value) ? 'new' : 'existing'
+      return { key, claim, value, isWritten, outcome: isSkipped ? 'skipped' : outcome }
     })
   }
 }

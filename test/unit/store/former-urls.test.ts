@@ -151,3 +151,60 @@ test('a draft cannot take the alias of a public post', async () => {
   await blog.posts.create({ title: 'Draft', aliases }, { by: 'ben', id: '0'.repeat(26) })
   expect(await blog.posts.byAlias('old.html')).toMatchObject(redirect)
 })
+
+describe('publishing a draft that has a numbered slug', () => {
+  const status = 'published'
+  let original: PostView
+  beforeEach(async () => {
+    original = await savePost(blog, await createPost(blog), { status: 'deleted' })
+  })
+  const createDraft = (input?: PostInput) => createPost(blog, { status: 'draft', ...input })
+
+  test.each<[PostInput, PostInput]>([
+    [{}, { status }],
+    [{ title: 'Other', slug: 'post' }, { status }],
+    [{ publishedAt: '2001-01-01T00:00:00Z' }, { status }],
+    [{}, { status, slug: 'post-2' }],
+    [{}, { status, publishedAt: '2100-01-01T00:00:00Z' }],
+  ])('takes the slug of a deleted post (created with %j, saved with %j)', async (input, change) => {
+    const draft = await savePost(blog, await createDraft(input), { body: 'Edited' })
+    expect(draft.slug).toBe('post-2')
+    const post = await savePost(blog, draft, change)
+    expect(post.slug).toBe('post')
+    for (const slug of ['post', 'post-2'])
+      expect(await blog.posts.findOwnerId({ slug })).toBe(post.id)
+    const retried = await savePost(blog, draft, change)
+    expect(retried).toMatchObject({ slug: 'post', conflicts: [] })
+    expect(await blog.jobs.verify()).toEqual([])
+  })
+
+  test('keeps it, without another revision, if the deleted post was restored', async () => {
+    const draft = await createDraft()
+    await savePost(blog, original, { status })
+    const saved = (await blog.posts.save(
+      draft.id,
+      { status },
+      { by: 'ana', ifMatch: '*', mode: 'change' },
+    ))!
+    expect(saved.post).toMatchObject({ slug: 'post-2', revision: saved.own[0] })
+  })
+
+  test('keeps a number that the author chose', async () => {
+    const renamed = await savePost(blog, await createDraft(), { slug: 'post-7' })
+    for (const draft of [renamed, await createDraft({ slug: 'post-8' })])
+      expect((await savePost(blog, draft, { status })).slug).toBe(draft.slug)
+  })
+
+  test('keeps it if the post has been public there', async () => {
+    const owner = await createPost(blog)
+    let post = await createPost(blog)
+    await savePost(blog, owner, { status: 'deleted' })
+    for (const change of [
+      { body: 'Edited' },
+      { status: 'draft', publishedAt: null },
+      { status },
+    ] as const)
+      post = await savePost(blog, post, change)
+    expect(post.slug).toBe('post-2')
+  })
+})

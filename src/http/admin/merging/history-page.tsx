@@ -2,6 +2,7 @@
 
 import type { Child } from 'hono/jsx'
 
+import { isNumberedSlug } from '../../../../buckets/slugs/bucket.ts'
 import { systemActors } from '../../../kernel/reserved-names.ts'
 import type { PostView, RevisionSummary } from '../../../store/blog/blog.ts'
 import {
@@ -163,6 +164,8 @@ function ChangeSummary({ revision, known }: Pick<RowProps, 'revision' | 'known'>
   if (by === systemActors.merge) return <p>{sentences(messages.merged, conflictNote)}</p>
   if (by === systemActors.slugs) {
     const before = known.get(parents[0] ?? '')?.slug
+    if (before !== undefined && isNumberedSlug(before, slug))
+      return <p>{fill(messages.slugAvailable, { slug })}</p>
     return (
       <p>
         {before === undefined

@@ -351,3 +351,23 @@ test.each([
 ])('Micropub rejects %s', async (body) => {
   expect(await statusAndError(await app.send(body))).toBe('400 invalid_request')
 })
+
+test('a draft that an app publishes takes the slug of a deleted post, and keeps it through later edits', async () => {
+  const send = async (body: object): Promise<string> => {
+    const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' }
+    const response = await server.request('/micropub', {
+      method: 'POST',
+      headers,
+      body: JSON.stringify(body),
+    })
+    expect(response.ok).toBe(true)
+    return response.headers.get('location') ?? ''
+  }
+  const properties = { name: ['Slipway'], content: ['First'] }
+  const deleted = await send(entry(properties))
+  await send({ action: 'delete', url: deleted })
+  const url = await send(entry({ ...properties, 'post-status': ['draft'] }))
+  await send({ action: 'update', url, replace: { 'post-status': ['published'] } })
+  await send({ action: 'update', url, replace: { content: ['Second'] } })
+  expect(await stored(deleted)).toMatchObject({ slug: 'slipway', body: 'Second', conflicts: [] })
+})
