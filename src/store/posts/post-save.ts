@@ -36,7 +36,7 @@ import { systemActors } from '../../kernel/reserved-names.ts'
 import type { Random } from '../../kernel/ports.ts'
 import type { MergeOutcome, SaveOptions } from '../blog/blog.ts'
 import { checkPostInput, type CheckedPost } from '../blog/post-input.ts'
-import type { ClusterState } from '../objects/cluster-state.ts'
+import { unsettled, type ClusterState } from '../objects/cluster-state.ts'
 import type { History } from './history.ts'
 import type { MergedPost } from './merged-post.ts'
 import type { PostSource } from './post-source.ts'
@@ -74,9 +74,7 @@ export async function planSave(
   input: CheckedPost,
   options: SaveOptions,
 ): Promise<AuthorSavePlan> {
-  // `*` must not replace a save that its author could not read.
-  const latest = current.isBlank ? [] : current.view.heads
-  const parents = options.ifMatch === '*' ? latest : sortedUnique(options.ifMatch)
+  const parents = listParents(current, options)
   const view = await readBase(context, current, parents)
   const resent = findResentBase(view, options)
   const completed = view === undefined ? input : completeEmptyDraft(current.value.id, view, input)
@@ -134,6 +132,27 @@ export async function planSave(
   return put(saved)
 }
 
+function listParents({ isBlank, view }: MergedPost, { ifMatch }: SaveOptions): readonly string[] {
+  if (ifMatch !== '*') return sortedUnique(ifMatch)
+  // `*` must not replace a save that its author could not read.
+  return isBlank ? [] : view.heads
+}
+
+/**
+ * Whether a save is based on a draft whose title is still only in its working copy.
+ *
+ * @throws OperationError `BLOG_NOT_A_REVISION`, `BLOG_UNSETTLED`
+ */
+export async function isBaseUntitled(
+  context: SaveContext,
+  current: MergedPost,
+  options: SaveOptions,
+): Promise<boolean> {
+  const base = await readBase(context, current, listParents(current, options))
+  if (base === undefined) throw unsettled(`the base revision of post ${current.value.id}`)
+  return base.fields.title === ''
+}
+
 /**
  * An empty draft (`CreateOptions.isEmpty`) gets a slug with its first title, and cannot be published without one.
  *
@@ -144,9 +163,9 @@ function completeEmptyDraft(
   { fields, provisional }: View,
   input: CheckedPost,
 ): CheckedPost {
-  if (!isEmptyDraft(fields) || provisional !== undefined) return input
-  if (input.status === 'published') checkPostInput({ title: input.title ?? '' }, 'whole')
-  if (input.title === undefined) return input
+  const title = input.title ?? (provisional === undefined ? fields.title : undefined)
+  if (title === '' && input.status === 'published') checkPostInput({ title }, 'whole')
+  if (!isEmptyDraft(fields) || provisional !== undefined || !input.title) return input
   return { slug: slugify(input.title) || id.toLowerCase(), ...input }
 }
 

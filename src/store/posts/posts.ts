@@ -25,13 +25,20 @@ import {
 } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { derivedId, freshId, isHash, isId } from '../../kernel/ids.ts'
-import type { CreateOptions, Posts, PostView, SaveOptions, SaveResult } from '../blog/blog.ts'
+import type {
+  CreateOptions,
+  PostInput,
+  Posts,
+  PostView,
+  SaveOptions,
+  SaveResult,
+} from '../blog/blog.ts'
 import { checkEmptyDraft, checkPostInput, type CheckedPost } from '../blog/post-input.ts'
 import { listIncomingSaves } from './conflict-views.ts'
 import { postChange, type PostDeriver } from './deriver.ts'
 import { findRequestedSlug } from './former-slugs.ts'
 import { openPostReads, type PostReadsOptions } from './post-reads.ts'
-import { planSave, planUnseenSave } from './post-save.ts'
+import { isBaseUntitled, planSave, planUnseenSave } from './post-save.ts'
 import type { MergedPost } from './merged-post.ts'
 import type { PostWriter, PostWriteResult } from './post-writer.ts'
 
@@ -88,13 +95,9 @@ export function openPosts(options: PostsOptions): Posts {
     flushListings: options.flushListings,
 
     async save(id, input, save) {
-      const { slug, ...others } = checkPostInput(
-        input,
-        save.mode === 'replace' ? 'whole' : 'change',
-      )
-      // The id-based slug is a fallback that clients echo back, not a request to change the slug.
-      const isEcho = slug === slugOfId(id) && save.isSlugImplicit !== true
-      const checked = slug === undefined || isEcho ? others : { ...others, slug }
+      // A client can send back an untitled draft as it read it, so only the base shows whether an empty title is valid.
+      const needsBase = input.title === '' && save.isForm !== true && isId(id)
+      let checked = needsBase ? undefined : checkSave(id, input, save)
       if (!isId(id)) return undefined
       let before: MergedPost | undefined
       let submitted: readonly string[] = []
@@ -104,6 +107,7 @@ export function openPosts(options: PostsOptions): Posts {
         async (current, nowMs) => {
           const context = { source, history, cluster, random: options.random, nowMs }
           before = current
+          checked ??= checkSave(id, input, save, await isBaseUntitled(context, current, save))
           const planned = await planSave(context, current, checked, save)
           known = planned.known
           submitted = planned.own
@@ -114,6 +118,7 @@ export function openPosts(options: PostsOptions): Posts {
           knownRevisions: save.ifMatch === '*' ? [] : save.ifMatch,
         },
       )
+      checked ??= checkSave(id, input, save)
       if (written !== undefined) {
         const [saved, incoming] = await Promise.all([
           afterWrite(options, written, save.isSlugImplicit ?? !('slug' in checked), before),
@@ -130,6 +135,22 @@ export function openPosts(options: PostsOptions): Posts {
       await deriver.rederive(id, 'batched')
     },
   }
+}
+
+/** @param staysUntitled - the title is empty in both the input and its base. @throws InvalidInputError */
+function checkSave(
+  id: string,
+  input: PostInput,
+  save: SaveOptions,
+  staysUntitled = false,
+): CheckedPost {
+  const { title: _title, ...withoutTitle } = input
+  const { slug, ...others } = staysUntitled
+    ? { ...checkPostInput(withoutTitle, 'change'), title: '' }
+    : checkPostInput(input, save.mode === 'replace' ? 'whole' : 'change')
+  // The id-based slug is a fallback that clients echo back, not a request to change the slug.
+  const isEcho = slug === slugOfId(id) && save.isSlugImplicit !== true
+  return slug === undefined || isEcho ? others : { ...others, slug }
 }
 
 type SaveOutcome = Omit<SaveResult, 'own' | 'cameIn'>

@@ -337,3 +337,71 @@ describe('the slug', () => {
     expect((await readPost()).slug).toBe('working-title')
   })
 })
+
+describe('a draft that was only autosaved, in the API', () => {
+  const typed = { title: 'Tides', body: 'High water', tags: 'sea' }
+  const get = async <T = Fields>(path = `/api/posts/${id}`) =>
+    (await (await app.send('GET', path)).json()) as T
+  const put = (post: Fields, ifMatch = post['revision']!) =>
+    app.send('PUT', `/api/posts/${id}`, post, { headers: { 'if-match': ifMatch } })
+  beforeEach(async () => {
+    await type(typed)
+  })
+
+  test('can be sent back as it was read or listed, which changes nothing', async () => {
+    const post = await get()
+    expect(await get('/api/posts?status=draft')).toMatchObject({ posts: [post] })
+    for (const ifMatch of [post['revision'], '*'])
+      expect(await (await put(post, ifMatch)).json()).toEqual(post)
+    expect((await openTab()).capture()).toMatchObject(typed)
+  })
+
+  test.each<Fields>([
+    { summary: 'New' },
+    { slug: 'chosen' },
+    { status: 'deleted' },
+    { body: 'Low' },
+  ])(
+    'keeps its autosaved text after a PUT with %j, and still needs a title to be published',
+    async (change) => {
+      expect(await (await put({ ...(await get()), ...change })).json()).toMatchObject(change)
+      expect((await put(await get())).status).toBe(200)
+      expect((await put({ ...(await get()), status: 'published' })).status).toBe(422)
+      await expect(editByApi({ status: 'published' })).rejects.toThrow('title')
+      const { body, ...others } = typed
+      expect((await openTab()).capture()).toMatchObject({
+        ...others,
+        body: expect.stringContaining(body),
+      })
+    },
+  )
+
+  test('keeps a title that was saved between the GET and the PUT', async () => {
+    const stale = await get()
+    await press('draft')
+    expect((await put({ ...stale, summary: 'New' })).status).toBe(200)
+    expect((await put(stale, '*')).status).toBe(422)
+    expect(await get()).toMatchObject({
+      ...typed,
+      tags: ['sea'],
+      slug: 'tides',
+      summary: 'New',
+      conflicts: [],
+    })
+  })
+})
+
+test.each<Fields>([{ title: 'Tides' }, { title: 'Other', slug: 'tides' }])(
+  'publishing a draft with %j in the editor takes the slug of a deleted post',
+  async (fields) => {
+    const { posts } = app.blog
+    const { post } = await posts.create({ title: 'Tides', status: 'published' }, { by: 'ann' })
+    await posts.save(post.id, { status: 'deleted' }, { ifMatch: '*', mode: 'change', by: 'ann' })
+    await press('draft', fields)
+    await press('publish')
+    await press('keep', { body: 'Updated' })
+    expect(await show('/posts/tides', {})).toContain('Updated')
+    expect((await app.get('/posts/tides-2')).status).toBe(301)
+    expect(await show(`/admin/posts/${id}/history`)).toContain('“tides” was available')
+  },
+)
