@@ -24,6 +24,12 @@ const races: Record<string, Race> = {
     await createDeleted(a, title)
     return Promise.all([createPost(a, { title, status: 'draft' }), createPost(b, { title })])
   },
+  'duplicate requests to publish one draft': async ([a, b], title) => {
+    await createDeleted(a, title)
+    const draft = await createPost(a, { title, status: 'draft' })
+    await Promise.all([a, b].map((on) => savePost(on, draft, { status: 'published' })))
+    return [(await a.posts.read(draft.id))!]
+  },
   'two drafts that are published after a deletion': async ([a, b], title) => {
     await createDeleted(a, title)
     const createDraft = () => createPost(a, { title, status: 'draft' })
