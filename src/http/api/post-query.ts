@@ -134,20 +134,18 @@ const allListParams = z.object({
 
 /** Also finds the combinations that no index can serve. */
 export const postListQuery: z.ZodType<PostListQuery> = allListParams.superRefine(
-  ({ status, order, find, by, author, tag }, context) => {
-    const reject = (name: string, message: string): void => {
-      context.addIssue({ code: 'custom', path: [name], message })
-    }
+  ({ status, order, find, by, author, tag, type }, context) => {
     const ignore = (name: string, message: string): void => {
       context.addIssue({ code: 'custom', path: [name], message, params: { isIgnorable: true } })
     }
     if (status && order)
       ignore('order', 'order cannot be combined with status. Omit status to sort by date.')
-    // The only filter that may be ignored: existing front ends send `tag=` for all public posts.
-    if (!status && tag === '') ignore('tag', 'Omit tag to list posts with any tag.')
-    if (!status && find)
-      reject('find', 'find requires status. To search public posts, use /api/search?q=.')
-    if (!status && by && author) reject('by', 'Without status, send either author or by.')
+    if (status) return
+    // Existing front ends send the empty fields of a filter form to the public list.
+    for (const [name, value] of Object.entries({ tag, author, type }))
+      if (value === '') ignore(name, `Omit ${name} to list posts with any ${name}.`)
+    if (find) ignore('find', 'find requires status. To search public posts, use /api/search?q=.')
+    if (by && author) ignore('by', 'Without status, send either author or by.')
   },
 )
 

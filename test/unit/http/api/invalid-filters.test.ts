@@ -6,7 +6,7 @@ import { openQueryBlog, type QueryBlog } from '../../../support/query-blog.ts'
 
 /** The filters of each list. */
 const filters = {
-  'posts?': 'slug author kind type from before status cursor',
+  'posts?': 'slug kind from before status cursor',
   'posts?status=draft&': 'slug tag author kind type from before cursor',
   'tags/tea?': 'author kind type from before cursor',
   'comments?': 'status cursor',
@@ -39,6 +39,9 @@ test.each(
   expect(await Promise.all(statuses)).toEqual([400, 400, 400])
 })
 
-test('the public post list rejects an overlong tag', async () => {
-  expect(await getStatus(`posts?tag=${overlong}`)).toBe(400)
-})
+test.each(['tag', 'author', 'type'])(
+  'the public post list rejects an overlong %s',
+  async (name) => {
+    expect(await getStatus(`posts?${name}=${overlong}`)).toBe(400)
+  },
+)

@@ -82,6 +82,10 @@ describe('post filters', () => {
   test.each([
     ['status=draft', 'order=oldest', 'order cannot be combined'],
     ['', 'order=date', 'order must be'],
+    ['', 'find=soup', '/api/search'],
+    ['author=bo', 'by=a', 'either author or by'],
+    ['by=bo', 'author=', 'author must have'],
+    ['', 'type=', 'type must have'],
     ['', 'tag=', 'tag must have'],
     ['', 'pr=0', 'pr must be'],
     ['', 'fields=title,content', 'excerpt'],
@@ -110,9 +114,7 @@ describe('post filters', () => {
     ['before=2020-01-03T01:00:00+01:00', '%2B'],
     ['slug=', 'slug must have'],
     ['status=draft&tag=', 'tag must have'],
-    ['find=soup', '/api/search'],
-    ['find=soup&order=date&tag=', '/api/search'],
-    ['author=bo&by=a', 'either author or by'],
+    ['slug=&order=date&tag=', 'slug must have'],
     ['pr=most', 'pr must be'],
     ['kind=page&cursor=zzz~1', 'zzz'],
   ])('?%s is rejected with an explanation', async (query, detail) => {
