@@ -41,7 +41,7 @@ const probeAgeMsMax = limits.ringPollMs + limits.ringProbeMs
 export class ClusterState {
   readonly #riak: RiakKv
   readonly #clock: Clock
-  readonly #isSingleNode: boolean
+  readonly isSingleNode: boolean
   /** Time of the last connection change at startup. Only later changes count as failures. */
   readonly #firstChangeMs: number
   /** Monotonic times of the last failure seen by this server and by others. */
@@ -67,17 +67,17 @@ export class ClusterState {
   }) {
     this.#riak = options.riak
     this.#clock = options.clock
-    this.#isSingleNode = options.isSingleNode
+    this.isSingleNode = options.isSingleNode
     this.#firstChangeMs = options.riak.health().changedAtMs
   }
 
   /** Whether a write can go to fallbacks only, without reaching the stored value. */
   mayUseFallbacks(): boolean {
-    return !this.#isSingleNode && !this.#isRingOfOne
+    return !this.isSingleNode && !this.#isRingOfOne
   }
 
   isSettled(): boolean {
-    return !this.#isDegraded() && (this.#isSingleNode || !this.hasRecentTimeout())
+    return !this.#isDegraded() && (this.isSingleNode || !this.hasRecentTimeout())
   }
 
   /** Whether all nodes are back but handoff may still be in progress. */
@@ -98,7 +98,7 @@ export class ClusterState {
 
   #isDegraded(): boolean {
     if (this.#isNodeMissing()) return true
-    if (this.#isSingleNode) return false
+    if (this.isSingleNode) return false
     if (this.#ring === 'unknown') return true
     if (this.#isRingOfOne) return false
     const age = this.failureAgeMs()

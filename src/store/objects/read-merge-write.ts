@@ -231,7 +231,9 @@ export class Objects {
 
   #get(at: Location, options: GetOptions, skipsMembershipCheck = false) {
     const maxTimeoutMs = limits.riakTimeoutMsDefault
-    return this.#riak.get(at, { ...options, maxTimeoutMs, skipsMembershipCheck })
+    // A short timeout makes way for another node. The embedded store has none, and pauses when the machine is busy.
+    const timeout = this.#cluster.isSingleNode && { timeoutMs: maxTimeoutMs }
+    return this.#riak.get(at, { ...options, ...timeout, maxTimeoutMs, skipsMembershipCheck })
   }
 
   #timedOutRecently(options: GetOptions): boolean {

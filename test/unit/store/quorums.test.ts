@@ -446,3 +446,14 @@ describe('ClusterState', () => {
     expect(cluster.isSettled()).toBe(true)
   })
 })
+
+test('a new site can read its settings although the embedded node pauses for two seconds', async () => {
+  const riak = memoryRiak()
+  const blog = await blogOn(riak, { isSingleNode: true })
+  const get = riak.get.bind(riak)
+  riak.get = async (at, options) => {
+    if ((options?.timeoutMs ?? Infinity) < 2_000) throw new OperationError('BLOG_TIMEOUT', 'paused')
+    return get(at, options)
+  }
+  await expect(blog.settings()).resolves.toMatchObject({ comments: 'open' })
+})
