@@ -167,6 +167,8 @@ export interface Posts {
     slug: string,
     options?: ReadTuning & { readonly includeDraftSlugs?: boolean },
   ): Promise<SlugResolution>
+  /** @internal The slug that the post would get if it were published with these fields now. Reserves nothing. */
+  forecastSlug(next: PostFields & { readonly id: string }, isSlugImplicit: boolean): Promise<string>
   /** An imported old path (without leading slash). */
   byAlias(path: string): Promise<SlugResolution>
   /**

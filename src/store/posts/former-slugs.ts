@@ -30,6 +30,13 @@ export interface SlugLookup {
   readonly nowMs: number
 }
 
+/** What decides whether a post may take a slug. A `MergedPost` is one. */
+export interface Claimant {
+  readonly post: Publication & { readonly id: string }
+  readonly value: Pick<MergedPost['value'], 'slugs'>
+  readonly view: Pick<MergedPost['view'], 'clock'>
+}
+
 /** Unpublishing and deleting keep the publication date. */
 function mayHaveBeenPublic(post: Publication, nowMs: number): boolean {
   return post.publishedAt !== null && isPublic({ ...post, status: 'published' }, nowMs)
@@ -97,7 +104,7 @@ export async function resolveClaim(lookup: SlugLookup, latest: Claim): Promise<s
  */
 export async function isReserved(
   lookup: SlugLookup,
-  { post, value }: MergedPost,
+  { post, value }: Claimant,
   isNew: boolean,
 ): Promise<boolean> {
   const periods = value.slugs.filter(({ slug }) => slug === lookup.slug)

@@ -41,6 +41,7 @@ import { openPostReads, type PostReadsOptions } from './post-reads.ts'
 import { isBaseUntitled, planSave, planUnseenSave } from './post-save.ts'
 import type { MergedPost } from './merged-post.ts'
 import type { PostWriter, PostWriteResult } from './post-writer.ts'
+import { forecastSlug } from './slug-forecast.ts'
 
 /** A save waits longer for the slug claim, because the response contains the slug. */
 const slugClaimWaitMs = 5_000
@@ -93,6 +94,8 @@ export function openPosts(options: PostsOptions): Posts {
     },
 
     flushListings: options.flushListings,
+
+    forecastSlug: (next, isSlugImplicit) => forecastSlug(options, next, isSlugImplicit),
 
     async save(id, input, save) {
       // A client can send back an untitled draft as it read it, so only the base shows whether an empty title is valid.

@@ -30,7 +30,7 @@ import type { Clock } from '../../kernel/ports.ts'
 import type { ReadTuning } from '../blog/blog.ts'
 import { unsettled } from '../objects/cluster-state.ts'
 import type { Objects } from '../objects/read-merge-write.ts'
-import { isReserved } from './former-slugs.ts'
+import { isReserved, type Claimant } from './former-slugs.ts'
 import type { MergedPost } from './merged-post.ts'
 import type { PostSource } from './post-source.ts'
 
@@ -88,6 +88,9 @@ export function claimOfRow([, key, postId, sinceMs, untilMs]: ClaimRow): KeyedCl
   return { key, claim: { postId, sinceMs, ...(untilMs === null ? {} : { untilMs }) } }
 }
 
+const displacesFormerOwner = ({ post, view }: Claimant, isSlugImplicit: boolean): boolean =>
+  !isSlugImplicit && isPublic(post, view.clock)
+
 export class Slugs {
   readonly #objects: Objects
   readonly #queue: KeyedQueue
@@ -120,7 +123,7 @@ export class Slugs {
     // The claim of a published post may only be missing because its replicas have not caught up after a partition.
     const yields = isNewSlug || fields.status !== 'published'
     const yieldsToFormerOwner = isNewSlug
-      ? isSlugImplicit || !isPublic(merged.post, clock)
+      ? !displacesFormerOwner(merged, isSlugImplicit)
       : fields.publishedAt === null
     const hasFormerOwner = async (value: SlugValue): Promise<boolean> =>
       yieldsToFormerOwner &&
@@ -160,25 +163,40 @@ export class Slugs {
   }
 
   /** Whether a slug that the post once lost is now known to be free for it. */
-  async hasBecomeFree(key: string, merged: MergedPost, source: PostSource): Promise<boolean> {
+  async hasBecomeFree(key: string, { post, view }: Claimant, source: PostSource): Promise<boolean> {
     const value = await this.readFresh(key).catch(ignoreStoreError)
-    if (value === undefined || value.isPartial === true || isTaken(value, merged.value.id))
-      return false
+    if (value === undefined || value.isPartial === true || isTaken(value, post.id)) return false
     // The post has lost the slug, so an earlier period in which it held it gives it no precedence.
-    const claimant = merged.with({ ...merged.value, slugs: [] })
+    const claimant = { post, view, value: { slugs: [] } }
     return !(await this.#isReserved(source, { key, value }, claimant, true))
   }
 
+  /** The slug that a save which requests `key` would get, if no other post claims one in the meantime. */
+  async forecast(
+    key: string,
+    claimant: Claimant,
+    source: PostSource,
+    isSlugImplicit: boolean,
+  ): Promise<string> {
+    const value = await this.readFresh(key)
+    if (value === undefined) return key
+    const isUnavailable =
+      isTaken(value, claimant.post.id) ||
+      (!displacesFormerOwner(claimant, isSlugImplicit) &&
+        (await this.#isReserved(source, { key, value }, claimant, true)))
+    return isUnavailable ? this.numbered(key, claimant, source) : key
+  }
+
   /** Finds the first free `<slug>-<n>`. If two servers pick the same one, the second post gets the next number. */
-  async numbered(slug: string, merged: MergedPost, source: PostSource): Promise<string> {
-    const postId = merged.value.id
+  async numbered(slug: string, claimant: Claimant, source: PostSource): Promise<string> {
+    const postId = claimant.post.id
     for (let n = 2; n <= slugNumbersMax; n++) {
       const candidate = withSlugSuffix(slug, n)
       const value = await this.readFresh(candidate)
       if (value === undefined) return candidate
       // Skip even a later competing claim, because its author may already have seen the URL.
       if (isTaken(value, postId)) continue
-      if (!(await this.#isReserved(source, { key: candidate, value }, merged, true)))
+      if (!(await this.#isReserved(source, { key: candidate, value }, claimant, true)))
         return candidate
     }
     return uniqueSlug(slug, postId)
@@ -188,7 +206,7 @@ export class Slugs {
   async #isReserved(
     source: PostSource,
     { key, value }: { readonly key: string; readonly value: SlugValue },
-    claimant: MergedPost,
+    claimant: Claimant,
     isNew: boolean,
   ): Promise<boolean> {
     const lookup = { source, slug: key, value, nowMs: claimant.view.clock }

@@ -161,3 +161,18 @@ export async function findConsequences(
     }
   })
 }
+
+/** Replaces each requested slug with the one that the post will get, if the store responds. */
+export async function withForecastSlugs(
+  context: AdminContext,
+  saves: readonly IntendedSave[],
+  posts: readonly Consequences[],
+): Promise<readonly Consequences[]> {
+  const forecasting = mapConcurrent(posts, limits.storeConcurrency, async (post) => {
+    const save = saves.find(({ id }) => id === post.next.id)
+    const isSlugImplicit = save?.options.isSlugImplicit ?? save?.input.slug === undefined
+    const slug = await context.web.blog.posts.forecastSlug(post.next, isSlugImplicit)
+    return { ...post, next: { ...post.next, slug } }
+  })
+  return (await attempt(context, forecasting)) ?? posts
+}

@@ -15,7 +15,12 @@ import type { PostInput, Posts, SaveResult } from '../../../store/blog/blog.ts'
 import { wantsJson, type AdminFormContext } from '../common/admin-page.tsx'
 import { hasRole } from '../common/signed-in.ts'
 import { confirmationPage } from './confirmation-page.tsx'
-import { findConsequences, maySendEmail, type IntendedSave } from './consequences.ts'
+import {
+  findConsequences,
+  maySendEmail,
+  withForecastSlugs,
+  type IntendedSave,
+} from './consequences.ts'
 import { renderEmails, sendTestEmails } from './email-preview.ts'
 
 /** What the publish step of an older server submits as `confirmed`. It names no revision. */
@@ -67,7 +72,8 @@ async function confirm(
   if (isApproved && (emailed.length === 0 || 'webOnly' in decision)) return decision
   if (wantsJson(c)) return c.json({ confirm: true })
 
-  const emails = await renderEmails(context, emailed)
+  const shown = await withForecastSlugs(context, saves, posts)
+  const emails = await renderEmails(context, shown.filter(maySendEmail))
   const messages = locale.admin.publishing
   const describeState = async () => {
     if (isOutdated) return { text: messages.outdated, isBad: true }
@@ -76,7 +82,7 @@ async function confirm(
     return isDateChanged(context) ? { text: messages.dateChanged, isBad: false } : undefined
   }
   return confirmationPage(context, {
-    posts,
+    posts: shown,
     emails,
     version: computeVersion(saves),
     isWebOnly: hasAudience ? audience === 'web' : emailed.some(({ next }) => next.webOnly === true),

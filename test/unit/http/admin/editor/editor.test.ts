@@ -46,6 +46,36 @@ const extractPostId = (path: string): string => /[0-9A-Z]{26}/.exec(path)![0]
 const stored = async (path: string): Promise<PostView> =>
   (await app.blog.posts.read(extractPostId(path))) as PostView
 
+describe.each([
+  ['a new post', false],
+  ['a saved draft', true],
+])('the publish step of %s', (_name, isSaved) => {
+  test.each([
+    ['is published', {}, '', 'quay-2'],
+    ['was deleted', { status: 'deleted' }, '', 'quay'],
+    ['was deleted', { status: 'deleted' }, 'quay', 'quay'],
+    ['has moved', { slug: 'pier' }, '', 'quay-2'],
+    ['has moved', { slug: 'pier' }, 'quay', isSaved ? 'quay-2' : 'quay'],
+  ] as const)(
+    'shows its final URL if the owner of the slug %s (%j, typed %j)',
+    async (_state, change, slug, expected) => {
+      const { posts } = app.blog
+      const { post } = await posts.create({ title: 'Quay', status: 'published' }, { by: 'ann' })
+      await posts.save(post.id, change, { by: 'ann', ifMatch: '*', mode: 'change' })
+      const path = await startPost()
+      const typed = { title: 'Quay', slug }
+      if (isSaved) await press(path, 'draft', typed)
+      const form = sentForm(await show(path), 'id="writing"', { button: ['do', 'publish'] })
+      if (!isSaved) for (const [name, text] of Object.entries(typed)) form.set(name, text)
+      const send = (fields: URLSearchParams) => app.form(path.split('?')[0]!, fields, headers)
+      const step = await send(form)
+      const shown = /class="url"[^<]*\/posts\/([^<]*)/.exec(await step.clone().text())?.[1]
+      await confirmIfAsked(step, send)
+      expect([shown, (await stored(path)).slug]).toEqual([expected, expected])
+    },
+  )
+})
+
 describe('the editor without JavaScript', () => {
   test('stores nothing for a new post, then drafts, publishes, unpublishes, deletes and restores it', async () => {
     const path = await startPost()
