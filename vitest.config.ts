@@ -7,19 +7,28 @@ const coreFolders = 'test/unit/{buckets,kernel,mapreduce,riak,store,wire,http/ap
 const testFiles = '**/*.test.{ts,tsx}'
 const slowFiles = '**/*.slow.test.{ts,tsx}'
 
+/** Tests allocate many short-lived objects. */
+const largeYoungHeap = '--max-semi-space-size=64'
+
 const inProcess: TestUserConfig = {
   setupFiles: ['test/support/seed.ts', 'test/support/stop-blogs.ts'],
   execArgv: [
     // V8 stops optimising regular expressions once a process has compiled many, and they then need more stack. Test that case.
     '--no-regexp-optimization',
-    // Tests allocate many short-lived objects.
-    '--max-semi-space-size=64',
+    largeYoungHeap,
   ],
 }
 
 function project(name: string, include: string[], timeoutMs: number, options: TestUserConfig = {}) {
-  // Without isolation, each worker loads the sources once. Modules must not keep state between test files.
-  const defaults = { testTimeout: timeoutMs, hookTimeout: timeoutMs, isolate: false }
+  const defaults: TestUserConfig = {
+    testTimeout: timeoutMs,
+    hookTimeout: timeoutMs,
+    // Each worker then loads the sources once. Modules must not keep state between test files.
+    isolate: false,
+    // Otherwise every project and every run compiles the sources again.
+    experimental: { fsModuleCache: true },
+    execArgv: [largeYoungHeap],
+  }
   return { test: { name, include, ...defaults, ...options } }
 }
 
@@ -30,7 +39,7 @@ const projects = [
     hookTimeout: 600_000,
     isolate: true,
   }),
-  project('simulator', [`test/simulator/${testFiles}`], 600_000, { isolate: true }),
+  project('simulator', [`test/simulator/${testFiles}`], 600_000),
   project('containers', [`test/containers/${testFiles}`], 600_000, { isolate: true }),
   project('e2e', [`test/{e2e,scenario}/${testFiles}`], 1_200_000),
   project('browser', [`test/browser/${testFiles}`], 300_000, {

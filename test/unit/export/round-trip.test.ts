@@ -6,6 +6,7 @@ import type { Blog } from '../../../src/store/blog/blog.ts'
 import { crawlBlog } from '../../support/crawl-blog.ts'
 import { fillRichBlog, hiddenPaths, questions } from '../../support/rich-blog.ts'
 import { runTestRestore, runTestExport, exportsFolder, newBlog } from '../../support/round-trip.ts'
+import { variants } from '../../support/rounds.ts'
 
 const folder = exportsFolder()
 const requests = { questions, paths: hiddenPaths }
@@ -22,7 +23,8 @@ afterAll(() => {
 })
 
 describe.each(['json', 'markdown'] as const)('%s export round trip', (layout) => {
-  test.each(['a folder', 'a file.zip'])(
+  const destinations = ['a folder', 'a file.zip']
+  test.each(variants(1, layout === 'json' ? destinations : destinations.toReversed()))(
     'through %s reproduces every page byte for byte',
     async (name) => {
       const destination = folder.at(`${layout} ${name}`)

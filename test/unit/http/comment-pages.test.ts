@@ -6,6 +6,7 @@ import { feedComments } from '../../../src/http/routes/post-routes.tsx'
 import { commentDepthMax } from '../../../src/http/comments/comment-list.tsx'
 import { InvalidInputError } from '../../../src/kernel/errors.ts'
 import { limits } from '../../../src/kernel/limits.ts'
+import { overrideLimits } from '../../support/limits.ts'
 import { fillSampleBlog } from '../../support/sample-blog.ts'
 import { openTestApp, type TestApp } from '../../support/test-app.ts'
 
@@ -13,6 +14,7 @@ let app: TestApp
 let postId: string
 
 beforeEach(async () => {
+  overrideLimits({ pageComments: 20 })
   app = openTestApp()
   const ids = await fillSampleBlog(app.blog)
   postId = ids.get('short') ?? ''

@@ -8,6 +8,7 @@ import type { RiakKv } from '../../../src/riak/riak-kv.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { sameCommentMs } from '../../../src/store/comments/duplicates.ts'
 import { interceptRiak, lost } from '../../support/intercept-riak.ts'
+import { overrideLimits } from '../../support/limits.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
 import { createVirtualClock, type VirtualClock } from '../../support/virtual-clock.ts'
 
@@ -142,6 +143,7 @@ describe('while index queries fail, a second server', () => {
   test('redirects a comment permalink to the right page of a long thread', async () => {
     const fixture = await setUp()
     let id = ''
+    overrideLimits({ pageComments: 20 })
     for (let n = 0; n <= limits.pageComments; n++) {
       fixture.clock.advance(1_000)
       const input = { author: 'Ada', body: `Word ${n}` }

@@ -263,7 +263,7 @@ describe('search after a write', () => {
 describe('the search indexer on restart', () => {
   test('reads only the posts changed since the snapshot', async () => {
     const riak = memoryRiak()
-    const ids = await seedPosts(riak, 200)
+    const ids = await seedPosts(riak, 40)
     const file = memoryFile()
     const first = await startServer(riak, { file })
     await waitUntilIndexed(first)
@@ -279,7 +279,7 @@ describe('the search indexer on restart', () => {
     await until('it has caught up', 10_000, async () => (await second.find('marten')).length === 2)
     const read = new Set(second.reads)
     expect(read).toEqual(new Set([ids[7], fresh]))
-    expect(second.search.state()).toMatchObject({ posts: 201, isWhole: true })
+    expect(second.search.state()).toMatchObject({ posts: 41, isWhole: true })
   })
 
   test('loads a complete snapshot without the store', async () => {

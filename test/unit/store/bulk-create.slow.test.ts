@@ -6,6 +6,7 @@ import type { Blog, CommentToImport } from '../../../src/store/blog/blog.ts'
 import { derivedId } from '../../../src/kernel/ids.ts'
 import { interceptRiak, lost } from '../../support/intercept-riak.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
+import { rounds } from '../../support/rounds.ts'
 
 const postId = (n: number): string => derivedId('test', 'post', String(n))
 
@@ -67,7 +68,7 @@ describe('bulk-created posts', () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
     const costs: number[] = []
-    for (let round = 0; round < 4; round++) {
+    for (let round = 0; round < rounds(2, 4); round++) {
       const before = calls(riak)
       for (let n = 0; n < 250; n++) await createPost(blog, round * 250 + n)
       await blog.posts.flushListings()

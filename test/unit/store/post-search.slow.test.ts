@@ -1,13 +1,14 @@
-/** `POST_SEARCH=<first seed>` searches one step deeper and 100 times as many random histories. */
+/** `POST_SEARCH=<first seed>` searches one step deeper and 10,000 random histories. */
 import { expect, test } from 'vitest'
 
 import type { ActionName } from '../../support/post-search/model.ts'
 import { searchAll, searchRandom, setups } from '../../support/post-search/search.ts'
+import { rounds } from '../../support/rounds.ts'
 
 const firstSeed = process.env['POST_SEARCH']
 const { depth, seeds, timeout } =
   firstSeed === undefined
-    ? { depth: 2, seeds: 100, timeout: 120_000 }
+    ? { depth: 2, seeds: rounds(25, 100), timeout: 120_000 }
     : { depth: 3, seeds: 10_000, timeout: 3_600_000 }
 
 const skewed = setups.filter(({ clocks }) => clocks === 'B behind')

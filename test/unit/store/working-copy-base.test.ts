@@ -1,10 +1,11 @@
 /** A working copy must follow a post whose stored lineage does not contain the working copy's base. */
 
-import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest'
+import { afterEach, beforeEach, expect, test } from 'vitest'
 
 import { limits } from '../../../src/kernel/limits.ts'
 import type { RiakKv } from '../../../src/riak/riak-kv.ts'
 import type { Blog, PostView } from '../../../src/store/blog/blog.ts'
+import { overrideLimits } from '../../support/limits.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 
 const id = '01HZZZZZZZ0000000000000000'
@@ -43,9 +44,7 @@ async function partition(): Promise<(text: string) => Promise<void>> {
 }
 
 async function saveUntilLineageIsTruncated(text: string): Promise<PostView> {
-  const { postAncestorsMax } = limits
-  Object.assign(limits, { postAncestorsMax: 2 })
-  onTestFinished(() => void Object.assign(limits, { postAncestorsMax }))
+  overrideLimits({ postAncestorsMax: 2 })
   for (let count = 0; count < limits.postAncestorsMax + 5; count++)
     await save(blog, `${text}\n${count}\n`)
   return save(blog, text)

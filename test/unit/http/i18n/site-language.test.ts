@@ -4,6 +4,7 @@ import { expect, test } from 'vitest'
 
 import { loadCatalogue } from '../../../../src/http/i18n/messages.ts'
 import { findLatinText, latinWords } from '../../../support/latin-texts.ts'
+import { overrideLimits } from '../../../support/limits.ts'
 import { renderPublicStates } from '../../../support/reader-states.ts'
 import { openTestApp } from '../../../support/test-app.ts'
 
@@ -29,6 +30,7 @@ test('a date at the start of a line is capitalised', async () => {
 })
 
 test('no public page of a Japanese blog contains hard-coded English', async () => {
+  overrideLimits({ pageComments: 20 })
   const pages = await renderPublicStates('ja')
   const known = new Set([
     ...names,

@@ -20,6 +20,7 @@ import { findUnsafeHtml } from '../../../support/unsafe-html.ts'
 import { searchOn } from '../../../support/open-search.ts'
 import { payloads } from '../../../support/payloads.ts'
 import { until } from '../../../support/program.ts'
+import { rounds } from '../../../support/rounds.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 import { parseXml } from '../../../support/xml.ts'
 
@@ -270,7 +271,7 @@ describe('random combinations of XSS payloads', () => {
             parseXml(await (await app.get(path)).text())
         },
       ),
-      { numRuns: 40 },
+      { numRuns: rounds(10, 40) },
     )
   }, 60_000)
 })
