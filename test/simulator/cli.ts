@@ -2,7 +2,9 @@ import { execFile } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { onTestFinished } from 'vitest'
+import { expect, onTestFinished } from 'vitest'
+
+import type { Summary } from '../../src/simulator/model/outcome.ts'
 
 export function ringpost(
   args: readonly string[],
@@ -23,4 +25,18 @@ export function createTemporaryFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), 'ringpost-test-'))
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
   return folder
+}
+
+type Run = Summary & { name: string; seed: number; ok: boolean; trace: string; replay: string }
+
+export async function simulate(...args: string[]) {
+  const { code, stdout, stderr } = await ringpost(['simulate', '--json', ...args])
+  expect(stdout, stderr).not.toBe('')
+  return {
+    code,
+    ...(JSON.parse(stdout) as Summary & {
+      runs: (Run & { steps: number })[]
+      failure: Run & { steps: unknown[] }
+    }),
+  }
 }

@@ -15,6 +15,7 @@ import { World } from '../../src/simulator/world/world.ts'
 import type { Blog } from '../../src/store/blog/blog.ts'
 import { dumpStore } from '../support/dump-store.ts'
 import { interceptRiak } from '../support/intercept-riak.ts'
+import { rounds } from '../support/rounds.ts'
 import { findObjectsContaining } from '../support/stored-bytes.ts'
 
 const log = { write: () => undefined }
@@ -108,7 +109,7 @@ async function publish(blog: Blog, word: string): Promise<string> {
 
 const faults = ['kill', 'kill', 'second run', 'none', 'node crash', 'kill'] as const
 const seeds = Array.from(
-  { length: Number(process.env['MIGRATION_SEEDS'] ?? 3) },
+  { length: Number(process.env['MIGRATION_SEEDS'] ?? rounds(1, 3)) },
   (_, index) => index + 1,
 )
 

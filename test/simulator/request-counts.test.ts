@@ -15,9 +15,10 @@ import { bearer } from '../../src/simulator/clients/api.ts'
 import { World } from '../../src/simulator/world/world.ts'
 import { TimeDriver } from '../../src/testing/time-driver.ts'
 import { countRequests, type RequestCounts } from '../support/count-requests.ts'
+import { rounds, variants } from '../support/rounds.ts'
 
 const by = 'ann'
-const [small, large] = [30, 300]
+const [small, large] = [30, rounds(90, 300)]
 /** Background work only adds requests, so the lowest of several counts is the request's own. */
 const samples = 5
 /** Polled so often that they would fall into most samples. No request reads them. */
@@ -157,7 +158,7 @@ function measure(nodes: number): Promise<ReadonlyMap<string, RequestCounts>[]> {
   return time.call(() => 'the measurement', run).finally(() => time.stop(new Error('finished')))
 }
 
-test.each([3, 12])(
+test.each(variants(1, [12, 3]))(
   `each kind of request stays within its bounds on %i nodes, with ${small} and ${large} posts`,
   async (nodes) => {
     for (const counts of await measure(nodes)) {

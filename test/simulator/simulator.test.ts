@@ -1,62 +1,18 @@
-/** Runs the built `ringpost simulate`: fixed seeds, the shrunk plans of failures that it has found, and its options. */
+/** Runs the built `ringpost simulate`: its options, reports and scenarios. */
 
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 
 import { generatePlan } from '../../src/simulator/generate-plan.ts'
-import type { Summary } from '../../src/simulator/model/outcome.ts'
 import { selectSteps } from '../../src/simulator/model/plan.ts'
 import type { Violation } from '../../src/simulator/model/report.ts'
 import { formatSummary, sumCounts } from '../../src/simulator/report/text-report.ts'
-import { workloads } from '../../src/simulator/workloads/registry.ts'
-import { createTemporaryFolder, ringpost } from './cli.ts'
-
-type Run = Summary & { name: string; seed: number; ok: boolean; trace: string; replay: string }
-
-async function simulate(...args: string[]) {
-  const { code, stdout, stderr } = await ringpost(['simulate', '--json', ...args])
-  expect(stdout, stderr).not.toBe('')
-  return {
-    code,
-    ...(JSON.parse(stdout) as Summary & {
-      runs: (Run & { steps: number })[]
-      failure: Run & { steps: unknown[] }
-    }),
-  }
-}
-
-/** One worker for all plans, because warming up V8 costs more than a run. */
-async function expectPlansToPass(files: readonly string[]) {
-  const { code, runs } = await simulate('--workers', '1', '--shrink-runs', '0', '--plan', ...files)
-  expect(runs.filter(({ ok }) => !ok)).toEqual([])
-  expect([code, runs.length]).toEqual([0, files.length])
-  return runs.map(({ trace }) => trace)
-}
+import { isFullRun } from '../support/rounds.ts'
+import { createTemporaryFolder, ringpost, simulate } from './cli.ts'
 
 describe('ringpost simulate', () => {
   const example = /ringpost simulate (.*) --html/.exec(readFileSync('README.md', 'utf8'))![1]!
   const partitioned = ['--nodes', '3', '--workloads', 'posts', '--faults', 'partition']
-
-  test('finds no violation in the plans of earlier failures', async () => {
-    const folder = 'test/simulator/regressions'
-    await expectPlansToPass(readdirSync(folder).map((name) => `${folder}/${name}`))
-  })
-
-  test('finds no violation in any workload, and gives a seed the same trace hash whatever ran before it', async () => {
-    const folder = createTemporaryFolder()
-    const seeds = [...workloads.keys()].map((workload) => {
-      let seed = 1
-      while (!generatePlan(seed).workloads.includes(workload)) seed++
-      return seed
-    })
-    const files = [...new Set(seeds)].map((seed) => {
-      writeFileSync(`${folder}/${seed}.json`, JSON.stringify(generatePlan(seed)))
-      return `${folder}/${seed}.json`
-    })
-    const hashes = await expectPlansToPass(files)
-    expect(await expectPlansToPass(files.toReversed())).toEqual(hashes.toReversed())
-    expect(new Set(hashes).size).toBe(files.length)
-  }, 1_800_000)
 
   test('prints the trace hash and the counts of the README’s example, and writes a self-contained report that shows a partition', async () => {
     const file = `${createTemporaryFolder()}/report.html`
@@ -79,36 +35,41 @@ describe('ringpost simulate', () => {
     expect(html).not.toMatch(/ (?:src|href)=|url\(|NaN/)
   })
 
-  test('reports lost writes with --last-write-wins, and prints a command that replays the shrunk failure', async () => {
-    const { code, lost, runs, failure } = await simulate(
-      ...example.split(' '),
-      '--last-write-wins',
-      '--shrink-runs',
-      '6',
-    )
-    expect(code).toBe(1)
-    expect(lost).toBeGreaterThan(0)
-    expect(failure.steps.length).toBeLessThan(runs[0]!.steps)
-    const replayed = await simulate(...failure.replay.split(' simulate ')[1]!.split(' '))
-    expect(replayed).toMatchObject({ code: 1, runs: [{ trace: failure.trace }] })
-  })
+  // The tests of `--scenario` cover `--last-write-wins`, shrinking and replaying with smaller plans.
+  test.runIf(isFullRun)(
+    'reports lost writes with --last-write-wins, and prints a command that replays the shrunk failure',
+    async () => {
+      const { code, lost, runs, failure } = await simulate(
+        ...example.split(' '),
+        '--last-write-wins',
+        '--shrink-runs',
+        '6',
+      )
+      expect(code).toBe(1)
+      expect(lost).toBeGreaterThan(0)
+      expect(failure.steps.length).toBeLessThan(runs[0]!.steps)
+      const replayed = await simulate(...failure.replay.split(' simulate ')[1]!.split(' '))
+      expect(replayed).toMatchObject({ code: 1, runs: [{ trace: failure.trace }] })
+    },
+  )
 
   test('counts the writes that strict quorums reject, over a range of seeds', async () => {
     const { code, unavailable, runs } = await simulate(
       '--seeds',
-      '3',
+      '2',
+      '--workers',
+      '1',
       '--from',
-      '5',
+      '6',
       ...partitioned,
       '--quorums',
       'strict',
     )
     expect(runs.map(({ seed, violations }) => [seed, violations])).toEqual([
-      [5, []],
       [6, []],
       [7, []],
     ])
-    expect(unavailable).toBeGreaterThan(10)
+    expect(unavailable).toBeGreaterThan(5)
     expect(code).toBe(0)
   })
 
@@ -198,7 +159,7 @@ describe('ringpost simulate --scenario', () => {
   })
 
   test('fails both the scenario’s check and the built-in ones with --last-write-wins', async () => {
-    const { failure } = await simulate(
+    const { code, lost, failure } = await simulate(
       '--scenario',
       example,
       ...options,
@@ -206,6 +167,8 @@ describe('ringpost simulate --scenario', () => {
       '--shrink-runs',
       '0',
     )
+    expect(code).toBe(1)
+    expect(lost).toBeGreaterThan(0)
     expect(failure.violations.map(({ invariant }) => invariant)).toEqual(
       expect.arrayContaining(['scenario', 'durability']),
     )

@@ -7,6 +7,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 
 import manifest from '../../package.json' with { type: 'json' }
 import { freshFolder } from '../support/program.ts'
+import { isFullRun } from '../support/rounds.ts'
 
 const project = freshFolder('testing')
 const installed = join(project.path, 'node_modules/ringpost')
@@ -30,13 +31,18 @@ function runNode(...args: readonly string[]): string {
   return stdout
 }
 
-test('the five examples pass', () => {
+// `testing.test.ts` covers the calls of the other examples.
+const examples = isFullRun
+  ? readdirSync('examples').filter((name) => name.endsWith('.test.mjs'))
+  : ['concurrent-edits.test.mjs']
+
+test('the examples pass with the installed package', () => {
   // One process loads and warms up the sources once.
-  const imports = readdirSync('examples')
-    .filter((name) => name.endsWith('.test.mjs'))
-    .map((name) => `import './${name}'\n`)
+  const imports = examples.map((name) => `import './${name}'\n`)
   writeFileSync(join(project.path, 'all.mjs'), imports.join(''))
-  expect(runNode('--test', '--test-reporter=tap', 'all.mjs')).toContain('# pass 5\n')
+  expect(runNode('--test', '--test-reporter=tap', 'all.mjs')).toContain(
+    `# pass ${examples.length}\n`,
+  )
 })
 
 test('the docs show the first example', () => {
