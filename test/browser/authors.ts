@@ -5,6 +5,7 @@ import type { Browser, BrowserContext, Page } from 'playwright-core'
 import { expect } from 'vitest'
 
 import { runToEnd, serve, type RunningServer } from '../support/program.ts'
+import { variants } from '../support/rounds.ts'
 import { axeViolations, saveScreenshot, measureOverflow } from './chromium.ts'
 import { selectText } from './editor-body.ts'
 
@@ -157,11 +158,15 @@ export async function auditPage(page: Page, name: string): Promise<void> {
 
 /** Audits the page at both widths, in dark and light. */
 export async function auditLayouts(page: Page, name: string): Promise<void> {
-  for (const width of [390, 1280]) {
-    for (const colorScheme of ['dark', 'light'] as const) {
-      await page.setViewportSize({ width, height: 800 })
-      await page.emulateMedia({ colorScheme })
-      await auditPage(page, `${name}-${width}-${colorScheme}`)
-    }
+  const views = variants(2, [
+    [390, 'dark'],
+    [1280, 'light'],
+    [390, 'light'],
+    [1280, 'dark'],
+  ] as const)
+  for (const [width, colorScheme] of views) {
+    await page.setViewportSize({ width, height: 800 })
+    await page.emulateMedia({ colorScheme })
+    await auditPage(page, `${name}-${width}-${colorScheme}`)
   }
 }

@@ -5,8 +5,8 @@
  * `SCREENSHOTS` sets a folder for screenshots.
  */
 
-import { existsSync, mkdirSync } from 'node:fs'
-import axe from 'axe-core'
+import { existsSync, mkdirSync, readFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
 import { chromium, type Browser, type BrowserContextOptions, type Page } from 'playwright-core'
 
 const installed = ['/usr/bin/chromium-headless-shell', '/usr/bin/chromium']
@@ -103,11 +103,14 @@ interface AxeReport {
   }[]
 }
 
+const require = createRequire(import.meta.url)
+const axeSource = readFileSync(require.resolve('axe-core/axe.min.js'), 'utf8')
+
 /** Returns the axe-core violations, each with its first affected element. */
 export async function axeViolations(page: Page): Promise<readonly (string | undefined)[][]> {
-  if (!(await page.evaluate<boolean>('"axe" in window'))) await page.evaluate(axe.source)
+  if (!(await page.evaluate<boolean>('"axe" in window'))) await page.evaluate(axeSource)
   const { violations } = await page.evaluate<AxeReport>(
-    "axe.run({ resultTypes: ['violations'], preload: false })",
+    "axe.run({ resultTypes: ['violations'], preload: false }).then(({ violations }) => ({ violations }))",
   )
   return violations.map(({ id, nodes }) => [id, nodes[0]?.html, nodes[0]?.failureSummary])
 }

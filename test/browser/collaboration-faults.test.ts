@@ -12,7 +12,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { Laboratory } from '../support/laboratory.ts'
 import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 import { createToken, freshFolder, until } from '../support/program.ts'
-import { isFullRun, rounds } from '../support/rounds.ts'
+import { isFullRun } from '../support/rounds.ts'
 import {
   discardChanges,
   finishPublishing,
@@ -28,8 +28,8 @@ import {
 import { hasBrowser, openBrowser } from './chromium.ts'
 import { evaluateInEditor, readBody, selectRange } from './editor-body.ts'
 
-const seed = Number(process.env['SEED'] ?? (isFullRun ? Date.now() % 1_000_000 : 1))
-const stepsOfPhase = Number(process.env['STEPS'] ?? rounds(15, 150))
+const seed = Number(process.env['SEED'] ?? Date.now() % 1_000_000)
+const stepsOfPhase = Number(process.env['STEPS'] ?? 150)
 const initialBody = 'The sky is blue.\n\nGrass is green.\n\nSnow is white.\n'
 
 const sorted = (characters: Iterable<string>): string => [...characters].sort().join('')
@@ -61,7 +61,8 @@ class Typist {
   }
 }
 
-describe.skipIf(!hasBrowser)(
+// `working-copy.test.ts`, `lab.test.ts` and the simulator's `workingCopies` workload cover these operations and faults.
+describe.runIf(hasBrowser && isFullRun)(
   'collaboration between five browsers under cluster faults',
   { timeout: 1_800_000 },
   () => {
@@ -283,7 +284,7 @@ describe.skipIf(!hasBrowser)(
         },
       }
 
-      for (let round = 0; round < rounds(2, 8); round++) {
+      for (let round = 0; round < 8; round++) {
         const remaining = Object.entries(operations)
         while (remaining.length > 0) {
           const [name, operate] = remaining.splice(randomBelow(remaining.length), 1)[0]!

@@ -6,6 +6,7 @@ import type { Browser } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
 import { presetNames } from '../../buckets/sites/theme.ts'
+import { variants } from '../support/rounds.ts'
 import { serveSample, type ServedSample } from './blogs.ts'
 import { withNewPage, hasBrowser, openBrowser } from './chromium.ts'
 
@@ -104,7 +105,7 @@ describe.skipIf(!hasBrowser)('incremental rendering', () => {
     'excerpt images and the sidebar cause no layout shifts in the %s theme',
     async (preset) => {
       await sample.blog.changeSettings({ look: { preset, home: 'excerpts' } }, 'ann')
-      for (const path of ['/', '/?page=2', '/tags']) {
+      for (const path of variants(1, ['/', '/?page=2', '/tags'])) {
         const shifts = [1280, 320].map((width) => recordShifts(blockProxy.url + path, width))
         expect(await Promise.all(shifts), path).toEqual([[], []])
       }

@@ -4,6 +4,7 @@ import { expect, onTestFinished, test } from 'vitest'
 
 import { startBlogFixture } from './blog-fixture.ts'
 import { hasBrowser, openBrowser } from './chromium.ts'
+import { variants } from '../support/rounds.ts'
 
 const sentence = 'The boats came back on the *evening* tide, and the harbour was quiet again. '
 const section = `## A day at sea\n\n${`${sentence.repeat(5)}\n\n`.repeat(4)}`
@@ -30,10 +31,10 @@ test.skipIf(!hasBrowser)(
       return 1_000 * metrics.find(({ name }) => name === 'TaskDuration')!.value
     }
 
-    for (const key of ['Home', 'End']) {
+    for (const key of variants(1, ['End', 'Home'])) {
       await page.locator('#body').press(`Control+${key}`)
       // Warm up.
-      await page.keyboard.type(typed, { delay: keyIntervalMs })
+      await page.keyboard.type(typed)
       const beforeMs = await readCpuMs()
       await page.keyboard.type(typed, { delay: keyIntervalMs })
       const perKeyMs = ((await readCpuMs()) - beforeMs) / typed.length

@@ -12,7 +12,7 @@ import type { Result } from 'lighthouse'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
 import { freePort } from '../support/program.ts'
-import { isFullRun } from '../support/rounds.ts'
+import { variants } from '../support/rounds.ts'
 import { typicalPostPath, importedBlogUrl } from './blogs.ts'
 import { hasBrowser, openBrowser } from './chromium.ts'
 
@@ -58,7 +58,12 @@ function computeScore(report: Result, category: string, lost: string[]): number 
 
 /** @returns undefined after a retryable recording error such as `NO_NAVSTART`. */
 async function runAudit(url: string, port: number): Promise<AuditResult | undefined> {
-  const found = await lighthouse(url, { port, output: 'json', logLevel: 'error' })
+  const found = await lighthouse(url, {
+    port,
+    output: 'json',
+    logLevel: 'error',
+    disableFullPageScreenshot: true,
+  })
   const report = found?.lhr
   if (report === undefined || report.runtimeError !== undefined) {
     console.log(`Lighthouse could not audit ${url}: ${report?.runtimeError?.message}`)
@@ -90,7 +95,7 @@ describe.skipIf(!hasBrowser)('Lighthouse', () => {
   })
   afterAll(() => browser.close())
 
-  test.for(isFullRun ? ['/', typicalPostPath] : [typicalPostPath])(
+  test.for(variants(1, [typicalPostPath, '/']))(
     'reports no failed audits for %s of the imported blog',
     async (path) => {
       const baseUrl = importedBlogUrl()

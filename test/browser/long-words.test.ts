@@ -11,6 +11,7 @@ import {
   measureZoomedOverflow,
 } from './chromium.ts'
 import { startBlogFixture, password, type BlogFixture } from './blog-fixture.ts'
+import { variants } from '../support/rounds.ts'
 
 const word = 'Donaudampfschifffahrtselektrizitätenhauptbetriebswerkbauunterbeamtengesellschaft'
 const tag = 'rindfleischetikettierungsüberwachungsaufgaben'
@@ -58,7 +59,7 @@ describe.skipIf(!hasBrowser)('long words', { timeout: 240_000 }, () => {
       .toBeLessThanOrEqual(0)
   }
 
-  test.each([1280, 320])('wrap on every public page at %d px', async (width) => {
+  test.each(variants(1, [320, 1280]))('wrap on every public page at %d px', async (width) => {
     const reader = await browser.newContext({ viewport: { width, height: 900 } })
     const page = await reader.newPage()
     const slug = (await fixture.readPost(id)).slug
@@ -75,7 +76,7 @@ describe.skipIf(!hasBrowser)('long words', { timeout: 240_000 }, () => {
     await reader.close()
   })
 
-  test.each([1280, 320])('wrap on every admin page at %d px', async (width) => {
+  test.each(variants(1, [320, 1280]))('wrap on every admin page at %d px', async (width) => {
     const admin = await fixture.signedInContext(browser, 'dan', { width })
     const page = await admin.newPage()
     await page.goto(`${fixture.url}/admin`)

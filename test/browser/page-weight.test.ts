@@ -6,7 +6,7 @@ import type { Browser } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
 import { until } from '../support/program.ts'
-import { isFullRun } from '../support/rounds.ts'
+import { variants } from '../support/rounds.ts'
 import {
   typicalPostPath,
   importedBlogUrl,
@@ -146,7 +146,7 @@ describe.skipIf(!hasBrowser)('page loading', () => {
   }
 
   test.each(samplePaths)('%s has no third-party requests or layout shifts', async (path) => {
-    for (const width of isFullRun ? [1280, 320] : [320]) await visit(sample.url, path, width)
+    for (const width of variants(1, [320, 1280])) await visit(sample.url, path, width)
   })
 
   test('copy buttons do not change the layout of top-level or nested code blocks', async () => {
@@ -178,7 +178,7 @@ describe.skipIf(!hasBrowser)('page loading', () => {
     '%s of the imported blog has no third-party requests or layout shifts',
     async (path) => {
       const baseUrl = importedBlogUrl()
-      for (const width of isFullRun ? [1280, 320] : [1280]) await visit(baseUrl, path, width)
+      for (const width of variants(1, [1280, 320])) await visit(baseUrl, path, width)
     },
   )
 })

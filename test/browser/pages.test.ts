@@ -1,7 +1,7 @@
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
-import { isFullRun } from '../support/rounds.ts'
+import { variants } from '../support/rounds.ts'
 import { samplePaths, serveSample, type ServedSample } from './blogs.ts'
 import {
   withNewPage,
@@ -16,16 +16,12 @@ import {
 import type { PageProblems, View } from './chromium.ts'
 
 /** Covers both widths and both colour schemes. `npm run test:all` checks all four combinations. */
-const views = [
+const views = variants(2, [
   { width: 1280, colorScheme: 'light' },
   { width: 320, colorScheme: 'dark' },
-  ...(isFullRun
-    ? ([
-        { width: 1280, colorScheme: 'dark' },
-        { width: 320, colorScheme: 'light' },
-      ] as const)
-    : []),
-] as const
+  { width: 1280, colorScheme: 'dark' },
+  { width: 320, colorScheme: 'light' },
+] as const)
 
 let browser: Browser
 let sample: ServedSample

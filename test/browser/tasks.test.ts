@@ -13,7 +13,7 @@ import {
   openBrowser,
   measureOverflow,
 } from './chromium.ts'
-import { rounds } from '../support/rounds.ts'
+import { variants } from '../support/rounds.ts'
 import { startBlogFixture, waitForSaveStatus, type BlogFixture } from './blog-fixture.ts'
 import { runTasksWithoutScript } from './without-script.ts'
 
@@ -184,7 +184,7 @@ describe.skipIf(!hasBrowser)('a new blogger', () => {
     ['touch', { width: 390, hasTouch: true, isMobile: true }],
     ['mouse', { width: 1280 }],
   ]
-  test.each(inputModes.slice(0, rounds(1, 2)))(
+  test.each(variants(1, inputModes))(
     'completes ten common tasks by %s in the expected number of clicks',
     async (inputMode, view) => {
       const context = await fixture.signedInContext(browser, 'eva', view)

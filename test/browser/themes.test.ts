@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
 import { homeNames, presetNames } from '../../buckets/sites/theme.ts'
 import { findHtmlErrors } from '../support/validate-html.ts'
-import { isFullRun } from '../support/rounds.ts'
+import { isFullRun, variants } from '../support/rounds.ts'
 import { serveSample, type ServedSample } from './blogs.ts'
 import {
   withNewPage,
@@ -86,7 +86,9 @@ describe.skipIf(!hasBrowser)('theme', () => {
         const defaultHome = homeNames[presetNames.indexOf(preset) % homeNames.length] ?? 'full'
         for (const home of isFullRun ? homeNames : new Set([defaultHome, 'front'])) {
           await sample.blog.changeSettings({ look: { preset, home, accent: '#ffcc00' } }, 'ann')
-          for (const path of home === 'full' ? ['/', '/posts/everything', '/archive'] : ['/']) {
+          for (const path of home === 'full'
+            ? variants(2, ['/', '/posts/everything', '/archive'])
+            : ['/']) {
             const response = await page.goto(sample.url + path, { waitUntil: 'load' })
             const html = (await response?.text()) ?? ''
             const name = `${preset}, ${home}, ${path}`

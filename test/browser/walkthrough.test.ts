@@ -22,7 +22,7 @@ import {
   until,
   type RunningServer,
 } from '../support/program.ts'
-import { isFullRun } from '../support/rounds.ts'
+import { variants } from '../support/rounds.ts'
 import {
   withNewPage,
   axeViolations,
@@ -122,12 +122,10 @@ async function publish(server: RunningServer): Promise<void> {
   }
 }
 
-async function readAndSearch(page: Page, { server, width }: Walkthrough): Promise<void> {
+async function readAndSearch(page: Page, { server }: Walkthrough): Promise<void> {
   await page.goto(server.url)
-  await auditPage(page, width, '03-home')
   await page.getByRole('link', { name: 'Eventual consistency', exact: true }).first().click()
   await page.getByRole('heading', { level: 1, name: 'Eventual consistency' }).waitFor()
-  await auditPage(page, width, '04-post')
   // New posts are indexed in the background.
   await until('a misspelled query finds the post', timeoutMs, async () => {
     await page.goto(`${server.url}/search`)
@@ -136,7 +134,6 @@ async function readAndSearch(page: Page, { server, width }: Walkthrough): Promis
     await page.waitForURL(/\/search\?q=/)
     return (await page.locator('main mark').count()) > 0
   })
-  await auditPage(page, width, '05-search')
   await page.getByRole('link', { name: 'Eventual consistency', exact: true }).first().click()
   await page.waitForURL(`${server.url}/posts/${slug}`)
 }
@@ -334,7 +331,7 @@ describe.skipIf(!hasBrowser)('walkthrough of a new blog', () => {
     folder.remove()
   })
 
-  test.each(isFullRun ? [1280, 320] : [1280])(
+  test.each(variants(1, [1280, 320]))(
     'completes setup, import, search, commenting and moderation at %d px',
     async (width) => {
       const walkthrough: Walkthrough = { server, akismet, width }

@@ -10,6 +10,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
 import { fillHostileBlog, hostileSlug, setHostileSettings } from '../support/hostile-blog.ts'
 import { payloads } from '../support/payloads.ts'
+import { variants } from '../support/rounds.ts'
 import { openTestApp } from '../support/test-app.ts'
 import { withNewPage, hasBrowser, openBrowser } from './chromium.ts'
 
@@ -29,6 +30,9 @@ const injectedElementsScript = `
   [...document.querySelectorAll('pwned, [pwned], iframe, object, embed, base, body style, body link')]
     .map((element) => element.outerHTML.slice(0, 100))
 `
+
+/** For text that is escaped rather than sanitised. `unit/http/security` checks it with every payload. */
+const textPayloads = variants(6, payloads)
 
 describe.skipIf(!hasBrowser)('XSS payloads with CSP disabled', () => {
   let browser: Browser
@@ -80,7 +84,7 @@ describe.skipIf(!hasBrowser)('XSS payloads with CSP disabled', () => {
   })
 
   test('do not run in listings or reflected query parameters', async () => {
-    const encoded = payloads.map(encodeURIComponent)
+    const encoded = textPayloads.map(encodeURIComponent)
     await visitAll([
       '/',
       '/tags',
@@ -93,7 +97,7 @@ describe.skipIf(!hasBrowser)('XSS payloads with CSP disabled', () => {
 
   test('do not run from site settings', async () => {
     await visitAll(
-      payloads.map(() => '/about'),
+      textPayloads.map(() => '/about'),
       (n) => setHostileSettings(app.blog, n),
     )
   })
