@@ -2,7 +2,7 @@
  * Provides a container engine for testcontainers: a running Docker daemon, or otherwise podman's Docker-compatible
  * service on a private socket.
  *
- * The suite builds its image from the local Node.js and `dist` instead of the Dockerfile, so it needs no registry.
+ * The suite builds its image from the local Node.js instead of the Dockerfile, so it needs no registry.
  */
 import { execFileSync, spawn } from 'node:child_process'
 import {
@@ -26,6 +26,13 @@ export interface Engine {
   stop(): Promise<void>
 }
 
+/** Provides Ringpost to a container. Copying `node_modules` into the image would take ten times as long as the test. */
+export const checkoutMount = {
+  source: fileURLToPath(new URL('../..', import.meta.url)),
+  target: '/srv/ringpost',
+  mode: 'ro',
+} as const
+
 const quiet = { stdio: ['ignore', 'pipe', 'pipe'] as ['ignore', 'pipe', 'pipe'] }
 
 function commandSucceeds(command: string, args: readonly string[]): boolean {
@@ -37,7 +44,7 @@ function commandSucceeds(command: string, args: readonly string[]): boolean {
   }
 }
 
-/** Builds a root file system with Node.js, its shared libraries and Ringpost. */
+/** Builds a root file system with Node.js and its shared libraries. */
 function makeRootFileSystem(into: string): void {
   const runtime = realpathSync(process.execPath)
   const libraries = execFileSync('ldd', [runtime], { encoding: 'utf8' }).match(/\/[^\s]+/g) ?? []
@@ -48,14 +55,6 @@ function makeRootFileSystem(into: string): void {
   }
   for (const folder of ['tmp', 'data', 'etc']) mkdirSync(join(into, folder), { recursive: true })
   writeFileSync(join(into, 'etc/passwd'), 'root:x:0:0:root:/:/bin/false\n')
-  const home = join(into, 'srv/ringpost')
-  for (const part of ['package.json', 'bin', 'dist', 'node_modules']) {
-    cpSync(fileURLToPath(new URL(`../../${part}`, import.meta.url)), join(home, part), {
-      recursive: true,
-      verbatimSymlinks: true,
-      filter: (path) => !path.includes('/node_modules/.cache'),
-    })
-  }
 }
 
 /** Tracks the volumes and image to remove after the containers stop. */

@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import type { StartedTestContainer } from 'testcontainers'
 import { freshFolder, until } from '../support/program.ts'
-import { type Engine, startEngine, whyNoEngine } from './engine.ts'
+import { checkoutMount, type Engine, startEngine, whyNoEngine } from './engine.ts'
 import { removeSettings, createBucketTypes, riakImage, startRealRiak } from './real-riak.ts'
 
 const reason = whyNoEngine()
@@ -36,13 +36,14 @@ describe.skipIf(reason !== undefined)(`container failover on ${riakName}`, () =>
     await engine.stop()
   })
 
-  const cli = ['/usr/bin/node', '/srv/ringpost/bin/ringpost.js']
+  const cli = ['/usr/bin/node', `${checkoutMount.target}/bin/ringpost.js`]
 
   test('serves cached pages and rejects writes with 503 while Riak is down, and loses no acknowledged post', async () => {
     const { GenericContainer, Wait } = await import('testcontainers')
     // This container owns the network namespace, so the others share a loopback interface but can be killed separately.
     const net = await new GenericContainer(engine.image)
       .withCommand(['/usr/bin/node', '-e', 'console.log("up"); setInterval(() => {}, 1e6)'])
+      .withBindMounts([checkoutMount])
       .withExposedPorts(3000)
       .withWaitStrategy(Wait.forLogMessage('up'))
       .start()
@@ -58,7 +59,7 @@ describe.skipIf(reason !== undefined)(`container failover on ${riakName}`, () =>
         riakImage === undefined
           ? await container
               .withCommand([...cli, 'riak', 'start', '--data', '/data'])
-              .withBindMounts([{ source: volume, target: '/data', mode: 'rw' }])
+              .withBindMounts([checkoutMount, { source: volume, target: '/data', mode: 'rw' }])
               .withWaitStrategy(Wait.forLogMessage(/8087/))
               .start()
           : await startRealRiak(container, { data: volume, settings: settings.path })
@@ -91,6 +92,7 @@ describe.skipIf(reason !== undefined)(`container failover on ${riakName}`, () =>
         SESSION_SECRET: 'thirty-two characters of a secret',
         RINGPOST_DATA: '/tmp/server',
       })
+      .withBindMounts([checkoutMount])
       .withCommand([...cli, 'serve'])
       .withWaitStrategy(Wait.forLogMessage(/3000/))
       .start()

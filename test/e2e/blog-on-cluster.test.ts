@@ -8,6 +8,7 @@ import { afterEach, describe, expect, test } from 'vitest'
 import { convergenceMsMax } from '../../src/simulator/convergence.ts'
 import { Laboratory } from '../support/laboratory.ts'
 import { createToken, serve, stage, until } from '../support/program.ts'
+import { isFullRun } from '../support/rounds.ts'
 
 const sandbox = stage('cluster-blog')
 let lab: Laboratory | undefined
@@ -122,59 +123,63 @@ describe('a blog on five nodes', () => {
     await laboratory.heal()
   })
 
-  test('rejects and loses no writes during a partition and rolling crashes, and converges', async () => {
-    const laboratory = await Laboratory.start(`${sandbox.path()}/data`, sandbox.remember)
-    lab = laboratory
-    const addresses = await laboratory.addresses()
-    const left = await startServer('left', addresses.slice(0, 2))
-    const right = await startServer('right', addresses.slice(2))
-    const posts: Post[] = []
-    for (let n = 0; n < 12; n++) {
-      const post = await left.post(`Before ${n}`)
-      if (post !== undefined) posts.push(post)
-    }
-    // Make the second server cache its token before the partition.
-    await right.comment(posts[0]!, 'early')
-
-    await laboratory.cut([1, 2], [3, 4, 5])
-    for (const post of posts) {
-      await left.edit(post, 'first line', 'first line, changed on the left')
-      await right.edit(post, 'last line', 'last line, changed on the right')
-      await left.comment(post, 'from the left')
-      await right.comment(post, 'from the right')
-    }
-    const newPosts = [await left.post('Born on the left'), await right.post('Born on the right')]
-    await laboratory.heal()
-    for (const node of [1, 2, 3, 4, 5]) {
-      await laboratory.kill(node)
-      const side = node <= 2 ? right : left
-      const post = await side.post(`Without node ${node}`)
-      if (post !== undefined) await side.comment(post, `while ${node} was away`)
-      await laboratory.riak('start', String(node))
-    }
-    expect([...left.rejected, ...right.rejected]).toEqual([])
-    await laboratory.settled()
-
-    const paths = [...posts, ...newPosts].map((post) => `/posts/${post?.slug ?? ''}`)
-    await until('both servers show all edits and comments', convergenceMsMax, async () => {
-      for (const [n, path] of paths.entries()) {
-        const [one, two] = await Promise.all([left.page(path), right.page(path)])
-        const expected =
-          n < posts.length
-            ? ['changed on the left', 'changed on the right', 'from the left', 'from the right']
-            : ['Born on the']
-        const missing = expected.filter((text) => !one.includes(text) || !two.includes(text))
-        if (missing.length === 0) continue
-        const starts = [one, two].map((page) => page.slice(0, 15)).join(' and ')
-        throw new Error(`${path} lacks ${missing.join(', ')}; the responses start with ${starts}`)
+  // `simulator/chaos.test.ts` injects the same faults into real processes in the default run.
+  test.runIf(isFullRun)(
+    'rejects and loses no writes during a partition and rolling crashes, and converges',
+    async () => {
+      const laboratory = await Laboratory.start(`${sandbox.path()}/data`, sandbox.remember)
+      lab = laboratory
+      const addresses = await laboratory.addresses()
+      const left = await startServer('left', addresses.slice(0, 2))
+      const right = await startServer('right', addresses.slice(2))
+      const posts: Post[] = []
+      for (let n = 0; n < 12; n++) {
+        const post = await left.post(`Before ${n}`)
+        if (post !== undefined) posts.push(post)
       }
-      return true
-    })
-    for (const path of ['/', '/tags/both', '/archive', ...paths]) {
-      await until(`${path} is the same on both`, 60_000, async () => {
-        const [one, two] = await Promise.all([left.page(path), right.page(path)])
-        return one === two && one.includes('</html>')
+      // Make the second server cache its token before the partition.
+      await right.comment(posts[0]!, 'early')
+
+      await laboratory.cut([1, 2], [3, 4, 5])
+      for (const post of posts) {
+        await left.edit(post, 'first line', 'first line, changed on the left')
+        await right.edit(post, 'last line', 'last line, changed on the right')
+        await left.comment(post, 'from the left')
+        await right.comment(post, 'from the right')
+      }
+      const newPosts = [await left.post('Born on the left'), await right.post('Born on the right')]
+      await laboratory.heal()
+      for (const node of [1, 2, 3, 4, 5]) {
+        await laboratory.kill(node)
+        const side = node <= 2 ? right : left
+        const post = await side.post(`Without node ${node}`)
+        if (post !== undefined) await side.comment(post, `while ${node} was away`)
+        await laboratory.riak('start', String(node))
+      }
+      expect([...left.rejected, ...right.rejected]).toEqual([])
+      await laboratory.settled()
+
+      const paths = [...posts, ...newPosts].map((post) => `/posts/${post?.slug ?? ''}`)
+      await until('both servers show all edits and comments', convergenceMsMax, async () => {
+        for (const [n, path] of paths.entries()) {
+          const [one, two] = await Promise.all([left.page(path), right.page(path)])
+          const expected =
+            n < posts.length
+              ? ['changed on the left', 'changed on the right', 'from the left', 'from the right']
+              : ['Born on the']
+          const missing = expected.filter((text) => !one.includes(text) || !two.includes(text))
+          if (missing.length === 0) continue
+          const starts = [one, two].map((page) => page.slice(0, 15)).join(' and ')
+          throw new Error(`${path} lacks ${missing.join(', ')}; the responses start with ${starts}`)
+        }
+        return true
       })
-    }
-  })
+      for (const path of ['/', '/tags/both', '/archive', ...paths]) {
+        await until(`${path} is the same on both`, 60_000, async () => {
+          const [one, two] = await Promise.all([left.page(path), right.page(path)])
+          return one === two && one.includes('</html>')
+        })
+      }
+    },
+  )
 })

@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process'
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+import { afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { addFakeAdmin, clusterFolder, createMockCommands } from '../support/cluster-scripts.ts'
 import type { MockCommands, ScriptRun } from '../support/cluster-scripts.ts'
 import { whyNoErlang } from '../support/erlang-jobs.ts'
@@ -29,13 +29,13 @@ describe.skipIf(whyNoErlang !== undefined)('install-module.sh on an Erlang VM', 
   const data = (): string => join(folder.path, 'node/data')
   const config = (): string => join(folder.path, 'node/etc/advanced.config')
 
-  beforeEach(() => {
-    const code = join(folder.path, 'code')
-    for (const path of [code, data(), join(folder.path, 'node/etc')]) {
-      mkdirSync(path, { recursive: true })
-    }
+  let code: string
+
+  beforeAll(() => {
+    const compiled = freshFolder('fake-riak')
+    code = compiled.path
     const fake = fileURLToPath(new URL('../support/erlang/fake_riak.erl', import.meta.url))
-    execFileSync('erlc', ['-o', code, fake])
+    const sources = [fake]
     // Generate thin wrappers with Riak's module names, so that the fake can be a single file.
     for (const [name, calls] of [
       ['riak_core_ring_manager', ['get_my_ring/0']],
@@ -49,8 +49,14 @@ describe.skipIf(whyNoErlang !== undefined)('install-module.sh on an Erlang VM', 
       })
       const source = join(code, `${name}.erl`)
       writeFileSync(source, `-module(${name}).\n-export([${calls.join(', ')}]).\n${text.join('')}`)
-      execFileSync('erlc', ['-o', code, source])
+      sources.push(source)
     }
+    execFileSync('erlc', ['-o', code, ...sources])
+    return compiled.remove
+  })
+
+  beforeEach(() => {
+    for (const path of [data(), join(folder.path, 'node/etc')]) mkdirSync(path, { recursive: true })
     const evaluate =
       `EXPRESSION="$2" NODE_FOLDER='${join(folder.path, 'node')}' ` +
       `exec erl -noshell -noinput -pa '${code}' -run fake_riak main`

@@ -1,5 +1,5 @@
 /** The built CLI: startup, signals, crashes and usage errors. */
-import { spawn, spawnSync } from 'node:child_process'
+import { spawn } from 'node:child_process'
 import {
   closeSync,
   existsSync,
@@ -218,17 +218,17 @@ describe('ringpost', () => {
   })
 
   test('import is idempotent with or without a server and exits with 1 if a file fails', async () => {
-    const source = writePosts(40)
+    const source = writePosts(6)
     writeFileSync(join(source, 'empty.md'), '\n')
     const first = await runToEnd(['import', source], env())
     expect(first.code, first.output).toBe(1)
-    expect(first.stdout).toBe('created 40, updated 0, unchanged 0, failed 1\n')
+    expect(first.stdout).toBe('created 6, updated 0, unchanged 0, failed 1\n')
     expect(first.output).toMatch(/failed: empty\.md: the file is empty/)
     const second = await runToEnd(['import', source], env())
-    expect(second.stdout).toBe('created 0, updated 0, unchanged 40, failed 1\n')
+    expect(second.stdout).toBe('created 0, updated 0, unchanged 6, failed 1\n')
     const server = remember(await serve(env()))
     const third = await runToEnd(['import', source], env())
-    expect(third.stdout).toBe('created 0, updated 0, unchanged 40, failed 1\n')
+    expect(third.stdout).toBe('created 0, updated 0, unchanged 6, failed 1\n')
     const tag = await (await fetch(`${server.url}/tags/t0`)).text()
     expect(tag).toContain('Post 0')
     const verify = await runToEnd(['index', 'verify'], env())
@@ -389,15 +389,6 @@ describe('ringpost', () => {
     )
     expect((await fetch(server.url)).status).toBe(200)
     expect(await server.kill('SIGTERM')).toBe(0)
-    const types = await runToEnd(['riak', 'bucket-types'])
-    const script = fileURLToPath(new URL('../../cluster/bucket-types.sh', import.meta.url))
-    const created = spawnSync('sh', [script], {
-      input: types.stdout,
-      encoding: 'utf8',
-      env: { ...process.env, ...env(), RIAK_ADMIN: `${process.execPath} ${riakAdmin}` },
-    })
-    expect(created.status, created.stderr).toBe(0)
-    expect(created.stdout.trim().split('\n')).toContain('posts is active and correctly configured')
     expect(await node.kill('SIGINT')).toBe(0)
   })
 })

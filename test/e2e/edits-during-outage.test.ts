@@ -7,6 +7,7 @@ import { afterEach, expect, test } from 'vitest'
 
 import { Laboratory } from '../support/laboratory.ts'
 import { createToken, serve, stage, until, type CreatedPost as Post } from '../support/program.ts'
+import { isFullRun } from '../support/rounds.ts'
 
 const sandbox = stage('apart')
 let lab: Laboratory | undefined
@@ -126,47 +127,53 @@ async function findWorstOutage(laboratory: Laboratory, saved: readonly Post[]): 
   return worst
 }
 
-test(`${posts} posts keep all edits made before, during and after an outage of three of five nodes`, async () => {
-  lab = await Laboratory.start(`${sandbox.path()}/data`, sandbox.remember)
-  const laboratory = lab
-  const addresses = await laboratory.addresses()
-  const anna = await openWriter('anna', addresses)
-  const first: Post[] = []
-  for (let n = 0; n < posts; n++) first.push(await retryOn503(() => create(anna, n)))
-  for (const post of first) {
-    await retryOn503(() =>
-      change(anna, post, 'The first line.', 'The first line, and one by Anna.'),
-    )
-  }
-  const { nodes, baseless } = await findWorstOutage(laboratory, first)
-  // Start Ben's server only after the replicas converge, so that it cannot cache a base revision.
-  const ben = await openWriter('ben', addresses)
-
-  for (const node of nodes) await laboratory.kill(node)
-  const responses: Post[] = []
-  for (const post of first) {
-    const save = () => change(ben, post, 'The last line.', 'The last line, and one by Ben.')
-    // All replicas of the other posts may be down.
-    const saved = await (baseless.includes(post) ? retryOn503(save) : save())
-    if (saved !== undefined) responses.push(saved)
-  }
-  const unmerged = responses.filter(({ body }) => !body.includes('one by Anna')).map(({ id }) => id)
-  expect(unmerged).toEqual(expect.arrayContaining(baseless.map(({ id }) => id)))
-
-  for (const node of nodes) await laboratory.riak('start', String(node))
-  await laboratory.settled()
-  for (const response of responses) {
-    await retryOn503(() => change(ben, response, 'The middle.', 'The middle, as Ben went on.'))
-  }
-  const expected = ['one by Anna', 'one by Ben', 'as Ben went on']
-  await until('both servers return all edits', timeoutMs, async () => {
-    for (const { id } of responses) {
-      for (const { url } of [anna, ben]) {
-        const { body } = (await (await fetch(`${url}/api/posts/${id}`)).json()) as Post
-        const missing = expected.filter((line) => !body.includes(line))
-        if (missing.length > 0) throw new Error(`${id} lacks ${missing.join(', ')}:\n${body}`)
-      }
+// `unit/store/lost-revisions.test.ts` and `simulator/unreachable-replicas.test.ts` cover saves on unreachable revisions.
+test.runIf(isFullRun)(
+  `${posts} posts keep all edits made before, during and after an outage of three of five nodes`,
+  async () => {
+    lab = await Laboratory.start(`${sandbox.path()}/data`, sandbox.remember)
+    const laboratory = lab
+    const addresses = await laboratory.addresses()
+    const anna = await openWriter('anna', addresses)
+    const first: Post[] = []
+    for (let n = 0; n < posts; n++) first.push(await retryOn503(() => create(anna, n)))
+    for (const post of first) {
+      await retryOn503(() =>
+        change(anna, post, 'The first line.', 'The first line, and one by Anna.'),
+      )
     }
-    return true
-  })
-})
+    const { nodes, baseless } = await findWorstOutage(laboratory, first)
+    // Start Ben's server only after the replicas converge, so that it cannot cache a base revision.
+    const ben = await openWriter('ben', addresses)
+
+    for (const node of nodes) await laboratory.kill(node)
+    const responses: Post[] = []
+    for (const post of first) {
+      const save = () => change(ben, post, 'The last line.', 'The last line, and one by Ben.')
+      // All replicas of the other posts may be down.
+      const saved = await (baseless.includes(post) ? retryOn503(save) : save())
+      if (saved !== undefined) responses.push(saved)
+    }
+    const unmerged = responses
+      .filter(({ body }) => !body.includes('one by Anna'))
+      .map(({ id }) => id)
+    expect(unmerged).toEqual(expect.arrayContaining(baseless.map(({ id }) => id)))
+
+    for (const node of nodes) await laboratory.riak('start', String(node))
+    await laboratory.settled()
+    for (const response of responses) {
+      await retryOn503(() => change(ben, response, 'The middle.', 'The middle, as Ben went on.'))
+    }
+    const expected = ['one by Anna', 'one by Ben', 'as Ben went on']
+    await until('both servers return all edits', timeoutMs, async () => {
+      for (const { id } of responses) {
+        for (const { url } of [anna, ben]) {
+          const { body } = (await (await fetch(`${url}/api/posts/${id}`)).json()) as Post
+          const missing = expected.filter((line) => !body.includes(line))
+          if (missing.length > 0) throw new Error(`${id} lacks ${missing.join(', ')}:\n${body}`)
+        }
+      }
+      return true
+    })
+  },
+)

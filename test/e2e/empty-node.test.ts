@@ -8,6 +8,7 @@ import { afterEach, describe, expect, test } from 'vitest'
 import { Traffic, findMissingWrites } from '../support/blog-traffic.ts'
 import { Laboratory } from '../support/laboratory.ts'
 import { createToken, runToEnd, serve, stage, until } from '../support/program.ts'
+import { isFullRun } from '../support/rounds.ts'
 
 const sandbox = stage('empty-node')
 let lab: Laboratory | undefined
@@ -18,7 +19,8 @@ afterEach(async () => {
 
 const sleep = (ms: number): Promise<void> => new Promise((over) => setTimeout(over, ms))
 
-describe('a node that restarts empty', () => {
+// `integration/riak/foreign-nodes.test.ts` covers the client, and `unit/commands/checks` the doctor.
+describe.runIf(isFullRun)('a node that restarts empty', () => {
   test('is excluded without rejected or lost writes, and is reported by the log and the doctor', async () => {
     const laboratory = await Laboratory.start(`${sandbox.path()}/data`, sandbox.remember, {
       nodes: 3,

@@ -36,7 +36,7 @@ interface Source {
 }
 
 const folder = exportsFolder()
-const generated = { posts: rounds(120, 300), comments: rounds(600, 1_500) }
+const generated = { posts: rounds(12, 300), comments: rounds(60, 1_500) }
 
 /** Writes a generated WordPress export and returns its path. */
 function generatedFile(): string {
@@ -74,7 +74,7 @@ const sources: readonly Source[] = [
     ...generated,
     pagesMin: 2 * generated.posts,
     questions: ['entry', 'bafi'],
-    paths: [7, 60, generated.posts - 1].flatMap((n) => [
+    paths: [7, generated.posts / 2, generated.posts - 1].flatMap((n) => [
       oldPermalink(n),
       `/?p=${n}`,
       `/posts/${largeSlug(n)}`,

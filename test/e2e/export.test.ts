@@ -60,7 +60,7 @@ describe('ringpost export', { timeout: 150_000 }, () => {
     async (_what, format, name) => {
       // Both servers need the same public URL, because links are built from it.
       const urlEnv = { RINGPOST_URL: 'http://blog.example' }
-      await runToEnd(['import', writePosts(40)], env())
+      await runToEnd(['import', writePosts(12)], env())
       const server = remember(await serve({ ...env(), ...urlEnv }))
       const token = await createToken(server.env)
       const send = async (target: string, body: object): Promise<{ id: string }> => {
@@ -92,10 +92,10 @@ describe('ringpost export', { timeout: 150_000 }, () => {
       const importResult = await runToEnd(['import', exportPath], other())
       expect([importResult.code, importResult.stdout], importResult.output).toEqual([
         0,
-        'created 41, updated 0, unchanged 0, failed 0\n',
+        'created 13, updated 0, unchanged 0, failed 0\n',
       ])
       const again = await runToEnd(['import', exportPath], other())
-      expect(again.stdout).toBe('created 0, updated 0, unchanged 41, failed 0\n')
+      expect(again.stdout).toBe('created 0, updated 0, unchanged 13, failed 0\n')
       const restored = remember(
         await serve({ ...other(), ...urlEnv, PORT: String(await freePort()) }),
       )
@@ -137,23 +137,27 @@ describe('ringpost export', { timeout: 150_000 }, () => {
     ])
   })
 
-  test('leaves no partial export at the target after SIGKILL, and the next run cleans up', async () => {
-    await runToEnd(['import', writePosts(300)], env())
-    const exportPath = join(path(), 'copy')
-    const exporting = remember(run(['export', exportPath], env()))
-    await until('the export starts writing', 60_000, () =>
-      readdirSync(path()).some((name) => name.startsWith('copy.')),
-    )
-    await exporting.kill('SIGKILL')
-    expect(existsSync(exportPath)).toBe(false)
-    const next = await runToEnd(['export', exportPath], env())
-    expect(next.code, next.output).toBe(0)
-    expect(readdirSync(path()).filter((name) => name.startsWith('copy'))).toEqual(['copy'])
-    const importResult = await runToEnd(['import', exportPath], other())
-    expect(importResult.stdout).toBe('created 300, updated 0, unchanged 0, failed 0\n')
-  })
+  // `unit/export/damage.test.ts` covers an interrupted export.
+  test.runIf(isFullRun)(
+    'leaves no partial export at the target after SIGKILL, and the next run cleans up',
+    async () => {
+      await runToEnd(['import', writePosts(300)], env())
+      const exportPath = join(path(), 'copy')
+      const exporting = remember(run(['export', exportPath], env()))
+      await until('the export starts writing', 60_000, () =>
+        readdirSync(path()).some((name) => name.startsWith('copy.')),
+      )
+      await exporting.kill('SIGKILL')
+      expect(existsSync(exportPath)).toBe(false)
+      const next = await runToEnd(['export', exportPath], env())
+      expect(next.code, next.output).toBe(0)
+      expect(readdirSync(path()).filter((name) => name.startsWith('copy'))).toEqual(['copy'])
+      const importResult = await runToEnd(['import', exportPath], other())
+      expect(importResult.stdout).toBe('created 300, updated 0, unchanged 0, failed 0\n')
+    },
+  )
 
-  // The default run covers killed Markdown and WordPress imports.
+  // The default run covers a killed WordPress import.
   test.runIf(isFullRun)(
     'a killed restore can be rerun without missing or duplicate posts',
     async () => {

@@ -4,37 +4,42 @@ import { describe, expect, test } from 'vitest'
 import { pageStaleMs } from '../../src/http/cache/page-cache.ts'
 import { limits } from '../../src/kernel/limits.ts'
 import { serve, serveUnready, stage, until } from '../support/program.ts'
+import { isFullRun } from '../support/rounds.ts'
 import { openTrioBlog, publish, trioServerEnv, writePost } from '../support/trio-blog.ts'
 
 const sandbox = stage('servers')
 
 describe('a server that starts during an outage', () => {
-  test('returns 503 pages while all nodes are down and then recovers', async () => {
-    const blog = await openTrioBlog(sandbox, { falseShare: 0 })
-    const slug = await publish(blog.server.url, blog.token, 'From before')
-    await blog.server.kill('SIGTERM')
-    sandbox.forget(blog.server)
-    await blog.killAllNodes()
-    const server = await serveUnready(sandbox, blog.env)
-    expect((await fetch(`${server.url}/readyz`)).status).toBe(503)
-    for (const path of ['/', `/posts/${slug}`, '/feed.atom']) {
-      const response = await fetch(server.url + path)
-      expect([path, response.status]).toEqual([path, 503])
-      expect(response.headers.get('retry-after')).toMatch(/^\d+$/)
-      expect(await response.text()).toMatch(/temporarily unavailable/i)
-    }
-    expect((await writePost(server.url, blog.token, 'Too early', 'early')).status).toBe(503)
-    await blog.recoverAllNodes()
-    await until('the post is served', 30_000, async () => {
-      const response = await fetch(`${server.url}/posts/${slug}`)
-      return (await response.text()).includes('From before') && response.status === 200
-    })
-    const posted = await writePost(server.url, blog.token, 'Too early', 'early')
-    expect(posted.status).toBe(201)
-    expect(server.child.exitCode).toBe(null)
-    await server.kill('SIGTERM')
-    await blog.trio.close()
-  })
+  // `simulator/full-outage.test.ts` and `start-without-riak.test.ts` cover this in the default run.
+  test.runIf(isFullRun)(
+    'returns 503 pages while all nodes are down and then recovers',
+    async () => {
+      const blog = await openTrioBlog(sandbox, { falseShare: 0 })
+      const slug = await publish(blog.server.url, blog.token, 'From before')
+      await blog.server.kill('SIGTERM')
+      sandbox.forget(blog.server)
+      await blog.killAllNodes()
+      const server = await serveUnready(sandbox, blog.env)
+      expect((await fetch(`${server.url}/readyz`)).status).toBe(503)
+      for (const path of ['/', `/posts/${slug}`, '/feed.atom']) {
+        const response = await fetch(server.url + path)
+        expect([path, response.status]).toEqual([path, 503])
+        expect(response.headers.get('retry-after')).toMatch(/^\d+$/)
+        expect(await response.text()).toMatch(/temporarily unavailable/i)
+      }
+      expect((await writePost(server.url, blog.token, 'Too early', 'early')).status).toBe(503)
+      await blog.recoverAllNodes()
+      await until('the post is served', 30_000, async () => {
+        const response = await fetch(`${server.url}/posts/${slug}`)
+        return (await response.text()).includes('From before') && response.status === 200
+      })
+      const posted = await writePost(server.url, blog.token, 'Too early', 'early')
+      expect(posted.status).toBe(201)
+      expect(server.child.exitCode).toBe(null)
+      await server.kill('SIGTERM')
+      await blog.trio.close()
+    },
+  )
 
   test('serves reads and writes while one node hangs', async () => {
     const blog = await openTrioBlog(sandbox, { falseShare: 0 })

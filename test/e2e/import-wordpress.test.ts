@@ -3,8 +3,9 @@ import { existsSync, readdirSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { run, runToEnd, serve, stage, until } from '../support/program.ts'
+import { rounds, variants } from '../support/rounds.ts'
 
-const posts = 300
+const posts = rounds(120, 300)
 
 function buildExport(count: number): string {
   const items = Array.from({ length: count }, (_, n) => {
@@ -38,7 +39,7 @@ describe('WordPress import', () => {
   test('completes without duplicate posts or comments after being killed repeatedly', async () => {
     writeFileSync(source(), buildExport(posts))
     // Kill each run after it has written more than the previous one.
-    for (const bytes of [20_000, 200_000, 500_000, 900_000]) {
+    for (const bytes of variants(2, [20_000, 300_000, 500_000, 900_000])) {
       const before = logs().at(-1)?.name ?? ''
       const importing = remember(run(['import', source()], env()))
       await until(`${bytes} bytes are written`, 60_000, () =>

@@ -7,10 +7,10 @@ import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { createPost, createToken, run, runToEnd, serve, stage, until } from '../support/program.ts'
 import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
-import { rounds } from '../support/rounds.ts'
+import { isFullRun, rounds } from '../support/rounds.ts'
 
-const kills = rounds(3, 20)
-const concurrent = 500
+const kills = rounds(2, 20)
+const concurrent = rounds(100, 500)
 const seed = Number(process.env['STORY_SEED'] ?? 20_261_123)
 const random = seededRandom(seed)
 const between = (low: number, high: number): number => low + (random.uint32() % (high - low + 1))
@@ -35,52 +35,56 @@ describe(`kill -9 (STORY_SEED=${seed})`, () => {
     })
   }
 
-  test(`an import killed ${kills} times completes without duplicates`, async () => {
-    const posts = 240
-    const source = join(path(), 'posts')
-    mkdirSync(source)
-    for (let n = 0; n < posts; n++) {
-      const day = String(1 + (n % 28)).padStart(2, '0')
-      const month = String(1 + (n % 12)).padStart(2, '0')
-      writeFileSync(
-        join(source, `post-${n}.md`),
-        `---\ntitle: Post ${n}\ndate: 2019-${month}-${day}\ntags: [t${n % 7}, all]\n---\n\nBody ${n}\n`,
-      )
-    }
-    for (let round = 0; round < kills; round++) {
-      const importing = remember(run(['import', source], env()))
-      const ended = await Promise.race([
-        importing.ended,
-        new Promise<undefined>((resolve) => setTimeout(resolve, between(300, 1_500))),
-      ])
-      if (ended === undefined) await importing.kill()
-      else expect(ended, importing.output()).toBe(0)
-      forget(importing)
-    }
-    const last = await runToEnd(['import', source], env())
-    expect(last.code, last.output).toBe(0)
-    const counts = /created (\d+), updated (\d+), unchanged (\d+), failed (\d+)/.exec(last.stdout)
-    expect(counts).not.toBeNull()
-    expect(Number(counts![1]) + Number(counts![3])).toBe(posts)
-    expect(Number(counts![2])).toBe(0)
-    expect(Number(counts![4])).toBe(0)
+  // `import-wordpress.test.ts` kills an import in the default run.
+  test.runIf(isFullRun)(
+    `an import killed ${kills} times completes without duplicates`,
+    async () => {
+      const posts = 240
+      const source = join(path(), 'posts')
+      mkdirSync(source)
+      for (let n = 0; n < posts; n++) {
+        const day = String(1 + (n % 28)).padStart(2, '0')
+        const month = String(1 + (n % 12)).padStart(2, '0')
+        writeFileSync(
+          join(source, `post-${n}.md`),
+          `---\ntitle: Post ${n}\ndate: 2019-${month}-${day}\ntags: [t${n % 7}, all]\n---\n\nBody ${n}\n`,
+        )
+      }
+      for (let round = 0; round < kills; round++) {
+        const importing = remember(run(['import', source], env()))
+        const ended = await Promise.race([
+          importing.ended,
+          new Promise<undefined>((resolve) => setTimeout(resolve, between(300, 1_500))),
+        ])
+        if (ended === undefined) await importing.kill()
+        else expect(ended, importing.output()).toBe(0)
+        forget(importing)
+      }
+      const last = await runToEnd(['import', source], env())
+      expect(last.code, last.output).toBe(0)
+      const counts = /created (\d+), updated (\d+), unchanged (\d+), failed (\d+)/.exec(last.stdout)
+      expect(counts).not.toBeNull()
+      expect(Number(counts![1]) + Number(counts![3])).toBe(posts)
+      expect(Number(counts![2])).toBe(0)
+      expect(Number(counts![4])).toBe(0)
 
-    const server = remember(await serve(env()))
-    await waitForConsistentIndexes(server.env)
-    const seen = new Set<string>()
-    let cursor: string | null = ''
-    let listed = 0
-    while (cursor !== null) {
-      const query: string = cursor === '' ? '' : `&cursor=${encodeURIComponent(cursor)}`
-      const response = await fetch(`${server.url}/api/posts?limit=100${query}`)
-      const page = (await response.json()) as { posts: { title: string }[]; next: string | null }
-      for (const post of page.posts) seen.add(post.title)
-      listed += page.posts.length
-      cursor = page.next
-    }
-    expect(listed).toBe(posts)
-    expect(seen.size).toBe(posts)
-  })
+      const server = remember(await serve(env()))
+      await waitForConsistentIndexes(server.env)
+      const seen = new Set<string>()
+      let cursor: string | null = ''
+      let listed = 0
+      while (cursor !== null) {
+        const query: string = cursor === '' ? '' : `&cursor=${encodeURIComponent(cursor)}`
+        const response = await fetch(`${server.url}/api/posts?limit=100${query}`)
+        const page = (await response.json()) as { posts: { title: string }[]; next: string | null }
+        for (const post of page.posts) seen.add(post.title)
+        listed += page.posts.length
+        cursor = page.next
+      }
+      expect(listed).toBe(posts)
+      expect(seen.size).toBe(posts)
+    },
+  )
 
   test(`no acknowledged comment is lost when ${concurrent} concurrent writes are interrupted ${kills} times`, async () => {
     let server = remember(await serve(env()))
@@ -107,7 +111,7 @@ describe(`kill -9 (STORY_SEED=${seed})`, () => {
           interrupted += 1
         }
       })
-      const killAfter = between(0, concurrent - 1)
+      const killAfter = between(2, rounds(30, concurrent - 1))
       await Promise.race([
         until(
           'enough comments are acknowledged',

@@ -8,6 +8,7 @@ import { afterEach, expect, test } from 'vitest'
 import { Traffic, findMissingWrites } from '../support/blog-traffic.ts'
 import { Laboratory } from '../support/laboratory.ts'
 import { createToken, riakAdmin, runToEnd, serve, stage, until } from '../support/program.ts'
+import { isFullRun } from '../support/rounds.ts'
 
 const sandbox = stage('leaving-node')
 let lab: Laboratory | undefined
@@ -16,7 +17,8 @@ afterEach(async () => {
   lab = undefined
 })
 
-test('no write is lost or rejected while a node leaves the cluster', async () => {
+// `integration/riak/foreign-nodes.test.ts` covers the client, and `scenario/membership.test.ts` the nodes.
+test.runIf(isFullRun)('no write is lost or rejected while a node leaves the cluster', async () => {
   const laboratory = await Laboratory.start(`${sandbox.path()}/data`, sandbox.remember, {
     nodes: 3,
   })

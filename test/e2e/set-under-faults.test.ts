@@ -14,7 +14,7 @@ import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
 import { Laboratory } from '../support/laboratory.ts'
 import { stage } from '../support/program.ts'
-import { rounds } from '../support/rounds.ts'
+import { isFullRun, rounds } from '../support/rounds.ts'
 import { connect } from '../support/riak-client.ts'
 
 const seconds = Number(process.env['FAULT_SECONDS'] ?? rounds(15, 30))
@@ -96,47 +96,51 @@ async function injectFaults(laboratory: Laboratory, isOver: () => boolean): Prom
   return faults
 }
 
-describe(`a set under faults, ${seconds} s, seed ${seed} (FAULT_SECONDS, FAULT_SEED)`, () => {
-  test('sibling merging loses no acknowledged write with N=3, while last-write-wins does', async () => {
-    const laboratory = await Laboratory.start(`${path()}/data`, remember)
-    lab = laboratory
-    for (const [type, props] of [
-      ['merged', { allow_mult: true }],
-      ['lww', { allow_mult: false, dvv_enabled: false, last_write_wins: true }],
-    ] as const) {
-      await laboratory.makeType(type, props)
-    }
-    const addresses = await laboratory.addresses()
-    const clients = await Promise.all(addresses.map((address) => connect([address])))
-    const endMs = performance.now() + seconds * 1_000
-    const isOver = (): boolean => performance.now() > endMs
-    const breaking = injectFaults(laboratory, isOver)
-    const adding = (type: string) =>
-      Promise.all(clients.map((riak, n) => addUntil(riak, type, n + 1, isOver)))
-    const [merged, lww] = (await Promise.all([adding('merged'), adding('lww')])).map((all) =>
-      all.flat(),
-    )
-    const faults = await breaking
-    await laboratory.heal()
-    await laboratory.settled()
-
-    const lost = async (type: string, acknowledged: readonly number[]): Promise<number[]> => {
-      const replicas = await laboratory.replicas(type, 'jepsen', 'set')
-      const primaries = replicas.filter(({ isPrimary }) => isPrimary)
-      expect(replicas.length, 'no fallback holds anything').toBe(primaries.length)
-      const held = primaries.map(
-        ({ values }) => new Set(values.flatMap((value) => numbers(Buffer.from(value ?? '[]')))),
+// `scenario` checks the nodes under faults in one process, and the simulator compares last-write-wins.
+describe.runIf(isFullRun)(
+  `a set under faults, ${seconds} s, seed ${seed} (FAULT_SECONDS, FAULT_SEED)`,
+  () => {
+    test('sibling merging loses no acknowledged write with N=3, while last-write-wins does', async () => {
+      const laboratory = await Laboratory.start(`${path()}/data`, remember)
+      lab = laboratory
+      for (const [type, props] of [
+        ['merged', { allow_mult: true }],
+        ['lww', { allow_mult: false, dvv_enabled: false, last_write_wins: true }],
+      ] as const) {
+        await laboratory.makeType(type, props)
+      }
+      const addresses = await laboratory.addresses()
+      const clients = await Promise.all(addresses.map((address) => connect([address])))
+      const endMs = performance.now() + seconds * 1_000
+      const isOver = (): boolean => performance.now() > endMs
+      const breaking = injectFaults(laboratory, isOver)
+      const adding = (type: string) =>
+        Promise.all(clients.map((riak, n) => addUntil(riak, type, n + 1, isOver)))
+      const [merged, lww] = (await Promise.all([adding('merged'), adding('lww')])).map((all) =>
+        all.flat(),
       )
-      return acknowledged.filter((n) => !held.some((all) => all.has(n)))
-    }
-    const lostOfMerged = await lost('merged', merged ?? [])
-    const lostOfLww = await lost('lww', lww ?? [])
-    console.log(
-      `${faults} faults; merged: ${merged?.length} acknowledged, ${lostOfMerged.length} lost; ` +
-        `last-write-wins: ${lww?.length} acknowledged, ${lostOfLww.length} lost`,
-    )
-    expect(merged?.length).toBeGreaterThan(10)
-    expect(lostOfMerged).toEqual([])
-    expect(lostOfLww.length).toBeGreaterThan(0)
-  })
-})
+      const faults = await breaking
+      await laboratory.heal()
+      await laboratory.settled()
+
+      const lost = async (type: string, acknowledged: readonly number[]): Promise<number[]> => {
+        const replicas = await laboratory.replicas(type, 'jepsen', 'set')
+        const primaries = replicas.filter(({ isPrimary }) => isPrimary)
+        expect(replicas.length, 'no fallback holds anything').toBe(primaries.length)
+        const held = primaries.map(
+          ({ values }) => new Set(values.flatMap((value) => numbers(Buffer.from(value ?? '[]')))),
+        )
+        return acknowledged.filter((n) => !held.some((all) => all.has(n)))
+      }
+      const lostOfMerged = await lost('merged', merged ?? [])
+      const lostOfLww = await lost('lww', lww ?? [])
+      console.log(
+        `${faults} faults; merged: ${merged?.length} acknowledged, ${lostOfMerged.length} lost; ` +
+          `last-write-wins: ${lww?.length} acknowledged, ${lostOfLww.length} lost`,
+      )
+      expect(merged?.length).toBeGreaterThan(10)
+      expect(lostOfMerged).toEqual([])
+      expect(lostOfLww.length).toBeGreaterThan(0)
+    })
+  },
+)

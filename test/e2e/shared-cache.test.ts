@@ -42,6 +42,8 @@ describe.runIf(hasNginx || process.env['CI'] !== undefined)(
       const first = fixture.remember(await serve({ ...env, ...fixture.env() }))
       const token = await createToken(first.env, 'admin')
       const post = await createPost(first.url, token, { title: 'Boats', tags: ['sea'] })
+      // If the second server learned of this post later, it would evict the page that it needs during the outage.
+      await createPost(first.url, token, { title: 'Other' })
       const own = {
         RIAK_NODES: `127.0.0.1:${first.pbPort}`,
         RINGPOST_DATA: join(fixture.path(), 'second'),
@@ -194,9 +196,6 @@ describe.runIf(hasNginx || process.env['CI'] !== undefined)(
       })
       await waitForHit(path)
       await waitForHit('/feed.atom')
-      const other = await createPost(first.url, authorization.slice('Bearer '.length), {
-        title: 'Other',
-      })
 
       await api('DELETE', `/api${media}`)
       await api('PATCH', `/api/posts/${post.id}`, { status: 'draft' })
@@ -210,14 +209,14 @@ describe.runIf(hasNginx || process.env['CI'] !== undefined)(
       }
 
       // The first server holds the store. The second serves its own cached page, which nginx must not store.
-      const otherPath = `/posts/${other.slug}`
+      const otherPath = '/posts/other'
       await expect
         .poll(async () => (await fetch(second.url + otherPath)).status, patiently)
         .toBe(200)
       await first.kill()
       await expect
-        .poll(async () => (await nginx.send(otherPath)).headers['ringpost-stale'], patiently)
-        .toBe('1')
+        .poll(() => nginx.send(otherPath), patiently)
+        .toMatchObject({ status: 200, headers: { 'ringpost-stale': '1' } })
       expect((await nginx.send(otherPath)).cache).not.toBe('HIT')
       await second.kill()
       expect((await nginx.send('/feed.atom')).status).toBe(502)

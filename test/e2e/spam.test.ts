@@ -7,6 +7,7 @@ import type { MockAkismet } from '../support/mock-akismet.ts'
 import { discardWord, rightKey, spamAuthor, startAkismet } from '../support/mock-akismet.ts'
 import { createToken, freePort, runToEnd, serve, stage, until } from '../support/program.ts'
 import type { RunningServer } from '../support/program.ts'
+import { isFullRun } from '../support/rounds.ts'
 
 interface CreatedResource {
   readonly id: string
@@ -60,55 +61,61 @@ describe('spam filtering', () => {
     return found === undefined ? undefined : Number(found)
   }
 
-  test('holds comments while Akismet is down and reports decisions later, despite a server crash', async () => {
-    const port = await freePort()
-    let server = await start(port)
-    const permalink = `${server.url}/posts/one`
-    const token = await createToken(server.env)
-    const path = await publishPost(server, token)
-    const add = (author: string, body: string) => send(server, 'POST', path, { author, body })
-    const decide = (id: string, status: string) =>
-      send(server, 'PATCH', `/api/comments/${id}`, { status }, token)
+  // `unit/spam` and `unit/store/spam-reports.test.ts` cover the outage and the stored reports.
+  test.runIf(isFullRun)(
+    'holds comments while Akismet is down and reports decisions later, despite a server crash',
+    async () => {
+      const port = await freePort()
+      let server = await start(port)
+      const permalink = `${server.url}/posts/one`
+      const token = await createToken(server.env)
+      const path = await publishPost(server, token)
+      const add = (author: string, body: string) => send(server, 'POST', path, { author, body })
+      const decide = (id: string, status: string) =>
+        send(server, 'PATCH', `/api/comments/${id}`, { status }, token)
 
-    // Akismet is unreachable, so the comments are held for moderation.
-    const good = await add('Ana', 'a good one')
-    const bad = await add('Mallory', 'a bad one')
-    const undecided = await add('Bob', 'who knows')
-    for (const { code, resource } of [good, bad, undecided]) {
-      expect([code, resource.status]).toEqual([202, 'pending'])
-    }
-    expect((await decide(good.resource.id, 'approved')).code).toBe(200)
-    expect((await decide(bad.resource.id, 'spam')).code).toBe(200)
+      // Akismet is unreachable, so the comments are held for moderation.
+      const good = await add('Ana', 'a good one')
+      const bad = await add('Mallory', 'a bad one')
+      const undecided = await add('Bob', 'who knows')
+      for (const { code, resource } of [good, bad, undecided]) {
+        expect([code, resource.status]).toEqual([202, 'pending'])
+      }
+      expect((await decide(good.resource.id, 'approved')).code).toBe(200)
+      expect((await decide(bad.resource.id, 'spam')).code).toBe(200)
 
-    // Kill the server right after it acknowledges the second decision.
-    await server.kill()
-    forget(server)
-    server = await start(port)
-    await until('two reports are queued', 60_000, async () => {
-      return (await metric(server, 'ringpost_spam_reports_due')) === 2
-    })
-
-    const akismet = await startAkismet(port)
-    try {
-      await until('Akismet receives both reports', 120_000, () => {
-        return akismet.callsOf('submit-ham').length > 0 && akismet.callsOf('submit-spam').length > 0
-      })
-      expect(reportedBodies(akismet, 'submit-ham')).toEqual(['a good one'])
-      expect(reportedBodies(akismet, 'submit-spam')).toEqual(['a bad one'])
-      expect(akismet.callsOf('submit-spam')[0]?.fields).toMatchObject({
-        comment_author: 'Mallory',
-        user_ip: '127.0.0.1',
-        permalink,
-      })
-      await until('the report queue is empty', 60_000, async () => {
-        return (await metric(server, 'ringpost_spam_reports_due')) === 0
-      })
-      await server.kill('SIGTERM')
+      // Kill the server right after it acknowledges the second decision.
+      await server.kill()
       forget(server)
-    } finally {
-      await akismet.close()
-    }
-  })
+      server = await start(port)
+      await until('two reports are queued', 60_000, async () => {
+        return (await metric(server, 'ringpost_spam_reports_due')) === 2
+      })
+
+      const akismet = await startAkismet(port)
+      try {
+        await until('Akismet receives both reports', 120_000, () => {
+          return (
+            akismet.callsOf('submit-ham').length > 0 && akismet.callsOf('submit-spam').length > 0
+          )
+        })
+        expect(reportedBodies(akismet, 'submit-ham')).toEqual(['a good one'])
+        expect(reportedBodies(akismet, 'submit-spam')).toEqual(['a bad one'])
+        expect(akismet.callsOf('submit-spam')[0]?.fields).toMatchObject({
+          comment_author: 'Mallory',
+          user_ip: '127.0.0.1',
+          permalink,
+        })
+        await until('the report queue is empty', 60_000, async () => {
+          return (await metric(server, 'ringpost_spam_reports_due')) === 0
+        })
+        await server.kill('SIGTERM')
+        forget(server)
+      } finally {
+        await akismet.close()
+      }
+    },
+  )
 
   test('approves, flags or discards comments as Akismet says, and reports moderator corrections', async () => {
     const akismet = await startAkismet()

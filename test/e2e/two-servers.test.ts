@@ -10,12 +10,13 @@ import {
   until,
   type CreatedPost,
 } from '../support/program.ts'
-import { rounds } from '../support/rounds.ts'
+import { isFullRun, rounds } from '../support/rounds.ts'
 
 /** Saves per server, sent in batches of ten. */
 const staleSaveCount = rounds(30, 100)
 
-describe('two `ringpost serve` on one node', () => {
+// `integration/store-pb.test.ts` runs these saves through two stores in one process.
+describe.runIf(isFullRun)('two `ringpost serve` on one node', () => {
   const { path, env, remember } = stage('two')
 
   test(`${staleSaveCount} stale saves from each server all reach the history and converge with at most 10 siblings`, async () => {

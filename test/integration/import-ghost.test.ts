@@ -5,6 +5,7 @@ import { buffer } from 'node:stream/consumers'
 import { describe, expect, test } from 'vitest'
 import { ZipFile } from 'yazl'
 import { runToEnd, serve, stage } from '../support/program.ts'
+import { variants } from '../support/rounds.ts'
 
 const imageBytes = Buffer.from(
   'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==',
@@ -62,7 +63,7 @@ function buildExport(version: number): string {
   return JSON.stringify({ db: [{ meta: { exported_on: 1, version: `${version}.2.0` }, data }] })
 }
 
-describe.each([4, 5, 6])('Ghost %i import', (version) => {
+describe.each(variants(1, [6, 5, 4]))('Ghost %i import', (version) => {
   const { path, env, remember } = stage('ghost')
 
   test('imports JSON, then a zip with images, and makes members-only posts drafts', async () => {

@@ -19,8 +19,9 @@ import { interceptRiak } from '../support/intercept-riak.ts'
 import { wordpressExport } from '../support/large-blog.ts'
 import { blogOn } from '../support/open-blog.ts'
 import { openWxr } from '../../src/import/wordpress/wxr-source.ts'
+import { isFullRun, rounds } from '../support/rounds.ts'
 
-const posts = 2_400
+const posts = rounds(600, 2_400)
 /** Posts between samples. Caches fill up before the first sample. */
 const sampleInterval = 600
 
@@ -101,7 +102,8 @@ describe(`an import of ${posts} posts with three comments each`, () => {
     expect(Math.max(...costs), costs.join(' ')).toBeLessThan(13)
   })
 
-  test('grows the heap by less than 12 MiB during the second half', () => {
+  // A smaller import does not fill the caches.
+  test.runIf(isFullRun)('grows the heap by less than 12 MiB during the second half', () => {
     const [half, all] = [samples[1]!, samples[3]!]
     expect(all.heapMB - half.heapMB).toBeLessThan(12)
   })

@@ -19,8 +19,9 @@ import { tcpNetwork } from '../../src/runtime/tcp-network.ts'
 import { workerThreads } from '../../src/runtime/worker-threads.ts'
 import type { Blog } from '../../src/store/blog/blog.ts'
 import { blogOn, recordingLog } from '../support/open-blog.ts'
+import { rounds } from '../support/rounds.ts'
 
-const postCount = 150
+const postCount = rounds(60, 150)
 const inJavascript = 'javascript'
 const byReading = 'objects are read one by one'
 

@@ -1,12 +1,13 @@
 /** The mailer against a local SMTP server. */
 
 import { once } from 'node:events'
-import type { AddressInfo, Socket } from 'node:net'
+import { Socket, type AddressInfo } from 'node:net'
 import { text } from 'node:stream/consumers'
 import { SMTPServer, type SMTPServerOptions } from 'smtp-server'
-import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 
 import { EmailDeferred, EmailRejected, openMailer, type Mailer } from '../../src/mail/mailer.ts'
+import { isFullRun } from '../support/rounds.ts'
 
 let server: SMTPServer
 let port: number
@@ -125,17 +126,28 @@ describe('mailer without authentication', () => {
     expect(isEncrypted).toBe(true)
   })
 
-  test('waits 25 s for the server to accept a message', { timeout: 60_000 }, async () => {
-    let messageCount = 0
-    const mailer = await start({
-      onData(stream, _session, done) {
-        messageCount += 1
-        stream.resume().once('end', () => setTimeout(done, 25_000))
-      },
-    })
-    await mailer.send(email, 'ann@a.example')
-    expect(messageCount).toBe(1)
+  test('allows the server ten minutes for each reply', async () => {
+    const setSocketTimeout = vi.spyOn(Socket.prototype, 'setTimeout')
+    onTestFinished(() => setSocketTimeout.mockRestore())
+    await (await start({})).send(email, 'ann@a.example')
+    expect(setSocketTimeout.mock.calls.map(([ms]) => ms)).toContain(600_000)
   })
+
+  test.runIf(isFullRun)(
+    'waits 25 s for the server to accept a message',
+    { timeout: 60_000 },
+    async () => {
+      let messageCount = 0
+      const mailer = await start({
+        onData(stream, _session, done) {
+          messageCount += 1
+          stream.resume().once('end', () => setTimeout(done, 25_000))
+        },
+      })
+      await mailer.send(email, 'ann@a.example')
+      expect(messageCount).toBe(1)
+    },
+  )
 
   test('defers the email when sending is aborted', async () => {
     const stop = new AbortController()

@@ -31,6 +31,7 @@ import {
 } from '../support/opensearch-proxy.ts'
 import { until } from '../support/program.ts'
 import { realClock } from '../support/real-clock.ts'
+import { describeServerOnOpenSearch } from './opensearch-server-suite.ts'
 
 const firstPage = { offset: 0, limit: 100 }
 const isPostBulk = ({ path, body }: ProxiedRequest): boolean =>
@@ -288,5 +289,7 @@ describe.skipIf(!hasOpenSearch)(
         return true
       })
     })
+
+    describeServerOnOpenSearch(() => node)
   },
 )

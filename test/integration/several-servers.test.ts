@@ -10,6 +10,7 @@ import type { RiakKv } from '../../src/riak/riak-kv.ts'
 import type { Blog } from '../../src/store/blog/blog.ts'
 import { blogOn, memoryRiak } from '../support/open-blog.ts'
 import { openPbCluster, type PbCluster } from '../support/pb-cluster.ts'
+import { variants } from '../support/rounds.ts'
 
 type Open = (count: number) => Promise<PbCluster>
 
@@ -76,7 +77,7 @@ async function runWorkload(blog: Blog, serverIndex: number, isRebuilding: boolea
   await Promise.all([writing, repeat(() => blog.sweeper.sweepOnce(0)), rebuilding])
 }
 
-describe.each(backends)('three servers on one store (%s)', (_, open) => {
+describe.each(variants(1, backends))('three servers on one store (%s)', (_, open) => {
   test('concurrent writes, sweeps and rebuilds lose nothing, bound siblings and reach a fixed point', async () => {
     const { clients, close } = await open(3)
     onTestFinished(close)

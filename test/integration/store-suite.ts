@@ -8,6 +8,7 @@ import type { RiakKv } from '../../src/riak/riak-kv.ts'
 import type { Blog, PostView, SaveResult } from '../../src/store/blog/blog.ts'
 import { blogOn } from '../support/open-blog.ts'
 import { interceptRiak, lost } from '../support/intercept-riak.ts'
+import { overrideLimits } from '../support/limits.ts'
 import { rounds } from '../support/rounds.ts'
 import {
   useTwoServers,
@@ -239,20 +240,21 @@ function defineMergeTests(getFixture: () => TwoServers): void {
 
 function defineHistoryTests(getFixture: () => TwoServers): void {
   test("merges a save whose If-Match is older than the post's ancestor list", async () => {
+    overrideLimits({ postAncestorsMax: 10 })
     const { one, two } = getFixture()
     const post = await publish(one, 'Long kept', text('first', 'middle', 'last'))
     let revision = post.revision
-    for (let n = 0; n < 520; n++) {
+    for (let n = 0; n < 30; n++) {
       const body = text('first', 'middle', `last ${n}`)
       revision = (await edit(one, post.id, revision, { body })).post.revision
     }
     const old = await edit(two, post.id, post.revision, { body: text('FIRST', 'middle', 'last') })
     expect(old.merge).toBe('clean')
-    expect(old.post.body).toBe(text('FIRST', 'middle', 'last 519'))
+    expect(old.post.body).toBe(text('FIRST', 'middle', 'last 29'))
     expect(old.post.revision).not.toContain('.')
     const history = await listRevisionIds(one, post.id)
     expect(history.has(post.revision)).toBe(true)
-    expect(history.size).toBeGreaterThan(520)
+    expect(history.size).toBeGreaterThan(30)
   })
 
   test('rejects an If-Match that is not a revision of the post', async () => {

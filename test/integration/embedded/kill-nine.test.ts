@@ -12,6 +12,7 @@ import { cryptoRandom } from '../../../src/runtime/crypto-random.ts'
 import { openLevelDisk } from '../../../src/runtime/level-disk.ts'
 import { systemClock } from '../../../src/runtime/system-clock.ts'
 import { freshFolder } from '../../support/program.ts'
+import { rounds } from '../../support/rounds.ts'
 
 const of = { type: Buffer.from('posts'), bucket: Buffer.from('site') }
 const writer = fileURLToPath(new URL('../../support/kill-nine-writer.ts', import.meta.url))
@@ -69,7 +70,7 @@ describe('kill -9 while writing', () => {
     async (sync) => {
       const folder = freshFolder('kill-nine')
       const acked: string[][] = []
-      for (let round = 0; round < 5; round++) {
+      for (let round = 0; round < rounds(2, 5); round++) {
         acked.push(await writeAndKill(folder.path, round, 40 + round * 97, sync))
       }
       const node = await open(folder.path)

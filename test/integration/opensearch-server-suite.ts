@@ -1,19 +1,16 @@
+/** The built server and its commands on OpenSearch. */
+
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { describe, expect, onTestFinished, test } from 'vitest'
 
 import { createAuthority } from '../support/certificates.ts'
-import {
-  hasOpenSearch,
-  startOpenSearch,
-  withoutOpenSearch,
-  type OpenSearchNode,
-} from '../support/opensearch-node.ts'
+import type { OpenSearchNode } from '../support/opensearch-node.ts'
 import { startOpenSearchProxy } from '../support/opensearch-proxy.ts'
 import { createPost, createToken, runToEnd, serve, stage, until } from '../support/program.ts'
+import { isFullRun } from '../support/rounds.ts'
 
-const fixture = stage('opensearch')
 const waitMs = 180_000
 
 async function search(
@@ -51,20 +48,28 @@ async function checkSearch(
   }
 }
 
-describe.skipIf(!hasOpenSearch)(
-  `a server with OpenSearch${hasOpenSearch ? '' : ` (${withoutOpenSearch})`}`,
-  () => {
-    let node: OpenSearchNode
-    beforeAll(async () => {
-      node = await startOpenSearch()
-    })
-    afterAll(() => node.remove())
+/** Drops connections instead of killing the node, whose restart takes longer than the rest of the test. */
+async function simulateCrashes({
+  url,
+}: OpenSearchNode): Promise<Pick<OpenSearchNode, 'url' | 'kill' | 'restart'>> {
+  const proxy = await startOpenSearchProxy(url)
+  onTestFinished(() => proxy.close())
+  return {
+    url: `http://127.0.0.1:${proxy.port}`,
+    kill: async () => void (proxy.intercept = () => 'down'),
+    restart: async () => void (proxy.intercept = () => undefined),
+  }
+}
+
+export function describeServerOnOpenSearch(getNode: () => OpenSearchNode): void {
+  describe('the built server', () => {
+    const fixture = stage('opensearch')
 
     test('uses TLS and a password, and never prints the password', async () => {
       const folder = join(fixture.path(), 'certificates')
       mkdirSync(folder)
       const certificate = createAuthority(folder).issue('localhost')
-      const proxy = await startOpenSearchProxy(node.url, {
+      const proxy = await startOpenSearchProxy(getNode().url, {
         ...certificate,
         login: 'blog:k1ng@fisher',
       })
@@ -101,7 +106,8 @@ describe.skipIf(!hasOpenSearch)(
       )
     })
 
-    test('accepts edits, an unpublish and an erasure while OpenSearch is killed, and then equals a rebuild', async () => {
+    test('accepts edits, an unpublish and an erasure while OpenSearch is down, and then equals a rebuild', async () => {
+      const node = isFullRun ? getNode() : await simulateCrashes(getNode())
       const env = { ...fixture.env(), RINGPOST_SEARCH_URL: node.url }
       const token = await createToken(env)
       const { url } = fixture.remember(await serve(env))
@@ -156,5 +162,5 @@ describe.skipIf(!hasOpenSearch)(
         expect.stringMatching(/^ok: .* has 4 posts/),
       ])
     })
-  },
-)
+  })
+}
