@@ -9,8 +9,6 @@ jobs:
         node: [24, 26, 22, 20]
     steps:
       - uses: actions/checkout@v4
-        with:
-          fetch-depth: 0 # security mutation tests are selected from the Git history
       - run: bash .ci/run
   real-riak:
     runs-on: ubuntu-latest
