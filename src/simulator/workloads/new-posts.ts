@@ -100,7 +100,7 @@ export const newPosts: Workload = defineWorkload(weights, ({ token }) => {
           actor,
           'published',
           title,
-          `original-${publishedTitles.length}`,
+          `replaced-${publishedTitles.length}`,
         )
         if (original === undefined) return
         await patch(actor, original, { status: 'deleted' })
