@@ -192,6 +192,7 @@ describe('the permalink of a comment', () => {
 
 describe('the feed of a post’s comments', () => {
   test('lists the newest approved comments first', async () => {
+    overrideLimits({ pageComments: feedComments + 20 })
     const ids = await addMany(feedComments + 20)
     await app.blog.comments.moderate(ids.at(-1) ?? '', 'pending', 'x')
     const feed = await page('/posts/short/comments.atom')
