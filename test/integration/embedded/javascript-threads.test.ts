@@ -81,25 +81,20 @@ describe('a non-terminating function', () => {
     },
   )
 
-  test('ten concurrent calls each time out without blocking other calls', async () => {
+  const tenSources = [...Object.values(endless), ...Object.values(endless)]
+
+  test('ten concurrent calls do not block other calls', async () => {
+    const hourMs = 3_600_000
+    open({ quickMs: 50, callMsMax: hourMs })
+    const firstToEnd = Promise.race(tenSources.map((source) => run(source, hourMs)))
+    for (let n = 0; n < 3; n++) expect(await Promise.race([firstToEnd, run(one)])).toEqual(list)
+  })
+
+  test('ten concurrent calls each time out', async () => {
     open({ quickMs: 50 })
+    const results = await Promise.all(tenSources.map((source) => run(source, 500)))
+    expect(results).toMatchObject(tenSources.map(() => [{ fault: 'timeout' }]))
     expect(await run(one)).toEqual(list)
-    const sources = Object.values(endless)
-    const results = Array.from({ length: 10 }, (_each, n) =>
-      run(sources[n % sources.length] ?? one, 4_000),
-    )
-    const progress = { isOver: false }
-    const all = Promise.all(results).finally(() => (progress.isOver = true))
-    let others = 0
-    while (!progress.isOver) {
-      expect(await run(one)).toEqual(list)
-      others += 1
-    }
-    expect((await all).flat()).toEqual(
-      Array.from({ length: 10 }, () => expect.objectContaining({ fault: 'timeout' }) as unknown),
-    )
-    // If calls had to wait for the ten, there would have been only one.
-    expect(others).toBeGreaterThan(1)
   })
 })
 
