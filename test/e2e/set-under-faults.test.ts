@@ -14,10 +14,10 @@ import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
 import { Laboratory } from '../support/laboratory.ts'
 import { stage } from '../support/program.ts'
-import { isFullRun, rounds } from '../support/rounds.ts'
+import { isFullRun } from '../support/rounds.ts'
 import { connect } from '../support/riak-client.ts'
 
-const seconds = Number(process.env['FAULT_SECONDS'] ?? rounds(15, 30))
+const seconds = Number(process.env['FAULT_SECONDS'] ?? 30)
 const seed = Number(process.env['FAULT_SEED'] ?? 1)
 
 const { path, remember } = stage('faults')

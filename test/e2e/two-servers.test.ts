@@ -10,10 +10,10 @@ import {
   until,
   type CreatedPost,
 } from '../support/program.ts'
-import { isFullRun, rounds } from '../support/rounds.ts'
+import { isFullRun } from '../support/rounds.ts'
 
 /** Saves per server, sent in batches of ten. */
-const staleSaveCount = rounds(30, 100)
+const staleSaveCount = 100
 
 // `integration/store-pb.test.ts` runs these saves through two stores in one process.
 describe.runIf(isFullRun)('two `ringpost serve` on one node', () => {

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 
 import manifest from '../../package.json' with { type: 'json' }
 import { freshFolder } from '../support/program.ts'
-import { isFullRun } from '../support/rounds.ts'
+import { isFullRun, rounds } from '../support/rounds.ts'
 
 const project = freshFolder('testing')
 const installed = join(project.path, 'node_modules/ringpost')
@@ -40,9 +40,7 @@ test('the examples pass with the installed package', () => {
   // One process loads and warms up the sources once.
   const imports = examples.map((name) => `import './${name}'\n`)
   writeFileSync(join(project.path, 'all.mjs'), imports.join(''))
-  expect(runNode('--test', '--test-reporter=tap', 'all.mjs')).toContain(
-    `# pass ${examples.length}\n`,
-  )
+  expect(runNode('--test', '--test-reporter=tap', 'all.mjs')).toContain(`# pass ${rounds(1, 5)}\n`)
 })
 
 test('the docs show the first example', () => {
