@@ -153,7 +153,7 @@ describe('a blog on five nodes', () => {
         await laboratory.kill(node)
         const side = node <= 2 ? right : left
         const post = await side.post(`Without node ${node}`)
-        if (post !== undefined) await side.comment(post, `while ${node} was away`)
+        if (post !== undefined) await side.comment(post, `while ${node} was down`)
         await laboratory.riak('start', String(node))
       }
       expect([...left.rejected, ...right.rejected]).toEqual([])

@@ -126,7 +126,7 @@ describe('mailer without authentication', () => {
     expect(isEncrypted).toBe(true)
   })
 
-  test('allows the server ten minutes for each reply', async () => {
+  test('waits up to ten minutes for each SMTP reply', async () => {
     const setSocketTimeout = vi.spyOn(Socket.prototype, 'setTimeout')
     onTestFinished(() => setSocketTimeout.mockRestore())
     await (await start({})).send(email, 'ann@a.example')

@@ -5,6 +5,6 @@ export const isFullRun = process.env['TEST_ALL'] === '1'
 /** Chooses a count, duration or size: `all` under `npm run test:all`, otherwise `short`. */
 export const rounds = (short: number, all: number): number => (isFullRun ? all : short)
 
-/** Chooses the variants of a repeated check: all under `npm run test:all`, otherwise the first `short`. */
-export const variants = <T>(short: number, all: readonly T[]): readonly T[] =>
-  isFullRun ? all : all.slice(0, short)
+/** Returns the first `count` test cases, or all of them under `npm run test:all`. */
+export const variants = <T>(count: number, all: readonly T[]): readonly T[] =>
+  isFullRun ? all : all.slice(0, count)

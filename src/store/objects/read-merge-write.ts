@@ -231,7 +231,7 @@ export class Objects {
 
   #get(at: Location, options: GetOptions, skipsMembershipCheck = false) {
     const maxTimeoutMs = limits.riakTimeoutMsDefault
-    // A short timeout makes way for another node. The embedded store has none, and pauses when the machine is busy.
+    // Short timeouts let a read fail over to another node. The embedded store has only one, so wait for it.
     const timeout = this.#cluster.isSingleNode && { timeoutMs: maxTimeoutMs }
     return this.#riak.get(at, { ...options, ...timeout, maxTimeoutMs, skipsMembershipCheck })
   }

@@ -30,7 +30,7 @@ export interface SlugLookup {
   readonly nowMs: number
 }
 
-/** What decides whether a post may take a slug. A `MergedPost` is one. */
+/** The parts of a `MergedPost` that decide whether it may take a slug. */
 export interface Claimant {
   readonly post: Publication & { readonly id: string }
   readonly value: Pick<MergedPost['value'], 'slugs'>

@@ -1,4 +1,4 @@
-/** `POST_SEARCH=<first seed>` searches one step deeper and 10,000 random histories. */
+/** `POST_SEARCH=<first seed>` checks all histories of three steps instead of two, and 10,000 random ones. */
 import { expect, test } from 'vitest'
 
 import type { ActionName } from '../../support/post-search/model.ts'

@@ -162,7 +162,7 @@ export async function findConsequences(
   })
 }
 
-/** Replaces each requested slug with the one that the post will get, if the store responds. */
+/** Returns the posts with the slugs that publishing will give them, or unchanged if the store does not respond. */
 export async function withForecastSlugs(
   context: AdminContext,
   saves: readonly IntendedSave[],
