@@ -81,7 +81,7 @@ export class AccountSource {
 
   async #find(name: string): Promise<MergedObject<AuthorValue> | undefined> {
     const found = await this.#read(name)
-    if (found === undefined) await this.#core.cluster.assertAbsent('the account')
+    if (found === undefined) await this.#core.cluster.assertSettled('the account')
     return found
   }
 

@@ -30,7 +30,7 @@ export async function readCredential(
   id: string,
 ): Promise<MergedObject<TokenValue> | undefined> {
   const found = await objects.readSource(tokenBucket, id, 'edit')
-  if (found === undefined) await cluster.assertAbsent(`the ${kind}`, 'primaries')
+  if (found === undefined) await cluster.assertSettled(`the ${kind}`)
   return found
 }
 

@@ -44,7 +44,7 @@ export class FeedStore {
 
   /** Like `isReliable`, but probes the ring first, in case a node has just failed. */
   async verifyReliable(): Promise<boolean> {
-    const probe = this.#core.cluster.assertAbsent('a change').then(() => this.isReliable())
+    const probe = this.#core.cluster.assertSettled('a change').then(() => this.isReliable())
     return (await probe.catch(ignoreUnsettled)) === true
   }
 

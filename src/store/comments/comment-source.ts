@@ -62,7 +62,7 @@ export class CommentSource {
       this.#keys.set(id, key)
       return key
     }
-    await cluster.assertAbsent(`comment ${id}`)
+    await cluster.assertSettled(`comment ${id}`)
     return undefined
   }
 
@@ -170,7 +170,7 @@ export class CommentSource {
 
   async #find(key: string, tuning?: ReadTuning): Promise<MergedObject<CommentValue> | undefined> {
     const found = await this.#read(key, 'edit', tuning)
-    if (found === undefined) await this.#core.cluster.assertAbsent(`comment ${key}`)
+    if (found === undefined) await this.#core.cluster.assertSettled(`comment ${key}`)
     return found
   }
 

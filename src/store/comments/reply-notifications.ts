@@ -72,7 +72,7 @@ export function openReplyNotifications(
   /** @throws StoreError if the comment was not found but may exist. */
   const readComment = async (key: string): Promise<CommentValue | undefined> => {
     const value = await source.read(key, 'edit')
-    if (value === undefined) await cluster.assertAbsent(`comment ${key}`)
+    if (value === undefined) await cluster.assertSettled(`comment ${key}`)
     return value
   }
 
@@ -159,7 +159,7 @@ export function openReplyNotifications(
     async choicesOf(reader) {
       const found = await objects.readSource(readers, readerObjectKey(reader), 'edit')
       // Missing an opt-out would send the reader another confirmation request.
-      if (found === undefined) await cluster.assertAbsent('the preference record of a reader')
+      if (found === undefined) await cluster.assertSettled('the preference record of a reader')
       return toReaderChoices(found?.value ?? { schema: 1 })
     },
 

@@ -45,7 +45,7 @@ export async function isFullyReachable({
   isReplicationBehind,
 }: EraserOptions): Promise<boolean> {
   if (isReplicationBehind()) return false
-  return (await cluster.assertAbsent('data to erase').then(() => true, ignoreUnsettled)) === true
+  return (await cluster.assertSettled('data to erase').then(() => true, ignoreUnsettled)) === true
 }
 
 export const erasesPosts = ({ kind, withPosts }: ErasureValue): boolean =>

@@ -117,7 +117,7 @@ function stepWriter({ clock, random, objects, cluster }: StoreCore): RecordImpor
   const put = async (): Promise<void> => {
     const all = waiting
     waiting = []
-    const canTrustAbsence = await cluster.assertAbsent('').then(() => true, ignoreUnsettled)
+    const canTrustAbsence = await cluster.assertSettled('').then(() => true, ignoreUnsettled)
     const reliable = all.filter((step) => canTrustAbsence === true || !isCreation(step))
     for (const steps of toBatches(reliable, stepsPerObject)) {
       const key = `${importStepsPrefix}/${sortKey(clock.nowMs(), freshId(clock, random))}`

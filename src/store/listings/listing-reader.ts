@@ -1,7 +1,7 @@
 /**
  * Reads listings. A page needs the directory and at most three segments, regardless of the listing's length.
  *
- * A missing listing counts as empty only if the cluster is settled (`../objects/cluster-state.ts`). Otherwise, or if it
+ * A missing listing counts as empty only if its primaries confirm that (`../objects/replica-reader.ts`). Otherwise, or if it
  * is unreadable or partial, the read fails so that a cached page is served instead of an incomplete one.
  */
 
@@ -37,6 +37,7 @@ import { unknownCursor } from '../objects/keys.ts'
 import { assertReadable, type MergedObject } from '../objects/merged-object.ts'
 import type { ReadPurpose } from '../objects/quorums.ts'
 import type { Objects } from '../objects/read-merge-write.ts'
+import { foundObject, requireKnown, type Lookup } from '../objects/replica-reader.ts'
 
 /** The directory or one segment of a listing. */
 export interface ListingPart<D> {
@@ -85,16 +86,14 @@ export class ListingReader<D> {
 
   /** @throws OperationError `BLOG_UNSETTLED`, `BLOG_UNREADABLE_VALUE` */
   async directory(name: string, purpose: ReadPurpose, tuning?: ReadTuning): Promise<Directory<D>> {
-    const found = await this.#objects.read(this.#bucket, name, purpose, tuning)
-    return this.#toDirectory(name, found, purpose)
+    const found =
+      purpose === 'expectAbsent'
+        ? await this.#objects.read(this.#bucket, name, purpose, tuning)
+        : requireComplete(name, await this.#objects.lookUp(this.#bucket, name, purpose, tuning))
+    return this.#toDirectory(name, found)
   }
 
-  async #toDirectory(name: string, found: Found<D>, purpose: ReadPurpose): Promise<Directory<D>> {
-    if (purpose !== 'expectAbsent') {
-      const evidence = purpose === 'page' ? 'primaries' : 'ring'
-      if (found === undefined) await this.#cluster.assertAbsent(`the listing ${name}`, evidence)
-      if (found?.value?.isPartial === true) throw unsettled(`part of the listing ${name}`)
-    }
+  #toDirectory(name: string, found: Found<D>): Directory<D> {
     if (found !== undefined && found.value === undefined) this.#damaged.add(name)
     if (found !== undefined) assertReadable(this.#objects.at(this.#bucket.type, name), found)
     return found?.value?.kind === 'directory' ? found.value : emptyDirectory<D>()
@@ -137,8 +136,8 @@ export class ListingReader<D> {
 
   /** Streams the directory and then each segment from a quorum, because a whole listing may take gigabytes. */
   async *scan(name: string): AsyncGenerator<ListingPart<D>> {
-    const stored = await this.#objects.readUncached(this.#bucket, name)
-    const directory = await this.#toDirectory(name, stored, 'edit')
+    const stored = requireComplete(name, await this.#objects.lookUpUncached(this.#bucket, name))
+    const directory = this.#toDirectory(name, stored)
     const describe = (value: Listing<D>, found: Found<D>, ref?: SegmentRef): ListingPart<D> => {
       const count = countPresent(directory, value)
       const isConsistent =
@@ -148,7 +147,9 @@ export class ListingReader<D> {
     }
     yield describe(directory, stored)
     yield* prefetch(directory.segments, scanConcurrency, async (ref): Promise<ListingPart<D>> => {
-      const found = await this.#objects.readUncached(this.#bucket, segmentKey(name, ref.id))
+      const found = foundObject(
+        await this.#objects.lookUpUncached(this.#bucket, segmentKey(name, ref.id)),
+      )
       const segment = await this.#toSegment(name, ref, found)
       return segment === undefined
         ? { state: 'damaged', entries: [], count: 0, inconsistentAt: undefined }
@@ -180,11 +181,19 @@ export class ListingReader<D> {
     if (found?.value?.isPartial === true) throw unsettled(`part of the listing ${name}`)
     if (found?.value?.kind === 'segment') return found.value
     // The directory names this segment, so it exists.
-    if (found === undefined) await this.#cluster.assertAbsent(`segment ${segmentKey(name, ref.id)}`)
+    if (found === undefined)
+      await this.#cluster.assertSettled(`segment ${segmentKey(name, ref.id)}`)
     // The segment is corrupt or was deleted manually. The rest of the listing can still be shown.
     this.#damaged.add(name)
     return undefined
   }
+}
+
+/** @throws OperationError `BLOG_UNSETTLED` unless the directory is complete or absent. */
+function requireComplete<D>(name: string, lookup: Lookup<MergedObject<Listing<D>>>): Found<D> {
+  const found = requireKnown(lookup, `the listing ${name}`)
+  if (found?.value?.isPartial === true) throw unsettled(`part of the listing ${name}`)
+  return found
 }
 
 function classifyPart(found: Found<unknown>): ListingPart<unknown>['state'] {

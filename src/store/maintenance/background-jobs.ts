@@ -71,7 +71,7 @@ export function openBackgroundJobs(
     start: (type) => queue.run(key, () => start(type)),
     async latest() {
       const stored = await read()
-      if (stored === undefined) await cluster.assertAbsent('the status of the index job')
+      if (stored === undefined) await cluster.assertSettled('the status of the index job')
       return applyTimeout(parseJob(stored))
     },
     isRunning: () => local?.isRunning() === true,

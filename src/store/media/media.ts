@@ -73,7 +73,7 @@ export function openMedia(options: StoreCore): StoredMedia {
 
   const findHash = async (fileId: string): Promise<string | undefined> => {
     const hash = hashes.get(fileId) ?? (await resolveFileHash(options, fileId, 'page'))
-    if (hash === undefined) await cluster.assertAbsent(`media ${fileId}`, 'primaries')
+    if (hash === undefined) await cluster.assertSettled(`media ${fileId}`)
     else if (hash !== fileId) hashes.set(fileId, hash)
     return hash
   }
@@ -97,7 +97,7 @@ export function openMedia(options: StoreCore): StoredMedia {
     const hash = await findHash(fileId)
     if (hash === undefined) return undefined
     const found = await objects.readSource(mediaBucket, hash, use)
-    if (found === undefined) await cluster.assertAbsent(`media ${hash}`, 'primaries')
+    if (found === undefined) await cluster.assertSettled(`media ${hash}`)
     return found?.value
   }
 

@@ -1,8 +1,12 @@
 /**
- * Tracks whether the cluster is "settled", meaning that its "not found" results are reliable.
+ * What a server knows about the cluster's failures.
  *
- * It is unsettled while a node is down, and for 5 minutes after one fails or recovers. A recovered node may be empty
- * and return "not found" at any quorum until hinted handoff finishes (up to 130 s on Riak 3.2.3).
+ *     primaryQuorum   which responses prove something about one key (`replica-reader.ts`)
+ *     isSteady        coverage queries reach only replicas that have missed nothing
+ *     isSettled       in addition, no write can be on an unreachable node or awaiting handoff
+ *
+ * The cluster is unsettled while a node is down, and for 5 minutes after one fails or recovers. A recovered node may be
+ * empty and return "not found" at any quorum until hinted handoff finishes (up to 130 s on Riak 3.2.3).
  *
  * The most recent of four failure signals counts:
  *
@@ -14,26 +18,38 @@
  * Invariant: the cluster is unsettled until the first ring probe completes.
  */
 
-import { OperationError } from '../../kernel/errors.ts'
+import { OperationError, StoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
+import type { Location } from '../../kernel/location.ts'
 import type { Clock } from '../../kernel/ports.ts'
-import type { RiakKv } from '../../riak/riak-kv.ts'
+import type { Quorum, RiakKv } from '../../riak/riak-kv.ts'
+import { NodeHistory } from './node-history.ts'
 
 /** `unknown` means that monitoring has started but the first probe has not completed. */
 type RingKnowledge = 'unwatched' | 'unknown' | 'known'
 
-/** What a caller relies on when it trusts "not found". */
-export type AbsenceEvidence =
-  /** Any read or query. Every node must be up, so the whole ring is probed. */
-  | 'ring'
-  /** A `page` or `edit` read of the missing key, which confirms "not found" with the key's primaries. */
-  | 'primaries'
+/** The checks that the ring monitor makes on demand. Each gives up after a short wait. */
+export interface RingChecks {
+  /** Probes the ring, unless a probe has started since this monotonic time. @returns false if it gave up. */
+  probeSince(atMs: number): Promise<boolean>
+  /** @returns undefined if it gave up. */
+  findOwners(at: Location): Promise<KeyOwners | undefined>
+}
 
-/**
- * Probes the ring. If the last probe started at this monotonic time or later, it only compares one preflist with the
- * known owners. Resolves to false if that does not complete in time.
- */
-type RingRefresh = (reuseSinceMs: number) => Promise<boolean>
+export interface KeyOwners {
+  /** The node of each primary replica. Empty if the cluster does not support preflists. */
+  readonly owners: readonly string[]
+  /** The number of nodes in the ring. */
+  readonly nodeCount: number
+}
+
+const unwatched: RingChecks = {
+  probeSince: () => Promise.resolve(true),
+  findOwners: () => Promise.resolve({ owners: [], nodeCount: 0 }),
+}
+
+/** How long a node's failure can still cause errors, reconnections and reports after the last probe that saw it. */
+const aftermathMs = 60_000
 
 /** While all nodes respond, the last completed probe is never older than this. */
 const probeAgeMsMax = limits.ringPollMs + limits.ringProbeMs
@@ -42,19 +58,20 @@ export class ClusterState {
   readonly #riak: RiakKv
   readonly #clock: Clock
   readonly isSingleNode: boolean
+  readonly nodes: NodeHistory
   /** Time of the last connection change at startup. Only later changes count as failures. */
   readonly #firstChangeMs: number
   /** Monotonic times of the last failure seen by this server and by others. */
   #localFailureMs: number | undefined
   #remoteFailureMs: number | undefined
   #timedOutAtMs = -Infinity
-  #hasIncompleteNodes = false
+  #quorumUnmetAtMs = -Infinity
+  #incompleteNodes: readonly string[] = []
   #ring: RingKnowledge = 'unwatched'
   #isRingOfOne = false
   /** Whether the ring once had more nodes, in which case the remaining node may lack data. */
   #hasHadOthers = false
-  #unconfirmedMissMs = -Infinity
-  #refresh: RingRefresh = () => Promise.resolve(true)
+  #checks = unwatched
 
   /**
    * @param options.isSingleNode - true for the embedded store, whose only node holds every replica and is settled
@@ -68,6 +85,7 @@ export class ClusterState {
     this.#riak = options.riak
     this.#clock = options.clock
     this.isSingleNode = options.isSingleNode
+    this.nodes = new NodeHistory(options.clock)
     this.#firstChangeMs = options.riak.health().changedAtMs
   }
 
@@ -80,6 +98,13 @@ export class ClusterState {
     return !this.#isDegraded() && (this.isSingleNode || !this.hasRecentTimeout())
   }
 
+  /** Whether the cluster is settled, or would be but for one node that has been down for five minutes. */
+  isSteady(): boolean {
+    if (this.isSettled()) return true
+    const isQuiet = !this.#isRecent(this.#timedOutAtMs) && !this.#hasUnexplainedFailure()
+    return isQuiet && this.nodes.isOneDownForLong()
+  }
+
   /** Whether all nodes are back but handoff may still be in progress. */
   isHealing(): boolean {
     // While a node is down, every ring probe records a new failure.
@@ -88,12 +113,12 @@ export class ClusterState {
 
   /** Whether the first vnode to respond may be stale, so that pages should read a quorum. */
   mayReadOldValues(): boolean {
-    return this.#hasIncompleteNodes || !this.isSettled()
+    return this.#incompleteNodes.length > 0 || !this.isSettled()
   }
 
   /** Whether even a quorum may be stale. */
   shouldReadAllReplicas(): boolean {
-    return this.#hasIncompleteNodes || this.#isDegraded()
+    return this.#incompleteNodes.length > 0 || this.#isDegraded()
   }
 
   #isDegraded(): boolean {
@@ -114,9 +139,13 @@ export class ClusterState {
     return up < (this.#ring === 'known' ? 1 : of)
   }
 
-  /** Whether a vnode timed out in the last few seconds. */
+  /** Whether a vnode timed out or a quorum was not met in the last few seconds. */
   hasRecentTimeout(): boolean {
-    return this.#clock.monotonicMs() - this.#timedOutAtMs < limits.suspectAfterTimeoutMs
+    return this.#isRecent(Math.max(this.#timedOutAtMs, this.#quorumUnmetAtMs))
+  }
+
+  #isRecent(atMs: number): boolean {
+    return this.#clock.monotonicMs() - atMs < limits.suspectAfterTimeoutMs
   }
 
   /** Time since any server saw a failure, or undefined if none is known. */
@@ -136,22 +165,31 @@ export class ClusterState {
     return times.length === 0 ? undefined : this.#clock.monotonicMs() - Math.max(...times)
   }
 
+  /** Records what a failed request says about the cluster, if anything. */
+  recordError(error: unknown): void {
+    if (!(error instanceof StoreError)) return
+    if (error.code === 'BLOG_TIMEOUT') this.recordTimeout()
+    if (error.code !== 'BLOG_QUORUM_UNMET') return
+    this.#quorumUnmetAtMs = this.#clock.monotonicMs()
+    this.recordFailure()
+  }
+
   /** Records an unmet quorum or an unreachable node. */
   recordFailure(): void {
     this.#localFailureMs = this.#clock.monotonicMs()
   }
 
   /**
-   * Records that a vnode timed out because it is slow or partitioned. "Not found" is briefly unreliable, and the next
+   * Records that a vnode timed out because it is slow or partitioned. The cluster is briefly unsettled, and the next
    * ring probe detects a lasting failure.
    */
   recordTimeout(): void {
     this.#timedOutAtMs = this.#clock.monotonicMs()
   }
 
-  /** Records whether any node has lost data (`../ring/disk-canaries.ts`). */
-  setIncompleteNodes(hasAny: boolean): void {
-    this.#hasIncompleteNodes = hasAny
+  /** Records which nodes have lost data (`../ring/disk-canaries.ts`). */
+  setIncompleteNodes(nodes: readonly string[]): void {
+    this.#incompleteNodes = nodes
   }
 
   /** Records a failure reported by another server. */
@@ -160,14 +198,13 @@ export class ClusterState {
     this.#remoteFailureMs = Math.max(this.#remoteFailureMs ?? -Infinity, atMs)
   }
 
-  /** Records that a `page` or `edit` read returned "not found" without a response from each of the key's primaries. */
-  recordUnconfirmedMiss(): void {
-    this.#unconfirmedMissMs = this.#clock.monotonicMs()
+  attachMonitor(checks: RingChecks): void {
+    this.#ring = 'unknown'
+    this.#checks = checks
   }
 
-  attachMonitor(refresh: RingRefresh): void {
-    this.#ring = 'unknown'
-    this.#refresh = refresh
+  detachMonitor(): void {
+    this.#checks = unwatched
   }
 
   /** Records a completed ring probe. @param isRingOfOne - one node owns all partitions. */
@@ -178,21 +215,64 @@ export class ClusterState {
   }
 
   /**
-   * See "When "not found" is reliable" in the store's README.
+   * The `pr` with which an `r=all` read of the key includes a majority of its primaries, on distinct trusted nodes. Riak
+   * does not say which primaries responded, so this requires all that are not known to be down.
    *
-   * @param subject - names the object in the error.
-   * @throws OperationError `BLOG_UNSETTLED` if "not found" is unreliable.
+   * @returns undefined if no read can include them.
    */
-  async assertAbsent(subject: string, evidence: AbsenceEvidence = 'ring'): Promise<void> {
-    const isReliable = this.isSettled() && (await this.#checkRing(evidence)) && this.isSettled()
-    if (!isReliable) throw unsettled(subject)
+  async primaryQuorum(at: Location): Promise<Quorum | undefined> {
+    const isProbed = await this.#checks.probeSince(this.#probeNeededSinceMs())
+    const found = isProbed ? await this.#checks.findOwners(at) : undefined
+    if (found === undefined) return undefined
+    const { owners, nodeCount } = found
+    if (owners.length === 0 || this.#isRingOfOne) return this.#isDegraded() ? undefined : 'all'
+    if (this.#hasUnexplainedFailure()) return undefined
+    const up = owners.filter((node) => !this.nodes.isDown(node))
+    const isAllUp = up.length === owners.length
+    // What a node has lost may remain only on the one that is down.
+    const trusted = up.filter(
+      (node) => this.nodes.isTrusted(node) && (isAllUp || !this.#incompleteNodes.includes(node)),
+    )
+    const majority = Math.min(Math.floor(owners.length / 2) + 1, nodeCount)
+    if (new Set(trusted).size < majority) return undefined
+    return isAllUp ? 'all' : up.length
   }
 
-  #checkRing(evidence: AbsenceEvidence): Promise<boolean> {
-    const nowMs = this.#clock.monotonicMs()
-    return this.#refresh(
-      evidence === 'ring' ? Infinity : Math.max(nowMs - probeAgeMsMax, this.#unconfirmedMissMs),
-    )
+  /**
+   * Probes the whole ring. Call it before destroying, finally rejecting or skipping something because an object is missing.
+   *
+   * @param subject - names the missing object in the error.
+   * @throws OperationError `BLOG_UNSETTLED`
+   */
+  async assertSettled(subject: string): Promise<void> {
+    if (!(await this.verifySettled())) throw unsettled(subject)
+  }
+
+  /** Like `isSettled`, after a new probe of the whole ring. */
+  verifySettled(): Promise<boolean> {
+    return this.#verify(() => this.isSettled())
+  }
+
+  /** Like `assertSettled`, before reporting that a coverage query found nothing. */
+  async assertSteady(subject: string): Promise<void> {
+    if (!(await this.#verify(() => this.isSteady()))) throw unsettled(subject)
+  }
+
+  async #verify(holds: () => boolean): Promise<boolean> {
+    return holds() && (await this.#checks.probeSince(this.#clock.monotonicMs())) && holds()
+  }
+
+  /** An earlier probe may have missed a node that has since failed or returned. */
+  #probeNeededSinceMs(): number {
+    const { changedAtMs } = this.#riak.health()
+    return Math.max(this.#clock.monotonicMs() - probeAgeMsMax, changedAtMs, this.#quorumUnmetAtMs)
+  }
+
+  /** Whether something failed that no probe has traced to a node, so that any node may lack data. */
+  #hasUnexplainedFailure(): boolean {
+    if (this.#isNodeMissing() || this.#ring !== 'known') return true
+    const ageMs = this.failureAgeMs() ?? Infinity
+    return ageMs < limits.unsettledMs && this.nodes.failureAgeMs() > ageMs + aftermathMs
   }
 }
 

@@ -45,6 +45,8 @@ export type ReadPurpose =
   | 'edit'
   /** Like `edit`, before a write that merges safely even after a false "not found". */
   | 'merge'
+  /** Like `edit`, but always waits for every reachable replica, because handoff may take any time. */
+  | 'latest'
 
 export interface ReadPlan {
   /** Tried first while vnodes may be stale, waiting for all of them. Skipped after a recent timeout. */
@@ -80,7 +82,7 @@ const allVnodes: GetOptions = {
   everywhere: true,
 }
 
-/** On a settled cluster, "not found" from every primary is final, whichever node coordinates the read. */
+/** With `notfound_ok=false`, Riak would report "not found" without checking how many primaries responded. */
 export const allPrimaries: GetOptions = {
   r: 'all',
   pr: 'all',
@@ -122,6 +124,7 @@ const readPlans: Readonly<Record<ReadPurpose, ReadPlan>> = {
     ifFailed: anyVnode,
   },
   edit,
+  latest: edit,
   merge: { ...edit, mayMiss: true },
 }
 

@@ -1,12 +1,12 @@
 /**
- * The Riak requests that one read may send, in order. `Objects.fetch` stops at the first attempt that finds the object
+ * The Riak requests that one read may send, in order. `ReplicaReader` stops at the first attempt that finds the object
  * or whose "not found" is final. The quorums and timeouts come from the read's plan (`quorums.ts`).
  *
  * If no attempt is left, the result is "not found" even after a timeout. That is safe because writes merge with the
- * stored value, and readers consult `ClusterState` before they trust it.
+ * stored value, and readers get "unknown".
  */
 
-import type { Fetched, GetOptions } from '../../riak/riak-kv.ts'
+import type { Fetched, GetOptions, Quorum } from '../../riak/riak-kv.ts'
 import type { ClusterState } from './cluster-state.ts'
 import {
   allPrimaries,
@@ -20,6 +20,7 @@ import {
 } from './quorums.ts'
 
 type AttemptName =
+  | 'confirmed'
   | 'allReplicas'
   | 'bestEffort'
   | 'regular'
@@ -33,9 +34,11 @@ export interface ReadState {
   readonly cluster: ClusterState
   /** The cached version, for a conditional request. */
   readonly known: Fetched | undefined
+  /** The primaries that must respond to confirm a value, if that is wanted and possible. */
+  readonly pr: Quorum | undefined
   readonly timedOutRecently: (options: GetOptions) => boolean
   /** The outcomes of earlier attempts. A skipped attempt appears in neither. */
-  readonly notFound: Partial<Record<AttemptName, true>>
+  readonly notFound: Partial<Record<AttemptName, GetOptions>>
   readonly errors: Partial<Record<AttemptName, unknown>>
 }
 
@@ -56,12 +59,21 @@ interface ReadAttempt {
 
 export const readAttempts: readonly ReadAttempt[] = [
   {
+    name: 'confirmed',
+    options: ({ cluster, pr }) =>
+      pr === undefined ? undefined : adaptTimeout(cluster, { ...allPrimaries, pr }),
+    isNotFoundFinal: ({ cluster }) => cluster.isSteady(),
+    tolerates: isRetryableError,
+  },
+  {
     // While even a quorum may be stale, wait briefly for every replica.
     name: 'allReplicas',
-    options: ({ plan: { ifStale }, cluster, timedOutRecently }) =>
-      ifStale && cluster.shouldReadAllReplicas() && !timedOutRecently(ifStale)
-        ? ifStale
-        : undefined,
+    options({ plan: { ifStale }, cluster, timedOutRecently, errors }) {
+      if (ifStale === undefined || !cluster.shouldReadAllReplicas()) return undefined
+      if (timedOutRecently(ifStale) || isTimeout(errors.confirmed)) return undefined
+      // In a steady cluster, all nodes reach the same vnodes.
+      return cluster.isSteady() ? { ...ifStale, everywhere: false } : ifStale
+    },
     isNotFoundFinal: () => true,
     tolerates: isRetryableError,
     timeoutKey: (plan) => plan.ifStale,
@@ -105,7 +117,7 @@ export const readAttempts: readonly ReadAttempt[] = [
       if (plan.isBestEffort || isTimeout(errors.primaries)) return undefined
       return { ...adaptTimeout(cluster, everyVnode), ...avoidFailedNode(errors.regular) }
     },
-    isNotFoundFinal: ({ notFound }) => notFound.regular === true,
+    isNotFoundFinal: ({ notFound }) => notFound.regular !== undefined,
     tolerates: isTimeoutOrUnmetQuorum,
   },
   {

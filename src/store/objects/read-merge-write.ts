@@ -16,12 +16,12 @@
 import { resolveSiblings, type Bucket } from '../../../buckets/bucket.ts'
 import { quarantine, quarantineKey } from '../../../buckets/quarantine/bucket.ts'
 import { equalBytes } from '../../kernel/bytes.ts'
-import { OperationError, StoreError } from '../../kernel/errors.ts'
+import { OperationError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { formatLocation, type Location } from '../../kernel/location.ts'
 import { defaultMemory } from '../../kernel/memory-budget.ts'
 import type { Clock, Log } from '../../kernel/ports.ts'
-import type { Content, Fetched, GetOptions, PutOptions, RiakKv } from '../../riak/riak-kv.ts'
+import type { Content, Fetched, PutOptions, RiakKv } from '../../riak/riak-kv.ts'
 import type { ReadTuning, SiblingState, WriteTuning } from '../blog/blog.ts'
 import type { ClusterState } from './cluster-state.ts'
 import {
@@ -40,15 +40,19 @@ import {
   primaryVnodes,
   preserveIndefinite,
   withShortTimeout,
-  isTimeoutOrUnmetQuorum,
   isRetryableError,
   avoidFailedNode,
   hasReadQuorum,
-  planRead,
   planWrite,
   type ReadPurpose,
 } from './quorums.ts'
-import { readAttempts, type ReadState } from './read-attempts.ts'
+import {
+  foundObject,
+  ReplicaReader,
+  requireKnown,
+  type Lookup,
+  type ReadRequest,
+} from './replica-reader.ts'
 import { RetryLog } from './retry-log.ts'
 
 /** Maximum read-merge-put rounds when Riak rejects a put for too many siblings. */
@@ -79,8 +83,7 @@ export class Objects {
   readonly #cluster: ClusterState
   readonly #parsed: ParsedValueCache
   readonly #siblings: SiblingStats
-  /** When a read with these options last timed out or missed its quorum, in monotonic ms. */
-  readonly #timedOutAtMs = new Map<GetOptions, number>()
+  readonly #replicas: ReplicaReader
   readonly #retryLog: RetryLog
 
   constructor(options: ObjectsOptions) {
@@ -89,6 +92,7 @@ export class Objects {
     this.#clock = options.clock
     this.#log = options.log
     this.#cluster = options.cluster
+    this.#replicas = new ReplicaReader(options)
     this.#siblings = new SiblingStats(options.log)
     this.#retryLog = new RetryLog(options.clock, options.log)
     this.#parsed = new ParsedValueCache(options.parsedBytes ?? defaultMemory.parsedValues)
@@ -102,9 +106,39 @@ export class Objects {
     return { type, bucket: this.#site, key }
   }
 
+  /** Reads a key, and says what is known about it. A tombstone counts as found, because the next put needs its context. */
+  lookUp<T>(
+    bucket: Bucket<T>,
+    key: string,
+    purpose: ReadPurpose,
+    tuning?: ReadTuning,
+  ): Promise<Lookup<MergedObject<T>>> {
+    return this.#read(bucket, key, { purpose, tuning, provesAbsence: true })
+  }
+
   /**
-   * @returns undefined if nothing was found, although the object may exist while nodes are down (`cluster-state.ts`). A
-   *   tombstone counts as found, because the next put needs its context.
+   * Like `lookUp`, for callers that cannot continue without an answer.
+   *
+   * @param subject - names the object in the error.
+   * @returns undefined if the key is absent.
+   * @throws OperationError `BLOG_UNSETTLED` if that is unknown; `BLOG_UNREADABLE_VALUE`
+   */
+  async find<T>(
+    bucket: Bucket<T>,
+    key: string,
+    purpose: ReadPurpose,
+    subject: string,
+    tuning?: ReadTuning,
+  ): Promise<MergedObject<T> | undefined> {
+    const found = requireKnown(await this.lookUp(bucket, key, purpose, tuning), subject)
+    if (found !== undefined) assertReadable(this.at(bucket.type, key), found)
+    return found
+  }
+
+  /**
+   * Like `lookUp`, for callers that conclude nothing from a miss, such as a write that merges with any stored value.
+   *
+   * @returns undefined if the key is absent or unknown.
    */
   async read<T>(
     bucket: Bucket<T>,
@@ -112,35 +146,50 @@ export class Objects {
     purpose: ReadPurpose,
     tuning?: ReadTuning,
   ): Promise<MergedObject<T> | undefined> {
+    return foundObject(await this.#read(bucket, key, { purpose, tuning, provesAbsence: false }))
+  }
+
+  async #read<T>(
+    bucket: Bucket<T>,
+    key: string,
+    { purpose, tuning, provesAbsence }: ReadRequest,
+  ): Promise<Lookup<MergedObject<T>>> {
     const known = this.#parsed.get(bucket, key)
     const unchangedSinceMs = hasReadQuorum(tuning) ? undefined : tuning?.unchangedSinceMs
-    if (known && known.readAtMs >= (unchangedSinceMs ?? Infinity)) return known.found
+    if (known && known.readAtMs >= (unchangedSinceMs ?? Infinity))
+      return { status: 'found', object: known.found, isConfirmed: false }
     const readAtMs = this.#clock.monotonicMs()
     const isPage = purpose === 'page'
-    const plan = isPage && this.#cluster.mayReadOldValues() ? 'unsettledPage' : purpose
     const seen = isPage && known ? { context: known.found.context, siblings: [] } : undefined
-    const fetched = await this.fetch(this.at(bucket.type, key), plan, tuning, seen)
-    if (fetched === undefined) return undefined
+    const lookup = await this.#replicas.read(this.at(bucket.type, key), {
+      purpose: isPage && this.#cluster.mayReadOldValues() ? 'unsettledPage' : purpose,
+      tuning,
+      known: seen,
+      provesAbsence,
+    })
+    if (lookup.status !== 'found') return lookup
+    const fetched = lookup.object
     if (known) {
       const isUnchanged = fetched === seen || isParsedFrom(known, fetched)
       known.readAtMs = isUnchanged ? readAtMs : -Infinity
-      if (isUnchanged) return known.found
+      if (isUnchanged) return { ...lookup, object: known.found }
     }
     const found = this.#resolve(bucket, key, fetched)
     const partial = await this.#confirmPartial(bucket, key, found)
-    if (partial !== undefined) return partial
+    if (partial !== undefined) return { ...lookup, object: partial }
     const [only, second] = fetched.siblings
     if (only !== undefined && second === undefined && found.value !== undefined) {
       this.#parsed.set(key, { bucket, vtag: only.vtag, found, readAtMs })
     }
-    return found
+    return { ...lookup, object: found }
   }
 
   /** A quorum read that bypasses the parsed value cache, so that a scan does not evict the values that pages use. */
-  async readUncached<T>(bucket: Bucket<T>, key: string): Promise<MergedObject<T> | undefined> {
-    const fetched = await this.fetch(this.at(bucket.type, key), 'edit')
-    const found = fetched && this.#resolve(bucket, key, fetched)
-    return found && ((await this.#confirmPartial(bucket, key, found)) ?? found)
+  async lookUpUncached<T>(bucket: Bucket<T>, key: string): Promise<Lookup<MergedObject<T>>> {
+    const lookup = await this.lookUpSiblings(this.at(bucket.type, key), 'edit')
+    if (lookup.status !== 'found') return lookup
+    const found = this.#resolve(bucket, key, lookup.object)
+    return { ...lookup, object: (await this.#confirmPartial(bucket, key, found)) ?? found }
   }
 
   /** Whether a key that was not found may have an unreachable value, so that a new one must be marked as partial. */
@@ -156,15 +205,15 @@ export class Objects {
 
   async #readPrimaries<T>(bucket: Bucket<T>, key: string, pr: PrimaryQuorum) {
     const at = this.at(bucket.type, key)
-    const queryEveryNode = () => this.#get(at, { ...primaryVnodes, pr })
+    const queryEveryNode = () => this.#replicas.get(at, { ...primaryVnodes, pr })
     try {
       const fetched = await (this.#cluster.isSettled()
-        ? this.#get(at, allPrimariesBriefly).catch(queryEveryNode)
+        ? this.#replicas.get(at, allPrimariesBriefly).catch(queryEveryNode)
         : queryEveryNode())
       return fetched && this.#resolve(bucket, key, fetched)
     } catch (error) {
       if (!isRetryableError(error)) throw error
-      this.#recordError(error)
+      this.#cluster.recordError(error)
       return 'unreachable' as const
     }
   }
@@ -181,69 +230,18 @@ export class Objects {
     return found
   }
 
-  /**
-   * Reads the unparsed siblings by running `readAttempts` in order.
-   *
-   * @param known - returned if the object is unchanged. Never pass it before a write: a repair can add a sibling
-   *   without changing the vector clock, and the write would replace both.
-   */
-  async fetch(
+  /** Like `lookUp`, but leaves the siblings unparsed. */
+  lookUpSiblings(
     at: Location,
     purpose: ReadPurpose,
     tuning?: ReadTuning,
-    known?: Fetched,
-  ): Promise<Fetched | undefined> {
-    const read: ReadState = {
-      plan: planRead(purpose, tuning),
-      cluster: this.#cluster,
-      known,
-      timedOutRecently: (options) => this.#timedOutRecently(options),
-      notFound: {},
-      errors: {},
-    }
-    const found = await this.#runAttempts(at, read, tuning?.isBulk)
-    const mayProveAbsence = purpose !== 'merge' && purpose !== 'expectAbsent'
-    if (found === undefined && mayProveAbsence && !read.notFound.primaries)
-      this.#cluster.recordUnconfirmedMiss()
-    return found
+  ): Promise<Lookup<Fetched>> {
+    return this.#replicas.read(at, { purpose, tuning, provesAbsence: true })
   }
 
-  async #runAttempts(at: Location, read: ReadState, isBulk = false): Promise<Fetched | undefined> {
-    for (const attempt of readAttempts) {
-      const options = attempt.options(read)
-      if (options === undefined) continue
-      try {
-        const sent = isBulk ? { ...options, isBulk } : options
-        const found = await this.#get(at, sent, attempt.toleratesFalseMiss?.(read.plan))
-        if (found !== undefined) return found
-        read.notFound[attempt.name] = true
-        if (attempt.isNotFoundFinal(read)) break
-      } catch (error) {
-        if (!attempt.isOpportunistic) this.#recordError(error)
-        if (!attempt.tolerates(error, read)) throw error
-        const timeoutKey = attempt.timeoutKey?.(read.plan)
-        if (timeoutKey && isTimeoutOrUnmetQuorum(error)) this.#recordTimeout(timeoutKey)
-        read.errors[attempt.name] = error
-      }
-    }
-    return undefined
-  }
-
-  #get(at: Location, options: GetOptions, skipsMembershipCheck = false) {
-    const maxTimeoutMs = limits.riakTimeoutMsDefault
-    // Short timeouts let a read fail over to another node. The embedded store has only one, so wait for it.
-    const timeout = this.#cluster.isSingleNode && { timeoutMs: maxTimeoutMs }
-    return this.#riak.get(at, { ...options, ...timeout, maxTimeoutMs, skipsMembershipCheck })
-  }
-
-  #timedOutRecently(options: GetOptions): boolean {
-    const timedOutAtMs = this.#timedOutAtMs.get(options) ?? -Infinity
-    return this.#clock.monotonicMs() - timedOutAtMs < limits.suspectAfterTimeoutMs
-  }
-
-  #recordTimeout(options: GetOptions): void {
-    this.#cluster.recordTimeout()
-    this.#timedOutAtMs.set(options, this.#clock.monotonicMs())
+  /** Like `read`, but leaves the siblings unparsed. */
+  async fetch(at: Location, purpose: ReadPurpose): Promise<Fetched | undefined> {
+    return foundObject(await this.#replicas.read(at, { purpose, provesAbsence: false }))
   }
 
   /**
@@ -362,7 +360,7 @@ export class Objects {
           ...avoidFailedNode(failure),
         })
       } catch (error) {
-        this.#recordError(error)
+        this.#cluster.recordError(error)
         failure = preserveIndefinite(failure, error)
         if (!isRetryableError(error)) break
       }
@@ -424,13 +422,6 @@ export class Objects {
   #adaptTimeout(options: PutOptions): PutOptions {
     const adapted = this.#cluster.hasRecentTimeout() ? withShortTimeout(options) : options
     return { ...adapted, maxTimeoutMs: lastWriteTimeoutMs }
-  }
-
-  #recordError(error: unknown): void {
-    if (isTimeoutOrUnmetQuorum(error)) this.#cluster.recordTimeout()
-    if (error instanceof StoreError && error.code === 'BLOG_QUORUM_UNMET') {
-      this.#cluster.recordFailure()
-    }
   }
 
   #resolve<T>(bucket: Bucket<T>, key: string, fetched: Fetched): MergedObject<T> {

@@ -22,6 +22,9 @@ export const contentIndexedKey = 'sweep/content-index'
 /** Key of the time of the last cache reset (`../site/local-state.ts`). */
 export const cacheResetKey = 'cache/reset'
 
+/** The name under which `Watermark` stores its value. */
+export const singleMarkName = 'mark'
+
 /** Several named watermarks in one object. */
 export class Watermarks {
   readonly #objects: Objects
@@ -61,11 +64,11 @@ export class Watermark {
 
   /** @throws StoreError */
   async read(use?: ReadPurpose): Promise<number> {
-    return (await this.#marks.read(use)).get('mark') ?? 0
+    return (await this.#marks.read(use)).get(singleMarkName) ?? 0
   }
 
   /** @throws StoreError */
   raise(atMs: number): Promise<void> {
-    return this.#marks.raise(new Map([['mark', atMs]]))
+    return this.#marks.raise(new Map([[singleMarkName, atMs]]))
   }
 }

@@ -77,7 +77,7 @@ export function openDrafts(options: StoreCore & { readonly source: PostSource })
 
   const readValue = async (key: string, tuning?: ReadTuning): Promise<DraftValue | undefined> => {
     const found = await objects.readSource(draftBucket, key, 'edit', tuning)
-    if (found === undefined) await cluster.assertAbsent(`draft ${key}`, 'primaries')
+    if (found === undefined) await cluster.assertSettled(`draft ${key}`)
     return found?.value
   }
   const read = async (key: string, tuning?: ReadTuning): Promise<DraftView | undefined> => {

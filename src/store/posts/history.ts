@@ -175,7 +175,7 @@ export class History {
 
   /** Whether "not found" currently proves that a revision is lost. */
   async canTrustAbsence(): Promise<boolean> {
-    const proof = this.#cluster.assertAbsent('a revision').then(() => true)
+    const proof = this.#cluster.assertSettled('a revision').then(() => true)
     return (await proof.catch(ignoreStoreError)) === true
   }
 
@@ -331,7 +331,7 @@ async function readOne(
   if (revision !== undefined) return { ...lineage(revision), revision }
   if (known === undefined) {
     // A child references it, so it exists unless it was permanently lost.
-    await cluster.assertAbsent(`revision ${id}`)
+    await cluster.assertSettled(`revision ${id}`)
     return undefined
   }
   return { ...lineage(known), revision: undefined }

@@ -3,7 +3,7 @@
 import { revisions } from '../../../buckets/posts/schema.ts'
 import { OperationError } from '../../kernel/errors.ts'
 import { isId } from '../../kernel/ids.ts'
-import { unsettled, type AbsenceEvidence } from '../objects/cluster-state.ts'
+import { unsettled } from '../objects/cluster-state.ts'
 import type { StoreCore } from '../objects/core.ts'
 
 /** Limit on concurrent index queries for unknown ids. Each covers a third of the ring. */
@@ -20,8 +20,8 @@ export class PostAbsence {
   /**
    * @throws OperationError `BLOG_UNSETTLED` if the post may exist; `BLOG_OVERLOADED` if too many checks are running.
    */
-  async assertAbsent(postId: string, evidence?: AbsenceEvidence): Promise<void> {
-    await this.#core.cluster.assertAbsent(`post ${postId}`, evidence)
+  async assertAbsent(postId: string): Promise<void> {
+    await this.#core.cluster.assertSettled(`post ${postId}`)
     if (!isId(postId)) return
     if (this.#activeQueries >= absenceQueriesMax) {
       throw new OperationError('BLOG_OVERLOADED', 'too many concurrent lookups of unknown ids')

@@ -54,7 +54,7 @@ export function openPostReads(options: PostReadsOptions): PostReads {
   const read = async (id: string, tuning?: ReadTuning): Promise<MergedPost | undefined> => {
     const found = await source.read(id, 'edit', tuning)
     if (found !== undefined) return found.merged
-    await absence.assertAbsent(id, 'primaries')
+    await absence.assertAbsent(id)
     return undefined
   }
 
@@ -84,7 +84,7 @@ export function openPostReads(options: PostReadsOptions): PostReads {
     if (merged !== undefined && classifyRevision(merged.value, revision) !== undefined) {
       throw unsettled(`revision ${revision}`)
     }
-    await cluster.assertAbsent(`revision ${revision}`)
+    await cluster.assertSettled(`revision ${revision}`)
     return undefined
   }
 
@@ -181,7 +181,7 @@ export async function findOwner(
   }
   const id = key.toUpperCase()
   if (isId(id) && (await source.read(id, 'page', tuning)) !== undefined) return { postId: id }
-  await cluster.assertAbsent(`the slug ${key}`, 'primaries')
+  await cluster.assertSettled(`the slug ${key}`)
   return undefined
 }
 

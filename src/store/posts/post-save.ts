@@ -250,7 +250,7 @@ async function readParent(
   try {
     const revision = isHash(id) ? await history.revision(value.id, id) : undefined
     if (revision !== undefined) return revision
-    if (isHash(id)) await cluster.assertAbsent(`revision ${id}`)
+    if (isHash(id)) await cluster.assertSettled(`revision ${id}`)
   } catch (error) {
     // The parent may be on an unreachable node.
     ignoreStoreError(error)

@@ -338,7 +338,7 @@ async function findEarlierAttempt(
     const stored =
       head !== undefined && !isReference(head) ? head : await history.revision(value.id, root.id)
     if (stored === undefined) {
-      await cluster.assertAbsent(`revision ${root.id}`)
+      await cluster.assertSettled(`revision ${root.id}`)
       hasOtherCreate = true
       continue
     }

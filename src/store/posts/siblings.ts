@@ -8,6 +8,7 @@ import { isJsonObject } from '../../kernel/json.ts'
 import type { Sibling } from '../../riak/riak-kv.ts'
 import type { PostSiblings, ReadTuning, SiblingView } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
+import { requireKnown } from '../objects/replica-reader.ts'
 import type { PostAbsence } from './post-absence.ts'
 import type { PostSource } from './post-source.ts'
 
@@ -24,7 +25,8 @@ export async function readSiblings(
   tuning: ReadTuning | undefined,
 ): Promise<PostSiblings | undefined> {
   if (!isId(id)) return undefined
-  const fetched = await objects.fetch(objects.at(postBucket.type, id), 'edit', tuning)
+  const lookup = await objects.lookUpSiblings(objects.at(postBucket.type, id), 'edit', tuning)
+  const fetched = requireKnown(lookup, `post ${id}`)
   if (fetched === undefined) {
     await absence.assertAbsent(id)
     return undefined

@@ -208,7 +208,7 @@ async function readIndexPage(
   // incomplete.
   if (status === undefined && range.cursor === undefined && found.length === 0 && next === null) {
     if (unread.length > 0) throw unsettled('a matching post')
-    await cluster.assertAbsent('a matching post')
+    await cluster.assertSettled('a matching post')
   }
   return {
     rows: found,

@@ -3,12 +3,10 @@
  *
  *     keys ──preflist, get pr=all──▶ RingView ──primary down, new owner──▶ ClusterState
  *                                                                           ↕ once a minute
- *                                                          other servers ◀─▶ stored failure time
+ *                                                          other servers ◀─▶ stored failure times
  *
  * Connection state is not enough, because RIAK_NODES may list only some nodes or a load balancer. Servers also share
  * failure times, since a newly started one cannot know that a node was down a minute ago.
- *
- * Invariant: a server publishes only failures that it observed, or servers would keep each other unsettled forever.
  */
 
 import {
@@ -18,16 +16,18 @@ import {
   logStoreError,
 } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
+import type { Location } from '../../kernel/location.ts'
 import type { GetOptions, PreflistEntry } from '../../riak/riak-kv.ts'
 import type { Ring, RingState } from '../blog/blog.ts'
 import { mapConcurrent, waitAtMost, throwLater } from '../../kernel/async.ts'
 import type { Job } from '../../kernel/job-runner.ts'
-import { Watermark, Watermarks } from '../objects/watermark.ts'
+import { Watermarks } from '../objects/watermark.ts'
 import { isRetryableError } from '../objects/quorums.ts'
 import { DataCentres } from './data-centres.ts'
 import { DiskCanaries } from './disk-canaries.ts'
+import { FailureGossip } from './failure-gossip.ts'
 import { RingView, type OwnerChange } from './ring-view.ts'
-import type { ClusterState } from '../objects/cluster-state.ts'
+import type { ClusterState, KeyOwners } from '../objects/cluster-state.ts'
 import type { StoreCore } from '../objects/core.ts'
 
 /** How long a read that finds nothing waits for a new probe. Without one, "not found" is unreliable. */
@@ -39,16 +39,18 @@ const moveRetentionMs = 3_600_000
 
 /** The probe's own preflists reveal a node that has left. */
 const presenceOptions: GetOptions = {
-  pr: 'all',
   notFoundOk: true,
   timeoutMs: limits.ringProbeMs,
   maxTimeoutMs: limits.riakTimeoutMsDefault,
   skipsMembershipCheck: true,
 }
 
+const allPrimaries: GetOptions = { ...presenceOptions, pr: 'all' }
+const firstPrimary: GetOptions = { ...presenceOptions, r: 1, firstOwnerOnly: true }
+
 export interface RingMonitorOptions extends Omit<StoreCore, 'objects' | 'queue'> {
-  /** When any server last saw a node down. */
-  readonly watermark: Watermark
+  /** When any server last saw each node fail. */
+  readonly failures: Watermarks
   readonly disks: DiskCanaries
   readonly centres: DataCentres
 }
@@ -94,7 +96,10 @@ export class RingMonitor implements Ring {
     if (this.#isStarted) return
     this.#isStarted = true
     const { clock, cluster } = this.#options
-    cluster.attachMonitor((reuseSinceMs) => this.#refresh(reuseSinceMs))
+    cluster.attachMonitor({
+      probeSince: (atMs) => this.#probeSince(atMs),
+      findOwners: (at) => this.#findOwners(at),
+    })
     const first = this.#job.once().then(() => {
       if (this.#isStarted) this.#job.start()
     })
@@ -104,6 +109,7 @@ export class RingMonitor implements Ring {
   /** Does not wait for a probe in progress. */
   stop(): void {
     this.#isStarted = false
+    this.#options.cluster.detachMonitor()
     void this.#job.stop()
   }
 
@@ -147,14 +153,11 @@ export class RingMonitor implements Ring {
     }
   }
 
-  /** Checks the ring after a read found nothing, in case a node just failed. @returns whether it finished in time. */
-  async #refresh(reuseSinceMs: number): Promise<boolean> {
-    if (!this.#isStarted) return true
-    if (this.#probedMs >= reuseSinceMs) return this.#checkOwners()
-    const requestedMs = this.#options.clock.monotonicMs()
-    const isProbed = (): boolean => this.#probedMs >= requestedMs
+  async #probeSince(atMs: number): Promise<boolean> {
+    const isProbed = (): boolean => this.#probedMs >= atMs
+    if (isProbed()) return true
     const probe = async (): Promise<void> => {
-      // The current probe may predate the read, so all waiters share the next one.
+      // The current probe may have started too early, so all waiters share the next one.
       await this.#probing
       if (!isProbed()) await this.#probe()
     }
@@ -163,19 +166,16 @@ export class RingMonitor implements Ring {
   }
 
   /**
-   * A node that was wiped or has left is a cluster of its own, whose primaries all respond and find nothing. Behind a
-   * load balancer, only its preflists reveal that.
+   * Asks Riak instead of the view. A node that was wiped or has left is a cluster of its own, whose primaries all respond
+   * and find nothing. Behind a load balancer, only its preflists reveal that.
    */
-  async #checkOwners(): Promise<boolean> {
-    const key = this.#view.knownKey()
-    let isChecked = false
-    const check = async (): Promise<void> => {
-      const preflist = await this.#preflist(key)
-      this.#recordMoves(preflist === undefined ? [] : this.#view.recordOwners(key, preflist))
-      isChecked = true
-    }
-    await waitAtMost(this.#options.clock, ringWaitMs, check().catch(ignoreStoreError), throwLater)
-    return isChecked
+  async #findOwners(at: Location): Promise<KeyOwners | undefined> {
+    const request = this.#preflist(at).catch(ignoreStoreError)
+    const result = await waitAtMost(this.#options.clock, ringWaitMs, request, throwLater)
+    if (result.kind !== 'done' || result.value === undefined) return undefined
+    this.#recordMoves(this.#view.updateOwners(result.value))
+    const owners = result.value.map(({ partition, node }) => this.#view.owner(partition) ?? node)
+    return { owners, nodeCount: this.#view.nodes().length }
   }
 
   /** Single-flight: concurrent calls share one probe. */
@@ -187,7 +187,7 @@ export class RingMonitor implements Ring {
   }
 
   async #probeOnce(): Promise<void> {
-    const { clock, cluster } = this.#options
+    const { riak, clock, cluster } = this.#options
     const startedMs = clock.monotonicMs()
     if (startedMs >= this.#preflistRetryMs) this.#hasPreflists = true
     // Without preflists, the mapping from keys to nodes is unknown, so probe more keys.
@@ -197,28 +197,36 @@ export class RingMonitor implements Ring {
       const results = await mapConcurrent(keys, limits.storeConcurrency, (key) =>
         this.#probeKey(key),
       )
-      this.#applyResults(results)
+      await this.#applyResults(results)
       this.#isFirst = false
       this.#probedMs = startedMs
       cluster.recordProbe(this.#view.isSingleNode())
     } catch (error) {
-      // No node responded, which the client's `health()` already reports.
+      // Any node may fail and return while this server reaches none.
+      if (riak.health().up === 0) cluster.nodes.recordFailures(this.#view.nodes())
       logStoreError(this.#options.log, 'debug', 'ring probe failed', error)
     }
   }
 
   async #probeKey(key: string): Promise<KeyProbe> {
-    const [preflist, presence] = await Promise.all([this.#preflist(key), this.#presence(key)])
+    const [preflist, presence] = await Promise.all([
+      this.#preflist(this.#at(key)),
+      this.#presence(key, allPrimaries),
+    ])
     return { key, preflist, presence }
   }
 
-  /** @returns undefined if the cluster does not support preflists. */
-  async #preflist(key: string): Promise<readonly PreflistEntry[] | undefined> {
-    const { riak, site, clock, log } = this.#options
-    if (!this.#hasPreflists) return undefined
+  /** The default type always exists; the key need not exist. */
+  #at(key: string): Location {
+    return { type: 'default', bucket: this.#options.site, key }
+  }
+
+  /** @returns an empty list if the cluster does not support preflists. */
+  async #preflist(at: Location): Promise<readonly PreflistEntry[]> {
+    const { riak, clock, log } = this.#options
+    if (!this.#hasPreflists) return []
     try {
-      // The default type always exists; the key need not exist.
-      return await riak.preflist({ type: 'default', bucket: site, key })
+      return await riak.preflist(at)
     } catch (error) {
       if (!(error instanceof StoreError) || isRetryableError(error)) throw error
       if (this.#preflistRetryMs === -Infinity) {
@@ -227,15 +235,14 @@ export class RingMonitor implements Ring {
       }
       this.#hasPreflists = false
       this.#preflistRetryMs = clock.monotonicMs() + limits.rejectedJobRetryMs
-      return undefined
+      return []
     }
   }
 
-  /** Reads a nonexistent key, requiring all primaries to respond. */
-  async #presence(key: string): Promise<Presence> {
-    const { riak, site } = this.#options
+  /** Reads a nonexistent key, to see whether its primaries respond. */
+  async #presence(key: string, options: GetOptions): Promise<Presence> {
     try {
-      await riak.get({ type: 'default', bucket: site, key }, presenceOptions)
+      await this.#options.riak.get(this.#at(key), options)
       return 0
     } catch (error) {
       if (error instanceof QuorumUnmetError) return Math.max(1, error.required - error.answered)
@@ -249,6 +256,7 @@ export class RingMonitor implements Ring {
     if (changes.length > 0) {
       log.write('info', 'partition ownership has changed', {})
       cluster.recordFailure()
+      cluster.nodes.recordFailures(changes.flatMap(({ from, to }) => [from, to]))
     }
     const nowMs = clock.monotonicMs()
     const latest = new Map(changes.map((change) => [change.partition, { ...change, atMs: nowMs }]))
@@ -258,32 +266,35 @@ export class RingMonitor implements Ring {
     this.#moves = [...latest.values(), ...earlier]
   }
 
-  #applyResults(results: readonly KeyProbe[]): void {
+  async #applyResults(results: readonly KeyProbe[]): Promise<void> {
     const { cluster, log } = this.#options
     const changes: OwnerChange[] = []
     for (const { key, preflist, presence } of results) {
-      if (preflist !== undefined) changes.push(...this.#view.recordOwners(key, preflist))
+      changes.push(...this.#view.recordOwners(key, preflist))
       if (presence === 'timeout') cluster.recordTimeout()
       else this.#view.recordPresence(key, presence)
     }
     this.#recordMoves(changes)
     const isNodeDown = this.#view.fallbacks > 0
     if (isNodeDown) cluster.recordFailure()
-    if (isNodeDown !== this.#isNodeDown) {
-      if (isNodeDown) {
-        const suspects = this.#view.suspects()
-        log.write('warn', 'a Riak node is unreachable; "not found" results are unreliable', {
-          suspects,
-        })
-      } else {
-        log.write(
-          'info',
-          'all Riak nodes are reachable; "not found" results will be trusted in 5 minutes',
-          {},
-        )
-      }
-    }
+    const down = await this.#findDownNodes()
+    cluster.nodes.setDown(down)
+    cluster.nodes.recordFailures(this.#view.findCutOff(down))
+    if (isNodeDown === this.#isNodeDown) return
     this.#isNodeDown = isNodeDown
+    if (isNodeDown) log.write('warn', 'a Riak node is down or cut off', { suspects: down })
+    else log.write('info', 'all Riak nodes are reachable', {})
+  }
+
+  /** Tests the suspects one by one, unless only one can be the cause. */
+  async #findDownNodes(): Promise<readonly string[]> {
+    const suspects = this.#view.suspects()
+    if (suspects.length <= 1) return suspects
+    const isUp = await mapConcurrent(suspects, limits.storeConcurrency, async (node) => {
+      const key = this.#view.keyStartingAt(node)
+      return key !== undefined && (await this.#presence(key, firstPrimary)) === 0
+    })
+    return suspects.filter((_, index) => !isUp[index])
   }
 }
 
@@ -292,72 +303,8 @@ type Presence = number | 'timeout'
 
 interface KeyProbe {
   readonly key: string
-  readonly preflist: readonly PreflistEntry[] | undefined
+  readonly preflist: readonly PreflistEntry[]
   readonly presence: Presence
-}
-
-// Shares the time of the last node failure between servers through a stored watermark.
-//
-// At startup, a server computes the failure's age from it. Afterwards it watches for changes, which is independent of
-// clock skew. It never republishes a time that it read.
-
-const gossipIntervalMs = 60_000
-
-type FailureGossipOptions = Pick<StoreCore, 'clock' | 'cluster'> & { readonly watermark: Watermark }
-
-class FailureGossip {
-  readonly #options: FailureGossipOptions
-  /** The last watermark read or written, if any. */
-  #knownMs: number | undefined
-  /** Monotonic. */
-  #readMs = -Infinity
-  #writtenMs = -Infinity
-  /** Monotonic time of the last failure published. */
-  #publishedMs = -Infinity
-
-  constructor(options: FailureGossipOptions) {
-    this.#options = options
-  }
-
-  /** At most one read and one write a minute. @throws StoreError */
-  async exchange(): Promise<void> {
-    await this.#receive()
-    await this.#publish()
-  }
-
-  async #receive(): Promise<void> {
-    const now = this.#options.clock.monotonicMs()
-    const sinceMs = now - this.#readMs
-    if (sinceMs < gossipIntervalMs) return
-    const markMs = await this.#options.watermark.read()
-    this.#readMs = now
-    const isFirst = this.#knownMs === undefined
-    const hasMoved = markMs > (this.#knownMs ?? 0)
-    this.#knownMs = Math.max(this.#knownMs ?? 0, markMs)
-    if (!hasMoved) return
-    const age = Math.max(0, this.#options.clock.nowMs() - markMs)
-    // The watermark advanced since the last read, which bounds the age regardless of the other server's clock.
-    this.#options.cluster.recordRemoteFailure(
-      isFirst ? age : Math.min(age, sinceMs + gossipIntervalMs),
-    )
-  }
-
-  async #publish(): Promise<void> {
-    const age = this.#options.cluster.localFailureAgeMs()
-    if (age === undefined) return
-    const now = this.#options.clock.monotonicMs()
-    const atMs = now - age
-    if (atMs <= this.#publishedMs || now - this.#writtenMs < gossipIntervalMs) return
-    // A failed write counts too, so a degraded store gets at most one attempt a minute.
-    this.#writtenMs = now
-    // The watermark must move even if a fast clock has left it in the future.
-    const nowMs = this.#options.clock.nowMs()
-    const knownMs = this.#knownMs ?? 0
-    const markMs = knownMs > nowMs ? knownMs + 1 : nowMs - Math.round(age)
-    await this.#options.watermark.raise(markMs)
-    this.#publishedMs = atMs
-    this.#knownMs = Math.max(this.#knownMs ?? 0, markMs)
-  }
 }
 
 /** A server's view of the Riak nodes, their disks and the other data centres. */
@@ -388,7 +335,7 @@ export function openRing(
     ? unwatchedRing(cluster)
     : new RingMonitor({
         ...core,
-        watermark: new Watermark(objects, centres.localKey('ring/trouble')),
+        failures: new Watermarks(objects, centres.localKey('ring/trouble')),
         disks,
         centres,
       })

@@ -28,7 +28,7 @@ export class RingView {
   /** Probed key → its partitions. Empty if the cluster does not support preflists. */
   readonly #partitionsByKey = new Map<string, readonly number[]>()
   /** Key → number of primaries that were down at its last probe, if any. */
-  readonly #missing = new Map<string, number>()
+  #missing = new Map<string, number>()
   /** Owners of the keys whose primaries all responded in the current probe. */
   #present = new Set<string>()
   #nextCandidate = 0
@@ -37,20 +37,29 @@ export class RingView {
   /** Keys for the next probe. @param explored - how many to use for discovering partitions. */
   nextKeys(explored: number): readonly string[] {
     this.#present = new Set()
-    const keys = new Set(this.#cover())
+    // One failing key is enough to follow an outage, which then costs no more probes than a healthy ring.
+    this.#missing = new Map([...this.#missing].slice(0, 1))
+    const keys = new Set([...this.#missing.keys(), ...this.#cover()])
     for (let left = explored; left > 0; left--) keys.add(this.#exploringKey())
     return [...keys].slice(0, limits.ringKeysMax)
   }
 
-  /** A key whose owners the first probe has recorded. */
-  knownKey(): string {
-    return candidate(0)
+  /** A probed key whose first primary is on this node. */
+  keyStartingAt(node: string): string | undefined {
+    for (const [key, [first]] of this.#partitionsByKey)
+      if (first !== undefined && this.owner(first) === node) return key
+    return undefined
   }
 
-  /** @returns the partitions with a new owner, which may not have all their data yet. */
+  /** Like `updateOwners`, for a key that later probes can use. */
   recordOwners(key: string, preflist: readonly PreflistEntry[]): readonly OwnerChange[] {
     const partitions = preflist.map(({ partition }) => partition)
     this.#partitionsByKey.set(key, partitions)
+    return this.updateOwners(preflist)
+  }
+
+  /** @returns the partitions with a new owner, which may not have all their data yet. */
+  updateOwners(preflist: readonly PreflistEntry[]): readonly OwnerChange[] {
     const changes: OwnerChange[] = []
     for (const { partition, node, isPrimary } of preflist) {
       // Fallbacks are not owners.
@@ -64,13 +73,16 @@ export class RingView {
 
   /** @param missing - how many of the key's primaries are down. */
   recordPresence(key: string, missing: number): void {
-    if (!this.#partitionsByKey.has(key)) this.#partitionsByKey.set(key, [])
     if (missing > 0) {
       this.#missing.set(key, missing)
       return
     }
     this.#missing.delete(key)
     for (const node of this.#findOwners(key)) this.#present.add(node)
+  }
+
+  owner(partition: number): string | undefined {
+    return this.#owners.get(partition)
   }
 
   /** The owners of all partitions in order; undefined for those that are not known yet. */
@@ -84,17 +96,25 @@ export class RingView {
     return [...new Set(this.#owners.values())].sort()
   }
 
-  /**
-   * Nodes that may be down, because each of their keys lacked a primary in the last probe. Empty if that applies to all
-   * nodes, as in a three-node cluster where each holds every key.
-   */
+  /** Nodes that may be down, because each of their keys lacked a primary in the last probe. */
   suspects(): readonly string[] {
     const owners = [...this.#missing.keys()].flatMap((key) => this.#findOwners(key))
-    const suspects = [...new Set(owners)].filter((node) => !this.#present.has(node)).sort()
-    return suspects.length < this.nodes().length ? suspects : []
+    return [...new Set(owners)].filter((node) => !this.#present.has(node)).sort()
   }
 
-  /** Number of primaries of the known keys that are replaced by fallbacks. */
+  /**
+   * Nodes that may be missing writes although they respond: all of them if they are no majority, and otherwise the owners
+   * of keys that lack more primaries than are down, as when the probe has reached both sides of a partition.
+   */
+  findCutOff(down: readonly string[]): readonly string[] {
+    if (2 * down.length >= this.nodes().length) return this.nodes()
+    return [...this.#missing].flatMap(([key, missing]) => {
+      const owners = this.#findReplicaOwners(key)
+      return owners.filter((node) => down.includes(node)).length < missing ? owners : []
+    })
+  }
+
+  /** Number of primaries of the last probe's keys that are replaced by fallbacks. */
   get fallbacks(): number {
     return [...this.#missing.values()].reduce((sum, missing) => sum + missing, 0)
   }
@@ -104,7 +124,7 @@ export class RingView {
     return this.#partitionsByKey.size >= limits.ringFirstKeys && this.nodes().length === 1
   }
 
-  /** A greedy set cover of the known nodes, plus the keys that lacked a primary, to detect recovery. */
+  /** A greedy set cover of the known nodes, starting with the key that lacked a primary. */
   #cover(): readonly string[] {
     // Rotate the keys to reach different partitions of each node.
     const round = this.#round++
@@ -127,9 +147,14 @@ export class RingView {
   }
 
   #findOwners(key: string): readonly string[] {
-    const partitions = this.#partitionsByKey.get(key) ?? []
-    const owners = partitions.flatMap((partition) => this.#owners.get(partition) ?? [])
-    return [...new Set(owners)]
+    return [...new Set(this.#findReplicaOwners(key))]
+  }
+
+  /** A node appears once for each replica that it holds. */
+  #findReplicaOwners(key: string): readonly string[] {
+    return (this.#partitionsByKey.get(key) ?? []).flatMap(
+      (partition) => this.owner(partition) ?? [],
+    )
   }
 
   /** Returns a new key until all partitions are known, then cycles through the known keys. */

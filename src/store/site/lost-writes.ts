@@ -39,7 +39,7 @@ export async function findLostWrite(
 ): Promise<string | undefined> {
   const suspect = await findMissing(core, seen)
   if (suspect === undefined) return undefined
-  await core.cluster.assertAbsent(suspect)
+  await core.cluster.assertSettled(suspect)
   return findMissing(core, seen, { r: 'all' })
 }
 

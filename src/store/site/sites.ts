@@ -128,7 +128,7 @@ export function openSite(
   const isAbsenceProven = async (): Promise<boolean> => {
     // A read that timed out returns nothing, also on a single node.
     if (cluster.hasRecentTimeout()) return false
-    return (await cluster.assertAbsent(settingsKey).then(() => true, ignoreUnsettled)) === true
+    return (await cluster.assertSettled(settingsKey).then(() => true, ignoreUnsettled)) === true
   }
 
   const cacheReadResult = async (

@@ -34,7 +34,7 @@ export function openDeliveryRecords(
       const queued = new Set(posts.filter(({ isMailed }) => isOn && isMailed).map(({ id }) => id))
       const readOne = async (id: string): Promise<DeliveryCounts | null> => {
         const found = await objects.readSource(deliveries, deliveryKey(id), 'edit')
-        if (found === undefined) await cluster.assertAbsent(`the delivery record of post ${id}`)
+        if (found === undefined) await cluster.assertSettled(`the delivery record of post ${id}`)
         const { attempted = 0, sent = 0 } = found?.value ?? {}
         return attempted > 0 || queued.has(id) ? { attempted, sent } : null
       }
@@ -50,7 +50,7 @@ export function openDeliveryRecords(
         objects.readSource(deliveries, deliveryKey(id), 'edit'),
         newsletter.read(),
       ])
-      if (found === undefined) await cluster.assertAbsent(`the delivery record of post ${id}`)
+      if (found === undefined) await cluster.assertSettled(`the delivery record of post ${id}`)
       const { attempted = 0, sent = 0 } = found?.value ?? {}
       const unsent = Math.max(0, attempted - sent)
       const announced = posts.find((post) => isOn && post.isMailed && post.id === id)

@@ -120,7 +120,7 @@ export function openNewsletter(options: NewsletterOptions): InternalNewsletter {
     const versions = [...value.ancestors, ...value.heads].sort(byClock)
     for (const { id } of versions) {
       const revision = await history.snapshot(value, id)
-      if (revision === undefined) await cluster.assertAbsent(`revision ${id}`)
+      if (revision === undefined) await cluster.assertSettled(`revision ${id}`)
       const replacedMs = versions.find(({ parents }) => parents.includes(id))?.clock ?? untilMs
       if (revision && isListedPost(revision.fields, replacedMs - 1)) return revision
     }
@@ -130,7 +130,7 @@ export function openNewsletter(options: NewsletterOptions): InternalNewsletter {
   /** @returns undefined unless the post is publicly listed. */
   const readListed = async (id: string) => {
     const found = await source.read(id, 'edit')
-    if (found === undefined) await cluster.assertAbsent(`post ${id}`)
+    if (found === undefined) await cluster.assertSettled(`post ${id}`)
     const merged = found?.merged
     if (merged?.post.isUnconfirmed === true) throw unsettled(`post ${id}`)
     return merged && isListedPost(merged.post, clock.nowMs()) ? merged : undefined
@@ -154,7 +154,7 @@ export function openNewsletter(options: NewsletterOptions): InternalNewsletter {
 
     async forecast(posts) {
       const stored = await read()
-      if (stored === initialState) await cluster.assertAbsent('the newsletter')
+      if (stored === initialState) await cluster.assertSettled('the newsletter')
       if (!stored.isOn.value) return posts.map(() => ({ kind: 'none' }))
       const [each, weekly] = await Promise.all([
         subscribers.count('each'),

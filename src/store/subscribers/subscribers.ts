@@ -77,7 +77,7 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
 
   /** While nodes are down, a missing subscriber may exist on them, so writes proceed and are merged later. */
   const isAbsent = async (): Promise<boolean> =>
-    (await cluster.assertAbsent('a subscriber').then(() => true, ignoreUnsettled)) === true
+    (await cluster.assertSettled('a subscriber').then(() => true, ignoreUnsettled)) === true
 
   /** A record without an email address is returned only while the full record may be on a node that is down. */
   const toSubscriberIfKnown = async (reader: string, value: SubscriberValue | undefined) =>
@@ -167,7 +167,7 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
 
     async read(reader) {
       const value = await readValue(reader)
-      if (value === undefined) await cluster.assertAbsent('a subscriber')
+      if (value === undefined) await cluster.assertSettled('a subscriber')
       return toSubscriberIfKnown(reader, value)
     },
 

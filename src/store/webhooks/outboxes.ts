@@ -50,7 +50,7 @@ export class Outboxes {
     const { objects, cluster, clock } = this.#core
     const key = this.#localKey(id)
     let found = await objects.read(webhookOutboxes, key, 'edit')
-    if (found === undefined) await cluster.assertAbsent(`the outbox of webhook ${id}`)
+    if (found === undefined) await cluster.assertSettled(`the outbox of webhook ${id}`)
     let value = found?.value ?? { ...empty, skipBeforeMs: clock.nowMs(), needsResync: true }
     return {
       get value() {

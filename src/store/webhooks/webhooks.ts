@@ -78,7 +78,7 @@ export function openWebhooks(
       const found = webhooks.find((each) => each.id === id)
       if (found !== undefined) return toView(found)
       if (isId(id) && !deleted.some((each) => each.id === id))
-        await cluster.assertAbsent(`webhook ${id}`)
+        await cluster.assertSettled(`webhook ${id}`)
       return undefined
     },
 
@@ -88,7 +88,7 @@ export function openWebhooks(
       if (![...webhooks, ...deleted].some((each) => each.id === id)) {
         // If it may exist on an unreachable node, the tombstone is written anyway.
         const isAbsent = await cluster
-          .assertAbsent(`webhook ${id}`)
+          .assertSettled(`webhook ${id}`)
           .then(() => true, ignoreStoreError)
         if (isAbsent === true) return false
       }

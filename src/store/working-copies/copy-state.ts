@@ -119,7 +119,7 @@ export class CopyState {
     // The drafts API does not require a base.
     const heads = basedOn.length > 0 ? basedOn : (this.post?.view.heads ?? [])
     const from = await readSavedContent(this.#core.history, this.post, heads)
-    if (from === undefined) await this.#core.cluster.assertAbsent(`revision ${basedOn.join()}`)
+    if (from === undefined) await this.#core.cluster.assertSettled(`revision ${basedOn.join()}`)
     const { fields } = from ?? emptyContent
     const { title, body } = fields
     const before: FieldValues = toFormValues(fields, zoneName(changes['zone'] ?? ''))
@@ -146,7 +146,7 @@ export class CopyState {
       throw new InvalidInputError([{ field: 'copy', message: 'is invalid; reload the editor' }])
     if (this.#isDiscarded(seen.epoch)) return
     const { document, post } = this
-    if ((document ?? post) === undefined) await this.#core.cluster.assertAbsent('the saved post')
+    if ((document ?? post) === undefined) await this.#core.cluster.assertSettled('the saved post')
     if (document !== undefined) {
       const { content } = document
       if (post === undefined && content.base.heads.length > 0) throw unsettled('the saved post')

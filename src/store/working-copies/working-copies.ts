@@ -73,7 +73,7 @@ export function openWorkingCopies(options: Options): InternalWorkingCopies {
   const readChanged: WorkingCopies['readChanged'] = async (postId, zone, { isStrict } = {}) => {
     const stored = (await objects.read(copies, copyKey(postId), isStrict ? 'edit' : 'merge'))?.value
     if (isStrict && stored === undefined)
-      await options.cluster.assertAbsent(`the working copy of ${postId}`)
+      await options.cluster.assertSettled(`the working copy of ${postId}`)
     const copy = stored?.isChanged === true ? await read(postId, zone) : undefined
     return copy?.isChanged === true ? copy : undefined
   }
@@ -160,7 +160,7 @@ export function openWorkingCopies(options: Options): InternalWorkingCopies {
 
     async readSnapshot(postId, id) {
       const found = await objects.readSource(snapshots, snapshotKey(postId, id), 'edit')
-      if (found === undefined) await options.cluster.assertAbsent(`snapshot ${id}`)
+      if (found === undefined) await options.cluster.assertSettled(`snapshot ${id}`)
       return found?.value
     },
 
