@@ -132,6 +132,19 @@ export class OperationError extends StoreError {
   }
 }
 
+/**
+ * The reachable nodes confirm that an id is unused, but one node is down. Whoever named the id may have seen it there, so
+ * a write or a job must not give up. A request that only reads can report "not found" (`ignoreProvisionalAbsence`).
+ */
+export class ProvisionalAbsenceError extends OperationError {
+  readonly id: string
+
+  constructor(kind: string, id: string) {
+    super('BLOG_UNSETTLED', `${kind} ${id} was not found, but may exist on a node that is down`)
+    this.id = id
+  }
+}
+
 /** The disk is readable but not writable. The message gives the directory, the cause and the remedy. */
 export class DiskRefusalError extends OperationError {
   constructor(message: string, options?: StoreErrorOptions) {
@@ -179,6 +192,11 @@ export function isSingleObjectError(error: unknown): error is StoreError {
 /** A `.catch` handler that treats an unreliable "not found" as "not found". */
 export function ignoreUnsettled(error: unknown): undefined {
   if (!(error instanceof StoreError) || error.code !== 'BLOG_UNSETTLED') throw error
+}
+
+/** A `.catch` handler for callers that make no final decision on "not found". */
+export function ignoreProvisionalAbsence(error: unknown): undefined {
+  if (!(error instanceof ProvisionalAbsenceError)) throw error
 }
 
 /** The error's system code, such as `ENOENT`, if it has one. */

@@ -1,6 +1,6 @@
 /**
- * Mocks the ring as seen over Protocol Buffers. Preflists name a key's owners even if they are down, and a `pr=all`
- * read fails if any primary is down. The hash function differs from Riak's.
+ * Mocks the ring as seen over Protocol Buffers. Preflists name a key's owners even if they are down, and a read
+ * fails if fewer primaries are up than it requires. The hash function differs from Riak's.
  *
  * Observed on Riak 3.2.3 with one and two of three nodes stopped.
  */
@@ -48,12 +48,15 @@ export function onRing(riak: RiakKv, ring: FakeRing, requestedKeys: string[] = [
   }
   const get: RiakKv['get'] = async (at, options) => {
     const found = await riak.get(at, options)
-    if (options?.pr !== 'all') return found
-    const missing = ring.missing(at.key)
-    if (missing > 0) {
-      throw new QuorumUnmetError({ operation: 'read', required: 3, answered: 3 - missing })
+    const pr = options?.firstOwnerOnly === true ? 1 : options?.pr
+    if (pr === undefined) return found
+    const required = typeof pr === 'number' ? pr : pr === 'all' ? 3 : 2
+    const primaries = ring.preflist(at.key).slice(0, options?.firstOwnerOnly === true ? 1 : 3)
+    const up = primaries.filter(({ node }) => !ring.down.has(node))
+    if (up.length < required) {
+      throw new QuorumUnmetError({ operation: 'read', required, answered: up.length })
     }
-    if (ring.preflist(at.key).some(({ node }) => ring.silent.has(node))) {
+    if (up.filter(({ node }) => !ring.silent.has(node)).length < required) {
       throw new OperationError('BLOG_TIMEOUT', 'get: no answer in time')
     }
     return found

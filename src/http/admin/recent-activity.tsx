@@ -189,15 +189,13 @@ function Panel(props: ActivityList & { rows: readonly Child[] | undefined }): Ch
 
 export async function activitySection(context: AdminContext): Promise<JSX.Element> {
   const lists = selectLists(context)
-  const [{ isSettled }, ...results] = await Promise.all([
-    context.web.blog.health(),
-    ...lists.map(({ read }) => attempt(context, read())),
-  ])
+  const results = await Promise.all(lists.map(({ read }) => attempt(context, read())))
+  const isSteady = context.web.blog.ring.isSteady()
   return (
     <div class="activity">
       {lists.map((list, at) => (
         // An empty result proves nothing while nodes are down or recovering.
-        <Panel {...list} rows={!isSettled && results[at]?.length === 0 ? undefined : results[at]} />
+        <Panel {...list} rows={!isSteady && results[at]?.length === 0 ? undefined : results[at]} />
       ))}
     </div>
   )

@@ -7,7 +7,7 @@ import { limits } from '../../kernel/limits.ts'
 import { derivedId, shortHash } from '../../kernel/ids.ts'
 import type { CommentInput, CommentView, PostView, QueuedComment } from '../../store/blog/blog.ts'
 import { buildCommentPreview } from '../comments/comment-draft.ts'
-import { holdUnlessOpen, requireCommentsOpen } from '../comments/admission.ts'
+import { holdUnlessOpen, mayBePublicElsewhere, requireCommentsOpen } from '../comments/admission.ts'
 import { honeypotName } from '../comments/comment-form.tsx'
 import { postPath } from '../urls/links.ts'
 import type { AppContext } from '../context/app-context.ts'
@@ -138,7 +138,7 @@ function serializeComment(
 }
 
 /**
- * @returns undefined if the store cannot tell whether the post exists. The comment is still accepted, as long as any
+ * @returns undefined if the store cannot tell whether the post is public. The comment is still accepted, as long as any
  *   node can store it. Comments on a missing post are visible only to moderators.
  */
 async function readCommentablePost(
@@ -153,10 +153,10 @@ async function readCommentablePost(
     if (isStoreOutage(error)) return undefined
     throw error
   }
-  if (!post || (!seesDrafts && !isPublic(post, web.clock.nowMs()))) {
-    throw new WebError(post?.status === 'deleted' ? 'BLOG_GONE' : 'BLOG_NOT_FOUND')
-  }
-  return post
+  if (post && (seesDrafts || isPublic(post, web.clock.nowMs()))) return post
+  if (post?.status === 'deleted') throw new WebError('BLOG_GONE')
+  if (post && mayBePublicElsewhere(web)) return undefined
+  throw new WebError('BLOG_NOT_FOUND')
 }
 
 /** Makes a discarded comment look pending, so that spam bots learn nothing. */

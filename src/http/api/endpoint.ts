@@ -13,7 +13,12 @@ import type { Context, Hono } from 'hono'
 import { z } from 'zod'
 
 import { allows } from '../../../buckets/tokens/bucket.ts'
-import { assert, InvalidInputError, type StoreErrorCode } from '../../kernel/errors.ts'
+import {
+  assert,
+  InvalidInputError,
+  ProvisionalAbsenceError,
+  type StoreErrorCode,
+} from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Blog, Scope, ReadTuning, WriteTuning } from '../../store/blog/blog.ts'
 import { apiKey } from '../cache/page-key.ts'
@@ -164,8 +169,17 @@ export function routeEndpoints(
 ): void {
   for (const { at, run } of endpoints) {
     const [method = '', path = ''] = at.split(' ')
-    app.on(method, path.replaceAll(/\{(\w+)\}/g, ':$1'), (c) => run(web, c))
+    app.on(method, path.replaceAll(/\{(\w+)\}/g, ':$1'), (c) =>
+      run(web, c).catch((error: unknown) => {
+        throw isReadOfAbsentId(c, error) ? new WebError('BLOG_NOT_FOUND') : error
+      }),
+    )
   }
+}
+
+function isReadOfAbsentId(c: Context<Env>, error: unknown): boolean {
+  if (!(error instanceof ProvisionalAbsenceError)) return false
+  return ['GET', 'HEAD'].includes(c.req.method) && Object.values(c.req.param()).includes(error.id)
 }
 
 function readParameters(url: string): readonly [string, string][] {

@@ -107,9 +107,14 @@ export function holdUnlessOpen<Verdict extends string>(
   return verdict === 'approved' && !isOpen ? 'pending' : verdict
 }
 
+/** Whether a missing or unpublished post may have been published on nodes that this server has not heard from. */
+export function mayBePublicElsewhere({ blog }: AppContext): boolean {
+  return !blog.ring.state().isSettled
+}
+
 /**
- * @returns `gone` for a deleted post, `hidden` for an unpublished one, and undefined if the store fails. Comments are
- *   held for moderation in that last case.
+ * @returns `gone` for a deleted post, `hidden` for an unpublished one, and undefined if the store cannot tell.
+ *   Comments are held for moderation in that last case.
  */
 export async function readCommentTarget(
   web: AppContext,
@@ -119,7 +124,8 @@ export async function readCommentTarget(
   try {
     const post = await web.blog.posts.read(postId, tuning)
     if (post === undefined || post.status === 'deleted') return 'gone'
-    return isPublic(post, web.clock.nowMs()) ? post : 'hidden'
+    if (isPublic(post, web.clock.nowMs())) return post
+    return mayBePublicElsewhere(web) ? undefined : 'hidden'
   } catch (error) {
     if (error instanceof StoreError) return undefined
     throw error

@@ -4,7 +4,7 @@ import type { Context } from 'hono'
 
 import { isPublic } from '../../../buckets/post-fields.ts'
 import { isSlug } from '../../../buckets/names.ts'
-import { InvalidInputError } from '../../kernel/errors.ts'
+import { InvalidInputError, ProvisionalAbsenceError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { CommentView, PostView, ReadTuning } from '../../store/blog/blog.ts'
 import { withHeaders, type Page } from '../cache/cached-page.ts'
@@ -20,14 +20,15 @@ import { CommentForm, type CommentDraft } from '../comments/comment-form.tsx'
 import type { VisitorState } from '../comments/comment-section.tsx'
 import { acknowledgeComment, readVisitorState, type Senders } from '../comments/own-comments.ts'
 import {
-  requireCommentsOpen,
   classifyStamp,
-  reuseOrCreateStamp,
   createFormStamp,
-  verifyTicket,
-  signPostId,
   holdUnlessOpen,
+  mayBePublicElsewhere,
   readCommentTarget,
+  requireCommentsOpen,
+  reuseOrCreateStamp,
+  signPostId,
+  verifyTicket,
 } from '../comments/admission.ts'
 import { postPath } from '../urls/links.ts'
 import type { AppContext, Writer } from '../context/app-context.ts'
@@ -132,14 +133,13 @@ async function showFormOnly(
 const isFinal = ({ code }: WebError): boolean =>
   code === 'BLOG_GONE' || code === 'BLOG_NOT_FOUND' || code === 'BLOG_COMMENTS_CLOSED'
 
-/** @throws WebError BLOG_GONE, BLOG_NOT_FOUND */
+/** @throws WebError BLOG_GONE, BLOG_NOT_FOUND; ProvisionalAbsenceError */
 async function requirePublicPost({ web, slug }: CommentSubmission): Promise<PostView> {
   const found = isSlug(slug) ? await web.blog.posts.bySlug(slug) : undefined
   if (found?.kind === 'gone') throw new WebError('BLOG_GONE')
-  if (found?.kind !== 'post' || !isPublic(found.post, web.clock.nowMs())) {
-    throw new WebError('BLOG_NOT_FOUND')
-  }
-  return found.post
+  if (found?.kind === 'post' && isPublic(found.post, web.clock.nowMs())) return found.post
+  if (found && mayBePublicElsewhere(web)) throw new ProvisionalAbsenceError('post', slug)
+  throw new WebError('BLOG_NOT_FOUND')
 }
 
 interface Target {

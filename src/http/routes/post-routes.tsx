@@ -4,7 +4,7 @@ import type { Context } from 'hono'
 
 import { isPublic, type PostKind } from '../../../buckets/post-fields.ts'
 import { isSlug } from '../../../buckets/names.ts'
-import { ignoreUnsettled } from '../../kernel/errors.ts'
+import { ignoreProvisionalAbsence, ignoreUnsettled } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { PostView, SlugResolution } from '../../store/blog/blog.ts'
 import type { Page } from '../cache/cached-page.ts'
@@ -159,7 +159,10 @@ async function redirectToComment(
   })
   const first = await web.blog.comments.ofPost(post.id, { limit: limits.pageComments })
   if (first.comments.some((comment) => comment.id === id)) return to('')
-  const comment = first.next === null ? undefined : await web.blog.comments.read(id, post.id)
+  const comment =
+    first.next === null
+      ? undefined
+      : await web.blog.comments.read(id, post.id).catch(ignoreProvisionalAbsence)
   if (comment?.status !== 'approved' || comment.postId !== post.id) {
     return missingPage(web, dependsOn)
   }

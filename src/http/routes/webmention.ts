@@ -17,7 +17,7 @@ import { limits } from '../../kernel/limits.ts'
 import { systemActors } from '../../kernel/reserved-names.ts'
 import type { Downloads, Timer } from '../../kernel/ports.ts'
 import { decodeUri, parseUrl } from '../../kernel/text.ts'
-import { requireCommentsOpen } from '../comments/admission.ts'
+import { mayBePublicElsewhere, requireCommentsOpen } from '../comments/admission.ts'
 import { bareHost, mentionLink, readMentionTitle } from '../comments/mention.ts'
 import type { AppContext } from '../context/app-context.ts'
 import type { Env } from '../request/env.ts'
@@ -56,7 +56,8 @@ async function resolveTargetPost(
     const { status, headers } = await open(at.pathname + at.search)
     const location = headers.get('location')
     if (location === null) {
-      if (status >= 500) throw new OperationError('BLOG_OVERLOADED', 'target cannot be read now')
+      if (status >= 500 || (status === 404 && mayBePublicElsewhere(web)))
+        throw new OperationError('BLOG_OVERLOADED', 'target cannot be read now')
       const [, slug] = /^\/posts\/([^/]+)$/.exec(at.pathname) ?? []
       if (status !== 200 || slug === undefined) return undefined
       const found = await web.blog.posts.bySlug(decodeUri(slug))

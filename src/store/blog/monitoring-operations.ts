@@ -66,7 +66,7 @@ export interface Monitoring {
 
 /** Cluster state according to the ring probes. */
 export interface RingState {
-  /** Whether "not found" results are reliable (`src/store/README.md`). */
+  /** Whether every "not found" result is final (`src/store/README.md`). */
   readonly isSettled: boolean
   /** Nodes that own partitions, whether up or down. Absent before the first probe. */
   readonly nodes?: readonly string[]
@@ -100,4 +100,6 @@ export interface Ring {
   start(): Promise<void>
   stop(): void
   state(): RingState
+  /** @internal Whether index queries are as complete as the reachable nodes allow (`objects/cluster-state.ts`). */
+  isSteady(): boolean
 }

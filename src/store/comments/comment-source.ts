@@ -62,7 +62,8 @@ export class CommentSource {
       this.#keys.set(id, key)
       return key
     }
-    await cluster.assertSettled(`comment ${id}`)
+    await cluster.assertSteady(`comment ${id}`)
+    cluster.assertAbsenceIsFinal('comment', id)
     return undefined
   }
 

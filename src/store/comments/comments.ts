@@ -22,7 +22,7 @@ import type {
 import { nextClock } from '../../../buckets/lattice.ts'
 import { isPublic } from '../../../buckets/post-fields.ts'
 import { mapConcurrent, waitAtMost } from '../../kernel/async.ts'
-import { OperationError, logStoreError } from '../../kernel/errors.ts'
+import { OperationError, ignoreProvisionalAbsence, logStoreError } from '../../kernel/errors.ts'
 import { Issues } from '../../kernel/input-issues.ts'
 import { limits } from '../../kernel/limits.ts'
 import { systemActors } from '../../kernel/reserved-names.ts'
@@ -71,13 +71,15 @@ export function openComments(options: CommentsOptions): Comments {
   /** Background thread writes for held comments. Each resolves within 300 ms. */
   const backgroundWrites = new Set<Promise<void>>()
 
-  /** Only public posts are open for comments. If the post is unconfirmed, the comment is held. */
+  /** Only public posts are open for comments. If the post is unconfirmed or may be public elsewhere, the comment is held. */
   const admit = async (postId: string, add: AddOptions): Promise<AddOptions | undefined> => {
     const found = await posts.read(postId, 'page')
     if (found === undefined) await absence.assertAbsent(postId)
     const post = found?.merged?.post
     if (post?.isUnconfirmed === true) return hold(add)
-    return post !== undefined && isPublic(post, clock.nowMs()) ? add : undefined
+    if (post === undefined || post.status === 'deleted') return undefined
+    if (isPublic(post, clock.nowMs())) return add
+    return options.cluster.isSettled() ? undefined : hold(add)
   }
 
   /**
@@ -212,7 +214,8 @@ export function openComments(options: CommentsOptions): Comments {
 
     readForModerator: readAs((value) => toQueuedComment(value, undefined)),
 
-    withKey: (postId, key) => read(keyedId(options, postId, key), postId),
+    withKey: (postId, key) =>
+      read(keyedId(options, postId, key), postId).catch(ignoreProvisionalAbsence),
 
     async ofPost(postId, request) {
       if ((request.all ?? false) !== false) await Promise.all(backgroundWrites)

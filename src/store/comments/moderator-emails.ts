@@ -99,8 +99,8 @@ export function openModeratorEmails(options: ModeratorEmailOptions): ModeratorEm
   return {
     async enable() {
       if ((await lease.doneMs()) > 0) return true
-      // During an outage, the time may only appear to be missing.
-      if (!cluster.isSettled()) return false
+      // After a recent failure, the time may only appear to be missing.
+      if (!cluster.isSteady()) return false
       await lease.done(clock.nowMs() - startupMs)
       return true
     },

@@ -157,9 +157,9 @@ export function openReplyNotifications(
     },
 
     async choicesOf(reader) {
-      const found = await objects.readSource(readers, readerObjectKey(reader), 'edit')
       // Missing an opt-out would send the reader another confirmation request.
-      if (found === undefined) await cluster.assertSettled('the preference record of a reader')
+      const subject = 'the preference record of a reader'
+      const found = await objects.find(readers, readerObjectKey(reader), 'latest', subject)
       return toReaderChoices(found?.value ?? { schema: 1 })
     },
 

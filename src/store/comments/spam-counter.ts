@@ -47,7 +47,7 @@ export class SpamCounter {
       const killed = await riak.fetchCounter(this.#location, {
         timeoutMs: limits.unsettledReadTimeoutMs,
       })
-      if (killed === undefined && !cluster.isSettled()) return undefined
+      if (killed === undefined && !cluster.isSteady()) return undefined
       return { killed: Math.max(0, killed ?? 0) }
     } catch (error) {
       ignoreStoreError(error)

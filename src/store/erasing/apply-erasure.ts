@@ -11,7 +11,6 @@ import { accountId, type AuthorValue } from '../../../buckets/authors/bucket.ts'
 import { isApplied, type ErasureValue } from '../../../buckets/erasures/bucket.ts'
 import { hashEmail } from '../../../buckets/subscribers/reader.ts'
 import type { Pace } from '../../kernel/background-pace.ts'
-import { ignoreUnsettled } from '../../kernel/errors.ts'
 import type { EraseFromSearch } from '../blog/erasure-operations.ts'
 import type { CommentSource } from '../comments/comment-source.ts'
 import { postOfKey } from '../objects/keys.ts'
@@ -45,7 +44,7 @@ export async function isFullyReachable({
   isReplicationBehind,
 }: EraserOptions): Promise<boolean> {
   if (isReplicationBehind()) return false
-  return (await cluster.assertSettled('data to erase').then(() => true, ignoreUnsettled)) === true
+  return cluster.verifySettled()
 }
 
 export const erasesPosts = ({ kind, withPosts }: ErasureValue): boolean =>

@@ -23,6 +23,7 @@ import {
 import { posts as postBucket } from '../../../buckets/posts/bucket.ts'
 import { mapConcurrent } from '../../kernel/async.ts'
 import { mapPaced, unpaced, type Pace } from '../../kernel/background-pace.ts'
+import { ignoreUnsettled } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { pageKeys } from '../../riak/index-pages.ts'
 import { extractFileIds, readFileReferences } from '../media/file-usage.ts'
@@ -63,7 +64,7 @@ export async function findUnreferencedFiles(
     if (copy?.isChanged === true) markUsed(copy.files)
   }
   const hashes = await mapConcurrent([...candidates.values()], limits.storeConcurrency, (mark) =>
-    resolveFileHash(core, mark, 'edit'),
+    resolveFileHash(core, mark, 'edit').catch(ignoreUnsettled),
   )
   return hashes.filter((hash) => hash !== undefined)
 }

@@ -16,7 +16,6 @@ import {
   isCreation,
 } from '../../../buckets/imports/bucket.ts'
 import { toBatches, mapConcurrent } from '../../kernel/async.ts'
-import { ignoreUnsettled } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { freshId } from '../../kernel/ids.ts'
 import type {
@@ -117,8 +116,8 @@ function stepWriter({ clock, random, objects, cluster }: StoreCore): RecordImpor
   const put = async (): Promise<void> => {
     const all = waiting
     waiting = []
-    const canTrustAbsence = await cluster.assertSettled('').then(() => true, ignoreUnsettled)
-    const reliable = all.filter((step) => canTrustAbsence === true || !isCreation(step))
+    const canTrustAbsence = await cluster.verifySettled()
+    const reliable = all.filter((step) => canTrustAbsence || !isCreation(step))
     for (const steps of toBatches(reliable, stepsPerObject)) {
       const key = `${importStepsPrefix}/${sortKey(clock.nowMs(), freshId(clock, random))}`
       await objects.putUnion(importSteps, key, { schema: 1, steps }, undefined)

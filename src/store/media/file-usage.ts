@@ -86,5 +86,5 @@ export async function findUsage(
     })
     next = entries[batchPosts]?.key ?? null
   }
-  return { postIds: [...postIds].sort(), next, isReliable: unreadable === 0 && cluster.isSettled() }
+  return { postIds: [...postIds].sort(), next, isReliable: unreadable === 0 && cluster.isSteady() }
 }

@@ -73,8 +73,7 @@ export function openMedia(options: StoreCore): StoredMedia {
 
   const findHash = async (fileId: string): Promise<string | undefined> => {
     const hash = hashes.get(fileId) ?? (await resolveFileHash(options, fileId, 'page'))
-    if (hash === undefined) await cluster.assertSettled(`media ${fileId}`)
-    else if (hash !== fileId) hashes.set(fileId, hash)
+    if (hash !== undefined && hash !== fileId) hashes.set(fileId, hash)
     return hash
   }
 
@@ -96,9 +95,7 @@ export function openMedia(options: StoreCore): StoredMedia {
   ): Promise<MediaValue | undefined> => {
     const hash = await findHash(fileId)
     if (hash === undefined) return undefined
-    const found = await objects.readSource(mediaBucket, hash, use)
-    if (found === undefined) await cluster.assertSettled(`media ${hash}`)
-    return found?.value
+    return (await objects.find(mediaBucket, hash, use, `media ${hash}`))?.value
   }
 
   const readValue = async (fileId: string): Promise<MediaValue | undefined> => {
@@ -219,7 +216,10 @@ export function openMedia(options: StoreCore): StoredMedia {
 
     async remove(fileId, by) {
       const seen = await readManifest(fileId, 'edit')
-      if (seen === undefined) return undefined
+      if (seen === undefined) {
+        cluster.assertAbsenceIsFinal('media', fileId)
+        return undefined
+      }
       // Written even if the file looks deleted: it may have been restored on an unreachable replica.
       await objects.mergeInto(mediaBucket, seen.hash, {
         ...seen,
@@ -368,7 +368,8 @@ function checkMedia(input: MediaInput): void {
 
 /**
  * @param fileId - a hash prefix from a URL, or a full hash, which is returned unchanged.
- * @returns undefined if no file was found. Confirm absence with `ClusterState.assertAbsent`.
+ * @returns undefined if no file has the prefix.
+ * @throws OperationError `BLOG_UNSETTLED`
  */
 export async function resolveFileHash(
   { objects }: Pick<StoreCore, 'objects'>,
@@ -377,8 +378,9 @@ export async function resolveFileHash(
 ): Promise<string | undefined> {
   if (isHash(fileId)) return fileId
   if (!isMediaId(fileId)) return undefined
+  const found = await objects.find(shortNames, shortNameKey(fileId), use, `media ${fileId}`)
   // On a prefix collision, every server picks the same file.
-  return (await objects.readSource(shortNames, shortNameKey(fileId), use))?.value?.hashes[0]
+  return found?.value?.hashes[0]
 }
 
 /** @returns the file's short name, or undefined if another file owns the prefix. */

@@ -18,7 +18,7 @@
  * Invariant: the cluster is unsettled until the first ring probe completes.
  */
 
-import { OperationError, StoreError } from '../../kernel/errors.ts'
+import { OperationError, ProvisionalAbsenceError, StoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Location } from '../../kernel/location.ts'
 import type { Clock } from '../../kernel/ports.ts'
@@ -256,6 +256,12 @@ export class ClusterState {
   /** Like `assertSettled`, before reporting that a coverage query found nothing. */
   async assertSteady(subject: string): Promise<void> {
     if (!(await this.#verify(() => this.isSteady()))) throw unsettled(subject)
+  }
+
+  /** Call it after finding an id absent. @throws ProvisionalAbsenceError; OperationError `BLOG_UNSETTLED` */
+  assertAbsenceIsFinal(kind: string, id: string): void {
+    if (!this.#isDegraded()) return
+    throw this.isSteady() ? new ProvisionalAbsenceError(kind, id) : unsettled(`${kind} ${id}`)
   }
 
   async #verify(holds: () => boolean): Promise<boolean> {

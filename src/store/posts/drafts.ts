@@ -54,7 +54,7 @@ interface WriteTime {
 }
 
 export function openDrafts(options: StoreCore & { readonly source: PostSource }): Drafts {
-  const { riak, site, clock, objects, queue, cluster } = options
+  const { riak, site, clock, objects, queue } = options
   const at = { type: draftBucket.type, bucket: site }
 
   /** After a false "not found", the new value becomes a sibling and is merged later. */
@@ -76,8 +76,7 @@ export function openDrafts(options: StoreCore & { readonly source: PostSource })
   }
 
   const readValue = async (key: string, tuning?: ReadTuning): Promise<DraftValue | undefined> => {
-    const found = await objects.readSource(draftBucket, key, 'edit', tuning)
-    if (found === undefined) await cluster.assertSettled(`draft ${key}`)
+    const found = await objects.find(draftBucket, key, 'edit', `draft ${key}`, tuning)
     return found?.value
   }
   const read = async (key: string, tuning?: ReadTuning): Promise<DraftView | undefined> => {

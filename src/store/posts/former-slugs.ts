@@ -138,19 +138,29 @@ export async function findRequestedSlug(
     .filter(({ slug, sinceMs }) => sinceMs > ownedSinceMs && isNumberedSlug(post.slug, slug))
     .sort((a, b) => a.sinceMs - b.sinceMs)
   if (requested === undefined) return undefined
-  // The revisions decide, because a draft can be backdated and an unpublished post can lose its date.
+  return (await wasPublic(history, { post, value }, nowMs, post.slug)) ? undefined : requested.slug
+}
+
+/**
+ * Whether the post has been public, at `slug` if one is given. The revisions decide if they are available, because a
+ * draft can be backdated and an unpublished post can lose its date.
+ */
+export async function wasPublic(
+  history: History,
+  { post, value }: Pick<MergedPost, 'post' | 'value'>,
+  nowMs: number,
+  slug?: string,
+): Promise<boolean> {
   const lineage = [...value.heads, ...value.ancestors]
-  if (lineage.length > draftRevisionsMax)
-    return mayHaveBeenPublic(post, nowMs) ? undefined : requested.slug
+  if (lineage.length > draftRevisionsMax) return mayHaveBeenPublic(post, nowMs)
   const revisions = await mapConcurrent(lineage, limits.storeConcurrency, ({ id }) =>
     history.snapshot(value, id),
   )
-  const wasPublic = revisions.some((revision) =>
-    revision === undefined
-      ? mayHaveBeenPublic(post, nowMs)
-      : revision.fields.slug === post.slug && isPublic(revision.fields, nowMs),
-  )
-  return wasPublic ? undefined : requested.slug
+  return revisions.some((revision) => {
+    if (revision === undefined) return mayHaveBeenPublic(post, nowMs)
+    const { fields } = revision
+    return (slug === undefined || fields.slug === slug) && isPublic(fields, nowMs)
+  })
 }
 
 /**

@@ -174,9 +174,8 @@ export class History {
   }
 
   /** Whether "not found" currently proves that a revision is lost. */
-  async canTrustAbsence(): Promise<boolean> {
-    const proof = this.#cluster.assertSettled('a revision').then(() => true)
-    return (await proof.catch(ignoreStoreError)) === true
+  canTrustAbsence(): Promise<boolean> {
+    return this.#cluster.verifySettled()
   }
 
   /**

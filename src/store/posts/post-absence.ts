@@ -18,10 +18,22 @@ export class PostAbsence {
   }
 
   /**
+   * For a write that found no post.
+   *
    * @throws OperationError `BLOG_UNSETTLED` if the post may exist; `BLOG_OVERLOADED` if too many checks are running.
    */
   async assertAbsent(postId: string): Promise<void> {
     await this.#core.cluster.assertSettled(`post ${postId}`)
+    await this.#assertNoRevisions(postId)
+  }
+
+  /** Like `assertAbsent`, after a lookup found the post's key absent. It needs no probe of the ring. */
+  async assertFinal(postId: string): Promise<void> {
+    this.#core.cluster.assertAbsenceIsFinal('post', postId)
+    await this.#assertNoRevisions(postId)
+  }
+
+  async #assertNoRevisions(postId: string): Promise<void> {
     if (!isId(postId)) return
     if (this.#activeQueries >= absenceQueriesMax) {
       throw new OperationError('BLOG_OVERLOADED', 'too many concurrent lookups of unknown ids')

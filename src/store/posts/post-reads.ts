@@ -10,7 +10,7 @@ import {
 } from '../../../buckets/posts/schema.ts'
 import { closedClaims, type Claim } from '../../../buckets/slugs/bucket.ts'
 import { aliasKey } from '../../../mapreduce/rows.ts'
-import { ignoreStoreError } from '../../kernel/errors.ts'
+import { ignoreStoreError, ignoreUnsettled } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { isHash, isId } from '../../kernel/ids.ts'
 import type { AuthorReadTuning, Posts, ReadTuning, SlugResolution } from '../blog/blog.ts'
@@ -18,7 +18,7 @@ import { aliasPath } from '../blog/post-input.ts'
 import { unsettled } from '../objects/cluster-state.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { readConflictViews, toRevisionView } from './conflict-views.ts'
-import { claimantsMax, isDraftOnlySlug, resolveClaim } from './former-slugs.ts'
+import { claimantsMax, isDraftOnlySlug, resolveClaim, wasPublic } from './former-slugs.ts'
 import { listRevisions, type History } from './history.ts'
 import { findLastListed } from './last-listed.ts'
 import type { MergedPost } from './merged-post.ts'
@@ -52,9 +52,9 @@ export function openPostReads(options: PostReadsOptions): PostReads {
   const { source, history, cluster, absence } = options
 
   const read = async (id: string, tuning?: ReadTuning): Promise<MergedPost | undefined> => {
-    const found = await source.read(id, 'edit', tuning)
+    const found = await source.find(id, 'edit', tuning)
     if (found !== undefined) return found.merged
-    await absence.assertAbsent(id)
+    await absence.assertFinal(id)
     return undefined
   }
 
@@ -84,7 +84,8 @@ export function openPostReads(options: PostReadsOptions): PostReads {
     if (merged !== undefined && classifyRevision(merged.value, revision) !== undefined) {
       throw unsettled(`revision ${revision}`)
     }
-    await cluster.assertSettled(`revision ${revision}`)
+    await cluster.assertSteady(`revision ${revision}`)
+    cluster.assertAbsenceIsFinal('revision', revision)
     return undefined
   }
 
@@ -103,7 +104,9 @@ export function openPostReads(options: PostReadsOptions): PostReads {
     findOwnerId: async (locator) => {
       const key =
         'slug' in locator ? locator.slug.normalize('NFC') : aliasKey(aliasPath(locator.alias))
-      return (await findOwner(options, key, undefined))?.postId
+      const owner = await findOwner(options, key, undefined)
+      if (owner === undefined) cluster.assertAbsenceIsFinal('the slug', key)
+      return owner?.postId
     },
 
     byAlias: (path) => resolveSlug(options, aliasKey(aliasPath(path)), undefined),
@@ -143,18 +146,20 @@ export function openPostReads(options: PostReadsOptions): PostReads {
  * @param isForReaders - only a public post counts as the owner of a partial slug.
  */
 export async function findOwner(
-  {
-    slugs,
-    cluster,
-    source,
-    clock,
-  }: Pick<PostReadsOptions, 'slugs' | 'cluster' | 'source' | 'clock'>,
+  { slugs, source, clock }: Pick<PostReadsOptions, 'slugs' | 'source' | 'clock'>,
   key: string,
   tuning: ReadTuning | undefined,
   isForReaders = false,
 ): Promise<Pick<Claim, 'postId'> | undefined> {
   if (key === '' || key.length > limits.aliasCharsMax) return undefined
-  const claims = await slugs.read(key, tuning)
+  const id = key.toUpperCase()
+  const isPostId = async (): Promise<boolean> =>
+    isId(id) && (await source.find(id, 'page', tuning)) !== undefined
+  // Every post owns its id, whether or not the claims are reachable.
+  const claims = await slugs.find(key, tuning).catch(async (error: unknown) => {
+    ignoreUnsettled(error)
+    if (!(await isPostId())) throw error
+  })
   if (claims?.isPartial === true) {
     // An unreachable claim may own the URL, so it must not redirect or be reported as missing.
     const claim = await chooseOwner(source, key, claims)
@@ -179,10 +184,7 @@ export async function findOwner(
       latest && { postId: await resolveClaim({ source, slug: key, value: claims, nowMs }, latest) }
     )
   }
-  const id = key.toUpperCase()
-  if (isId(id) && (await source.read(id, 'page', tuning)) !== undefined) return { postId: id }
-  await cluster.assertSettled(`the slug ${key}`)
-  return undefined
+  return (await isPostId()) ? { postId: id } : undefined
 }
 
 /**
@@ -199,7 +201,10 @@ async function resolveSlug(
   const claim = await findOwner(options, key, tuning, true)
   if (claim === undefined) return { kind: 'none' }
   const { source, history, clock } = options
-  const found = await source.read(claim.postId, 'page', tuning)
+  const first = await source.read(claim.postId, 'page', tuning)
+  const mustConfirm =
+    !includeDraftSlugs && first?.merged && (await mayBeStaleDraft(options, first.merged))
+  const found = mustConfirm ? await source.readConfirmed(claim.postId) : first
   // The claim proves that the post exists, so its replicas must be unreachable.
   if (found === undefined) throw unsettled(`post ${claim.postId}`)
   if (found.merged === undefined) return { kind: 'gone' }
@@ -216,6 +221,22 @@ async function resolveSlug(
   if (!isPublic(post, clock.nowMs())) return { kind: 'hidden' }
   if (post.slug === slug) return { kind: 'post', post }
   return { kind: 'moved', slug: post.slug, kindOfPost: post.kind }
+}
+
+/**
+ * A draft's 404 needs the same evidence as a missing key's. That of a retracted post does not, because an error would
+ * bring back its cached page.
+ */
+async function mayBeStaleDraft(
+  { cluster, history, clock }: PostReadsOptions,
+  merged: MergedPost,
+): Promise<boolean> {
+  const { post, value } = merged
+  const nowMs = clock.nowMs()
+  if (isPublic(post, nowMs) || post.status === 'deleted' || !cluster.mayReadOldValues())
+    return false
+  const wasListed = value.places.some(({ atMs }) => atMs <= nowMs)
+  return !wasListed && !(await wasPublic(history, merged, nowMs))
 }
 
 // Read-your-writes for authors, even if the responding replicas are stale.

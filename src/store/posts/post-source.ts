@@ -66,7 +66,24 @@ export class PostSource {
    */
   async read(id: string, purpose: ReadPurpose, tuning?: ReadTuning): Promise<ReadPost | undefined> {
     const found = await this.#objects.readSource(postBucket, id, purpose, tuning)
-    if (found === undefined) return undefined
+    return found && this.#toReadPost(found)
+  }
+
+  /** Like `read`, but returns undefined only if the key is absent. @throws OperationError `BLOG_UNSETTLED` */
+  async find(id: string, purpose: ReadPurpose, tuning?: ReadTuning): Promise<ReadPost | undefined> {
+    const found = await this.#objects.find(postBucket, id, purpose, `post ${id}`, tuning)
+    return found && this.#toReadPost(found)
+  }
+
+  /** @returns undefined unless the post's primaries confirm its value. */
+  async readConfirmed(id: string): Promise<ReadPost | undefined> {
+    const lookup = await this.#objects.lookUp(postBucket, id, 'latest')
+    return lookup.status === 'found' && lookup.isConfirmed
+      ? this.#toReadPost(lookup.object)
+      : undefined
+  }
+
+  async #toReadPost(found: MergedObject<PostValue>): Promise<ReadPost> {
     if (found.value === undefined || isErased({ found })) return { found, merged: undefined }
     this.#history.cacheHeads(found.value)
     return { found, merged: await this.merged(found.value) }

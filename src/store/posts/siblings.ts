@@ -28,7 +28,7 @@ export async function readSiblings(
   const lookup = await objects.lookUpSiblings(objects.at(postBucket.type, id), 'edit', tuning)
   const fetched = requireKnown(lookup, `post ${id}`)
   if (fetched === undefined) {
-    await absence.assertAbsent(id)
+    await absence.assertFinal(id)
     return undefined
   }
   const { value, unreadable } = resolveSiblings(postBucket, fetched.siblings)

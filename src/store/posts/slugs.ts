@@ -30,6 +30,7 @@ import type { Clock } from '../../kernel/ports.ts'
 import type { ReadTuning } from '../blog/blog.ts'
 import { unsettled } from '../objects/cluster-state.ts'
 import type { Objects } from '../objects/read-merge-write.ts'
+import { requireKnown } from '../objects/replica-reader.ts'
 import { isReserved, type Claimant } from './former-slugs.ts'
 import type { MergedPost } from './merged-post.ts'
 import type { PostSource } from './post-source.ts'
@@ -102,11 +103,13 @@ export class Slugs {
     this.#clock = clock
   }
 
-  async read(key: string, tuning?: ReadTuning): Promise<SlugValue | undefined> {
-    return (await this.#objects.read(slugBucket, key, 'page', tuning))?.value
+  /** @throws OperationError `BLOG_UNSETTLED` */
+  async find(key: string, tuning?: ReadTuning): Promise<SlugValue | undefined> {
+    const lookup = await this.#objects.lookUp(slugBucket, key, 'page', tuning)
+    return requireKnown(lookup, `the slug ${key}`)?.value
   }
 
-  /** Like `read`, but from a quorum. */
+  /** Reads from a quorum, before a claim. */
   async readFresh(key: string): Promise<SlugValue | undefined> {
     return (await this.#objects.read(slugBucket, key, 'edit'))?.value
   }

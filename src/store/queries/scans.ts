@@ -208,14 +208,14 @@ async function readIndexPage(
   // incomplete.
   if (status === undefined && range.cursor === undefined && found.length === 0 && next === null) {
     if (unread.length > 0) throw unsettled('a matching post')
-    await cluster.assertSettled('a matching post')
+    await cluster.assertSteady('a matching post')
   }
   return {
     rows: found,
     next,
     // An unreadable post may not be public, so public queries do not name it.
     unread: status === undefined ? [] : unread,
-    isIncomplete: unread.length > 0 || !cluster.isSettled(),
+    isIncomplete: unread.length > 0 || !cluster.isSteady(),
     // The scan does not see scheduled posts, and one may be due at any whole second.
     expiresAtMs: (Math.floor(nowMs / 1_000) + 1) * 1_000,
   }

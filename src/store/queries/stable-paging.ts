@@ -38,7 +38,7 @@ const checkedPostsMax = 20
 /** The number of saves since the snapshot that a page of an index checks. With more, it is marked incomplete. */
 export const trackedSavesMax = 200
 /** A page is returned even if the query for the latest saves hangs. */
-const indexWaitMs = { settled: 3_000, unsettled: 250 }
+const indexWaitMs = { steady: 3_000, degraded: 250 }
 /** Saves within one millisecond push a post's logical clock ahead of the time. This many are allowed for. */
 const clockLeadMs = 8
 
@@ -166,7 +166,7 @@ async function listSaves(
     returnTerms: true,
     maxResults,
   })
-  const waitMs = indexWaitMs[cluster.isSettled() ? 'settled' : 'unsettled']
+  const waitMs = indexWaitMs[cluster.isSteady() ? 'steady' : 'degraded']
   const result = await waitAtMost(clock, waitMs, request, ignoreStoreError)
   if (result.kind !== 'done') return undefined
   return result.value.entries.map(({ key, term = '' }) => ({

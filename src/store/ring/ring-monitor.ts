@@ -61,12 +61,18 @@ export function unwatchedRing(cluster: ClusterState): Ring {
     start: () => Promise.resolve(),
     stop: () => undefined,
     state: () => ({ isSettled: cluster.isSettled() }),
+    isSteady: () => cluster.isSteady(),
   }
 }
 
 /** For additional blogs in a process. The first blog probes for all of them and outlives them. */
 export function sharedRing(ring: Ring): Ring {
-  return { start: () => Promise.resolve(), stop: () => undefined, state: () => ring.state() }
+  return {
+    start: () => Promise.resolve(),
+    stop: () => undefined,
+    state: () => ring.state(),
+    isSteady: () => ring.isSteady(),
+  }
 }
 
 export class RingMonitor implements Ring {
@@ -135,6 +141,10 @@ export class RingMonitor implements Ring {
       ...(otherCentres.length === 0 ? {} : { otherCentres }),
       ...(lateSinceMs === undefined ? {} : { lateSinceMs }),
     }
+  }
+
+  isSteady(): boolean {
+    return this.#options.cluster.isSteady()
   }
 
   async #tick(): Promise<void> {

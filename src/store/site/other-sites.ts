@@ -17,18 +17,16 @@ import { parseHostName, isBareHost, siteNamePattern } from '../../kernel/site-na
 import { parseUrl } from '../../kernel/text.ts'
 import { UnseenRetractionError } from '../../kernel/errors.ts'
 import type { OtherSite, OtherSites } from '../blog/blog.ts'
-import { unsettled, type ClusterState } from '../objects/cluster-state.ts'
 import type { StoreCore } from '../objects/core.ts'
+import { requireKnown } from '../objects/replica-reader.ts'
 
 /** Bounded because the registry is a single object. */
 const sitesMax = 2_000
 
 export function openOtherSites(
-  options: Pick<StoreCore, 'site' | 'objects' | 'queue' | 'clock' | 'random'> & {
-    readonly cluster: Pick<ClusterState, 'isSettled'>
-  },
+  options: Pick<StoreCore, 'site' | 'objects' | 'queue' | 'clock' | 'random'>,
 ): OtherSites & { forget(): void } {
-  const { site: primarySite, objects, queue, clock, cluster } = options
+  const { site: primarySite, objects, queue, clock } = options
   const nonce = (): string => options.random.uint32().toString(36)
   let last: OtherSitesValue = { schema: 1, sites: [] }
   let activeSites: readonly OtherSite[] = []
@@ -69,12 +67,12 @@ export function openOtherSites(
     },
 
     async list() {
-      const found = await objects.read(otherSites, key, 'expectAbsent')
-      // An empty list would route every host to the primary site while nodes are down.
-      if (found === undefined && seen === undefined && !cluster.isSettled()) {
-        throw unsettled('the list of sites')
-      }
-      return mergeIntoCache(found?.value)
+      // A false miss on the first read would route every host to the primary site.
+      const found =
+        seen === undefined
+          ? requireKnown(await objects.lookUp(otherSites, key, 'page'), 'the list of sites')
+          : await objects.read(otherSites, key, 'expectAbsent')
+      return mergeIntoCache(found?.value ?? seen ?? last)
     },
 
     async version() {

@@ -30,7 +30,6 @@ import {
   type ContentTypeChange,
   type StoredContentType,
 } from '../../../buckets/sites/content-types.ts'
-import { ignoreUnsettled } from '../../kernel/errors.ts'
 import { isSameData } from '../../kernel/json.ts'
 import { limits } from '../../kernel/limits.ts'
 import { systemActors } from '../../kernel/reserved-names.ts'
@@ -100,7 +99,7 @@ const isComplete = (found: MergedObject<SiteValue> | undefined): boolean =>
 
 /**
  * Remembers every value that was read, so a later "not found" or an older replica is ignored. Defaults apply only once a
- * complete value was read, or a settled cluster had none. Until then reads fail with `BLOG_UNSETTLED`; writes are accepted.
+ * complete value was read, or its primaries had none. Until then reads fail with `BLOG_UNSETTLED`; writes are accepted.
  */
 export function openSite(
   options: Pick<
@@ -125,10 +124,11 @@ export function openSite(
     return { ...defaults, ...toSettings(last) }
   }
 
+  /** Whether the primaries confirm that they have no complete value. */
   const isAbsenceProven = async (): Promise<boolean> => {
-    // A read that timed out returns nothing, also on a single node.
-    if (cluster.hasRecentTimeout()) return false
-    return (await cluster.assertSettled(settingsKey).then(() => true, ignoreUnsettled)) === true
+    const lookup = await objects.lookUp(sites, settingsKey, 'latest')
+    if (lookup.status !== 'found') return lookup.status === 'absent'
+    return lookup.isConfirmed && !isComplete(lookup.object)
   }
 
   const cacheReadResult = async (

@@ -13,10 +13,13 @@ import type { StoreCore } from '../objects/core.ts'
 import type { StoredSubscribers } from './subscribers.ts'
 
 export function openDeliveryRecords(
-  { clock, cluster, objects, queue }: StoreCore,
+  { clock, objects, queue }: StoreCore,
   newsletter: Newsletter,
   subscribers: StoredSubscribers,
 ): DeliveryRecords {
+  const find = (id: string) =>
+    objects.find(deliveries, deliveryKey(id), 'edit', `the delivery record of post ${id}`)
+
   return {
     add: (id, added) =>
       queue.run(`${deliveries.type}/${deliveryKey(id)}`, async () => {
@@ -33,8 +36,7 @@ export function openDeliveryRecords(
       const { isOn, posts } = await newsletter.read()
       const queued = new Set(posts.filter(({ isMailed }) => isOn && isMailed).map(({ id }) => id))
       const readOne = async (id: string): Promise<DeliveryCounts | null> => {
-        const found = await objects.readSource(deliveries, deliveryKey(id), 'edit')
-        if (found === undefined) await cluster.assertSettled(`the delivery record of post ${id}`)
+        const found = await find(id)
         const { attempted = 0, sent = 0 } = found?.value ?? {}
         return attempted > 0 || queued.has(id) ? { attempted, sent } : null
       }
@@ -46,11 +48,7 @@ export function openDeliveryRecords(
     },
 
     async read(id) {
-      const [found, { isOn, posts }] = await Promise.all([
-        objects.readSource(deliveries, deliveryKey(id), 'edit'),
-        newsletter.read(),
-      ])
-      if (found === undefined) await cluster.assertSettled(`the delivery record of post ${id}`)
+      const [found, { isOn, posts }] = await Promise.all([find(id), newsletter.read()])
       const { attempted = 0, sent = 0 } = found?.value ?? {}
       const unsent = Math.max(0, attempted - sent)
       const announced = posts.find((post) => isOn && post.isMailed && post.id === id)

@@ -29,6 +29,7 @@ import { UnseenRetractionError } from '../../kernel/errors.ts'
 import type { Listings, PostView } from '../blog/blog.ts'
 import type { EmailForecast, Newsletter } from '../blog/subscriber-operations.ts'
 import { unsettled } from '../objects/cluster-state.ts'
+import type { MergedObject } from '../objects/merged-object.ts'
 import type { StoreCore } from '../objects/core.ts'
 import type { History } from '../posts/history.ts'
 import type { PostSource } from '../posts/post-source.ts'
@@ -67,14 +68,16 @@ const dateMs = ({ publishedAt }: Pick<PostFields, 'publishedAt'>): number =>
 const isListedPost = (fields: PostFields, atMs: number): boolean =>
   fields.kind === 'post' && isListed(fields, atMs)
 
+function toState(found: MergedObject<NewsletterValue> | undefined): NewsletterValue {
+  const stored = found?.value ?? initialState
+  return { ...stored, posts: stored.posts.filter(({ isPlaceholder }) => !isPlaceholder) }
+}
+
 export function openNewsletter(options: NewsletterOptions): InternalNewsletter {
   const { clock, cluster, objects, listings, source, history, subscribers } = options
 
-  const read = async (): Promise<NewsletterValue> => {
-    const stored = (await objects.readSource(newsletters, newsletterKey, 'edit'))?.value
-    if (stored === undefined) return initialState
-    return { ...stored, posts: stored.posts.filter(({ isPlaceholder }) => !isPlaceholder) }
-  }
+  const read = async (): Promise<NewsletterValue> =>
+    toState(await objects.readSource(newsletters, newsletterKey, 'edit'))
 
   const change = (transform: (stored: NewsletterValue) => NewsletterValue): Promise<void> =>
     options.queue.run(`${newsletters.type}/${newsletterKey}`, async () => {
@@ -153,8 +156,9 @@ export function openNewsletter(options: NewsletterOptions): InternalNewsletter {
     },
 
     async forecast(posts) {
-      const stored = await read()
-      if (stored === initialState) await cluster.assertSettled('the newsletter')
+      const stored = toState(
+        await objects.find(newsletters, newsletterKey, 'edit', 'the newsletter'),
+      )
       if (!stored.isOn.value) return posts.map(() => ({ kind: 'none' }))
       const [each, weekly] = await Promise.all([
         subscribers.count('each'),

@@ -24,7 +24,6 @@ import {
 } from '../../../buckets/subscribers/subscriber.ts'
 import { mapConcurrent, prefetch, Listeners, retryWhileBusy } from '../../kernel/async.ts'
 import type { Pace } from '../../kernel/background-pace.ts'
-import { ignoreUnsettled } from '../../kernel/errors.ts'
 import { Issues } from '../../kernel/input-issues.ts'
 import { limits } from '../../kernel/limits.ts'
 import { systemActors } from '../../kernel/reserved-names.ts'
@@ -76,8 +75,7 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
     (await objects.readSource(subscribers, subscriberObjectKey(reader), 'edit'))?.value
 
   /** While nodes are down, a missing subscriber may exist on them, so writes proceed and are merged later. */
-  const isAbsent = async (): Promise<boolean> =>
-    (await cluster.assertSettled('a subscriber').then(() => true, ignoreUnsettled)) === true
+  const isAbsent = (): Promise<boolean> => cluster.verifySettled()
 
   /** A record without an email address is returned only while the full record may be on a node that is down. */
   const toSubscriberIfKnown = async (reader: string, value: SubscriberValue | undefined) =>
@@ -166,9 +164,13 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
     onAsked: listeners.add,
 
     async read(reader) {
-      const value = await readValue(reader)
-      if (value === undefined) await cluster.assertSettled('a subscriber')
-      return toSubscriberIfKnown(reader, value)
+      const found = await objects.find(
+        subscribers,
+        subscriberObjectKey(reader),
+        'latest',
+        'a subscriber',
+      )
+      return toSubscriberIfKnown(reader, found?.value)
     },
 
     async requestConfirmation(address, frequency) {

@@ -77,8 +77,10 @@ export function openWebhooks(
       const { webhooks, deleted } = await registry.read()
       const found = webhooks.find((each) => each.id === id)
       if (found !== undefined) return toView(found)
-      if (isId(id) && !deleted.some((each) => each.id === id))
-        await cluster.assertSettled(`webhook ${id}`)
+      if (isId(id) && !deleted.some((each) => each.id === id)) {
+        await cluster.assertSteady(`webhook ${id}`)
+        cluster.assertAbsenceIsFinal('webhook', id)
+      }
       return undefined
     },
 
@@ -87,10 +89,7 @@ export function openWebhooks(
       const { webhooks, deleted } = await registry.read()
       if (![...webhooks, ...deleted].some((each) => each.id === id)) {
         // If it may exist on an unreachable node, the tombstone is written anyway.
-        const isAbsent = await cluster
-          .assertSettled(`webhook ${id}`)
-          .then(() => true, ignoreStoreError)
-        if (isAbsent === true) return false
+        if (await cluster.verifySettled()) return false
       }
       await registry.delete(id)
       // A leftover outbox is never read, and contains neither the URL nor the secret.

@@ -118,9 +118,9 @@ describe('quorums', () => {
       ['edit', 500],
     ] as const) {
       const { objects, calls, cluster } = setUp()
-      cluster.setIncompleteNodes(true)
+      cluster.setIncompleteNodes(['n1'])
       await objects.read(tokens, 'k', use)
-      cluster.setIncompleteNodes(false)
+      cluster.setIncompleteNodes([])
       cluster.recordFailure()
       await objects.read(tokens, 'k', use)
       const sentOptions = { ...all, timeoutMs }
@@ -417,7 +417,10 @@ describe('ClusterState', () => {
 
   test('settles after a node leaves the ring, even if RIAK_NODES still lists it', () => {
     const { clock, riak, cluster } = open(false)
-    cluster.attachMonitor(() => Promise.resolve(true))
+    cluster.attachMonitor({
+      probeSince: () => Promise.resolve(true),
+      findOwners: () => Promise.resolve(undefined),
+    })
     cluster.recordProbe(false)
     clock.advance(1_000)
     riak.setHealth(2, 3)

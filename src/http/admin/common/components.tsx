@@ -158,15 +158,15 @@ export async function countAll<T>(
 /**
  * Selects the lists that get a tab: the current one and all that are not empty.
  *
- * @param found.isSettled - if false, the store cannot prove that a list is empty, so all lists are returned.
+ * @param found.isSteady - if false, the store cannot prove that a list is empty, so all lists are returned.
  */
 export function selectVisibleLists<T>(
   lists: readonly T[],
   shown: T,
-  found: { readonly counts: ReadonlyMap<T, BoundedCount>; readonly isSettled: boolean },
+  found: { readonly counts: ReadonlyMap<T, BoundedCount>; readonly isSteady: boolean },
 ): readonly T[] {
-  const { counts, isSettled } = found
-  return lists.filter((list) => list === shown || !isSettled || counts.get(list)?.count !== 0)
+  const { counts, isSteady } = found
+  return lists.filter((list) => list === shown || !isSteady || counts.get(list)?.count !== 0)
 }
 
 /** Lists of up to this many entries have no search form. */

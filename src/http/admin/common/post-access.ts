@@ -7,7 +7,7 @@ import { cookieOptions, readCookie } from '../../request/cookies.ts'
 import { requireFound, WebError } from '../../request/problem.ts'
 import type { AdminFormContext, AdminContext } from './admin-page.tsx'
 import { requirePostAccess } from './signed-in.ts'
-import { ignoreUnsettled } from '../../../kernel/errors.ts'
+import { ignoreProvisionalAbsence, ignoreUnsettled } from '../../../kernel/errors.ts'
 import { reason } from '../../../kernel/faults.ts'
 
 export function getPostId({ c }: Pick<AdminContext, 'c'>): string {
@@ -18,7 +18,8 @@ export function getPostId({ c }: Pick<AdminContext, 'c'>): string {
 export async function readEditablePost(context: AdminContext): Promise<PostView | undefined> {
   const id = getPostId(context)
   const seen = getSeenRevisions(context.c.req.raw.headers, id)
-  const post = await context.web.blog.posts.read(id, { seen })
+  const read = context.web.blog.posts.read(id, { seen })
+  const post = await (context.c.req.method === 'POST' ? read : read.catch(ignoreProvisionalAbsence))
   if (post !== undefined) requirePostAccess(context.signedIn, post)
   return post
 }

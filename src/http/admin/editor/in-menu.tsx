@@ -19,6 +19,7 @@ import { hasRole } from '../common/signed-in.ts'
 import { storeAutosave } from './store-autosave.ts'
 import { readAutosaves } from './autosave-notices.tsx'
 import { Button } from '../common/field.tsx'
+import { ignoreProvisionalAbsence } from '../../../kernel/errors.ts'
 
 /** @returns undefined if the user may not change the menu, or the post is not a page. */
 export function isInMenu(
@@ -51,7 +52,10 @@ export function MenuSwitch({ postId, isOn }: { postId: string; isOn: boolean }):
 /** Whether the URL is a current or former URL of the post. */
 async function isUrlOfPost({ blog }: AppContext, post: PostView, url: string): Promise<boolean> {
   const slug = pageSlug(url)
-  return slug !== undefined && (await blog.posts.findOwnerId({ slug })) === post.id
+  return (
+    slug !== undefined &&
+    (await blog.posts.findOwnerId({ slug }).catch(ignoreProvisionalAbsence)) === post.id
+  )
 }
 
 export async function change(context: AdminFormContext): Promise<Response> {

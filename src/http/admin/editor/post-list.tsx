@@ -75,7 +75,7 @@ interface PostListProps {
   readonly counts: ReadonlyMap<StatusFilter, BoundedCount>
   readonly unsaved: { readonly drafts: readonly DraftView[]; readonly next: string | null }
   /** False while nodes are down or recovering, when indexes may be incomplete. */
-  readonly isSettled: boolean
+  readonly isSteady: boolean
   readonly copies: ReadonlyMap<string, WorkingCopyView>
   readonly displayNameOf: DisplayNames
   readonly emails: EmailStatuses
@@ -285,13 +285,13 @@ function Entry(props: EntryProps): Child {
 }
 
 /** Notices about unreadable posts and an incomplete search. */
-function Notes({ page, isSettled }: PostListProps): Child {
+function Notes({ page, isSteady }: PostListProps): Child {
   const { posts, next, searched, unread } = page
   const locale = useLocale()
   const messages = useAdminMessages().posts
   return (
     <>
-      {isSettled ? null : <Notice isNeutral>{messages.clusterDegraded}</Notice>}
+      {isSteady ? null : <Notice isNeutral>{messages.clusterDegraded}</Notice>}
       <UnreadableNotice ids={unread} message={messages.loadFailed} placeholder="texts" />
       {next !== null && posts.length < limits.adminPagePosts ? (
         <p>
@@ -318,13 +318,13 @@ function Empty({ view }: Pick<PostListProps, 'view'>): Child {
 }
 
 function PostList(props: PostListProps): Child {
-  const { context, view, page, counts, isSettled } = props
+  const { context, view, page, counts, isSteady } = props
   const { cursor, find, tag } = view
   const [first] = page.posts
   const ids = page.posts.flatMap(({ id, carries }) => (carries === undefined ? [id] : []))
   const lists = [
     'all',
-    ...selectVisibleLists(statusFilters, view.shelf as StatusFilter, { counts, isSettled }),
+    ...selectVisibleLists(statusFilters, view.shelf as StatusFilter, { counts, isSteady }),
   ] as const
   const isShort = page.posts.length <= shortListMax && page.next === null
   const messages = useAdminMessages().posts
@@ -403,13 +403,12 @@ export async function show(context: AdminContext): Promise<Response> {
 async function showList(context: AdminContext, view: ListView): Promise<Response> {
   const { web, c, signedIn, locale } = context
   const cursor = c.req.query('unsaved')
-  const [page, counts, unsaved, { isSettled }, months = []] = await Promise.all([
+  const [page, counts, unsaved, months = []] = await Promise.all([
     web.layoutCache.load().then(() => findPosts(context, view)),
     countAll(statusFilters, (shelf) =>
       web.blog.adminPosts.count(shelf, getOwnerFilter(context, view), signedIn.name),
     ),
     web.blog.drafts.listByAuthor(signedIn.name, { limit: autosavesListed, cursor }),
-    web.blog.health(),
     web.layoutCache.months().catch(ignoreStoreError),
   ])
   const copies = await readChangedCopies(context, page.posts)
@@ -435,7 +434,7 @@ async function showList(context: AdminContext, view: ListView): Promise<Response
           months,
           unsaved,
           copies,
-          isSettled,
+          isSteady: web.blog.ring.isSteady(),
           displayNameOf,
           emails,
         }}

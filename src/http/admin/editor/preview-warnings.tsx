@@ -13,7 +13,7 @@ import type { AdminContext } from '../common/admin-page.tsx'
 /** The live preview repeats these reads after each pause in typing. */
 const checkedLinksMax = 30
 
-/** Links are not checked while nodes are down, so that the preview does not wait for them. */
+/** Links are not checked just after a failure, so that the preview does not wait for unresponsive nodes. */
 async function findBrokenLinks({ web }: AdminContext, html: string): Promise<readonly string[]> {
   const hrefs = Array.from(
     html.matchAll(/<(?:a|img) (?:[^>]*? )?(?:href|src)="([^"]*)"/g),
@@ -23,8 +23,7 @@ async function findBrokenLinks({ web }: AdminContext, html: string): Promise<rea
     const path = toLocalPath(href, '/posts/any')
     return path === undefined ? [] : [{ href, path }]
   })
-  if (links.length === 0 || (await web.blog.health().catch(ignoreStoreError))?.isSettled !== true)
-    return []
+  if (!web.blog.ring.isSteady()) return []
   const broken = links
     .slice(0, checkedLinksMax)
     .map(async ({ href, path }) =>

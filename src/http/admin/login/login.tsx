@@ -180,7 +180,7 @@ export async function signIn(context: GuestContext, identify: Identify): Promise
       web.log.write('info', 'login failed', { address: addressGroup })
       return await loginPage(context, {
         ...formState,
-        ...(await describeFailure(context, submitted, identity.identifier)),
+        ...describeFailure(context, submitted, identity.identifier),
       })
     }
     logins.recordSuccess(attempt)
@@ -192,11 +192,11 @@ export async function signIn(context: GuestContext, identify: Identify): Promise
 }
 
 /** Depends only on the syntax of the input and the state of the cluster, so it reveals nothing about accounts. */
-async function describeFailure(
+function describeFailure(
   { web, locale }: GuestContext,
   submitted: string,
   identifier: string,
-): Promise<Pick<LoginForm, 'error' | 'status'>> {
+): Pick<LoginForm, 'error' | 'status'> {
   const messages = locale.admin.login
   if (!isEmailLogin(submitted)) {
     const isInvalidName = identifier === '' && submitted.trim() !== ''
@@ -205,8 +205,8 @@ async function describeFailure(
       status: 401,
     }
   }
-  // While nodes are down, the account may be missing from the index.
-  return (await web.blog.health()).isSettled
+  // After a recent failure, the account may be missing from the index.
+  return web.blog.ring.isSteady()
     ? { error: messages.wrongEmail, status: 401 }
     : { error: messages.emailUnavailable, status: 503 }
 }

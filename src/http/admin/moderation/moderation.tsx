@@ -87,17 +87,17 @@ async function showQueue(
   outcome: ModerationOutcome | undefined,
 ): Promise<Response> {
   const { web, locale } = context
-  const [page, counts, { isSettled }] = await Promise.all([
+  const [page, counts] = await Promise.all([
     web.blog.comments.queue({ ...view, limit: queuePageComments }),
     countAll(statuses, (status) => web.blog.comments.queueCount(status)),
-    web.blog.health(),
   ])
+  const isSteady = web.blog.ring.isSteady()
   const decisions = page.comments.map(({ decision }) => decision)
   return adminPage(context, {
     title: locale.admin.menu.comments.label,
     children: (
       <ModerationPage
-        {...{ context, view, page, counts, isSettled, outcome }}
+        {...{ context, view, page, counts, isSteady, outcome }}
         names={await loadDisplayNames(context, decisions)}
         reply={await getReplyUrl(context, outcome)}
       />
@@ -161,7 +161,7 @@ interface ModerationPageProps {
   /** Comment counts by status. Failed counts are omitted. */
   readonly counts: ReadonlyMap<CommentStatus, BoundedCount>
   /** False while nodes are down or recovering, when indexes may be incomplete. */
-  readonly isSettled: boolean
+  readonly isSteady: boolean
 
   readonly outcome: ModerationOutcome | undefined
   /** The URL for replying to the comment that was just approved. */
@@ -169,7 +169,7 @@ interface ModerationPageProps {
 }
 
 function ModerationPage(props: ModerationPageProps): Child {
-  const { context, view, page, names, counts, outcome, isSettled } = props
+  const { context, view, page, names, counts, outcome, isSteady } = props
   const accountError = context.web.spam.refusal()
   const failed = new Set(outcome?.failed)
   // A single comment needs no checkbox, unless its update failed and should be retried.
@@ -188,10 +188,10 @@ function ModerationPage(props: ModerationPageProps): Child {
     <>
       {isInline ? null : <Outcome {...props} />}
       {accountError === undefined ? null : <SpamCheckError reason={accountError} />}
-      {isSettled ? null : <Notice isNeutral>{messages.clusterDegraded}</Notice>}
+      {isSteady ? null : <Notice isNeutral>{messages.clusterDegraded}</Notice>}
       <Tabs
         label={messages.statusFilter}
-        tabs={selectVisibleLists(statuses, view.status, { counts, isSettled }).map((status) => {
+        tabs={selectVisibleLists(statuses, view.status, { counts, isSteady }).map((status) => {
           const found = counts.get(status)
           return {
             path: viewPath({ status, find: view.find, cursor: undefined }),
@@ -358,7 +358,7 @@ function SpamCheckError({ reason }: { reason: string }): Child {
 }
 
 /** Notes about the search, about comments that could not be read, and about an empty list. */
-function QueueNotes({ view, page, isSettled }: ModerationPageProps): Child {
+function QueueNotes({ view, page, isSteady }: ModerationPageProps): Child {
   const { comments: found, next, searched, unread } = page
   const locale = useLocale()
   const { moderation: messages } = useAdminMessages()
@@ -371,13 +371,13 @@ function QueueNotes({ view, page, isSettled }: ModerationPageProps): Child {
         </p>
       ) : null}
       {found.length === 0 && next === null ? (
-        <p class="empty">{emptyListMessage(view, isSettled)}</p>
+        <p class="empty">{emptyListMessage(view, isSteady)}</p>
       ) : null}
     </>
   )
 }
 
-function emptyListMessage({ status, find, cursor }: QueueView, isSettled: boolean): string {
+function emptyListMessage({ status, find, cursor }: QueueView, isSteady: boolean): string {
   const { moderation: messages, lists } = useAdminMessages()
   if (find !== '') {
     return fill(cursor === undefined ? messages.notFound : messages.noMoreResults, {
@@ -385,7 +385,7 @@ function emptyListMessage({ status, find, cursor }: QueueView, isSettled: boolea
     })
   }
   if (cursor !== undefined) return lists.noOlder
-  return isSettled ? messages.empty[status] : messages.nothingToShow
+  return isSteady ? messages.empty[status] : messages.nothingToShow
 }
 
 function BulkActionBar({

@@ -33,7 +33,7 @@ interface FormState extends FormErrors {
 export async function show(context: AdminContext, outcome: FormState = {}): Promise<Response> {
   const { web, c, locale } = context
   const messages = locale.admin.tokens
-  const [tokens, { isSettled }] = await Promise.all([web.blog.tokens.list(), web.blog.health()])
+  const tokens = await web.blog.tokens.list()
   const isRevoked = c.req.method === 'GET' && c.req.query('done') === 'end'
   const isRejected = outcome.errors !== undefined || outcome.formError !== undefined
   return adminPage(context, {
@@ -46,7 +46,7 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
         <Notice isBad>{outcome.formError}</Notice>
         {outcome.created === undefined ? null : <TokenToCopy {...outcome.created} />}
         <p>{messages.intro}</p>
-        {isSettled ? null : <p class="hint">{messages.clusterDegraded}</p>}
+        {web.blog.ring.isSteady() ? null : <p class="hint">{messages.clusterDegraded}</p>}
         <TokenList tokens={tokens} action={path} />
         <NewToken {...outcome} secret={freshSecret(context)} />
       </>

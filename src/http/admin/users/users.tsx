@@ -212,7 +212,7 @@ function Invite({ errors = new Map(), submitted, seen }: FormState & { seen: str
 
 export async function show(context: AdminContext, outcome: FormState = {}): Promise<Response> {
   const { web, c, signedIn, locale } = context
-  const [accounts, { isSettled }] = await Promise.all([web.blog.authors.list(), web.blog.health()])
+  const accounts = await web.blog.authors.list()
   const done = c.req.method === 'GET' ? (c.req.query('done') ?? '') : ''
   // Only the name of an existing account is shown.
   const changed = accounts.find(({ name }) => name === c.req.query('name'))
@@ -226,7 +226,9 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
         <Notice>{changed && successMessage(locale.admin, done, changed)}</Notice>
         <Notice isBad>{outcome.formError}</Notice>
         {outcome.link === undefined ? null : <InvitationLink {...outcome.link} />}
-        {isSettled ? null : <p class="hint">{locale.admin.accounts.clusterDegraded}</p>}
+        {web.blog.ring.isSteady() ? null : (
+          <p class="hint">{locale.admin.accounts.clusterDegraded}</p>
+        )}
         <ul class="people">
           {accounts.map((account) => (
             <Person account={account} isCurrentUser={account.name === signedIn.name} />

@@ -41,7 +41,7 @@ async function showList(context: AdminContext, state: FormState = {}): Promise<R
   const { web, c, locale } = context
   const messages = locale.admin.webhooks
   const { webhooks } = web.blog
-  const [views, { isSettled }] = await Promise.all([webhooks.list(), web.blog.health()])
+  const views = await webhooks.list()
   const entries = await Promise.all(
     views.map(async (view) => ({ ...view, ...(await webhooks.deliveries(view.id)) })),
   )
@@ -57,7 +57,7 @@ async function showList(context: AdminContext, state: FormState = {}): Promise<R
           <CopyableValue id="secret" value={state.created.secret} label={messages.created} />
         )}
         <p>{messages.intro}</p>
-        {isSettled ? null : <p class="hint">{messages.clusterDegraded}</p>}
+        {web.blog.ring.isSteady() ? null : <p class="hint">{messages.clusterDegraded}</p>}
         {entries.length === 0 ? (
           <p class="empty">{messages.none}</p>
         ) : (
