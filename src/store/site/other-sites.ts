@@ -67,12 +67,12 @@ export function openOtherSites(
     },
 
     async list() {
-      // A false miss on the first read would route every host to the primary site.
+      // Until a value is known, a false miss would route every host to the primary site.
       const found =
         seen === undefined
-          ? requireKnown(await objects.lookUp(otherSites, key, 'page'), 'the list of sites')
+          ? requireKnown(await objects.lookUp(otherSites, key, 'latest'), 'the list of sites')
           : await objects.read(otherSites, key, 'expectAbsent')
-      return mergeIntoCache(found?.value ?? seen ?? last)
+      return mergeIntoCache(found?.value)
     },
 
     async version() {

@@ -49,12 +49,15 @@ export function openServer(replica: Replica, nowMs: number, seed: number): Posts
     mayExist,
     read,
     readSource: read,
+    find: async (bucket: unknown, key: string) => (await read(bucket, key)) ?? reject(),
     put,
     putWithoutReturn: put,
   } as unknown as Objects
   const cluster = {
     isSettled: () => false,
-    assertAbsent: () => Promise.reject(partitioned),
+    verifySettled: () => Promise.resolve(false),
+    assertSettled: reject,
+    assertSteady: reject,
   } as unknown as ClusterState
   const ignore = (): void => undefined
   const log = { write: ignore }
@@ -65,7 +68,7 @@ export function openServer(replica: Replica, nowMs: number, seed: number): Posts
     source: new PostSource({ objects, history, log }),
     queue: new KeyedQueue(),
     deriver: { derive: (merged: MergedPost) => Promise.resolve({ merged }) },
-    absence: cluster,
+    absence: { assertAbsent: reject },
     events: { emit: ignore },
     objects,
     history,
@@ -76,3 +79,4 @@ export function openServer(replica: Replica, nowMs: number, seed: number): Posts
 }
 
 const partitioned = unsettled('an object')
+const reject = () => Promise.reject(partitioned)

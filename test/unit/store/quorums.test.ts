@@ -106,6 +106,28 @@ describe('quorums', () => {
     expect(cluster.isSettled()).toBe(false)
   })
 
+  test('a latest read waits for all primaries on a settled cluster, in one request', async () => {
+    const { objects, calls } = setUp()
+    await objects.put(tokens, 'k', value, undefined)
+    calls.length = 0
+    expect(await objects.lookUp(tokens, 'k', 'latest')).toMatchObject({ isConfirmed: true })
+    expect(await objects.lookUp(tokens, 'other', 'latest')).toEqual({ status: 'absent' })
+    expect(calls.map(({ options }) => options)).toEqual([primaries, primaries])
+  })
+
+  test.each(['page', 'edit', 'merge', 'expectAbsent', 'latest'] as const)(
+    'a lookup for %s confirms neither a value nor absence if a primary does not respond',
+    async (purpose) => {
+      const { objects } = setUp(({ options }) => (options['pr'] ? timeout : undefined))
+      expect(await objects.lookUp(tokens, 'k', purpose)).toEqual({ status: 'unknown' })
+      await objects.put(tokens, 'k', value, undefined)
+      expect(await objects.lookUp(tokens, 'k', purpose)).toMatchObject({
+        object: { value },
+        isConfirmed: false,
+      })
+    },
+  )
+
   test('mergeInto accepts "not found" from a quorum', async () => {
     const { objects, calls } = setUp()
     await objects.mergeInto(tokens, 'k', value)
@@ -124,7 +146,10 @@ describe('quorums', () => {
       cluster.recordFailure()
       await objects.read(tokens, 'k', use)
       const sentOptions = { ...all, timeoutMs }
-      expect(calls.map(({ options }) => options)).toEqual([sentOptions, sentOptions])
+      expect(calls.map(({ options }) => options)).toEqual([
+        { ...sentOptions, everywhere: false },
+        sentOptions,
+      ])
     }
   })
 

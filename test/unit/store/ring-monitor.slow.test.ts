@@ -1,6 +1,11 @@
 import { afterEach, describe, expect, test } from 'vitest'
 
-import { OperationError, QuorumUnmetError } from '../../../src/kernel/errors.ts'
+import {
+  ignoreUnsettled,
+  OperationError,
+  ProvisionalAbsenceError,
+  QuorumUnmetError,
+} from '../../../src/kernel/errors.ts'
 import { limits } from '../../../src/kernel/limits.ts'
 import type { Clock } from '../../../src/kernel/ports.ts'
 import { ringWaitMs, ringFirstWaitMs } from '../../../src/store/ring/ring-monitor.ts'
@@ -93,7 +98,6 @@ describe('RingMonitor connected to one node of a cluster', () => {
     expect(isSettled()).toBe(false)
     expect(blog.ring.state()).toMatchObject({ nodes: ['n1', 'n2', 'n3'] })
     expect(blog.ring.state().fallbacks).toBeGreaterThan(0)
-    await expect(unknownSlug(blog)).rejects.toEqual(unsettledError)
     await advance(20 * minuteMs)
     expect(isSettled()).toBe(false)
     ring.down.delete('n3')
@@ -123,7 +127,7 @@ describe('RingMonitor connected to one node of a cluster', () => {
     await expect(unknownSlug(blog)).rejects.toEqual(unsettledError)
   })
 
-  test('probes the ring after a miss with an explicit quorum, which the primaries do not confirm', async () => {
+  test('asks the primaries after a miss with an explicit quorum', async () => {
     const { clock, ring, open } = setUp()
     const { blog } = await open()
     clock.advance(1)
@@ -145,22 +149,23 @@ describe('RingMonitor connected to one node of a cluster', () => {
     const owners = ring.preflist('nowhere').map(({ node }) => node)
     ring.down.add(ring.owners.find((node) => !owners.includes(node))!)
     expect(isSettled()).toBe(true)
-    await expect(unknownSlug(blog)).rejects.toEqual(unsettledError)
+    await expect(unknownSlug(blog)).resolves.toEqual({ kind: 'none' })
+    expect(isSettled()).toBe(false)
   })
 
-  test('does not trust "not found" if a primary has failed since the last probe', async () => {
+  test('does not trust "not found" if two primaries have failed since the last probe', async () => {
     const { clock, ring, open, probed } = setUp()
     const { blog, isSettled } = await open()
     clock.advance(1)
     await expect(unknownSlug(blog)).resolves.toEqual({ kind: 'none' })
     clock.advance(1)
-    ring.down.add('n2')
+    ring.down.add('n2').add('n3')
     expect(isSettled()).toBe(true)
     await expect(unknownSlug(blog)).rejects.toEqual(unsettledError)
     ring.down.clear()
     clock.advance(limits.unsettledMs + 10_000)
     await turns()
-    const miss = () => blog.posts.bySlug('nowhere', { r: 1 })
+    const miss = () => blog.comments.read(blog.posts.freshId())
     const before = probed.length
     await miss()
     const once = probed.length - before
@@ -229,6 +234,108 @@ describe('RingMonitor connected to one node of a cluster', () => {
     await started
     expect(blog.ring.state()).toEqual({ isSettled: false })
     blog.ring.stop()
+  })
+})
+
+describe('evidence for "not found"', () => {
+  const five = ['n1', 'n2', 'n3', 'n4', 'n5']
+  const slugs = Array.from({ length: 120 }, (_, n) => `slug-${n}`)
+
+  /** Expects an answer for exactly those keys that have primaries on two other nodes. */
+  async function expectEvidenceWithout(nodes: readonly string[], ring: FakeRing, { blog }: Server) {
+    const answered: string[] = []
+    for (const slug of slugs)
+      if (await blog.posts.bySlug(slug).catch(ignoreUnsettled)) answered.push(slug)
+    const others = (slug: string) =>
+      new Set(ring.preflist(slug).flatMap(({ node }) => (nodes.includes(node) ? [] : node)))
+    expect(answered).toEqual(slugs.filter((slug) => others(slug).size >= 2))
+    return answered.length
+  }
+
+  test.each(five)(
+    'every key has it while %s of five nodes is down, and after it returns',
+    async (node) => {
+      const { ring, open, advance } = setUp(five)
+      const server = await open()
+      ring.down.add(node)
+      await advance(limits.ringPollMs)
+      expect(await expectEvidenceWithout([node], ring, server)).toBe(slugs.length)
+      ring.down.clear()
+      await advance(limits.ringPollMs)
+      expect(await expectEvidenceWithout([node], ring, server)).toBe(slugs.length)
+    },
+  )
+
+  test('two primaries on one node count once', async () => {
+    const { ring, open, advance } = setUp()
+    const server = await open()
+    ring.down.add('n2')
+    await advance(limits.ringPollMs)
+    expect(await expectEvidenceWithout(['n2'], ring, server)).toBeLessThan(slugs.length)
+  })
+
+  test('a returned node gives none for five minutes, even to a server that never saw it down', async () => {
+    const { ring, open, advance } = setUp(five)
+    const early = await open()
+    ring.down.add('n2')
+    await advance(2 * minuteMs)
+    ring.down.delete('n2')
+    ring.down.add('n3')
+    await advance(minuteMs)
+    const servers = [early, await open()]
+    for (const server of servers)
+      expect(await expectEvidenceWithout(['n2', 'n3'], ring, server)).toBeLessThan(slugs.length)
+    await advance(limits.unsettledMs)
+    for (const server of servers) await expectEvidenceWithout(['n3'], ring, server)
+  })
+
+  test('a minority gives none, until five minutes after the partition', async () => {
+    const { ring, open, advance } = setUp(five)
+    const server = await open()
+    ring.down.add('n1').add('n2').add('n3')
+    await advance(6 * minuteMs)
+    await expectEvidenceWithout(five, ring, server)
+    ring.down.clear()
+    await advance(4 * minuteMs)
+    await expectEvidenceWithout(five, ring, server)
+    await advance(2 * minuteMs)
+    await expectEvidenceWithout([], ring, server)
+  })
+
+  test('no node gives any after a failure that no probe saw', async () => {
+    const { riak, ring, open, advance } = setUp(five)
+    const server = await open()
+    await advance(1_000)
+    riak.setHealth(0, 1)
+    riak.setHealth(1, 1)
+    await expectEvidenceWithout(five, ring, server)
+  })
+
+  test('an unused id is only provisionally absent while a node is down, so a save is stored', async () => {
+    const { ring, open, advance } = setUp(five)
+    const { blog } = await open()
+    ring.down.add('n4')
+    await advance(6 * minuteMs)
+    const id = blog.posts.freshId()
+    await expect(blog.posts.read(id)).rejects.toBeInstanceOf(ProvisionalAbsenceError)
+    const options = { ifMatch: ['a'.repeat(64)], by: 'author', mode: 'change' } as const
+    expect(await blog.posts.save(id, { body: 'Kept.' }, options)).toMatchObject({ changed: true })
+  })
+
+  test('the cluster is steady only after five minutes with the same one node down', async () => {
+    const { ring, open, advance } = setUp(five)
+    const { blog } = await open()
+    const isSteadyAfter = (ms: number) => advance(ms).then(() => blog.ring.isSteady())
+    ring.down.add('n4')
+    expect(await isSteadyAfter(4 * minuteMs)).toBe(false)
+    expect(await isSteadyAfter(2 * minuteMs)).toBe(true)
+    ring.down.add('n1')
+    expect(await isSteadyAfter(6 * minuteMs)).toBe(false)
+    ring.down.delete('n1')
+    expect(await isSteadyAfter(4 * minuteMs)).toBe(false)
+    expect(await isSteadyAfter(2 * minuteMs)).toBe(true)
+    ring.down.clear()
+    expect(await isSteadyAfter(limits.ringPollMs)).toBe(false)
   })
 })
 
