@@ -404,7 +404,14 @@ export const recordKinds: readonly RecordKind[] = [
   {
     name: 'watermark',
     bucket: catalogs,
-    keys: ['import/begun', 'import/ended', 'import/restored', 'export/mark', 'relate/*'],
+    keys: [
+      'import/begun',
+      'import/ended',
+      'import/restored',
+      'export/mark',
+      'relate/*',
+      'credentials/revoked',
+    ],
     owner: 'site',
     export: serverState,
     erase: noContent,

@@ -50,6 +50,7 @@ import { Objects } from './objects/read-merge-write.ts'
 import { ClockMonitor } from './ring/clock-monitor.ts'
 import { ClusterState } from './objects/cluster-state.ts'
 import { openPasskeys } from './accounts/passkeys.ts'
+import { Revocations } from './accounts/revocations.ts'
 import { openSessions } from './accounts/sessions.ts'
 import { openLocalState } from './site/local-state.ts'
 import { openOtherSites } from './site/other-sites.ts'
@@ -203,7 +204,8 @@ export function assembleBlog(options: BlogOptions): Blog {
   const counter = new SpamCounter(core)
   const reports = openSpamReports(core, commentSource, () => changes.peekVersion())
 
-  const accounts = new AccountSource(core)
+  const revocations = new Revocations(core)
+  const accounts = new AccountSource({ ...core, revocations })
   const media = openMedia(core)
   const subscribers = openSubscribers(core)
   const settings = openSite({ ...core, isSingleNode })
@@ -230,6 +232,7 @@ export function assembleBlog(options: BlogOptions): Blog {
     commentSource,
     erasedPosts: erased,
     accountSource: accounts,
+    revocations,
     settle,
     settingsText: async () => JSON.stringify(await settings.settings()),
     async eraseWriters(isErased) {
@@ -264,6 +267,7 @@ export function assembleBlog(options: BlogOptions): Blog {
     centres,
     isSingleNode,
     source,
+    readRevocations: () => revocations.refresh(),
     readSettings: () => settings.settings().catch(ignoreUnsettled),
   })
 
@@ -348,16 +352,17 @@ export function assembleBlog(options: BlogOptions): Blog {
       onPublished: () => answers.announce(),
     }),
     reports,
-    tokens: openTokens({ ...core, accounts }),
-    apps: openApps({ ...core, accounts }),
+    tokens: openTokens({ ...core, accounts, revocations }),
+    apps: openApps({ ...core, accounts, revocations }),
     authors: openAuthors({
       ...core,
       source: accounts,
+      revocations,
       passwords: options.passwords,
       judgePassword: options.judgePassword,
       siteTitle: async () => (await settings.settings().catch(ignoreUnsettled))?.title ?? site,
     }),
-    sessions: openSessions({ ...core, accounts }),
+    sessions: openSessions({ ...core, accounts, revocations }),
     passkeys: openPasskeys(accounts, clock),
     workingCopies,
     collaboration: together,

@@ -1,22 +1,37 @@
 /** Reads and writes stored accounts, serialising the writes to each. Each write emits an `account` event. */
 
 import {
+  accountId,
   accountName,
   authors as authorBucket,
   isAccountName,
+  readRole,
   type AuthorValue,
 } from '../../../buckets/authors/bucket.ts'
+import { hashId } from '../../../buckets/canonical-json.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
 import { mapConcurrent } from '../../kernel/async.ts'
+import { OperationError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { pageKeys } from '../../riak/index-pages.ts'
-import type { StoreCore } from '../objects/core.ts'
 import { isAlreadyStored, type MergedObject } from '../objects/merged-object.ts'
+import type { CredentialOptions } from './credentials.ts'
+import { hashGeneration } from './revocations.ts'
+
+/** The ids under which an account's generation and passkeys are listed once they are revoked. */
+function listCredentialIds(value: AuthorValue): readonly string[] {
+  const { name, sessions, passkeys } = value
+  const account = accountId(value)
+  return [
+    hashGeneration({ name, account, generation: sessions?.value ?? '' }),
+    ...(passkeys?.live ?? []).map(({ id }) => hashId([name, account, 'passkey', id])),
+  ]
+}
 
 export class AccountSource {
-  readonly #core: StoreCore
+  readonly #core: CredentialOptions
 
-  constructor(core: StoreCore) {
+  constructor(core: CredentialOptions) {
     this.#core = core
   }
 
@@ -27,6 +42,23 @@ export class AccountSource {
   async read(input: string): Promise<AuthorValue | undefined> {
     const name = accountName(input)
     return isAccountName(name) ? (await this.#find(name))?.value : undefined
+  }
+
+  /** Like `read` followed by `assertCurrent`. Use it to grant access. */
+  async readCurrent(input: string): Promise<AuthorValue | undefined> {
+    const value = await this.read(input)
+    if (value !== undefined) this.assertCurrent(value)
+    return value
+  }
+
+  /** @throws OperationError `BLOG_UNSETTLED` if the value predates a revocation that this server knows of. */
+  assertCurrent(value: AuthorValue): void {
+    const isStale = listCredentialIds(value).some((id) => this.#core.revocations.has(id))
+    if (!isStale || readRole(value) === 'none') return
+    throw new OperationError(
+      'BLOG_UNSETTLED',
+      'only an outdated version of the account is available: try again when all nodes are up, or restart the server if the database was restored',
+    )
   }
 
   /** Every account, in pages, unsorted. */
@@ -96,6 +128,9 @@ export class AccountSource {
   ): Promise<AuthorValue> {
     try {
       const { value } = await this.#core.objects.putUnion(authorBucket, name, next, before)
+      const previous = before?.value === undefined ? [] : listCredentialIds(before.value)
+      const current = new Set(listCredentialIds(value))
+      await this.#core.revocations.publish(previous.filter((id) => !current.has(id)))
       return value
     } finally {
       // Notify after an error too, because the write may still have been stored.

@@ -12,12 +12,19 @@ import { accessKey } from '../../../buckets/tokens/accesses.ts'
 import { isLive, mergeTokens, tokens, type TokenValue } from '../../../buckets/tokens/bucket.ts'
 import { freshId } from '../../kernel/ids.ts'
 import type { Apps, AuthorView } from '../blog/blog.ts'
-import type { StoreCore } from '../objects/core.ts'
 import type { AccountSource } from './account-source.ts'
 import { toAuthorView } from './authors.ts'
-import { generateSecret, recordLastUse, readCredential, secretHash } from './credentials.ts'
+import {
+  generateSecret,
+  recordLastUse,
+  readCredential,
+  readUnrevoked,
+  secretHash,
+  type CredentialOptions,
+} from './credentials.ts'
+import { hashGeneration } from './revocations.ts'
 
-export interface AppsOptions extends StoreCore {
+export interface AppsOptions extends CredentialOptions {
   readonly accounts: AccountSource
 }
 
@@ -27,10 +34,11 @@ const tokenPattern = /^ringpost_(?:app_)?[\w-]{43}$/
 
 /** @returns undefined if the account has since been closed or has revoked its sessions. */
 export async function readAppAccount(
-  { accounts }: AppsOptions,
+  { accounts, revocations }: AppsOptions,
   value: Pick<TokenValue, 'name' | 'account' | 'generation'>,
 ): Promise<AuthorView | undefined> {
-  const stored = await accounts.read(value.name)
+  if (revocations.has(hashGeneration(value))) return undefined
+  const stored = await accounts.readCurrent(value.name)
   if (stored === undefined || readRole(stored) === 'none') return undefined
   const account = toAuthorView(stored)
   const isSame = value.account === account.account && value.generation === account.generation
@@ -38,9 +46,7 @@ export async function readAppAccount(
 }
 
 export function openApps(options: AppsOptions): Apps {
-  const { objects, queue, clock, random } = options
-  const read = async (id: string): Promise<TokenValue | undefined> =>
-    (await readCredential(options, 'token', id))?.value
+  const { objects, queue, clock, random, revocations } = options
 
   return {
     accountOf: (identity) => readAppAccount(options, identity),
@@ -65,13 +71,15 @@ export function openApps(options: AppsOptions): Apps {
       }
       const written = await queue.run(`tokens/${id}`, () => objects.mergeInto(tokens, id, value))
       const reread = (await objects.read(tokens, id, 'edit'))?.value ?? value
-      return isLive(mergeTokens(written.value, reread), clock.nowMs()) ? { id, token } : undefined
+      if (isLive(mergeTokens(written.value, reread), clock.nowMs())) return { id, token }
+      await revocations.publish([id])
+      return undefined
     },
 
     async holder(token) {
       if (!tokenPattern.test(token)) return undefined
       const id = secretHash(token)
-      const value = await read(id)
+      const value = await readUnrevoked(options, 'token', id)
       if (value?.kind !== 'token' || !isLive(value, clock.nowMs())) return undefined
       const { name, scope, app } = value
       const account = app && (await readAppAccount(options, value))

@@ -33,7 +33,6 @@ import type { CheckPasswordStrength, Passwords } from '../../kernel/ports.ts'
 import { compareText } from '../../kernel/text.ts'
 import { freshId } from '../../kernel/ids.ts'
 import type { AuthorProfile, AuthorView, Authors, Role } from '../blog/blog.ts'
-import type { StoreCore } from '../objects/core.ts'
 import {
   checkName,
   checkPasswordLength,
@@ -42,10 +41,11 @@ import {
 } from '../blog/account-input.ts'
 import { Objects } from '../objects/read-merge-write.ts'
 import { AccountSource } from './account-source.ts'
+import type { CredentialOptions } from './credentials.ts'
 
 const listedAccountsMax = 1_000
 
-export interface AuthorsOptions extends StoreCore {
+export interface AuthorsOptions extends CredentialOptions {
   readonly source: AccountSource
   readonly passwords: Passwords
   readonly judgePassword: CheckPasswordStrength | undefined
@@ -85,7 +85,7 @@ export function openAuthors(options: AuthorsOptions): Authors {
     add: (input, by, { seen } = {}) => addAccount(options, input, by, seen),
 
     async read(name) {
-      const value = await source.read(name)
+      const value = await source.readCurrent(name)
       return value && toAuthorView(value)
     },
 
@@ -222,7 +222,7 @@ async function verify(
   name: string,
   password: string,
 ): Promise<AuthorView | undefined> {
-  const value = await source.read(name)
+  const value = await source.readCurrent(name)
   const isOpen = value !== undefined && readRole(value) !== 'none'
   const [hash = '', ...concurrent] = isOpen ? passwordHashes(value) : []
   // defence: username-timing

@@ -14,6 +14,11 @@ import type { WriteTuning } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { hasWriteQuorum } from '../objects/quorums.ts'
 import type { MergedObject } from '../objects/merged-object.ts'
+import type { Revocations } from './revocations.ts'
+
+export interface CredentialOptions extends StoreCore {
+  readonly revocations: Revocations
+}
 
 /** Minimum interval between writes of the last-use time. */
 const lastUseIntervalMs = 3_600_000
@@ -34,22 +39,35 @@ export async function readCredential(
   return found
 }
 
+/** Like `readCredential`, but returns undefined if this server has ever learned of a revocation. */
+export async function readUnrevoked(
+  options: CredentialOptions,
+  kind: TokenValue['kind'],
+  id: string,
+): Promise<TokenValue | undefined> {
+  const value = (await readCredential(options, kind, id))?.value
+  if (value?.revokedAtMs !== undefined) options.revocations.remember(id)
+  return options.revocations.has(id) ? undefined : value
+}
+
 /** Revokes a token or session. @returns whether it exists. */
 export function revokeCredential(
-  core: StoreCore,
+  core: CredentialOptions,
   kind: TokenValue['kind'],
   id: string,
   isOwner: (value: TokenValue) => boolean = () => true,
   tuning?: WriteTuning,
 ): Promise<boolean> {
-  const { objects, queue, clock } = core
+  const { objects, queue, clock, revocations } = core
   return queue.run(`tokens/${id}`, async () => {
     const found = await readCredential(core, kind, id)
     const value = found?.value
     if (value?.kind !== kind || !isOwner(value)) return false
-    if (value.revokedAtMs !== undefined && !hasWriteQuorum(tuning)) return true
-    const { revokedAtMs = clock.nowMs() } = value
-    await objects.putUnion(tokenBucket, id, { ...value, revokedAtMs }, found, tuning)
+    if (value.revokedAtMs === undefined || hasWriteQuorum(tuning)) {
+      const { revokedAtMs = clock.nowMs() } = value
+      await objects.putUnion(tokenBucket, id, { ...value, revokedAtMs }, found, tuning)
+    }
+    await revocations.publish([id])
     return true
   })
 }
@@ -85,17 +103,24 @@ interface CachedIdentity<T> {
 
 export class IdentityCache<T> {
   readonly #clock: Clock
+  readonly #isRevoked: (id: string, identity: T) => boolean
   #cache = emptyCache<T>()
 
-  constructor(clock: Clock) {
+  constructor(clock: Clock, isRevoked: (id: string, identity: T) => boolean) {
     this.#clock = clock
+    this.#isRevoked = isRevoked
   }
 
   /**
    * @param read - loads the identity. If the store is unavailable, an identity that was valid within `outageGraceMs` is
-   *   returned instead of the error.
+   *   returned instead of the error, unless it has been revoked since.
    */
   async get(id: string, read: () => Promise<T | undefined>): Promise<T | undefined> {
+    const identity = await this.#load(id, read)
+    return identity === undefined || this.#isRevoked(id, identity) ? undefined : identity
+  }
+
+  async #load(id: string, read: () => Promise<T | undefined>): Promise<T | undefined> {
     const cache = this.#cache
     const before = cache.get(id)
     const startedMs = this.#clock.monotonicMs()

@@ -41,7 +41,7 @@ function withPasskeys(account: AuthorValue, change: Partial<PasskeySet>): Author
 export function openPasskeys(accounts: AccountSource, clock: Clock): Passkeys {
   return {
     list: async (name) =>
-      livePasskeys(await accounts.read(name)).toSorted((a, b) => a.addedAtMs - b.addedAtMs),
+      livePasskeys(await accounts.readCurrent(name)).toSorted((a, b) => a.addedAtMs - b.addedAtMs),
 
     async add(name, passkey) {
       const agent = passkey.agent.slice(0, limits.sessionAgentCharsMax)
@@ -65,6 +65,7 @@ export function openPasskeys(accounts: AccountSource, clock: Clock): Passkeys {
     async use(name, use) {
       const used: Passkey[] = []
       const stored = await accounts.update(name, (account) => {
+        accounts.assertCurrent(account)
         const passkey = livePasskeys(account).find(({ id }) => id === use.id)
         if (passkey === undefined) return account
         const isAhead = passkey.usedAtMs > clock.nowMs() + clockSkewMsMax

@@ -23,24 +23,25 @@ import { mapConcurrent } from '../../kernel/async.ts'
 import { limits } from '../../kernel/limits.ts'
 import { freshId, isHash } from '../../kernel/ids.ts'
 import type { AuthorView, SessionView, Sessions } from '../blog/blog.ts'
-import type { StoreCore } from '../objects/core.ts'
 import type { AccountSource } from './account-source.ts'
 import { toAuthorView } from './authors.ts'
 import {
   revokeCredential,
   recordLastUse,
-  readCredential,
+  readUnrevoked,
   IdentityCache,
   generateSecret,
   secretHash,
+  type CredentialOptions,
 } from './credentials.ts'
+import { hashGeneration } from './revocations.ts'
 
 const listedSessionsMax = 100
 
 /** A session expires this long after its last use. */
 export const sessionIdleMs = 1_209_600_000
 
-export interface SessionsOptions extends StoreCore {
+export interface SessionsOptions extends CredentialOptions {
   readonly accounts: AccountSource
 }
 
@@ -49,8 +50,11 @@ type Identity = { readonly id: string; readonly account: AuthorView }
 const cookiePattern = /^[A-Za-z0-9_-]{43}$/
 
 export function openSessions(options: SessionsOptions): Sessions {
-  const { objects, accounts, clock, random } = options
-  const cache = new IdentityCache<Identity>(clock)
+  const { objects, accounts, clock, random, revocations } = options
+  const cache = new IdentityCache<Identity>(
+    clock,
+    (id, { account }) => revocations.has(id) || revocations.has(hashGeneration(account)),
+  )
   options.events.on('account', ({ name }) =>
     cache.invalidate(({ account }) => account.name === name),
   )
@@ -128,9 +132,10 @@ function belongsTo(value: TokenValue, account: AuthorView): boolean {
 
 async function identify(options: SessionsOptions, id: string): Promise<Identity | undefined> {
   const { accounts, clock } = options
-  const value = (await readCredential(options, 'session', id))?.value
+  const value = await readUnrevoked(options, 'session', id)
   if (value === undefined || !isActive(value, clock.nowMs())) return undefined
-  const stored = await accounts.read(value.name)
+  if (options.revocations.has(hashGeneration(value))) return undefined
+  const stored = await accounts.readCurrent(value.name)
   if (stored === undefined || readRole(stored) === 'none') return undefined
   const account = toAuthorView(stored)
   if (!belongsTo(value, account)) return undefined

@@ -20,7 +20,7 @@ import { readAppAccount, type AppsOptions } from './apps.ts'
 import {
   revokeCredential,
   recordLastUse,
-  readCredential,
+  readUnrevoked,
   IdentityCache,
   generateSecret,
   secretHash,
@@ -33,8 +33,8 @@ const prefix = 'ringpost_'
 const tokenPattern = /^ringpost_[A-Za-z0-9_-]{43}$/
 
 export function openTokens(options: AppsOptions): Tokens {
-  const { objects, clock, random } = options
-  const cache = new IdentityCache<Identity>(clock)
+  const { objects, clock, random, revocations } = options
+  const cache = new IdentityCache<Identity>(clock, (id) => revocations.has(id))
 
   return {
     async create(input, tuning) {
@@ -110,8 +110,8 @@ function assertSameRequest(stored: TokenValue, value: TokenValue): void {
   throw new OperationError('BLOG_KEY_REUSED', `this token ${problem}`)
 }
 
-async function identify(options: StoreCore, id: string): Promise<Identity | undefined> {
-  const value = (await readCredential(options, 'token', id))?.value
+async function identify(options: AppsOptions, id: string): Promise<Identity | undefined> {
+  const value = await readUnrevoked(options, 'token', id)
   if (value?.kind !== 'token' || !isLive(value, options.clock.nowMs())) return undefined
   recordLastUse(options, id, ({ seenAtMs = 0 }) => seenAtMs, value)
   return { name: value.name, scope: value.scope }

@@ -13,12 +13,12 @@ import type { TokenValue } from '../../../buckets/tokens/bucket.ts'
 import { mapConcurrent } from '../../kernel/async.ts'
 import { limits } from '../../kernel/limits.ts'
 import { pageKeys } from '../../riak/index-pages.ts'
-import type { StoreCore } from '../objects/core.ts'
+import type { CredentialOptions } from '../accounts/credentials.ts'
 import { isAlreadyStored } from '../objects/merged-object.ts'
 import { removeObjects } from '../objects/remove.ts'
 import { findAccountKeys, type NameFilter, type PersonOptions } from './find-person.ts'
 
-export interface AccountEraserOptions extends PersonOptions {
+export interface AccountEraserOptions extends PersonOptions, CredentialOptions {
   /** Removes the accounts from collaborative documents. */
   readonly eraseWriters: (isErased: NameFilter) => Promise<void>
 }
@@ -62,7 +62,7 @@ export async function deleteAccounts(
 
 /** Revokes API tokens and deletes sessions, including any restored from an old disk. @returns how many changed. */
 export async function eraseTokens(
-  core: StoreCore,
+  core: CredentialOptions,
   belongsToPerson: (value: TokenValue) => boolean,
 ): Promise<number> {
   const { riak, site, objects, queue } = core
@@ -82,7 +82,10 @@ export async function eraseTokens(
         written += 1
         // A session needs no tombstone, because it is invalid without its account.
         if (found.value.kind === 'session') await removeObjects(core, tokenBucket.type, [key])
-        else await objects.put(tokenBucket, key, erasedToken, found)
+        else {
+          await objects.put(tokenBucket, key, erasedToken, found)
+          await core.revocations.publish([key])
+        }
       }),
     )
   }

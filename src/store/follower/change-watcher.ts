@@ -39,6 +39,8 @@ export interface WatcherOptions extends FollowerContext, ChangeReporterOptions {
   readonly isSingleNode: boolean
   /** Emits its own event if the settings changed. */
   readonly readSettings: () => Promise<unknown>
+  /** Limits its own rate, and ignores store errors. */
+  readonly readRevocations: () => Promise<void>
 }
 
 export class Watcher implements ChangeWatcher {
@@ -179,6 +181,7 @@ export class Watcher implements ChangeWatcher {
         try {
           if (cluster.isSettled()) await this.#readShared()
         } finally {
+          await this.#options.readRevocations()
           const isDue = this.#nowMs() - this.#scannedAtMs >= idleScanMs
           if (isDue && !this.#isCovered('any')) await this.#poll('any')
         }
@@ -258,7 +261,12 @@ export class Watcher implements ChangeWatcher {
   async #findChanges(isCovered: boolean, isForReaders: boolean): Promise<void> {
     const { cluster, readSettings } = this.#options
     const startedMs = this.#nowMs()
-    await Promise.all([isCovered || this.#scanOrResync(), this.#readRestore(), readSettings()])
+    await Promise.all([
+      isCovered || this.#scanOrResync(),
+      this.#readRestore(),
+      readSettings(),
+      this.#options.readRevocations(),
+    ])
     if (!isForReaders) return
     this.#polledAtMs = startedMs
     const coveredUntilMs = isCovered ? this.#shared.coveredUntilMs('fast') : Infinity

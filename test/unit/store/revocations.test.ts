@@ -1,0 +1,119 @@
+import { beforeEach, describe, expect, test } from 'vitest'
+
+import { ignoreStoreError, OperationError } from '../../../src/kernel/errors.ts'
+import { tokenCacheMs } from '../../../src/store/accounts/credentials.ts'
+import type { AuthorView, Blog } from '../../../src/store/blog/blog.ts'
+import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
+import { blogOn, memoryRiak } from '../../support/open-blog.ts'
+import { createVirtualClock, type VirtualClock } from '../../support/virtual-clock.ts'
+
+const password = 'a few good words'
+const failure = { kind: 'fail', error: new OperationError('BLOG_UNAVAILABLE', 'down') } as const
+
+let clock: VirtualClock
+let riak: MemoryRiakKv
+/** `first` revokes credentials, and `second` checks them. */
+let first: Blog, second: Blog
+let ana: AuthorView
+
+beforeEach(async () => {
+  clock = createVirtualClock()
+  riak = memoryRiak(clock)
+  first = await blogOn(riak, { clock })
+  second = await blogOn(riak, { clock })
+  ana = await first.authors.add({ name: 'ana', password, role: 'editor' }, 'operator')
+})
+
+async function poll(blog: Blog): Promise<void> {
+  clock.advance(tokenCacheMs)
+  await blog.changes.poll()
+}
+
+const failReads = () => riak.faults.inject({ call: 'get', times: Infinity }, failure)
+
+/** @returns a function after which all reads return what is stored now. */
+async function prepareStaleReplica(): Promise<() => void> {
+  await second.settle()
+  const stale = memoryRiak(clock)
+  await stale.copyFrom(riak)
+  return () => void Object.assign(riak, { get: stale.get.bind(stale) })
+}
+
+const issue = {
+  async 'an API token'() {
+    const { id, token } = await first.tokens.create({ name: 'ana', scope: 'admin' })
+    return { id, check: () => second.tokens.authenticate(token) }
+  },
+  async 'a session'() {
+    const { id, token } = await first.sessions.start(ana, { agent: '' })
+    return { id, check: () => second.sessions.authenticate(token) }
+  },
+  async 'an app token'() {
+    const { id, token } = (await first.apps.grant(ana, { client: 'app', grants: ['create'] }))!
+    return { id, check: () => second.apps.holder(token) }
+  },
+  'a password': () =>
+    Promise.resolve({ id: '', check: () => second.authors.verify('ana', password) }),
+  async 'a passkey'() {
+    const passkey = { id: 'key', publicKey: 'AA', counter: 0, agent: '' }
+    await first.passkeys.add('ana', passkey)
+    return { id: 'key', check: async () => (await second.passkeys.list('ana'))[0] }
+  },
+}
+
+const revoke = {
+  revocation: (id: string) => first.tokens.revoke(id),
+  'signing out': (id: string) => first.sessions.revoke('ana', id),
+  'signing out everywhere': () => first.sessions.revokeAll('ana', 'ana'),
+  'a password change': () => first.authors.setPassword('ana', 'other good words', 'ana'),
+  'a demotion': () => first.authors.setRole('ana', 'author', 'operator'),
+  'closing the account': () => first.authors.close('ana', 'operator'),
+  removal: (id: string) => first.passkeys.remove('ana', id),
+}
+
+describe.each([
+  ['an API token', 'revocation'],
+  ['a session', 'signing out'],
+  ['a session', 'signing out everywhere'],
+  ['a session', 'a password change'],
+  ['a session', 'a demotion'],
+  ['a session', 'closing the account'],
+  ['an app token', 'revocation'],
+  ['an app token', 'a demotion'],
+  ['a password', 'a password change'],
+  ['a password', 'closing the account'],
+  ['a passkey', 'removal'],
+] as const)('%s, after %s on another server,', (credential, action) => {
+  test.each(['in a later outage', 'from a stale replica'])('is not accepted %s', async (fault) => {
+    const { id, check } = await issue[credential]()
+    expect(await check()).toBeDefined()
+    const beginFault = fault === 'in a later outage' ? failReads : await prepareStaleReplica()
+    await revoke[action](id)
+    await poll(second)
+    beginFault()
+    await poll(second)
+    expect(await check().catch(ignoreStoreError)).toBeUndefined()
+  })
+})
+
+test('valid credentials work in an outage after others were revoked and the profile changed', async () => {
+  const valid = [await issue['an API token'](), await issue['a session']()]
+  for (const { check } of valid) await check()
+  await revoke.revocation((await issue['an API token']()).id)
+  await revoke['signing out']((await issue['a session']()).id)
+  await first.authors.change('ana', { displayName: 'Ana' }, 'ana')
+  await poll(second)
+  failReads()
+  for (const { check } of valid) expect(await check()).toBeDefined()
+})
+
+test('a revocation that could not be added to the shared list is added by the next poll', async () => {
+  const { id, check } = await issue['an API token']()
+  await check()
+  riak.faults.inject({ call: 'put', type: 'indexes', times: 3 }, failure)
+  expect(await revoke.revocation(id)).toBe(true)
+  await poll(first)
+  await poll(second)
+  failReads()
+  expect(await check().catch(ignoreStoreError)).toBeUndefined()
+})
