@@ -134,7 +134,6 @@ async function startServer(
   }
   const cluster = createClusterReporter(store, {
     httpPorts: node?.http === undefined ? environment.riakHttpPorts : [node.http.port],
-    transfersCommand: node === undefined ? environment.riakTransfersCommand : undefined,
     server: identity,
     serverFindings: findProblems,
   })

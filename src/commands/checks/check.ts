@@ -26,6 +26,7 @@ export interface StoreToExamine {
   readonly isEmbedded: boolean
   readonly login?: RiakLogin | undefined
   readonly riakAdmin: string | undefined
+  readonly transfersCommand?: string | undefined
   /** The configured data centre. A single node's ring state does not include it. */
   readonly centre?: string | undefined
   readonly sendingCentre?: string | undefined

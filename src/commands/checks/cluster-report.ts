@@ -23,6 +23,7 @@ import { RingView } from '../../store/ring/ring-view.ts'
 import type { NodeFacts } from './probe-nodes.ts'
 import { fetchStats } from './riak-stats.ts'
 import { runTransfersCommand } from './transfers-command.ts'
+import { parseHandoff } from './handoff.ts'
 import { hasNoPreflists } from './cluster.ts'
 import { chooseAdminCommand, examineStore } from './examine-store.ts'
 import type { StoreToExamine } from './check.ts'
@@ -36,7 +37,6 @@ export const clusterReportMs = 5_000
 interface ClusterReportOptions {
   /** Riak's HTTP port: one for all nodes, or one for each of the store's addresses. */
   readonly httpPorts?: readonly number[] | undefined
-  readonly transfersCommand?: string | undefined
   readonly server?: ServerIdentity
   /** What is wrong with the server itself, such as a full disk. */
   readonly serverFindings?: () => Promise<Findings>
@@ -65,8 +65,9 @@ export function createClusterReporter(
 
 async function buildReport(
   store: StoreToExamine,
-  { httpPorts = [], transfersCommand, server, serverFindings }: ClusterReportOptions,
+  { httpPorts = [], server, serverFindings }: ClusterReportOptions,
 ): Promise<ClusterReport> {
+  const { transfersCommand } = store
   const findings = [...((await serverFindings?.()) ?? [])]
   const [nodes, owners, servers, transfers] = await Promise.all([
     examineStore(store, 'quick', (finding) => findings.push(finding)),
@@ -92,6 +93,7 @@ async function buildReport(
       (found, index) => found !== undefined && reported[index]?.isStranger !== true,
     )?.members,
     transfers,
+    handoff: store.isEmbedded ? { state: 'none' } : parseHandoff(transfers),
     servers,
     owners,
     findings: [...filterByState('wrong'), ...filterByState('note')].map(

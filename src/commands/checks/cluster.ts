@@ -294,14 +294,14 @@ function assessDownNodes(
   }
   if (down.size === 0) return findings
   const subject = `${formatNames([...down])} ${down.size === 1 ? 'is' : 'are'}`
-  const until =
-    '"not found" is not reliable until five minutes after recovery: pages return 503 instead of 404'
+  const effect =
+    'with one node down, the blog works normally after five minutes; a missing page returns 503 instead of 404 if most of its primary replicas are down'
   findings.push(
     unreachable.length > 0
-      ? note(`${subject} down; fallback nodes accept writes and hand them off later`, until)
+      ? note(`${subject} down; fallback nodes accept writes and hand them off later`, effect)
       : wrong(
           `${subject} down, although every address in RIAK_NODES responds; fallback nodes are in use`,
-          `on that machine: riak ping, riak start; ${admin} cluster status shows it as down! (member-status lists even a dead node as valid); ${until}`,
+          `on that machine: riak ping, riak start; ${admin} cluster status shows it as down! (member-status lists even a dead node as valid); ${effect}`,
         ),
   )
   return findings

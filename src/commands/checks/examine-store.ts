@@ -18,6 +18,7 @@ import { checkSettled, checkDisks, assessCentres } from './ring.ts'
 import type { Check, CheckContext, StoreToExamine } from './check.ts'
 import { checkClocks } from './clocks.ts'
 import { checkCluster } from './cluster.ts'
+import { checkHandoff } from './handoff.ts'
 import { checkJobs } from './jobs.ts'
 import { checkListings } from './listings.ts'
 import { assessNodes, assessVersions, isRiak2 } from './nodes.ts'
@@ -59,6 +60,7 @@ const storeChecks: readonly Check[] = [
   { name: 'secondary-indexes', isQuick: true, run: checkIndexes },
   { name: 'jobs', isQuick: true, run: checkJobs },
   { name: 'settled', isQuick: false, run: checkSettled },
+  { name: 'handoff', isQuick: false, run: checkHandoff },
   { name: 'disks', isQuick: true, run: checkDisks },
   { name: 'centres', isQuick: true, run: ({ blog }) => assessCentres(blog.ring.state()) },
   { name: 'restore', isQuick: false, run: checkRestore },
@@ -84,7 +86,16 @@ const storeChecks: readonly Check[] = [
 export type Depth = 'quick' | 'usual' | 'whole'
 
 export function storeToExamine(
-  { site, riakAdmin, riakNodes, dataFolder, centre, sendingCentre, riakLogin: login }: Environment,
+  {
+    site,
+    riakAdmin,
+    riakTransfersCommand,
+    riakNodes,
+    dataFolder,
+    centre,
+    sendingCentre,
+    riakLogin: login,
+  }: Environment,
   { clock, random }: Machine,
   { riak, blog }: Pick<StoreToExamine, 'riak' | 'blog'>,
   addresses: readonly string[],
@@ -103,6 +114,7 @@ export function storeToExamine(
     sendingCentre,
     stateFile: openStateFile(dataFolder, site),
     riakAdmin,
+    transfersCommand: isEmbedded ? undefined : riakTransfersCommand,
   }
 }
 
@@ -201,7 +213,7 @@ function reportFailure({ name }: Check, error: unknown): Findings {
   // `checkBucketTypes` reports this.
   if (error.code === 'BLOG_NO_BUCKET_TYPE') return []
   if (error.code === 'BLOG_UNSETTLED') {
-    const message = `${name}: cannot be checked now, because "not found" is not reliable`
+    const message = `${name}: cannot be checked now, because too few replicas are reliable`
     const advice =
       'a node is down or recovering (try again in five minutes), or the cluster is responding slowly'
     return [note(message, advice)]

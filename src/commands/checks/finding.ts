@@ -23,6 +23,7 @@ export type CheckName =
   | 'secondary-indexes'
   | 'jobs'
   | 'settled'
+  | 'handoff'
   | 'disks'
   | 'centres'
   | 'restore'

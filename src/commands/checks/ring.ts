@@ -25,20 +25,22 @@ interface SettledFacts {
   readonly troubleAgeMs?: number | undefined
 }
 
-/** Whether "not found" is reliable: not while a node is down, nor for some minutes afterwards. */
+/** Whether a node is down, or was in the last minutes. */
 export function assessSettled(facts: SettledFacts): Findings {
   if (!facts.answers) return [wrong('the store is unreachable', 'see the node findings')]
-  if (facts.isSettled) return [ok('the store is reachable, and "not found" is reliable')]
+  if (facts.isSettled) return [ok('the store is reachable, and no node has been down recently')]
   const { troubleAgeMs: ageMs } = facts
   const seen = ageMs === undefined ? '' : ` (last seen ${Math.round(ageMs / 1_000)} s ago)`
   const minutes = limits.unsettledMs / 60_000
   if (facts.isRebalancing === true) {
     const advice = `this clears automatically ${minutes} minutes after the last transfer`
-    return [note('partitions have changed owner: "not found" is not reliable yet', advice)]
+    return [
+      note('partitions have changed owner: missing pages may return 503 instead of 404', advice),
+    ]
   }
   return [
     note(
-      `the store is reachable, but a node is down or recovering${seen}: "not found" is not reliable yet`,
+      `the store is reachable, but a node is down or recovering${seen}: "not found" is trusted only for keys with a majority of reliable primary replicas`,
       `this clears automatically ${minutes} minutes after the node recovers`,
     ),
   ]

@@ -254,6 +254,10 @@ export interface CommandOutput {
   readonly hasFailed: boolean
 }
 
+export type HandoffStatus =
+  | { readonly state: 'none' | 'unknown' }
+  | { readonly state: 'pending'; readonly partitions: number }
+
 export interface ClusterReport {
   /** Whether the store is a single node embedded in this process. */
   readonly isEmbedded: boolean
@@ -264,6 +268,8 @@ export interface ClusterReport {
   readonly members?: readonly ReportedMember[] | undefined
   /** The output of RIAK_TRANSFERS_COMMAND, if it is set. */
   readonly transfers?: CommandOutput | undefined
+  /** Unknown if omitted. */
+  readonly handoff?: HandoffStatus | undefined
   readonly servers?: ReportedServers | undefined
   /** Problems first, then informational findings. */
   readonly findings: readonly ReportedFinding[]

@@ -114,7 +114,10 @@ export async function show(context: AdminContext): Promise<Response> {
   )
   const isRebalancing = web.blog.monitoring.status().state === 'rebalancing'
   const isHealthy =
-    answers && (state.isSettled || isRebalancing) && report?.nodes.some(isUnreachable) !== true
+    answers &&
+    (state.isSettled || isRebalancing) &&
+    report?.nodes.some(isUnreachable) !== true &&
+    report?.handoff?.state !== 'pending'
   return adminPage(context, {
     title: menu.cluster.label,
     headers: buildRefreshHeader(job, web.clock.nowMs()),
@@ -123,6 +126,7 @@ export async function show(context: AdminContext): Promise<Response> {
         <div class={isHealthy ? 'notice' : 'notice bad'} role={isHealthy ? 'status' : 'alert'}>
           <p>{answers ? messages.responding : messages.notResponding}</p>
           <p>{isRebalancing ? messages.rebalancing : describeRingState(locale, state, report)}</p>
+          {report?.isEmbedded === true ? null : <p>{describeHandoff(locale, report)}</p>}
         </div>
         <ClockWarning skewMs={web.blog.monitoring.clockSkewMs()} />
         {report === undefined ? <p>{messages.statusUnavailable}</p> : <Report report={report} />}
@@ -142,7 +146,17 @@ export async function show(context: AdminContext): Promise<Response> {
 
 const isUnreachable = ({ name }: ReportedNode): boolean => name === undefined
 
-/** Explains whether a "not found" from the store is currently reliable. */
+function describeHandoff(locale: Locale, report: ClusterReport | undefined): Child {
+  const { none, pending, unknown } = locale.admin.cluster.handoff
+  const { handoff, admin = 'riak admin' } = report ?? {}
+  if (handoff?.state === 'pending')
+    return fill(pending, { total: locale.number(handoff.partitions) })
+  return handoff?.state === 'none'
+    ? none
+    : fillWith(unknown, { command: <code>{admin} transfers</code> })
+}
+
+/** Says whether a node is or was recently down, and how that affects readers. */
 function describeRingState(
   locale: Locale,
   state: RingState,

@@ -148,3 +148,14 @@ test('the cluster page lists the last run of each started job, and warns of a wr
   expect(row).toContain('Reports moderators’ spam corrections to Akismet.')
   expect(html).not.toContain('verify-indexes')
 })
+
+test.each([
+  ['Handoff status is unknown', undefined, false],
+  ['Partitions waiting: 84', { state: 'pending', partitions: 84 }, true],
+  ['No handoff is pending', { state: 'none' }, false],
+] as const)('the cluster page reports "%s" with all nodes up', async (text, handoff, isAlert) => {
+  const html = await page(() => Promise.resolve({ ...report, nodes: [up], handoff }))
+  expect(html).toContain(text)
+  expect(html).not.toContain('All data is available')
+  expect(html.includes('notice bad')).toBe(isAlert)
+})
