@@ -15,7 +15,7 @@ import { OperationError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { pageKeys } from '../../riak/index-pages.ts'
 import { isAlreadyStored, type MergedObject } from '../objects/merged-object.ts'
-import type { CredentialOptions } from './credentials.ts'
+import { findLatest, type CredentialOptions } from './credentials.ts'
 import { hashGeneration } from './revocations.ts'
 
 /** The ids under which an account's generation and passkeys are listed once they are revoked. */
@@ -80,7 +80,7 @@ export class AccountSource {
     transform: (existing: AuthorValue | undefined, clock: number) => AuthorValue | undefined,
   ): Promise<AuthorValue | undefined> {
     return this.#core.queue.run(`authors/${name}`, async () => {
-      const found = await this.#read(name)
+      const found = await this.#core.objects.readSource(authorBucket, name, 'latest')
       const next = transform(found?.value, this.#nextClock(found?.value))
       return next === undefined ? undefined : this.#put(name, next, found)
     })
@@ -95,6 +95,7 @@ export class AccountSource {
     if (!isAccountName(name)) return undefined
     return this.#core.queue.run(`authors/${name}`, async () => {
       const found = await this.#find(name)
+      if (found === undefined) await this.#core.cluster.assertSettled('the account')
       if (found?.value === undefined) return undefined
       const next = transform(found.value, this.#nextClock(found.value))
       if (isAlreadyStored(authorBucket, next, found)) return found.value
@@ -111,14 +112,8 @@ export class AccountSource {
     )
   }
 
-  async #find(name: string): Promise<MergedObject<AuthorValue> | undefined> {
-    const found = await this.#read(name)
-    if (found === undefined) await this.#core.cluster.assertSettled('the account')
-    return found
-  }
-
-  #read(name: string): Promise<MergedObject<AuthorValue> | undefined> {
-    return this.#core.objects.readSource(authorBucket, name, 'edit')
+  #find(name: string): Promise<MergedObject<AuthorValue> | undefined> {
+    return findLatest(this.#core, authorBucket, name, 'the account')
   }
 
   async #put(

@@ -70,7 +70,7 @@ export function openApps(options: AppsOptions): Apps {
         redemptions: [freshId(clock, random)],
       }
       const written = await queue.run(`tokens/${id}`, () => objects.mergeInto(tokens, id, value))
-      const reread = (await objects.read(tokens, id, 'edit'))?.value ?? value
+      const reread = (await objects.read(tokens, id, 'latest'))?.value ?? value
       if (isLive(mergeTokens(written.value, reread), clock.nowMs())) return { id, token }
       await revocations.publish([id])
       return undefined
@@ -92,7 +92,7 @@ export function openApps(options: AppsOptions): Apps {
         scope,
         known,
         accesses: value.accesses?.toReversed() ?? [],
-        mayMissAccesses: !options.cluster.isSettled(),
+        mayMissAccesses: !options.cluster.isSteady(),
         ...(app && account && { app: { ...app, account } }),
       }
     },

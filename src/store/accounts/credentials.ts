@@ -5,12 +5,14 @@
 
 import type { LRUCache } from 'lru-cache'
 
+import type { Bucket } from '../../../buckets/bucket.ts'
 import { tokens as tokenBucket, type TokenValue } from '../../../buckets/tokens/bucket.ts'
 import { StoreError } from '../../kernel/errors.ts'
 import { createLruCache } from '../../kernel/promise-cache.ts'
 import type { Clock, Random } from '../../kernel/ports.ts'
 import { sha256 } from '../../kernel/ids.ts'
 import type { WriteTuning } from '../blog/blog.ts'
+import { unsettled } from '../objects/cluster-state.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { hasWriteQuorum } from '../objects/quorums.ts'
 import type { MergedObject } from '../objects/merged-object.ts'
@@ -28,15 +30,29 @@ const tokenCacheMax = 1_000
 /** How long a previously valid session or token is accepted while the store is unavailable. */
 export const outageGraceMs = 3_600_000
 
-/** @throws OperationError if an unreachable node may hold the credential, so that a valid one is not rejected. */
-export async function readCredential(
-  { objects, cluster }: Pick<StoreCore, 'objects' | 'cluster'>,
+/**
+ * Reads a credential or account from every reachable replica, because a quorum may have missed its revocation.
+ *
+ * @throws OperationError `BLOG_UNSETTLED` if it was not found but may exist.
+ */
+export async function findLatest<T>(
+  { objects, cluster }: StoreCore,
+  bucket: Bucket<T>,
+  key: string,
+  subject: string,
+): Promise<MergedObject<T> | undefined> {
+  const found = await objects.find(bucket, key, 'latest', subject)
+  // It may have been created beyond a partition, and clients discard a credential that is rejected.
+  if (found === undefined && !cluster.isSteady()) throw unsettled(subject)
+  return found
+}
+
+export function readCredential(
+  core: StoreCore,
   kind: TokenValue['kind'],
   id: string,
 ): Promise<MergedObject<TokenValue> | undefined> {
-  const found = await objects.readSource(tokenBucket, id, 'edit')
-  if (found === undefined) await cluster.assertSettled(`the ${kind}`)
-  return found
+  return findLatest(core, tokenBucket, id, `the ${kind}`)
 }
 
 /** Like `readCredential`, but returns undefined if this server has ever learned of a revocation. */
@@ -61,6 +77,7 @@ export function revokeCredential(
   const { objects, queue, clock, revocations } = core
   return queue.run(`tokens/${id}`, async () => {
     const found = await readCredential(core, kind, id)
+    if (found === undefined) await core.cluster.assertSettled(`the ${kind}`)
     const value = found?.value
     if (value?.kind !== kind || !isOwner(value)) return false
     if (value.revokedAtMs === undefined || hasWriteQuorum(tuning)) {

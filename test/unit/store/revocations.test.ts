@@ -1,4 +1,4 @@
-import { beforeEach, describe, expect, test } from 'vitest'
+import { beforeEach, describe, expect, test, vi } from 'vitest'
 
 import { ignoreStoreError, OperationError } from '../../../src/kernel/errors.ts'
 import { tokenCacheMs } from '../../../src/store/accounts/credentials.ts'
@@ -35,7 +35,7 @@ const failReads = () => riak.faults.inject({ call: 'get', times: Infinity }, fai
 async function prepareStaleReplica(): Promise<() => void> {
   await second.settle()
   const stale = memoryRiak(clock)
-  await stale.copyFrom(riak)
+  stale.copyFrom(riak)
   return () => void Object.assign(riak, { get: stale.get.bind(stale) })
 }
 
@@ -116,4 +116,12 @@ test('a revocation that could not be added to the shared list is added by the ne
   await poll(second)
   failReads()
   expect(await check().catch(ignoreStoreError)).toBeUndefined()
+})
+
+test('a session check reads every replica of the session and account on a healthy cluster', async () => {
+  const { token } = await first.sessions.start(ana, { agent: '' })
+  const server = await blogOn(riak, { clock, isSingleNode: false })
+  const get = vi.spyOn(riak, 'get')
+  await server.sessions.authenticate(token)
+  expect(get.mock.calls.map(([, options]) => options?.r)).toEqual(['all', 'all'])
 })
