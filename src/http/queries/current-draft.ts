@@ -31,11 +31,11 @@ export async function readDraftChanges(
 export async function renderCurrentDraft(
   web: AppContext,
   post: PostView,
+  copy: WorkingCopyView | undefined,
 ): Promise<{
   fields: PostFields
   rendered: Awaited<ReturnType<AppContext['rendered']['render']>>
 }> {
-  const copy = await readDraftChanges(web, post)
   if (copy === undefined) return { fields: post, rendered: await web.rendered.render(post) }
   const fields = previewFields(web, copy.values, post)
   return { fields, rendered: await web.rendered.preview({ ...fields, id: post.id }) }

@@ -21,7 +21,7 @@ import { previewPage } from '../pages/preview.tsx'
 import type { Env } from '../request/env.ts'
 import { WebError } from '../request/problem.ts'
 import { readVisitorState } from '../comments/own-comments.ts'
-import { renderCurrentDraft } from '../queries/current-draft.ts'
+import { getTimeZone, renderCurrentDraft } from '../queries/current-draft.ts'
 
 /** Newest comments in a post's feed. */
 export const feedComments = 100
@@ -226,13 +226,18 @@ export async function handlePreview(
 ): Promise<Response> {
   const nowMs = web.clock.nowMs()
   const untilMs = verifyPreviewLink(id, c.req.query('key') ?? '', nowMs, web.config.secret)
-  const post = untilMs === undefined ? undefined : await web.blog.posts.read(id)
-  if (untilMs === undefined || post === undefined) throw new WebError('BLOG_NOT_FOUND')
+  const found = untilMs === undefined ? undefined : await web.blog.posts.read(id)
+  if (untilMs === undefined || found === undefined) throw new WebError('BLOG_NOT_FOUND')
+  // An outdated version may contain text that the author removed before sharing the link.
+  const { post, copy } =
+    found.status === 'deleted' || isPublic(found, nowMs)
+      ? { post: found, copy: undefined }
+      : await web.blog.workingCopies.readConfirmed(id, getTimeZone(web))
   if (post.status === 'deleted') throw new WebError('BLOG_GONE')
   if (isPublic(post, nowMs)) return c.redirect(postPath(post), 302)
   const { messages, dates } = (await web.layoutCache.load()).locale
   const time = dates.exactDate(new Date(untilMs).toISOString())
   const notice = fill(messages.post.preview, { time })
-  const { fields, rendered } = await renderCurrentDraft(web, post)
+  const { fields, rendered } = await renderCurrentDraft(web, post, copy)
   return web.pages.once(c, await previewPage(web, fields, rendered, notice))
 }

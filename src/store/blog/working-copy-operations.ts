@@ -57,6 +57,14 @@ export interface WorkingCopies {
     },
   ): Promise<WorkingCopyView | undefined>
   /**
+   * @internal Reads an existing post and, if it is a draft, its unsaved changes.
+   * @throws OperationError `BLOG_UNSETTLED` unless a majority of each one's primary replicas confirm it.
+   */
+  readConfirmed(
+    postId: string,
+    zone: string,
+  ): Promise<{ readonly post: PostView; readonly copy: WorkingCopyView | undefined }>
+  /**
    * Returns the state that an editor starts with.
    *
    * @param initial - the content to start from if no working copy can be read. It is stored by the first `sync`.
@@ -69,6 +77,8 @@ export interface WorkingCopies {
     readonly copy: WorkingCopyView
     readonly state: SyncState
     readonly isStored: boolean
+    /** @internal If false, the post or its working copy may be out of date. */
+    readonly isConfirmed: boolean
   }>
   /**
    * Stores an editor's changes, and returns everybody else's.

@@ -83,6 +83,16 @@ export class PostSource {
       : undefined
   }
 
+  /** Reads every reachable replica. `isConfirmed` applies to the post or to its absence. */
+  async readLatest(
+    id: string,
+  ): Promise<{ readonly found: ReadPost | undefined; readonly isConfirmed: boolean }> {
+    const lookup = await this.#objects.lookUp(postBucket, id, 'latest')
+    if (lookup.status !== 'found')
+      return { found: undefined, isConfirmed: lookup.status === 'absent' }
+    return { found: await this.#toReadPost(lookup.object), isConfirmed: lookup.isConfirmed }
+  }
+
   async #toReadPost(found: MergedObject<PostValue>): Promise<ReadPost> {
     if (found.value === undefined || isErased({ found })) return { found, merged: undefined }
     this.#history.cacheHeads(found.value)

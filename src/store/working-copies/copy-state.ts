@@ -56,6 +56,8 @@ export class CopyState {
   post: MergedPost | undefined
   document: CopyDocument | undefined
   owner = ''
+  /** Whether the last read confirmed the stored working copy, or its absence. */
+  isConfirmed = false
   readonly #core: Dependencies
   /** When the current unsaved changes began, if this server saw that. */
   #changedSinceMs = 0

@@ -17,6 +17,7 @@ import { findMediaUrls } from '../../../buckets/media/urls.ts'
 import { sleep } from '../../kernel/async.ts'
 import type { WorkingCopyView } from '../blog/blog.ts'
 import type { MergedObject } from '../objects/merged-object.ts'
+import { foundObject, type Lookup } from '../objects/replica-reader.ts'
 import type { MergedPost } from '../posts/merged-post.ts'
 import type { SavedContent } from './base.ts'
 import { CopyDocument } from './copy-document.ts'
@@ -32,18 +33,27 @@ const bytesPerMs = 4_000
 /** A put is deferred for as long as it takes to write the document at this rate, so short posts hardly wait. */
 const deferredBytesPerMs = 10
 
+function isConfirmed(lookup: Lookup<unknown>): boolean {
+  return lookup.status === 'found' ? lookup.isConfirmed : lookup.status === 'absent'
+}
+
 export interface Operation<Result, Response> {
   readonly post: MergedPost | undefined
   /** A `poll` changes nothing and tolerates slightly stale data. `typing` may be delayed to batch keystrokes. */
   readonly pace?: 'poll' | 'typing'
   /** How long after this server's last put the response may be deferred. By default, it is not. */
   readonly deferMsMax?: number
+  /** Waits for every reachable replica. Otherwise `CopyState.isConfirmed` may be false on a healthy cluster. */
+  readonly needsConfirmation?: true
   readonly change: (state: CopyState) => Result | Promise<Result>
   /** Called once the change is stored or deferred. */
   readonly respond: (result: Result, state: CopyState, isDeferred: boolean) => Response
 }
 
-interface Waiter extends Pick<Operation<unknown, unknown>, 'post' | 'pace' | 'deferMsMax'> {
+interface Waiter extends Pick<
+  Operation<unknown, unknown>,
+  'post' | 'pace' | 'deferMsMax' | 'needsConfirmation'
+> {
   /** @returns the function that responds. */
   readonly run: () => Promise<() => void>
   readonly fail: (error: unknown) => void
@@ -145,13 +155,24 @@ export class Replica {
     )
   }
 
+  async #read(waiters: readonly Waiter[]): Promise<MergedObject<CopyValue> | undefined> {
+    const { objects } = this.#core
+    const [state, key] = [this.#state, copyKey(this.#postId)]
+    state.isConfirmed = false
+    if (!waiters.some(({ needsConfirmation }) => needsConfirmation)) {
+      // A false "not found" is harmless once the document is in memory.
+      return objects.read(copies, key, state.document === undefined ? 'edit' : 'merge')
+    }
+    const lookup = await objects.lookUp(copies, key, 'latest')
+    state.isConfirmed = isConfirmed(lookup)
+    return foundObject(lookup)
+  }
+
   async #round(waiters: readonly Waiter[]): ReturnType<typeof runAll> {
-    const { objects, clock } = this.#core
+    const { clock } = this.#core
     const state = this.#state
     const beganMs = clock.monotonicMs()
-    // A false "not found" is harmless once the document is in memory.
-    const purpose = state.document === undefined ? 'edit' : 'merge'
-    const found = await objects.read(copies, copyKey(this.#postId), purpose)
+    const found = await this.#read(waiters)
     const stored = found?.value
     state.post = waiters.at(-1)?.post ?? state.post
     state.owner = stored?.owner ?? state.owner

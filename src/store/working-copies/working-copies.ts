@@ -10,7 +10,7 @@ import {
   snapshotKey,
   snapshots,
 } from '../../../buckets/collaboration/copies.ts'
-import { ErasedPostError, ignoreStoreError } from '../../kernel/errors.ts'
+import { ErasedPostError, ignoreStoreError, OperationError } from '../../kernel/errors.ts'
 import { createLruCache } from '../../kernel/promise-cache.ts'
 import type { WorkingCopies } from '../blog/blog.ts'
 import { openRooms, type RoomOptions } from '../presence/rooms.ts'
@@ -35,6 +35,13 @@ interface InternalWorkingCopies extends WorkingCopies {
 }
 
 const unlessBlank = (post: MergedPost | undefined) => (post?.isBlank === true ? undefined : post)
+
+function unconfirmed(subject: string): OperationError {
+  return new OperationError(
+    'BLOG_UNSETTLED',
+    `${subject} may be out of date: nodes are down or recovering; try again shortly`,
+  )
+}
 
 export function openWorkingCopies(options: Options): InternalWorkingCopies {
   const { riak, site, clock, objects, source } = options
@@ -71,10 +78,10 @@ export function openWorkingCopies(options: Options): InternalWorkingCopies {
   }
 
   const readChanged: WorkingCopies['readChanged'] = async (postId, zone, { isStrict } = {}) => {
-    const stored = (await objects.read(copies, copyKey(postId), isStrict ? 'edit' : 'merge'))?.value
-    if (isStrict && stored === undefined)
-      await options.cluster.assertSettled(`the working copy of ${postId}`)
-    const copy = stored?.isChanged === true ? await read(postId, zone) : undefined
+    const found = await (isStrict
+      ? objects.find(copies, copyKey(postId), 'latest', `the working copy of ${postId}`)
+      : objects.read(copies, copyKey(postId), 'merge'))
+    const copy = found?.value?.isChanged === true ? await read(postId, zone) : undefined
     return copy?.isChanged === true ? copy : undefined
   }
 
@@ -82,8 +89,33 @@ export function openWorkingCopies(options: Options): InternalWorkingCopies {
     read,
     readChanged,
 
+    async readConfirmed(postId, zone) {
+      const latest = await source.readLatest(postId)
+      const merged = unlessBlank(latest.found?.merged)
+      if (!latest.isConfirmed || merged === undefined || merged.post.isUnconfirmed === true)
+        throw unconfirmed(`post ${postId}`)
+      const { post } = merged
+      if (post.status !== 'draft') return { post, copy: undefined }
+      const replica = await getReplica(postId)
+      return replica.run({
+        post: merged,
+        needsConfirmation: true,
+        change({ isConfirmed }) {
+          if (!isConfirmed) throw unconfirmed(`the working copy of ${postId}`)
+        },
+        respond: (_, { document }) => ({
+          post,
+          copy: document?.content.isChanged === true ? replica.toView(document, zone) : undefined,
+        }),
+      })
+    },
+
     async open(postId, initial, zone) {
-      const [found, replica] = await Promise.all([readPost(postId), getReplica(postId)])
+      const [latest, replica] = await Promise.all([
+        source.readLatest(postId).catch(ignoreStoreError),
+        getReplica(postId),
+      ])
+      const found = latest?.found
       const heads = 'revision' in initial ? initial.revision.split('.') : []
       const view = found?.merged?.view
       const saved =
@@ -94,19 +126,26 @@ export function openWorkingCopies(options: Options): InternalWorkingCopies {
               fields: initial,
               clock: 'savedAt' in initial ? Date.parse(initial.savedAt) : 0,
             }
-      const describe = (stored?: CopyState['document']) => {
+      const isInitialCurrent = view === undefined || saved === view
+      const describe = (state?: CopyState) => {
+        const stored = state?.document
         const document = stored ?? replica.seed(saved)
         return {
           copy: replica.toView(document, zone),
           state: document.toState('', zone),
           isStored: stored !== undefined,
+          isConfirmed:
+            latest?.isConfirmed === true &&
+            state?.isConfirmed === true &&
+            (stored !== undefined || isInitialCurrent),
         }
       }
-      if (isErased(found)) return describe()
+      if (isErased(found)) return { ...describe(), isConfirmed: true }
       const opening = replica.run({
         post: unlessBlank(found?.merged),
         change: () => undefined,
-        respond: (_, { document }) => describe(document),
+        needsConfirmation: true,
+        respond: (_, state) => describe(state),
       })
       return (await opening.catch(ignoreStoreError)) ?? describe()
     },
@@ -159,8 +198,7 @@ export function openWorkingCopies(options: Options): InternalWorkingCopies {
     recoverLegacyText: options.recoverLegacyText,
 
     async readSnapshot(postId, id) {
-      const found = await objects.readSource(snapshots, snapshotKey(postId, id), 'edit')
-      if (found === undefined) await options.cluster.assertSettled(`snapshot ${id}`)
+      const found = await objects.find(snapshots, snapshotKey(postId, id), 'edit', `snapshot ${id}`)
       return found?.value
     },
 

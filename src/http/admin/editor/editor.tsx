@@ -136,7 +136,7 @@ export async function show(context: AdminContext): Promise<Response> {
     ...(await readDuplicatedFields(context)),
     author: signedIn.displayName,
   }
-  const [{ copy, state, isStored }, others] = await Promise.all([
+  const [{ copy, state, isStored, isConfirmed }, others] = await Promise.all([
     workingCopies.open(id, initial, getTimeZone(web)),
     post && readOtherEditors(context, id),
     post && workingCopies.recoverLegacyText(id, signedIn.name).catch(ignoreStoreError),
@@ -161,7 +161,10 @@ export async function show(context: AdminContext): Promise<Response> {
       ) : (
         notices
       ),
-    notices: post === undefined ? greeting(context) : postNotices(context, post),
+    notices: [
+      post === undefined ? greeting(context) : postNotices(context, post),
+      !isConfirmed && <Notice isNeutral>{context.locale.admin.workingCopy.unconfirmed}</Notice>,
+    ],
   })
   // Adds the cookie.
   return c.newResponse(response.body, response)

@@ -8,6 +8,7 @@
 import type { Child } from 'hono/jsx'
 
 import { normaliseFields } from '../../../../buckets/post-fields.ts'
+import { ignoreUnsettled } from '../../../kernel/errors.ts'
 import { withPunctuation } from '../../markdown/punctuation.ts'
 import { documentLanguage, renderToText } from '../../pages/layout.tsx'
 import { PostText } from '../../pages/post.tsx'
@@ -16,14 +17,10 @@ import { wantsJson, type AdminFormContext, type AdminContext } from '../common/a
 import { requireEditablePost, getPostId } from '../common/post-access.ts'
 import { toPostInput, parseFormDate, readFormValues } from './post-form.ts'
 import { previewWarnings } from './preview-warnings.tsx'
-import { renderCurrentDraft } from '../../queries/current-draft.ts'
+import { getTimeZone, readDraftChanges, renderCurrentDraft } from '../../queries/current-draft.ts'
 
 /** Marks the notice with the user's language, because the surrounding page uses the blog's. */
-function previewNotice(
-  { web, locale }: AdminContext,
-  messageKey: 'previewSaved' | 'previewUnsaved',
-): Child {
-  const message = locale.admin.editor[messageKey]
+function previewNotice({ web, locale }: AdminContext, message: string): Child {
   const { lang, dir = 'ltr' } = documentLanguage(locale.language)
   if (web.layoutCache.cached().settings.language === lang) return message
   return (
@@ -36,8 +33,18 @@ function previewNotice(
 export async function showSaved(context: AdminContext): Promise<Response> {
   const { web, c } = context
   const post = await requireEditablePost(context)
-  const { fields, rendered } = await renderCurrentDraft(web, post)
-  const notice = previewNotice(context, fields === post ? 'previewSaved' : 'previewUnsaved')
+  const { editor, workingCopy } = context.locale.admin
+  const confirmed = await web.blog.workingCopies
+    .readConfirmed(post.id, getTimeZone(web))
+    .catch(ignoreUnsettled)
+  const isConfirmed = confirmed?.post.revision === post.revision
+  const copy = isConfirmed ? confirmed.copy : await readDraftChanges(web, post)
+  const { fields, rendered } = await renderCurrentDraft(web, post, copy)
+  const message = copy === undefined ? editor.previewSaved : editor.previewUnsaved
+  const notice = previewNotice(
+    context,
+    isConfirmed ? message : `${message} ${workingCopy.unconfirmed}`,
+  )
   const warnings = await previewWarnings(context, rendered)
   return web.pages.once(c, await previewPage(web, fields, rendered, notice, warnings))
 }
@@ -59,6 +66,6 @@ export async function showForm(context: AdminFormContext): Promise<Response> {
     const html = renderToText(<PostText post={post} rendered={rendered} kinds={kinds} />, locale)
     return c.json({ html: renderToText(<>{warnings}</>, locale) + withPunctuation(html, settings) })
   }
-  const notice = previewNotice(context, 'previewUnsaved')
+  const notice = previewNotice(context, context.locale.admin.editor.previewUnsaved)
   return web.pages.once(c, await previewPage(web, post, rendered, notice, warnings))
 }

@@ -1,0 +1,80 @@
+/** Drafts and credentials on five nodes, through a server that has not written them. */
+import { afterEach, beforeEach, expect, test } from 'vitest'
+import { startCluster, type TestCluster } from '../../src/testing/index.ts'
+
+const notice = 'recent changes may be missing'
+let cluster: TestCluster<2>
+let headers: { cookie: string }
+let drafts: { id: string; link: string }[]
+
+async function get(path: string): Promise<{ status: number; html: string }> {
+  const response = await cluster.servers[1].fetch(path, { headers })
+  return { status: response.status, html: await response.text() }
+}
+
+function isolateSecondServer(): Promise<void> {
+  return cluster.partition([cluster.servers[1], 'n3', 'n4'])
+}
+
+beforeEach(async () => {
+  cluster = await startCluster({ nodes: 5, servers: 2 })
+  const [writer] = cluster.servers
+  const { authors, sessions, workingCopies } = writer.blog
+  const ana = await authors.add({ name: 'ana', role: 'admin' }, 'owner')
+  headers = { cookie: `ringpost_session=${(await sessions.start(ana, { agent: '' })).token}` }
+  drafts = []
+  for (let n = 0; n < 10; n++) {
+    const { id, title } = await writer.createPost({
+      title: `D${n}`,
+      body: 'Removed',
+      status: 'draft',
+    })
+    await workingCopies.merge(id, 'ana', { changes: { title, body: 'Rewritten' }, basedOn: [] })
+    const html = await (await writer.fetch(`/admin/posts/${id}`, { headers })).text()
+    drafts.push({ id, link: /\/preview\/\w+\?key=[\w.-]+/.exec(html)![0] })
+  }
+  await get('/admin/account')
+})
+afterEach(() => cluster.stop())
+
+test('in a partition, an outdated draft has a notice and its preview link returns 503', async () => {
+  await isolateSecondServer()
+  let outdated = 0
+  for (const { id, link } of drafts) {
+    const [preview, editor] = [await get(link), await get(`/admin/posts/${id}`)]
+    expect(preview.html.includes('Removed')).toBe(false)
+    if (editor.status === 503 || editor.html.includes('Rewritten')) continue
+    outdated++
+    expect(preview.status).toBe(503)
+    expect(editor.html).toContain(notice)
+    expect((await get(`/admin/preview/${id}`)).html).toContain(notice)
+  }
+  expect(outdated).toBeGreaterThan(0)
+})
+
+test('with one node down, drafts have no notice and unknown credentials are rejected', async () => {
+  await cluster.kill('n2')
+  await cluster.advance(330_000)
+  for (const path of drafts.flatMap(({ id, link }) => [link, `/admin/posts/${id}`])) {
+    const { html } = await get(path)
+    expect(html).toContain('Rewritten')
+    expect(html).not.toContain(notice)
+  }
+  const { tokens, authors, posts } = cluster.servers[1].blog
+  const blank = await get(`/admin/posts/${posts.freshId()}?new`)
+  expect([blank.status, blank.html.includes(notice)]).toEqual([200, false])
+  expect(await tokens.authenticate(`ringpost_${'x'.repeat(43)}`)).toBeUndefined()
+  expect(await authors.verify('nobody', 'any password')).toBeUndefined()
+})
+
+test('an idle server rejects tokens that were revoked before a partition', async () => {
+  const [writer, idle] = cluster.servers
+  const create = (name: string) => writer.blog.tokens.create({ name, scope: 'admin' })
+  const tokens = await Promise.all(drafts.map(({ id }) => create(id)))
+  for (const { token } of tokens) await idle.blog.tokens.authenticate(token)
+  await cluster.advance(70_000)
+  for (const { id } of tokens) await writer.blog.tokens.revoke(id)
+  await cluster.advance(5_000)
+  await isolateSecondServer()
+  for (const { token } of tokens) expect(await idle.blog.tokens.authenticate(token)).toBeUndefined()
+})
