@@ -1,5 +1,8 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 
+import { resolveSiblings } from '../../../buckets/bucket.ts'
+import { catalogs } from '../../../buckets/indexes/bucket.ts'
+import { encodeWatermarks } from '../../../buckets/indexes/coordination.ts'
 import { ignoreStoreError, OperationError } from '../../../src/kernel/errors.ts'
 import { tokenCacheMs } from '../../../src/store/accounts/credentials.ts'
 import type { AuthorView, Blog } from '../../../src/store/blog/blog.ts'
@@ -124,4 +127,19 @@ test('a session check reads every replica of the session and account on a health
   const get = vi.spyOn(riak, 'get')
   await server.sessions.authenticate(token)
   expect(get.mock.calls.map(([, options]) => options?.r)).toEqual(['all', 'all'])
+})
+
+test('the shared list keeps the latest 250 revocations, also from a server whose clock is behind', async () => {
+  const { id, check } = await issue['an API token']()
+  await check()
+  const at = { type: 'indexes', bucket: first.site, key: 'credentials/revoked' }
+  const later = Array.from({ length: 250 }, (_, n) => [`id${n}`, clock.nowMs() + 60_000] as const)
+  const value = catalogs.encode(encodeWatermarks(new Map(later)))
+  await riak.put(at, { value, contentType: 'application/json' })
+  await revoke.revocation(id)
+  await revoke.revocation((await issue['an API token']()).id)
+  expect(resolveSiblings(catalogs, (await riak.get(at))!.siblings).value?.entries).toHaveLength(250)
+  await poll(second)
+  failReads()
+  expect(await check()).toBeUndefined()
 })
