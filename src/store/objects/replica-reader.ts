@@ -56,6 +56,11 @@ export function foundObject<T>(lookup: Lookup<T>): T | undefined {
   return lookup.status === 'found' ? lookup.object : undefined
 }
 
+/** Whether the key's primaries confirmed the value or its absence. */
+export function isConfirmed(lookup: Lookup<unknown>): boolean {
+  return lookup.status === 'found' ? lookup.isConfirmed : lookup.status === 'absent'
+}
+
 export interface ReadRequest {
   readonly purpose: ReadPurpose
   readonly tuning?: ReadTuning | undefined

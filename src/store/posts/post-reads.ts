@@ -204,7 +204,9 @@ async function resolveSlug(
   const first = await source.read(claim.postId, 'page', tuning)
   const mustConfirm =
     !includeDraftSlugs && first?.merged && (await mayBeStaleDraft(options, first.merged))
-  const found = mustConfirm ? await source.readConfirmed(claim.postId) : first
+  const latest = mustConfirm ? await source.readLatest(claim.postId) : undefined
+  if (latest?.isConfirmed === false) throw unsettled(`the slug ${key}`)
+  const found = latest?.found ?? first
   // The claim proves that the post exists, so its replicas must be unreachable.
   if (found === undefined) throw unsettled(`post ${claim.postId}`)
   if (found.merged === undefined) return { kind: 'gone' }

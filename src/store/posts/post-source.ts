@@ -23,6 +23,7 @@ import { isSame, type MergedObject } from '../objects/merged-object.ts'
 import type { PrimaryQuorum } from '../objects/partial-values.ts'
 import type { ReadPurpose } from '../objects/quorums.ts'
 import type { Objects } from '../objects/read-merge-write.ts'
+import { foundObject, isConfirmed } from '../objects/replica-reader.ts'
 import type { History } from './history.ts'
 import { MergedPost } from './merged-post.ts'
 import { OrderedPuts, type PutOptions } from './ordered-puts.ts'
@@ -75,22 +76,13 @@ export class PostSource {
     return found && this.#toReadPost(found)
   }
 
-  /** @returns undefined unless the post's primaries confirm its value. */
-  async readConfirmed(id: string): Promise<ReadPost | undefined> {
-    const lookup = await this.#objects.lookUp(postBucket, id, 'latest')
-    return lookup.status === 'found' && lookup.isConfirmed
-      ? this.#toReadPost(lookup.object)
-      : undefined
-  }
-
   /** Reads every reachable replica. `isConfirmed` applies to the post or to its absence. */
   async readLatest(
     id: string,
   ): Promise<{ readonly found: ReadPost | undefined; readonly isConfirmed: boolean }> {
     const lookup = await this.#objects.lookUp(postBucket, id, 'latest')
-    if (lookup.status !== 'found')
-      return { found: undefined, isConfirmed: lookup.status === 'absent' }
-    return { found: await this.#toReadPost(lookup.object), isConfirmed: lookup.isConfirmed }
+    const found = foundObject(lookup)
+    return { found: found && (await this.#toReadPost(found)), isConfirmed: isConfirmed(lookup) }
   }
 
   async #toReadPost(found: MergedObject<PostValue>): Promise<ReadPost> {

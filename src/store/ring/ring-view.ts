@@ -157,7 +157,7 @@ export class RingView {
     )
   }
 
-  /** Returns a new key until all partitions are known, then cycles through the known keys. */
+  /** Returns a new key until all partitions are known and a key starts at each node, then cycles through the known keys. */
   #exploringKey(): string {
     const isFullyMapped = this.#isFullyMapped()
     const at =
@@ -168,7 +168,12 @@ export class RingView {
   /** The ring size is a power of two, with partitions numbered from 0. */
   #isFullyMapped(): boolean {
     const last = Math.max(0, ...this.#owners.keys())
-    return this.#owners.size > 1 && this.#owners.size === 2 ** Math.ceil(Math.log2(last + 1))
+    if (this.#owners.size < 2 || this.#owners.size < 2 ** Math.ceil(Math.log2(last + 1)))
+      return false
+    const starts = new Set(
+      [...this.#partitionsByKey.values()].map(([first = -1]) => this.owner(first)),
+    )
+    return this.nodes().every((node) => starts.has(node))
   }
 }
 

@@ -17,7 +17,7 @@ import { findMediaUrls } from '../../../buckets/media/urls.ts'
 import { sleep } from '../../kernel/async.ts'
 import type { WorkingCopyView } from '../blog/blog.ts'
 import type { MergedObject } from '../objects/merged-object.ts'
-import { foundObject, type Lookup } from '../objects/replica-reader.ts'
+import { foundObject, isConfirmed } from '../objects/replica-reader.ts'
 import type { MergedPost } from '../posts/merged-post.ts'
 import type { SavedContent } from './base.ts'
 import { CopyDocument } from './copy-document.ts'
@@ -32,10 +32,6 @@ const putEveryMs = 100
 const bytesPerMs = 4_000
 /** A put is deferred for as long as it takes to write the document at this rate, so short posts hardly wait. */
 const deferredBytesPerMs = 10
-
-function isConfirmed(lookup: Lookup<unknown>): boolean {
-  return lookup.status === 'found' ? lookup.isConfirmed : lookup.status === 'absent'
-}
 
 export interface Operation<Result, Response> {
   readonly post: MergedPost | undefined

@@ -70,6 +70,16 @@ describe('RingView', () => {
     expect(view.suspects()).toEqual(['n4'])
   })
 
+  test('keeps exploring a known ring until a key starts at each node', () => {
+    const nodes = nodeNames(8)
+    const ring = fakeRing(8, nodes)
+    const view = new RingView()
+    for (let at = 0; at < 40; at++) probe(view, ring, 1)
+    expect(nodes.map((node) => ring.preflist(view.keyStartingAt(node) ?? '')[0]?.node)).toEqual(
+      nodes,
+    )
+  })
+
   test('detects failure and recovery without preflists', () => {
     const ring = fakeRing(64, nodeNames(3))
     const view = new RingView()
