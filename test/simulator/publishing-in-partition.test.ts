@@ -1,0 +1,51 @@
+/** A post is published on one side of a partition, and a load balancer sends its readers to the other. */
+import { afterEach, beforeEach, expect, test } from 'vitest'
+import { startCluster, type TestCluster } from '../../src/testing/index.ts'
+
+let cluster: TestCluster<2>
+
+beforeEach(async () => {
+  cluster = await startCluster({ nodes: 3, servers: 2 })
+})
+afterEach(() => cluster.stop())
+
+test.each([
+  { reader: 'minority', isDraftShared: true, minutes: 1, status: 503 },
+  { reader: 'majority', isDraftShared: true, minutes: 1, status: 404 },
+  { reader: 'majority', isDraftShared: false, minutes: 6, status: 404 },
+])(
+  'the $reader holds comments after $minutes min, while the page is a $status',
+  async ({ reader, isDraftShared, minutes, status }) => {
+    const [writer, other] = cluster.servers
+    const create = () => writer.createPost({ title: 'Ferry', body: 'At noon.', status: 'draft' })
+    const shared = isDraftShared ? await create() : undefined
+    await cluster.partition([reader === 'minority' ? other : writer, 'n2'])
+    await cluster.advance(minutes * 60_000)
+    const { id } = await writer.editPost(shared ?? (await create()), { status: 'published' })
+    const page = await (await writer.fetch('/posts/ferry')).text()
+    const ticket = /name="ticket" value="([^"]+)"/.exec(page)![1]!
+    expect((await other.fetch('/posts/ferry')).status).toBe(status)
+
+    const submit = (fields: Record<string, string>) =>
+      other.fetch('/posts/ferry/comments', {
+        method: 'POST',
+        headers: { 'sec-fetch-site': 'same-origin' },
+        body: new URLSearchParams({ author: 'Reader', ...fields }),
+      })
+    expect((await submit({ body: 'By form', ticket })).status).toBe(303)
+    expect((await submit({ body: 'Without a ticket' })).status).toBe(503)
+    await other.fetch(`/api/posts/${id}/comments`, {
+      method: 'POST',
+      headers: { 'content-type': 'application/json' },
+      body: JSON.stringify({ author: 'Reader', body: 'By API' }),
+    })
+
+    await cluster.heal()
+    await cluster.settle()
+    const { comments } = await writer.blog.comments.ofPost(id, { all: true, limit: 10 })
+    expect(comments.map((each) => `${each.body}: ${each.status}`).sort()).toEqual([
+      'By API: pending',
+      'By form: pending',
+    ])
+  },
+)
