@@ -432,11 +432,7 @@ export function assembleBlog(options: BlogOptions): Blog {
     changeLog,
     follower,
     webhooks: openWebhooks(core, centres, changeLog),
-    localState: openLocalState({
-      ...core,
-      settings,
-      others,
-    }),
+    localState: openLocalState({ ...core, settings, others, revocations }),
     siblings: () => objects.siblings(),
     spamReport: () => counter.read(),
     settings: settings.settings,

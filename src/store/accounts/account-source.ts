@@ -57,7 +57,7 @@ export class AccountSource {
     if (!isStale || readRole(value) === 'none') return
     throw new OperationError(
       'BLOG_UNSETTLED',
-      'only an outdated version of the account is available: try again when all nodes are up, or restart the server if the database was restored',
+      'only an outdated version of the account is available: try again when all nodes are up, or run `ringpost cache reset` if the database was restored',
     )
   }
 

@@ -50,6 +50,12 @@ export class Revocations {
     this.#known.set(id, true)
   }
 
+  /** After a restore from backup, which reverts credentials too. */
+  forget(): void {
+    this.#known.clear()
+    this.#refreshedAtMs = -Infinity
+  }
+
   /** Records revocations for all servers. If the write fails, `refresh` retries it. */
   async publish(ids: readonly string[]): Promise<void> {
     for (const id of ids) {

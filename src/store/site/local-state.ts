@@ -23,6 +23,7 @@ const savesMax = 8
 interface LocalStateOptions extends StoreCore {
   readonly settings: StoredSite
   readonly others: OtherSites & { forget(): void }
+  readonly revocations: { forget(): void }
 }
 
 export function openLocalState(options: LocalStateOptions): LocalState {
@@ -77,6 +78,7 @@ export function openLocalState(options: LocalStateOptions): LocalState {
     saves = []
     settings.forget()
     others.forget()
+    options.revocations.forget()
     options.events.emit({ kind: 'many' })
   }
 

@@ -121,6 +121,19 @@ test('a revocation that could not be added to the shared list is added by the ne
   expect(await check().catch(ignoreStoreError)).toBeUndefined()
 })
 
+test('the password from a backup works again after a restore and a cache reset', async () => {
+  const backup = memoryRiak(clock)
+  backup.copyFrom(riak)
+  await second.localState.sync()
+  await revoke['a password change']()
+  await poll(second)
+  Object.assign(riak, { get: backup.get.bind(backup), put: backup.put.bind(backup) })
+  await expect(second.authors.verify('ana', password)).rejects.toThrow('ringpost cache reset')
+  await first.localState.reset()
+  await second.localState.sync()
+  expect(await second.authors.verify('ana', password)).toBeDefined()
+})
+
 test('a session check reads every replica of the session and account on a healthy cluster', async () => {
   const { token } = await first.sessions.start(ana, { agent: '' })
   const server = await blogOn(riak, { clock, isSingleNode: false })
