@@ -81,8 +81,7 @@ test('sign-in suggests the username if the accounts cannot be listed', async () 
 })
 
 test('an email address is not reported as incorrect while nodes are down', async () => {
-  const health = await app.blog.health()
-  vi.spyOn(app.blog, 'health').mockResolvedValue({ ...health, isSettled: false })
+  vi.spyOn(app.blog.ring, 'isSteady').mockReturnValue(false)
   for (const name of [known, unknown]) expect((await signIn(name, 'wrong')).status).toBe(503)
   expect((await signIn(known)).status).toBe(303)
 })

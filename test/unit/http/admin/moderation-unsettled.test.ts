@@ -16,9 +16,7 @@ async function renderQueue(app: TestApp): Promise<string> {
 
 test('the moderation queue warns of missing comments instead of claiming to be empty during an outage', async () => {
   const app = openTestApp()
-  const health = (): Promise<{ answers: boolean; isSettled: boolean }> =>
-    Promise.resolve({ answers: true, isSettled: false })
-  Object.assign(app.blog, { health })
+  Object.assign(app.blog.ring, { isSteady: () => false })
   const html = await renderQueue(app)
   expect(html).toContain('may be missing from these lists')
   expect(html).not.toContain('No pending comments')
