@@ -2,14 +2,14 @@
  * Schedules background verification and repair of the listings.
  *
  *     nightly          at a random time between 02:00 and 04:00 UTC
- *     after recovery   once failed nodes are back and the cluster is settled
+ *     after recovery   once failed nodes are back and the cluster is settled; a timeout alone is not a failure
  *     overdue          after two missed nights, for machines that are off at night
  *
  *     due ──take the lease──▶ verify ──differences?──▶ rebuild ──▶ store the time, release the lease
  *
  * It runs at a 50% duty cycle to keep pages fast. A lease prevents concurrent runs, although they would be harmless.
  *
- * Invariant: it runs only while the cluster is settled (`../objects/cluster-state.ts`), and retries after errors. The
+ * Invariant: it starts only while the cluster is settled (`../objects/cluster-state.ts`), and retries after errors. The
  * work itself is in `index-verify.ts` and `index-rebuild.ts`; `sweeper.ts` handles recent changes.
  */
 
@@ -51,10 +51,6 @@ export class NightlyIndexScheduler implements IndexScheduler {
   readonly #job: Job
   readonly #lease: LeasedJob
   #startedMs = 0
-  /** Whether the cluster was unsettled at the last check. */
-  #wasUnsettled = false
-  /** When nodes recovered (epoch ms), if the listings have not been verified since. */
-  #recoveredMs: number | undefined
   #nightMs = Infinity
   #verifiedMs: number | undefined
   #last: Omit<IndexSchedulerState, 'isRunning' | 'verifiedAtMs'> = {}
@@ -101,13 +97,7 @@ export class NightlyIndexScheduler implements IndexScheduler {
   }
 
   async #check(): Promise<boolean> {
-    const { clock, cluster } = this.#options
-    if (!cluster.isSettled()) {
-      this.#wasUnsettled = true
-      return false
-    }
-    if (this.#wasUnsettled) this.#recoveredMs = clock.nowMs()
-    this.#wasUnsettled = false
+    if (!this.#options.cluster.isSettled()) return false
     if (await this.#isDue()) return true
     this.#finishNight()
     return false
@@ -136,13 +126,23 @@ export class NightlyIndexScheduler implements IndexScheduler {
     if ((this.#verifiedMs ?? 0) > now) this.#verifiedMs = undefined
     const isWarm = clock.monotonicMs() - this.#startedMs >= firstVerifyDelayMs
     const isNight = now >= this.#nightMs
-    if (!isWarm && !isNight && this.#recoveredMs === undefined) return false
+    const recoveredMs = this.#recoveredMs()
+    if (!isWarm && !isNight && recoveredMs === undefined) return false
     this.#verifiedMs ??= await this.#lease.doneMs()
     const verified = this.#verifiedMs
-    if (this.#recoveredMs !== undefined && verified < this.#recoveredMs) return true
-    this.#recoveredMs = undefined
+    if (recoveredMs !== undefined && verified < recoveredMs) return true
     if (isNight && verified < startOfNight(this.#nightMs)) return true
     return isWarm && now - verified >= limits.verificationOverdueMs
+  }
+
+  /**
+   * The middle of the unsettled minutes after the last fault, in epoch ms. No verification ends in those minutes, so
+   * servers agree on whether one followed the fault, even if their clocks and their times of the fault differ a little.
+   */
+  #recoveredMs(): number | undefined {
+    const { clock, cluster } = this.#options
+    const ageMs = cluster.failureAgeMs() ?? 0
+    return ageMs < limits.unsettledMs ? undefined : clock.nowMs() - ageMs + limits.unsettledMs / 2
   }
 
   async #verifyAndRepair(pace: Pace): Promise<void> {
@@ -150,7 +150,7 @@ export class NightlyIndexScheduler implements IndexScheduler {
     const startedMs = clock.monotonicMs()
     const { count, first } = await verify(pace, loggedDifferencesMax)
     // Nodes went down during the run, and may hold whatever seems to be missing.
-    if (!cluster.isSettled()) return
+    if ((cluster.failureAgeMs() ?? Infinity) <= clock.monotonicMs() - startedMs) return
     if (count > 0) {
       log.write('warn', 'listings differ from their sources; repairing', {
         count,
@@ -161,7 +161,6 @@ export class NightlyIndexScheduler implements IndexScheduler {
     const tookMs = Math.round(clock.monotonicMs() - startedMs)
     this.#last = { tookMs, differences: count, healed }
     this.#verifiedMs = clock.nowMs()
-    this.#recoveredMs = undefined
     log.write('info', 'the listings were verified', { ...this.#last })
     await this.#lease.done()
   }

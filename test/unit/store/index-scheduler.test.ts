@@ -10,6 +10,7 @@ import type { Blog } from '../../../src/store/blog/blog.ts'
 import { interceptRiak } from '../../support/intercept-riak.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
 import { createVirtualClock, type VirtualClock } from '../../support/virtual-clock.ts'
+import { timeOutOneRead } from '../../support/time-out-read.ts'
 import { rounds } from '../../support/rounds.ts'
 
 const hourMs = 3_600_000
@@ -180,6 +181,33 @@ describe('the index scheduler', () => {
     expect(count()).toBe(1)
     await advance(clock, 3 * hourMs)
     expect(count()).toBe(1)
+  })
+
+  test('verifies one recovery once, although servers notice it at different times', async () => {
+    const { clock, riak, open } = await setUp()
+    const servers = [await open({ isSingleNode: false }), await open({ isSingleNode: false })]
+    for (const { blog } of servers) blog.indexScheduler.start()
+    riak.setHealth(2, 3)
+    await advance(clock, 2 * 60_000)
+    riak.setHealth(3, 3)
+    await servers[1]!.blog.indexScheduler.stop()
+    await advance(clock, limits.unsettledMs + 3 * 60_000)
+    servers[1]!.blog.indexScheduler.start()
+    await advance(clock, 10 * 60_000)
+    expect(servers.map(({ count }) => count())).toEqual([1, 0])
+  })
+
+  test('does not verify after timeouts without a node failure', async () => {
+    const { clock, riak, open } = await setUp()
+    const { blog, count } = await open({ isSingleNode: false })
+    blog.indexScheduler.start()
+    // One of them precedes the scheduler's check, whatever its jitter.
+    for (let n = 0; n < 12; n++) {
+      await timeOutOneRead(riak, blog)
+      await advance(clock, 5_000)
+    }
+    await advance(clock, 20 * 60_000)
+    expect(count()).toBe(0)
   })
 
   test('runs ten minutes after startup if two nights were missed', async () => {
