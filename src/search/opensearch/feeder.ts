@@ -209,7 +209,7 @@ export class OpenSearchFeeder implements JobGroup {
     return index
   }
 
-  /** @returns whether a pass has run, and has indexed every post of a settled cluster. */
+  /** @returns whether a pass has run, and has indexed every post of a steady cluster. */
   async #passIfDue(index: SiteIndex, run: JobRun): Promise<boolean> {
     const { clock } = this.#deps
     const feed = this.#feeds.get(index.name) ?? this.#follow(index, run)

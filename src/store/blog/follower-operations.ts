@@ -58,7 +58,7 @@ export interface ChangeSubscription {
   /**
    * Delivers every change since the checkpoint, and advances it if the cluster is healthy.
    *
-   * @returns `isComplete` if every batch was handled and the cluster was settled. @throws StoreError
+   * @returns `isComplete` if every batch was handled and the cluster was steady. @throws StoreError
    */
   catchUp(options?: CatchUpOptions): Promise<{ readonly isComplete: boolean }>
   /** Delivers only new entries among the most recent, with one query per type and no checkpoint. @throws StoreError */

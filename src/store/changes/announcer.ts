@@ -14,6 +14,8 @@ import { limitConcurrency, mapConcurrent, sleep, toBatches } from '../../kernel/
 import { PaceStopped } from '../../kernel/background-pace.ts'
 import { isSingleObjectError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
+import type { ReadTuning, WriteTuning } from '../blog/blog.ts'
+import type { ClusterPhase } from '../follower/cluster-phase.ts'
 import { isRetryableError } from '../objects/quorums.ts'
 import { keysUnder } from '../objects/remove.ts'
 import { parseSource, type StoredRecord } from './feed-store.ts'
@@ -23,8 +25,11 @@ import { observe, type FeedContext, type Observation } from './observe.ts'
 const batchSize = 100
 /** Attempts while other servers announce concurrently. The next deep scan picks up the rest. */
 const attemptsMax = 3
-/** An index query reads a single primary, so neither a quorum nor a fallback is enough. */
-const allReplicas = { r: 'all', pr: 'all', w: 'all', dw: 'all', pw: 'all' } as const
+/** An index query reads a single primary, so a record must be on each reachable one before a cursor passes it. */
+const allReplicas: Partial<Record<ClusterPhase, ReadTuning & WriteTuning>> = {
+  healthy: { r: 'all', pr: 'all', w: 'all', dw: 'all', pw: 'all' },
+  'one-down': { r: 'all', w: 'all', dw: 'all' },
+}
 
 /** Which objects to announce in addition to those that have changed. */
 export type Repeat = 'none' | 'unconfirmed' | 'visible'
@@ -103,7 +108,7 @@ export class Announcer {
 
   async #announce(sources: readonly string[], repeat: Repeat): Promise<readonly Written[]> {
     const { store, clock } = this.#context
-    const wasReliable = store.isReliable()
+    const phase = store.phase()
     const planned = await mapConcurrent(sources, limits.storeConcurrency, (source) =>
       this.#plan(source, repeat).catch((error: unknown) => {
         if (!isSingleObjectError(error)) throw error
@@ -113,7 +118,7 @@ export class Announcer {
     this.#auditedMs = head?.auditedMs ?? this.#auditedMs
     // During a fault, the missing record of an old object is probably on an unreachable node.
     const isDoubtful = ({ before, observed }: Update): boolean =>
-      !wasReliable &&
+      phase !== 'healthy' &&
       before === undefined &&
       observed.sourceClock < this.#auditedMs - limits.sweepOverlapMs
     const updates = planned.filter((each) => each !== undefined).filter((each) => !isDoubtful(each))
@@ -121,12 +126,12 @@ export class Announcer {
 
     const clocks = updates.map(({ before }) => before?.value?.state.clock ?? 0)
     const sequence = nextClock(clock.nowMs(), [head?.sequence ?? 0, ...clocks])
-    const replicas = { haveAllResponded: wasReliable }
+    const replicas = { haveAllResponded: phase in allReplicas }
     const preferAllReplicas = async <T>(
-      send: (tuning?: typeof allReplicas) => Promise<T>,
+      send: (tuning?: ReadTuning & WriteTuning) => Promise<T>,
     ): Promise<T> => {
       if (!replicas.haveAllResponded) return send()
-      return send(allReplicas).catch((error: unknown) => {
+      return send(allReplicas[phase]).catch((error: unknown) => {
         if (!isRetryableError(error)) throw error
         replicas.haveAllResponded = false
         return send()
@@ -143,8 +148,9 @@ export class Announcer {
       isOvertaken = (latest?.sequence ?? 0) >= sequence
       await store.raiseHead({ sequence })
     }
+    const isOnAllPrimaries = phase === 'healthy' && replicas.haveAllResponded
     const outcome =
-      replicas.haveAllResponded && (await store.verifyReliable()) ? 'confirmable' : 'unreliable'
+      isOnAllPrimaries && (await store.verifyReliable()) ? 'confirmable' : 'unreliable'
     return puts.map((put) => ({
       ...put,
       outcome: isOvertaken || !put.stored.isUniform ? 'raced' : outcome,

@@ -11,6 +11,7 @@ import {
 } from '../../../buckets/changes/bucket.ts'
 import { ignoreUnsettled } from '../../kernel/errors.ts'
 import type { ChangeAudience, ReadTuning, WriteTuning } from '../blog/blog.ts'
+import { readPhase, type ClusterPhase } from '../follower/cluster-phase.ts'
 import type { StoreCore } from '../objects/core.ts'
 import type { MergedObject } from '../objects/merged-object.ts'
 
@@ -37,9 +38,13 @@ export class FeedStore {
     this.#key = `changes/${this.name}`
   }
 
+  phase(): ClusterPhase {
+    return readPhase(this.#core.cluster)
+  }
+
   /** Whether reads are current and index queries complete, according to the last ring probe. */
   isReliable(): boolean {
-    return !this.#core.cluster.mayReadOldValues()
+    return this.phase() === 'healthy'
   }
 
   /** Like `isReliable`, but probes the ring first, in case a node has just failed. */

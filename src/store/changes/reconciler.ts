@@ -5,6 +5,7 @@ import { PaceStopped } from '../../kernel/background-pace.ts'
 import { logStoreError, StoreError } from '../../kernel/errors.ts'
 import { dayMs } from '../../kernel/time-zone.ts'
 import type { ChangeFollower } from '../blog/blog.ts'
+import type { ClusterPhase } from '../follower/cluster-phase.ts'
 import type { FeedContext } from './observe.ts'
 import { Scanner } from './scanner.ts'
 
@@ -17,8 +18,6 @@ const deepScanPauseMsMax = 300_000
 const auditRetryMs = 600_000
 /** A failed attempt counts as lag for this long. After that, nobody is waiting for the feed. */
 const lagExpiryMs = 300_000
-
-type Phase = 'degraded' | 'healing' | 'incomplete' | 'reliable'
 
 /** Resolves with the error if the scan fails. */
 type Scan = Promise<StoreError | undefined>
@@ -37,7 +36,7 @@ export class Reconciler {
   #deepScan: Scan | undefined
   /** This and all following times are monotonic. */
   #lastDeepScan:
-    | { readonly phase: Phase; readonly endedMs: number; readonly pauseMs: number }
+    | { readonly phase: ClusterPhase; readonly endedMs: number; readonly pauseMs: number }
     | undefined
   #nextAuditMs = -Infinity
   #behindSinceMs: number | undefined
@@ -90,7 +89,7 @@ export class Reconciler {
   #scanRecentIfChanged(): Scan {
     const { clock, store } = this.#context
     const version = this.#readVersion()
-    if (version === undefined || !store.isReliable()) {
+    if (version === undefined || !['healthy', 'one-down'].includes(store.phase())) {
       this.#reusable = undefined
       return this.scanRecent()
     }
@@ -114,7 +113,7 @@ export class Reconciler {
     const last = this.#lastDeepScan
     const nowMs = this.#context.clock.monotonicMs()
     const pausesElapsed =
-      last?.phase === this.#phase() ? (nowMs - last.endedMs) / last.pauseMs : Infinity
+      last?.phase === this.#context.store.phase() ? (nowMs - last.endedMs) / last.pauseMs : Infinity
     if (pausesElapsed < 1) return undefined
     this.#deepScan ??= this.#catchError(this.#scanDeep()).finally(() => {
       this.#deepScan = undefined
@@ -124,22 +123,21 @@ export class Reconciler {
     return pausesElapsed < 2 ? undefined : this.#deepScan
   }
 
-  #phase(): Phase {
-    const { cluster, store } = this.#context
-    if (cluster.isSettled()) return store.isReliable() ? 'reliable' : 'incomplete'
-    return cluster.isHealing() ? 'healing' : 'degraded'
-  }
-
   async #scanDeep(): Promise<void> {
-    const { clock } = this.#context
-    const [phase, startedMs] = [this.#phase(), clock.monotonicMs()]
-    // Only a reliable cluster confirms records, so every earlier scan would repeat them all. A node can lack data for
+    const { clock, store } = this.#context
+    const [last, phase, startedMs] = [this.#lastDeepScan, store.phase(), clock.monotonicMs()]
+    // Only a healthy cluster confirms records, so every earlier scan would repeat them all. A node can lack data for
     // days, so that phase repeats them once.
-    const shouldRepeat =
-      phase === 'reliable' || (phase === 'incomplete' && this.#lastDeepScan?.phase !== phase)
+    const shouldRepeat = phase === 'healthy' || (phase === 'incomplete' && last?.phase !== phase)
     if (shouldRepeat) await this.#scanner.repeatUnconfirmed()
     else await this.#scanner.releaseInterrupted()
-    await this.#scanSources(phase === 'reliable')
+    // A change of phase, which one timeout can cause, is no reason to read the sources early.
+    const isEarly = last !== undefined && startedMs < last.endedMs + last.pauseMs
+    if (isEarly && !this.#scanner.changes.isRecheckDue()) {
+      this.#lastDeepScan = { ...last, phase }
+      return
+    }
+    await this.#scanSources(phase === 'healthy')
     const endedMs = clock.monotonicMs()
     const pauseMs = Math.max(deepScanPauseMsMin, (endedMs - startedMs) * deepScanPauseFactor)
     this.#lastDeepScan = { phase, endedMs, pauseMs: Math.min(pauseMs, deepScanPauseMsMax) }

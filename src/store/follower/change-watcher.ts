@@ -5,8 +5,8 @@
  *     idle     within 15 s if it takes part in the shared scan, and otherwise only on `poll`
  *
  * It learns of changes from the shared scan if it can rely on that, and otherwise queries the indexes itself. After a
- * failed poll, or while nodes are down and queries may miss changes, it is not current and pages are cached for only
- * seconds.
+ * failed poll, or while the cluster is not steady and queries may miss changes, it is not current and pages are cached
+ * for only seconds.
  */
 
 import type { SharedChange } from '../../../buckets/changes/shared-scan.ts'
@@ -95,7 +95,7 @@ export class Watcher implements ChangeWatcher {
       },
     })
     this.#readJob = jobRunner.define('read-shared-scan', {
-      isDue: () => this.#isActive() && cluster.isSettled(),
+      isDue: () => this.#isActive() && cluster.isSteady(),
       run: () => this.#readShared().then(() => this.#shared.demandFastScans()),
     })
     this.sharing = combineJobs(
@@ -179,7 +179,7 @@ export class Watcher implements ChangeWatcher {
       isDue: () => !this.#isActive(),
       run: async () => {
         try {
-          if (cluster.isSettled()) await this.#readShared()
+          if (cluster.isSteady()) await this.#readShared()
         } finally {
           await this.#options.readRevocations()
           const isDue = this.#nowMs() - this.#scannedAtMs >= idleScanMs
@@ -193,7 +193,7 @@ export class Watcher implements ChangeWatcher {
     const { jobRunner, cluster } = this.#options
     let publisher: ScanPublisher | undefined
     return jobRunner.define('publish-shared-scan', {
-      isDue: () => cluster.isSettled(),
+      isDue: () => cluster.isSteady(),
       run: async () => {
         publisher ??= new ScanPublisher(this.#options, this.#startedMs)
         const isFast = this.#isActive() || this.#shared.isFastScanDemanded()
@@ -271,7 +271,7 @@ export class Watcher implements ChangeWatcher {
     this.#polledAtMs = startedMs
     const coveredUntilMs = isCovered ? this.#shared.coveredUntilMs('fast') : Infinity
     const untilMs = Math.min(startedMs + currentMs, coveredUntilMs)
-    this.#currentUntilMs = cluster.isSettled() ? untilMs : -Infinity
+    this.#currentUntilMs = cluster.isSteady() ? untilMs : -Infinity
   }
 
   async #scanOrResync(): Promise<void> {
@@ -280,9 +280,9 @@ export class Watcher implements ChangeWatcher {
     const scan = async (isDeep: boolean): Promise<boolean> => {
       const { posts, comments } = this.#windows
       await this.#report(await Promise.all([posts.scan(isDeep), comments.scan(isDeep)]))
-      return cluster.isSettled()
+      return cluster.isSteady()
     }
-    if (this.#shared.hasGap() && cluster.isSettled()) await this.#shared.resync(() => scan(true))
+    if (this.#shared.hasGap() && cluster.isSteady()) await this.#shared.resync(() => scan(true))
     else await scan(false)
   }
 

@@ -2,7 +2,8 @@
  * Decides which range of `changed_int` a consumer must see. These rules exist nowhere else.
  *
  *     always                      from the checkpoint, with an overlap; the last hour; the newest 100 objects
- *     while the cluster heals     rechecks the last hour
+ *     with one node down          the same, but from a provisional position that is held in memory
+ *     while the cluster heals     rechecks the fault's last hour, before and after handoff
  *     once after a fault          rechecks from the checkpoint, and the day before the fault ended
  *     after replication stalled   rechecks from the start of the outage, for some hours
  *     after an import or restore  everything, if the consumer includes imports
@@ -27,6 +28,7 @@ import type {
 import type { StoreCore } from '../objects/core.ts'
 import { importEndedKey, readLatest, restoredAtKey } from '../objects/watermark.ts'
 import type { DataCentres } from '../ring/data-centres.ts'
+import { readPhase, type ClusterPhase } from './cluster-phase.ts'
 import { RecentRange, recentObjects } from './recent-range.ts'
 
 /** Every pass covers at least this long, for writes from slow clocks. */
@@ -34,6 +36,10 @@ export const lookbackMs = 3_600_000
 /** The pause after a repeated recheck is this multiple of its duration. */
 const recheckPauseFactor = 10
 const recheckPauseMsMin = 25_000
+/** Hinted handoff usually finishes within this long after a node returns. */
+const handoffMs = 150_000
+/** A fault may begin this long before a server notices it. */
+const detectionMs = 120_000
 /** An object that never becomes readable must not repeat the recheck after a fault forever. */
 const recheckAttemptsMax = 3
 const rememberedMax = 10_000
@@ -61,8 +67,12 @@ export class Subscription implements ChangeSubscription {
   readonly #recent: Record<SourceType, RecentRange>
   /** Whether the cluster was healthy when each entry was handled. If not, the entry is delivered once more. */
   readonly #delivered = createLruCache<boolean>(rememberedMax)
-  /** When the last complete pass over a healthy cluster began. Monotonic, like the following time. */
+  /** Replaces the checkpoint while one node is down, so that passes do not grow with the outage. */
+  #provisional: Checkpoint | undefined
+  /** When the last complete pass over a healthy cluster began. Monotonic, like the following times. */
   #healthyPassMs = -Infinity
+  #seenHealthyMs = -Infinity
+  #healingRecheckMs = -Infinity
   #nextRecheckMs = -Infinity
   #unhandledPasses = 0
 
@@ -97,10 +107,12 @@ export class Subscription implements ChangeSubscription {
     const { clock, cluster } = this.#context
     const { types, checkpoint, comparesEntries = false } = this.#consumer
     const [startedMs, nowMs] = [clock.monotonicMs(), clock.nowMs()]
-    const [wasSettled, wasHealthy] = [cluster.isSettled(), this.#isHealthy()]
-    const [before, importedMs, notBeforeMs = 0] = await pace(() =>
+    const [wasSteady, startPhase] = [cluster.isSteady(), this.#observePhase()]
+    const [confirmed, importedMs, notBeforeMs = 0] = await pace(() =>
       Promise.all([checkpoint.read(), this.#readImportedMs(), this.#consumer.notBeforeMs?.()]),
     )
+    const isHealingRecheck = this.#isHealingRecheckDue()
+    const before = this.#provisional ?? confirmed
     const { sinceMs, recheckFromMs, isImported } = this.#plan(before, importedMs, recheck)
 
     let isHandled = true
@@ -125,19 +137,24 @@ export class Subscription implements ChangeSubscription {
       const pauseMs = Math.max(recheckPauseMsMin, (endedMs - startedMs) * recheckPauseFactor)
       this.#nextRecheckMs = endedMs + pauseMs
     }
-    const isHealthy = wasHealthy && this.#isHealthy()
-    if (isHandled && isHealthy) {
-      const throughMs = Math.min(newestMs, nowMs - this.#replicationLagMs())
-      if (throughMs > before.throughMs || importedMs > (before.importedMs ?? 0)) {
-        const after = { throughMs: Math.max(throughMs, before.throughMs), importedMs }
-        await pace(() => checkpoint.save(after))
-      }
+    if (isHandled && isHealingRecheck) this.#healingRecheckMs = startedMs
+    const phase = this.#observePhase() === startPhase ? startPhase : undefined
+    const throughMs = Math.min(newestMs, nowMs - this.#replicationLagMs())
+    if (isHandled && phase === 'one-down') {
+      // Repeated entries cost such a consumer no reads, and the change feed relies on them to find slow clocks' writes.
+      const provisionalMs = Math.min(throughMs, comparesEntries ? nowMs - dayMs : Infinity)
+      this.#provisional = { throughMs: Math.max(provisionalMs, before.throughMs), importedMs }
     }
-    if (isHealthy && (isHandled || ++this.#unhandledPasses >= recheckAttemptsMax)) {
+    const hasAdvanced = throughMs > before.throughMs || importedMs > (before.importedMs ?? 0)
+    if (isHandled && phase === 'healthy' && hasAdvanced) {
+      const after = { throughMs: Math.max(throughMs, before.throughMs), importedMs }
+      await pace(() => checkpoint.save(after))
+    }
+    if (phase === 'healthy' && (isHandled || ++this.#unhandledPasses >= recheckAttemptsMax)) {
       this.#healthyPassMs = Math.max(this.#healthyPassMs, startedMs)
       this.#unhandledPasses = 0
     }
-    return { isComplete: isHandled && wasSettled && cluster.isSettled() }
+    return { isComplete: isHandled && wasSteady && cluster.isSteady() }
   }
 
   #plan(
@@ -154,10 +171,11 @@ export class Subscription implements ChangeSubscription {
     const usualMs = Math.min(resumeMs, nowMs - lookbackMs, lateMs)
 
     const faultAgeMs = this.#uncheckedFaultAgeMs()
+    const sinceFaultBeganMs = clock.monotonicMs() - this.#seenHealthyMs + detectionMs
     const recheckFromMs = Math.min(
       recheck === 'all' ? 0 : Infinity,
       recheck === 'day' ? nowMs - dayMs : Infinity,
-      this.#isHealingRecheckDue() ? nowMs - lookbackMs : Infinity,
+      this.#isHealingRecheckDue() ? nowMs - Math.min(sinceFaultBeganMs, lookbackMs) : Infinity,
       faultAgeMs === undefined ? Infinity : Math.min(usualMs, nowMs - faultAgeMs - dayMs),
       this.#isLateRecheckDue() ? lateMs : Infinity,
     )
@@ -215,9 +233,17 @@ export class Subscription implements ChangeSubscription {
     return wasHealthy === true || (wasHealthy === false && !this.#isHealthy())
   }
 
-  /** Whether reads are current and index queries complete. */
+  /** Discards the provisional position once a node fails or returns, because older writes may then appear. */
+  #observePhase(): ClusterPhase {
+    const { clock, cluster } = this.#context
+    const phase = readPhase(cluster)
+    if (phase === 'healthy') this.#seenHealthyMs = clock.monotonicMs()
+    if (phase !== 'one-down' && phase !== 'suspect') this.#provisional = undefined
+    return phase
+  }
+
   #isHealthy(): boolean {
-    return !this.#context.cluster.mayReadOldValues()
+    return this.#observePhase() === 'healthy'
   }
 
   /** The age of a fault that has ended since the last pass over a healthy cluster. */
@@ -231,7 +257,11 @@ export class Subscription implements ChangeSubscription {
 
   #isHealingRecheckDue(): boolean {
     const { clock, cluster } = this.#context
-    return cluster.isHealing() && clock.monotonicMs() >= this.#nextRecheckMs
+    const nowMs = clock.monotonicMs()
+    if (this.#observePhase() !== 'healing' || nowMs < this.#nextRecheckMs) return false
+    const returnedMs = nowMs - (cluster.failureAgeMs() ?? 0)
+    const dueMs = nowMs < returnedMs + handoffMs ? returnedMs : returnedMs + handoffMs
+    return this.#healingRecheckMs < dueMs
   }
 
   #isLateRecheckDue(): boolean {

@@ -8,6 +8,7 @@ import type { Blog, ChangeAudience, ChangeEntry, PostInput } from '../../../src/
 import { interceptRiak, lost, type Hooks } from '../../support/intercept-riak.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { ServerGroup } from '../../support/server-group.ts'
+import { timeOutOneRead } from '../../support/time-out-read.ts'
 
 let group: ServerGroup
 let writer: Blog
@@ -115,6 +116,21 @@ describe('the change feed', () => {
       group.clock.advance(1_500)
     }
     expect([...(await client.sync(blog)), ...(await client.sync(blog))]).toEqual([`created ${id}`])
+  })
+
+  test('reads no posts again because of one timeout', async () => {
+    const riak = interceptRiak(group.riak, hooks)
+    const blog = await blogOn(riak, { clock: group.clock, isSingleNode: false })
+    await create()
+    const client = follow()
+    await client.sync(blog)
+    await timeOutOneRead(group.riak, blog)
+    const types = new Set<string>()
+    hooks.beforeGet = ({ type }) => void types.add(type)
+    await client.sync(blog)
+    group.clock.advance(limits.suspectAfterTimeoutMs)
+    await client.sync(blog)
+    expect(types).not.toContain('posts')
   })
 
   test('costs four reads and three index queries when nothing has changed', async () => {

@@ -6,6 +6,7 @@ import { limits } from '../../../src/kernel/limits.ts'
 import { dayMs } from '../../../src/kernel/time-zone.ts'
 import type { Blog, ChangeConsumer } from '../../../src/store/blog/blog.ts'
 import { ServerGroup } from '../../support/server-group.ts'
+import { timeOutOneRead } from '../../support/time-out-read.ts'
 
 const hourMs = 3_600_000
 let group: ServerGroup
@@ -133,4 +134,37 @@ test('a recheck is due while the cluster heals, but not again immediately', asyn
   expect(subscription.isRecheckDue()).toBe(true)
   expect(await catchUp()).toEqual([`recheck ${id}`])
   expect(subscription.isRecheckDue()).toBe(false)
+})
+
+test('while the cluster heals, rechecks only the changes of the fault, before and after handoff', async () => {
+  const { catchUp } = follow()
+  await group.publish(blog, 'Before')
+  group.clock.advance(hourMs / 4)
+  await catchUp()
+  group.riak.setHealth(1, 2)
+  const during = await group.publish(blog, 'During')
+  await catchUp()
+  group.riak.setHealth(2, 2)
+  const passes: string[][] = []
+  for (let minute = 1; minute <= 4; minute++) {
+    group.clock.advance(60_000)
+    passes.push(await catchUp())
+  }
+  expect(passes).toEqual([[`recheck ${during}`], [], [`recheck ${during}`], []])
+})
+
+test('one timeout starts no recheck, even after an earlier fault', async () => {
+  const { catchUp, subscription } = follow()
+  group.clock.advance(1_000)
+  group.riak.setHealth(1, 2)
+  group.riak.setHealth(2, 2)
+  group.clock.advance(hourMs)
+  await group.publish(blog, 'Boats')
+  await catchUp()
+  group.clock.advance(60_000)
+
+  await timeOutOneRead(group.riak, blog)
+  expect([subscription.isRecheckDue(), await catchUp()]).toEqual([false, []])
+  group.clock.advance(limits.suspectAfterTimeoutMs)
+  expect([subscription.isRecheckDue(), await catchUp()]).toEqual([false, []])
 })
