@@ -1,17 +1,26 @@
-/** The cost of background work on a healthy cluster does not grow with servers or webhooks. */
+/** The cost of background work does not grow with servers or webhooks, or while one node is down. */
 
 import { expect, test } from 'vitest'
 
+import { limits } from '../../src/kernel/limits.ts'
+import { smallestRingSize } from '../../src/simulator/world/ring-size.ts'
 import { World } from '../../src/simulator/world/world.ts'
 import { TimeDriver } from '../../src/testing/time-driver.ts'
-import { countRequests } from '../support/count-requests.ts'
+import { countRequests, type RequestCounts } from '../support/count-requests.ts'
+import { overrideLimits } from '../support/limits.ts'
 
 const by = 'ann'
 const published = { status: 'published', publishedAt: '2020-01-01T00:00:00Z' } as const
 
-/** @returns the coverage queries of one minute without writes, in which every server has readers. */
-function countQueries(servers: number, webhooks: number): Promise<number> {
-  const world = new World({ seed: 1, nodes: 3, servers, ringSize: 8 }, () => ({
+/** @returns the requests of one minute without writes, in which every server has readers. */
+function measureMinute(options: {
+  servers: number
+  webhooks: number
+  nodes?: number
+  isNodeDown?: boolean
+}): Promise<RequestCounts> {
+  const { servers, webhooks, nodes = 3, isNodeDown = false } = options
+  const world = new World({ seed: 1, nodes, servers, ringSize: smallestRingSize(nodes) }, () => ({
     write: () => undefined,
   }))
   const count = countRequests(world)
@@ -26,7 +35,7 @@ function countQueries(servers: number, webhooks: number): Promise<number> {
     }
   }
 
-  const measure = async (): Promise<number> => {
+  const measure = async (): Promise<RequestCounts> => {
     await world.start()
     const { blog } = world.server(0)
     await blog.changeSettings({ title: 'Harbour' }, by)
@@ -40,8 +49,12 @@ function countQueries(servers: number, webhooks: number): Promise<number> {
       })
       await blog.webhooks.create({ url, includePrivate: n % 2 === 1 })
     }
+    if (isNodeDown) {
+      world.cluster.members[2]!.host.crash()
+      await world.scheduler.sleep(world.failureDetectionMs + limits.unsettledMs)
+    }
     await serve(30_000)
-    const { coverage } = await count(() => serve(60_000))
+    const counts = await count(() => serve(60_000))
 
     // The saving must not come from missing changes.
     const countShown = async () =>
@@ -54,13 +67,23 @@ function countQueries(servers: number, webhooks: number): Promise<number> {
     expect(await countShown()).toBe(0)
     await world.scheduler.sleep(5_000)
     expect(received.size).toBe(webhooks)
-    return coverage
+    return counts
   }
   return time.call(() => 'the measurement', measure).finally(stop)
 }
 
 test('eight servers with five webhooks make at most 1.5 times the coverage queries of one with one', async () => {
-  const few = await countQueries(1, 1)
-  expect(few).toBeGreaterThan(0)
-  expect(await countQueries(8, 5)).toBeLessThanOrEqual(1.5 * few)
+  const few = await measureMinute({ servers: 1, webhooks: 1 })
+  const many = await measureMinute({ servers: 8, webhooks: 5 })
+  expect(few.coverage).toBeGreaterThan(0)
+  expect(many.coverage).toBeLessThanOrEqual(1.5 * few.coverage)
+})
+
+test('with one of five nodes down, three servers make at most 1.5 times the requests of a healthy cluster', async () => {
+  overrideLimits({ unsettledMs: 20_000 })
+  const topology = { nodes: 5, servers: 3, webhooks: 1 }
+  const healthy = await measureMinute(topology)
+  const outage = await measureMinute({ ...topology, isNodeDown: true })
+  for (const kind of ['coverage', 'gets', 'puts'] as const)
+    expect(outage[kind] / healthy[kind], kind).toBeLessThanOrEqual(1.5)
 })

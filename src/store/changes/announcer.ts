@@ -116,12 +116,15 @@ export class Announcer {
     )
     const head = await store.readHead()
     this.#auditedMs = head?.auditedMs ?? this.#auditedMs
-    // During a fault, the missing record of an old object is probably on an unreachable node.
+    // During a fault, the missing record of an old object may be on an unreachable node.
     const isDoubtful = ({ before, observed }: Update): boolean =>
       phase !== 'healthy' &&
       before === undefined &&
       observed.sourceClock < this.#auditedMs - limits.sweepOverlapMs
-    const updates = planned.filter((each) => each !== undefined).filter((each) => !isDoubtful(each))
+    const checked = await mapConcurrent(planned, limits.storeConcurrency, async (each) =>
+      each && (!isDoubtful(each) || (await store.isAbsent(each.source))) ? [each] : [],
+    )
+    const updates = checked.flat()
     if (updates.length === 0) return []
 
     const clocks = updates.map(({ before }) => before?.value?.state.clock ?? 0)

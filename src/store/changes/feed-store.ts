@@ -9,7 +9,6 @@ import {
   type FeedIndex,
   type FeedRecord,
 } from '../../../buckets/changes/bucket.ts'
-import { ignoreUnsettled } from '../../kernel/errors.ts'
 import type { ChangeAudience, ReadTuning, WriteTuning } from '../blog/blog.ts'
 import { readPhase, type ClusterPhase } from '../follower/cluster-phase.ts'
 import type { StoreCore } from '../objects/core.ts'
@@ -49,8 +48,7 @@ export class FeedStore {
 
   /** Like `isReliable`, but probes the ring first, in case a node has just failed. */
   async verifyReliable(): Promise<boolean> {
-    const probe = this.#core.cluster.assertSettled('a change').then(() => this.isReliable())
-    return (await probe.catch(ignoreUnsettled)) === true
+    return (await this.#core.cluster.verifySettled()) && this.isReliable()
   }
 
   async readHead(tuning?: ReadTuning): Promise<FeedHead | undefined> {
@@ -64,6 +62,15 @@ export class FeedStore {
 
   read(source: string): Promise<StoredRecord | undefined> {
     return this.#core.objects.read(feedRecords, `${this.#key}/${source}`, 'edit')
+  }
+
+  async isAbsent(source: string): Promise<boolean> {
+    const { status } = await this.#core.objects.lookUp(
+      feedRecords,
+      `${this.#key}/${source}`,
+      'edit',
+    )
+    return status === 'absent'
   }
 
   put(

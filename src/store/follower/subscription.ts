@@ -3,7 +3,7 @@
  *
  *     always                      from the checkpoint, with an overlap; the last hour; the newest 100 objects
  *     with one node down          the same, but from a provisional position that is held in memory
- *     while the cluster heals     rechecks the fault's last hour, before and after handoff
+ *     while the cluster heals     rechecks the fault's last hour, before and after handoff, or once if a node stays down
  *     once after a fault          rechecks from the checkpoint, and the day before the fault ended
  *     after replication stalled   rechecks from the start of the outage, for some hours
  *     after an import or restore  everything, if the consumer includes imports
@@ -72,6 +72,7 @@ export class Subscription implements ChangeSubscription {
   /** When the last complete pass over a healthy cluster began. Monotonic, like the following times. */
   #healthyPassMs = -Infinity
   #seenHealthyMs = -Infinity
+  #seenDegradedMs = -Infinity
   #healingRecheckMs = -Infinity
   #nextRecheckMs = -Infinity
   #unhandledPasses = 0
@@ -137,7 +138,7 @@ export class Subscription implements ChangeSubscription {
       const pauseMs = Math.max(recheckPauseMsMin, (endedMs - startedMs) * recheckPauseFactor)
       this.#nextRecheckMs = endedMs + pauseMs
     }
-    if (isHandled && isHealingRecheck) this.#healingRecheckMs = startedMs
+    if (isHealingRecheck) this.#healingRecheckMs = startedMs
     const phase = this.#observePhase() === startPhase ? startPhase : undefined
     const throughMs = Math.min(newestMs, nowMs - this.#replicationLagMs())
     if (isHandled && phase === 'one-down') {
@@ -238,6 +239,7 @@ export class Subscription implements ChangeSubscription {
     const { clock, cluster } = this.#context
     const phase = readPhase(cluster)
     if (phase === 'healthy') this.#seenHealthyMs = clock.monotonicMs()
+    if (phase === 'degraded') this.#seenDegradedMs = clock.monotonicMs()
     if (phase !== 'one-down' && phase !== 'suspect') this.#provisional = undefined
     return phase
   }
@@ -257,8 +259,9 @@ export class Subscription implements ChangeSubscription {
 
   #isHealingRecheckDue(): boolean {
     const { clock, cluster } = this.#context
-    const nowMs = clock.monotonicMs()
-    if (this.#observePhase() !== 'healing' || nowMs < this.#nextRecheckMs) return false
+    const [nowMs, phase] = [clock.monotonicMs(), this.#observePhase()]
+    if (phase === 'one-down') return this.#healingRecheckMs < this.#seenDegradedMs
+    if (phase !== 'healing' || nowMs < this.#nextRecheckMs) return false
     const returnedMs = nowMs - (cluster.failureAgeMs() ?? 0)
     const dueMs = nowMs < returnedMs + handoffMs ? returnedMs : returnedMs + handoffMs
     return this.#healingRecheckMs < dueMs

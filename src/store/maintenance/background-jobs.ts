@@ -14,6 +14,7 @@ import { StoreError, ignoreStoreError } from '../../kernel/errors.ts'
 import { freshId } from '../../kernel/ids.ts'
 import type { BackgroundIndexJobs } from '../blog/index-job-operations.ts'
 import type { StoreCore } from '../objects/core.ts'
+import { requireKnown } from '../objects/replica-reader.ts'
 import { createIndexRun, type IndexRun } from './expectations.ts'
 
 /** A running job without an update for this long has lost its server. Also the tolerated clock skew. */
@@ -31,7 +32,7 @@ interface BackgroundJobsOptions extends StoreCore {
 export function openBackgroundJobs(
   options: BackgroundJobsOptions,
 ): BackgroundIndexJobs & { stop(): Promise<void> } {
-  const { objects, clock, random, cluster, queue, key } = options
+  const { objects, clock, random, queue, key } = options
   let local: LocalJob | undefined
   let isStopped = false
 
@@ -70,9 +71,8 @@ export function openBackgroundJobs(
   return {
     start: (type) => queue.run(key, () => start(type)),
     async latest() {
-      const stored = await read()
-      if (stored === undefined) await cluster.assertSettled('the status of the index job')
-      return applyTimeout(parseJob(stored))
+      const lookup = await objects.lookUp(catalogs, key, 'edit')
+      return applyTimeout(parseJob(requireKnown(lookup, 'the status of the index job')?.value))
     },
     isRunning: () => local?.isRunning() === true,
     async stop() {

@@ -1,10 +1,12 @@
 /** The rules by which the change follower delivers changes to a consumer. */
 
-import { beforeEach, expect, test } from 'vitest'
+import { beforeEach, describe, expect, test, vi } from 'vitest'
 
 import { limits } from '../../../src/kernel/limits.ts'
 import { dayMs } from '../../../src/kernel/time-zone.ts'
 import type { Blog, ChangeConsumer } from '../../../src/store/blog/blog.ts'
+import { recentObjects } from '../../../src/store/follower/recent-range.ts'
+import { ClusterState } from '../../../src/store/objects/cluster-state.ts'
 import { ServerGroup } from '../../support/server-group.ts'
 import { timeOutOneRead } from '../../support/time-out-read.ts'
 
@@ -167,4 +169,53 @@ test('one timeout starts no recheck, even after an earlier fault', async () => {
   expect([subscription.isRecheckDue(), await catchUp()]).toEqual([false, []])
   group.clock.advance(limits.suspectAfterTimeoutMs)
   expect([subscription.isRecheckDue(), await catchUp()]).toEqual([false, []])
+})
+
+describe('while one node stays down', () => {
+  let isSteady: boolean
+
+  beforeEach(async () => {
+    await group.publish(blog, 'Before')
+    await follow().catchUp()
+    group.riak.setHealth(4, 5)
+    // The in-memory store has no ring to probe.
+    isSteady = true
+    const spy = vi.spyOn(ClusterState.prototype, 'isSteady').mockImplementation(() => isSteady)
+    return () => spy.mockRestore()
+  })
+
+  /** Follows a week of the outage. */
+  async function followWeek() {
+    const consumer = follow()
+    group.clock.advance(7 * dayMs)
+    const inputs = Array.from({ length: recentObjects }, (_, n) => ({ title: `Draft ${n}` }))
+    await group.run(Promise.all(inputs.map((input) => blog.posts.create(input, { by: 'ann' }))))
+    await consumer.catchUp()
+    return consumer
+  }
+
+  test('a write from early in the outage is outside each pass, and is found after recovery or a restart', async () => {
+    const held = await follow().checkpoint.read()
+    const { catchUp, checkpoint } = await followWeek()
+    const late = await group.publish(await group.openBlog(-6 * dayMs), 'Late')
+    const current = await group.publish(blog, 'Current')
+    expect([await catchUp(), await checkpoint.read()]).toEqual([[current], held])
+    expect(await follow({}, await group.openBlog()).catchUp()).toContain(late)
+
+    group.riak.setHealth(5, 5)
+    group.clock.advance(limits.unsettledMs)
+    expect(await catchUp()).toContain(`recheck ${late}`)
+    expect(await catchUp()).toEqual([])
+  })
+
+  test('the end of a second fault is rechecked once', async () => {
+    const { catchUp } = follow()
+    await catchUp()
+    group.clock.advance(dayMs)
+    isSteady = false
+    const id = await group.publish(blog, 'Boats')
+    expect(await catchUp()).toEqual([id])
+    isSteady = true
+    expect([await catchUp(), await catchUp()]).toEqual([[`recheck ${id}`], []])
+  })
 })
