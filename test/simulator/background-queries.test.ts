@@ -50,7 +50,7 @@ function measureMinute(options: {
       await blog.webhooks.create({ url, includePrivate: n % 2 === 1 })
     }
     if (isNodeDown) {
-      world.cluster.members[2]!.host.crash()
+      world.cluster.members[0]!.host.crash()
       await world.scheduler.sleep(world.failureDetectionMs + limits.unsettledMs)
     }
     await serve(30_000)

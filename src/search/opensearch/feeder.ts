@@ -157,8 +157,8 @@ export class OpenSearchFeeder implements JobGroup {
     let newest = existing.at(-1)
     if (newest === undefined)
       newest = await this.#create(newest, await this.#readSignature(), 'there is no index')
-    // While nodes are down, the signature may be based on old values.
-    else if (blog.ring.state().isSettled) {
+    // Unless the cluster is steady, the signature may be based on old values.
+    else if (blog.ring.isSteady()) {
       const signature = await this.#readSignature()
       const why =
         'the index is from before a cache reset, language change or upgrade, or from another store'
