@@ -107,7 +107,7 @@ const folders = {
   'src/store/comments': ['blog', 'objects', 'listings', 'posts'],
   'src/store/webmentions': ['blog', 'objects', 'site', 'posts'],
   'src/store/erasing': ['blog', 'objects', 'media', 'listings', 'accounts', 'posts', 'comments'],
-  'src/store/changes': ['blog', 'objects', 'ring', 'posts', 'comments'],
+  'src/store/changes': ['blog', 'objects', 'ring', 'posts', 'comments', 'follower'],
   'src/store/webhooks': ['blog', 'objects', 'ring'],
   'src/store/backups': ['blog', 'objects', 'media', 'site', 'posts', 'comments'],
   'src/store/maintenance': [

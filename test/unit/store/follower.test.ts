@@ -181,7 +181,9 @@ describe('while one node stays down', () => {
     // The in-memory store has no ring to probe.
     isSteady = true
     const spy = vi.spyOn(ClusterState.prototype, 'isSteady').mockImplementation(() => isSteady)
-    return () => spy.mockRestore()
+    return () => {
+      spy.mockRestore()
+    }
   })
 
   /** Follows a week of the outage. */
