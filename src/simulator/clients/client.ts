@@ -20,7 +20,12 @@ export interface HttpRequest {
 
 const createdSchema = z.object({ id: z.string() })
 const items = z.array(z.unknown()).optional()
-const pageSchema = z.object({ posts: items, comments: items, next: z.string().nullish() })
+const pageSchema = z.object({
+  posts: items,
+  comments: items,
+  unread: items,
+  next: z.string().nullish(),
+})
 
 export class UnexpectedResponse extends Error {}
 
@@ -106,7 +111,8 @@ export class Client {
     )
     if (!rest.isSuccess) return rest
     const joined = rest.parse(pageSchema)
-    for (const list of ['posts', 'comments'] as const) joined[list]?.unshift(...(page[list] ?? []))
+    for (const list of ['posts', 'comments', 'unread'] as const)
+      joined[list] = page[list]?.concat(joined[list] ?? []) ?? joined[list]
     return new HttpResponse(`GET ${path}`, rest, JSON.stringify(joined), rest.clock)
   }
 
