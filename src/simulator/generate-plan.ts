@@ -7,7 +7,7 @@
 
 import { Choices } from './model/choices.ts'
 import { checkedAfterRestore, type Plan, type Step } from './model/plan.ts'
-import { varyPlan } from './vary-plan.ts'
+import { varyPlan, withLongOutage } from './vary-plan.ts'
 import { faultGroups } from './workloads/faults.ts'
 import { workloads } from './workloads/registry.ts'
 import { smallestRingSize } from './world/ring-size.ts'
@@ -35,7 +35,7 @@ export const optionalWorkloads: readonly string[] = [...workloads.keys()].filter
 const inFlightMs = 40
 
 /** `withExtraWorkloads` adds these to the workloads that a seed has drawn. */
-const extraWorkloads = ['archive', 'crossposts', 'restore', 'firstEdits']
+const extraWorkloads = ['archive', 'crossposts', 'restore', 'firstEdits', 'absence']
 
 /** Posts and comments have the most intricate merges, so they are chosen more often. */
 const candidates = [
@@ -126,7 +126,7 @@ function withWorkload(plan: Plan, choose: Choices, workload: string, interval: n
   return { ...plan, workloads: [...plan.workloads, workload], steps }
 }
 
-function withExtraWorkloads(drawn: Plan, choose: Choices): Plan {
+function withExtraWorkloads(drawn: Plan, choose: Choices, hasLongOutage: boolean): Plan {
   let plan = drawn
   // Only on larger clusters does a partition often hide every replica of an object.
   if (plan.nodes >= 5 && choose.oneIn(3)) plan = withWorkload(plan, choose, 'archive', 3)
@@ -135,6 +135,7 @@ function withExtraWorkloads(drawn: Plan, choose: Choices): Plan {
   if (extra.oneIn(8)) plan = withWorkload(plan, extra, 'crossposts', 2)
   if (extra.oneIn(12)) plan = withWorkload(plan, extra, 'restore', 12)
   if (extra.oneIn(8)) plan = withWorkload(plan, extra, 'firstEdits', 2)
+  if (hasLongOutage || extra.oneIn(8)) plan = withWorkload(plan, extra, 'absence', 3)
   return plan
 }
 
@@ -224,10 +225,14 @@ export function generatePlan(seed: number, options: PlanOptions = {}): Plan {
     ),
     steps: editsPosts ? withSimultaneousEdits(raced, choose, servers) : raced,
   }
+  const isVaried = (options.faults ?? operations) === undefined
+  const outage = new Choices(seed ^ 0x0ff1_0000)
+  const hasLongOutage = isVaried && duration === undefined && outage.oneIn(6)
   const extended = withRestoreChecks(
-    operations || options.workloads ? plan : withExtraWorkloads(plan, choose),
+    operations || options.workloads ? plan : withExtraWorkloads(plan, choose, hasLongOutage),
   )
-  const varied = (options.faults ?? operations) ? extended : varyPlan(extended, choose)
+  const varied = isVaried ? varyPlan(extended, choose) : extended
+  if (hasLongOutage) return withLongOutage(varied, outage)
   return duration === undefined
     ? varied
     : { ...varied, steps: withDuration(varied.steps, 1_000 * duration) }

@@ -2,6 +2,7 @@
 
 import type { Choices } from './model/choices.ts'
 import { getWorkload, type Plan, type Step } from './model/plan.ts'
+import { recoveryMs } from './world/absence-oracle.ts'
 
 /** Nodes and servers have detected a partition after this long. */
 const detectionMs = 15_000
@@ -52,6 +53,24 @@ function withLastingPartition({ steps }: Plan, choose: Choices): readonly Step[]
     operation: 'faults.skipTime',
     pauseMs: pollingMs,
   })
+}
+
+/**
+ * One outage replaces all faults from some step on. Requests arrive at its start, and again after more than five minutes,
+ * when servers treat it as normal operation. Half of the partitions heal before the last requests.
+ */
+export function withLongOutage(plan: Plan, choose: Choices): Plan {
+  const index = choose.below(Math.ceil(plan.steps.length / 3))
+  const operation = choose.one(['faults.stopNode', 'faults.isolateNode', 'faults.partition'])
+  const kept = plan.steps.filter((step, at) => at < index || getWorkload(step) !== 'faults')
+  const quarter = Math.floor((kept.length - index) / 4)
+  const delayed = kept.map((step, at) =>
+    at > index + quarter ? { ...step, atMs: step.atMs + recoveryMs + 3 * detectionMs } : step,
+  )
+  const steps = insertStep(delayed, choose, { index, operation })
+  if (operation === 'faults.stopNode' || choose.oneIn(2)) return { ...plan, steps }
+  const heal = { index: steps.length - quarter, operation: 'faults.heal' }
+  return { ...plan, steps: insertStep(steps, choose, heal) }
 }
 
 export function varyPlan(plan: Plan, choose: Choices): Plan {

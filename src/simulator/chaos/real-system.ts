@@ -92,6 +92,11 @@ export class RealSystem extends System<RealServer> {
     )
   }
 
+  /** The disks of real nodes cannot be inspected, so any fault may have hidden the object. */
+  mayLookAbsent(): boolean {
+    return this.disruptedAtMs > -Infinity
+  }
+
   async recover(): Promise<void> {
     if (this.#fault === undefined) return
     const { kind, target } = this.#fault

@@ -8,9 +8,9 @@ import type { Report } from '../model/report.ts'
 import type { Step } from '../model/plan.ts'
 import { markerWord } from '../model/text.ts'
 import type { Timeline, WriteAttempt } from '../model/timeline.ts'
-import { ServerDown, type Server, type System } from '../world/system.ts'
+import { ServerDown, type ObjectRef, type Server, type System } from '../world/system.ts'
 import { mergeClocks } from '../world/causality.ts'
-import { Client, type HttpRequest, type HttpResponse } from './client.ts'
+import { Client, type HeaderMap, type HttpRequest, type HttpResponse } from './client.ts'
 
 /** Part of the error message for an object that no reachable node has. */
 export const mayExist = 'was not found, but may exist'
@@ -69,6 +69,18 @@ export class Actor extends Client {
     this.trace = trace
     this.#step = step
     this.#timeline = timeline
+  }
+
+  /** Sends a GET request that depends on an object, and says whether its replicas would excuse "not found". */
+  async lookUp(
+    object: ObjectRef,
+    path: string,
+    headers: HeaderMap,
+  ): Promise<{ readonly response: HttpResponse; readonly mayLookAbsent: boolean }> {
+    const isExcused = (): boolean => this.world.mayLookAbsent(this.server, object)
+    const wasExcused = isExcused()
+    const response = await this.get(path, headers)
+    return { response, mayLookAbsent: wasExcused || isExcused() }
   }
 
   /** @returns the first successful response, if there is one. */

@@ -148,7 +148,8 @@ export const accounts: Workload = defineWorkload(weights, async (fixture) => {
     await addAccount(fixture, 'user-b'),
     await addAccount(fixture, 'user-c'),
   ]
-  const tokens: (Credential & { readonly id: string })[] = []
+  /** `isNew`: created during the faults, so possibly on few replicas. */
+  const tokens: (Credential & { readonly id: string; readonly isNew?: boolean })[] = []
   // Only the first use of a token in an hour is a write, so a race with a revocation needs unused ones.
   for (let index = 0; index < initialTokens; index++) {
     const name = `token-${index}`
@@ -253,18 +254,23 @@ export const accounts: Workload = defineWorkload(weights, async (fixture) => {
         tokens.push({
           id,
           name: `token ${actor.label}`,
+          isNew: true,
           headers: bearer(token),
           history: new History(),
         })
       },
       async useToken(actor) {
-        const { name, headers, history } = actor.choose.one(tokens)
-        const { status } = await actor.get('/api/settings', headers)
-        const isExplained = status !== 401 || history.mayBeRetracted('credential works')
+        const { id, name, headers, history, isNew = false } = actor.choose.one(tokens)
+        const object = { type: 'tokens', key: id } as const
+        const { response, mayLookAbsent } = await actor.lookUp(object, '/api/settings', headers)
+        const isExplained =
+          response.status !== 401 ||
+          history.mayBeRetracted('credential works') ||
+          (isNew && mayLookAbsent)
         actor.report.require(
           isExplained,
           'not-found',
-          'a valid token is never called unknown',
+          'a valid token is called unknown only with evidence from its primaries',
           `${actor.label} ${name}`,
         )
       },

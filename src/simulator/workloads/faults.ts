@@ -31,6 +31,8 @@ const weights = {
   slowNodes: 0,
   jumpClock: 0,
   skipTime: 0,
+  stopNode: 0,
+  isolateNode: 0,
 }
 
 /** The faults that `--faults` selects by each name. */
@@ -109,6 +111,8 @@ export const faults: Workload<World> = defineWorkload(weights, ({ world }) => {
       },
       partition: (actor) =>
         split(actor, [...actor.choose.some(nodes()), actor.server.name], names(world.hosts)),
+      isolateNode: (actor) =>
+        split(actor, [actor.choose.one(nodes()), actor.server.name], names(world.hosts)),
       partitionNodes: (actor) => split(actor, actor.choose.some(nodes()), nodes()),
       partitionReplicas(actor) {
         const replicas = cluster.replicaLog.latestNodes
@@ -151,6 +155,13 @@ export const faults: Workload<World> = defineWorkload(weights, ({ world }) => {
       crashNode(actor) {
         const node = actor.choose.one(cluster.members)
         crash(actor, node.host, () => cluster.start(node))
+      },
+      /** The node stays down until the recovery, and the network is healthy. */
+      stopNode({ choose, trace }) {
+        const { host } = choose.one(cluster.members)
+        heal()
+        host.crash()
+        trace(`${host.name} is down, and all routes are open`)
       },
       crashServer(actor) {
         const server = findServer(actor)

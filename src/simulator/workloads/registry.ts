@@ -1,5 +1,6 @@
 /** All workloads by name, in the order in which they are set up. */
 
+import { absence } from './absence.ts'
 import { accounts } from './accounts.ts'
 import { apps } from './apps.ts'
 import { archive } from './archive.ts'
@@ -56,6 +57,7 @@ export const workloads: ReadonlyMap<string, Workload<World>> = new Map(
     maintenance,
     surfaces,
     restore,
+    absence,
     faults,
   }),
 )

@@ -27,6 +27,8 @@ export interface HostOptions {
 export class Host {
   readonly name: string
   skewMs = 0
+  /** When the latest process started, in scheduler time. */
+  startedAtMs = 0
   /** Survives a crash, as the host's disk does. */
   causalClock: CausalClock
   readonly #options: HostOptions
@@ -85,6 +87,7 @@ export class Host {
       onCrash: new Set(),
     }
     this.#process = spawned
+    this.startedAtMs = scheduler.nowMs
     return spawned
   }
 

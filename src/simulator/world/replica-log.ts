@@ -5,6 +5,7 @@ import { decodeObject } from '../../embedded/objects/object-codec.ts'
 import { latin1 } from '../../kernel/bytes.ts'
 import type { DiskChange } from '../../kernel/ports.ts'
 import type { Scheduler } from './scheduler.ts'
+import type { ObjectRef } from './system.ts'
 
 /** The bucket types that users edit. Revisions and media are immutable, and the rest is derived. */
 const observedTypes = new Set(['posts', 'comments', 'drafts', 'authors', 'tokens', 'sites'])
@@ -57,6 +58,12 @@ export class ReplicaLog {
   /** The nodes that hold the object that was written last. */
   get latestNodes(): readonly string[] {
     return [...new Set(this.#latest?.states.at(-1)?.replicas.map(({ node }) => node))]
+  }
+
+  /** The nodes whose disks hold the object. */
+  findNodes({ type, key }: ObjectRef): readonly string[] {
+    const replicas = this.#objects.get(`${type}/${key}`)?.replicas.values() ?? []
+    return [...replicas].map(({ node }) => node)
   }
 
   record(node: string, change: DiskChange): void {

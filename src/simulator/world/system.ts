@@ -10,6 +10,12 @@ export const sessionSecret = 'the session secret of a simulation'
 /** The server was not running, or crashed before it responded. */
 export class ServerDown extends Error {}
 
+/** An object of the first site. */
+export interface ObjectRef {
+  readonly type: 'posts' | 'tokens'
+  readonly key: string
+}
+
 export interface Server {
   readonly name: string
   /** Covers every request that can have influenced this server. */
@@ -38,6 +44,8 @@ export abstract class System<S extends Server = Server> {
 
   /** Whether the availability guarantee currently applies to requests on this server. */
   abstract mustBeAvailable(server: S): boolean
+  /** Whether this server may currently report an object that a step has created as missing. */
+  abstract mayLookAbsent(server: S, object: ObjectRef): boolean
   /** Ends every fault. */
   abstract recover(): Promise<void>
 

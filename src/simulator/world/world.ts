@@ -5,6 +5,7 @@
  */
 
 import type { Log, Random } from '../../kernel/ports.ts'
+import { AbsenceOracle } from './absence-oracle.ts'
 import { BlogServer, type ServerOptions } from './blog-server.ts'
 import { ExternalServices } from './external-services.ts'
 import { Host } from './host.ts'
@@ -13,7 +14,7 @@ import type { Quorums } from './quorums.ts'
 import { RiakCluster } from './riak-cluster.ts'
 import { Scheduler } from './scheduler.ts'
 import { seededRandom } from './seeded-random.ts'
-import { System } from './system.ts'
+import { System, type ObjectRef } from './system.ts'
 
 export interface Topology {
   readonly seed: number
@@ -33,6 +34,7 @@ export class World extends System<BlogServer> {
   readonly services: ExternalServices = new ExternalServices()
   readonly network: Network
   readonly cluster: RiakCluster
+  readonly #absence = new AbsenceOracle(this)
   readonly #topology: Topology
   readonly #random: Random
   readonly #createLog: (host: string) => Log
@@ -88,6 +90,15 @@ export class World extends System<BlogServer> {
         server.nodes.includes(host.name) &&
         this.network.isConnected(server.host.name, host.name),
     )
+  }
+
+  mayLookAbsent(server: BlogServer, object: ObjectRef): boolean {
+    return this.#absence.mayLookAbsent(server, object)
+  }
+
+  override noteDisruption(durationMs?: number): void {
+    this.#absence.recordPartition()
+    super.noteDisruption(durationMs)
   }
 
   async recover(): Promise<void> {
