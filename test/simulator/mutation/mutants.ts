@@ -239,6 +239,12 @@ const blind = {
 
 /** Each breaks one check of a workload that has no record of its own. */
 const checks = {
+  'absence-without-evidence': {
+    workloads: ['absence'],
+    file: 'src/store/objects/cluster-state.ts',
+    find: 'new Set(trusted).size < majority',
+    replace: 'false',
+  },
   'crosspost-of-retracted-original': {
     workloads: ['crossposts'],
     file: 'src/http/page-data/crossposts.ts',

@@ -1,4 +1,4 @@
-/** What readers, authors, subscribers and API clients do on a blog. It is repeated in rounds of about 20 minutes. */
+/** What readers, authors, subscribers and API clients do on a blog. It is repeated in rounds. */
 
 import { expect } from 'vitest'
 
@@ -82,8 +82,7 @@ export class BlogActivity {
     await api.request('/api/webhooks', { json: { url: webhookUrl } })
   }
 
-  /** @param idle - lets a long time pass. */
-  async runRound(idle: (ms: number) => Promise<void>): Promise<void> {
+  async runRound(): Promise<void> {
     this.#round++
     const [emailCount, webhookCount] = [this.#cluster.emails.length, this.#webhooks.length]
     const [author, editor] = [this.#createUser('author'), this.#createUser('editor')]
@@ -99,7 +98,7 @@ export class BlogActivity {
     await this.#perform('slugs', () => this.#changeSlugs())
     await this.#perform('comments', () => this.#comment())
     await this.#perform('subscribing', () => this.#subscribe())
-    await idle(moderatorEmailIntervalMs)
+    if (this.#round > 1) await this.#cluster.advance(moderatorEmailIntervalMs)
     await this.#cluster.advance(deliveryMs)
 
     await this.#perform('confirming', () => this.#followEmailLinks('each', 'mail'))
@@ -184,6 +183,8 @@ export class BlogActivity {
   }
 
   async #comment(): Promise<void> {
+    const held = { author: 'Visitor', body: this.#name('held') }
+    await this.#server.blog.comments.add(this.#oldPosts[0]!.id, held, { verdict: 'pending' })
     for (const topic of topics) {
       const reader = this.#createUser('reader')
       const path = `/posts/${this.#name(topic)}`
@@ -198,8 +199,6 @@ export class BlogActivity {
       await this.#cluster.advance(5_000)
       await reader.request(`${path}/comments`, { form: { ...form, stamp: await stamp.text() } })
     }
-    const held = { author: 'Visitor', body: this.#name('held') }
-    await this.#server.blog.comments.add(this.#oldPosts[0]!.id, held, { verdict: 'pending' })
   }
 
   async #subscribe(): Promise<void> {
@@ -304,9 +303,9 @@ export class BlogActivity {
       const isNewsletter = /\/posts\/(?:essay|note)-/.test(text)
       if (!isNewsletter && to !== moderator) this.transcript.record(`${to}, ${subject}`, text)
     }
-    // The exact time decides which comments share an email to the moderator.
+    // The exact time decides which other comments the moderator's email includes.
     const inbox = this.#readInbox(moderator)
-    this.transcript.record(moderator, (inbox.match(/^> (?!reply).*/gm) ?? []).sort().join('\n'))
+    this.transcript.record(moderator, (inbox.match(/^> held.*/gm) ?? []).join('\n'))
     expect(inbox).toContain(this.#name('held'))
     for (const topic of topics)
       expect(this.#readInbox(this.#email(topic))).toContain(this.#name('reply'))

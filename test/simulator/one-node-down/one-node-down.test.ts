@@ -15,7 +15,7 @@ const firstMinutesMs = limits.unsettledMs + minuteMs
 interface Outage {
   readonly duration: string
   readonly nodes: readonly string[]
-  /** The idle time between rounds of activity. */
+  /** The idle time before each round of activity. */
   readonly pausesMs: readonly number[]
   /** Whether only the wall clocks advance while the blog is idle, which costs no CPU time. */
   readonly skipsPauses: boolean
@@ -25,7 +25,7 @@ const outages: readonly Outage[] = [
   {
     duration: 'an hour',
     nodes: variants(1, ['n0', 'n1', 'n2', 'n3', 'n4']),
-    pausesMs: [16 * minuteMs],
+    pausesMs: isFullRun ? [0, 31 * minuteMs] : [50 * minuteMs],
     skipsPauses: !isFullRun,
   },
   { duration: 'a week', nodes: ['n2'], pausesMs: [dayMs, 2 * dayMs, 4 * dayMs], skipsPauses: true },
@@ -46,10 +46,10 @@ async function runBlog({ pausesMs, skipsPauses }: Outage, downNode?: string): Pr
     await (downNode === undefined ? cluster.advance(15_000) : cluster.kill(downNode))
     // One server has seen the node fail. The other has never reached it.
     await cluster.restart('s1')
-    await cluster.advance(firstMinutesMs)
-    for (const pauseMs of [0, ...pausesMs]) {
+    await (downNode === undefined ? idle(firstMinutesMs) : cluster.advance(firstMinutesMs))
+    for (const pauseMs of pausesMs) {
       await idle(pauseMs)
-      await activity.runRound(idle)
+      await activity.runRound()
     }
     return activity.transcript
   } finally {

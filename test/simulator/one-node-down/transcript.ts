@@ -7,11 +7,15 @@ const variableParts: readonly (readonly [RegExp, string])[] = [
   [/http:\/\/127\.0\.0\.1:\d+/g, ''],
   [/\b(key|done|cursor|token|ticket)=[^\s&"#]+/g, '$1=…'],
   [/\b[0-7][0-9A-HJKMNP-TV-Z]{25}\b/g, 'ID'],
+  [/urn:uuid:[\da-f-]+/g, 'ID'],
   [/\b[0-9a-z]{26,}\b/g, 'HASH'],
   [/\d{1,2}:\d\d(?::\d\d(?:\.\d+)?)?(?:\s[AP]M)?/g, 'TIME'],
   [/just now|\d+ (?:second|minute)s? ago/g, 'TIME'],
+  // The newsletter pauses while a node is down.
+  [/Not emailed|Emails sent: \d+/g, ''],
 ]
 const shownLinesMax = 4
+const shownLabelsMax = 12
 
 /** Splits HTML and XML into their text nodes, and JSON into its members. */
 function normalise(text: string): readonly string[] {
@@ -19,7 +23,7 @@ function normalise(text: string): readonly string[] {
     .reduce((result, [pattern, placeholder]) => result.replace(pattern, placeholder), text)
     .split(/<(?:script|style)\b.*?<\/(?:script|style)>|<[^>]*>|\n|,(?=["{])/s)
     .map((line) => line.trim())
-    .filter((line) => line !== '')
+    .filter((line) => line !== '' && line !== '·')
 }
 
 function subtract(lines: readonly string[], others: readonly string[]): readonly string[] {
@@ -52,10 +56,13 @@ export class Transcript {
     for (const label of new Set([...expected.#entries.keys(), ...this.#entries.keys()])) {
       const [wanted, actual] = [expected.#entries.get(label), this.#entries.get(label)]
       if (wanted?.join('\n') === actual?.join('\n')) continue
-      const difference = wanted && actual ? formatDifference(wanted, actual) : '  in one run only'
+      const difference = actual ? formatDifference(wanted ?? [], actual) : '  did not happen'
       labelsByDifference.set(difference, [...(labelsByDifference.get(difference) ?? []), label])
     }
-    return [...labelsByDifference].map(([difference, labels]) => [...labels, difference].join('\n'))
+    return [...labelsByDifference].map(([difference, labels]) => {
+      const { length } = labels.splice(shownLabelsMax)
+      return [...labels, ...(length > 0 ? [`and ${length} more`] : []), difference].join('\n')
+    })
   }
 }
 
