@@ -100,6 +100,18 @@ test('--faults partition gives every seed a partition', () => {
   }
 })
 
+test('over a tenth of all seeds send requests more than five minutes into an outage', () => {
+  const plans = Array.from({ length: 200 }, (_, seed) => generatePlan(seed))
+  const long = plans.filter(({ steps }) =>
+    steps.some(({ operation, atMs }, index) => {
+      const fault = steps.slice(0, index).findLast((step) => step.operation.startsWith('faults.'))
+      const isOutage = fault && /stopNode|isolateNode|partition/.test(fault.operation)
+      return isOutage && operation.startsWith('absence.') && atMs - fault.atMs > 300_000
+    }),
+  )
+  expect(long.length).toBeGreaterThan(20)
+})
+
 test('a plan that restores a checkpoint keeps the workloads that check it, also when it is shrunk', () => {
   const plan = generatePlan(1, { workloads: ['restore'] })
   const { id } = plan.steps.find(({ operation }) => operation.startsWith('restore.'))!

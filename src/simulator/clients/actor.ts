@@ -75,7 +75,7 @@ export class Actor extends Client {
   async lookUp(
     object: ObjectRef,
     path: string,
-    headers: HeaderMap,
+    headers: HeaderMap = {},
   ): Promise<{ readonly response: HttpResponse; readonly mayLookAbsent: boolean }> {
     const isExcused = (): boolean => this.world.mayLookAbsent(this.server, object)
     const wasExcused = isExcused()

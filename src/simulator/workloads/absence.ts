@@ -13,7 +13,7 @@ import { Client, type HttpRequest } from '../clients/client.ts'
 import type { Observer } from '../clients/observer.ts'
 import { Write } from '../model/history.ts'
 import type { Invariant } from '../model/report.ts'
-import { sessionSecret } from '../world/system.ts'
+import { sessionSecret, type ObjectRef } from '../world/system.ts'
 import type { World } from '../world/world.ts'
 import { defineWorkload, type Workload } from './workload.ts'
 
@@ -21,6 +21,8 @@ const weights = { read: 4, edit: 1, delete: 1, comment: 1, revokeToken: 1, unsub
 const tag = 'recent'
 /** Each read covers this many of the latest posts, so that some are read again after connectivity has changed. */
 const postsPerRead = 4
+/** A server caches a 404 page for this long. */
+const notFoundCacheMs = 1_000
 const tokenSchema = z.object({ id: z.string(), token: z.string() })
 
 /** What must hold in the end if a write was acknowledged. */
@@ -34,6 +36,8 @@ export const absence: Workload<World> = defineWorkload(weights, ({ token, world 
   /** No step retracts these. */
   const published: Post[] = []
   const expectations = new Map<Write, Expectation>()
+  /** By server and path: when the replicas last excused a 404. */
+  const excusedAtMs = new Map<string, number>()
 
   function useOtherServer({ server, report }: Actor): Client {
     const index = world.servers.findIndex((each) => each === server)
@@ -49,6 +53,20 @@ export const absence: Workload<World> = defineWorkload(weights, ({ token, world 
     return post
   }
 
+  async function read(actor: Actor, object: ObjectRef, path: string): Promise<void> {
+    const [key, startMs] = [`${actor.server.name} ${path}`, world.scheduler.nowMs]
+    const { response, mayLookAbsent } = await actor.lookUp(object, path)
+    actor.trace(`${actor.server.name} ${String(response)}`)
+    if (response.isSuccess || response.status >= 500) return
+    if (mayLookAbsent) excusedAtMs.set(key, world.scheduler.nowMs)
+    actor.report.require(
+      response.status === 404 && (excusedAtMs.get(key) ?? -Infinity) >= startMs - notFoundCacheMs,
+      'not-found',
+      'a new post is reported missing only with evidence from its primaries',
+      `${actor.label} ${String(response)}`,
+    )
+  }
+
   async function send(actor: Actor, request: HttpRequest, expectation: Expectation): Promise<void> {
     const write = new Write(actor.label)
     expectations.set(write, expectation)
@@ -62,18 +80,9 @@ export const absence: Workload<World> = defineWorkload(weights, ({ token, world 
     operations: {
       async read(actor) {
         await publish(actor)
-        for (const { id } of published.slice(-postsPerRead)) {
-          const object = { type: 'posts', key: id } as const
-          const { response, mayLookAbsent } = await actor.lookUp(object, `/api/posts/${id}`, token)
-          actor.trace(`${actor.server.name} ${String(response)}`)
-          actor.report.require(
-            response.isSuccess ||
-              response.status >= 500 ||
-              (response.status === 404 && mayLookAbsent),
-            'not-found',
-            'a new post is reported missing only with evidence from its primaries',
-            `${actor.label} ${String(response)}`,
-          )
+        for (const { id, slug } of published.slice(-postsPerRead)) {
+          await read(actor, { type: 'posts', key: id }, `/api/posts/${id}`)
+          await read(actor, { type: 'slugs', key: slug }, `/posts/${slug}`)
         }
       },
       async edit(actor) {

@@ -36,6 +36,8 @@ export class ReplicaLog {
   readonly #scheduler: Scheduler
   readonly #objects = new Map<string, TrackedObject>()
   readonly #keys = new Map<string, Set<string>>()
+  /** For objects of every type: the node of each vnode that has a replica. */
+  readonly #holders = new Map<string, Map<string, string>>()
   #latest: TrackedObject | undefined
 
   constructor(scheduler: Scheduler) {
@@ -62,8 +64,7 @@ export class ReplicaLog {
 
   /** The nodes whose disks hold the object. */
   findNodes({ type, key }: ObjectRef): readonly string[] {
-    const replicas = this.#objects.get(`${type}/${key}`)?.replicas.values() ?? []
-    return [...replicas].map(({ node }) => node)
+    return [...(this.#holders.get(`${type}/${key}`)?.values() ?? [])]
   }
 
   record(node: string, change: DiskChange): void {
@@ -72,9 +73,12 @@ export class ReplicaLog {
     const [type, bucket, name] = [latin1(key.part()), latin1(key.part()), latin1(key.rest())]
     // Buckets such as `~doctor` belong to no site.
     if (!bucket.startsWith('~')) this.#keys.set(type, (this.#keys.get(type) ?? new Set()).add(name))
+    const vnode = `${node} ${latin1(change.key)}`
+    const holders = this.#holders.get(`${type}/${name}`) ?? new Map<string, string>()
+    if (change.kind === 'del') holders.delete(vnode)
+    else this.#holders.set(`${type}/${name}`, holders.set(vnode, node))
     if (!observedTypes.has(type)) return
     const { actors, replicas, states } = this.#track(`${type}/${name}`)
-    const vnode = `${node} ${latin1(change.key)}`
     if (change.kind === 'del') replicas.delete(vnode)
     else {
       const { vclock, values } = decodeObject(change.value)

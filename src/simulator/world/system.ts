@@ -12,7 +12,7 @@ export class ServerDown extends Error {}
 
 /** An object of the first site. */
 export interface ObjectRef {
-  readonly type: 'posts' | 'tokens'
+  readonly type: 'posts' | 'slugs' | 'tokens'
   readonly key: string
 }
 

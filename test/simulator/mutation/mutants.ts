@@ -239,6 +239,12 @@ const blind = {
 
 /** Each breaks one check of a workload that has no record of its own. */
 const checks = {
+  'absence-from-returned-node': {
+    workloads: ['absence'],
+    file: 'src/store/objects/cluster-state.ts',
+    find: 'this.nodes.isTrusted(node)',
+    replace: 'true',
+  },
   'absence-without-evidence': {
     workloads: ['absence'],
     file: 'src/store/objects/cluster-state.ts',

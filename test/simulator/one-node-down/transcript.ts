@@ -39,11 +39,13 @@ export class Transcript {
   readonly failures: string[] = []
   readonly #entries = new Map<string, readonly string[]>()
 
-  record(label: string, text: string): void {
+  /** @param isUnordered - ignores the order of all lines but the first. */
+  record(label: string, text: string, isUnordered = false): void {
     const name = `${this.section}: ${normalise(label).join(' ')}`
     let key = name
     for (let count = 2; this.#entries.has(key); count++) key = `${name} (${count})`
-    this.#entries.set(key, normalise(text))
+    const [first = '', ...rest] = normalise(text)
+    this.#entries.set(key, [first, ...(isUnordered ? rest.sort() : rest)])
   }
 
   fail(message: string): void {
@@ -124,7 +126,9 @@ export class User {
 
     const label = `${this.#name}, ${method} ${path}`
     const [location, text] = [response.headers.get('location') ?? '', await response.text()]
-    this.#transcript.record(label, `${response.status} ${location}\n${text}`)
+    // These lists are sorted by the time of the last save, and a bulk action saves its posts concurrently.
+    const isUnordered = /^\/admin(?:\/posts)?(?:\?|$)/.test(path)
+    this.#transcript.record(label, `${response.status} ${location}\n${text}`, isUnordered)
     if (status === undefined ? response.status >= 400 : response.status !== status)
       this.#transcript.fail(`${label} → ${response.status}`)
     if (response.ok || location === '') return text
