@@ -29,10 +29,11 @@ const tokenSchema = z.object({ id: z.string(), token: z.string() })
 interface Expectation {
   readonly what: string
   readonly invariant: Invariant
+  readonly mayReject?: (status: number) => boolean
   readonly holds: (observer: Observer) => Promise<boolean>
 }
 
-export const absence: Workload<World> = defineWorkload(weights, ({ token, world }) => {
+export const absence: Workload<World> = defineWorkload(weights, ({ token, world, settings }) => {
   /** No step retracts these. */
   const published: Post[] = []
   const expectations = new Map<Write, Expectation>()
@@ -72,7 +73,7 @@ export const absence: Workload<World> = defineWorkload(weights, ({ token, world 
     expectations.set(write, expectation)
     await actor.send(write, request, {
       what: expectation.what,
-      mayReject: ({ status }) => status > 500,
+      mayReject: ({ status }) => status > 500 || expectation.mayReject?.(status) === true,
     })
   }
 
@@ -109,6 +110,7 @@ export const absence: Workload<World> = defineWorkload(weights, ({ token, world 
         const request = { to: `POST ${path}`, json }
         await send(actor, request, {
           what: 'a comment on a new post',
+          mayReject: (status) => status === 403 && settings.mayBeRetracted('site accepts comments'),
           invariant: 'durability',
           holds: async (observer) => (await observer.get(path, token)).text.includes(json.body),
         })

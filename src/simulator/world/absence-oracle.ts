@@ -79,10 +79,11 @@ export class AbsenceOracle {
     return host.isRunning && this.#listCoordinators(server).some(reachesHost)
   }
 
-  /** A server may be unable to learn of a failure that ended before it was running. */
+  /** A server may be unable to learn of a failure that ended before it was running, or between two of its probes. */
   #hasFailedRecently(server: BlogServer, { host }: ClusterNode): boolean {
     const cutOffAtMs = this.#cutOffAtMs.get(`${server.name} ${host.name}`) ?? -Infinity
     const sinceMs = Math.max(server.host.startedAtMs, this.#world.scheduler.nowMs - recoveryMs)
-    return Math.max(host.startedAtMs, cutOffAtMs) > sinceMs
+    const isBrief = host.startedAtMs - host.crashedAtMs < this.#world.failureDetectionMs
+    return Math.max(isBrief ? -Infinity : host.startedAtMs, cutOffAtMs) > sinceMs
   }
 }

@@ -29,6 +29,8 @@ export class Host {
   skewMs = 0
   /** When the latest process started, in scheduler time. */
   startedAtMs = 0
+  /** When the latest crash happened. */
+  crashedAtMs: number = -Infinity
   /** Survives a crash, as the host's disk does. */
   causalClock: CausalClock
   readonly #options: HostOptions
@@ -109,6 +111,7 @@ export class Host {
   }
 
   crash(): void {
+    if (this.isRunning) this.crashedAtMs = this.#options.scheduler.nowMs
     this.#deferred = undefined
     const listeners = this.#process?.onCrash ?? []
     this.#process = undefined
