@@ -32,7 +32,11 @@ export interface Post extends PostFields {
   readonly revision: string
 }
 
-type NewPost = Partial<PostFields> & { readonly publishedAt?: string; readonly kind?: 'page' }
+type NewPost = Partial<PostFields> & {
+  readonly publishedAt?: string
+  readonly kind?: 'page'
+  readonly webOnly?: true
+}
 
 export interface Comment {
   readonly id: string
