@@ -102,7 +102,7 @@ export class ClusterState {
   isSteady(): boolean {
     if (this.isSettled()) return true
     const isQuiet = !this.#isRecent(this.#timedOutAtMs) && !this.#hasUnexplainedFailure()
-    return isQuiet && this.nodes.isOneDownForLong()
+    return isQuiet && this.#incompleteNodes.length === 0 && this.nodes.isOneDownForLong()
   }
 
   /** Whether all nodes are back but handoff may still be in progress. */

@@ -302,9 +302,12 @@ export class RingMonitor implements Ring {
     if (suspects.length <= 1) return suspects
     const isUp = await mapConcurrent(suspects, limits.storeConcurrency, async (node) => {
       const key = this.#view.keyStartingAt(node)
-      return key !== undefined && (await this.#presence(key, firstPrimary)) === 0
+      return key === undefined ? undefined : (await this.#presence(key, firstPrimary)) === 0
     })
-    return suspects.filter((_, index) => !isUp[index])
+    const failed = suspects.filter((_, index) => isUp[index] === false)
+    // Just after startup, a node may have no key of its own yet. It counts as down unless the others explain everything.
+    const isExplained = this.#view.findCutOff(failed).length === 0
+    return isExplained ? failed : suspects.filter((_, index) => isUp[index] !== true)
   }
 }
 
