@@ -35,7 +35,7 @@ export interface QueueOptions extends StoreCore {
 export type CommentQueue = Pick<Comments, 'queue' | 'queueCount'>
 
 export function openCommentQueue(options: QueueOptions): CommentQueue {
-  const { riak, site, clock, cluster, source, posts } = options
+  const { riak, site, clock, source, posts } = options
   const index = { type: commentBucket.type, bucket: site, field: queueField }
   const counts = createCountCache(clock)
   const clear = (): void => counts.clear()
@@ -67,7 +67,7 @@ export function openCommentQueue(options: QueueOptions): CommentQueue {
           if (!titles.has(postId)) titles.set(postId, readTitle(posts, postId))
           // Reads a quorum, so that moderators see what was just decided.
           const [value, post] = await Promise.all([
-            readIndexedObject(cluster, () => source.read(key, 'edit')),
+            readIndexedObject(() => source.find(key, 'edit')),
             titles.get(postId),
           ])
           if (typeof value === 'string') return value

@@ -62,8 +62,7 @@ export class CommentSource {
       this.#keys.set(id, key)
       return key
     }
-    await cluster.assertSteady(`comment ${id}`)
-    cluster.assertAbsenceIsFinal('comment', id)
+    await cluster.assertUnused('comment', id)
     return undefined
   }
 
@@ -83,6 +82,12 @@ export class CommentSource {
     return (await this.#read(key, purpose, tuning))?.value
   }
 
+  /** Like `read`, but returns undefined only if the key is absent. @throws OperationError `BLOG_UNSETTLED` */
+  async find(key: string, purpose: ReadPurpose): Promise<CommentValue | undefined> {
+    const found = await this.#core.objects.find(commentBucket, key, purpose, `comment ${key}`)
+    return this.#cacheKey(key, found)?.value
+  }
+
   /** Whether a quorum finds a readable comment. */
   async exists(key: string): Promise<boolean> {
     return (await this.#core.objects.read(commentBucket, key, 'edit'))?.value !== undefined
@@ -97,7 +102,7 @@ export class CommentSource {
     const value = await this.#readInPost(postId, id, tuning)
     if (value !== undefined) return value
     const key = await this.findKey(id)
-    return key === undefined ? undefined : (await this.#find(key, tuning))?.value
+    return key === undefined ? undefined : (await this.#readExisting(key, tuning))?.value
   }
 
   async #readInPost(
@@ -159,7 +164,7 @@ export class CommentSource {
     tuning?: WriteTuning,
   ): Promise<WrittenComment | undefined> {
     return this.#core.queue.run(`comments/${key}`, async () => {
-      const found = await this.#find(key)
+      const found = await this.#readExisting(key)
       if (found?.value === undefined) return undefined
       // An erased comment stays as it is.
       const next = withoutErased(transform(found.value, this.#core.clock.nowMs()))
@@ -169,7 +174,10 @@ export class CommentSource {
     })
   }
 
-  async #find(key: string, tuning?: ReadTuning): Promise<MergedObject<CommentValue> | undefined> {
+  async #readExisting(
+    key: string,
+    tuning?: ReadTuning,
+  ): Promise<MergedObject<CommentValue> | undefined> {
     const found = await this.#read(key, 'edit', tuning)
     if (found === undefined) await this.#core.cluster.assertSettled(`comment ${key}`)
     return found
@@ -181,7 +189,11 @@ export class CommentSource {
     tuning?: ReadTuning,
   ): Promise<MergedObject<CommentValue> | undefined> {
     const found = await this.#core.objects.readSource(commentBucket, key, purpose, tuning)
-    // Comments are usually moderated just after being read, so caching the key saves an index query.
+    return this.#cacheKey(key, found)
+  }
+
+  /** Comments are usually moderated just after being read, so caching the key saves an index query. */
+  #cacheKey(key: string, found: MergedObject<CommentValue> | undefined) {
     if (found?.value !== undefined) this.#keys.set(found.value.id, key)
     return found
   }

@@ -68,7 +68,7 @@ export function openModeratorEmails(options: ModeratorEmailOptions): ModeratorEm
 
   /** Drops the candidate unless it is unsent, or the cluster is too unsettled to decide. */
   const readCandidate = async (key: string): Promise<readonly CommentValue[]> => {
-    const value = await readIndexedObject(cluster, () => source.read(key, 'edit'))
+    const value = await readIndexedObject(() => source.find(key, 'edit'))
     const isFound = typeof value !== 'string'
     const isUnsent = isFound && awaitsModeratorEmail(value) && value.createdAtMs > floorMs()
     if (isUnsent && (!isFirstPass || value.createdAtMs > enabledMs)) return [value]

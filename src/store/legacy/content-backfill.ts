@@ -60,8 +60,8 @@ export class ContentBackfill {
   /** @returns whether the index is complete. @throws OperationError `BLOG_UNSETTLED` during the first run. */
   async waitUntilUsable(): Promise<boolean> {
     const { clock, cluster } = this.#options
-    // No run can complete while the cluster is unsettled.
-    if (this.#state === 'usable' && !cluster.isSettled()) return false
+    // No run can complete until the cluster is steady.
+    if (this.#state === 'usable' && !cluster.isSteady()) return false
     this.start()
     if (this.#run) await waitAtMost(clock, queryWaitMs, this.#run.done, () => undefined)
     if (this.#state !== 'unknown') return this.#state === 'complete'
@@ -72,7 +72,7 @@ export class ContentBackfill {
   }
 
   async #backfill(pace: Pace): Promise<void> {
-    const { cluster, follower } = this.#options
+    const { follower } = this.#options
     const checkpoint = follower.storedCheckpoint(contentIndexedKey, 'site')
     const { throughMs } = await pace(() => checkpoint.read())
     if (throughMs > 0) this.#state = 'usable'
@@ -81,9 +81,7 @@ export class ContentBackfill {
       checkpoint,
       includesImports: true,
       handle: async (batch) => {
-        await mapPaced(pace, batch.changes, ({ key }) =>
-          readIndexedObject(cluster, () => this.#index(key)),
-        )
+        await mapPaced(pace, batch.changes, ({ key }) => readIndexedObject(() => this.#index(key)))
         return true
       },
       // An exclusive import writes the entries itself.

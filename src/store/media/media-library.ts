@@ -27,7 +27,7 @@ export async function readLibrary(
   toFile: (value: MediaValue) => MediaFile,
   { limit, cursor, find = '' }: Parameters<Media['page']>[0],
 ): ReturnType<Media['page']> {
-  const { riak, site, clock, objects, cluster } = options
+  const { riak, site, clock, objects } = options
   const terms = parseSearchTerms(find)
   const { found, next, unread } = await paginateByIndex<MediaFile>({
     riak,
@@ -38,8 +38,8 @@ export async function readLibrary(
     cursor,
     isSearch: terms.length > 0,
     read: async ({ key, term }) => {
-      const value = await readIndexedObject(cluster, async () => {
-        return (await objects.readSource(mediaBucket, key, 'edit'))?.value
+      const value = await readIndexedObject(async () => {
+        return (await objects.find(mediaBucket, key, 'edit', `media ${key}`))?.value
       })
       if (typeof value === 'string') return value
       const matches = libraryTerm(value) === term && containsAll(value.names, terms)

@@ -258,10 +258,16 @@ export class ClusterState {
     if (!(await this.#verify(() => this.isSteady()))) throw unsettled(subject)
   }
 
-  /** Call it after finding an id absent. @throws ProvisionalAbsenceError; OperationError `BLOG_UNSETTLED` */
+  /** Call it after a lookup found an id absent. @throws ProvisionalAbsenceError; OperationError `BLOG_UNSETTLED` */
   assertAbsenceIsFinal(kind: string, id: string): void {
     if (!this.#isDegraded()) return
     throw this.isSteady() ? new ProvisionalAbsenceError(kind, id) : unsettled(`${kind} ${id}`)
+  }
+
+  /** Like `assertAbsenceIsFinal`, for an id that an index query or an unconfirmed read did not find. */
+  async assertUnused(kind: string, id: string): Promise<void> {
+    await this.assertSteady(`${kind} ${id}`)
+    this.assertAbsenceIsFinal(kind, id)
   }
 
   async #verify(holds: () => boolean): Promise<boolean> {

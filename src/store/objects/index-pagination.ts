@@ -14,7 +14,6 @@ import { limits } from '../../kernel/limits.ts'
 import type { Clock } from '../../kernel/ports.ts'
 import type { IndexQuery, RiakKv } from '../../riak/riak-kv.ts'
 import type { BoundedCount } from '../blog/blog.ts'
-import type { ClusterState } from './cluster-state.ts'
 import { unknownCursor } from './keys.ts'
 import { mapConcurrent } from '../../kernel/async.ts'
 
@@ -98,15 +97,15 @@ export async function paginateByIndex<T>(query: IndexPageQuery<T>): Promise<Inde
 }
 
 /**
- * Reads an indexed object without letting one failure hide the others. A missing object counts as deleted only if the
- * cluster is settled.
+ * Reads an indexed object without letting one failure hide the others.
+ *
+ * @param read - returns undefined for an absent object, and throws if that is unknown.
  */
 export async function readIndexedObject<T>(
-  cluster: ClusterState,
   read: () => Promise<T | undefined>,
 ): Promise<T | 'nothing' | 'unread'> {
   try {
-    return (await read()) ?? (cluster.isSettled() ? 'nothing' : 'unread')
+    return (await read()) ?? 'nothing'
   } catch (error) {
     if (isSingleObjectError(error)) return 'unread'
     throw error

@@ -102,13 +102,13 @@ export function openAdminPostList(options: AdminPostListOptions): AdminPostList 
 
 /** Reads a quorum, so that authors see what they just saved. */
 async function readEntry(
-  { source, cluster, clock, readChangedCopy }: AdminPostListOptions,
+  { source, clock, readChangedCopy }: AdminPostListOptions,
   request: AdminPostQuery,
   terms: readonly string[],
   { key, term }: IndexPosition,
 ): Promise<AdminPostEntry | 'nothing' | 'unread'> {
-  const read = await readIndexedObject(cluster, async () => {
-    const { found, merged } = (await source.read(key, 'edit')) ?? {}
+  const read = await readIndexedObject(async () => {
+    const { found, merged } = (await source.find(key, 'edit')) ?? {}
     return found && merged && { found, merged }
   })
   if (typeof read === 'string') return read

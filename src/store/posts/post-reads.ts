@@ -84,8 +84,7 @@ export function openPostReads(options: PostReadsOptions): PostReads {
     if (merged !== undefined && classifyRevision(merged.value, revision) !== undefined) {
       throw unsettled(`revision ${revision}`)
     }
-    await cluster.assertSteady(`revision ${revision}`)
-    cluster.assertAbsenceIsFinal('revision', revision)
+    await cluster.assertUnused('revision', revision)
     return undefined
   }
 

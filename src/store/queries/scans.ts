@@ -196,7 +196,7 @@ async function readIndexPage(
     limit,
     isSearch: [tag, author, ...unindexed].some((filter) => filter !== undefined),
     async read({ key, term }) {
-      const read = await readIndexedObject(cluster, () => source.read(key, 'edit', tuning))
+      const read = await readIndexedObject(() => source.find(key, 'edit', tuning))
       if (typeof read === 'string') return read
       const post = read.merged && selectView(query, read.merged)
       if (post?.isUnconfirmed === true) return 'unread'

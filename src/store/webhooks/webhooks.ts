@@ -77,10 +77,8 @@ export function openWebhooks(
       const { webhooks, deleted } = await registry.read()
       const found = webhooks.find((each) => each.id === id)
       if (found !== undefined) return toView(found)
-      if (isId(id) && !deleted.some((each) => each.id === id)) {
-        await cluster.assertSteady(`webhook ${id}`)
-        cluster.assertAbsenceIsFinal('webhook', id)
-      }
+      if (isId(id) && !deleted.some((each) => each.id === id))
+        await cluster.assertUnused('webhook', id)
       return undefined
     },
 

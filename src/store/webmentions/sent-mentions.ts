@@ -62,7 +62,7 @@ export function openSentMentions(
     },
 
     async readPost(id) {
-      const read = await readIndexedObject(cluster, () => source.read(id, 'edit'))
+      const read = await readIndexedObject(() => source.find(id, 'edit'))
       return typeof read === 'string' ? undefined : read.merged?.post
     },
 
