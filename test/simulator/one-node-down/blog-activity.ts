@@ -312,10 +312,16 @@ export class BlogActivity {
   }
 
   #recordWebhooks(from: number): void {
-    const events = this.#webhooks.slice(from).map(({ body }) => {
-      const { type, data } = JSON.parse(body) as { type: string; data: { url?: string } }
-      return `${type} ${data.url ?? ''}`
-    })
+    // Delivery is at least once, so count each event once, as a receiver does.
+    const byId = new Map<string, string>()
+    for (const { body } of this.#webhooks.slice(from)) {
+      const { type, data } = JSON.parse(body) as {
+        type: string
+        data: { eventId: string; url?: string }
+      }
+      if (!byId.has(data.eventId)) byId.set(data.eventId, `${type} ${data.url ?? ''}`)
+    }
+    const events = [...byId.values()]
     this.transcript.record('deliveries', events.sort().join('\n'))
     expect(events.join()).toContain(this.#name('essay'))
   }
