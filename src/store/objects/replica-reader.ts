@@ -170,7 +170,8 @@ export class ReplicaReader {
   }
 
   #recordTimeout(options: GetOptions): void {
-    this.#cluster.recordTimeout()
+    // A steady cluster does not depend on the optional wait for every replica, which is short enough for load to exceed.
+    if (!this.#cluster.isSteady()) this.#cluster.recordTimeout()
     this.#timedOutAtMs.set(options, this.#clock.monotonicMs())
   }
 }

@@ -322,6 +322,17 @@ describe('evidence for "not found"', () => {
     expect(await blog.posts.save(id, { body: 'Kept.' }, options)).toMatchObject({ changed: true })
   })
 
+  test('the cluster stays steady if a page stops waiting for a slow replica', async () => {
+    const { riak, ring, open, advance } = setUp(five)
+    const { blog } = await open()
+    ring.down.add('n4')
+    await advance(6 * minuteMs)
+    const error = new OperationError('BLOG_TIMEOUT', 'no answer')
+    riak.faults.inject({ call: 'get', type: 'slugs' }, { kind: 'fail', error })
+    await expect(unknownSlug(blog)).resolves.toEqual({ kind: 'none' })
+    expect(blog.ring.isSteady()).toBe(true)
+  })
+
   test('the cluster is steady only after five minutes with the same one node down', async () => {
     const { ring, open, advance } = setUp(five)
     const { blog } = await open()
