@@ -45,7 +45,7 @@ export const absence: Workload<World> = defineWorkload(weights, ({ token, world,
     return new Client(world.server((index + 1) % world.servers.length), report)
   }
 
-  // Emailed posts would push those of other workloads out of a digest.
+  // This workload checks no emails.
   const create = (actor: Actor): Promise<Post> =>
     createPost(useOtherServer(actor), token, `${tag}-${actor.word}`, { tags: [tag], webOnly: true })
 

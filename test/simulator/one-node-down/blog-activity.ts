@@ -55,6 +55,7 @@ export class BlogActivity {
   readonly transcript = new Transcript()
   readonly #cluster: TestCluster
   readonly #webhooks: readonly SentWebhook[]
+  readonly #eventIds = new Set<string>()
   /** One for each topic, published before any fault. */
   readonly #oldPosts: PostView[] = []
   /** The status that readers get for each path that has been in use. */
@@ -84,7 +85,7 @@ export class BlogActivity {
 
   async runRound(): Promise<void> {
     this.#round++
-    const [emailCount, webhookCount] = [this.#cluster.emails.length, this.#webhooks.length]
+    const emailCount = this.#cluster.emails.length
     const [author, editor] = [this.#createUser('author'), this.#createUser('editor')]
     await this.#perform('login', async () => {
       const logIn = (user: User, name: string, status: number) =>
@@ -115,7 +116,7 @@ export class BlogActivity {
     await this.#perform('reading', () => this.#read())
     await this.#perform('unknown URLs', () => this.#requestUnknown())
     await this.#perform('emails', () => this.#recordEmails(emailCount))
-    await this.#perform('webhooks', () => this.#recordWebhooks(webhookCount))
+    await this.#perform('webhooks', () => this.#recordWebhooks())
   }
 
   /** Each round writes through another server. */
@@ -311,17 +312,17 @@ export class BlogActivity {
       expect(this.#readInbox(this.#email(topic))).toContain(this.#name('reply'))
   }
 
-  #recordWebhooks(from: number): void {
+  #recordWebhooks(): void {
     // Delivery is at least once, so count each event once, as a receiver does.
-    const byId = new Map<string, string>()
-    for (const { body } of this.#webhooks.slice(from)) {
+    const events: string[] = []
+    for (const { body } of this.#webhooks) {
       const { type, data } = JSON.parse(body) as {
         type: string
         data: { eventId: string; url?: string }
       }
-      if (!byId.has(data.eventId)) byId.set(data.eventId, `${type} ${data.url ?? ''}`)
+      if (!this.#eventIds.has(data.eventId)) events.push(`${type} ${data.url ?? ''}`)
+      this.#eventIds.add(data.eventId)
     }
-    const events = [...byId.values()]
     this.transcript.record('deliveries', events.sort().join('\n'))
     expect(events.join()).toContain(this.#name('essay'))
   }
