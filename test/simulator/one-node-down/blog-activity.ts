@@ -53,7 +53,7 @@ const fillForm = (html: string, marker: string, fields: Record<string, string> =
 
 export class BlogActivity {
   readonly transcript = new Transcript()
-  readonly #cluster: TestCluster
+  readonly #cluster: TestCluster<2>
   readonly #webhooks: readonly SentWebhook[]
   readonly #eventIds = new Set<string>()
   /** One for each topic, published before any fault. */
@@ -62,7 +62,7 @@ export class BlogActivity {
   readonly #statuses = new Map(publicPaths.map((path) => [path, 200]))
   #round = 0
 
-  constructor(cluster: TestCluster) {
+  constructor(cluster: TestCluster<2>) {
     this.#cluster = cluster
     this.#webhooks = cluster.receiveWebhooks(webhookUrl)
   }
