@@ -13,6 +13,7 @@
  * Source: basho/riak_kv src/riak_kv_put_fsm.erl.
  */
 
+import { assert } from '../../kernel/errors.ts'
 import type { Clock } from '../../kernel/ports.ts'
 import type { DataOp } from '../datatype/data-values.ts'
 import { gregorianSeconds, equalVclocks, type Vclock } from '../objects/vclock.ts'
@@ -105,8 +106,7 @@ export function runPut(
     const coordinate = (excluded: readonly string[]): void => {
       const preflist = placement.preflist.filter((entry) => !excluded.includes(entry.node))
       const coordinator = preflist.find((entry) => entry.node === node) ?? preflist[0]
-      // `checkWrite` rejects an empty preflist, so every node has been tried. Wait for the timeout.
-      if (coordinator === undefined) return
+      assert(coordinator !== undefined, 'the preflist has a node that has not been tried')
       const others = placement.preflist.filter((entry) => entry !== coordinator)
       const otherReplicasOnNode = others.filter((entry) => entry.node === coordinator.node)
       const remote = others.filter((entry) => entry.node !== coordinator.node)
@@ -116,7 +116,9 @@ export function runPut(
         isAbandoned = true
         if (!isDone) coordinate(tried)
       }
-      const needsFailoverTimer = coordinator.node !== node && dataOp === undefined
+      // The last candidate may only be slow, so it has until the timeout.
+      const hasCandidate = preflist.some((entry) => !tried.includes(entry.node))
+      const needsFailoverTimer = hasCandidate && coordinator.node !== node && dataOp === undefined
       const failoverTimer = needsFailoverTimer ? clock.after(coordinatorMs, failOver) : undefined
       transport.coordinate(coordinator, otherReplicasOnNode, request, (from, event) => {
         // Ignore late replies from a replaced coordinator.
@@ -124,7 +126,6 @@ export function runPut(
         failoverTimer?.cancel()
         const isCoordinator = from.partition === coordinator.partition
         if (isCoordinator && event.kind === 'failed') {
-          const hasCandidate = preflist.some((entry) => !tried.includes(entry.node))
           if (hasCandidate && canFailOver(request, event.reason)) {
             // Drops the events of the coordinator that failed.
             events = []
