@@ -62,10 +62,12 @@ test('a comment from the minority side of a week-long partition is emailed to a 
   )
   await cluster.advance(2 * minuteMs)
   await cluster.partition([a, 'n3', 'n4'], [b, 'n0', 'n1', 'n2'])
-  await a.blog.comments.add(post.id, { author: 'Mia', body: 'Minority' }, { verdict: 'pending' })
+  // As from the comment form, since either side may lack a replica of the post.
+  const held = { verdict: 'pending', postIsKnown: true } as const
+  await a.blog.comments.add(post.id, { author: 'Mia', body: 'Minority' }, held)
   await cluster.advance(minuteMs)
   skipTime(cluster, 7 * 24 * hourMs)
-  await b.blog.comments.add(post.id, { author: 'Max', body: 'Majority' }, { verdict: 'pending' })
+  await b.blog.comments.add(post.id, { author: 'Max', body: 'Majority' }, held)
   const listQuotes = () => cluster.emails.flatMap(({ text }) => text.match(/(?<=^> ).*/gm) ?? [])
   await cluster.waitFor(() => listQuotes().includes('Majority'), 10 * minuteMs)
   await cluster.heal()
