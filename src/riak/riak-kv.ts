@@ -268,6 +268,8 @@ export interface RiakKv {
   fetchCounter(at: Location, options?: CallOptions): Promise<number | undefined>
   /** How many nodes are usable, and since when. The store uses this to decide whether to trust "not found". */
   health(): RiakHealth
+  /** @internal When each Riak node last disconnected or reconnected, by its name, in monotonic ms. */
+  connectionChanges?(): ReadonlyMap<string, number>
   /** Latencies per node. Absent if the backend has no addresses. */
   times?(): readonly NodeTimes[]
   /** Subscribes to completed calls, for metrics. @returns the unsubscribe function. */

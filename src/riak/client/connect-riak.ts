@@ -75,6 +75,7 @@ type SendOptions = Partial<
     | 'avoid'
     | 'everywhere'
     | 'owners'
+    | 'findOwners'
     | 'maxTimeoutMs'
     | 'skipsMembershipCheck'
     | 'isBulk'
@@ -101,20 +102,23 @@ function createClient(dispatcher: Dispatcher, minTimeoutMs = 0): kv.RiakKv {
       avoid,
       everywhere,
       owners,
+      findOwners: options.findOwners,
       request,
     })
   }
 
   /**
-   * Finds the replica owners for retrying a write. Any other node would forward the write to an owner and wait three
+   * Finds the replica owners for retrying or hedging a write. Any other node would forward the write to an owner and wait three
    * seconds if that owner is unresponsive.
    *
    * @returns undefined if the preflist is unavailable.
    */
   const findOwners = async (location: Location): Promise<readonly string[] | undefined> => {
-    const pending = send('preflist', { timeoutMs: limits.riakOtherNodeWaitMs }, () =>
-      requests.preflist(location),
-    )
+    const timeouts = {
+      timeoutMs: limits.riakOtherNodeWaitMs,
+      maxTimeoutMs: limits.riakTimeoutMsDefault,
+    }
+    const pending = send('preflist', timeouts, () => requests.preflist(location))
     return pending.then((preflist) => preflist.map(({ node }) => node), ignoreStoreError)
   }
 
@@ -137,7 +141,15 @@ function createClient(dispatcher: Dispatcher, minTimeoutMs = 0): kv.RiakKv {
       const { timeoutMs, maxTimeoutMs, avoid, isRepeatable = false } = options
       const owners = avoid === undefined ? undefined : await findOwners(location)
       const bytes = content.value.length
-      const sendOptions = { timeoutMs, maxTimeoutMs, avoid, isRepeatable, owners, bytes }
+      const sendOptions = {
+        timeoutMs,
+        maxTimeoutMs,
+        avoid,
+        isRepeatable,
+        owners,
+        bytes,
+        findOwners: () => findOwners(location),
+      }
       return send('put', sendOptions, (ms) => requests.put(location, content, options, ms))
     },
     async delete(location, options = {}) {
@@ -206,6 +218,7 @@ function createClient(dispatcher: Dispatcher, minTimeoutMs = 0): kv.RiakKv {
     health: () => dispatcher.health(),
     times: () => dispatcher.times(),
     onCall: dispatcher.completedCalls.add,
+    connectionChanges: () => dispatcher.connectionChanges,
     counts: () => ({ ...dispatcher.counts }),
     stop() {
       dispatcher.stop()

@@ -64,6 +64,8 @@ export class Dispatcher {
   /** Requests sent so far. */
   readonly counts: Record<CallKind, number> = { ...noCalls }
   readonly completedCalls: Listeners<[CompletedCall]> = new Listeners()
+  /** See `RiakKv.connectionChanges`. */
+  readonly connectionChanges: Map<string, number> = new Map()
   /** Waiting jobs, in FIFO order. */
   readonly #queue = new Set<Job>()
   /** Waiting bulk reads, which are sent only while `#queue` is empty. */
@@ -287,7 +289,7 @@ export class Dispatcher {
     const exchange: Exchange = {
       request,
       onUnresponsive: () => {
-        if (kind === 'put' && isRepeatable) this.#scheduleHedge(attempt)
+        if (kind === 'put' && isRepeatable) void this.#hedgeWrite(attempt)
       },
       end: (result) => this.#onResult(attempt, result),
     }
@@ -369,6 +371,12 @@ export class Dispatcher {
     this.#pendingHedges.delete(attempt)
     job.pendingAttempts = job.pendingAttempts.filter((other) => other !== attempt)
     if (job.state === 'settled' && job.pendingAttempts.length === 0) job.deadline?.cancel()
+  }
+
+  async #hedgeWrite(attempt: Attempt): Promise<void> {
+    const { job } = attempt
+    if (this.#pools.length > 1) job.owners ??= await job.call.findOwners?.()
+    if (job.pendingAttempts.includes(attempt)) this.#scheduleHedge(attempt)
   }
 
   #scheduleHedge(attempt: Attempt): void {
@@ -468,6 +476,10 @@ export class Dispatcher {
     if (pool.isDown) this.#log.write('warn', event, { node, reason })
     else this.#log.write('info', 'a Riak node is reachable', { node })
     this.#changedAtMs = this.#clock.monotonicMs()
+    const name = pool.membershipCheck?.node
+    // The first connection is not a change.
+    if (name !== undefined && (pool.isDown || this.connectionChanges.has(name)))
+      this.connectionChanges.set(name, this.#changedAtMs)
     this.#up = this.#pools.filter((other) => !other.isDown).length
     this.#failFastTimer?.cancel()
     this.#failsFast = false

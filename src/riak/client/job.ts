@@ -26,6 +26,8 @@ export interface Call<T = unknown> {
   readonly isBulk?: boolean | undefined
   /** The names of the preferred nodes, which own the object's replicas. */
   readonly owners?: readonly string[] | undefined
+  /** Looks up `owners` before a write is hedged. */
+  readonly findOwners?: (() => Promise<Call['owners']>) | undefined
   /** Builds the request for one attempt. @param timeoutMs - the remaining time. @throws for unsupported options. */
   readonly request: (timeoutMs: number) => PbRequest<T>
 }
@@ -64,21 +66,23 @@ export class Job {
   error: StoreError | undefined
   /** The node of the latest attempt. */
   pool: NodePool | undefined
+  owners: Call['owners']
   /** Nodes that could not serve the call. */
   readonly #missedBy: NodePool[] = []
 
   constructor(call: Call, deadlineMs: number, settle: Job['settle']) {
     this.call = call
+    this.owners = call.owners
     this.deadlineMs = deadlineMs
     this.settle = settle
   }
 
   /** Ranks a node for this job. Lower is better, and 0 is ideal. */
   rank(pool: NodePool, isSlow: boolean): number {
-    const { owners, avoid } = this.call
+    const { owners, call } = this
     const late = pool.lateCount + (isSlow ? 1 : 0)
     const isOwner = owners?.includes(pool.membershipCheck?.node ?? '') === true
-    const isAvoided = pool.name === avoid
+    const isAvoided = pool.name === call.avoid
     if (pool === this.pool || this.#missedBy.includes(pool) || (isAvoided && !isOwner))
       return lastRank
     if (owners === undefined) return late

@@ -290,10 +290,17 @@ export class RingMonitor implements Ring {
     const down = await this.#findDownNodes()
     cluster.nodes.setDown(down)
     cluster.nodes.recordFailures(this.#view.findCutOff(down))
+    cluster.nodes.recordFailures(this.#findReconnected())
     if (isNodeDown === this.#isNodeDown) return
     this.#isNodeDown = isNodeDown
     if (isNodeDown) log.write('warn', 'a Riak node is down or cut off', { suspects: down })
     else log.write('info', 'all Riak nodes are reachable', {})
+  }
+
+  /** Nodes whose connection changed since the previous probe began. They may have restarted between the two. */
+  #findReconnected(): readonly string[] {
+    const changes = [...(this.#options.riak.connectionChanges?.() ?? [])]
+    return changes.filter(([, atMs]) => atMs >= this.#probedMs).map(([node]) => node)
   }
 
   /** Tests the suspects one by one, unless only one can be the cause. */
