@@ -94,14 +94,15 @@ describe('failure of one of three nodes', () => {
     ]
     const [, , three] = trio.nodes
     const badResponses: string[] = []
-    let unavailableCount = 0
+    let responsesInOutage = 0
     let isDone = false
     const read = async (path: string): Promise<void> => {
       while (!isDone) {
         const response = await fetch(server.url + path, { headers: { cookie: 'ringpost_x=1' } })
         const text = await response.text()
-        if (response.status === 503) unavailableCount++
-        else if (response.status !== 200 || !text.includes(path === '/archive' ? '1 post' : title))
+        if (trio.faultCounts.notFound > 0) responsesInOutage++
+        if (response.status === 503) continue
+        if (response.status !== 200 || !text.includes(path === '/archive' ? '1 post' : title))
           badResponses.push(`${path}: ${response.status}`)
       }
     }
@@ -109,8 +110,8 @@ describe('failure of one of three nodes', () => {
     // Refresh the server's view of the ring just before it becomes outdated.
     expect((await fetch(`${server.url}/posts/nothing`)).status).toBe(404)
     await three.stop()
-    await until('the server detects the failure', 20_000, () =>
-      Promise.resolve(unavailableCount > 100),
+    await until('pages are read after false not-found responses', 20_000, () =>
+      Promise.resolve(responsesInOutage > 100),
     )
     isDone = true
     await Promise.all(readers)

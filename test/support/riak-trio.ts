@@ -89,9 +89,10 @@ function createMemberNode(
     mapReduce: store.mapReduce,
     async get(of, key, options) {
       assertStarted(messageCodes.RpbGetReq)
+      const unmet = rules.checkPrimaries(of, key, options)
+      if (unmet !== undefined) throw new RiakError(unmet)
       const outcome = rules.read(of, key, options)
       if (outcome === 'timeout') throw await waitForTimeout(options.timeoutMs)
-      if (outcome === 'primaries away') throw new RiakError(rules.unmetPrimaries(of, key))
       const result = await store.get(of, key, options)
       // A missing object cannot produce a false not-found.
       if (result.kind === 'notfound') {

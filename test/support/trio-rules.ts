@@ -48,13 +48,7 @@ export interface TrioRulesOptions {
 }
 
 /** `silent absence` times out if the key is missing and succeeds otherwise. */
-export type ReadOutcome =
-  | 'as it is'
-  | 'notfound'
-  | 'primaries away'
-  | 'unsatisfied'
-  | 'timeout'
-  | 'silent absence'
+export type ReadOutcome = 'as it is' | 'notfound' | 'unsatisfied' | 'timeout' | 'silent absence'
 export type WriteOutcome = 'as it is' | 'stored, unmet' | 'stored, timeout'
 
 /** How often each fault occurred. */
@@ -65,6 +59,11 @@ export interface FaultCounts {
   timeouts: number
 }
 
+function countPrimaries({ pr = 0 }: NodeGetOptions): number {
+  if (typeof pr === 'number') return pr
+  return pr === 'all' ? replicas : pr === 'quorum' ? 2 : Number(pr === 'one')
+}
+
 export class TrioRules {
   readonly counts: FaultCounts = { notFound: 0, unsatisfied: 0, unmet: 0, timeouts: 0 }
   readonly #options: TrioRulesOptions
@@ -73,6 +72,7 @@ export class TrioRules {
   /** When each unresponsive node stopped responding, by name. */
   readonly #unresponsive = new Map<string, number>()
   readonly #down = new Set<string>()
+  readonly #returned = new Set<string>()
   #degradedUntilMs = 0
   /** Each failure and recovery selects a new set of affected keys. */
   #phase = 0
@@ -97,6 +97,7 @@ export class TrioRules {
     const wasMissed = this.#down.delete(name) || this.#isDetected(name)
     this.#unresponsive.delete(name)
     if (!wasMissed) return
+    this.#returned.add(name)
     this.#degradedUntilMs = this.#options.nowMs() + this.#options.returnMs
     this.#nextPhase()
   }
@@ -126,12 +127,25 @@ export class TrioRules {
     return activePreflist(this.#ring, this.#first(of, key), replicas, this.#isUp)
   }
 
-  unmetPrimaries(of: BucketId, key: Uint8Array): string {
-    return `{pr_val_unsatisfied,${replicas},${this.#primariesUp(of, key)}}`
+  /** The error that riak_kv_get_fsm returns before contacting any vnode, if there is one. */
+  checkPrimaries(of: BucketId, key: Uint8Array, options: NodeGetOptions): string | undefined {
+    const up = this.#findUpOwners(of, key, options.nVal).length
+    const pr = countPrimaries(options)
+    if (up < pr) return `{pr_val_unsatisfied,${pr},${up}}`
+    return up === 0 && options.sloppyQuorum === false ? '{insufficient_vnodes,0,need,1}' : undefined
   }
 
-  #primariesUp(of: BucketId, key: Uint8Array): number {
-    return this.preflist(of, key).filter(({ role }) => role === 'primary').length
+  #findUpOwners(of: BucketId, key: Uint8Array, nVal = replicas): readonly string[] {
+    return primaries(this.#ring, this.#first(of, key), nVal)
+      .map(({ node }) => node)
+      .filter(this.#isUp)
+  }
+
+  /** Whether the read requires primaries on two nodes that never failed. Every other read may be a false not-found. */
+  #requiresIntactNodes(of: BucketId, key: Uint8Array, options: NodeGetOptions): boolean {
+    const owners = this.#findUpOwners(of, key)
+    if (options.notFoundOk === false || countPrimaries(options) < owners.length) return false
+    return new Set(owners.filter((node) => !this.#returned.has(node))).size >= 2
   }
 
   /** A coverage query needs a third of all vnodes, so it fails with two nodes down and hangs on an unresponsive one. */
@@ -166,8 +180,6 @@ export class TrioRules {
   }
 
   read(of: BucketId, key: Uint8Array, options: NodeGetOptions): ReadOutcome {
-    // riak_kv_get_fsm checks this before contacting any vnode. The blog only uses `pr=all` or no `pr`.
-    if (options.pr === 'all' && this.#primariesUp(of, key) < replicas) return 'primaries away'
     const isSingle = options.r === 1 || options.r === 'one'
     if (!isSingle && this.#lacksQuorum(of, key)) {
       this.counts.timeouts++
@@ -175,7 +187,7 @@ export class TrioRules {
     }
     const waitsForAll = options.notFoundOk === false && options.basicQuorum !== true
     if (waitsForAll && this.#countUnresponsive(of, key) > 0) return 'silent absence'
-    if (!this.isTroubled) return 'as it is'
+    if (!this.isTroubled || this.#requiresIntactNodes(of, key, options)) return 'as it is'
     const name = TrioRules.#nameOf(of, key)
     if (this.#repaired.has(name)) return 'as it is'
     const mode = options.notFoundOk === false ? 'value wanted' : 'absence counts'
