@@ -180,7 +180,7 @@ function readingTests(getFixture: () => BlogFixture): void {
       expect(await fetchPage(server, '/archive/2024/10')).toContain('/posts/')
       expect(await fetchPage(server, '/tags')).toContain('/tags/riak')
       expect(await fetchPage(server, '/tags/riak')).toContain('/posts/')
-      // Returns 503 for five minutes after a node outage, because a custom page with this slug might exist.
+      // May return 503 for five minutes after a node outage, because a custom page with this slug might exist.
       const about = await until('/about is there', settledMsMax, () => fetchPage(server, '/about'))
       expect(about).toContain('<h1')
       for (const feed of ['/feed.atom', '/feed.rss', '/tags/riak/feed.atom']) {

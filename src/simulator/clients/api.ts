@@ -148,3 +148,19 @@ export function eraseRequest(
 export function signInRequest(name: string, password: string): HttpRequest {
   return { to: 'POST /admin/login', form: { name, password } }
 }
+
+interface NewToken {
+  readonly id: string
+  readonly token: string
+}
+
+export const tokenSchema: z.ZodType<NewToken> = z.object({ id: z.string(), token: z.string() })
+
+export async function createToken(
+  client: Client,
+  headers: HeaderMap,
+  name: string,
+): Promise<NewToken> {
+  const json = { name, scope: 'read' }
+  return (await client.request({ to: 'POST /api/tokens', headers, json })).parse(tokenSchema)
+}

@@ -1,29 +1,38 @@
 /**
  * Objects that are created during the faults, and then used through another server, which may reach none of their replicas.
  * A read may then report one as missing, but only with evidence. A write is never finally rejected, and nothing is lost.
+ * A revoked token stays revoked although its replicas are unreachable.
  */
-
-import { z } from 'zod'
 
 import { hashEmail } from '../../../buckets/subscribers/reader.ts'
 import { subscriptionLink } from '../../http/comments/mail-link.ts'
 import type { Actor } from '../clients/actor.ts'
-import { bearer, createPost, savePostRequest, type Post } from '../clients/api.ts'
-import { Client, type HttpRequest } from '../clients/client.ts'
+import { bearer, createPost, createToken, savePostRequest, type Post } from '../clients/api.ts'
+import { Client, type HeaderMap, type HttpRequest } from '../clients/client.ts'
 import type { Observer } from '../clients/observer.ts'
 import { Write } from '../model/history.ts'
 import type { Invariant } from '../model/report.ts'
 import { sessionSecret, type ObjectRef } from '../world/system.ts'
 import type { World } from '../world/world.ts'
-import { defineWorkload, type Workload } from './workload.ts'
+import { defineWorkload, type Fixture, type Workload } from './workload.ts'
 
-const weights = { read: 4, edit: 1, delete: 1, comment: 1, revokeToken: 1, unsubscribe: 1 }
+const weights = {
+  read: 4,
+  edit: 1,
+  delete: 1,
+  comment: 1,
+  revokeToken: 1,
+  unsubscribe: 1,
+  useRevokedTokens: 2,
+}
 const tag = 'recent'
 /** Each read covers this many of the latest posts, so that some are read again after connectivity has changed. */
 const postsPerRead = 4
 /** A server caches a 404 page for this long. */
 const notFoundCacheMs = 1_000
-const tokenSchema = z.object({ id: z.string(), token: z.string() })
+const revokedTokenCount = 4
+/** Every server has read the revocation list after this long. */
+const revocationMs = 10_000
 
 /** What must hold in the end if a write was acknowledged. */
 interface Expectation {
@@ -33,7 +42,32 @@ interface Expectation {
   readonly holds: (observer: Observer) => Promise<boolean>
 }
 
-export const absence: Workload<World> = defineWorkload(weights, ({ token, world, settings }) => {
+/** Every server has accepted these tokens, and has then had time to learn of their revocation. */
+async function revokeUsedTokens({
+  world,
+  client,
+  token,
+}: Fixture<World>): Promise<readonly HeaderMap[]> {
+  const revoked: HeaderMap[] = []
+  for (let index = 0; index < revokedTokenCount; index++) {
+    const created = await createToken(client, token, `revoked-${index}`)
+    const headers = bearer(created.token)
+    for (const server of world.servers)
+      await new Client(server, client.report).get('/api/settings', headers)
+    const response = await client.request({
+      to: `DELETE /api/tokens/${created.id}`,
+      headers: token,
+    })
+    response.assertSuccess()
+    revoked.push(headers)
+  }
+  await world.scheduler.sleep(revocationMs)
+  return revoked
+}
+
+export const absence: Workload<World> = defineWorkload(weights, async (fixture) => {
+  const { token, world, settings } = fixture
+  const revoked = await revokeUsedTokens(fixture)
   /** No step retracts these. */
   const published: Post[] = []
   const expectations = new Map<Write, Expectation>()
@@ -117,10 +151,7 @@ export const absence: Workload<World> = defineWorkload(weights, ({ token, world,
         })
       },
       async revokeToken(actor) {
-        const json = { name: actor.word, scope: 'read' }
-        const created = (
-          await useOtherServer(actor).request({ to: 'POST /api/tokens', headers: token, json })
-        ).parse(tokenSchema)
+        const created = await createToken(useOtherServer(actor), token, actor.word)
         const request = { to: `DELETE /api/tokens/${created.id}`, headers: token }
         await send(actor, request, {
           what: 'the revocation of a new token',
@@ -128,6 +159,17 @@ export const absence: Workload<World> = defineWorkload(weights, ({ token, world,
           holds: async (observer) =>
             (await observer.find('/api/settings', bearer(created.token))) === undefined,
         })
+      },
+      async useRevokedTokens(actor) {
+        for (const headers of revoked) {
+          const { isSuccess } = await actor.get('/api/settings', headers)
+          actor.report.require(
+            !isSuccess,
+            'retraction',
+            'a token that was revoked before a fault does not work during it',
+            actor.label,
+          )
+        }
       },
       async unsubscribe(actor) {
         const email = `${actor.word}@example.org`

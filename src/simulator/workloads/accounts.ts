@@ -1,9 +1,7 @@
 /** Accounts are closed, demoted and secured on one server while they are used and changed on another. */
 
-import { z } from 'zod'
-
 import { toFailedDelivery, type Actor } from '../clients/actor.ts'
-import { bearer, signInRequest } from '../clients/api.ts'
+import { bearer, createToken, signInRequest, tokenSchema } from '../clients/api.ts'
 import type { HeaderMap } from '../clients/client.ts'
 import type { Observer } from '../clients/observer.ts'
 import { History, Write, type Effect } from '../model/history.ts'
@@ -57,7 +55,6 @@ interface Account {
 
 const initialTokens = 6
 const passkey = { id: 'cGFzc2tleQ', publicKey: 'a2V5', agent: '', counter: 0 }
-const tokenSchema = z.object({ id: z.string(), token: z.string() })
 
 async function addAccount({ client }: Fixture, name: string): Promise<Account> {
   const grant = await client.store(async ({ authors, passkeys, apps }) => {
@@ -153,12 +150,7 @@ export const accounts: Workload = defineWorkload(weights, async (fixture) => {
   // Only the first use of a token in an hour is a write, so a race with a revocation needs unused ones.
   for (let index = 0; index < initialTokens; index++) {
     const name = `token-${index}`
-    const request = {
-      to: 'POST /api/tokens',
-      headers: fixture.token,
-      json: { name, scope: 'read' },
-    }
-    const { id, token } = (await fixture.client.request(request)).parse(tokenSchema)
+    const { id, token } = await createToken(fixture.client, fixture.token, name)
     tokens.push({ id, name, headers: bearer(token), history: new History() })
   }
 

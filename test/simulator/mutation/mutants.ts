@@ -269,6 +269,12 @@ const checks = {
     find: 'await confirm(context, saves, warning)',
     replace: '{}',
   },
+  'revocation-not-shared': {
+    workloads: ['absence'],
+    file: 'src/store/accounts/revocations.ts',
+    find: 'list?.keys() ?? []',
+    replace: '[]',
+  },
   'first-edit-has-a-slug': {
     workloads: ['firstEdits'],
     file: 'src/store/posts/posts.ts',
