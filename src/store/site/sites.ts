@@ -51,6 +51,7 @@ import { unsettled } from '../objects/cluster-state.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { isAlreadyStored, type MergedObject } from '../objects/merged-object.ts'
 import { hasWriteQuorum } from '../objects/quorums.ts'
+import { foundObject, isConfirmed } from '../objects/replica-reader.ts'
 
 export const settingsKey = 'settings'
 
@@ -127,8 +128,7 @@ export function openSite(
   /** Whether the primaries confirm that they have no complete value. */
   const isAbsenceProven = async (): Promise<boolean> => {
     const lookup = await objects.lookUp(sites, settingsKey, 'latest')
-    if (lookup.status !== 'found') return lookup.status === 'absent'
-    return lookup.isConfirmed && !isComplete(lookup.object)
+    return isConfirmed(lookup) && !isComplete(foundObject(lookup))
   }
 
   const cacheReadResult = async (
@@ -139,12 +139,12 @@ export function openSite(
   }
 
   const read = async (tuning?: ReadTuning): Promise<SiteSettings> => {
-    let settings = await cacheReadResult(
-      await objects.read(sites, settingsKey, 'expectAbsent', tuning),
-    )
-    // That read stops after two empty replicas; the third may have the value.
-    if (!isKnown())
-      settings = await cacheReadResult(await objects.read(sites, settingsKey, 'edit', tuning))
+    if (isKnown())
+      return cacheReadResult(await objects.read(sites, settingsKey, 'expectAbsent', tuning))
+    const lookup = await objects.lookUp(sites, settingsKey, 'latest', tuning)
+    const found = foundObject(lookup)
+    const isPartial = !isComplete(found) && !isConfirmed(lookup)
+    const settings = mergeIntoCache(markPartial(found?.value ?? unknownSettings, isPartial))
     if (!isKnown()) throw unsettled('the settings object')
     return settings
   }
