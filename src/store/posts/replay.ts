@@ -50,10 +50,19 @@ async function replay(
   const edit = save?.fields.deferred
   const base = save && edit && (await readBase(history, value, save, edit))
   if (save === undefined || edit === undefined || base === undefined) return undefined
-  const revisions = replaySave(save, edit, base)
+  // A post cannot be published without a title, and a mistyped id has none.
+  const { status, ...input } = edit.input
+  const staysDraft =
+    status === 'published' && ![base, save, ...(await readHeads(history, value))].some(hasTitle)
+  const revisions = replaySave(save, staysDraft ? { ...edit, input } : edit, base)
   const next = revisions.reduce(addRevision, value)
   await history.acknowledgeAll(value.id, [...droppedHeads([value], next), ...revisions])
   return next
+}
+
+/** The fields of a deferred save may hold a placeholder. */
+function hasTitle({ fields }: Pick<Revision, 'fields'>): boolean {
+  return ((fields.deferred?.input ?? fields).title ?? '') !== ''
 }
 
 /**

@@ -322,6 +322,22 @@ describe('evidence for "not found"', () => {
     expect(await blog.posts.save(id, { body: 'Kept.' }, options)).toMatchObject({ changed: true })
   })
 
+  test('publishing a mistyped id while a node is down makes no untitled post public', async () => {
+    const { ring, open, advance } = setUp(five)
+    const { blog } = await open()
+    ring.down.add('n4')
+    await advance(limits.ringPollMs)
+    const id = blog.posts.freshId()
+    await blog.posts.save(
+      id,
+      { status: 'published', body: 'Kept.' },
+      { ifMatch: '*', by: 'author', mode: 'change' },
+    )
+    ring.down.clear()
+    await advance(6 * minuteMs)
+    expect(await blog.posts.read(id)).toMatchObject({ status: 'draft', body: 'Kept.' })
+  })
+
   test('the cluster stays steady if a page stops waiting for a slow replica', async () => {
     const { riak, ring, open, advance } = setUp(five)
     const { blog } = await open()
