@@ -32,7 +32,10 @@ test.each([
         headers: { 'sec-fetch-site': 'same-origin' },
         body: new URLSearchParams({ author: 'Reader', ...fields }),
       })
-    expect((await submit({ body: 'By form', ticket })).status).toBe(303)
+    const accepted = await submit({ body: 'By form', ticket })
+    expect(accepted.status).toBe(303)
+    const next = await other.fetch(accepted.headers.get('location')!)
+    expect((await next.text()).includes('id="comment-notice"')).toBe(status === 404)
     expect((await submit({ body: 'Without a ticket' })).status).toBe(503)
     await other.fetch(`/api/posts/${id}/comments`, {
       method: 'POST',

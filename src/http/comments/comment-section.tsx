@@ -91,7 +91,11 @@ interface SectionProps {
 }
 
 /** Shows the status of the visitor's comments, including those not yet in the thread. */
-function SubmissionNotice({ visitor, thread, path }: SectionProps): Child {
+export function SubmissionNotice({
+  visitor,
+  thread,
+  path,
+}: Pick<SectionProps, 'visitor' | 'thread' | 'path'>): Child {
   const listed = new Set(thread?.comments.map(({ id }) => id))
   const waiting = (visitor.own ?? []).filter(({ comment }) => !listed.has(comment.id))
   const held = waiting.filter(isHeld)

@@ -9,7 +9,7 @@ import { limits } from '../../kernel/limits.ts'
 import type { PostView, SlugResolution } from '../../store/blog/blog.ts'
 import type { Page } from '../cache/cached-page.ts'
 import { getCommentCursor } from '../cache/page-key.ts'
-import type { VisitorState } from '../comments/comment-section.tsx'
+import { SubmissionNotice, type VisitorState } from '../comments/comment-section.tsx'
 import { commentAnchor, postPath } from '../urls/links.ts'
 import type { AppContext } from '../context/app-context.ts'
 import { fill } from '../i18n/messages.ts'
@@ -170,18 +170,24 @@ async function redirectToComment(
 }
 
 /** @param isPrivate - whether to personalise the page. */
-export function handlePost(
+export async function handlePost(
   web: AppContext,
   kind: PostKind,
   c: Context<Env>,
   isPrivate: boolean,
 ): Promise<Page> {
-  return slugPage(web, kind, c.req.param('slug') ?? '', {
+  const page = await slugPage(web, kind, c.req.param('slug') ?? '', {
     show: async (post) =>
       isPrivate
         ? postPage(web, post, await readVisitorState(web, c, post.id))
         : postPage(web, post, undefined, getCommentCursor(c.req.url)),
   })
+  if (page.status !== 404 || !isPrivate || c.req.query('comment') !== 'held') return page
+  // While a node is down, a comment is held even if its post looks unpublished.
+  const notice = (
+    <SubmissionNotice visitor={{ sent: 'held' }} thread={undefined} path={c.req.path} />
+  )
+  return missingPage(web, page.dependsOn, notice)
 }
 
 export function handleCommentFeed(web: AppContext, slug: string): Promise<Page> {
