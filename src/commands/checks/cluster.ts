@@ -295,7 +295,9 @@ function assessDownNodes(
   if (down.size === 0) return findings
   const subject = `${formatNames([...down])} ${down.size === 1 ? 'is' : 'are'}`
   const effect =
-    'with one node down, the blog works normally after five minutes; a missing page returns 503 instead of 404 if most of its primary replicas are down'
+    down.size === 1
+      ? 'with one node down, the blog works normally after five minutes; a missing page returns 503 instead of 404 if most of its primary replicas are down'
+      : 'with several nodes down, some pages come from the cache or return 503, and lists in /admin may fail'
   findings.push(
     unreachable.length > 0
       ? note(`${subject} down; fallback nodes accept writes and hand them off later`, effect)
