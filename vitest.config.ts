@@ -37,6 +37,8 @@ const projects = [
   project('live', [`test/live/${testFiles}`], 1_200_000, {
     globalSetup: ['test/live/set-up.ts'],
     hookTimeout: 600_000,
+    // With cached modules, Vitest can crash in the global setup when it maps a stack trace.
+    experimental: { fsModuleCache: false },
     isolate: true,
   }),
   project('simulator', [`test/simulator/${testFiles}`], 600_000),
