@@ -144,7 +144,9 @@ export class TrioRules {
   /** Whether the read requires primaries on two nodes that never failed. Every other read may be a false not-found. */
   #requiresIntactNodes(of: BucketId, key: Uint8Array, options: NodeGetOptions): boolean {
     const owners = this.#findUpOwners(of, key)
-    if (options.notFoundOk === false || countPrimaries(options) < owners.length) return false
+    // With `r=all`, a primary that has just returned responds in addition to those that `pr` requires.
+    if (options.notFoundOk === false || options.r !== 'all' || countPrimaries(options) < 2)
+      return false
     return new Set(owners.filter((node) => !this.#returned.has(node))).size >= 2
   }
 
