@@ -299,14 +299,18 @@ export class BlogActivity {
   }
 
   #recordEmails(from: number): void {
-    for (const { to, subject, text } of this.#cluster.emails.slice(from)) {
+    // Delivery is at least once, and a duplicate keeps its id.
+    const emails = new Map(
+      this.#cluster.emails.slice(from).map((email) => [`${email.to} ${email.id}`, email]),
+    )
+    for (const { to, subject, text } of emails.values()) {
       // The newsletter pauses while a node is down.
       const isNewsletter = /\/posts\/(?:essay|note)-/.test(text)
       if (!isNewsletter && to !== moderator) this.transcript.record(`${to}, ${subject}`, text)
     }
     // The exact time decides which other comments the moderator's email includes.
     const inbox = this.#readInbox(moderator)
-    this.transcript.record(moderator, (inbox.match(/^> held.*/gm) ?? []).join('\n'))
+    this.transcript.record(moderator, [...new Set(inbox.match(/^> held.*/gm))].join('\n'))
     expect(inbox).toContain(this.#name('held'))
     for (const topic of topics)
       expect(this.#readInbox(this.#email(topic))).toContain(this.#name('reply'))
