@@ -229,7 +229,7 @@ export class ClusterState {
     if (this.#hasUnexplainedFailure()) return undefined
     const up = owners.filter((node) => !this.nodes.isDown(node))
     const isAllUp = up.length === owners.length
-    // What a node has lost may remain only on the one that is down.
+    // If a node has lost data, the primary that is down may hold the only remaining replica.
     const trusted = up.filter(
       (node) => this.nodes.isTrusted(node) && (isAllUp || !this.#incompleteNodes.includes(node)),
     )

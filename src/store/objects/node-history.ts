@@ -21,7 +21,7 @@ export class NodeHistory {
   /** Records the result of a probe. All other nodes are up. */
   setDown(nodes: readonly string[]): void {
     const nowMs = this.#clock.monotonicMs()
-    // A node that has returned was down until some time after the previous probe.
+    // Include the nodes that were down at the previous probe, because they may have returned only now.
     this.recordFailures([...nodes, ...this.#downSinceMs.keys()])
     this.#downSinceMs = new Map(nodes.map((node) => [node, this.#downSinceMs.get(node) ?? nowMs]))
   }

@@ -60,7 +60,7 @@ async function replay(
   return next
 }
 
-/** The fields of a deferred save may hold a placeholder. */
+/** For a deferred save, checks the submitted title, because its fields may show `placeholderTitle`. */
 function hasTitle({ fields }: Pick<Revision, 'fields'>): boolean {
   return ((fields.deferred?.input ?? fields).title ?? '') !== ''
 }

@@ -197,7 +197,7 @@ describe('the index scheduler', () => {
     expect(servers.map(({ count }) => count())).toEqual([1, 0])
   })
 
-  test('does not verify after timeouts without a node failure', async () => {
+  test('does not verify the listings after timeouts without a node failure', async () => {
     const { clock, riak, open } = await setUp()
     const { blog, count } = await open({ isSingleNode: false })
     blog.indexScheduler.start()

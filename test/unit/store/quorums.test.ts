@@ -106,7 +106,7 @@ describe('quorums', () => {
     expect(cluster.isSettled()).toBe(false)
   })
 
-  test('a latest read waits for all primaries on a settled cluster, in one request', async () => {
+  test('a read with the purpose "latest" waits for all primaries on a settled cluster, in one request', async () => {
     const { objects, calls } = setUp()
     await objects.put(tokens, 'k', value, undefined)
     calls.length = 0

@@ -253,7 +253,7 @@ describe('evidence for "not found"', () => {
   }
 
   test.each(five)(
-    'every key has it while %s of five nodes is down, and after it returns',
+    'every missing key is reported absent while %s of five nodes is down, and after it returns',
     async (node) => {
       const { ring, open, advance } = setUp(five)
       const server = await open()
@@ -274,7 +274,7 @@ describe('evidence for "not found"', () => {
     expect(await expectEvidenceWithout(['n2'], ring, server)).toBeLessThan(slugs.length)
   })
 
-  test('a returned node gives none for five minutes, even to a server that never saw it down', async () => {
+  test('a returned node cannot confirm absence for five minutes, even for a server that never saw it down', async () => {
     const { ring, open, advance } = setUp(five)
     const early = await open()
     ring.down.add('n2')
@@ -289,7 +289,7 @@ describe('evidence for "not found"', () => {
     for (const server of servers) await expectEvidenceWithout(['n3'], ring, server)
   })
 
-  test('a minority gives none, until five minutes after the partition', async () => {
+  test('the minority side cannot confirm absence until five minutes after a partition', async () => {
     const { ring, open, advance } = setUp(five)
     const server = await open()
     ring.down.add('n1').add('n2').add('n3')
@@ -302,7 +302,7 @@ describe('evidence for "not found"', () => {
     await expectEvidenceWithout([], ring, server)
   })
 
-  test('no node gives any after a failure that no probe saw', async () => {
+  test('no node can confirm absence after a failure that no probe saw', async () => {
     const { riak, ring, open, advance } = setUp(five)
     const server = await open()
     await advance(1_000)
