@@ -48,6 +48,7 @@ const projects = [
     globalSetup: ['test/browser/set-up.ts'],
   }),
   project('integration', [`test/integration/${testFiles}`], 300_000),
+  project('exhaustive', [`test/exhaustive/${testFiles}`], 600_000),
   project(
     'component',
     [`test/{unit,surface}/${testFiles}`, `src/embedded/test/${testFiles}`, 'test/*.test.ts'],

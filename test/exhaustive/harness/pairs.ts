@@ -1,0 +1,121 @@
+/** The cases of two operations on one object, by two users on two servers whose clocks differ. */
+
+import { runOnFallbacks } from './connection.ts'
+import type { Allowed, Operation, Scene } from './subject.ts'
+import { inSequence, Trial, type Case, type Write } from './trial.ts'
+import type { Server } from './world.ts'
+
+/** Longer than a case, so that the clocks can reverse the order of its writes. */
+const skewMs = 30_000
+
+interface Pair {
+  readonly scene: Scene
+  readonly trial: Trial
+  readonly first: Operation
+  readonly second: Operation
+  readonly servers: readonly [Server, Server]
+}
+
+/** The facts after two operations that have not seen each other. */
+function concurrently({ subject, initial }: Scene, a: Operation, b: Operation): Allowed {
+  const allowed = { ...inSequence(initial, [a, b]) }
+  if (a.isFinal || b.isFinal) return allowed
+  for (const [name, ours] of Object.entries(a.effect)) {
+    const theirs = b.effect[name] ?? ours
+    if (theirs === ours) continue
+    if (a.isRetraction !== b.isRetraction) allowed[name] = [a.isRetraction ? ours : theirs]
+    // Asking for the value that was already there is not a change.
+    else if (ours === initial[name] || theirs === initial[name]) allowed[name] = [ours, theirs]
+    else {
+      allowed[name] = [ours, theirs]
+      const isSilent = a.isRetraction ?? subject.lastWriteWins?.includes(name)
+      if (isSilent !== true) allowed['hasConflict'] = [true]
+    }
+    if (allowed['hasConflict']?.[0] === false) allowed['hasConflict'] = [false, true]
+  }
+  return { ...allowed, ...subject.whenConcurrent?.(a, b), ...subject.whenConcurrent?.(b, a) }
+}
+
+/** Moves the server to the minority side of a partition. */
+function isolate({ trial, servers }: Pair, server: Server): void {
+  const replica = trial.world.store.clone()
+  trial.replicas.push(replica)
+  server.intercept = (request) => runOnFallbacks(request, replica)
+  for (const each of [...servers, server]) each.isDegraded = true
+}
+
+/** @param earlier - an operation that the server may know of. @returns whether the write was acknowledged. */
+async function submit(
+  { trial }: Pair,
+  write: Write,
+  server: Server,
+  earlier?: Operation,
+): Promise<boolean> {
+  const { status, isAcknowledged } = await trial.send(write, server)
+  const { name, mayBeRejected } = write.operation
+  const isExcused = mayBeRejected !== undefined || (earlier?.isRetraction && status < 500)
+  if (!isAcknowledged && (!isExcused || status === 500)) trial.fail(`"${name}" was rejected`)
+  return isAcknowledged
+}
+
+/** The second user sees the first one's change. @param retry - where the first request arrives again afterwards. */
+async function runInOrder(pair: Pair, retry?: 'connected' | 'isolated'): Promise<boolean> {
+  const { scene, trial, first, second, servers } = pair
+  if (retry !== undefined && first.notIdempotent !== undefined) return false
+  const third = trial.world.startServer(2 * skewMs)
+  const firstWrite = await trial.prepare(first, servers[0], 0)
+  if (retry === 'isolated') {
+    // A server that is cut off accepts only credentials that it has recently verified.
+    await trial.prepare(first, third, 0)
+    isolate(pair, third)
+  }
+  if (!(await submit(pair, firstWrite, servers[0]))) return false
+  const secondWrite = await trial.prepareIfOffered(second, servers[1], 1)
+  if (secondWrite === undefined) return false
+  const done = (await submit(pair, secondWrite, servers[1], first)) ? [first, second] : [first]
+  const expected = inSequence(scene.initial, done)
+  if (retry === undefined) return trial.expectOneOf(expected)
+  await trial.send(firstWrite, third)
+  // A repeated retraction may count as a new one, which hides more and destroys nothing.
+  const repeated = first.isRetraction ? [concurrently(scene, first, second)] : []
+  return trial.expectOneOf(expected, ...repeated)
+}
+
+/** Both users load their forms before either submits. */
+async function runConcurrently(pair: Pair, isPartitioned: boolean): Promise<boolean> {
+  const { scene, trial, first, second, servers } = pair
+  if (second.follows !== undefined) return false
+  const firstWrite = await trial.prepare(first, servers[0], 0)
+  const secondWrite = await trial.prepare(second, servers[1], 1)
+  if (isPartitioned) isolate(pair, servers[1])
+  if (!(await submit(pair, firstWrite, servers[0]))) return false
+  const isDone = await submit(pair, secondWrite, servers[1], isPartitioned ? undefined : first)
+  const undone = isDone ? [] : [inSequence(scene.initial, [first])]
+  return trial.expectOneOf(concurrently(scene, first, second), ...undone)
+}
+
+const schedules: Readonly<Record<string, (pair: Pair) => Promise<boolean>>> = {
+  afterwards: (pair) => runInOrder(pair),
+  'before a retry': (pair) => runInOrder(pair, 'connected'),
+  'before a retry across a partition': (pair) => runInOrder(pair, 'isolated'),
+  'from a stale form': (pair) => runConcurrently(pair, false),
+  'across a partition': (pair) => runConcurrently(pair, true),
+}
+
+export function listPairCases(scene: Scene, first: Operation): Case[] {
+  const others = scene.subject.operations.filter(
+    (other) => other !== first && (other.follows ?? first.name) === first.name,
+  )
+  return others.flatMap((second) =>
+    Object.entries(schedules).flatMap(([schedule, run]) =>
+      [skewMs, -skewMs].map((aheadMs) => ({
+        name: `"${second.name}" ${schedule}, with its clock ${aheadMs > 0 ? 'ahead' : 'behind'}`,
+        run() {
+          const trial = new Trial(scene)
+          const servers = [trial.world.startServer(), trial.world.startServer(aheadMs)] as const
+          return run({ scene, trial, first, second, servers })
+        },
+      })),
+    ),
+  )
+}

@@ -1,0 +1,114 @@
+/** The servers and the virtual time of one case. No background job runs unless a request starts it. */
+
+import { setImmediate as nextTurn } from 'node:timers/promises'
+
+import { createApp, type AppWithParts } from '../../../src/http/app.tsx'
+import type { Clock } from '../../../src/kernel/ports.ts'
+import { cheapPasswords } from '../../../src/simulator/world/cheap-passwords.ts'
+import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
+import type { Blog } from '../../../src/store/blog/blog.ts'
+import { assembleBlog } from '../../../src/store/open-blog.ts'
+import { scriptedCheck } from '../../support/spam-checks.ts'
+import { connect, type Connection, type Interceptor } from './connection.ts'
+import type { Store } from './store.ts'
+
+export const publicUrl = 'https://blog.example'
+export const secret = 'a secret of tests'
+
+/** Every step takes this long, however long its real I/O takes. Longer timeouts therefore never end during a step. */
+const stepMs = 2_500
+const realStepMsMax = 60_000
+const log = { write: () => undefined }
+
+export class Server implements Connection {
+  intercept: Interceptor
+  isDegraded = false
+  readonly clock: Clock
+  readonly blog: Blog
+  #app: AppWithParts | undefined
+
+  constructor(store: Store, clock: Clock, seed: number) {
+    this.intercept = (request) => request.runOn(store)
+    this.clock = clock
+    this.blog = assembleBlog({
+      riak: connect(this, clock),
+      clock,
+      log,
+      random: seededRandom(seed),
+      passwords: cheapPasswords(),
+      site: 'blog',
+      url: publicUrl,
+    })
+  }
+
+  /** Created on first use, because it costs as much as the rest of a case. */
+  get app(): AppWithParts {
+    return (this.#app ??= createApp({
+      blog: this.blog,
+      clock: this.clock,
+      log,
+      spam: { check: scriptedCheck(), mode: 'act' },
+      sendLetter: () => Promise.resolve(),
+      config: { publicUrl, trustProxy: 0, secret, sendsMail: true },
+    }))
+  }
+}
+
+export class World {
+  readonly store: Store
+  readonly #startMs: number
+  readonly #timers = new Set<{ readonly atMs: number; readonly task: () => void }>()
+  #elapsedMs = 0
+  #seed: number
+
+  constructor(store: Store, startMs: number, seed = 0) {
+    this.store = store
+    this.#startMs = startMs
+    this.#seed = seed
+  }
+
+  /** A world without servers on a copy of the data, a minute later. */
+  fork(): World {
+    return new World(this.store.clone(), this.#startMs + this.#elapsedMs + 60_000, this.#seed)
+  }
+
+  /** @param skewMs - how far its clock is ahead. */
+  startServer(skewMs = 0): Server {
+    const after: Clock['after'] = (delayMs, task) => {
+      const timer = { atMs: this.#elapsedMs + delayMs, task }
+      this.#timers.add(timer)
+      return { cancel: () => void this.#timers.delete(timer) }
+    }
+    const clock: Clock = {
+      nowMs: () => Math.floor(this.#startMs + this.#elapsedMs + skewMs),
+      monotonicMs: () => this.#elapsedMs,
+      after,
+      afterTurn: (task) => void after(0, task),
+    }
+    return new Server(this.store, clock, ++this.#seed)
+  }
+
+  /** Runs the work, and whatever it leaves running in the background, for `durationMs` of virtual time. */
+  async step<T>(work: () => Promise<T>, durationMs = stepMs): Promise<T> {
+    const endMs = this.#elapsedMs + durationMs
+    const realEndMs = Date.now() + realStepMsMax
+    const state = { isDone: false }
+    const result = work()
+    void Promise.allSettled([result]).then(() => (state.isDone = true))
+    do {
+      await nextTurn()
+      if (Date.now() > realEndMs) throw new Error(`a step needs over ${durationMs} virtual ms`)
+    } while (this.#runNextTimer(endMs) || !state.isDone)
+    this.#elapsedMs = endMs
+    return result
+  }
+
+  #runNextTimer(endMs: number): boolean {
+    const [next] = [...this.#timers].sort((a, b) => a.atMs - b.atMs)
+    if (next === undefined || next.atMs > endMs) return false
+    this.#timers.delete(next)
+    this.#elapsedMs = next.atMs
+    next.task()
+    return true
+  }
+}
