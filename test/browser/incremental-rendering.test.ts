@@ -12,7 +12,7 @@ import { withNewPage, hasBrowser, openBrowser } from './chromium.ts'
 
 /** Splits HTML at every boundary between a tag and text. */
 const aroundTags = /(?<=>)(?=[^<])|(?<=[^>])(?=<)/
-/** Splits HTML only after blocks, because centred text always moves while its line grows. */
+/** Splits HTML into fewer chunks. On a busy machine, the parser can still pause and paint anywhere. */
 const afterBlocks = /(?<=<\/(?:h[1-6]|p|header|nav|footer|section)>)/
 
 interface SlowProxy {
@@ -56,11 +56,17 @@ async function startSlowProxy(
 
 /**
  * Records layout shifts in the form `LI node 17 328 → 17 340`. Text nodes are ignored, because a partly received word
- * may wrap as it grows.
+ * may wrap as it grows. So are the parts of a centred line, which move while it grows. The line itself must not move.
  */
 const watchShifts = `
   window.moved = []
-  const isBox = ({ node }) => node?.nodeName !== '#text'
+  const isInCentredLine = (node) => {
+    if (!node?.parentElement) return false
+    const { display, justifyContent, textAlign } = getComputedStyle(node.parentElement)
+    if (display === 'flex') return justifyContent === 'center'
+    return textAlign === 'center' && getComputedStyle(node).display.startsWith('inline')
+  }
+  const isBox = ({ node }) => node?.nodeName !== '#text' && !isInCentredLine(node)
   const words = ({ node, previousRect, currentRect }) =>
     [node?.nodeName, node?.textContent?.slice(0, 30), previousRect.x, previousRect.y, '→', currentRect.x, currentRect.y].join(' ')
   new PerformanceObserver((list) => {
@@ -107,7 +113,8 @@ describe.skipIf(!hasBrowser)('incremental rendering', () => {
       await sample.blog.changeSettings({ look: { preset, home: 'excerpts' } }, 'ann')
       for (const path of variants(1, ['/', '/?page=2', '/tags'])) {
         const shifts = [1280, 320].map((width) => recordShifts(blockProxy.url + path, width))
-        expect(await Promise.all(shifts), path).toEqual([[], []])
+        const found = await Promise.all(shifts)
+        expect(found, `${path}: ${found.join()}`).toEqual([[], []])
       }
     },
   )
