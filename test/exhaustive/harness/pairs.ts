@@ -72,8 +72,10 @@ async function runInOrder(pair: Pair, retry?: 'connected' | 'isolated'): Promise
   if (!(await submit(pair, firstWrite, servers[0]))) return false
   const secondWrite = await trial.prepareIfOffered(second, servers[1], 1)
   if (secondWrite === undefined) return false
-  const done = (await submit(pair, secondWrite, servers[1], first)) ? [first, second] : [first]
-  const expected = inSequence(scene.initial, done)
+  const { subject, initial } = scene
+  const expected = (await submit(pair, secondWrite, servers[1], first))
+    ? { ...inSequence(initial, [first, second]), ...subject.whenOrdered?.(first, second, false) }
+    : inSequence(initial, [first])
   if (retry === undefined) return trial.expectOneOf(expected)
   await trial.send(firstWrite, third)
   // A repeated retraction may count as a new one, which hides more and destroys nothing.
@@ -91,7 +93,8 @@ async function runConcurrently(pair: Pair, isPartitioned: boolean): Promise<bool
   if (!(await submit(pair, firstWrite, servers[0]))) return false
   const isDone = await submit(pair, secondWrite, servers[1], isPartitioned ? undefined : first)
   const undone = isDone ? [] : [inSequence(scene.initial, [first])]
-  return trial.expectOneOf(concurrently(scene, first, second), ...undone)
+  const ordered = isPartitioned ? {} : scene.subject.whenOrdered?.(first, second, true)
+  return trial.expectOneOf({ ...concurrently(scene, first, second), ...ordered }, ...undone)
 }
 
 const schedules: Readonly<Record<string, (pair: Pair) => Promise<boolean>>> = {

@@ -37,6 +37,12 @@ export interface Subject<Fixture = unknown> {
   read(user: User, fixture: Fixture, store: Store): Promise<Facts>
   /** Documented results of two concurrent operations, which replace the general rules for these facts. */
   whenConcurrent?(one: Operation<Fixture>, other: Operation<Fixture>): Allowed | undefined
+  /** Like `whenConcurrent`, for results that depend on the order. `second` reaches a server that knows of `first`. */
+  whenOrdered?(
+    first: Operation<Fixture>,
+    second: Operation<Fixture>,
+    isStale: boolean,
+  ): Allowed | undefined
   /** The facts for which a concurrent write replaces another without a conflict. */
   readonly lastWriteWins?: readonly string[]
   readonly operations: readonly Operation<Fixture>[]

@@ -16,7 +16,7 @@ export const publicUrl = 'https://blog.example'
 export const secret = 'a secret of tests'
 
 /** Every step takes this long, however long its real I/O takes. Longer timeouts therefore never end during a step. */
-const stepMs = 2_500
+const stepMs = 4_500
 const realStepMsMax = 60_000
 const log = { write: () => undefined }
 

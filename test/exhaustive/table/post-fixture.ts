@@ -127,6 +127,9 @@ export const viaList =
   (user: User): Promise<HttpRequest> =>
     user.fill('/admin/posts', `value="${postId}"`, { tick: [postId], button: ['do', button], set })
 
+export const asksAgain =
+  'the publish step asks again if the post has changed or cannot be confirmed'
+
 /** Opens the publish step. @returns its confirmation. */
 export const confirmed =
   (open: (user: User) => Promise<HttpRequest>) =>

@@ -1,14 +1,34 @@
 /** The rows for saved revisions of a post. */
 
 import { defineSubject, type Allowed, type Operation } from '../harness/subject.ts'
+import type { User } from '../harness/user.ts'
 import * as post from './post-fixture.ts'
 
 const { viaApi, viaEditor, viaList, confirmed, reportsSave, reportsSuccess } = post
 
+const visibilityFacts = ['status', 'isPostponed', 'isUnlisted', 'isWebOnly', 'areCommentsClosed']
+const editsContent = ({ effect }: Operation): boolean =>
+  Object.keys(effect).some((name) => !visibilityFacts.includes(name))
+
 /** docs/merge.md#retractions: an edit turns a concurrent deletion into a draft, with a conflict. */
 function keepEditOfDeletedPost(one: Operation, other: Operation): Allowed | undefined {
-  if (one.effect['status'] !== 'deleted') return undefined
-  return { status: ['deleted', 'draft'], hasConflict: [false, true], ...(other && {}) }
+  if (one.effect['status'] !== 'deleted' || other.effect['status'] === 'deleted') return undefined
+  return editsContent(other)
+    ? { status: ['draft'], hasConflict: [true] }
+    : { status: ['deleted', 'draft'], hasConflict: [false, true] }
+}
+
+export const addSentence: Operation = {
+  name: 'add a sentence with PATCH',
+  prepare: viaApi('PATCH', ({ body }) => ({ body: post.addAtTop(body) })),
+  effect: { top: 1 },
+}
+
+export const unpublish: Operation = {
+  name: 'unpublish with PATCH',
+  prepare: viaApi('PATCH', () => ({ status: 'draft' })),
+  effect: { status: 'draft' },
+  isRetraction: true,
 }
 
 const publishedPost = defineSubject({
@@ -17,11 +37,7 @@ const publishedPost = defineSubject({
   read: post.readPostFacts,
   whenConcurrent: keepEditOfDeletedPost,
   operations: [
-    {
-      name: 'add a sentence with PATCH',
-      prepare: viaApi('PATCH', ({ body }) => ({ body: post.addAtTop(body) })),
-      effect: { top: 1 },
-    },
+    addSentence,
     {
       name: 'remove that sentence',
       follows: 'add a sentence with PATCH',
@@ -55,12 +71,7 @@ const publishedPost = defineSubject({
       prepare: viaApi('PATCH', ({ tags }) => ({ tags: tags.filter((tag) => tag !== 'old') })),
       effect: { 'tag old': false },
     },
-    {
-      name: 'unpublish with PATCH',
-      prepare: viaApi('PATCH', () => ({ status: 'draft' })),
-      effect: { status: 'draft' },
-      isRetraction: true,
-    },
+    unpublish,
     {
       name: 'publish again',
       follows: 'unpublish with PATCH',
@@ -109,4 +120,119 @@ const publishedPost = defineSubject({
   ],
 })
 
-export const postSubjects = [publishedPost]
+const isPublishing = ({ effect }: Operation): boolean => effect['status'] === 'published'
+
+const draft = defineSubject({
+  name: 'a draft',
+  setUp: ({ server }) => post.createPost(server, { status: 'draft' }),
+  read: post.readPostFacts,
+  whenConcurrent(one, other) {
+    // Each publication has its own date.
+    if (isPublishing(one) && isPublishing(other)) return { hasConflict: [false, true] }
+    return keepEditOfDeletedPost(one, other)
+  },
+  operations: [
+    {
+      name: 'publish with a new sentence',
+      prepare: viaApi('PATCH', ({ body }) => ({ body: post.addAtTop(body), status: 'published' })),
+      effect: { top: 1, status: 'published' },
+    },
+    {
+      name: 'remove that sentence',
+      follows: 'publish with a new sentence',
+      prepare: viaApi('PATCH', ({ body }) => ({ body: post.removeTop(body) })),
+      effect: { top: 0 },
+    },
+    {
+      name: 'publish as web only',
+      prepare: viaApi('PATCH', () => ({ status: 'published', webOnly: true })),
+      effect: { status: 'published', isWebOnly: true },
+    },
+    {
+      name: 'publish in the editor',
+      prepare: confirmed(viaEditor('publish')),
+      isAcknowledged: reportsSave,
+      effect: { status: 'published' },
+      mayBeRejected: post.asksAgain,
+    },
+    {
+      name: 'publish in the list',
+      prepare: confirmed(viaList('published')),
+      isAcknowledged: reportsSuccess,
+      effect: { status: 'published' },
+      mayBeRejected: post.asksAgain,
+    },
+    {
+      name: 'add a sentence',
+      prepare: viaApi('PATCH', ({ body }) => ({ body: post.addAtEnd(body) })),
+      effect: { end: 1 },
+    },
+    {
+      name: 'remove a sentence',
+      prepare: viaApi('PATCH', ({ body }) => ({ body: post.removePhone(body) })),
+      effect: { phone: 0 },
+    },
+    {
+      name: 'save as a draft',
+      prepare: viaApi('PATCH', () => ({ status: 'draft' })),
+      effect: { status: 'draft' },
+      isRetraction: true,
+    },
+    {
+      name: 'delete in the editor',
+      prepare: viaEditor('delete'),
+      isAcknowledged: reportsSave,
+      effect: { status: 'deleted' },
+      isRetraction: true,
+    },
+  ],
+})
+
+const resolveWith = (choice: string) => (user: User) =>
+  user.fill(`${post.editorPath}/conflicts`, 'name="answer-', {
+    set: (form) => ({
+      [[...form.keys()].find((name) => name.startsWith('answer-')) ?? '']: choice,
+    }),
+  })
+
+const postInConflict = defineSubject({
+  name: 'a post with a conflict',
+  async setUp({ server }) {
+    const ifMatch = [await post.createPost(server, { status: 'published' })]
+    await server.blog.posts.save(
+      post.postId,
+      { summary: 'Rival' },
+      { by: 'second', mode: 'change', ifMatch },
+    )
+  },
+  read: post.readPostFacts,
+  operations: [
+    {
+      name: 'choose the hidden version',
+      prepare: resolveWith('hidden'),
+      isAcknowledged: ({ status }) => status === 303,
+      effect: { summary: 'Late', hasConflict: false },
+      mayBeRejected: 'both versions must be readable',
+    },
+    addSentence,
+    unpublish,
+  ],
+})
+
+const taggedPost = defineSubject({
+  name: 'a tag',
+  setUp: ({ server }) => post.createPost(server, { status: 'published' }),
+  read: post.readPostFacts,
+  operations: [
+    {
+      name: 'rename',
+      prepare: (user) => user.api('PATCH', '/api/tags/misspelt', { name: 'corrected' }),
+      isAcknowledged: ({ status, text }) => status === 200 && text.includes('"failed":0'),
+      effect: { 'tag misspelt': false, 'tag corrected': true },
+    },
+    addSentence,
+    unpublish,
+  ],
+})
+
+export const postSubjects = [publishedPost, draft, postInConflict, taggedPost]

@@ -1,0 +1,225 @@
+/** The rows for text that has been typed but not saved as a revision. */
+
+import { unescapeHtml } from '../../../src/kernel/text.ts'
+import { SyncClient } from '../../../src/sync/client.ts'
+import { encodeUpdate } from '../../../src/sync/document.ts'
+import type { SyncResponse, SyncState } from '../../../src/sync/protocol.ts'
+import { defineSubject, type Facts, type Operation, type Subject } from '../harness/subject.ts'
+import type { Fields, User } from '../harness/user.ts'
+import * as post from './post-fixture.ts'
+
+const { editorPath, postId, viaApi } = post
+const asScript = { accept: 'application/json' }
+
+/** Opens the editor with JavaScript, and types. @param tab - distinguishes the tab from all others. */
+function typing(
+  tab: number,
+  change: (fields: Fields & { body: string }) => Fields,
+): Pick<Operation, 'prepare' | 'isAcknowledged'> {
+  return {
+    async prepare(user) {
+      const json = /data-sync="([^"]*)"/.exec((await user.load(editorPath)).text)?.[1] ?? ''
+      const client = new SyncClient({
+        state: JSON.parse(unescapeHtml(json)) as SyncState,
+        window: String(tab).padStart(16, '0'),
+        send: () => Promise.reject(new Error('the checker sends the request')),
+      })
+      for (const [name, value] of Object.entries(change(client.capture()))) client.set(name, value)
+      // The whole document, as a client sends it to a server that has not seen its start.
+      const whole = { since: '', update: encodeUpdate(client.doc), isClosed: false }
+      const sync = JSON.stringify({ ...client.closingRequest(), ...whole })
+      return user.post(`${editorPath}/sync`, { sync }, asScript)
+    },
+    isAcknowledged({ status, text }) {
+      const state = status === 200 ? (JSON.parse(text) as SyncResponse).state : undefined
+      return state !== undefined && state.isDeferred !== true
+    },
+  }
+}
+
+/** What the editor shows, and what readers see. */
+const readEditorFacts: Subject['read'] = async (user, fixture, store): Promise<Facts> => {
+  const { blog } = user.server
+  const saved = await post.readPostFacts(user, fixture, store)
+  const view = await blog.posts.read(postId, { seen: [] })
+  if (view === undefined) throw new Error('the post is missing')
+  const { values } = (await blog.workingCopies.open(postId, view, 'UTC')).copy
+  const isPublic = saved['status'] === 'published'
+  return {
+    ...post.readBodyFacts(values.body),
+    summary: values.summary,
+    'tag new': values.tags.includes('new'),
+    'tag old': values.tags.includes('old'),
+    isPublic,
+    isTypedTextPublic: isPublic && saved['top'] !== 0,
+    isPhonePublic: isPublic && saved['phone'] !== 0,
+  }
+}
+
+const typeSentence: Operation = {
+  name: 'type a sentence',
+  ...typing(1, ({ body }) => ({ body: post.addAtTop(body) })),
+  effect: { top: 1 },
+}
+const removePhone: Operation = {
+  name: 'remove a sentence',
+  ...typing(2, ({ body }) => ({ body: post.removePhone(body) })),
+  effect: { phone: 0 },
+}
+const saveSentence: Operation = {
+  name: 'save a sentence with PATCH',
+  prepare: viaApi('PATCH', ({ body }) => ({ body: post.addAtEnd(body) })),
+  effect: { end: 1 },
+}
+
+const unchangedCopy = defineSubject({
+  name: 'the working copy of a published post',
+  setUp: ({ server }) => post.createPost(server, { status: 'published' }),
+  read: readEditorFacts,
+  operations: [
+    typeSentence,
+    {
+      name: 'remove that sentence',
+      follows: typeSentence.name,
+      ...typing(3, ({ body }) => ({ body: post.removeTop(body) })),
+      effect: { top: 0 },
+    },
+    removePhone,
+    {
+      name: 'type a tag',
+      ...typing(4, ({ tags = '' }) => ({ tags: `${tags}, new` })),
+      effect: { 'tag new': true },
+    },
+    {
+      name: 'remove a tag',
+      ...typing(5, ({ tags = '' }) => ({
+        tags: tags
+          .split(', ')
+          .filter((tag) => tag !== 'old')
+          .join(', '),
+      })),
+      effect: { 'tag old': false },
+    },
+    saveSentence,
+    {
+      name: 'unpublish',
+      prepare: viaApi('PATCH', () => ({ status: 'draft' })),
+      effect: { isPublic: false, isPhonePublic: false },
+      isRetraction: true,
+    },
+  ],
+})
+
+async function createChangedPost(
+  user: User,
+  status: 'draft' | 'published' = 'published',
+): Promise<string> {
+  const firstRevision = await post.createPost(user.server, { status })
+  const steps = [
+    typing(8, () => ({ summary: 'Typed' })),
+    typing(9, ({ body }) => ({ body: post.addInMiddle(body) })),
+  ]
+  for (const step of steps) await user.load(await step.prepare(user, undefined))
+  return firstRevision
+}
+
+const discard: Operation = {
+  name: 'discard the changes',
+  prepare: (user) => user.fill(editorPath, 'id="writing"', { button: ['discard', 'yes'] }),
+  effect: { middle: 0, summary: 'Late', top: 0 },
+  isRetraction: true,
+}
+
+const changedCopy = defineSubject({
+  name: 'unpublished changes',
+  setUp: createChangedPost,
+  read: readEditorFacts,
+  operations: [discard, typeSentence, saveSentence],
+})
+
+const publications = [post.viaEditor('publish'), post.viaList('published')].map(
+  (open, index): Operation => ({
+    name: `publish in the ${index === 0 ? 'editor' : 'list'}`,
+    prepare: post.confirmed(open),
+    isAcknowledged: index === 0 ? post.reportsSave : post.reportsSuccess,
+    effect: { isPublic: true, isPhonePublic: true },
+    mayBeRejected: post.asksAgain,
+  }),
+)
+
+const autosavedDraft = defineSubject({
+  name: 'an autosaved draft',
+  setUp: (user) => createChangedPost(user, 'draft'),
+  read: readEditorFacts,
+  // The step publishes the text that it showed, and never text that has been removed since.
+  whenOrdered(first, second, isStale) {
+    if (!publications.includes(second)) return undefined
+    return {
+      isPhonePublic: [first !== removePhone],
+      isTypedTextPublic: [first === typeSentence && !isStale],
+    }
+  },
+  operations: [...publications, typeSentence, removePhone],
+})
+
+const history = defineSubject({
+  name: 'the history',
+  setUp: createChangedPost,
+  read: readEditorFacts,
+  operations: [
+    {
+      name: 'restore a revision',
+      prepare: (user, revision) =>
+        user.fill(`${editorPath}/compare?a=now&b=${revision}`, 'name="restore"'),
+      effect: { middle: 0, summary: 'Early' },
+    },
+  ],
+})
+
+const draftPath = `${post.apiPath}/draft?author=first`
+
+async function listAutosaves({ server }: User) {
+  return (await server.blog.drafts.read(postId, 'first'))?.versions ?? []
+}
+
+const autosave = (title: string, id: string): Operation => ({
+  name: `autosave in tab ${title}`,
+  prepare: (user) => user.api('PUT', draftPath, { id, fields: { title }, replaces: [] }),
+  effect: { [title]: 1 },
+})
+
+const dropAutosave = (title: string): Operation => ({
+  name: `discard the autosave of tab ${title}`,
+  async prepare(user) {
+    const version = (await listAutosaves(user)).find(({ fields }) => fields.title === title)
+    return user.api('DELETE', `${draftPath}&versions=${version?.id ?? ''}`)
+  },
+  effect: { [title]: 0 },
+})
+
+const privateDraft = defineSubject({
+  name: 'a private draft',
+  async setUp({ server }) {
+    const basedOn = [await post.createPost(server, { status: 'published' })]
+    for (const title of ['A', 'B'])
+      await server.blog.drafts.save(postId, 'first', { fields: { title }, basedOn, replaces: [] })
+  },
+  async read(user) {
+    const titles = (await listAutosaves(user)).map(({ fields }) => fields.title).join()
+    return Object.fromEntries(['A', 'B', 'C', 'D'].map((tab) => [tab, post.countIn(titles, tab)]))
+  },
+  operations: [
+    autosave('C', 'c'.repeat(64)),
+    autosave('D', 'd'.repeat(64)),
+    dropAutosave('A'),
+    { ...dropAutosave('C'), follows: 'autosave in tab C' },
+  ],
+})
+
+export const workingCopySubjects = [
+  unchangedCopy,
+  changedCopy,
+  autosavedDraft,
+  history,
+  privateDraft,
+]
