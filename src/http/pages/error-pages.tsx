@@ -14,7 +14,7 @@ import { htmlPage } from './layout.tsx'
 import { SearchBox } from './search-box.tsx'
 
 /** Renders with the cached layout data, so it does not query the store. */
-function messagePage(
+export function messagePage(
   web: AppContext,
   about: { readonly title: string; readonly heading?: string },
   children: Child,

@@ -34,7 +34,7 @@ import { postPath } from '../urls/links.ts'
 import type { AppContext, Writer } from '../context/app-context.ts'
 import { formatPlural } from '../i18n/locale.ts'
 import type { Messages } from '../i18n/messages.ts'
-import { errorPage, UnsavedText } from '../pages/error-pages.tsx'
+import { errorPage, messagePage, UnsavedText } from '../pages/error-pages.tsx'
 import { postPage } from '../pages/post.tsx'
 import type { Env } from '../request/env.ts'
 import { describeError, requireFound, WebError, logFailure } from '../request/problem.ts'
@@ -103,6 +103,7 @@ async function redisplayForm(
   }
 }
 
+/** A status in `formState` is the outcome of the submission, so a failure to render the post does not replace it. */
 async function showFormOnly(
   submission: CommentSubmission,
   formState: FormState,
@@ -126,7 +127,11 @@ async function showFormOnly(
       cancel={path}
     />
   )
-  return web.pages.privately(c, errorPage(web, error, form))
+  const { status, headers = {} } = formState
+  if (status === undefined) return web.pages.privately(c, errorPage(web, error, form))
+  const title = web.layoutCache.cached().locale.messages.commentForm.comment
+  const page = messagePage(web, { title }, form, { status, dependsOn: [], isCacheable: false })
+  return web.pages.privately(c, withHeaders(page, headers))
 }
 
 /** Whether a retry cannot succeed. */

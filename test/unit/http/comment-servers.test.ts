@@ -44,6 +44,8 @@ interface Fixture {
   dropResponses(count: number): void
   /** Makes index queries fail, as when two of three nodes are down. */
   loseIndexes(): void
+  /** Makes reads of posts and slugs fail. */
+  losePosts(): void
 }
 
 const path = '/posts/talk/comments'
@@ -52,9 +54,13 @@ async function setUp(): Promise<Fixture> {
   const clock = createVirtualClock()
   let left = 0
   let hasIndexes = true
+  let hasPosts = true
   const riak = interceptRiak(memoryRiak(clock), {
     beforeQuery: () => {
       if (!hasIndexes) throw lost()
+    },
+    beforeGet: ({ type }) => {
+      if (!hasPosts && (type === 'posts' || type === 'slugs')) throw lost()
     },
     afterPut: ({ type }) => {
       if (type === 'comments' && left-- > 0) throw lost()
@@ -78,6 +84,9 @@ async function setUp(): Promise<Fixture> {
     fields: { ticket, author: 'Ada', email: '', url: '', body: 'First words' },
     dropResponses(count) {
       left = count
+    },
+    losePosts() {
+      hasPosts = false
     },
     loseIndexes() {
       hasIndexes = false
@@ -127,6 +136,37 @@ describe('comment deduplication', () => {
     fixture.clock.advance(sameCommentMs - 1_000)
     expect((await fixture.servers[1].post(path, fixture.fields)).status).toBe(303)
     expect(await readStoredBodies(fixture)).toEqual(['First words'])
+  })
+})
+
+describe('while the post is unreachable, the comment form', () => {
+  test('responds with 422 to a retry of a deleted comment', async () => {
+    const fixture = await setUp()
+    const [server] = fixture.servers
+    const id = idIn(await server.post(path, fixture.fields)) ?? ''
+    await server.blog.comments.moderate(id, 'deleted', 'moderator')
+    fixture.losePosts()
+    const response = await server.post(path, fixture.fields)
+    expect([response.status, response.headers.get('retry-after')]).toEqual([422, null])
+    const html = await response.text()
+    expect(html).toContain('it was deleted')
+    expect(html).toContain('>First words</textarea>')
+    expect(html).not.toContain('Try again')
+  })
+
+  test('responds with 422 to an invalid field', async () => {
+    const fixture = await setUp()
+    fixture.losePosts()
+    const response = await fixture.servers[0].post(path, { ...fixture.fields, author: '' })
+    expect(response.status).toBe(422)
+  })
+
+  test('responds with 429 and Retry-After over the rate limit', async () => {
+    const fixture = await setUp()
+    for (let n = 0; n < 5; n++) await fixture.servers[0].post(path, fixture.fields)
+    fixture.losePosts()
+    const response = await fixture.servers[0].post(path, fixture.fields)
+    expect([response.status, response.headers.get('retry-after')]).toEqual([429, '20'])
   })
 })
 
