@@ -6,8 +6,9 @@ import { isPublic } from '../../../buckets/post-fields.ts'
 import { limits } from '../../kernel/limits.ts'
 import { derivedId, shortHash } from '../../kernel/ids.ts'
 import type { CommentInput, CommentView, PostView, QueuedComment } from '../../store/blog/blog.ts'
+import { classifyCommentTarget, holdUnlessOpen } from '../../store/blog/comment-target.ts'
 import { buildCommentPreview } from '../comments/comment-draft.ts'
-import { holdUnlessOpen, mayBePublicElsewhere, requireCommentsOpen } from '../comments/admission.ts'
+import { requireCommentsOpen } from '../comments/admission.ts'
 import { honeypotName } from '../comments/comment-form.tsx'
 import { postPath } from '../urls/links.ts'
 import type { AppContext } from '../context/app-context.ts'
@@ -153,10 +154,11 @@ async function readCommentablePost(
     if (isStoreOutage(error)) return undefined
     throw error
   }
-  if (post && (seesDrafts || isPublic(post, web.clock.nowMs()))) return post
-  if (post?.status === 'deleted') throw new WebError('BLOG_GONE')
-  if (post && mayBePublicElsewhere(web)) return undefined
-  throw new WebError('BLOG_NOT_FOUND')
+  if (post && seesDrafts) return post
+  const target = classifyCommentTarget(requireFound(post), web.clock.nowMs(), web.blog.ring.state())
+  if (target === 'gone') throw new WebError('BLOG_GONE')
+  if (target === 'hidden') throw new WebError('BLOG_NOT_FOUND')
+  return target
 }
 
 /** Makes a discarded comment look pending, so that spam bots learn nothing. */

@@ -6,10 +6,10 @@
  */
 
 import type { CommentStamp } from '../../../buckets/comments/schema.ts'
-import { isPublic } from '../../../buckets/post-fields.ts'
 import { StoreError } from '../../kernel/errors.ts'
 import { dayMs } from '../../kernel/time-zone.ts'
 import type { PostView, ReadTuning, SiteSettings } from '../../store/blog/blog.ts'
+import { classifyCommentTarget } from '../../store/blog/comment-target.ts'
 import type { AppContext } from '../context/app-context.ts'
 import { WebError } from '../request/problem.ts'
 import { verifySignature, createSignature } from '../request/security.ts'
@@ -99,23 +99,12 @@ export async function requireCommentsOpen(web: AppContext, post: CommentTarget):
     throw new WebError('BLOG_COMMENTS_CLOSED')
 }
 
-/** Holds a comment unless its post is known to accept comments. An unreadable post may be closed or retracted. */
-export function holdUnlessOpen<Verdict extends string>(
-  verdict: Verdict,
-  isOpen: boolean,
-): Verdict | 'pending' {
-  return verdict === 'approved' && !isOpen ? 'pending' : verdict
-}
-
-/** Whether a missing or unpublished post may have been published on nodes that this server has not heard from. */
+/** Whether a URL without a public post may have one on nodes that are unreachable or awaiting handoff. */
 export function mayBePublicElsewhere({ blog }: AppContext): boolean {
   return !blog.ring.state().isSettled
 }
 
-/**
- * @returns `gone` for a deleted post, `hidden` for an unpublished one, and undefined if the store cannot tell.
- *   Comments are held for moderation in that last case.
- */
+/** Reads the post for `classifyCommentTarget`. An unreadable post is treated like one that may be stale. */
 export async function readCommentTarget(
   web: AppContext,
   postId: string,
@@ -123,9 +112,7 @@ export async function readCommentTarget(
 ): Promise<PostView | 'gone' | 'hidden' | undefined> {
   try {
     const post = await web.blog.posts.read(postId, tuning)
-    if (post === undefined || post.status === 'deleted') return 'gone'
-    if (isPublic(post, web.clock.nowMs())) return post
-    return mayBePublicElsewhere(web) ? undefined : 'hidden'
+    return classifyCommentTarget(post, web.clock.nowMs(), web.blog.ring.state())
   } catch (error) {
     if (error instanceof StoreError) return undefined
     throw error

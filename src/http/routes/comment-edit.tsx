@@ -12,6 +12,7 @@ import { toVersion } from '../../../buckets/seen.ts'
 import { ignoreStoreError, InvalidInputError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { systemActors } from '../../kernel/reserved-names.ts'
+import { holdUnlessOpen } from '../../store/blog/comment-target.ts'
 import { withHeaders } from '../cache/cached-page.ts'
 import {
   readCommentBody,
@@ -24,7 +25,6 @@ import {
 import {
   classifyStamp,
   reuseOrCreateStamp,
-  holdUnlessOpen,
   isKnownToBeOpen,
   readCommentTarget,
 } from '../comments/admission.ts'

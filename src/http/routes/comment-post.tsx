@@ -7,6 +7,7 @@ import { isSlug } from '../../../buckets/names.ts'
 import { InvalidInputError, ProvisionalAbsenceError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { CommentView, PostView, ReadTuning } from '../../store/blog/blog.ts'
+import { holdUnlessOpen } from '../../store/blog/comment-target.ts'
 import { withHeaders, type Page } from '../cache/cached-page.ts'
 import {
   parseCommentDraft,
@@ -22,7 +23,6 @@ import { acknowledgeComment, readVisitorState, type Senders } from '../comments/
 import {
   classifyStamp,
   createFormStamp,
-  holdUnlessOpen,
   mayBePublicElsewhere,
   readCommentTarget,
   requireCommentsOpen,

@@ -20,7 +20,6 @@ import type {
   Moderation,
 } from '../../../buckets/comments/schema.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
-import { isPublic } from '../../../buckets/post-fields.ts'
 import { mapConcurrent, waitAtMost } from '../../kernel/async.ts'
 import { OperationError, ignoreProvisionalAbsence, logStoreError } from '../../kernel/errors.ts'
 import { Issues } from '../../kernel/input-issues.ts'
@@ -35,6 +34,7 @@ import type {
   WriteTuning,
 } from '../blog/blog.ts'
 import { checkCommentBody, checkCommentInput, type CheckedComment } from '../blog/comment-input.ts'
+import { classifyCommentTarget, holdUnlessOpen } from '../blog/comment-target.ts'
 import type { StoreCore } from '../objects/core.ts'
 import type { EmptyThreads } from '../posts/empty-threads.ts'
 import type { PostAbsence } from '../posts/post-absence.ts'
@@ -71,15 +71,14 @@ export function openComments(options: CommentsOptions): Comments {
   /** Background thread writes for held comments. Each resolves within 300 ms. */
   const backgroundWrites = new Set<Promise<void>>()
 
-  /** Only public posts are open for comments. If the post is unconfirmed or may be public elsewhere, the comment is held. */
+  /** @returns undefined if the comment is rejected. */
   const admit = async (postId: string, add: AddOptions): Promise<AddOptions | undefined> => {
     const found = await posts.read(postId, 'page')
     if (found === undefined) await absence.assertAbsent(postId)
-    const post = found?.merged?.post
-    if (post?.isUnconfirmed === true) return hold(add)
-    if (post === undefined || post.status === 'deleted') return undefined
-    if (isPublic(post, clock.nowMs())) return add
-    return options.cluster.isSettled() ? undefined : hold(add)
+    const isSettled = options.cluster.isSettled()
+    const target = classifyCommentTarget(found?.merged?.post, clock.nowMs(), { isSettled })
+    if (target === 'gone' || target === 'hidden') return undefined
+    return { ...add, verdict: holdUnlessOpen(add.verdict, target !== undefined) }
   }
 
   /**
@@ -256,10 +255,6 @@ function announce(
   if (typeof after.tellAtMs === 'number' && before?.tellAtMs === undefined) onPublished()
 }
 
-function hold(add: AddOptions): AddOptions {
-  return add.verdict === 'approved' ? { ...add, verdict: 'pending' } : add
-}
-
 function keyedId({ site }: CommentsOptions, postId: string, key: string): string {
   return derivedId(site, 'comment', postId, key)
 }
@@ -282,7 +277,7 @@ async function addOnce(
   const id = isKeyed ? keyedId(options, postId, add.idempotencyKey) : contentId(options, submission)
   const isRemoved =
     !options.cluster.isSettled() && (await wasRemovedFromThread(options, postId, id))
-  const { verdict } = isRemoved ? hold(add) : add
+  const verdict = holdUnlessOpen(add.verdict, !isRemoved)
   const comment = newComment({ id, postId, parent, createdAtMs: now }, text, {
     status: verdict,
     by: add.account ?? (verdict === 'pending' ? systemActors.server : systemActors.check),

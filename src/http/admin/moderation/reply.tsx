@@ -3,7 +3,8 @@
 import type { Child } from 'hono/jsx'
 
 import type { CommentSelection, CommentStatus } from '../../../store/blog/blog.ts'
-import { holdUnlessOpen, readCommentTarget, requireCommentsOpen } from '../../comments/admission.ts'
+import { holdUnlessOpen } from '../../../store/blog/comment-target.ts'
+import { readCommentTarget, requireCommentsOpen } from '../../comments/admission.ts'
 import { validateComment } from '../../comments/comment-draft.ts'
 import { useAdminMessages, useMessages, formatPlural } from '../../i18n/locale.ts'
 import { describeError, isStoreOutage, logFailure, WebError } from '../../request/problem.ts'
