@@ -71,6 +71,34 @@ describe.skipIf(!hasBrowser)('comment form script', { timeout: 60_000 }, () => {
     expect(await page.inputValue('#body')).toBe('')
   })
 
+  test('keeps the idempotency key after a failure and Back, and renews it after a success', async () => {
+    const page = await open('/posts/note-6')
+    const pageUrl = page.url()
+    const submit = async (status: 303 | 503): Promise<string | null> => {
+      // Mock responses do not count towards the rate limit.
+      const headers = { location: `${pageUrl}?comment=held`, 'content-type': 'text/html' }
+      await page.route('**/comments', (route) => route.fulfill({ status, headers, body: 'Mock' }), {
+        times: 1,
+      })
+      await page.fill('#author', 'Ada')
+      await page.fill('#body', 'Sent again')
+      const [request] = await Promise.all([
+        page.waitForRequest('**/comments'),
+        page.waitForEvent('load'),
+        page.click('#respond button:not([name])'),
+      ])
+      return new URLSearchParams(request.postData() ?? '').get('key')
+    }
+    const key = await submit(503)
+    expect(key).toMatch(/^[\w-]{16,128}$/)
+    await page.goto(pageUrl)
+    expect(await submit(303)).toBe(key)
+    await page.goBack()
+    await page.reload()
+    expect(await submit(303)).toBe(key)
+    expect(await submit(303)).not.toBe(key)
+  })
+
   test('remembers the name only when the checkbox is selected', async () => {
     const page = await open('/posts/note-3')
     const send = async (body: string, shouldRemember: boolean): Promise<void> => {

@@ -9,7 +9,7 @@ type Field = HTMLInputElement | HTMLTextAreaElement
 interface CommentForm extends HTMLFormElement {
   readonly elements: HTMLFormControlsCollection &
     Record<'body' | 'parent' | 'stamp' | 'ticket', Field> &
-    Partial<Record<'author' | 'email' | 'url', Field>>
+    Partial<Record<'author' | 'email' | 'url' | 'key', Field>>
 }
 
 const commenterKey = 'ringpost commenter'
@@ -23,7 +23,9 @@ export function initCommentForm(): void {
   const identityFields = [author, email, url].filter(
     (field): field is Field => !!field && field.type !== 'hidden',
   )
-  persistDraft(form, `ringpost draft ${postPath}`, identityFields)
+  const draftKey = `ringpost draft ${postPath}`
+  persistDraft(form, draftKey, identityFields)
+  addIdempotencyKey(form, draftKey)
   fetchStampOnFirstUse(form, postPath)
   if (identityFields.length > 0) addRememberCheckbox(form, identityFields)
   preventDoubleSubmit(form)
@@ -61,7 +63,31 @@ function persistDraft(form: CommentForm, key: string, identityFields: readonly F
   })
   observer.observe(form)
   form.addEventListener('focusin', restore)
-  form.addEventListener('input', () => storeValues('sessionStorage', key, readValues(fields)))
+  form.addEventListener('input', () => updateDraft(key, readValues(fields)))
+}
+
+function updateDraft(draftKey: string, values: FormValues): void {
+  storeValues('sessionStorage', draftKey, { ...loadValues('sessionStorage', draftKey), ...values })
+}
+
+/**
+ * Submits a random key, and stores it wherever the text can be restored from: the history entry and the draft. The
+ * server combines it with the content, so it need not change when the text does.
+ */
+function addIdempotencyKey(form: CommentForm, draftKey: string): void {
+  form.addEventListener('submit', () => {
+    const key =
+      form.elements.key?.value ??
+      (history.state as FormValues | null)?.['key'] ??
+      loadValues('sessionStorage', draftKey)['key'] ??
+      // `randomUUID` requires HTTPS.
+      crypto.getRandomValues(new Uint8Array(16)).join('-')
+    updateDraft(draftKey, { key })
+    // A redisplayed form has the field already, and `replaceState` would turn its reload into a GET request.
+    if (form.elements.key) return
+    form.append(createElement('input', { type: 'hidden', name: 'key', value: key }))
+    history.replaceState({ key }, '')
+  })
 }
 
 /**

@@ -7,6 +7,7 @@ import type { CommentInput, CommentView } from '../../store/blog/blog.ts'
 import { checkCommentInput } from '../../store/blog/comment-input.ts'
 import { formatPlural, type Locale } from '../i18n/locale.ts'
 import { fill } from '../i18n/messages.ts'
+import { createSignature } from '../request/security.ts'
 import { honeypotName, notifyRepliesField, type CommentDraft } from './comment-form.tsx'
 
 export type Form = ReadonlyMap<string, string>
@@ -15,6 +16,9 @@ export type Form = ReadonlyMap<string, string>
 export function readCommentBody(form: Form): string {
   return (form.get('body') ?? '').replace(/\r\n?/g, '\n')
 }
+
+/** Other keys are ignored. A short one could be guessed. */
+const keyPattern = /^[\w-]{16,128}$/
 
 export function parseCommentDraft(form: Form): CommentDraft {
   const field = (name: string): string => oneLine(form.get(name) ?? '')
@@ -25,6 +29,7 @@ export function parseCommentDraft(form: Form): CommentDraft {
     body: readCommentBody(form),
     parent: field('parent'),
     stamp: field('stamp'),
+    ...(keyPattern.test(field('key')) && { key: field('key') }),
     wantsAnswers: form.has(notifyRepliesField),
   }
 }
@@ -41,6 +46,19 @@ export function toCommentInput(draft: CommentDraft): CommentInput {
     ...(draft.url === '' ? {} : { url: draft.url }),
     ...(draft.parent === '' ? {} : { parent: draft.parent }),
   }
+}
+
+/**
+ * Combines the form's key with its content, so that different content is always a different comment. The HMAC prevents
+ * API clients from sending the same key, and keeps the email address out of the public comment id.
+ *
+ * @throws InvalidInputError
+ */
+export function deriveIdempotencyKey(draft: CommentDraft, secret: string): string | undefined {
+  if (draft.key === undefined) return undefined
+  const { author, email, url, body, parent } = checkCommentInput(toCommentInput(draft))
+  const text = JSON.stringify([draft.key, author, email.toLowerCase(), url, body, parent])
+  return createSignature('comment key', text, secret)
 }
 
 /** Validates with the store's rules. @returns localised error messages by field. */

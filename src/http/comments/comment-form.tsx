@@ -18,6 +18,8 @@ export interface CommentDraft {
   readonly parent: string
   /** The signed time at which the form was opened (`admission.ts`). Empty on cached pages. */
   readonly stamp: string
+  /** The random idempotency key that the script adds on submission. Absent on cached pages. */
+  readonly key?: string
   /** Whether the reply notification checkbox is checked. */
   readonly wantsAnswers?: boolean
 }
@@ -125,6 +127,7 @@ export function CommentForm(props: CommentFormProps): Child {
         <input type="hidden" name="ticket" value={ticket} />
         <input type="hidden" name="parent" value={draft.parent} />
         <input type="hidden" name="stamp" value={draft.stamp} />
+        {draft.key === undefined ? null : <input type="hidden" name="key" value={draft.key} />}
         {writer === undefined ? (
           <AuthorFields draft={draft} errors={errors} sendsMail={props.sendsMail} />
         ) : (

@@ -7,7 +7,8 @@
  * The cookie bypasses the page cache, so it is scoped to one post and expires with the edit window.
  *
  * Invariant: resubmitting someone else's comment does not grant the right to edit it. Duplicates are detected by author
- * and body, which are public. The sender is also identified by IP address, user agent and email address.
+ * and body, which are public. The sender is identified by the form's idempotency key or, without one, by IP address,
+ * user agent and email address.
  */
 
 import type { Context } from 'hono'

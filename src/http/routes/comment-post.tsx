@@ -4,12 +4,17 @@ import type { Context } from 'hono'
 
 import { isPublic } from '../../../buckets/post-fields.ts'
 import { isSlug } from '../../../buckets/names.ts'
-import { InvalidInputError, ProvisionalAbsenceError } from '../../kernel/errors.ts'
+import {
+  ignoreStoreError,
+  InvalidInputError,
+  ProvisionalAbsenceError,
+} from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { CommentView, PostView, ReadTuning } from '../../store/blog/blog.ts'
 import { holdUnlessOpen } from '../../store/blog/comment-target.ts'
 import { withHeaders, type Page } from '../cache/cached-page.ts'
 import {
+  deriveIdempotencyKey,
   parseCommentDraft,
   localiseCommentErrors,
   validateCommentDraft,
@@ -190,17 +195,28 @@ async function storeComment(
         })
       : { verdict: 'approved' as const, account: submission.writer.name }
   if (verdict === 'discard') return undefined
+  const options = {
+    ...moderation,
+    verdict: holdUnlessOpen(verdict, isReadable),
+    wantsAnswers: draft.wantsAnswers ?? false,
+    postIsKnown: true,
+    listsHeldLater: true,
+  }
+  const { comments } = web.blog
+  const idempotencyKey = deriveIdempotencyKey(draft, web.config.secret)
+  if (idempotencyKey !== undefined) {
+    const { comment, changed } = requireFound(
+      await comments.add(postId, input, { ...options, idempotencyKey, isFormKey: true }),
+    )
+    // The key proves ownership only of the comment stored under it, not of one that matched by content.
+    const own = changed
+      ? comment
+      : await comments.withKey(postId, idempotencyKey).catch(ignoreStoreError)
+    return { comment, isOwn: own?.id === comment.id }
+  }
   const sender = { ...submission.sender, email: draft.email }
   try {
-    const { wantsAnswers = false } = draft
-    const options = {
-      ...moderation,
-      verdict: holdUnlessOpen(verdict, isReadable),
-      wantsAnswers,
-      postIsKnown: true,
-      listsHeldLater: true,
-    }
-    const added = requireFound(await web.blog.comments.add(postId, input, options))
+    const added = requireFound(await comments.add(postId, input, options))
     if (added.changed) senders.note(postId, draft, sender)
     // Only the original sender may edit the comment.
     const isOwn = added.changed || senders.isFirst(postId, draft, sender)
@@ -265,7 +281,7 @@ export async function receiveComment(
   try {
     const accepted = await storeComment(submission, target, senders)
     if (accepted?.comment.status === 'deleted') {
-      // An identical comment within ten minutes is a duplicate, even if the first was deleted.
+      // A resubmission does not restore a deleted comment.
       const errors = new Map([['body', locale.messages.commentErrors.alreadyDeleted]])
       return await redisplayForm(submission, { errors, status: 422 })
     }

@@ -81,6 +81,11 @@ export interface Comments {
       /** The commenter wants reply notifications. Ignored without an email address. */
       readonly wantsAnswers?: boolean
       readonly idempotencyKey?: string
+      /**
+       * @internal The key comes from the comment form. It is derived from the input, so it cannot be reused for another
+       * comment. Older servers ignore it, so a retry is also looked up by its content.
+       */
+      readonly isFormKey?: boolean
       /** Skips reading the post, because a signed form proves that it exists. */
       readonly postIsKnown?: boolean
       /**

@@ -288,10 +288,11 @@ async function addOnce(
     ...(add.wantsAnswers === true && email !== '' ? { wantsAnswers: true as const } : {}),
   }
   const prepared = withSeenRetractions(options, scheduleNotification(first, verdict, now))
-  const findEarlier = isKeyed ? undefined : async () => (await findDuplicates(options, first))[0]
+  const isKeyOnly = isKeyed && add.isFormKey !== true
+  const findEarlier = isKeyOnly ? undefined : async () => (await findDuplicates(options, first))[0]
   const creating = source.create(`${postId}/${id}`, prepared, { tuning: add, findEarlier })
   const [created, value] = await Promise.all([creating, prepared])
-  if (!created.isWritten && isKeyed) assertSame(created.value, input)
+  if (!created.isWritten && isKeyOnly) assertSame(created.value, input)
   if (isKeyed) return created
   let result = created
   // A different comment has the id, because an older server stored it or there is no secret.

@@ -139,6 +139,83 @@ describe('comment deduplication', () => {
   })
 })
 
+describe('a comment form with an idempotency key', () => {
+  const key = '1234567890-1234567890'
+  const otherKey = '9876543210-9876543210'
+  const send = (fixture: Fixture, server: 0 | 1, fields: Record<string, string> = {}) =>
+    fixture.servers[server].post(path, { ...fixture.fields, key, ...fields })
+  const readKey = async (response: Response) =>
+    /name="key" value="([^"]*)"/.exec(await response.text())?.[1]
+
+  test('stores one comment when the error page is resubmitted much later on another server', async () => {
+    const fixture = await setUp()
+    fixture.dropResponses(10)
+    expect(await readKey(await send(fixture, 0))).toBe(key)
+    fixture.dropResponses(0)
+    await send(fixture, 0)
+    fixture.clock.advance(3 * sameCommentMs)
+    expect((await send(fixture, 1)).status).toBe(303)
+    expect(await readStoredBodies(fixture)).toEqual(['First words'])
+  })
+
+  test('has the key in a preview but not in the cached page', async () => {
+    const fixture = await setUp()
+    expect(await readKey(await send(fixture, 0, { preview: '1' }))).toBe(key)
+    expect(await readKey(await fixture.servers[0].get('/posts/talk'))).toBeUndefined()
+  })
+
+  test.each([
+    { body: 'Corrected' },
+    { author: 'Bea' },
+    { email: 'ada@example.org' },
+    { url: 'https://ada.example' },
+    { parent: '0'.repeat(26) },
+    { key: otherKey },
+  ])('stores a second comment for %j', async (changed) => {
+    const fixture = await setUp()
+    const first = idIn(await send(fixture, 0))
+    expect(idIn(await send(fixture, 1, changed))).not.toBe(first)
+    expect(await readStoredBodies(fixture)).toHaveLength(2)
+  })
+
+  test('lets the sender edit after a retry on another server, and keeps the edit on a retry', async () => {
+    const fixture = await setUp()
+    const id = idIn(await send(fixture, 0)) ?? ''
+    await fixture.servers[0].blog.comments.edit(id, { body: 'Edited' })
+    expect(idIn(await send(fixture, 1))).toBe(id)
+    expect(await readStoredBodies(fixture)).toEqual(['Edited'])
+  })
+
+  test('does not restore a deleted comment much later', async () => {
+    const fixture = await setUp()
+    const id = idIn(await send(fixture, 0)) ?? ''
+    await fixture.servers[0].blog.comments.moderate(id, 'deleted', 'moderator')
+    fixture.clock.advance(3 * sameCommentMs)
+    expect((await send(fixture, 1)).status).toBe(422)
+  })
+
+  test('recognises a comment stored without a key, but grants no right to edit it', async () => {
+    const fixture = await setUp()
+    await send(fixture, 0, { key: '' })
+    const retry = await send(fixture, 1)
+    expect([retry.status, idIn(retry)]).toEqual([303, undefined])
+    expect(await readStoredBodies(fixture)).toEqual(['First words'])
+  })
+
+  test('does not share keys with the API', async () => {
+    const fixture = await setUp()
+    await send(fixture, 0)
+    expect(await fixture.servers[0].blog.comments.withKey(fixture.postId, key)).toBeUndefined()
+  })
+
+  test.each([1, 129])('ignores a key of length %i', async (length) => {
+    const fixture = await setUp()
+    await send(fixture, 0, { key: '1'.repeat(length) })
+    await send(fixture, 1, { key: '' })
+    expect(await readStoredBodies(fixture)).toEqual(['First words'])
+  })
+})
+
 describe('while the post is unreachable, the comment form', () => {
   test('responds with 422 to a retry of a deleted comment', async () => {
     const fixture = await setUp()
