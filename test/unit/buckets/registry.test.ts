@@ -136,28 +136,38 @@ function parse(bucket: Bucket<unknown>, text: string): object {
 const format = (bucket: Bucket<unknown>, value: unknown): string =>
   new TextDecoder().decode(bucket.encode(value))
 
-/** Variants of a value that differ in a few numbers, flags, strings, elements and fields. */
-function vary(value: unknown): fc.Arbitrary<unknown> {
-  const sometimes = (
-    changed: fc.Arbitrary<unknown>,
-    usual: fc.Arbitrary<unknown> = fc.constant(value),
-  ) => fc.oneof({ arbitrary: usual, weight: 3 }, { arbitrary: changed, weight: 1 })
-  if (typeof value === 'number') return sometimes(fc.constantFrom(value + 1, value + 2))
-  if (typeof value === 'boolean') return sometimes(fc.constant(!value))
-  if (Array.isArray(value)) {
-    const all = fc.tuple(...value.map(vary))
-    return sometimes(
-      all.map((elements) => elements.slice(1)),
-      all,
+/** Replaces the last character, or the last digit of a timestamp, so that ids, hashes and dates can remain valid. */
+function listNearbyStrings(text: string): string[] {
+  return ['0', '1', 'f'].map((character) => text.replace(/.?(?=Z$)|.?$/u, character))
+}
+
+type Change = (value: unknown) => unknown
+
+const isContainer = (value: unknown): value is Record<string, unknown> =>
+  typeof value === 'object' && value !== null && !(value instanceof Uint8Array)
+
+/**
+ * Each change replaces one number, flag or string of the example, or removes one element.
+ *
+ * @param enumValues - further replacements for every string.
+ */
+function listChanges(example: unknown, enumValues: readonly string[] = []): Change[] {
+  const replaceWith = (...values: unknown[]): Change[] => values.map((value) => () => value)
+  if (typeof example === 'number') return replaceWith(example + 1, example + 2)
+  if (typeof example === 'boolean') return replaceWith(!example)
+  if (typeof example === 'string') return replaceWith(...listNearbyStrings(example), ...enumValues)
+  if (!isContainer(example)) return []
+  const nested = Object.entries(example)
+    .filter(([name]) => name !== 'schema')
+    .flatMap(([name, field]) =>
+      listChanges(field, enumValues).map((change): Change => (value) => {
+        if (!isContainer(value)) return value
+        const copy = Array.isArray(value) ? [...value] : { ...value }
+        return Object.assign(copy, { [name]: change(value[name]) })
+      }),
     )
-  }
-  if (typeof value !== 'object' || value === null || value instanceof Uint8Array)
-    return fc.constant(value)
-  const fields = Object.entries(value).map(([name, field]): [string, fc.Arbitrary<unknown>] => [
-    name,
-    name === 'schema' ? fc.constant(field) : vary(field),
-  ])
-  return fc.record(Object.fromEntries(fields), { noNullPrototype: true })
+  // The removal comes last, because it shifts the indexes that the other changes use.
+  return Array.isArray(example) ? [...nested, (value) => (value as unknown[]).slice(1)] : nested
 }
 
 const parsedExamples = kinds.flatMap(({ kind, bucket }) =>
@@ -179,10 +189,31 @@ describe.each(parsedExamples)('the stored example $file', ({ bucket, text }) => 
   })
 
   describe('has variants whose merge', () => {
-    const variants = vary(value)
-      .map((variant) => bucket.parse(bucket.encode(variant)))
-      .filter((parsed) => parsed.kind === 'value')
-      .map((parsed) => parsed.value)
+    /** @returns no variant if the schema rejects it. */
+    const applyChanges = (changes: readonly Change[]): unknown[] => {
+      const variant = changes.reduce<unknown>((changed, change) => change(changed), value)
+      const parsed = bucket.parse(bucket.encode(variant))
+      return parsed.kind === 'value' ? [parsed.value] : []
+    }
+    // The schema's error for an invalid enum value quotes the valid ones.
+    const enumValues = listChanges(value).flatMap((change) => {
+      const parsed = bucket.parse(bucket.encode(change(value)))
+      return parsed.kind === 'value' ? [] : (parsed.reason.match(/(?<=["'])[\w-]+(?=["'])/g) ?? [])
+    })
+    const changes = listChanges(value, [...new Set(enumValues)]).filter(
+      (change) => applyChanges([change]).length > 0,
+    )
+
+    // Random variants seldom tie in every other field.
+    test('is commutative when only one field differs', () => {
+      for (const variant of changes.flatMap((change) => applyChanges([change])))
+        expect(bucket.merge(variant, value)).toEqual(bucket.merge(value, variant))
+    })
+
+    const variants = fc
+      .oneof(fc.subarray(changes, { maxLength: Math.min(3, changes.length) }), fc.subarray(changes))
+      .map((some) => applyChanges(some)[0])
+      .filter((variant) => variant !== undefined)
     mergeLaws((a, b) => bucket.merge(a, b), variants, 50)
   })
 })
