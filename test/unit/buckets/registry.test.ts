@@ -6,7 +6,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
 import { bucketTypes } from '../../../buckets/bucket-types.ts'
-import type { Bucket } from '../../../buckets/bucket.ts'
+import type { Bucket, Parsed } from '../../../buckets/bucket.ts'
 import { KeyPattern } from '../../../buckets/registry/key-pattern.ts'
 import { recordKinds } from '../../../buckets/registry/kinds.ts'
 import {
@@ -147,7 +147,7 @@ const isContainer = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !(value instanceof Uint8Array)
 
 /**
- * Each change replaces one number, flag or string of the example, or removes one element.
+ * Each change replaces one number, flag or string of the example, or removes one element or field.
  *
  * @param enumValues - further replacements for every string.
  */
@@ -166,8 +166,14 @@ function listChanges(example: unknown, enumValues: readonly string[] = []): Chan
         return Object.assign(copy, { [name]: change(value[name]) })
       }),
     )
-  // The removal comes last, because it shifts the indexes that the other changes use.
-  return Array.isArray(example) ? [...nested, (value) => (value as unknown[]).slice(1)] : nested
+  // Removals come last, because the other changes need the original indexes and fields.
+  if (Array.isArray(example)) return [...nested, (value) => (value as unknown[]).slice(1)]
+  const removals = Object.keys(example).map(
+    (name): Change =>
+      (value) =>
+        Object.fromEntries(Object.entries(value as object).filter(([other]) => other !== name)),
+  )
+  return [...nested, ...removals]
 }
 
 const parsedExamples = kinds.flatMap(({ kind, bucket }) =>
@@ -189,15 +195,24 @@ describe.each(parsedExamples)('the stored example $file', ({ bucket, text }) => 
   })
 
   describe('has variants whose merge', () => {
+    const reparse = (variant: unknown): Parsed<unknown> => {
+      let bytes: Uint8Array
+      try {
+        bytes = bucket.encode(variant)
+      } catch {
+        return { kind: 'unreadable', reason: 'cannot be encoded without a required field' }
+      }
+      return bucket.parse(bytes)
+    }
     /** @returns no variant if the schema rejects it. */
     const applyChanges = (changes: readonly Change[]): unknown[] => {
       const variant = changes.reduce<unknown>((changed, change) => change(changed), value)
-      const parsed = bucket.parse(bucket.encode(variant))
+      const parsed = reparse(variant)
       return parsed.kind === 'value' ? [parsed.value] : []
     }
     // The schema's error for an invalid enum value quotes the valid ones.
     const enumValues = listChanges(value).flatMap((change) => {
-      const parsed = bucket.parse(bucket.encode(change(value)))
+      const parsed = reparse(change(value))
       return parsed.kind === 'value' ? [] : (parsed.reason.match(/(?<=["'])[\w-]+(?=["'])/g) ?? [])
     })
     const changes = listChanges(value, [...new Set(enumValues)]).filter(
