@@ -107,7 +107,7 @@ async function runWithFault(
   if (fault.replica !== undefined && state.replica === undefined) return false
   if (first.status === 500) trial.fail('a store failure became an internal error')
 
-  const done = inSequence(scene.initial, [operation])
+  const done = { ...inSequence(scene.initial, [operation]), ...operation.effectUnderFault }
   const undone = first.isAcknowledged ? [] : [inSequence(scene.initial, [])]
   if (state.replica !== undefined) trial.replicas.push(state.replica)
   await trial.expectOneOf(done, ...undone)

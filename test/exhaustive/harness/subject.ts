@@ -13,6 +13,8 @@ export interface Operation<Fixture = unknown> {
   prepare(user: User, fixture: Fixture): HttpRequest | Promise<HttpRequest>
   /** The facts that it changes. All others must stay as they are. */
   readonly effect: Facts
+  /** The documented weaker effect if it cannot read what it depends on. */
+  readonly effectUnderFault?: Allowed
   /** Its effect wins over any operation that has not seen it. Such an operation may be rejected. */
   readonly isRetraction?: true
   /** A retraction that nothing reverses. Afterwards, only the facts in `effect` are checked. */

@@ -26,9 +26,9 @@ async function listComments({ comments }: Blog): Promise<readonly CommentView[]>
   return all
 }
 
-const fillCommentForm = (user: User, body: string): Promise<HttpRequest> =>
+const fillCommentForm = (user: User, body: string, more = {}): Promise<HttpRequest> =>
   user.fill(pagePath, 'name="ticket"', {
-    set: (form) => ({ author: form.get('author') || 'Reader', body }),
+    set: (form) => ({ author: form.get('author') || 'Reader', body, ...more }),
   })
 
 const moderateViaApi = async (user: User, id: string, status: string): Promise<HttpRequest> => {
@@ -42,6 +42,11 @@ const additions: readonly Operation<string>[] = [
     name: 'comment as a reader',
     prepare: (user) => fillCommentForm(user.withCookie(), 'reader'),
     effect: { reader: 1 },
+  },
+  {
+    name: 'comment with JavaScript',
+    prepare: (user) => fillCommentForm(user.withCookie(), 'script', { key: 'a'.repeat(32) }),
+    effect: { script: 1 },
   },
   {
     name: 'comment when signed in',
@@ -98,7 +103,7 @@ const thread = defineSubject({
     const kept = (await listComments(server.blog)).filter(
       ({ status }) => status === 'approved' || status === 'pending',
     )
-    const bodies = ['earlier', 'reader', 'author', 'api', 'reply']
+    const bodies = ['earlier', 'reader', 'script', 'author', 'api', 'reply']
     return Object.fromEntries(
       bodies.map((text) => [text, kept.filter(({ body }) => body === text).length]),
     )
@@ -131,6 +136,8 @@ const edit: Operation<OwnComment> = {
   name: 'edit as the commenter',
   prepare: editOwn({ body: 'edited' }),
   effect: { body: 'edited', isPublic: true },
+  // It is held if its post may have been unpublished or closed.
+  effectUnderFault: { isPublic: [true, false] },
 }
 
 const heldComment = defineSubject<OwnComment>({

@@ -172,6 +172,8 @@ const history = defineSubject({
       prepare: (user, revision) =>
         user.fill(`${editorPath}/compare?a=now&b=${revision}`, 'name="restore"'),
       effect: { middle: 0, summary: 'Early' },
+      // Typing that the server cannot read is kept, because the snapshot would lack it.
+      effectUnderFault: { middle: [0, 1] },
     },
   ],
 })
@@ -179,14 +181,9 @@ const history = defineSubject({
 const draftPath = `${post.apiPath}/draft?author=first`
 
 async function listAutosaves({ server }: User) {
-  return (await server.blog.drafts.read(postId, 'first'))?.versions ?? []
+  const drafts = ['first', 'second'].map((name) => server.blog.drafts.read(postId, name))
+  return (await Promise.all(drafts)).flatMap((draft) => draft?.versions ?? [])
 }
-
-const autosave = (title: string, id: string): Operation => ({
-  name: `autosave in tab ${title}`,
-  prepare: (user) => user.api('PUT', draftPath, { id, fields: { title }, replaces: [] }),
-  effect: { [title]: 1 },
-})
 
 const dropAutosave = (title: string): Operation => ({
   name: `discard the autosave of tab ${title}`,
@@ -209,8 +206,25 @@ const privateDraft = defineSubject({
     return Object.fromEntries(['A', 'B', 'C', 'D'].map((tab) => [tab, post.countIn(titles, tab)]))
   },
   operations: [
-    autosave('C', 'c'.repeat(64)),
-    autosave('D', 'd'.repeat(64)),
+    {
+      name: 'autosave in tab C',
+      prepare: (user) =>
+        user.api('PUT', draftPath, { id: 'c'.repeat(64), fields: { title: 'C' }, replaces: [] }),
+      effect: { C: 1 },
+    },
+    {
+      name: 'autosave in a tab of an earlier release',
+      async prepare(user) {
+        const set = { title: 'D', version: 'd'.repeat(64) }
+        const request = await user.fill(editorPath, 'id="writing"', { set })
+        return {
+          ...request,
+          path: `${editorPath}/typing`,
+          headers: { ...request.headers, ...asScript },
+        }
+      },
+      effect: { D: 1 },
+    },
     dropAutosave('A'),
     { ...dropAutosave('C'), follows: 'autosave in tab C' },
   ],
