@@ -334,7 +334,7 @@ async function readRejections(fixture: Fixture): Promise<void> {
   await send('signed out', '/admin/posts/new', signedOut)
   await send('signed out: form', '/admin/account', signedOut)
   await send('signed out: files', '/admin/media', signedOut)
-  app.blog.failing.set('authors.change', unavailable)
+  app.blog.failing.set('authors.changeOwn', unavailable)
   await send('away: form', '/admin/account', headers)
   app.blog.failing.clear()
 }

@@ -55,7 +55,7 @@ export interface AuthorsOptions extends CredentialOptions {
 const roles: readonly Role[] = ['admin', 'editor', 'author', 'contributor']
 
 export function openAuthors(options: AuthorsOptions): Authors {
-  const { source, passwords, clock, random } = options
+  const { source, clock, random } = options
   const update = async (
     name: string,
     transform: (value: AuthorValue, writeClock: number, id: string) => AuthorValue,
@@ -122,17 +122,18 @@ export function openAuthors(options: AuthorsOptions): Authors {
       )
     },
 
-    async setPassword(name, password, by) {
-      const issues = new Issues()
-      const owner = await source.read(name)
-      const { displayName = '', email = '' } = owner === undefined ? {} : toAuthorView(owner)
-      await checkPassword(options, issues, password, [accountName(name), displayName, email])
-      issues.throwIfAny()
-      const value = await passwords.hash(normalisePassword(password))
-      return update(name, (account, writeClock, id) => {
-        const signedOut = withGeneration(account, { value: id, clock: writeClock, by })
-        return withPassword(signedOut, { value, clock: writeClock, by }, id)
-      })
+    setPassword: (name, password, by) => changeAccount(options, name, { password }, by),
+
+    async changeOwn(owner, changes) {
+      try {
+        return await changeAccount(options, owner.name, changes, owner.name, owner)
+      } catch (error) {
+        if (!(error instanceof UnseenRetractionError) || changes.password === undefined) throw error
+        // If the form was submitted twice, the other request has set this password.
+        const account = await verify(options, owner.name, changes.password)
+        if (account === undefined) throw error
+        return account
+      }
     },
 
     async setRole(name, role, by, { reopen, seen } = {}) {
@@ -144,6 +145,46 @@ export function openAuthors(options: AuthorsOptions): Authors {
 
     close: (name, by) => assignRole(name, 'none', by),
   }
+}
+
+/** Whether the account has revoked its sessions and links since `owner` was read. */
+export function isRevokedSince(account: AuthorValue, owner: AuthorView | undefined): boolean {
+  return owner !== undefined && owner.generation !== (account.sessions?.value ?? '')
+}
+
+/**
+ * @param owner - see `Authors.changeOwn`. It is compared with the value that the put replaces, because sessions are
+ *   cached and hashing is slow. A later revocation is concurrent, and `buckets/authors/credentials.ts` applies.
+ */
+async function changeAccount(
+  options: AuthorsOptions,
+  name: string,
+  { password, ...input }: Parameters<Authors['changeOwn']>[1],
+  by: string,
+  owner?: AuthorView,
+): Promise<AuthorView | undefined> {
+  const { source, passwords, clock, random } = options
+  const issues = new Issues()
+  const profile = checkProfile(issues, input)
+  if (password !== undefined) {
+    const stored = await source.read(name)
+    const { displayName = '', email = '' } = { ...(stored && toAuthorView(stored)), ...profile }
+    await checkPassword(options, issues, password, [accountName(name), displayName, email])
+  }
+  issues.throwIfAny()
+  const hash =
+    password === undefined ? undefined : await passwords.hash(normalisePassword(password))
+  const value = await source.update(name, (account, writeClock) => {
+    if ((hash ?? profile.email) !== undefined && isRevokedSince(account, owner))
+      throw new UnseenRetractionError([hash === undefined ? 'email' : 'password'])
+    const id = freshId(clock, random)
+    const write = { clock: writeClock, by }
+    const changed = withProfile(account, profile, write, id)
+    if (hash === undefined) return changed
+    const signedOut = withGeneration(changed, { ...write, value: id })
+    return withPassword(signedOut, { ...write, value: hash }, id)
+  })
+  return value && toAuthorView(value)
 }
 
 /** @throws UnseenRetractionError if `role` would reverse a demotion or closure after `seen`. */

@@ -105,6 +105,15 @@ export interface Authors {
   change(name: string, profile: Partial<AuthorProfile>, by: string): Promise<AuthorView | undefined>
   /** Revokes all the account's sessions, as do `setRole` and `close`. @throws InvalidInputError */
   setPassword(name: string, password: string, by: string): Promise<AuthorView | undefined>
+  /**
+   * @internal Stores a user's own changes in one write.
+   * @param owner - the account as it was when its session or link was checked.
+   * @throws InvalidInputError, also for a new password or email address if that session or link has been revoked since.
+   */
+  changeOwn(
+    owner: AuthorView,
+    changes: Partial<AuthorProfile> & { readonly password?: string },
+  ): Promise<AuthorView | undefined>
   /** Reopens a closed account. With `reopen: false`, a closed account is returned unchanged. */
   setRole(
     name: string,
@@ -213,6 +222,8 @@ export interface Passkeys {
   list(name: string): Promise<readonly Passkey[]>
   /** @returns false if the account has too many passkeys or has previously removed this one. */
   add(name: string, passkey: Omit<Passkey, 'addedAtMs' | 'usedAtMs'>): Promise<boolean>
+  /** @internal Like `add`, but also returns false if the sessions of `owner` have been revoked since it was read. */
+  addOwn(owner: AuthorView, passkey: Omit<Passkey, 'addedAtMs' | 'usedAtMs'>): Promise<boolean>
   remove(name: string, id: string): Promise<void>
   /**
    * Records a sign-in.

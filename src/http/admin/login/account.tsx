@@ -202,11 +202,7 @@ export async function saveProfile(context: AdminFormContext): Promise<Response> 
   // defence: email-change-requires-password
   if (failure !== undefined) return show(context, { ...failure, submitted, hashes })
   try {
-    const account = await web.blog.authors.change(
-      signedIn.name,
-      Object.fromEntries(changed),
-      signedIn.name,
-    )
+    const account = await web.blog.authors.changeOwn(signedIn.account, Object.fromEntries(changed))
     if (skipped.length === 0 || account === undefined)
       return c.redirect(`${accountPath}?done=profile`, 303)
     return await show({ ...context, signedIn: { ...signedIn, account } }, { skipped, status: 409 })
@@ -231,7 +227,7 @@ export async function changePassword(context: AdminFormContext): Promise<Respons
   const failure = await checkCurrentPassword(context, 'old')
   if (failure !== undefined) return show(context, failure)
   try {
-    const account = await authors.setPassword(signedIn.name, password, signedIn.name)
+    const account = await authors.changeOwn(signedIn.account, { password })
     if (account === undefined) return await show(context, fieldError('old', messages.notFound))
     // Changing the password revokes all sessions, so start a new one for this browser.
     return await startSession(context, account, { next: `${accountPath}?done=password` })
@@ -328,7 +324,7 @@ export async function changePasskeys(context: AdminFormContext): Promise<Respons
     const passkey = await verifyCreation(web, signedIn, credential)
     const agent = c.req.header('user-agent') ?? ''
     const isAdded =
-      passkey !== undefined && (await passkeys.add(signedIn.name, { ...passkey, agent }))
+      passkey !== undefined && (await passkeys.addOwn(signedIn.account, { ...passkey, agent }))
     if (isAdded) return c.redirect(`${accountPath}?done=added`, 303)
     return show(context, fieldError('confirm', messages.rejected))
   }

@@ -108,10 +108,8 @@ export async function join(context: GuestContext, path: LinkPath): Promise<Respo
     return joinPage(context, { ...formState, errors, status: 422 })
   }
   try {
-    const { authors } = web.blog
-    // Set the password last, because doing so invalidates the link.
-    if (path === joinPath) await authors.change(account.name, profile, account.name)
-    const updated = await authors.setPassword(account.name, field('password'), account.name)
+    const changes = { ...(path === joinPath && profile), password: field('password') }
+    const updated = await web.blog.authors.changeOwn(account, changes)
     if (updated === undefined) return await invalidLinkPage(context, path)
     // After a reset, the account page lets the owner spot passkeys that someone else added.
     const next = path === resetPath ? `${accountPath}?done=password` : '/admin'
