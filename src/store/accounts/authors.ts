@@ -23,7 +23,6 @@ import {
 import { withoutPasskeys } from '../../../buckets/authors/passkeys.ts'
 import type { Register } from '../../../buckets/lattice.ts'
 import { writeRetractable } from '../../../buckets/retractable.ts'
-import { reversesUnseen, toRegistersVersion } from '../../../buckets/seen.ts'
 import { mapConcurrent } from '../../kernel/async.ts'
 import { InvalidInputError, UnseenRetractionError } from '../../kernel/errors.ts'
 import { reason } from '../../kernel/faults.ts'
@@ -42,6 +41,7 @@ import {
 import { Objects } from '../objects/read-merge-write.ts'
 import { AccountSource } from './account-source.ts'
 import type { CredentialOptions } from './credentials.ts'
+import { assertRoleSeen, toRoleVersion } from './role-version.ts'
 
 const listedAccountsMax = 1_000
 
@@ -74,7 +74,7 @@ export function openAuthors(options: AuthorsOptions): Authors {
   ) =>
     update(name, (account, writeClock, id) => {
       if (!reopen && readRole(account) === 'none') return account
-      assertRoleSeen(account, value, seen)
+      assertRoleSeen(account.name, account, value, seen)
       return {
         ...withGeneration(account, { value: id, clock: writeClock, by }),
         role: writeRetractable(account.role, { ...encodeRole(value), clock: writeClock, by }, id),
@@ -187,14 +187,6 @@ async function changeAccount(
   return value && toAuthorView(value)
 }
 
-/** @throws UnseenRetractionError if `role` would reverse a demotion or closure after `seen`. */
-function assertRoleSeen(account: AuthorValue, role: Role | 'none', seen: string | undefined): void {
-  const descending = [...roles, 'none']
-  const isLower = (stored: AuthorValue['role']): boolean =>
-    descending.indexOf(readRole({ ...account, role: stored })) > descending.indexOf(role)
-  if (reversesUnseen(account.role, seen, isLower)) throw new UnseenRetractionError(['role'])
-}
-
 /** @param owner - the user's names and email address. The password must not be based on these or on the blog title. */
 async function checkPassword(
   { judgePassword, siteTitle }: AuthorsOptions,
@@ -230,7 +222,7 @@ async function addAccount(
   const id = freshId(clock, random)
   const stored = await source.create(name, (existing, writeClock) => {
     if (existing !== undefined && readRole(existing) !== 'none') return undefined
-    if (existing !== undefined) assertRoleSeen(existing, role, seen)
+    assertRoleSeen(name, existing, role, seen)
     const register = <T>(value: T): Register<T> => ({ value, clock: writeClock, by })
     const empty = register('')
     const account: AuthorValue = {
@@ -318,7 +310,7 @@ export function toAuthorView(value: AuthorValue): AuthorView {
     name: value.name,
     account: accountId(value),
     role: readRole(value),
-    roleVersion: toRegistersVersion([value.role]),
+    roleVersion: toRoleVersion(value),
     hasPassword: value.password.value !== '',
     displayName: value.displayName.value === '' ? value.name : value.displayName.value,
     email: validEmail(value),

@@ -1,0 +1,49 @@
+/**
+ * The version of a role that a form displayed. It extends that of `buckets/seen.ts`, so that a server can tell when
+ * its replica is older than the form.
+ *
+ *     <hashes of the role's writes>.<hash of the username>-<rank>-<clock in base 36>
+ */
+
+import { readRole, type AuthorValue, type Role } from '../../../buckets/authors/bucket.ts'
+import {
+  joinVersions,
+  reversesUnseen,
+  toRegistersVersion,
+  toVersion,
+} from '../../../buckets/seen.ts'
+import { UnseenRetractionError } from '../../kernel/errors.ts'
+
+const ranks = { none: 0, contributor: 1, author: 2, editor: 3, admin: 4 } as const
+
+export function toRoleVersion(account: AuthorValue): string {
+  const { name, role } = account
+  const displayed = `${toVersion([name])}-${ranks[readRole(account)]}-${role.clock.toString(36)}`
+  return joinVersions([toRegistersVersion([role]), displayed])
+}
+
+/** Whether the write would lose the merge with a version that the form displayed and the replica lacks. */
+function losesToDisplayed(
+  name: string,
+  stored: AuthorValue | undefined,
+  role: Role | 'none',
+  seen = '',
+): boolean {
+  const [, rank, clock] = new RegExp(`${toVersion([name])}-(\\d)-(\\w+)`).exec(seen) ?? []
+  if (clock === undefined) return false
+  if (stored === undefined) return true
+  return stored.role.clock < Number.parseInt(clock, 36) && Number(rank) < ranks[role]
+}
+
+/** @throws UnseenRetractionError unless both the user and the replica have seen what `role` would reverse. */
+export function assertRoleSeen(
+  name: string,
+  stored: AuthorValue | undefined,
+  role: Role | 'none',
+  seen: string | undefined,
+): void {
+  const isLower = (write: AuthorValue['role']): boolean =>
+    stored !== undefined && ranks[readRole({ ...stored, role: write })] < ranks[role]
+  if (reversesUnseen(stored?.role, seen, isLower) || losesToDisplayed(name, stored, role, seen))
+    throw new UnseenRetractionError(['role'])
+}
