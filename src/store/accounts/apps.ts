@@ -10,8 +10,8 @@ import { readRole } from '../../../buckets/authors/bucket.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
 import { accessKey } from '../../../buckets/tokens/accesses.ts'
 import { isLive, mergeTokens, tokens, type TokenValue } from '../../../buckets/tokens/bucket.ts'
-import { freshId } from '../../kernel/ids.ts'
-import type { Apps, AuthorView } from '../blog/blog.ts'
+import { freshId, isHash } from '../../kernel/ids.ts'
+import type { AppGrant, Apps, AuthorView } from '../blog/blog.ts'
 import type { AccountSource } from './account-source.ts'
 import { toAuthorView } from './authors.ts'
 import {
@@ -19,6 +19,8 @@ import {
   recordLastUse,
   readCredential,
   readUnrevoked,
+  revokeCredential,
+  revokeForBearer,
   secretHash,
   type CredentialOptions,
 } from './credentials.ts'
@@ -45,35 +47,62 @@ export async function readAppAccount(
   return isSame ? account : undefined
 }
 
+/** Merges a token into any that has the same secret. @returns the result, including concurrent writes. */
+async function storeToken(
+  { objects, queue, clock, revocations }: AppsOptions,
+  { name, account, generation }: Pick<AuthorView, 'name' | 'account' | 'generation'>,
+  { client, grants }: AppGrant,
+  secret: string,
+  state: Pick<TokenValue, 'redemptions' | 'revokedAtMs'> = {},
+): Promise<TokenValue> {
+  const id = secretHash(prefix + secret)
+  const value: TokenValue = {
+    schema: 1,
+    kind: 'token',
+    name,
+    scope: grants.some((grant) => grant !== 'read') ? 'write' : 'read',
+    createdAtMs: clock.nowMs(),
+    account,
+    generation,
+    app: { client, grants },
+    ...state,
+  }
+  const written = await queue.run(`tokens/${id}`, () => objects.mergeInto(tokens, id, value))
+  const reread = (await objects.read(tokens, id, 'latest'))?.value ?? value
+  const stored = mergeTokens(written.value, reread)
+  if (!isLive(stored, clock.nowMs())) await revocations.publish([id])
+  return stored
+}
+
 export function openApps(options: AppsOptions): Apps {
-  const { objects, queue, clock, random, revocations } = options
+  const { objects, queue, clock, random } = options
+  const newRedemption = () => ({ redemptions: [freshId(clock, random)] })
+  const issueIfLive = (secret: string, value: TokenValue) => {
+    const token = prefix + secret
+    return isLive(value, clock.nowMs()) ? { id: secretHash(token), token } : undefined
+  }
 
   return {
     accountOf: (identity) => readAppAccount(options, identity),
 
-    async grant(
-      { name, account, generation },
-      { client, grants },
-      secret = generateSecret(random),
-    ) {
-      const token = prefix + secret
-      const id = secretHash(token)
-      const value: TokenValue = {
-        schema: 1,
-        kind: 'token',
-        name,
-        scope: grants.some((grant) => grant !== 'read') ? 'write' : 'read',
-        createdAtMs: clock.nowMs(),
-        account,
-        generation,
-        app: { client, grants },
-        redemptions: [freshId(clock, random)],
-      }
-      const written = await queue.run(`tokens/${id}`, () => objects.mergeInto(tokens, id, value))
-      const reread = (await objects.read(tokens, id, 'latest'))?.value ?? value
-      if (isLive(mergeTokens(written.value, reread), clock.nowMs())) return { id, token }
-      await revocations.publish([id])
-      return undefined
+    grant: async (account, app, secret = generateSecret(random)) =>
+      issueIfLive(secret, await storeToken(options, account, app, secret, newRedemption())),
+
+    create: async (account, app, secret) =>
+      issueIfLive(secret, await storeToken(options, account, app, secret)),
+
+    async consume(identity, app, secret) {
+      const state = { ...newRedemption(), revokedAtMs: clock.nowMs() }
+      return (await storeToken(options, identity, app, secret, state)).redemptions?.length === 1
+    },
+
+    async revoke(name, id) {
+      const isOwner = (value: TokenValue): boolean => value.app !== undefined && value.name === name
+      return isHash(id) && (await revokeCredential(options, 'token', id, isOwner))
+    },
+
+    async revokeToken(token) {
+      if (tokenPattern.test(token)) await revokeForBearer(options, 'token', secretHash(token))
     },
 
     async holder(token) {

@@ -89,6 +89,18 @@ export function revokeCredential(
   })
 }
 
+/**
+ * Revokes a credential for its bearer. It does not read the account, because a stale replica of that would make a valid
+ * credential look revoked. Anybody can send a credential, so an unknown or revoked one costs only a read.
+ */
+export async function revokeForBearer(
+  core: CredentialOptions,
+  kind: TokenValue['kind'],
+  id: string,
+): Promise<void> {
+  if ((await readUnrevoked(core, kind, id)) !== undefined) await revokeCredential(core, kind, id)
+}
+
 /** @param lastMs - returns the stored last-use time, in epoch ms. */
 export function recordLastUse(
   { objects, queue, clock, log }: Pick<StoreCore, 'objects' | 'queue' | 'clock' | 'log'>,

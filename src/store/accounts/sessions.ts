@@ -27,6 +27,7 @@ import type { AccountSource } from './account-source.ts'
 import { toAuthorView } from './authors.ts'
 import {
   revokeCredential,
+  revokeForBearer,
   recordLastUse,
   readUnrevoked,
   IdentityCache,
@@ -97,6 +98,10 @@ export function openSessions(options: SessionsOptions): Sessions {
       )
       cache.delete(id)
       return isRevoked
+    },
+
+    async signOut(token) {
+      if (cookiePattern.test(token)) await revokeForBearer(options, 'session', sessionId(token))
     },
 
     async revokeAll(name, by) {

@@ -155,6 +155,8 @@ export interface Sessions {
    * it.
    */
   revoke(name: string, id: string): Promise<boolean>
+  /** @internal Revokes the session with this cookie value, if any, whatever the state of its account. */
+  signOut(token: string): Promise<void>
   /** Revokes all of an account's sessions. @returns undefined if the account does not exist. */
   revokeAll(name: string, by: string): Promise<AuthorView | undefined>
   /** Newest first. */
@@ -204,6 +206,18 @@ export interface Apps {
     app: AppGrant,
     secret?: string,
   ): Promise<{ readonly id: string; readonly token: string } | undefined>
+  /** @internal Like `grant`, but repeating the secret returns the same token. @returns undefined if it is revoked. */
+  create(account: AuthorView, app: AppGrant, secret: string): ReturnType<Apps['grant']>
+  /** @internal Uses up a secret as `grant` does, without issuing a token. @returns false if it was reused. */
+  consume(
+    identity: Pick<AuthorView, 'name' | 'account' | 'generation'>,
+    app: AppGrant,
+    secret: string,
+  ): Promise<boolean>
+  /** @internal Revokes an app token of this user. @returns false if the user has no such token. */
+  revoke(name: string, id: string): Promise<boolean>
+  /** @internal Revokes a token, if it exists, whatever the state of its account. */
+  revokeToken(token: string): Promise<void>
   /** @returns undefined for a token that is not valid. */
   holder(token: string): Promise<TokenHolder | undefined>
   /** Records the revisions that the client has seen, for its 500 most recent posts, and appends to `accesses`. */

@@ -1,5 +1,7 @@
 /** `/admin/apps`: the OAuth consent page, the user's authorised apps, and manual tokens for apps without IndieAuth. */
 
+import { createHmac } from 'node:crypto'
+
 import { limits } from '../../../kernel/limits.ts'
 import { oneLine } from '../../../kernel/text.ts'
 import type { TokenView } from '../../../store/blog/blog.ts'
@@ -8,7 +10,7 @@ import { fillWith, fill } from '../../i18n/messages.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import { Field, Submit, Button, Hidden } from '../common/field.tsx'
 import { Notice } from '../common/components.tsx'
-import { TokenList, TokenToCopy } from '../users/tokens.tsx'
+import { freshSecret, TokenList, TokenToCopy } from '../users/tokens.tsx'
 import { allGrants, createCode, getIssuer, readRequest } from './authorization.ts'
 import { contentSecurityPolicy } from '../../request/security.ts'
 
@@ -19,24 +21,32 @@ async function ownTokens({ web, signedIn }: AdminContext): Promise<readonly Toke
   return tokens.filter(({ app, name }) => app !== undefined && name === signedIn.name)
 }
 
+interface FormState {
+  readonly created?: { readonly name: string; readonly token: string }
+  readonly formError?: string
+}
+
 async function show(
   context: AdminContext,
-  created?: { readonly name: string; readonly token: string },
+  { created, formError }: FormState = {},
 ): Promise<Response> {
   const { web, c, locale } = context
   const { apps, menu, tokens: messages } = locale.admin
   const tokens = await ownTokens(context)
   return adminPage(context, {
     title: menu.apps.label,
+    status: formError === undefined ? 200 : 422,
     script: created && web.assets.copyScript.path,
     children: (
       <>
         {c.req.query('done') === 'end' ? <Notice>{messages.revoked}</Notice> : null}
+        <Notice isBad>{formError}</Notice>
         {created && <TokenToCopy {...created} />}
         <p>{fillWith(apps.intro, { address: <code>{web.links.absolute('/')}</code> })}</p>
         <TokenList tokens={tokens} action={path} />
         <form method="post" action={path} class="narrow">
           <h2>{messages.create}</h2>
+          <Hidden secret={freshSecret(context)} />
           <Field name="name" label={messages.name} hint={apps.tokenHint} isRequired />
           <Submit label={messages.createButton} does="create" />
         </form>
@@ -49,14 +59,24 @@ export async function submit(context: AdminFormContext): Promise<Response> {
   const { web, c, form, signedIn } = context
   if (form.has('client_id')) return redirectToApp(context)
   if (form.get('do') === 'end') {
-    const token = (await ownTokens(context)).find(({ id }) => id === form.get('id'))
-    if (token !== undefined) await web.blog.tokens.revoke(token.id)
-    return c.redirect(token === undefined ? path : `${path}?done=end`, 303)
+    const isRevoked = await web.blog.apps.revoke(signedIn.name, form.get('id') ?? '')
+    return c.redirect(isRevoked ? `${path}?done=end` : path, 303)
   }
   const client = oneLine((form.get('name') ?? '').slice(0, limits.authorCharsMax))
   if (client === '') return c.redirect(path, 303)
-  const granted = await web.blog.apps.grant(signedIn.account, { client, grants: allGrants })
-  return show(context, granted && { name: client, token: granted.token })
+  const app = { client, grants: allGrants }
+  const granted = await web.blog.apps.create(signedIn.account, app, deriveSecret(context, client))
+  return granted === undefined
+    ? show(context, { formError: context.locale.admin.tokens.alreadySubmitted })
+    : show(context, { created: { name: client, token: granted.token } })
+}
+
+/** Submitting a form twice with the same name creates one token. Forms from older servers have no `secret`. */
+function deriveSecret(context: AdminFormContext, client: string): string {
+  const { web, form, signedIn } = context
+  const nonce = form.get('secret') ?? freshSecret(context)
+  const seed = JSON.stringify(['manual app token', signedIn.sessionId, nonce, client])
+  return createHmac('sha256', web.config.secret).update(seed).digest('base64url')
 }
 
 export function get(context: AdminContext): Promise<Response> {

@@ -23,7 +23,7 @@ import { barePage, type GuestContext } from '../common/admin-page.tsx'
 import { Field, Submit, Hidden, CurrentPassword } from '../common/field.tsx'
 import { safeNext } from '../common/paths.ts'
 import { Notice } from '../common/components.tsx'
-import { readSession, setSessionCookie } from '../common/signed-in.ts'
+import { readSession, sessionToken, setSessionCookie } from '../common/signed-in.ts'
 import { PasskeyForm } from '../passkeys/passkey-form.tsx'
 import { supportsPasskeys, requestOptions, verifyAssertion } from '../passkeys/webauthn.ts'
 import { isEmailLogin, type Identify } from './password-login.ts'
@@ -303,8 +303,7 @@ export async function startSession(
 export async function signOut({ web, c }: GuestContext): Promise<Response> {
   let signed = 'out'
   try {
-    const signedIn = await readSession(web, c.req.raw.headers)
-    if (signedIn !== undefined) await web.blog.sessions.revoke(signedIn.name, signedIn.sessionId)
+    await web.blog.sessions.signOut(sessionToken(c.req.raw.headers) ?? '')
   } catch (error) {
     if (!isStoreOutage(error)) throw error
     logFailure(web, c, error)

@@ -152,7 +152,7 @@ function NewToken({
 }
 
 /** Unique per form, and unpredictable without the server's secret. */
-function freshSecret({ web, signedIn }: AdminContext): string {
+export function freshSecret({ web, signedIn }: AdminContext): string {
   const moment = `${web.clock.nowMs()} ${web.clock.monotonicMs()}`
   const seed = `token to be ${signedIn.sessionId} ${moment}`
   return createHmac('sha256', web.config.secret).update(seed).digest('base64url')

@@ -42,7 +42,7 @@ function profileUrl({ links }: AppContext, account: AuthorView | undefined): str
   return links.absolute(isBlog ? '/' : `/?account=${encodeURIComponent(account.name)}`)
 }
 
-/** Redeems a code. @param isForToken - if false, the token is revoked immediately and only marks the code as used. */
+/** Redeems a code. @param isForToken - if false, it returns only the profile URL. */
 async function redeem(web: AppContext, form: Form, isForToken: boolean): Promise<Response> {
   if ((form.get('grant_type') ?? 'authorization_code') !== 'authorization_code') {
     throw new AppError('unsupported_grant_type', 'grant_type must be authorization_code.')
@@ -60,23 +60,29 @@ async function redeem(web: AppContext, form: Form, isForToken: boolean): Promise
   if (challenge !== code.challenge)
     throw invalidGrant('code_verifier does not match code_challenge.')
   if (isForToken && code.grants.length === 0) throw invalidGrant('The code has no scope.')
-  const account = await web.blog.apps.accountOf(code)
-  if (account === undefined) throw invalidGrant('The account has changed.')
-  const secret = createHmac('sha256', web.config.secret).update(`app token ${text}`)
-  const granted = await web.blog.apps.grant(account, code, secret.digest('base64url'))
-  if (granted === undefined)
-    throw invalidGrant('The code was already used, so its token has been revoked.')
+  const { apps } = web.blog
+  const account = await apps.accountOf(code)
+  const secret = createHmac('sha256', web.config.secret)
+    .update(`app token ${text}`)
+    .digest('base64url')
+  if (account === undefined) {
+    // The account may only be stale, and reusing the code must still revoke its token. No name is stored, because
+    // the account may also have been erased.
+    await apps.consume({ ...code, name: '' }, code, secret)
+    throw invalidGrant('The account has changed.')
+  }
   const me = profileUrl(web, account)
-  const scope = code.grants.join(' ')
-  if (isForToken) return reply({ access_token: granted.token, token_type: 'Bearer', scope, me })
-  await web.blog.tokens.revoke(granted.id)
-  return reply({ me })
+  if (isForToken) {
+    const granted = await apps.grant(account, code, secret)
+    const scope = code.grants.join(' ')
+    if (granted) return reply({ access_token: granted.token, token_type: 'Bearer', scope, me })
+  } else if (await apps.consume(account, code, secret)) return reply({ me })
+  throw invalidGrant('The code was already used, so its token has been revoked.')
 }
 
 /** An invalid token gets the same response as a valid one (RFC 7009 §2.2). */
 async function revokeToken({ blog }: AppContext, form: Form): Promise<Response> {
-  const holder = await blog.apps.holder(form.get('token') ?? '')
-  if (holder !== undefined) await blog.tokens.revoke(holder.id)
+  await blog.apps.revokeToken(form.get('token') ?? '')
   return reply({})
 }
 

@@ -232,7 +232,7 @@ describe('signing out', () => {
 
   test('deletes the cookie and warns that the session remains when the store is unavailable', async () => {
     const session = await app.blog.signIn('ana')
-    app.blog.failing.set('sessions.revoke', unavailable)
+    app.blog.failing.set('sessions.signOut', unavailable)
     const response = await app.form('/admin/logout', {}, { ...sameOrigin, ...session })
     expect(response.headers.get('location')).toBe('/admin/login?signed=here')
     expect(findSetCookie(response, sessionName)).toContain('Max-Age=0')

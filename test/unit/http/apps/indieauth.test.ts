@@ -10,6 +10,7 @@ import {
 } from '../../../support/app-client.ts'
 import { findHtmlErrors } from '../../../support/validate-html.ts'
 import { blogOn, memoryRiak } from '../../../support/open-blog.ts'
+import { sentForm } from '../../../support/sent-form.ts'
 import {
   plainText,
   createBlogServer,
@@ -18,13 +19,13 @@ import {
   type Writer,
 } from '../../../support/writers.ts'
 
+const riak = memoryRiak()
 let blog: Blog
 let other: Blog
 let server: Server
 let second: Server
 let ann: Writer
 beforeAll(async () => {
-  const riak = memoryRiak()
   blog = await blogOn(riak, { isSingleNode: true })
   other = await blogOn(riak, { isSingleNode: true })
   server = createBlogServer(blog)
@@ -200,4 +201,28 @@ test('an author’s app token covers only their posts and is revoked with their 
   const left = await blog.tokens.list()
   expect(left.map(({ name }) => name)).not.toContain('bob')
   expect(left.map((each) => each.id)).toContain(id)
+})
+
+test('resubmitting the app token form shows the same token, until it is revoked', async () => {
+  const form = sentForm(await (await ann.get('/admin/apps')).text(), 'class="narrow"')
+  const create = async (name: string): Promise<string | undefined> => {
+    form.set('name', name)
+    return /ringpost_app_[\w-]{43}/.exec(await (await ann.post('/admin/apps', form)).text())?.[0]
+  }
+  const token = (await create('Phone'))!
+  expect(await create('Phone')).toBe(token)
+  expect(await create('Tablet')).not.toBe(token)
+  await blog.tokens.revoke((await blog.apps.holder(token))!.id)
+  expect(await create('Phone')).toBeUndefined()
+})
+
+test('redeeming a code for the profile URL never stores a valid token', async () => {
+  const callback = await consent(ann)
+  const put = vi.spyOn(riak, 'put')
+  await redeem(server, callback, {}, '/indieauth/authorize')
+  const values = put.mock.calls.map(([, { value }]) => Buffer.from(value).toString())
+  put.mockRestore()
+  expect(values.filter((value) => value.includes('redemptions'))).toEqual([
+    expect.stringContaining('revokedAtMs'),
+  ])
 })
