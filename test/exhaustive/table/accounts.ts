@@ -1,0 +1,319 @@
+/** The rows for accounts and sessions. The rules are in docs/security.md#concurrent-changes-to-an-account. */
+
+import assert from 'node:assert/strict'
+
+import { createResetUrl } from '../../../src/http/admin/users/invitation.ts'
+import type { AppContext } from '../../../src/http/context/app-context.ts'
+import * as authenticator from '../../support/authenticator.ts'
+import { defineSubject, type Allowed, type Operation } from '../harness/subject.ts'
+import type { HttpRequest, User } from '../harness/user.ts'
+import { secret } from '../harness/world.ts'
+import * as account from './account-fixture.ts'
+
+const { name, email, passwords, redirectsTo, reportsDone, viaAccount, viaUsers } = account
+
+const newEmail = 'new@example.org'
+const passkeyId = authenticator.encoded(authenticator.credentialId)
+const opensDashboard = redirectsTo(/^\/admin$/)
+const everySignInIsNew = 'docs/security.md#accounts: every sign-in creates a new session'
+
+const readChallenge = async (user: User, page: HttpRequest | string): Promise<string> =>
+  authenticator.challengeIn(new Response((await user.load(page)).text))
+
+async function addPasskey(user: User, browser: account.Browser): Promise<HttpRequest> {
+  const owner = user.withCookie(browser.cookie)
+  const page = await viaAccount('name="confirm"', { confirm: passwords.old })(user, browser)
+  const credential = authenticator.creation(await readChallenge(owner, page))
+  return owner.fill(page, 'id="passkey"', { set: { credential } })
+}
+
+const removePasskey = viaAccount(`name="remove" value="${passkeyId}"`)
+
+async function createLink(user: User): Promise<string> {
+  const { text } = await user.load(await viaUsers('link')(user))
+  return /\/admin\/join\?key=[\w.-]+/.exec(text)?.[0] ?? ''
+}
+
+/** The link that `/admin/forgotten` emails. */
+async function createResetLink({ server: { blog, clock } }: User): Promise<string> {
+  const owner = await blog.authors.read(name)
+  assert(owner)
+  const web = { clock, config: { secret }, links: { absolute: (path: string) => path } }
+  return createResetUrl(web as AppContext, owner)
+}
+
+const invite = viaUsers('invite', { name, email, role: 'editor' })
+
+const close = (effect: Operation['effect'] = {}): Operation => ({
+  name: 'close the account',
+  prepare: viaUsers('close'),
+  isAcknowledged: reportsDone,
+  effect: { role: 'none', password: 'none', ...effect },
+  isRetraction: true,
+})
+
+/** Even a promotion is a retraction, because it revokes sessions and links. */
+const changeRole = (role: string, effect: Operation['effect']): Operation => ({
+  name: `change the role to ${role}`,
+  prepare: viaUsers('role', { role }),
+  isAcknowledged: reportsDone,
+  effect: { role, ...effect },
+  isRetraction: true,
+})
+
+const revokeAll = (effect: Operation['effect']): Operation => ({
+  name: 'sign the user out everywhere',
+  prepare: viaUsers('end'),
+  isAcknowledged: reportsDone,
+  effect,
+  isRetraction: true,
+})
+
+/** The least privileged role wins, and a closed account stays closed. */
+function keepLowestRole(one: Operation, other: Operation): Allowed | undefined {
+  const role = ['none', 'contributor', 'author', 'editor', 'admin'].find((each) =>
+    [one, other].some(({ effect }) => effect['role'] === each),
+  )
+  if (role === undefined) return undefined
+  return { role: [role], ...(role === 'none' && { password: ['none'] }) }
+}
+
+const role = defineSubject<account.Browser>({
+  name: 'the role of an account',
+  async setUp({ server: { blog } }) {
+    await account.createAccount(blog)
+    return account.signIn(blog, 'laptop')
+  },
+  read: async ({ server: { blog } }, browser) => ({
+    ...(await account.readAccountFacts(blog)),
+    isSignedIn: await account.isSignedIn(blog, browser),
+  }),
+  whenConcurrent: keepLowestRole,
+  operations: [
+    changeRole('editor', { isSignedIn: false }),
+    changeRole('contributor', { isSignedIn: false }),
+    revokeAll({ isSignedIn: false }),
+    close({ isSignedIn: false }),
+    {
+      name: 'invite the user again',
+      follows: 'close the account',
+      prepare: invite,
+      effect: { role: 'editor' },
+    },
+  ],
+})
+
+const credentials = defineSubject<account.Browser & { readonly link: string }>({
+  name: 'the profile and credentials of an account',
+  async setUp(user) {
+    const { blog } = user.server
+    await account.createAccount(blog)
+    return { ...(await account.signIn(blog, 'laptop')), link: await createResetLink(user) }
+  },
+  read: async ({ server: { blog } }, browser) => ({
+    ...(await account.readAccountFacts(blog)),
+    isSignedIn: await account.isSignedIn(blog, browser),
+    passkeys: (await blog.passkeys.list(name)).length,
+  }),
+  whenConcurrent({ effect: one }, { effect: other }) {
+    if (one['password'] === undefined) return undefined
+    // Neither of two new passwords works.
+    if (other['password'] !== undefined) return { password: ['none'] }
+    if (one['role'] === 'none') return undefined
+    // A new password ignores a passkey or email address that it has not seen.
+    if (other['passkeys'] === 1) return { passkeys: [0] }
+    return other['email'] === undefined ? undefined : { email: [email] }
+  },
+  whenOrdered({ effect: first }, { effect: second }) {
+    if (first['passkeys'] === 1) return { passkeys: [second['passkeys'] ?? 1] }
+    // A reset link is valid only for the email address that it was sent to.
+    const isLinkRevoked = second['password'] === 'linked'
+    return first['email'] === undefined
+      ? undefined
+      : { email: [newEmail], ...(isLinkRevoked && { password: ['old'] }) }
+  },
+  operations: [
+    {
+      name: 'change the display name and website',
+      prepare: viaAccount('name="url"', { displayName: 'Ana B.', url: 'https://ana.example/' }),
+      isAcknowledged: reportsDone,
+      effect: { displayName: 'Ana B.', url: 'https://ana.example/' },
+    },
+    {
+      name: 'change the email address',
+      prepare: viaAccount('name="url"', { email: newEmail, current: passwords.old }),
+      isAcknowledged: reportsDone,
+      effect: { email: newEmail },
+      // It revokes reset links.
+      isRetraction: true,
+    },
+    {
+      name: 'change the password',
+      prepare: account.changePassword,
+      isAcknowledged: reportsDone,
+      effect: { password: 'changed', isSignedIn: false },
+      isRetraction: true,
+    },
+    {
+      name: 'reset the password',
+      prepare: (user, { link }) =>
+        user.withCookie().fill(link, 'name="key"', { set: account.newPassword(passwords.linked) }),
+      isAcknowledged: reportsDone,
+      effect: { password: 'linked', isSignedIn: false },
+      isRetraction: true,
+    },
+    {
+      name: 'add a passkey',
+      prepare: addPasskey,
+      isAcknowledged: reportsDone,
+      effect: { passkeys: 1 },
+    },
+    {
+      name: 'remove that passkey',
+      follows: 'add a passkey',
+      prepare: removePasskey,
+      isAcknowledged: reportsDone,
+      effect: { passkeys: 0 },
+      isRetraction: true,
+    },
+    close({ isSignedIn: false, passkeys: 0 }),
+  ],
+})
+
+const signInMethods = defineSubject<account.Browser>({
+  name: 'an account with a password and a passkey',
+  async setUp(user) {
+    await account.createAccount(user.server.blog)
+    const browser = await account.signIn(user.server.blog, 'laptop')
+    await user.load(await addPasskey(user, browser))
+    return browser
+  },
+  async read({ server: { blog } }) {
+    const owner = await blog.authors.read(name)
+    assert(owner)
+    const sessions = await blog.sessions.list(owner)
+    return {
+      passwordSessions: sessions.filter(({ agent }) => agent === 'password').length,
+      passkeySessions: sessions.filter(({ agent }) => agent === 'passkey').length,
+      passkeys: (await blog.passkeys.list(name)).length,
+    }
+  },
+  operations: [
+    {
+      name: 'sign in with the password',
+      prepare: (user) =>
+        user
+          .withCookie()
+          .post('/admin/login', { name, password: passwords.old }, { 'user-agent': 'password' }),
+      isAcknowledged: opensDashboard,
+      effect: { passwordSessions: 1 },
+      notIdempotent: everySignInIsNew,
+    },
+    {
+      name: 'sign in with the passkey',
+      async prepare(user) {
+        const guest = user.withCookie()
+        const credential = authenticator.signChallenge(await readChallenge(guest, '/admin/login'))
+        return guest.post('/admin/login', { credential }, { 'user-agent': 'passkey' })
+      },
+      isAcknowledged: opensDashboard,
+      effect: { passkeySessions: 1 },
+      notIdempotent: 'docs/security.md#accounts: challenges are single-use',
+    },
+    {
+      name: 'remove the passkey',
+      prepare: removePasskey,
+      isAcknowledged: reportsDone,
+      effect: { passkeys: 0 },
+      isRetraction: true,
+    },
+    { ...close(), effect: { passwordSessions: 0, passkeySessions: 0, passkeys: 0 } },
+  ],
+})
+
+const sessions = defineSubject({
+  name: 'the sessions of an account',
+  async setUp({ server: { blog } }) {
+    await account.createAccount(blog)
+    return { ...(await account.signIn(blog, 'laptop')), phone: await account.signIn(blog, 'phone') }
+  },
+  read: async ({ server: { blog } }, laptop) => ({
+    laptop: await account.isSignedIn(blog, laptop),
+    phone: await account.isSignedIn(blog, laptop.phone),
+  }),
+  operations: [
+    {
+      name: 'sign out',
+      prepare: (user, { cookie }) => user.withCookie(cookie).post('/admin/logout', {}),
+      isAcknowledged: redirectsTo(/signed=out/),
+      effect: { laptop: false },
+      isRetraction: true,
+    },
+    {
+      name: 'revoke another session',
+      prepare: (user, laptop) => viaAccount(laptop.phone.sessionId)(user, laptop),
+      isAcknowledged: reportsDone,
+      effect: { phone: false },
+      isRetraction: true,
+    },
+    {
+      name: 'sign out everywhere',
+      prepare: (user, { phone }) => viaAccount('name="end" value="all"')(user, phone),
+      isAcknowledged: redirectsTo(/signed=ended/),
+      effect: { laptop: false, phone: false },
+      isRetraction: true,
+    },
+  ],
+})
+
+const invitation = defineSubject<string>({
+  name: 'a pending invitation',
+  async setUp(user) {
+    await user.load(await invite(user))
+    await user.server.blog.authors.setRole(name, 'author', 'first')
+    return createLink(user)
+  },
+  read: async ({ server }, link) => ({
+    ...(await account.readAccountFacts(server.blog)),
+    isLinkValid: (await server.app.request(link)).ok,
+  }),
+  whenConcurrent: keepLowestRole,
+  operations: [
+    {
+      name: 'accept',
+      prepare: (user, link) =>
+        user.withCookie().fill(link, 'name="key"', {
+          set: { displayName: 'Ana B.', email: newEmail, ...account.newPassword(passwords.linked) },
+        }),
+      isAcknowledged: opensDashboard,
+      effect: { password: 'linked', displayName: 'Ana B.', email: newEmail, isLinkValid: false },
+    },
+    changeRole('contributor', { isLinkValid: false }),
+    close({ isLinkValid: false }),
+  ],
+})
+
+const defineInvitee = (title: string, setUp: (user: User) => Promise<unknown>) =>
+  defineSubject({
+    name: title,
+    setUp,
+    read: ({ server }) => account.readAccountFacts(server.blog),
+    operations: [
+      { name: 'invite', prepare: invite, effect: { role: 'editor', displayName: name, email } },
+      { ...changeRole('contributor', {}), follows: 'invite' },
+      { ...close(), follows: 'invite' },
+    ],
+  })
+
+export const accountSubjects = [
+  role,
+  credentials,
+  signInMethods,
+  sessions,
+  invitation,
+  defineInvitee('an unused username', () => Promise.resolve()),
+  defineInvitee('a closed account', async ({ server: { blog } }) => {
+    await account.createAccount(blog)
+    await blog.authors.close(name, 'first')
+  }),
+]
