@@ -160,6 +160,8 @@ export interface Lineage {
   readonly id: string
   readonly parents: readonly string[]
   readonly clock: number
+  /** Posts only: see `Revision.request`. Older versions omit it when they turn a head into an ancestor. */
+  readonly request?: string
 }
 
 export interface HeadSet<H extends Lineage, A extends Lineage> {
@@ -228,12 +230,12 @@ export function newestAncestors<A extends Lineage>(
   return ancestors.length <= max ? ancestors : ancestors.toSorted(newestFirst).slice(0, max)
 }
 
-function toLineage(version: Lineage): Lineage {
-  return { id: version.id, parents: version.parents, clock: version.clock }
+export function toLineage({ id, parents, clock, request }: Lineage): Lineage {
+  return { id, parents, clock, ...(request !== undefined && { request }) }
 }
 
 /** Equal ids have equal parents; their clocks may differ, and the smaller one is kept. */
-function joinLineage(a: Lineage, b: Lineage): Lineage {
+export function joinLineage(a: Lineage, b: Lineage): Lineage {
   const parents = largerJson(a.parents, b.parents)
   return withUnknown(a, b, { id: a.id, parents, clock: Math.min(a.clock, b.clock) })
 }

@@ -14,6 +14,7 @@ import { canonicalBytes, storedBytes, storedBytesAtMost } from '../canonical-jso
 import {
   firstTime,
   joinHeads,
+  joinLineage,
   largerJson,
   lastTime,
   newestAncestors,
@@ -21,6 +22,7 @@ import {
   withUnknown,
   sortedUnique,
   timeMsMax,
+  toLineage,
 } from '../lattice.ts'
 import {
   erasedPost,
@@ -212,13 +214,14 @@ function joinHead(a: Head, b: Head): Head {
     const known = { schema, id, parents: largerJson(a.parents, b.parents), isReference: mark }
     return withUnknown<RevisionReference>(a, b, { ...known, ...times })
   }
-  return { ...(isReference(a) ? b : a), ...times }
+  const { request } = joinLineage(toLineage(a), toLineage(b))
+  return { ...(isReference(a) ? b : a), ...times, ...(request !== undefined && { request }) }
 }
 
 function referenceTo(head: Revision): RevisionReference {
-  const { id, parents, clock, savedAtMs } = head
+  const { savedAtMs } = head
   const visibility = pickVisibility(head.fields)
-  return { schema: 1, id, parents, clock, savedAtMs, isReference: true, visibility }
+  return { schema: 1, ...toLineage(head), savedAtMs, isReference: true, visibility }
 }
 
 const heldSlugKey = (held: HeldSlug): string => `${String(held.sinceMs)} ${held.slug}`

@@ -32,7 +32,7 @@ export function hasPlaceholders({ title, body }: PostFields): boolean {
 /** Who saved, when, and how. */
 export type SaveDetails = Pick<
   Revision,
-  'author' | 'clock' | 'savedAtMs' | 'together' | 'returnsTo'
+  'author' | 'clock' | 'savedAtMs' | 'together' | 'returnsTo' | 'request'
 >
 
 /** Returns the revision's id if it is a deferred save, or else the id of the deferred save that it is based on. */
@@ -77,7 +77,7 @@ export interface ReplayBase extends Content {
 export function replaySave(save: Revision, edit: Edit, base: ReplayBase): readonly Revision[] {
   const input =
     edit.input.body === undefined ? edit.input : { ...edit.input, body: save.fields.body }
-  const { fields, conflicts } = applyEdit(base, { ...edit, input }, save)
+  const { fields, conflicts, request } = applyEdit(base, { ...edit, input }, save)
   const { provisional } = base
   const content = {
     fields,
@@ -86,7 +86,7 @@ export function replaySave(save: Revision, edit: Edit, base: ReplayBase): readon
     ...(provisional && { provisional }),
   }
   const clock = Math.max(save.clock, base.clock + 1)
-  const replayed = makeRevision({ ...save, ...content, parents: base.heads, clock })
+  const replayed = makeRevision({ ...save, ...content, parents: base.heads, clock, request })
   const parents = [save.id, replayed.id]
   return [
     replayed,

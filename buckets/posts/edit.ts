@@ -2,22 +2,23 @@
 
 import { mapFlags, mapTextFields, normaliseText, normaliseFields } from '../post-fields.ts'
 import { pickSystemFields, type PostFields, type EditableFields } from '../post-fields.ts'
-import { isEdited, isRetracted, tagRetractions } from './retractions.ts'
+import { isEdited, isRetracted, isTaggedBy, tagRetractions } from './retractions.ts'
 import { withoutMetadata, type Edit, type Revision } from './schema.ts'
 
 export type Content = Pick<Revision, 'fields' | 'conflicts'>
 
 /**
- * In the result, `isChanged` is true if anything other than retraction tags differs from the base.
+ * In the result, `isChanged` is true if anything other than retraction tags differs from the base, and
+ * `request` is the identity to store with the revision.
  *
  * @param repeatsUnpublish - an edit of an unpublished post is private: only somebody who has seen it may publish it.
  */
 export function applyEdit(
   base: Content,
   edit: Edit,
-  { author, savedAtMs }: Pick<Revision, 'author' | 'savedAtMs'>,
+  { author, savedAtMs, request = '' }: Pick<Revision, 'author' | 'savedAtMs' | 'request'>,
   repeatsUnpublish = true,
-): Content & { readonly isChanged: boolean } {
+): Content & { readonly isChanged: boolean; readonly request: string } {
   const { input, mode, resolves, retracts } = edit
   const before = withoutMetadata(base.fields)
   const after = nextFields(before, input, mode, savedAtMs)
@@ -27,8 +28,8 @@ export function applyEdit(
   const { revisedAt: _imported, ...changedNow } = after
   const saved = input.revisedAt === undefined ? changedNow : after
   // The same new content on the same base is a retry, and must produce the same revision. A retraction without an edit
-  // may be identical to an earlier one that has since been reversed, so it always counts as new.
-  const request = isEdited(before, after)
+  // may be identical to an earlier one that has since been reversed, so only its nonce identifies it.
+  const tagSeed = isEdited(before, after)
     ? [author, edit.base, { ...input, body: normaliseText(input.body ?? '') }]
     : edit.nonce
   const { isUnconfirmed } = base.fields
@@ -40,8 +41,14 @@ export function applyEdit(
   const isPrivate =
     repeatsUnpublish && isRetracted(base.fields, 'unpublished') && isEdited(before, after)
   const stated = isPrivate ? [...retracts, 'unpublished'] : retracts
-  const fields = tagRetractions(base.fields, saved, stated, request)
-  return { fields: { ...fields, ...inherited }, conflicts, isChanged }
+  const fields = tagRetractions(base.fields, saved, stated, tagSeed)
+  const isAlwaysNew = !edit.hasIdempotencyKey && isTaggedBy(fields, edit.nonce)
+  return {
+    fields: { ...fields, ...inherited },
+    conflicts,
+    isChanged,
+    request: isAlwaysNew ? edit.nonce : request,
+  }
 }
 
 /** What happens to an editable field that a PUT omits. System fields are always kept. */

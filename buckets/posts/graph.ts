@@ -12,7 +12,7 @@
  */
 
 import { compareText } from '../../src/kernel/text.ts'
-import { byClock, type Lineage } from '../lattice.ts'
+import { byClock, joinLineage, toLineage, type Lineage } from '../lattice.ts'
 import type { Revision, PostValue } from './schema.ts'
 
 export interface Graph {
@@ -24,8 +24,8 @@ export function buildRevisionGraph(value: PostValue, bases: ReadonlyMap<string, 
   const known = new Map<string, Lineage>()
   for (const version of [...value.heads, ...value.ancestors, ...bases.values()]) {
     const other = known.get(version.id)
-    const clock = Math.min(version.clock, other?.clock ?? version.clock)
-    known.set(version.id, { id: version.id, parents: version.parents, clock })
+    const lineage = toLineage(version)
+    known.set(version.id, other === undefined ? lineage : joinLineage(other, lineage))
   }
   return { known }
 }
@@ -76,6 +76,28 @@ export function findMergeBases(
     stubs: stubs.filter((id) => (bounds.get(id) ?? 0) >= newestBound).sort(compareText),
     certain: nearest.filter((id) => (graph.known.get(id)?.clock ?? -1) >= newestBound),
   }
+}
+
+/**
+ * Gives each group of revisions an additional, virtual parent, which descends from their nearest common ancestors.
+ *
+ * @param groups - by the id of the new parent, oldest first.
+ */
+export function addCommonParents(
+  graph: Graph,
+  groups: ReadonlyMap<string, readonly Lineage[]>,
+): Graph {
+  if (groups.size === 0) return graph
+  const known = new Map(graph.known)
+  for (const [id, members] of groups) {
+    const parents = members
+      .map((member) => member.parents)
+      .reduce((a, b) => (a.join() === b.join() ? a : findMergeBases({ known }, a, b).ids))
+    known.set(id, { id, parents, clock: Math.min(...members.map(({ clock }) => clock)) })
+    for (const member of members)
+      known.set(member.id, { ...member, parents: [...member.parents, id] })
+  }
+  return { known }
 }
 
 /** Returns the ids that are ancestors of other ids in the list. */

@@ -28,6 +28,8 @@ export interface Side {
   readonly revisions: readonly { readonly id: string; readonly fields: PostFields }[]
   /** Field → id of the revision that its value comes from. */
   readonly origins: ReadonlyMap<string, string>
+  /** In a base: the publication dates that servers set for attempts of one request, ascending (`retries.ts`). */
+  readonly attemptDates?: readonly string[]
 }
 
 /** @param base - the common ancestor. It has no revisions if the sides are unrelated. */

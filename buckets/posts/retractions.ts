@@ -113,6 +113,24 @@ export function tagRetractions(
   })
 }
 
+/** Whether `tagRetractions` tagged any of these retractions with `request`. */
+export function isTaggedBy(fields: Visibility, request: unknown): boolean {
+  return Object.values(fields.retractions ?? {}).some((tags) => tags.includes(makeTag(request)))
+}
+
+/** Gives `fields` the tags that every side has seen: those of their base, and those that they all have. */
+export function withCommonTags(
+  fields: RevisionFields,
+  base: Visibility,
+  sides: readonly Visibility[],
+): RevisionFields {
+  return withTags(fields, (retraction) => {
+    const after = sides.map((side) => readTags(side, retraction))
+    const common = after.flat().filter((tag) => after.every((tags) => tags.includes(tag)))
+    return [...readTags(base, retraction), ...common]
+  })
+}
+
 /** Gives merged fields the tags that neither side has dropped. */
 export function mergeTags(
   merged: RevisionFields,

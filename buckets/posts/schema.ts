@@ -4,7 +4,7 @@
  *     posts/<site>/<post id>            PostValue: heads, ancestors, slugs, places
  *     revisions/<site>/<post>/<rev>     Revision: never changes; its id is a hash of its content
  *
- * Content-addressed ids make saves idempotent.
+ * An id also covers what the server added to a save, so retries are recognised by `Revision.request`.
  */
 
 import { z } from 'zod'
@@ -60,8 +60,9 @@ export interface Edit {
   readonly resolves: readonly string[]
   /** Retractions that count as new even if the base has them already. */
   readonly retracts: readonly string[]
-  /** A random value that distinguishes this request from an identical one. */
+  /** Distinguishes this request from an identical one. Random, unless the request has an idempotency key. */
   readonly nonce: string
+  readonly hasIdempotencyKey?: true
 }
 
 /** Metadata for merges. It is stored among the fields, where older versions include it in the revision id. */
@@ -136,6 +137,8 @@ export interface Revision {
   readonly returnsTo?: readonly string[]
   /** Not part of the id. The deferred save whose provisional content it is based on. */
   readonly provisional?: string
+  /** Not part of the id. Identifies the request that saved it, and is the same for its retries (`retries.ts`). */
+  readonly request?: string
 }
 
 export interface CollaborationInfo {
@@ -164,6 +167,8 @@ export const openConflictSchema: z.ZodType<OpenConflict> = z.looseObject({
 
 const retractionsSchema = z.record(z.string(), z.array(z.string())).exactOptional()
 
+const requestSchema = z.string().exactOptional()
+
 const editSchema: z.ZodType<Edit> = z.looseObject({
   base: z.array(hashSchema),
   input: partialFieldsSchema,
@@ -171,6 +176,7 @@ const editSchema: z.ZodType<Edit> = z.looseObject({
   resolves: z.array(z.string()),
   retracts: z.array(z.string()),
   nonce: z.string(),
+  hasIdempotencyKey: z.literal(true).exactOptional(),
 })
 
 export const revisionSchema: z.ZodType<Revision> = z.looseObject({
@@ -190,6 +196,7 @@ export const revisionSchema: z.ZodType<Revision> = z.looseObject({
   together: z.looseObject({ mark: z.string(), writers: z.array(z.string()) }).exactOptional(),
   returnsTo: z.array(hashSchema).exactOptional(),
   provisional: hashSchema.exactOptional(),
+  request: requestSchema,
 })
 
 /**
@@ -206,11 +213,12 @@ export function makeRevision(input: Omit<Revision, 'schema' | 'id'>): Revision {
     author: input.author,
     conflicts: input.conflicts.toSorted((a, b) => compareText(a.id, b.id)),
   }
-  const { clock, savedAtMs, together, returnsTo, provisional } = input
+  const { clock, savedAtMs, together, returnsTo, provisional, request } = input
   const annotations = {
     ...(together && { together }),
     ...(returnsTo && { returnsTo }),
     ...(provisional && { provisional }),
+    ...(request && { request }),
   }
   return { ...content, id: hashId(content), clock, savedAtMs, ...annotations }
 }
@@ -301,6 +309,7 @@ const referenceSchema: z.ZodType<RevisionReference> = z.looseObject({
   clock: clockSchema,
   savedAtMs: timeMsSchema,
   isReference: z.literal(true),
+  request: requestSchema,
   visibility: z
     .looseObject({
       status: z.enum(['draft', 'published', 'deleted']),
@@ -320,7 +329,12 @@ export const postSchema: z.ZodType<PostValue> = z.looseObject({
   startedBy: z.string().exactOptional().catch(''),
   heads: z.array(z.union([referenceSchema, revisionSchema])).min(1),
   ancestors: z.array(
-    z.looseObject({ id: hashSchema, parents: z.array(hashSchema), clock: clockSchema }),
+    z.looseObject({
+      id: hashSchema,
+      parents: z.array(hashSchema),
+      clock: clockSchema,
+      request: requestSchema,
+    }),
   ),
   slugs: z.array(
     z.looseObject({

@@ -14,10 +14,13 @@ import { limits } from '../../src/kernel/limits.ts'
 import { systemActors } from '../../src/kernel/reserved-names.ts'
 import { compareText } from '../../src/kernel/text.ts'
 import { isSameJson } from '../canonical-json.ts'
+import type { Lineage } from '../lattice.ts'
 import { defaultFields } from '../post-fields.ts'
+import { mergeTextLegacy } from '../text/legacy-merge.ts'
 import { mergeText, type TextMerge } from '../text/merge-text.ts'
 import { findDeferredSave } from './deferred.ts'
 import {
+  addCommonParents,
   buildRevisionGraph,
   revisionOrder,
   findMergeBases,
@@ -26,6 +29,7 @@ import {
   type Graph,
 } from './graph.ts'
 import { isLater, isRetracted, restrict } from './retractions.ts'
+import { alignBaseDate, groupAttempts, intersectAttempts } from './retries.ts'
 import {
   isEmptyDraft,
   makeRevision,
@@ -64,15 +68,17 @@ export function changedAt({ fields, updatedAtMs }: View): string {
 
 /**
  * Ids of revisions that `view` needs and that are not in `bases`. Call it again with what was read, because
- * older ones may be needed then. If one cannot be read, the view is pending.
+ * older ones may be needed then. If one cannot be read, the view is pending, unless it would only have shown
+ * whether a save by an older version is a retry.
  */
 export function neededBases(
   value: PostValue,
   bases: ReadonlyMap<string, Revision>,
+  mergeBody: TextMerge = mergeText,
 ): readonly string[] {
-  const heads = new HeadMerger(value, bases)
+  const heads = new HeadMerger(value, bases, mergeBody)
   heads.plan()
-  return [...heads.missing].sort()
+  return [...new Set([...heads.missing, ...heads.possibleAttempts])].sort()
 }
 
 /** Ids of the deferred saves that must be replayed before the heads can be merged, earliest first. */
@@ -86,6 +92,7 @@ export function unreplayedSaves(
 
 /**
  * @param audience - readers are never shown an unconfirmed head (`deferred.ts`).
+ * @param mergeBody - `mergeTextLegacy` gives the view of earlier releases, which merge a retry as a separate edit.
  * @returns undefined where there is no head to show, e.g. because all are references and none was read.
  */
 export function view(
@@ -176,6 +183,10 @@ class HeadMerger {
   readonly ids: readonly string[]
   /** Revisions to read before anything can be merged. Then more may be needed. */
   readonly missing: Set<string> = new Set()
+  /** Unread revisions that may be attempts of one request. The merge does not wait for them. */
+  readonly possibleAttempts: Set<string> = new Set()
+  /** The attempts of each retried request, by the id of their virtual parent in the graph. */
+  readonly #attempts: ReadonlyMap<string, readonly Lineage[]>
   readonly #graph: Graph
   readonly #value: PostValue
   readonly #bases: ReadonlyMap<string, Revision>
@@ -183,12 +194,20 @@ class HeadMerger {
 
   constructor(value: PostValue, bases: ReadonlyMap<string, Revision>, mergeBody = mergeText) {
     this.#mergeBody = mergeBody
-    this.#graph = buildRevisionGraph(value, bases)
+    const graph = buildRevisionGraph(value, bases)
     this.#value = value
     this.#bases = bases
     const ids = value.heads.map((head) => head.id)
-    const superseded = findSuperseded(this.#graph, ids)
-    this.ids = ids.filter((id) => !superseded.has(id)).sort(revisionOrder(this.#graph))
+    const superseded = findSuperseded(graph, ids)
+    this.ids = ids.filter((id) => !superseded.has(id)).sort(revisionOrder(graph))
+    const read = (id: string): Revision | undefined => {
+      const revision = this.#revision(id)
+      if (revision === undefined) this.possibleAttempts.add(id)
+      return revision
+    }
+    const findsRetries = this.ids.length > 1 && mergeBody !== mergeTextLegacy
+    this.#attempts = findsRetries ? groupAttempts(graph, this.ids, read) : new Map()
+    this.#graph = addCommonParents(graph, this.#attempts)
   }
 
   /** Records missing revisions. Returns a function that merges all heads, or undefined if that is not possible yet. */
@@ -216,7 +235,7 @@ class HeadMerger {
   }
 
   deferredSave(id: string): string | undefined {
-    const revision = this.#revision(id)
+    const revision = this.#revision(this.#attempts.get(id)?.[0]?.id ?? id)
     return revision && findDeferredSave(revision)
   }
 
@@ -245,17 +264,25 @@ class HeadMerger {
     const { ready, waiting } = this.#order(ids)
     const ordered = [...ready, ...waiting]
     const [first = '', ...others] = ordered
-    return others.reduce((merged, id, index) => {
-      const left = ordered.slice(0, index + 1)
-      const base = this.#planBase(left, id, depth)
-      const side = this.#planSide(id)
-      if (base !== undefined) return () => mergeSides(base(), merged(), side(), this.#mergeBody)
-      // The search reads the newest revisions first, so the stale side is the one with fewer known ancestors.
-      const isStale =
-        collectAncestors(this.#graph, [id]).size < collectAncestors(this.#graph, left).size
-      return () =>
-        isStale ? mergeWithoutBase(merged(), side()) : mergeWithoutBase(side(), merged())
-    }, this.#planSide(first))
+    return others.reduce(
+      (merged, id, index) => {
+        const left = ordered.slice(0, index + 1)
+        const base = this.#planBase(left, id, depth)
+        const side = this.#planSide(id, depth)
+        if (base !== undefined) {
+          return () => {
+            const sides = [merged(), side()] as const
+            return mergeSides(alignBaseDate(base(), sides), ...sides, this.#mergeBody)
+          }
+        }
+        // The search reads the newest revisions first, so the stale side is the one with fewer known ancestors.
+        const isStale =
+          collectAncestors(this.#graph, [id]).size < collectAncestors(this.#graph, left).size
+        return () =>
+          isStale ? mergeWithoutBase(merged(), side()) : mergeWithoutBase(side(), merged())
+      },
+      this.#planSide(first, depth),
+    )
   }
 
   /** @returns undefined if the search reached its limit without finding a base. */
@@ -269,7 +296,7 @@ class HeadMerger {
     const nearest = isComplete ? ids : certain
     const newest = nearest.at(-1)
     if (newest === undefined) return isComplete ? this.#duplicateCreate(left, right) : undefined
-    if (nearest.length === 1 || depth === depthMax) return this.#planSide(newest)
+    if (nearest.length === 1 || depth >= depthMax) return this.#planSide(newest, depth)
     return this.planMerge(nearest, depth + 1)
   }
 
@@ -307,14 +334,32 @@ class HeadMerger {
     return head !== undefined && !isReference(head) ? head : this.#bases.get(id)
   }
 
-  #planSide(id: string): () => Side {
+  #planSide(id: string, depth = 0): () => Side {
+    const attempts = this.#attempts.get(id)?.map((attempt) => this.#planRead(attempt.id))
+    if (attempts !== undefined) {
+      const parents = this.#graph.known.get(id)?.parents.toSorted(revisionOrder(this.#graph)) ?? []
+      const bases = depth >= depthMax ? parents.slice(-1) : parents
+      const base = bases.length === 0 ? () => emptyBase : this.planMerge(bases, depth + 1)
+      return () =>
+        intersectAttempts(
+          base(),
+          attempts.map((read) => read()),
+        )
+    }
+    const read = this.#planRead(id)
+    return () => {
+      const { fields, conflicts } = read()
+      const origins = new Map(Object.keys(fields).map((name) => [name, id]))
+      return { fields, conflicts, revisions: [{ id, fields }], origins }
+    }
+  }
+
+  #planRead(id: string): () => Revision {
     const revision = this.#revision(id)
     if (revision === undefined) this.missing.add(id)
     return () => {
       assert(revision !== undefined, `revision ${id} must be loaded before it is merged`)
-      const { fields, conflicts } = revision
-      const origins = new Map(Object.keys(fields).map((name) => [name, id]))
-      return { fields, conflicts, revisions: [{ id, fields }], origins }
+      return revision
     }
   }
 }

@@ -85,7 +85,9 @@ async function save(
   })
   const fields = await withValidatedData(web, input, mode === 'change' ? id : undefined)
   const options = { ifMatch, mode, by: caller.name, resolves, ...writeTuning(query) }
-  const saved = await web.blog.posts.save(id, fields, options)
+  // A key of any length is accepted here, because earlier releases ignored the header.
+  const key = c.req.header('idempotency-key') || undefined
+  const saved = await web.blog.posts.save(id, fields, { ...options, idempotencyKey: key })
   return replySaved(web, requireFound(saved), 200)
 }
 
@@ -117,7 +119,7 @@ async function withValidatedData(
 
 const saveOptions = {
   scope: 'write',
-  headers: ['If-Match'],
+  headers: ['If-Match', 'Idempotency-Key'],
   lenient: lenientFields,
   query: z.object(writeQuorumParams),
   response: postSchema,

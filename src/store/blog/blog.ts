@@ -106,6 +106,14 @@ export interface SaveOptions extends WriteTuning {
   readonly isSlugImplicit?: boolean
   /** Set if this save undoes a restore (`Revision.returnsTo`). */
   readonly returnsTo?: readonly string[] | undefined
+  /** Saves with the same key, user, `ifMatch` and input take effect once, even if `ifMatch` is `*`. */
+  readonly idempotencyKey?: string | undefined
+  /**
+   * What the client sent, if the input also depends on the server's clock or on what it has read. It identifies retries.
+   *
+   * @internal
+   */
+  readonly submitted?: object | undefined
 }
 
 export interface CreateOptions

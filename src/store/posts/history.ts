@@ -92,7 +92,7 @@ export class History {
     mergeBody: TextMerge = mergeTextLegacy,
   ): Promise<View | undefined> {
     const pastValue = { ...value, heads }
-    const shown = view(pastValue, await this.bases(pastValue), 'authors', mergeBody)
+    const shown = view(pastValue, await this.bases(pastValue, mergeBody), 'authors', mergeBody)
     return shown?.isPending === true && heads.length > 1 ? undefined : shown
   }
 
@@ -134,7 +134,7 @@ export class History {
    * Reads the revisions needed to merge a post's heads. If one is unavailable, the post shows only its latest head
    * (`PostView.isPending`).
    */
-  async bases(value: PostValue): Promise<ReadonlyMap<string, Revision>> {
+  async bases(value: PostValue, mergeBody?: TextMerge): Promise<ReadonlyMap<string, Revision>> {
     const bases = new Map<string, Revision>()
     const tried = new Set<string>()
     const absent = new Set<string>()
@@ -143,7 +143,7 @@ export class History {
     for (;;) {
       const isReadingAhead = parents.length > 0 && bases.size < nextPlanAt
       if (!isReadingAhead) nextPlanAt = Math.floor(bases.size * (1 + readAheadRatio))
-      const needed = isReadingAhead ? parents : neededBases(value, bases)
+      const needed = isReadingAhead ? parents : neededBases(value, bases, mergeBody)
       const missing = needed.filter((id) => !tried.has(id))
       if (missing.length === 0) {
         const gone = needed.filter((id) => absent.delete(id))

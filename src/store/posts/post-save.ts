@@ -10,7 +10,6 @@
  * Reads revisions, and writes nothing: `post-writer.ts` puts the plan.
  */
 
-import { isSameJson } from '../../../buckets/canonical-json.ts'
 import { nextClock, sortedUnique } from '../../../buckets/lattice.ts'
 import { slugify } from '../../../buckets/names.ts'
 import { isFlag } from '../../../buckets/post-fields.ts'
@@ -18,15 +17,14 @@ import { addRevision, classifyRevision } from '../../../buckets/posts/bucket.ts'
 import { deferSave, type SaveDetails } from '../../../buckets/posts/deferred.ts'
 import { applyEdit } from '../../../buckets/posts/edit.ts'
 import { buildRevisionGraph, collectAncestors } from '../../../buckets/posts/graph.ts'
-import { restrict, statedRetractions } from '../../../buckets/posts/retractions.ts'
+import { statedRetractions } from '../../../buckets/posts/retractions.ts'
+import { hashRequest } from '../../../buckets/posts/retries.ts'
 import {
   isEmptyDraft,
   makeRevision,
   isReference,
-  withoutMetadata,
   type Edit,
   type Revision,
-  type RevisionFields,
   type PostValue,
 } from '../../../buckets/posts/schema.ts'
 import { mergeRevision, type View } from '../../../buckets/posts/view.ts'
@@ -78,14 +76,25 @@ export async function planSave(
   const view = await readBase(context, current, parents)
   const resent = findResentBase(view, options)
   const completed = view === undefined ? input : completeEmptyDraft(current.value.id, view, input)
-  const edit = toEdit(parents, completed, options, context, resent)
+  const { request, ...identity } = identifyRequest(context, parents, input, options)
+  const edit = { ...toEdit(parents, completed, options, context, resent), ...identity }
   // Advance the clock past everything this server has seen, so that the later of two saves wins.
-  const details = describeSave(options, context.nowMs, [view?.clock ?? 0, current.view.clock])
+  const details = describeSave(options, request, context.nowMs, [
+    view?.clock ?? 0,
+    current.view.clock,
+  ])
   const put = async (saved: Revision): Promise<AuthorSavePlan> => {
     const planned = await planMerge(context, current, saved)
     return { ...planned, known: [...parents, saved.id], own: [saved.id] }
   }
+  const repeat = (id: string): AuthorSavePlan => ({
+    kind: 'nothing',
+    known: [...parents, id],
+    own: [id],
+  })
   if (view === undefined) {
+    const earlier = findEarlierAttempt(current.value, request, options)
+    if (earlier !== undefined) return repeat(earlier)
     const ancestors = collectAncestors(
       buildRevisionGraph(current.value, current.bases),
       current.view.heads,
@@ -94,7 +103,9 @@ export async function planSave(
     return put(deferSave(edit, { ...current.view, descendsFromBase }, details))
   }
 
-  const { fields, conflicts, isChanged } = applyEdit(view, edit, details, resent === undefined)
+  const { isChanged, ...applied } = applyEdit(view, edit, details, resent === undefined)
+  const earlier = findEarlierAttempt(current.value, applied.request, options)
+  if (earlier !== undefined) return repeat(earlier)
   // A retraction is stored even if it changes nothing here, because the post may be public elsewhere. That does not
   // apply to the whole current post, sent back as it was read while all nodes are reachable.
   const isLatest = parents.join() === current.view.heads.join() && context.cluster.isSettled()
@@ -104,32 +115,51 @@ export async function planSave(
   }
 
   const provisional = parents.length > 0 && view.provisional
-  const buildRevision = (publishedAt: string | null): Revision =>
-    makeRevision({
-      ...details,
-      parents,
-      fields: { ...fields, publishedAt },
-      conflicts,
-      ...(provisional && { provisional }),
-    })
-  const saved = buildRevision(fields.publishedAt)
-  const isServerDated =
-    input.publishedAt === undefined && fields.publishedAt !== view.fields.publishedAt
-  // A save that adds or reverses a retraction is new in any case.
-  const mayRepeatRestricted =
-    current.view.isPending &&
-    edit.retracts.length === 0 &&
-    equalsRestricted(saved.fields, saved.fields, view.fields)
-  const before = await findEarlierAttempt(context, current.value, saved, [
-    ...(isServerDated
-      ? [(other: Revision) => buildRevision(other.fields.publishedAt).id === other.id]
-      : []),
-    ...(mayRepeatRestricted ? [(other: Revision) => isRestrictedCopy(other, saved)] : []),
-  ])
-  if (before !== undefined) {
-    return { kind: 'nothing', known: [...parents, before], own: [before] }
+  const saved = makeRevision({
+    ...details,
+    ...applied,
+    parents,
+    ...(provisional && { provisional }),
+  })
+  return classifyRevision(current.value, saved.id) === undefined ? put(saved) : repeat(saved.id)
+}
+
+/** Computes `Revision.request` and `Edit.nonce`. A request with neither a base nor an idempotency key is always new. */
+function identifyRequest(
+  { random }: SaveContext,
+  parents: readonly string[],
+  input: CheckedPost,
+  {
+    by,
+    mode,
+    ifMatch,
+    resolves = [],
+    idempotencyKey,
+    submitted = { input, resolves },
+  }: SaveOptions,
+): Pick<Edit, 'nonce' | 'hasIdempotencyKey'> & { readonly request: string } {
+  const base = ifMatch === '*' && idempotencyKey !== undefined ? ifMatch : parents
+  const request = hashRequest({ by, base, mode, submitted, idempotencyKey })
+  if (idempotencyKey !== undefined) {
+    // A retraction's tag replaces the tags of its base, so attempts on different bases must not share one.
+    return { request, nonce: hashRequest({ request, parents }), hasIdempotencyKey: true }
   }
-  return put(saved)
+  const nonce = random.bytes(8).join('.')
+  return { request: parents.length === 0 ? nonce : request, nonce }
+}
+
+/**
+ * Without an idempotency key, a deferred save does not count: only its replay shows whether it is a retraction without
+ * an edit, which is new each time.
+ */
+function findEarlierAttempt(
+  { heads, ancestors }: PostValue,
+  request: string,
+  { idempotencyKey }: SaveOptions,
+): string | undefined {
+  const attempts = [...heads, ...ancestors].filter((each) => each.request === request)
+  const applied = attempts.find(({ parents }) => parents.length > 0)
+  return (applied ?? (idempotencyKey === undefined ? undefined : attempts[0]))?.id
 }
 
 function listParents({ isBlank, view }: MergedPost, { ifMatch }: SaveOptions): readonly string[] {
@@ -175,22 +205,26 @@ export function planUnseenSave(
   input: CheckedPost,
   options: SaveOptions,
 ): Revision {
-  const edit = toEdit(
-    options.ifMatch === '*' ? [] : sortedUnique(options.ifMatch),
-    input,
-    options,
-    context,
-  )
-  return deferSave(edit, undefined, describeSave(options, context.nowMs, []))
+  const parents = options.ifMatch === '*' ? [] : sortedUnique(options.ifMatch)
+  const { request, ...identity } = identifyRequest(context, parents, input, options)
+  const edit = { ...toEdit(parents, input, options, context), ...identity }
+  return deferSave(edit, undefined, describeSave(options, request, context.nowMs, []))
 }
 
 function describeSave(
   { by, together, returnsTo }: SaveOptions,
+  request: string,
   nowMs: number,
   seenClocks: readonly number[],
 ): SaveDetails {
   const times = { clock: nextClock(nowMs, seenClocks), savedAtMs: nowMs }
-  return { author: by, ...times, ...(together && { together }), ...(returnsTo && { returnsTo }) }
+  return {
+    author: by,
+    request,
+    ...times,
+    ...(together && { together }),
+    ...(returnsTo && { returnsTo }),
+  }
 }
 
 /** Adds R to the heads. If some heads are not its parents, a merge M of all of them is added as well. */
@@ -277,9 +311,9 @@ function toEdit(
   base: readonly string[],
   input: CheckedPost,
   options: SaveOptions,
-  { nowMs, random }: SaveContext,
+  { nowMs }: SaveContext,
   resent: CheckedPost = {},
-): Edit {
+): Omit<Edit, 'nonce'> {
   const { mode, resolves = [], isForm = false, by } = options
   const changed = Object.entries(input).filter(
     ([name, value]) => value !== resent[name as keyof CheckedPost],
@@ -288,48 +322,5 @@ function toEdit(
   const stated =
     by === systemActors.importer ? [] : statedRetractions(Object.fromEntries(changed), nowMs)
   const retracts = stated.filter((retraction) => !(isForm && isFlag(retraction)))
-  return { base, input, mode, resolves, retracts, nonce: random.bytes(8).join('.') }
-}
-
-/** Whether `expected` has the content of `fields` with the retractions of `source` applied. */
-function equalsRestricted(
-  expected: RevisionFields,
-  fields: RevisionFields,
-  source: RevisionFields,
-): boolean {
-  return isSameJson(withoutMetadata(expected), withoutMetadata(restrict(fields, source)))
-}
-
-/**
- * A save on a pending view takes over the retractions of the unmerged heads. Its retry does not, because its base is no
- * longer the head that is shown.
- */
-function isRestrictedCopy(earlier: Revision, saved: Revision): boolean {
-  return (
-    earlier.author === saved.author &&
-    isSameJson(earlier.conflicts, saved.conflicts) &&
-    equalsRestricted(earlier.fields, saved.fields, earlier.fields)
-  )
-}
-
-/**
- * Detects a retry by finding a revision with the same parents and content.
- *
- * @param variants - recognise an attempt that differs in what the server added, such as the publication date.
- */
-async function findEarlierAttempt(
-  { history }: SaveContext,
-  value: PostValue,
-  saved: Revision,
-  variants: readonly ((earlier: Revision) => boolean)[],
-): Promise<string | undefined> {
-  if (classifyRevision(value, saved.id) !== undefined) return saved.id
-  if (variants.length === 0) return undefined
-  const parents = saved.parents.join('.')
-  for (const known of [...value.heads, ...value.ancestors]) {
-    if (known.parents.join('.') !== parents) continue
-    const revision = await history.snapshot(value, known.id)
-    if (revision !== undefined && variants.some((matches) => matches(revision))) return known.id
-  }
-  return undefined
+  return { base, input, mode, resolves, retracts }
 }

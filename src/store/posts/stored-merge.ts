@@ -3,7 +3,7 @@
  *
  * A post with several heads is served under their joined ids, and a save on that base merges them again. If two servers
  * merged differently, the save would revert text that its author never saw. Joined ids therefore always stand for the
- * result of `mergeTextLegacy`, and any other result is served as a revision of its own.
+ * view with `mergeTextLegacy`, which does not recognise retries. Any other result is served as a revision of its own.
  */
 
 import { isSameJson } from '../../../buckets/canonical-json.ts'
@@ -37,8 +37,7 @@ export async function storeMerge(
   const isRepeatable =
     bases.size <= limits.mergeBaseReadsMax && [...bases.keys()].every((id) => stored.has(id))
   const legacy = isRepeatable ? view(value, bases, 'authors', mergeTextLegacy) : undefined
-  if (legacy?.fields.body === merged.fields.body && isSameJson(legacy.conflicts, merged.conflicts))
-    return undefined
+  if (isSameJson(legacy, merged)) return undefined
   const revision = mergeRevision(merged)
   const next = addRevision(value, revision)
   // After a failure, the next read computes the same revision and tries again.

@@ -23,6 +23,7 @@ interface Action {
   readonly input: (shown: Text, word: string) => PostInput
   readonly retracts?: readonly Retraction[]
   readonly reverses?: readonly Retraction[]
+  readonly hasIdempotencyKey?: true
 }
 
 function editLine({ body }: Text, at: number, change: (line: string) => string): PostInput {
@@ -65,8 +66,23 @@ const actionTable = {
   backdate: { input: () => ({ publishedAt: '2001-01-01T00:00:00.000Z' }), reverses: ['postpone'] },
 } satisfies Record<string, Action>
 
-export type ActionName = keyof typeof actionTable
-export const actions: Readonly<Record<ActionName, Action>> = actionTable
+const replaceAndPublish: Action = {
+  input: (shown, word) => ({ ...editLine(shown, 0, () => word), status: 'published' }),
+  ...publishing,
+}
+
+/** Requests whose attempts can produce different revisions. */
+const retryActionTable = {
+  'replace first line and publish': replaceAndPublish,
+  'replace first line and publish, with a key': { ...replaceAndPublish, hasIdempotencyKey: true },
+  'unpublish, with a key': { ...actionTable.unpublish, hasIdempotencyKey: true },
+} satisfies Record<string, Action>
+
+export type ActionName = keyof typeof actionTable | keyof typeof retryActionTable
+export const actions: Readonly<Record<ActionName, Action>> = { ...actionTable, ...retryActionTable }
+
+/** What a random history chooses from by default. Changing this list changes the history of every seed. */
+export const defaultActionNames = Object.keys(actionTable) as readonly ActionName[]
 
 /** An acknowledged save. */
 export interface Write {
@@ -86,6 +102,10 @@ const wordsIn = ({ title, body }: PostInput = {}): readonly string[] =>
 const does = (write: Write, effect: 'retracts' | 'reverses', retraction: Retraction): boolean =>
   actions[write.action][effect]?.includes(retraction) === true
 
+/** Attempts of one request are separate writes if `*` gave them different bases. */
+const isSameEdit = (a: Write, b: Write): boolean =>
+  a.word === b.word && a.shown?.revision === b.shown?.revision
+
 /** Adds the writes that the authors of `writes` had seen. */
 export const withSeen = (writes: readonly Write[]): readonly Write[] => [
   ...new Set(writes.flatMap((write) => [write, ...write.seen])),
@@ -98,13 +118,17 @@ export function* checkRetractions(post: PostView, writes: readonly Write[]): Gen
   const all = withSeen(writes)
   for (const write of writes) {
     const isReversed = (retraction: Retraction): boolean =>
-      all.some((other) => does(other, 'reverses', retraction) && other.seen.includes(write))
+      all.some(
+        (other) =>
+          does(other, 'reverses', retraction) && other.seen.some((each) => isSameEdit(each, write)),
+      )
     for (const retraction of actions[write.action].retracts ?? []) {
       if (!isReversed(retraction) && !retractions[retraction](post))
         yield `"${write.action}" (${write.word}) was undone`
     }
     const { shown, seen, word } = write
     const isPrivate =
+      !does(write, 'reverses', 'unpublish') &&
       shown?.isPending === false &&
       shown.status !== 'published' &&
       seen.some((other) => does(other, 'retracts', 'unpublish'))

@@ -1,7 +1,7 @@
 /** Searches histories of one post for a violation of `model.ts`: all short ones, or random longer ones. */
 
 import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
-import { actions, type ActionName } from './model.ts'
+import { actions, defaultActionNames, type ActionName } from './model.ts'
 import { createWorld, findViolation, runStep, type Setup, type Step, type World } from './world.ts'
 
 export interface SearchResult {
@@ -21,8 +21,10 @@ const actionNames = Object.keys(actions) as readonly ActionName[]
 
 function possibleSteps({ responses }: World, names: readonly ActionName[]): readonly Step[] {
   const bases = ['*' as const, ...responses.flatMap(({ post }, at) => (post ? [at] : []))]
-  // A repeated request without a base revision is a new save.
-  const retries = responses.flatMap(({ write }, at) => (write && write.ifMatch !== '*' ? [at] : []))
+  // A repeated request with neither a base revision nor an idempotency key is a new save.
+  const retries = responses.flatMap(({ write }, at) =>
+    write && (write.ifMatch !== '*' || actions[write.action].hasIdempotencyKey) ? [at] : [],
+  )
   return (['A', 'B'] as const).flatMap((side): readonly Step[] => [
     ...names.flatMap((action) =>
       bases.map((base) => ({ kind: 'save' as const, side, action, base })),
@@ -57,8 +59,16 @@ export async function searchAll(
   names: readonly ActionName[],
   depth: number,
 ): Promise<SearchResult> {
+  return searchFrom(await Promise.all(from.map(createWorld)), names, depth)
+}
+
+async function searchFrom(
+  start: readonly World[],
+  names: readonly ActionName[],
+  depth: number,
+): Promise<SearchResult> {
   let histories = 0
-  let worlds = await Promise.all(from.map(createWorld))
+  let worlds = start
   for (let length = 1; length <= depth; length++) {
     const longer: World[] = []
     for (const world of worlds) {
@@ -74,19 +84,34 @@ export async function searchAll(
   return { histories, failure: undefined }
 }
 
+/** Every history in which side B retries a save of side A, followed by up to `depth` steps. */
+export async function searchAfterRetry(
+  from: readonly Setup[],
+  save: Pick<Extract<Step, { kind: 'save' }>, 'action' | 'base'>,
+  names: readonly ActionName[],
+  depth: number,
+): Promise<SearchResult> {
+  const worlds = from.map(async (setup) => {
+    const saved = await runStep(await createWorld(setup), { kind: 'save', side: 'A', ...save })
+    return runStep(saved, { kind: 'retry', side: 'B', step: 1 })
+  })
+  return searchFrom(await Promise.all(worlds), names, depth)
+}
+
 /** One history per seed, checked after every step. Each seed has its own setup and mix of actions. */
 export async function searchRandom(
   firstSeed: number,
   seeds: number,
   length: number,
+  from: readonly ActionName[] = defaultActionNames,
 ): Promise<SearchResult> {
   for (let histories = 1; histories <= seeds; histories++) {
     const seed = firstSeed + histories - 1
     const random = seededRandom(seed)
     const pick = <T>(list: readonly T[]): T => list[random.uint32() % list.length]!
     // Related actions are neighbours in the table.
-    const related = actionNames.slice(random.uint32() % actionNames.length).slice(0, 3)
-    const names = [...related, ...Array.from({ length: pick([0, 1, 3]) }, () => pick(actionNames))]
+    const related = from.slice(random.uint32() % from.length).slice(0, 3)
+    const names = [...related, ...Array.from({ length: pick([0, 1, 3]) }, () => pick(from))]
     let world = await createWorld(pick(setups))
     while (world.steps.length < length) {
       const isSave = pick([true, true, true, false])

@@ -98,11 +98,17 @@ export async function runStep(world: World, step: Step): Promise<World> {
     }
   }
   if (step.kind === 'receive') return finish(await read(), other.writes)
-  const send = async ({ input, ifMatch }: Write) =>
-    (await server.save(id, input, { ifMatch, by, mode: 'change' }))!.post
+  const send = async ({ input, ifMatch, action, word }: Write) => {
+    const idempotencyKey = actions[action].hasIdempotencyKey && word
+    return (await server.save(id, input, { ifMatch, by, mode: 'change', idempotencyKey }))!.post
+  }
   if (step.kind === 'retry') {
     const first = world.responses[step.step]!.write!
-    return finish(await send(first), [first], first)
+    if (first.ifMatch !== '*' || own.writes.some(({ word }) => word === first.word))
+      return finish(await send(first), first.ifMatch === '*' ? [] : [first], first)
+    // With `*`, the first attempt to reach a side applies to whatever that side has.
+    const attempt = { ...first, shown: await read(), seen: withSeen(own.writes) }
+    return finish(await send(attempt), [attempt], attempt)
   }
   const { post, seen } =
     step.base === '*'

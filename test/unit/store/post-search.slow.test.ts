@@ -2,7 +2,12 @@
 import { expect, test } from 'vitest'
 
 import type { ActionName } from '../../support/post-search/model.ts'
-import { searchAll, searchRandom, setups } from '../../support/post-search/search.ts'
+import {
+  searchAfterRetry,
+  searchAll,
+  searchRandom,
+  setups,
+} from '../../support/post-search/search.ts'
 import { rounds } from '../../support/rounds.ts'
 
 const firstSeed = process.env['POST_SEARCH']
@@ -26,6 +31,31 @@ test.each<[string, readonly ActionName[]]>([
     expect(histories).toBeGreaterThan(1_000)
   },
 )
+
+test.each([
+  { action: 'replace first line and publish', base: 0 },
+  { action: 'replace first line and publish, with a key', base: '*' },
+] as const)(
+  '"$action" counts as one edit if it is retried across a partition',
+  { timeout },
+  async (save) => {
+    const next = ['revert first line', 'unpublish', 'close comments'] as const
+    const { histories, failure } = await searchAfterRetry(skewed, save, next, depth - 1)
+    expect(failure, failure).toBeUndefined()
+    expect(histories).toBeGreaterThan(100)
+  },
+)
+
+test('no random history of retried publications restores removed text', { timeout }, async () => {
+  const { failure } = await searchRandom(Number(firstSeed ?? 1), seeds, 10, [
+    'close comments',
+    'replace first line and publish',
+    'revert first line',
+    'replace first line and publish, with a key',
+    'unpublish, with a key',
+  ])
+  expect(failure, failure).toBeUndefined()
+})
 
 test('no random history of a post loses text or undoes a retraction', { timeout }, async () => {
   const { failure } = await searchRandom(Number(firstSeed ?? 1), seeds, 10)
