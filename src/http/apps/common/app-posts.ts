@@ -1,6 +1,12 @@
 /** Reads, creates and deletes posts for an app. Edits are in `../editing`. */
 
-import type { PostInput, Posts, PostView, SaveResult } from '../../../store/blog/blog.ts'
+import type {
+  PostInput,
+  Posts,
+  PostView,
+  SaveOptions,
+  SaveResult,
+} from '../../../store/blog/blog.ts'
 import { reason } from '../../../kernel/faults.ts'
 import { restrictToDrafts } from '../../admin/common/contributor.ts'
 import { postPath } from '../../urls/links.ts'
@@ -90,13 +96,13 @@ export async function savePost(
   id: string,
   revision: string,
   change: PostInput,
-  resolves: readonly string[] = [],
+  details: Pick<SaveOptions, 'resolves' | 'submitted'> = {},
 ): Promise<SaveResult> {
   const options = {
     ifMatch: revision === '' ? [] : revision.split('.'),
     mode: 'change',
     by: context.holder.name,
-    resolves,
+    ...details,
   } as const
   const saved = await getWritablePosts(context).save(id, change, options)
   if (saved === undefined) throw new AppError('invalid_request', 'This blog has no such post.')

@@ -139,8 +139,9 @@ async function applyPlan(
     revision: string,
     before: PostFields,
     input: PostInput,
+    submitted: PostInput,
   ): Promise<SaveResult> => {
-    const saved = await savePost(context, post.id, revision, input)
+    const saved = await savePost(context, post.id, revision, input, { submitted })
     if (
       visibilityFields.some(
         (name) => restricts(input, name, nowMs) && !restricts(before, name, nowMs),
@@ -162,10 +163,15 @@ async function applyPlan(
   const publishesBase = state.status === 'published' && base.fields?.status === 'draft'
   const savesText = changesText || ((isBaseCurrent || publishesBase) && base.access !== undefined)
   if (savesText) {
-    const saved = await save(base.isDoubtful ? '' : base.revision, base.fields ?? post, {
-      ...text,
-      ...(isBaseCurrent ? state : dated),
-    })
+    const saved = await save(
+      base.isDoubtful ? '' : base.revision,
+      base.fields ?? post,
+      {
+        ...text,
+        ...(isBaseCurrent ? state : dated),
+      },
+      { ...text, ...state },
+    )
     const superseded = base.equivalents.flatMap(({ access }) => access ?? [])
     if (isBaseSeen(context, base))
       superseded.push({ post: post.id, revision: base.revision, use: 'opened' })
@@ -180,7 +186,7 @@ async function applyPlan(
     result = saved.post
   }
   if (!savesText || (!isBaseCurrent && alters(result, state))) {
-    result = (await save(post.revision, post, savesText ? dated : state)).post
+    result = (await save(post.revision, post, savesText ? dated : state, state)).post
   }
   return { result: await resolveOwnConflicts(context, post, result, state), accesses }
 }
@@ -196,7 +202,9 @@ async function resolveOwnConflicts(
     .filter(({ id, field }) => field in state && before.conflicts.every((old) => old.id !== id))
     .map(({ id }) => id)
   if (ids.length === 0 || alters(after, state)) return after
-  const saved = await savePost(context, after.id, after.revision, {}, ids).catch(ignoreStoreError)
+  const saved = await savePost(context, after.id, after.revision, {}, { resolves: ids }).catch(
+    ignoreStoreError,
+  )
   return saved?.post ?? after
 }
 
