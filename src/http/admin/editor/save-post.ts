@@ -161,6 +161,7 @@ async function saveForm(
   const input = isDiscarded ? after : { ...content, ...after }
   const together = version === undefined || isStatusOnly ? undefined : { mark: version, writers }
   const options = { together, isSlugImplicit: values.slug === '' }
+  const submitted = { values, action, audience: form.get('audience') }
   const result = await saveOrPublish(context, [
     {
       id,
@@ -170,7 +171,7 @@ async function saveForm(
       input,
       options: isNew
         ? options
-        : { ...options, ifMatch: readBaseRevisions(form), isForm: true, resolves },
+        : { ...options, ifMatch: readBaseRevisions(form), isForm: true, resolves, submitted },
       isUpdate: action === 'keep' || (action === 'publish' && !isStale),
     },
   ])
