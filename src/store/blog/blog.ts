@@ -43,6 +43,7 @@ import type {
   PostView,
   Relations,
 } from './post-view.ts'
+import type { RetryOptions } from './retry-options.ts'
 import type { PostQueries } from './query-operations.ts'
 import type { OtherSites, Views, ChangeWatcher, LocalState } from './site-operations.ts'
 import type { DeliveryRecords, Newsletter, Subscribers } from './subscriber-operations.ts'
@@ -86,7 +87,7 @@ export interface SaveResult {
   readonly cameIn: readonly IncomingSave[]
 }
 
-export interface SaveOptions extends WriteTuning {
+export interface SaveOptions extends WriteTuning, RetryOptions {
   /** Ids of the base revisions, or `*` for the current heads. */
   readonly ifMatch: readonly string[] | '*'
   /** `replace`: PUT; `change`: PATCH. */
@@ -106,14 +107,6 @@ export interface SaveOptions extends WriteTuning {
   readonly isSlugImplicit?: boolean
   /** Set if this save undoes a restore (`Revision.returnsTo`). */
   readonly returnsTo?: readonly string[] | undefined
-  /** Saves with the same key, user, `ifMatch` and input take effect once, even if `ifMatch` is `*`. */
-  readonly idempotencyKey?: string | undefined
-  /**
-   * What the client sent, if the input also depends on the server's clock or on what it has read. It identifies retries.
-   *
-   * @internal
-   */
-  readonly submitted?: object | undefined
 }
 
 export interface CreateOptions

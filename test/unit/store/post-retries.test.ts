@@ -119,6 +119,6 @@ test('joined ids keep standing for the text of earlier releases, which count a r
     { title: 'New' },
     { ifMatch, mode: 'change', by: 'ana' },
   )
-  expect((await a.posts.revision(draft.id, saved!.own[0]!))?.revision.fields.body).toBe(longer)
+  expect((await a.posts.revision(draft.id, saved!.own[0]!))?.body).toBe(longer)
   expect(saved?.post.title).toBe('New')
 })

@@ -1,0 +1,11 @@
+/** Options that identify the attempts of one save (`buckets/posts/retries.ts`). */
+export interface RetryOptions {
+  /** Saves with the same key, user, `ifMatch` and input take effect once, even if `ifMatch` is `*`. */
+  readonly idempotencyKey?: string | undefined
+  /**
+   * What the client sent, if the input also depends on the server's clock or on what it has read.
+   *
+   * @internal
+   */
+  readonly submitted?: object | undefined
+}
