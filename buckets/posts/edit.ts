@@ -3,6 +3,7 @@
 import { mapFlags, mapTextFields, normaliseText, normaliseFields } from '../post-fields.ts'
 import { pickSystemFields, type PostFields, type EditableFields } from '../post-fields.ts'
 import { isEdited, isRetracted, isTaggedBy, tagRetractions } from './retractions.ts'
+import { hashRequest } from './retries.ts'
 import { withoutMetadata, type Edit, type Revision } from './schema.ts'
 
 export type Content = Pick<Revision, 'fields' | 'conflicts'>
@@ -42,12 +43,13 @@ export function applyEdit(
     repeatsUnpublish && isRetracted(base.fields, 'unpublished') && isEdited(before, after)
   const stated = isPrivate ? [...retracts, 'unpublished'] : retracts
   const fields = tagRetractions(base.fields, saved, stated, tagSeed)
-  const isAlwaysNew = !edit.hasIdempotencyKey && isTaggedBy(fields, edit.nonce)
+  const isAlwaysNew =
+    !edit.hasIdempotencyKey && !isEdited(before, after) && isTaggedBy(fields, tagSeed)
   return {
     fields: { ...fields, ...inherited },
     conflicts,
     isChanged,
-    request: isAlwaysNew ? edit.nonce : request,
+    request: isAlwaysNew ? hashRequest({ tagSeed }) : request,
   }
 }
 
