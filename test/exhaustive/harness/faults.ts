@@ -106,6 +106,10 @@ async function runWithFault(
   const first = await trial.send(write, server, isDead)
   if (fault.replica !== undefined && state.replica === undefined) return false
   if (first.status === 500) trial.fail('a store failure became an internal error')
+  // A fallback can store the write, but cannot vouch for a credential.
+  const isStorable = state.replica !== undefined && !/^(?:tokens|authors)\//.test(state.key ?? '')
+  if (isStorable && scene.subject.isAlwaysWritable && !first.isAcknowledged && !operation.mayBeRejected)
+    trial.fail('it was rejected')
 
   const done = { ...inSequence(scene.initial, [operation]), ...operation.effectUnderFault }
   const undone = first.isAcknowledged ? [] : [inSequence(scene.initial, [])]

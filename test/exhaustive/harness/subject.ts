@@ -47,6 +47,8 @@ export interface Subject<Fixture = unknown> {
   ): Allowed | undefined
   /** The facts for which a concurrent write replaces another without a conflict. */
   readonly lastWriteWins?: readonly string[]
+  /** Its writes are edits or comments, which must be accepted even by a stale or empty replica. */
+  readonly isAlwaysWritable?: true
   readonly operations: readonly Operation<Fixture>[]
 }
 

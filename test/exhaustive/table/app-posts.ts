@@ -31,6 +31,7 @@ function callMetaWeblog(
 
 const postInApps = defineSubject({
   name: 'a post in apps',
+  isAlwaysWritable: true,
   setUp: ({ server }) => post.createPost(server, { status: 'published' }),
   read: post.readPostFacts,
   operations: [

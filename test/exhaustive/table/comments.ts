@@ -92,6 +92,7 @@ function deletionOf({ name, effect }: Operation<string>): Operation<string> {
 
 const thread = defineSubject({
   name: 'a thread',
+  isAlwaysWritable: true,
   async setUp({ server }) {
     await createPost(server, { status: 'published' })
     const add = (author: string) =>

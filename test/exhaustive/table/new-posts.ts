@@ -10,6 +10,7 @@ const bodies = ['api', 'editor', 'micropub']
 
 export const newPosts = defineSubject({
   name: 'a new post',
+  isAlwaysWritable: true,
   async setUp({ server }) {
     for (const earlier of ['One', 'Two'])
       await server.blog.posts.create({ title: earlier, status: 'published' }, { by: 'first' })

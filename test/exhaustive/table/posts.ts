@@ -33,6 +33,7 @@ export const unpublish: Operation = {
 
 const publishedPost = defineSubject({
   name: 'a published post',
+  isAlwaysWritable: true,
   setUp: ({ server }) => post.createPost(server, { status: 'published' }),
   read: post.readPostFacts,
   whenConcurrent: keepEditOfDeletedPost,
@@ -124,6 +125,7 @@ const isPublishing = ({ effect }: Operation): boolean => effect['status'] === 'p
 
 const draft = defineSubject({
   name: 'a draft',
+  isAlwaysWritable: true,
   setUp: ({ server }) => post.createPost(server, { status: 'draft' }),
   read: post.readPostFacts,
   whenConcurrent(one, other) {

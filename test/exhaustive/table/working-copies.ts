@@ -74,6 +74,7 @@ const saveSentence: Operation = {
 
 const unchangedCopy = defineSubject({
   name: 'the working copy of a published post',
+  isAlwaysWritable: true,
   setUp: ({ server }) => post.createPost(server, { status: 'published' }),
   read: readEditorFacts,
   operations: [
@@ -132,6 +133,7 @@ const discard: Operation = {
 
 const changedCopy = defineSubject({
   name: 'unpublished changes',
+  isAlwaysWritable: true,
   setUp: createChangedPost,
   read: readEditorFacts,
   operations: [discard, typeSentence, saveSentence],
@@ -149,6 +151,7 @@ const publications = [post.viaEditor('publish'), post.viaList('published')].map(
 
 const autosavedDraft = defineSubject({
   name: 'an autosaved draft',
+  isAlwaysWritable: true,
   setUp: (user) => createChangedPost(user, 'draft'),
   read: readEditorFacts,
   // The step publishes the text that it showed, and never text that has been removed since.
@@ -196,6 +199,7 @@ const dropAutosave = (title: string): Operation => ({
 
 const privateDraft = defineSubject({
   name: 'a private draft',
+  isAlwaysWritable: true,
   async setUp({ server }) {
     const basedOn = [await post.createPost(server, { status: 'published' })]
     for (const title of ['A', 'B'])
