@@ -9,6 +9,7 @@ import {
 } from '../../../buckets/posts/deferred.ts'
 import { buildRevisionGraph, collectAncestors } from '../../../buckets/posts/graph.ts'
 import {
+  makeRevision,
   withoutMetadata,
   type Edit,
   type PostValue,
@@ -54,10 +55,28 @@ async function replay(
   const { status, ...input } = edit.input
   const staysDraft =
     status === 'published' && ![base, save, ...(await readHeads(history, value))].some(hasTitle)
-  const revisions = replaySave(save, staysDraft ? { ...edit, input } : edit, base)
+  const replayed = replaySave(save, staysDraft ? { ...edit, input } : edit, base)
+  const revisions = connectToHeads(value, replayed)
   const next = revisions.reduce(addRevision, value)
   await history.acknowledgeAll(value.id, [...droppedHeads([value], next), ...revisions])
   return next
+}
+
+/**
+ * A post may list a replay as an ancestor without a recorded path to it from any head, because a save can be based on a
+ * revision that is stored only in `revisions`. Adding the replay again would change nothing, and the post would stay
+ * pending. A child with the same content becomes a head instead, even if the revisions on that path are lost.
+ *
+ * @returns the revisions, followed by any descendants that are needed to reach the last one from a head.
+ */
+function connectToHeads(value: PostValue, revisions: readonly Revision[]): readonly Revision[] {
+  const next = revisions.reduce(addRevision, value)
+  const heads = next.heads.map(({ id }) => id)
+  const connected = collectAncestors(buildRevisionGraph(next, new Map()), heads)
+  const last = revisions.at(-1)
+  if (last === undefined || connected.has(last.id)) return revisions
+  const child = makeRevision({ ...last, parents: [last.id], clock: last.clock + 1 })
+  return connectToHeads(value, [...revisions, child])
 }
 
 /** For a deferred save, checks the submitted title, because its fields may show `placeholderTitle`. */
