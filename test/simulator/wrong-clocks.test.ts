@@ -1,6 +1,6 @@
 /** A server or node whose clock is wrong by days, on a simulated cluster. */
 
-import { expect, onTestFinished, test } from 'vitest'
+import { describe, expect, onTestFinished, test } from 'vitest'
 
 import { startCluster } from '../../src/testing/index.ts'
 
@@ -64,4 +64,42 @@ test('a minority of nodes with a wrong clock does not stop email', async () => {
   await a.createPost({ title: 'News', body: 'Text.' })
   await cluster.waitFor(() => cluster.emails.length === 1, 10 * minuteMs)
   expect(warnings.filter((event) => event.includes('system clock'))).toEqual([])
+})
+
+describe('a server that reaches only one node dates a post correctly', () => {
+  async function expectCorrectDate({ a, b }: Awaited<ReturnType<typeof setUp>>) {
+    const isolated = await b.createPost({ title: 'One' })
+    const other = await a.createPost({ title: 'Two' })
+    const errorMs = Date.parse(isolated.publishedAt ?? '') - Date.parse(other.publishedAt ?? '')
+    expect(Math.abs(errorMs)).toBeLessThan(minuteMs)
+  }
+
+  test.each([
+    ['its own', 3],
+    ['its own', -3],
+    ["the node's", 3],
+    ["the node's", -3],
+  ])('after restarts with %s clock off by %i days', async (owner, days) => {
+    const hosts = await setUp(3)
+    const { cluster, b } = hosts
+    await cluster.partition([b, 'n0'])
+    cluster.skewClock(owner === 'its own' ? b : 'n0', days * dayMs)
+    // The second process reads the probes that the first one wrote.
+    for (let restarts = 0; restarts < 2; restarts++) {
+      await cluster.restart(b)
+      await cluster.advance(20_000)
+    }
+    await expectCorrectDate(hosts)
+  })
+
+  test('if it started with a wrong clock before the partition', async () => {
+    const hosts = await setUp(3)
+    const { cluster, b } = hosts
+    cluster.skewClock(b, 3 * dayMs)
+    await cluster.restart(b)
+    await cluster.advance(5_000)
+    await cluster.partition([b, 'n0'])
+    await cluster.advance(2 * minuteMs)
+    await expectCorrectDate(hosts)
+  })
 })

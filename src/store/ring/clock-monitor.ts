@@ -5,6 +5,9 @@
  * wrong if it is over `limits.clockSkewMsMax` ahead of, or behind, most reachable nodes. A jump shows as a change of
  * the wall clock against the monotonic clock, and is measured immediately, because the nodes may have jumped too.
  *
+ * If only one node responds, either clock may be wrong: the one that has jumped since they agreed. A server that has
+ * just started cannot know that, so a probe records when its node's clock last agreed with any server's.
+ *
  * Source: OpenRiak/riak_kv src/riak_kv_put_fsm.erl (`n_val`, the choice of the coordinator).
  */
 
@@ -15,7 +18,7 @@ import type { ClockCheck, JobGroup, JobRunner } from '../../kernel/job-runner.ts
 import { limits } from '../../kernel/limits.ts'
 import type { Location } from '../../kernel/location.ts'
 import type { Clock, Log } from '../../kernel/ports.ts'
-import type { RiakKv } from '../../riak/riak-kv.ts'
+import type { Fetched, RiakKv } from '../../riak/riak-kv.ts'
 import { canaryBucket } from './disk-canaries.ts'
 
 /** Enough to reach about seven nodes of a large cluster. No site's canaries have these keys. */
@@ -24,9 +27,9 @@ const probes: readonly Location[] = Array.from({ length: 12 }, (_, index) => ({
   bucket: canaryBucket,
   key: `~clock/${index}`,
 }))
-const probeContent = { value: Buffer.from('0'), contentType: 'text/plain' }
 /** How long a measurement is used if it found the clock correct. */
 const validMs = 3_600_000
+const agreementValidMs = validMs + limits.clockSkewMsMax
 /** A smaller change of the wall clock is not measured immediately. */
 const jumpMsMin = 60_000
 /** How long a write waits for a measurement. */
@@ -52,13 +55,40 @@ interface Measurement {
   readonly correctOffsetMs?: number
 }
 
+interface NodeClocks {
+  /** One offset for each node that responded. */
+  readonly offsetsMs: readonly number[]
+  /** The times at which the probes that were read record an agreement with a server's clock. */
+  readonly agreementsMs: readonly number[]
+}
+
+/**
+ * A probe holds its writer's system time, and the time of the last agreement before that write.
+ *
+ * @returns the node's time when it last agreed with a writer, or NaN if that is unknown.
+ */
+function readAgreement(probe: Fetched | undefined): number {
+  const stored = probe?.siblings[0]
+  if (stored === undefined) return NaN
+  const [writerMs, earlierMs] = Buffer.from(stored.value).toString().split(' ')
+  // Earlier releases write a constant without a second part.
+  if (earlierMs === undefined) return NaN
+  const agrees = Math.abs(Number(writerMs) - stored.lastModifiedMs) <= limits.clockSkewMsMax
+  return agrees ? stored.lastModifiedMs : Number(earlierMs)
+}
+
+/** Whether a node's time is within one measurement interval after an agreement, so that it cannot have jumped far. */
+function followsAgreement(nodeMs: number, agreementsMs: readonly number[]): boolean {
+  return agreementsMs.some((atMs) => nodeMs >= atMs && nodeMs - atMs <= agreementValidMs)
+}
+
 export class ClockMonitor implements ClockCheck {
   /** The clock of the store: the system clock, unless that is known to be wrong. */
   readonly clock: Clock
   readonly #options: ClockMonitorOptions
   #isEnabled = false
   #last: Measurement | undefined
-  /** This server's offset when its clock was last found correct. */
+  /** This server's offset when its clock was last found correct. If it never was, the first reliable offset of the nodes. */
   #verifiedOffsetMs: number | undefined
   #measuring: Promise<void> | undefined
   /** Monotonic. */
@@ -120,8 +150,8 @@ export class ClockMonitor implements ClockCheck {
 
   /** Single-flight. If no node responds, the previous result stays in use. */
   #measure(): Promise<void> {
-    this.#measuring ??= this.#readNodeOffsets()
-      .then((offsetsMs) => this.#record(offsetsMs))
+    this.#measuring ??= this.#readNodeClocks()
+      .then((clocks) => this.#record(clocks))
       .finally(() => (this.#measuring = undefined))
     return this.#measuring
   }
@@ -143,31 +173,35 @@ export class ClockMonitor implements ClockCheck {
     return Math.abs(this.#readOwnOffset() - this.#last.ownOffsetMs) > jumpMsMin
   }
 
-  /** @returns one offset for each node that responded. */
-  async #readNodeOffsets(): Promise<readonly number[]> {
+  async #readNodeClocks(): Promise<NodeClocks> {
     const { riak, clock } = this.#options
     const options = { firstOwnerOnly: true, timeoutMs: limits.ringProbeMs }
     const nodes = new Set<string | undefined>()
+    const agreementsMs: number[] = []
     const probe = async (at: Location): Promise<number | undefined> => {
       const [preflist, found] = await Promise.all([
         // Riak 2.0 does not support preflist requests, so it counts as one node.
         riak.preflist(at, options).catch(ignoreStoreError),
         riak.get(at, { ...options, r: 1 }),
       ])
+      const agreementMs = readAgreement(found)
+      agreementsMs.push(agreementMs)
       const node = preflist?.[0]?.node
       if (nodes.has(node)) return undefined
       nodes.add(node)
       // Without the context, Riak would keep an earlier value that has a later timestamp.
       const context = found && { context: found.context }
-      const stored = await riak.put(at, probeContent, { ...options, ...context, returnBody: true })
+      const value = Buffer.from(`${clock.nowMs()} ${agreementMs}`)
+      const content = { value, contentType: 'text/plain' }
+      const stored = await riak.put(at, content, { ...options, ...context, returnBody: true })
       const timesMs = stored?.siblings.map(({ lastModifiedMs }) => lastModifiedMs) ?? []
       return timesMs.length === 0 ? undefined : Math.max(...timesMs) - clock.monotonicMs()
     }
     const offsetsMs = await Promise.all(probes.map((at) => probe(at).catch(ignoreStoreError)))
-    return offsetsMs.filter((offsetMs) => offsetMs !== undefined)
+    return { offsetsMs: offsetsMs.filter((offsetMs) => offsetMs !== undefined), agreementsMs }
   }
 
-  #record(nodeOffsetsMs: readonly number[]): void {
+  #record({ offsetsMs: nodeOffsetsMs, agreementsMs }: NodeClocks): void {
     const { clock, log } = this.#options
     const atMs = clock.monotonicMs()
     this.#failedAtMs = nodeOffsetsMs.length === 0 ? atMs : undefined
@@ -181,10 +215,13 @@ export class ClockMonitor implements ClockCheck {
       if (wasWrong) log.write('info', 'the system clock matches the Riak nodes again', {})
       return
     }
+    const nodeOffsetMs = ownOffsetMs - skewMs
+    if (nodeOffsetsMs.length > 1 || followsAgreement(atMs + nodeOffsetMs, agreementsMs))
+      this.#verifiedOffsetMs ??= nodeOffsetMs
     // A single node may be the one that is wrong, unless this clock has jumped since the two agreed.
     const jumpMs = Math.abs(ownOffsetMs - (this.#verifiedOffsetMs ?? ownOffsetMs))
     const isCertain = nodeOffsetsMs.length > 1 || jumpMs > limits.clockSkewMsMax
-    const correction = isCertain && { correctOffsetMs: ownOffsetMs - skewMs }
+    const correction = isCertain && { correctOffsetMs: nodeOffsetMs }
     this.#last = { atMs, ownOffsetMs, skewMs, ...correction }
     if (wasWrong) return
     const event = `the system clock is ${skewMs > 0 ? 'ahead of' : 'behind'} most Riak nodes; this server sends no email or webmentions until the clocks agree (check NTP)`
