@@ -25,7 +25,7 @@ function writePlan(plan: Plan): string {
   return file
 }
 
-/** `notifications.test.ts` and `wrong-clocks.test.ts` cover the failures in the subfolder `long`. */
+/** Faster tests, such as `wrong-clocks.test.ts`, cover the failures in the subfolder `long`. */
 function listRegressions(): string[] {
   const folder = 'test/simulator/regressions'
   return readdirSync(folder, { recursive: isFullRun, encoding: 'utf8' })
