@@ -332,6 +332,13 @@ async function findEarlierAttempt(
   const roots = [...value.heads, ...value.ancestors].filter(
     (version) => version.parents.length === 0,
   )
+  // If the server set the publication date, compare using the first attempt's date.
+  const isAttempt = (id: string, publishedAt: string | null): boolean =>
+    isNow(revision.fields.publishedAt, revision.savedAtMs) &&
+    makeRevision({ ...revision, fields: { ...revision.fields, publishedAt } }).id === id
+  // That date is 1 ms before the attempt's clock (`nextClock`), so its revision need not be readable.
+  const attempt = roots.find(({ id, clock }) => isAttempt(id, new Date(clock - 1).toISOString()))
+  if (attempt !== undefined) return attempt.id
   let hasOtherCreate = false
   for (const root of roots) {
     const head = value.heads.find((version) => version.id === root.id)
@@ -345,13 +352,7 @@ async function findEarlierAttempt(
     // A deferred save has no parents either.
     if (stored.fields.deferred !== undefined) continue
     hasOtherCreate = true
-    // If the server set the publication date, compare using the first attempt's date.
-    const dated = makeRevision({
-      ...revision,
-      fields: { ...revision.fields, publishedAt: stored.fields.publishedAt },
-    })
-    const isServerDated = isNow(revision.fields.publishedAt, revision.savedAtMs)
-    if (isServerDated && dated.id === stored.id) return stored.id
+    if (isAttempt(stored.id, stored.fields.publishedAt)) return stored.id
   }
   // The first revision is on the other side of a partition, or so old that the post no longer lists it.
   if (!hasOtherCreate) return revision.id

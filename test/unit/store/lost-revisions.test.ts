@@ -85,3 +85,24 @@ test('a retried save of a pending post is recognised, although the first attempt
   const different = await edit(blog, id, post.revision, 'one two three five')
   expect(different.own).not.toEqual(first.own)
 })
+
+test.each([2, 3])(
+  'a retried create is recognised without its first revision while %i of 3 nodes are up',
+  async (nodesUp) => {
+    const riak = memoryRiak()
+    const create = async (blog: Blog, title = 'Trip') =>
+      (await blog.posts.create({ title, status: 'published' }, { by, idempotencyKey: 'trip' })).post
+    const blog = await blogOn(riak)
+    const { id, revision, publishedAt } = await create(blog)
+    await edit(blog, id, revision, 'edited')
+    await blog.settle()
+    await lose(riak, id, revision)
+    await expect.poll(() => Date.now()).toBeGreaterThan(Date.parse(publishedAt ?? ''))
+    riak.setHealth(nodesUp, 3)
+    const other = await blogOn(riak, { isSingleNode: nodesUp === 3 })
+    expect(await create(other)).toMatchObject({ id, publishedAt, body: 'edited' })
+    await expect(create(other, 'Another')).rejects.toMatchObject({
+      code: nodesUp === 3 ? 'BLOG_KEY_REUSED' : 'BLOG_UNSETTLED',
+    })
+  },
+)
