@@ -43,8 +43,10 @@ export function applyEdit(
     repeatsUnpublish && isRetracted(base.fields, 'unpublished') && isEdited(before, after)
   const stated = isPrivate ? [...retracts, 'unpublished'] : retracts
   const fields = tagRetractions(base.fields, saved, stated, tagSeed)
+  // A first publication is more than a retraction, even if it is unlisted or web only. Each attempt would set a date.
+  const setsDate = (input.publishedAt ?? before.publishedAt) === null && after.publishedAt !== null
   const isAlwaysNew =
-    !edit.hasIdempotencyKey && !isEdited(before, after) && isTaggedBy(fields, tagSeed)
+    !edit.hasIdempotencyKey && !setsDate && !isEdited(before, after) && isTaggedBy(fields, tagSeed)
   return {
     fields: { ...fields, ...inherited },
     conflicts,
