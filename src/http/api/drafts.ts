@@ -154,8 +154,8 @@ export const draftEndpoints: readonly Endpoint[] = [
       const author = resolveAuthor(caller, query.author)
       const input = await body()
       const replaces = input.replaces ?? (await listVersionIds(web, id, author))
-      // This fails while the post is unreadable, because omitted fields would otherwise be stored as empty.
-      const post = await web.blog.posts.read(id, { seen: [] })
+      // This fails if neither the post nor the base is readable, because omitted fields would be stored as empty.
+      const post = await web.blog.posts.read(id, { seen: input.basedOn ?? [] })
       const basedOn = input.basedOn ?? post?.revision.split('.') ?? []
       const draft = await web.blog.drafts.save(
         id,

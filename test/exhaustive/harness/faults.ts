@@ -89,6 +89,12 @@ function inject(fault: Fault, index: number, store: Store) {
   return { state, intercept }
 }
 
+/** Whether the write must succeed although a fallback serves this key. A fallback cannot vouch for a credential. */
+function mustAccept({ subject }: Scene, { mayBeRejected, mustRead }: Operation, key = ''): boolean {
+  const isNeeded = ['tokens', 'authors', mustRead].includes(key.split('/')[0])
+  return subject.isAlwaysWritable === true && mayBeRejected === undefined && !isNeeded
+}
+
 async function runWithFault(
   scene: Scene,
   operation: Operation,
@@ -106,9 +112,11 @@ async function runWithFault(
   const first = await trial.send(write, server, isDead)
   if (fault.replica !== undefined && state.replica === undefined) return false
   if (first.status === 500) trial.fail('a store failure became an internal error')
-  // A fallback can store the write, but cannot vouch for a credential.
-  const isStorable = state.replica !== undefined && !/^(?:tokens|authors)\//.test(state.key ?? '')
-  if (isStorable && scene.subject.isAlwaysWritable && !first.isAcknowledged && !operation.mayBeRejected)
+  if (
+    state.replica !== undefined &&
+    !first.isAcknowledged &&
+    mustAccept(scene, operation, state.key)
+  )
     trial.fail('it was rejected')
 
   const done = { ...inSequence(scene.initial, [operation]), ...operation.effectUnderFault }

@@ -27,6 +27,10 @@ export interface Operation<Fixture = unknown> {
   readonly notIdempotent?: string
   /** The documented rule by which it may be rejected although a node could store it. */
   readonly mayBeRejected?: string
+  /** The bucket type without which it cannot tell what to change, and is rejected. */
+  readonly mustRead?: string
+  /** The names of the cases that have found a bug. CI runs them in addition to its sample. */
+  readonly regressions?: RegExp
 }
 
 export interface Subject<Fixture = unknown> {

@@ -37,16 +37,19 @@ const postInApps = defineSubject({
   operations: [
     {
       name: 'add a sentence with Micropub',
+      mustRead: 'slugs',
       prepare: viaMicropub((body) => ({ replace: { content: [post.addInMiddle(body)] } })),
       effect: { middle: 1 },
     },
     {
       name: 'add a tag with Micropub',
+      mustRead: 'slugs',
       prepare: viaMicropub(() => ({ add: { category: ['new'] } })),
       effect: { 'tag new': true },
     },
     {
       name: 'retitle with MetaWeblog',
+      regressions: /get posts.*no value/,
       async prepare(user) {
         const { text } = await user.load(callMetaWeblog(user, 'getPost'))
         return callMetaWeblog(user, 'editPost', { title: 'Hike' }, text.includes('>publish<'))

@@ -63,6 +63,7 @@ const publishedPost = defineSubject({
     },
     {
       name: 'add a tag in the list',
+      mustRead: 'posts',
       prepare: viaList('tag', { tag: 'new' }),
       isAcknowledged: reportsSuccess,
       effect: { 'tag new': true },
@@ -88,6 +89,7 @@ const publishedPost = defineSubject({
     },
     {
       name: 'unpublish in the list',
+      mustRead: 'posts',
       prepare: viaList('draft'),
       isAcknowledged: reportsSuccess,
       effect: { status: 'draft' },
@@ -136,6 +138,7 @@ const draft = defineSubject({
   operations: [
     {
       name: 'publish with a new sentence',
+      regressions: /remove that sentence/,
       prepare: viaApi('PATCH', ({ body }) => ({ body: post.addAtTop(body), status: 'published' })),
       effect: { top: 1, status: 'published' },
     },

@@ -126,6 +126,7 @@ async function createChangedPost(
 
 const discard: Operation = {
   name: 'discard the changes',
+  regressions: /get posts.*no value/,
   prepare: (user) => user.fill(editorPath, 'id="writing"', { button: ['discard', 'yes'] }),
   effect: { middle: 0, summary: 'Late', top: 0 },
   isRetraction: true,
@@ -204,6 +205,7 @@ const privateDraft = defineSubject({
     const basedOn = [await post.createPost(server, { status: 'published' })]
     for (const title of ['A', 'B'])
       await server.blog.drafts.save(postId, 'first', { fields: { title }, basedOn, replaces: [] })
+    return basedOn
   },
   async read(user) {
     const titles = (await listAutosaves(user)).map(({ fields }) => fields.title).join()
@@ -212,8 +214,14 @@ const privateDraft = defineSubject({
   operations: [
     {
       name: 'autosave in tab C',
-      prepare: (user) =>
-        user.api('PUT', draftPath, { id: 'c'.repeat(64), fields: { title: 'C' }, replaces: [] }),
+      regressions: /get posts.*no value/,
+      prepare: (user, basedOn) =>
+        user.api('PUT', draftPath, {
+          basedOn,
+          id: 'c'.repeat(64),
+          fields: { title: 'C' },
+          replaces: [],
+        }),
       effect: { C: 1 },
     },
     {

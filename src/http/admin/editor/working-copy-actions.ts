@@ -21,7 +21,7 @@ import { editorPath, postsPath } from '../common/paths.ts'
 import { getPostId, readEditableOrNewPost } from '../common/post-access.ts'
 import { isDateChanged } from '../publishing/publish.ts'
 import { readArchivedAutosaves, readAutosaves } from './autosave-notices.tsx'
-import { requireCopyAccess } from './edit-access.ts'
+import { readForSave, requireCopyAccess } from './edit-access.ts'
 import { createDraftIfEdited } from './first-edit.ts'
 import { readBaseRevisions, readFormValues, toFormValues } from './post-form.ts'
 import { discardedError } from './save-post.ts'
@@ -115,7 +115,12 @@ export async function applyCopyAction(context: AdminFormContext): Promise<Respon
   const { web, c, form, field, signedIn } = context
   const { workingCopies, drafts } = web.blog
   const [id, account] = [getPostId(context), signedIn.name]
-  const post = await readEditableOrNewPost(context, form.get('was') === '')
+  const isNew = form.get('was') === ''
+  // Discarding does not depend on the post, so it works while the post is unreachable.
+  const { post, isAbsent } =
+    form.has('discard') && !isNew
+      ? await readForSave(context)
+      : await readEditableOrNewPost(context, isNew).then((post) => ({ post, isAbsent: !post }))
   const copy = await readEditableCopy(context, post)
   if (form.has('discard')) await workingCopies.discard(id, field('copy'))
   else await storeForm(context, post)
@@ -130,10 +135,10 @@ export async function applyCopyAction(context: AdminFormContext): Promise<Respon
   const handled = field('dismiss') || field('restore') || field('revert')
   if (handled !== '') await workingCopies.dismiss(id, account, handled)
 
-  if (post === undefined) await createDraftIfEdited(context, id)
+  if (isAbsent) await createDraftIfEdited(context, id)
 
   const isEmptied = form.has('discard') || (form.has('drop') && copy?.isChanged !== true)
   const editor = editorPath(id) + (field('audience') === 'web' ? '?audience=web' : '')
-  const next = post === undefined && isEmptied ? `${postsPath}?thrown=${id}` : editor
+  const next = isAbsent && isEmptied ? `${postsPath}?thrown=${id}` : editor
   return wantsJson(c) ? c.json({ next }) : c.redirect(next, 303)
 }

@@ -66,7 +66,8 @@ const newPost: MethodHandler = async (context, [struct, publish]) => {
 
 const editPost: MethodHandler = async (context, [struct, publish], id) => {
   const post = await posts.requirePost(context, id)
-  const history = await context.web.blog.posts.revisions(id, { limit: recentRevisionsMax })
+  const page = { limit: recentRevisionsMax, seen: post.revision.split('.') }
+  const history = await context.web.blog.posts.revisions(id, page)
   const times = [post.savedAt, ...(history?.revisions.map(({ savedAt }) => savedAt) ?? [])]
   await changePost(context, post, {
     change: (base) => readStructChanges(context.web, struct, isSet(publish), base, times),
