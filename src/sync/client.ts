@@ -15,7 +15,7 @@ import {
   formatVersion,
   isTextName,
   readFields,
-  writeField,
+  writeFieldEntries,
 } from './document.ts'
 import type {
   DocumentUpdate,
@@ -46,6 +46,8 @@ export class SyncClient<Response extends SyncResponse = SyncResponse> {
   #edits = 0
   /** The number of the last unacknowledged edit, by Yjs client id. */
   readonly #pending = new Map<number, number>()
+  /** Field values that no request or captured form contains. */
+  readonly #unsent = new Map<string, string>()
   #orphans: readonly DocumentUpdate[] = []
   #queue: Promise<unknown> = Promise.resolve()
 
@@ -81,13 +83,16 @@ export class SyncClient<Response extends SyncResponse = SyncResponse> {
         text.delete(index, remove)
         text.insert(index, insert)
       } else if (value !== (this.fields()[name] ?? '')) {
-        writeField(this.#doc, this.#state.saved, name, value)
+        const isUnsent = this.#unsent.get(name) === (this.fields()[name] ?? '')
+        writeFieldEntries(this.#doc, this.#state.saved, { [name]: value }, isUnsent)
+        this.#unsent.set(name, value)
       }
     })
   }
 
   /** The form fields that save exactly the current content. Submit them after the next successful `sync`. */
   capture(): FieldValues & Readonly<Record<'body' | 'was' | 'copy', string>> {
+    this.#unsent.clear()
     const { epoch, was } = this.#state
     const copy = formatVersion(epoch, this.#doc)
     return { ...this.fields(), body: this.body.toJSON(), was, copy, synced: 'yes' }
@@ -131,6 +136,7 @@ export class SyncClient<Response extends SyncResponse = SyncResponse> {
   }
 
   #buildRequest(since: string): SyncRequest {
+    this.#unsent.clear()
     const vector = encodeVector(this.#doc)
     const isCurrent = this.#pending.size === 0 && vector === since
     return {

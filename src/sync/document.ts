@@ -2,7 +2,7 @@
  * The part of a working copy's Yjs document that editors write.
  *
  *     title, body   Y.Text
- *     fields        Y.Array of [name, value]: the other form fields, where they differ from the saved post
+ *     fields        Y.Array of [name, value, base]: the other form fields, where they differ from the saved post
  *
  * `fields` is a multi-value register. Concurrent changes to a field leave several entries, which a server resolves.
  */
@@ -17,11 +17,26 @@ export type TextName = (typeof textNames)[number]
 
 export const isTextName = (name: string): name is TextName => name === 'title' || name === 'body'
 
-type FieldEntry = readonly [name: string, value: string]
+/** An entry from an earlier release, or from the start of an epoch, has no base. */
+export type FieldEntry = readonly [name: string, value: string, base?: unknown]
+
+/** What an editor had seen when it changed a field. */
+interface FieldBase {
+  /** The saved value. */
+  readonly value: string
+  /** The saved content type, on which custom fields depend. */
+  readonly kind: string
+  /** The time zone in which dates were shown. */
+  readonly zone: string
+  /** Hashes of the latest unsaved values that the entry replaces. A save of one of them is not a concurrent change. */
+  readonly seen: readonly unknown[]
+}
+
+const seenValuesMax = 64
 
 export const getFieldArray = (doc: Y.Doc): Y.Array<unknown> => doc.getArray('fields')
 
-function isFieldEntry(entry: unknown): entry is FieldEntry {
+export function isFieldEntry(entry: unknown): entry is FieldEntry {
   return Array.isArray(entry) && typeof entry[0] === 'string' && typeof entry[1] === 'string'
 }
 
@@ -29,24 +44,79 @@ export function readFieldEntries(doc: Y.Doc): readonly FieldEntry[] {
   return getFieldArray(doc).toArray().filter(isFieldEntry)
 }
 
+export function readFieldBase(entry: FieldEntry): FieldBase | undefined {
+  const { value, kind, zone, seen } = (entry[2] ?? {}) as Record<string, unknown>
+  return typeof value === 'string' &&
+    typeof kind === 'string' &&
+    typeof zone === 'string' &&
+    Array.isArray(seen)
+    ? { value, kind, zone, seen }
+    : undefined
+}
+
+/** Ignores what a save normalises: whitespace, and in slugs and lists also case, punctuation and order. */
+export function hashFieldValue(name: string, value: string): number {
+  const words = ['slug', 'tags', 'aliases', 'relations'].includes(name)
+    ? value
+        .toLowerCase()
+        .match(/[\p{L}\p{N}]+/gu)
+        ?.sort()
+    : value.match(/\S+/g)
+  const text = words?.join(' ').normalize() ?? ''
+  // FNV-1a.
+  let hash = 0x811c9dc5
+  for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193)
+  return hash
+}
+
 export function removeFieldEntries(doc: Y.Doc, matches: (entry: FieldEntry) => boolean): void {
   const array = getFieldArray(doc)
-  for (const [index, entry] of [...array.toArray().entries()].reverse()) {
-    if (isFieldEntry(entry) && matches(entry)) array.delete(index)
+  const isRemoved = array.map((entry) => isFieldEntry(entry) && matches(entry))
+  // Each deletion takes linear time, so adjacent entries are deleted together.
+  for (let end = isRemoved.length; end > 0; end--) {
+    const last = end
+    while (isRemoved[end - 1] === true) end--
+    if (end < last) array.delete(end, last - end)
   }
 }
 
-export function writeField(doc: Y.Doc, saved: FieldValues, name: string, value: string): void {
-  // A date is meaningless without the time zone in which it was entered.
-  const entries = { [name]: value, ...(name === 'at' && { zone: saved['zone'] ?? 'UTC' }) }
-  removeFieldEntries(doc, ([each]) => Object.hasOwn(entries, each))
-  if (value !== (saved[name] ?? '')) getFieldArray(doc).push(Object.entries(entries))
+/** @param isUnsent - the values being replaced have never left this editor, so nobody can save them. */
+export function writeFieldEntries(
+  doc: Y.Doc,
+  saved: FieldValues,
+  values: FieldValues,
+  isUnsent = false,
+): void {
+  const { kind = '', zone = 'UTC' } = saved
+  const previous = new Map(readFieldEntries(doc).map((entry) => [entry[0], entry]))
+  const entries = Object.entries(values).flatMap(([name, value]): FieldEntry[] => {
+    if (value === (saved[name] ?? '')) return []
+    const replaced = previous.get(name)
+    const seen = [
+      ...((replaced && readFieldBase(replaced)?.seen) ?? []),
+      ...(replaced && !isUnsent ? [hashFieldValue(name, replaced[1])] : []),
+    ].slice(-seenValuesMax)
+    const base: FieldBase = { value: saved[name] ?? '', kind, zone, seen }
+    const entry = [name, value, base] as const
+    // A date is meaningless without the time zone in which it was entered.
+    return name === 'at' ? [entry, ['zone', zone]] : [entry]
+  })
+  removeFieldEntries(
+    doc,
+    ([name]) => Object.hasOwn(values, name) || (name === 'zone' && 'at' in values),
+  )
+  if (entries.length > 0) getFieldArray(doc).push(entries)
+}
+
+/** The unsaved value of each field that has one. */
+export function readChangedFields(doc: Y.Doc): FieldValues {
+  const entries = readFieldEntries(doc).filter(([name]) => !isTextName(name))
+  return Object.fromEntries(entries.map(([name, value]) => [name, value]))
 }
 
 /** Every field except the body. */
 export function readFields(doc: Y.Doc, saved: FieldValues): FieldValues {
-  const entries = readFieldEntries(doc).filter(([name]) => !isTextName(name))
-  return { ...saved, ...Object.fromEntries(entries), title: doc.getText('title').toJSON() }
+  return { ...saved, ...readChangedFields(doc), title: doc.getText('title').toJSON() }
 }
 
 export const encodeVector = (doc: Y.Doc): string => toBase64(Y.encodeStateVector(doc))

@@ -21,9 +21,10 @@ import {
   postFieldsSchema,
   type PostFields,
 } from '../../../buckets/post-fields.ts'
+import type { OpenConflict } from '../../../buckets/posts/schema.ts'
 import { sha256 } from '../../kernel/ids.ts'
 import { textNames } from '../../sync/document.ts'
-import { toFormValues } from '../blog/form-values.ts'
+import { toFormValues, type PostFormValues } from '../blog/form-values.ts'
 import { deleteByClient } from './yjs-items.ts'
 
 /** The merged content of a set of revisions. */
@@ -31,15 +32,24 @@ export interface SavedContent {
   readonly heads: readonly string[]
   readonly clock: number
   readonly fields: PostFields
+  readonly conflicts?: readonly OpenConflict[]
 }
 
+/** Deleted characters of the body: the Yjs id of the first one, and whether a step had inserted them. */
+export type HiddenText = readonly [client: number, clock: number, text: string, isImported: boolean]
+
+/** The limit on `Base.hidden` as JSON. The oldest text is dropped first. */
+const hiddenCharsMax = 32_000
+
 /** `fields.body` is empty. */
-export interface Base extends SavedContent {
+export interface Base extends Omit<SavedContent, 'conflicts'> {
   readonly bodyHash: string
   /** The form value, which depends on the body. */
   readonly math: string
   /** The version of the working copy that was saved last. */
   readonly savedVersion: string
+  /** What this step and earlier ones deleted because of conflicts (`hidden-text.ts`). Earlier releases drop it. */
+  readonly hidden?: readonly HiddenText[]
 }
 
 const baseSchema: z.ZodType<Base> = z.object({
@@ -49,6 +59,7 @@ const baseSchema: z.ZodType<Base> = z.object({
   bodyHash: z.string(),
   math: z.string(),
   savedVersion: z.string(),
+  hidden: z.array(z.tuple([z.int(), z.int(), z.string(), z.boolean()])).exactOptional(),
 })
 
 export const emptyContent: SavedContent = { heads: [], clock: 0, fields: defaultFields }
@@ -66,6 +77,21 @@ export function toBase({ heads, clock, fields }: SavedContent, savedVersion = ''
   }
 }
 
+export function withHiddenText(
+  { hidden: _replaced, ...base }: Base,
+  all: readonly HiddenText[],
+): Base {
+  let chars = 0
+  const hidden = all.slice(
+    all.findLastIndex((each) => (chars += JSON.stringify(each).length) > hiddenCharsMax) + 1,
+  )
+  return hidden.length === 0 ? base : { ...base, hidden }
+}
+
+export function formatBase({ fields, math }: Base, zone?: string): PostFormValues {
+  return { ...toFormValues(fields, zone), math }
+}
+
 /** The winning steps, oldest first, starting with the root `''`. */
 function listWinningSteps(doc: Y.Doc): readonly string[] {
   const successors = new Map<unknown, string>()
@@ -80,9 +106,9 @@ function listWinningSteps(doc: Y.Doc): readonly string[] {
 
 const findLastStep = (doc: Y.Doc): string => listWinningSteps(doc).at(-1) ?? ''
 
-export function readBase(doc: Y.Doc): Base {
+export function readBase(doc: Y.Doc, step: string = findLastStep(doc)): Base {
   try {
-    return baseSchema.parse(JSON.parse(String(doc.getMap('bases').get(findLastStep(doc)))))
+    return baseSchema.parse(JSON.parse(String(doc.getMap('bases').get(step))))
   } catch {
     // A faulty client has damaged the record. The saved post is then merged in from scratch.
     return toBase(emptyContent)
@@ -108,6 +134,11 @@ export function revertLosingSteps(doc: Y.Doc): void {
   }
   for (const step of losers) {
     doc.getMap('steps').delete(step)
-    doc.getMap('bases').delete(step)
+    if (readBase(doc, step).hidden === undefined) doc.getMap('bases').delete(step)
   }
+}
+
+/** The steps that have lost, and whose hidden text is not restored yet. */
+export function listRevertedSteps(doc: Y.Doc): readonly string[] {
+  return [...doc.getMap('bases').keys()].filter((step) => !doc.getMap('steps').has(step)).sort()
 }

@@ -8,11 +8,13 @@
 
 import * as Y from 'yjs'
 
-import { hashId, isSameJson } from '../../../buckets/canonical-json.ts'
+import { hashId } from '../../../buckets/canonical-json.ts'
 import type { StoredDocument } from '../../../buckets/collaboration/copies.ts'
 import { sortedUnique } from '../../../buckets/lattice.ts'
-import { mergeKeepingBoth } from '../../../buckets/text/merge-both.ts'
-import { wordPatches } from '../../../buckets/text/patches.ts'
+import { mergeKeepingBoth, type CombinedText } from '../../../buckets/text/merge-both.ts'
+import { mergeText } from '../../../buckets/text/merge-text.ts'
+import { wordPatches, type Patch } from '../../../buckets/text/patches.ts'
+import { groupBy } from '../../kernel/group-by.ts'
 import type { Random } from '../../kernel/ports.ts'
 import { oneLine } from '../../kernel/text.ts'
 import { zoneName } from '../../kernel/time-zone.ts'
@@ -23,29 +25,32 @@ import {
   formatVersion,
   getFieldArray,
   isTextName,
+  readChangedFields,
   readFieldEntries,
   removeFieldEntries,
   textNames,
-  writeField,
+  writeFieldEntries,
   type TextName,
 } from '../../sync/document.ts'
 import type { DocumentUpdate, FieldValues, SyncState } from '../../sync/protocol.ts'
+import type { PostFormValues } from '../blog/form-values.ts'
 import {
-  formatTagList,
-  parseTagList,
-  toFormValues,
-  type PostFormValues,
-} from '../blog/form-values.ts'
-import {
+  formatBase,
   hashBody,
+  listRevertedSteps,
   readBase,
   recordStep,
   revertLosingSteps,
   toBase,
+  withHiddenText,
   type Base,
+  type HiddenText,
   type SavedContent,
 } from './base.ts'
 import { Checkpoint } from './checkpoint.ts'
+import { listDeletedText, restoreHiddenText } from './hidden-text.ts'
+import { findMergeBase, type AttributedText } from './merge-base.ts'
+import { mergeEntries, type FieldMerge } from './merge-entries.ts'
 import { includesVector, parseVersion, type Generation, type Vector } from './versions.ts'
 import {
   applyPatches,
@@ -53,6 +58,7 @@ import {
   deleteByClient,
   firstServerClient,
   includesEntry,
+  listSources,
   writeAs,
 } from './yjs-items.ts'
 
@@ -122,7 +128,7 @@ export class CopyDocument {
     const doc = this.#doc
     const base = readBase(doc)
     const [title, body] = [doc.getText('title').toJSON(), doc.getText('body').toJSON()]
-    const fields = Object.fromEntries(readFieldEntries(doc))
+    const fields = readChangedFields(doc)
     const isChanged =
       Object.keys(fields).some((name) => name !== 'zone') ||
       oneLine(title) !== base.fields.title ||
@@ -166,8 +172,12 @@ export class CopyDocument {
     return measure() > bytes
   }
 
+  get vector(): Vector {
+    return Y.decodeStateVector(Y.encodeStateVector(this.#doc))
+  }
+
   includes(vector: Vector): boolean {
-    return includesVector(Y.decodeStateVector(Y.encodeStateVector(this.#doc)), vector)
+    return includesVector(this.vector, vector)
   }
 
   /** The accounts with unsaved changes that none of these states includes. */
@@ -213,13 +223,17 @@ export class CopyDocument {
     const zone = zoneName(changes['zone'] ?? '') ?? 'UTC'
     const saved = { ...this.#savedValues(zone), zone }
     const current: FieldValues = this.values(zone)
+    const changed = Object.entries(changes).filter(
+      ([name, value]) => name !== 'zone' && name !== 'exact' && value !== (current[name] ?? ''),
+    )
     writeAs(doc, client, () => {
-      for (const [name, value] of Object.entries(changes)) {
-        if (name === 'zone' || name === 'exact' || value === (current[name] ?? '')) continue
-        if (isTextName(name))
-          applyPatches(doc.getText(name), wordPatches(current[name] ?? '', value))
-        else writeField(doc, saved, name, value)
-      }
+      for (const [name, value] of changed.filter(([each]) => isTextName(each)))
+        applyPatches(doc.getText(name), wordPatches(current[name] ?? '', value))
+      writeFieldEntries(
+        doc,
+        saved,
+        Object.fromEntries(changed.filter(([name]) => !isTextName(name))),
+      )
     })
     if (this.#updates !== before) this.#credit(client, account)
   }
@@ -233,43 +247,59 @@ export class CopyDocument {
   /** The title and body with the differences between `from` and `to` merged in. */
   mergeTexts(from: Texts, to: Texts): { readonly texts: Texts; readonly hasOverlap: boolean } {
     const { changes } = this.content
-    const title = mergeKeepingBoth(from.title, changes.title, to.title)
+    const title = mergeTitle(from.title, changes.title, to.title)
     const body = mergeKeepingBoth(from.body, changes.body, to.body)
     return {
-      texts: { title: title.hasOverlap ? to.title : title.text, body: body.text },
+      texts: { title: title.text, body: body.text },
       hasOverlap: title.hasOverlap || body.hasOverlap,
     }
   }
 
-  /** Merges an outside edit. @returns whether it overlapped unsaved changes. */
-  importEdit(from: SavedContent, to: SavedContent): boolean {
-    const { changes, base } = this.content
-    const { texts, hasOverlap } = this.mergeTexts(from.fields, to.fields)
-    const zone = zoneName(changes['zone'] ?? '')
-    const before: FieldValues = toFormValues(from.fields, zone)
-    const after: FieldValues = toFormValues(to.fields, zone)
-    // A change of type drops custom fields, so it overlaps the other side's changes to them.
-    const isContested = (name: string): boolean =>
-      before[name] !== after[name] ||
-      (name === 'kind' && !isSameJson(from.fields.data, to.fields.data)) ||
-      (name.startsWith(`data.${before['kind']}.`) && before['kind'] !== after['kind'])
-    const contested = readFieldEntries(this.#doc).filter(([name]) => isContested(name))
-    this.#step(toBase(to, base.savedVersion), texts, () => {
-      for (const [name, ours] of contested) {
-        const theirs = after[name] ?? ''
-        const value = name === 'tags' ? mergeTags(before[name] ?? '', [theirs, ours]) : theirs
-        writeField(this.#doc, after, name, value)
-      }
-    })
-    return (
-      hasOverlap ||
-      contested.some(([name, ours]) => name !== 'tags' && ours !== (after[name] ?? ''))
-    )
+  /** Merges an outside edit. @returns the unsaved content that it overlapped. */
+  importEdit(
+    from: SavedContent,
+    to: SavedContent,
+    hiddenLines: readonly string[],
+  ): readonly Content[] {
+    const before = this.content
+    const base = toBase(to, before.base.savedVersion)
+    const body = findMergeBase(from.fields.body, this.#attributeBody(), to.fields.body, hiddenLines)
+    const { texts, hasOverlap } = this.mergeTexts({ ...from.fields, body }, to.fields)
+    const merges = mergeEntries(readFieldEntries(this.#doc), before.base, base)
+    const patches = {
+      title: wordPatches(before.changes.title, texts.title),
+      body: wordPatches(before.changes.body, texts.body),
+    }
+    const hasConflict = to.conflicts?.some(({ field }) => field === 'body') === true
+    const hidden = hasConflict ? listDeletedText(this.#doc, patches.body) : []
+    // Only the text is part of the step, which must be the same in every release that computes the same id for it.
+    this.#step(base, patches, hidden)
+    const overlaps = this.#applyMerges(before, merges)
+    // Retained text is matched by similarity, so its authors check the result.
+    return overlaps.length === 0 && (hasOverlap || body !== from.fields.body) ? [before] : overlaps
   }
 
   /** Advances the base to include a revision that was saved from `version` of this document. */
   adoptSave(to: SavedContent, version: string): void {
-    this.#step(toBase(to, version), this.content.changes, () => this.#forgetChanges(version))
+    this.#step(toBase(to, version), {}, [], () => this.#forgetChanges(version))
+  }
+
+  get hasRevertedSteps(): boolean {
+    return listRevertedSteps(this.#doc).length > 0
+  }
+
+  /** Restores the text that only losing steps have hidden. @param saved - the content of the base. */
+  restoreRevertedText(saved: SavedContent): void {
+    const [doc, { base }] = [this.#doc, this.content]
+    const steps = listRevertedSteps(doc)
+    const shared = new Set(base.hidden?.map(String))
+    const hidden = steps
+      .flatMap((step) => readBase(doc, step).hidden ?? [])
+      .filter((each) => !shared.has(String(each)))
+    const body = restoreHiddenText(doc, hidden, saved.fields.body, this.#attributeBody())
+    // This step inherits the record, because it may lose as well.
+    if (hidden.length > 0) this.#step(base, { body }, hidden)
+    this.#tidy(() => steps.forEach((step) => doc.getMap('bases').delete(step)))
   }
 
   /** For a save that produced no revision, because its changes had no effect. */
@@ -277,28 +307,17 @@ export class CopyDocument {
     this.#tidy(() => this.#forgetChanges(version))
   }
 
-  /** Resolves concurrent steps and field changes. @returns the field values that lost. */
-  resolve(): FieldValues {
-    const doc = this.#doc
-    const lost = new Map<string, string>()
-    this.#tidy(() => revertLosingSteps(doc))
-    const { isChanged, base } = this.content
-    this.#tidy(() => {
-      if (!isChanged) this.#writers.clear()
-      const entries = readFieldEntries(doc)
-      for (const [name, winner] of new Map(entries)) {
-        const values = new Set(entries.flatMap(([each, value]) => (each === name ? [value] : [])))
-        if (values.size < 2) continue
-        if (name === 'tags') {
-          const saved = toFormValues(base.fields)
-          writeField(doc, saved, name, mergeTags(saved.tags, [...values]))
-          continue
-        }
-        for (const value of values) if (value !== winner) lost.set(name, value)
-        removeFieldEntries(doc, ([each, value]) => each === name && value !== winner)
-      }
-    })
-    return Object.fromEntries(lost)
+  resolveSteps(): void {
+    this.#tidy(() => revertLosingSteps(this.#doc))
+  }
+
+  /** Merges field changes that are concurrent with each other or with a save. @returns the content that overlapped. */
+  resolveFields(): readonly Content[] {
+    const before = this.content
+    const merges = mergeEntries(readFieldEntries(this.#doc), before.base, before.base)
+    const overlaps = this.#applyMerges(before, merges)
+    if (!this.content.isChanged) this.#tidy(() => this.#writers.clear())
+    return overlaps
   }
 
   /** Deletes the names and unsaved input of erased accounts. */
@@ -318,23 +337,66 @@ export class CopyDocument {
     })
   }
 
+  #attributeBody(): AttributedText {
+    const { base, changes } = this.content
+    const saved = parseVersion(base.savedVersion)?.vector
+    const sources = listSources(this.#doc.getText('body'), (client) =>
+      this.#writers.has(client === firstServerClient ? 'seed 0' : String(client))
+        ? (saved?.get(client) ?? 0)
+        : Infinity,
+    )
+    return { text: changes.body, sources }
+  }
+
   #savedValues(zone: string): PostFormValues {
     const { base, changes } = this.content
-    const shownZone = zoneName(changes['zone'] ?? zone)
-    return { ...toFormValues(base.fields, shownZone), math: base.math }
+    return formatBase(base, zoneName(changes['zone'] ?? zone))
+  }
+
+  /** @returns as many variants of `before` as it takes to hold every overlapping value. */
+  #applyMerges(before: Content, merges: readonly FieldMerge[]): readonly Content[] {
+    const [doc, { base }] = [this.#doc, this.content]
+    const winners = new Map(merges.map((merge) => [merge.name, merge]))
+    this.#tidy(() => {
+      // A winning entry stays, so that its author's next keystroke replaces it instead of conflicting with a copy.
+      removeFieldEntries(
+        doc,
+        ([name, value]) =>
+          value !== (winners.get(name)?.value ?? value) && winners.get(name)?.needsEntry === false,
+      )
+      for (const [zone, group] of groupBy(
+        merges.filter(({ needsEntry }) => needsEntry),
+        (merge) => merge.zone,
+      ))
+        writeFieldEntries(
+          doc,
+          formatBase(base, zone),
+          Object.fromEntries(group.map(({ name, value }) => [name, value])),
+        )
+    })
+    const length = merges.reduce((max, { overlaps }) => Math.max(max, overlaps.length), 0)
+    return Array.from({ length }, (_, at) => {
+      const values = merges.flatMap(({ name, overlaps }) =>
+        overlaps.slice(at, at + 1).map((value) => [name, value] as const),
+      )
+      return { ...before, changes: { ...before.changes, ...Object.fromEntries(values) } }
+    })
   }
 
   /** The client id is a hash of the inputs, so servers that are in the same state take the very same step. */
-  #step(base: Base, texts: Texts, updateFields: () => void): void {
-    const { changes } = this.content
-    const patches = textNames.map(
-      (name) => [name, wordPatches(changes[name], texts[name])] as const,
-    )
+  #step(
+    to: Base,
+    edits: Partial<Record<TextName, readonly Patch[]>>,
+    hidden: readonly HiddenText[],
+    deleteSaved?: () => void,
+  ): void {
+    const base = withHiddenText(to, [...(this.content.base.hidden ?? []), ...hidden])
+    const patches = textNames.map((name) => [name, edits[name] ?? []] as const)
     const hash = hashId([this.encode(), base, patches])
     writeAs(this.#doc, firstServerClient + Number.parseInt(hash.slice(0, 12), 16), () => {
       recordStep(this.#doc, base)
       for (const [name, each] of patches) applyPatches(this.#doc.getText(name), each)
-      updateFields()
+      deleteSaved?.()
     })
   }
 
@@ -369,12 +431,10 @@ export class CopyDocument {
   }
 }
 
-/** The tags that any side added, without those that any side removed. */
-function mergeTags(base: string, sides: readonly string[]): string {
-  const before = new Set(parseTagList(base))
-  const lists = sides.map((side) => new Set(parseTagList(side)))
-  const all = sortedUnique(lists.flatMap((list) => [...list]))
-  return formatTagList(
-    all.filter((tag) => !before.has(tag) || lists.every((list) => list.has(tag))),
-  )
+/** Two versions of a title are never joined. If they conflict and neither contains the other, theirs wins. */
+function mergeTitle(base: string, ours: string, theirs: string): CombinedText {
+  const { text, hasOverlap } = mergeKeepingBoth(base, ours, theirs)
+  const isJoined =
+    text !== ours && text !== theirs && mergeText(base, ours, theirs).conflicts.length > 0
+  return hasOverlap || isJoined ? { text: theirs, hasOverlap: true } : { text, hasOverlap }
 }

@@ -5,6 +5,7 @@ import { wordPatches } from '../../../buckets/text/patches.ts'
 import { InvalidInputError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { zoneName } from '../../kernel/time-zone.ts'
+import { isFieldEntry } from '../../sync/document.ts'
 import type { DocumentUpdate, FieldValues, SyncRequest } from '../../sync/protocol.ts'
 import type { PreparedSave, WorkingCopyEdit } from '../blog/blog.ts'
 import { toFormValues, type PostFormValues } from '../blog/form-values.ts'
@@ -12,13 +13,14 @@ import { unsettled } from '../objects/cluster-state.ts'
 import type { StoreCore } from '../objects/core.ts'
 import type { History } from '../posts/history.ts'
 import type { MergedPost } from '../posts/merged-post.ts'
-import { emptyContent } from './base.ts'
+import { emptyContent, withHiddenText } from './base.ts'
 import { readCheckpoint } from './checkpoint.ts'
 import { CopyDocument, type Content } from './copy-document.ts'
+import { requireFieldsFit } from './field-limits.ts'
 import { findResolvedConflicts, followRevisions, readSavedContent } from './follow-revisions.ts'
 import { SnapshotLog } from './snapshot-log.ts'
 import { compareEpochs, parseEpoch, parseVector, parseVersion } from './versions.ts'
-import { isPlainUpdate } from './yjs-items.ts'
+import { isPlainUpdate, listNewValues } from './yjs-items.ts'
 
 /** Larger than a post may be, so that an author can still shorten a text that is too long to save. */
 export const contentBytesMax: number = 2 * limits.postBodyBytesMax
@@ -109,6 +111,7 @@ export class CopyState {
       return false
     for (const update of updates.filter((each) => each.update !== '')) {
       this.#beginEdit()
+      this.#requireFieldsFit(update)
       this.#requireRoom(update)
       if (this.document === undefined) this.#changedSinceMs = this.#core.clock.nowMs()
       this.#claim(account)
@@ -130,6 +133,7 @@ export class CopyState {
     )
     const document = this.#ensureDocument(account)
     const { texts, hasOverlap } = document.mergeTexts({ title, body }, { title, body, ...changes })
+    requireFieldsFit(changed, Object.keys(document.content.changes))
     requireFits(measure({ ...changes, ...texts }))
     if (hasOverlap) this.#reportOverlap(document.content)
     else this.snapshots.take('restore', document.content)
@@ -177,6 +181,7 @@ export class CopyState {
     if (document?.content.version !== version) return { ...outside, writers }
     // Otherwise, unsaved text that the form has removed would stay in the working copy.
     requireFits(measure(unsynced))
+    requireFieldsFit(Object.entries(unsynced), [])
     // A form omits empty custom fields.
     const emptied = Object.keys(document.values('UTC')).map((name) => [name, ''] as const)
     this.#beginEdit()
@@ -206,13 +211,12 @@ export class CopyState {
     const { document, post } = this
     if (document === undefined) return
     this.#snapshotBeforeEdits()
-    const lost = document.resolve()
-    if (Object.keys(lost).length > 0) {
-      const { content } = document
-      this.#reportOverlap({ ...content, changes: { ...content.changes, ...lost } })
-    }
+    document.resolveSteps()
     const report = (before: Content): void => this.#reportOverlap(before)
-    if (post !== undefined && !(await followRevisions(this.#core, document, post, report))) {
+    const canFollow =
+      post === undefined || (await followRevisions(this.#core, document, post, report))
+    document.resolveFields().forEach(report)
+    if (!canFollow) {
       this.snapshots.retire(document)
       this.#compact(document, this.#seed(0).content)
       return
@@ -229,7 +233,7 @@ export class CopyState {
   #compact({ epoch }: CopyDocument, content: Pick<Content, 'base' | 'changes' | 'writers'>): void {
     const { discards, compactions } = parseEpoch(epoch)
     const generation = { discards, compactions: compactions + 1 }
-    const base = { ...content.base, savedVersion: '' }
+    const base = withHiddenText({ ...content.base, savedVersion: '' }, [])
     this.document = CopyDocument.seed(this.#core.random, generation, { ...content, base })
   }
 
@@ -266,6 +270,15 @@ export class CopyState {
     else if (isLargeDeletion(before.changes.body, document.content.changes.body, deletions))
       this.snapshots.take('deletion', before)
     else if (document.content !== before) this.snapshots.takeIfDue(before, this.#changedSinceMs)
+  }
+
+  #requireFieldsFit({ epoch, update }: DocumentUpdate): void {
+    const { document } = this
+    // An ended epoch only becomes a snapshot, and its author can no longer shorten it.
+    if (document !== undefined && compareEpochs(document.epoch, epoch) > 0) return
+    const target = document?.epoch === epoch ? document : undefined
+    const added = listNewValues(update, target?.vector ?? new Map()).filter(isFieldEntry)
+    if (added.length > 0) requireFieldsFit(added, Object.keys(target?.content.changes ?? {}))
   }
 
   /** Tries a large update on a copy first, because Yjs cannot roll it back. */

@@ -60,6 +60,20 @@ export async function readSavedContent(
     : history.viewAt(post.value, heads.toSorted(byClock), mergeBody)
 }
 
+async function readHiddenLines(
+  history: History,
+  post: MergedPost,
+  { conflicts = [] }: SavedContent,
+): Promise<readonly string[]> {
+  const ids = sortedUnique(conflicts.flatMap(({ hidden, range }) => (range ? hidden : [])))
+  return (await readRevisions(history, post, ids)).flatMap(({ id, fields }) => {
+    const lines = fields.body.split('\n')
+    return conflicts.flatMap(({ hidden, range }) =>
+      hidden === id && range ? lines.slice(...range.hidden) : [],
+    )
+  })
+}
+
 /** Completes the post's lineage back to `oldest`, because a post stores only its latest ancestors. */
 async function extendGraph(
   history: History,
@@ -123,6 +137,10 @@ export async function followRevisions(
 ): Promise<boolean> {
   const { view } = post
   const { base } = document.content
+  if (document.hasRevertedSteps) {
+    const saved = await readSavedContent(history, post, base.heads, mergeText)
+    if (saved !== undefined) document.restoreRevertedText(saved)
+  }
   if (base.heads.join() === view.heads.join() || view.isPending || view.provisional) return true
   const isLost = async (sinceMs: number): Promise<boolean> =>
     clock.nowMs() - sinceMs > lostAfterMs && (await history.canTrustAbsence())
@@ -154,12 +172,31 @@ export async function followRevisions(
     const heads = union.filter((id) => !superseded.has(id))
     return readSavedContent(history, post, heads, mergeText)
   }
-  const importUpTo = (next: SavedContent): void => {
-    const before = document.content
+  const importUpTo = async (next: SavedContent): Promise<void> => {
     const isChanged =
       next.heads.join() !== current.heads.join() || next.fields.body !== current.fields.body
-    if (isChanged && document.importEdit(current, next)) onOverlap(before)
+    if (isChanged) {
+      const hiddenLines = document.content.isChanged
+        ? await readHiddenLines(history, post, current)
+        : []
+      document.importEdit(current, next, hiddenLines).forEach(onOverlap)
+    }
     current = next
+  }
+  /** Whether a save descends from a revision whose text an outside edit hides, and has not seen that edit. */
+  const continuesHiddenEdit = async (
+    { parents }: Revision,
+    { conflicts = [] }: SavedContent,
+  ): Promise<boolean> => {
+    const seen = collectAncestors(graph, parents)
+    const ids = conflicts.flatMap(({ field, hidden, shown }) =>
+      field === 'body' && seen.has(hidden) && !seen.has(shown) ? shown : [],
+    )
+    const edits = await readRevisions(history, post, sortedUnique(ids))
+    return (
+      edits.length > 0 &&
+      edits.every(({ together, author }) => together === undefined && author !== systemActors.merge)
+    )
   }
   for (const revision of revisions.toSorted(byClock)) {
     const { mark = '' } = revision.together ?? {}
@@ -173,11 +210,22 @@ export async function followRevisions(
     }
     const [before, after] = await Promise.all([readWith(revision.parents), readWith([revision.id])])
     if (before === undefined || after === undefined) return true
-    importUpTo(before)
+    await importUpTo(before)
+    const parent = (await continuesHiddenEdit(revision, before))
+      ? await readSavedContent(history, post, revision.parents, mergeText)
+      : undefined
     document.adoptSave(after, mark)
-    current = after
+    // Where the save conflicts with the outside edit, the document still has the outside edit.
+    const body =
+      parent && mergeText(parent.fields.body, revision.fields.body, before.fields.body).text
+    current = {
+      ...after,
+      conflicts: before.conflicts ?? [],
+      fields: { ...after.fields, body: body ?? after.fields.body },
+    }
+    await importUpTo(after)
   }
-  importUpTo(view)
+  await importUpTo(view)
   return true
 }
 

@@ -53,10 +53,33 @@ export function deleteByClient(
   for (const deletion of deletions.reverse()) sequence.delete(...deletion)
 }
 
+/** For each character, the client that inserted it, or undefined from that client's clock `getEnd(client)` on. */
+export function listSources(
+  text: Y.Text,
+  getEnd: (client: number) => number,
+): readonly (number | undefined)[] {
+  const sources = []
+  for (const { id, length, deleted } of Y.getTypeChildren(text)) {
+    if (deleted) continue
+    const end = getEnd(id.client) - id.clock
+    for (let at = 0; at < length; at++) sources.push(at < end ? id.client : undefined)
+  }
+  return sources
+}
+
 /** Whether the state `vector` includes the current value of a key. */
 export function includesEntry(vector: Vector, map: Y.Map<unknown>, key: string): boolean {
   const id = map._map.get(key)?.lastId
   return id !== undefined && id.clock < (vector.get(id.client) ?? 0)
+}
+
+/** The array elements and map values of an update that the state `known` lacks. */
+export function listNewValues(update: string, known: Vector): readonly unknown[] {
+  return Y.decodeUpdate(fromBase64(update)).structs.flatMap((struct): unknown[] =>
+    struct instanceof Y.Item && struct.content instanceof Y.ContentAny
+      ? struct.content.arr.slice(Math.max(0, (known.get(struct.id.client) ?? 0) - struct.id.clock))
+      : [],
+  )
 }
 
 /** Whether an update can be decoded and holds no formatting, embeds or nested types. */

@@ -1,0 +1,68 @@
+/** Limits on new input in a working copy's form fields. What is stored already is never rejected. */
+
+import { textFields } from '../../../buckets/post-fields.ts'
+import { InvalidInputError } from '../../kernel/errors.ts'
+import { groupBy } from '../../kernel/group-by.ts'
+import { limits } from '../../kernel/limits.ts'
+import { parseTagList } from '../../kernel/tag-list.ts'
+import { trimmedParts } from '../../kernel/text.ts'
+import type { FieldEntry } from '../../sync/document.ts'
+
+/** A value may exceed a post's limit by this factor, so that autosave continues while an author shortens it. */
+const headroom = 10
+/** The form has the custom fields of every content type. */
+const fieldsMax = 20 * limits.contentTypeFieldsMax
+const nameCharsMax = 200
+/** A tab sends one value for a field, and one more for each backup that it has recovered. */
+const valuesPerFieldMax = 20
+
+const itemLimits = new Map<string, number>([
+  ['tags', limits.tagsMax],
+  ['aliases', limits.aliasesMax],
+  ['relations', limits.relationsMax],
+])
+const charLimits = new Map<string, number>([
+  ...Object.entries(textFields).map(([name, { charsMax }]) => [name, charsMax] as const),
+  ['slug', limits.slugCharsMax],
+  ['author', limits.authorCharsMax],
+  ['tags', limits.tagCharsMax],
+  ['aliases', limits.aliasCharsMax],
+  ['relations', limits.urlCharsMax],
+])
+
+export const isListField = (name: string): boolean => itemLimits.has(name)
+
+/** @returns a description of the post's limit, if the value is too large even for a working copy. */
+export function findExceededLimit(name: string, value: string): string | undefined {
+  const [itemsMax, charsMax = Infinity] = [itemLimits.get(name), charLimits.get(name)]
+  const isTooLong = (text: string): boolean => text.length > headroom * charsMax
+  if (itemsMax === undefined) return isTooLong(value) ? `${charsMax} characters` : undefined
+  const items = name === 'tags' ? parseTagList(value) : trimmedParts(value, /\n/)
+  if (items.length > headroom * itemsMax) return `${itemsMax} items`
+  return items.some(isTooLong) ? `${charsMax} characters in one item` : undefined
+}
+
+function reject(field: string, message: string): never {
+  throw new InvalidInputError([{ field, message }])
+}
+
+/** @param current - the names of the fields that have unsaved changes already. @throws InvalidInputError */
+export function requireFieldsFit(added: readonly FieldEntry[], current: readonly string[]): void {
+  const groups = groupBy(added, ([name]) => name)
+  if (new Set([...current, ...groups.keys()]).size > Math.max(fieldsMax, current.length))
+    reject('fields', `more than ${fieldsMax} were changed, so nothing was autosaved; clear some`)
+  for (const [name, entries] of groups) {
+    if (name.length > nameCharsMax)
+      reject('fields', `a name has more than ${nameCharsMax} characters; remove that field`)
+    if (entries.length > valuesPerFieldMax)
+      reject(
+        name,
+        `has more than ${valuesPerFieldMax} values and was not autosaved; enter it again`,
+      )
+    for (const [, value] of entries) {
+      const limit = findExceededLimit(name, value)
+      if (limit !== undefined)
+        reject(name, `has more than ${limit} and was not autosaved; shorten it`)
+    }
+  }
+}

@@ -1,0 +1,109 @@
+/** Servers with a store each, as on the sides of a partition, and editor tabs for one post. */
+
+import { copyKey } from '../../buckets/collaboration/copies.ts'
+import type { Clock } from '../../src/kernel/ports.ts'
+import type { RiakKv } from '../../src/riak/riak-kv.ts'
+import type { Blog, PostInput, PostView } from '../../src/store/blog/blog.ts'
+import { emptyFormValues, toPostInput } from '../../src/store/blog/form-values.ts'
+import { keysUnder } from '../../src/store/objects/remove.ts'
+import { SyncClient } from '../../src/sync/client.ts'
+import { blogOn, memoryRiak } from './open-blog.ts'
+import { realClock } from './real-clock.ts'
+
+export const postId = '01HZZZZZZZ0000000000000000'
+
+export class EditorServers {
+  readonly #servers: { readonly riak: RiakKv; readonly blog: Blog }[] = []
+  #elapsedMs = 0
+  #tabs = 0
+  /** Advances only with each request, so that runs are repeatable. */
+  readonly #clock: Clock = {
+    ...realClock(),
+    nowMs: () => Date.UTC(2030, 0) + this.#elapsedMs,
+    monotonicMs: () => this.#elapsedMs,
+  }
+
+  async start(count: number, input: PostInput): Promise<PostView> {
+    while (this.#servers.length < count) {
+      const riak = memoryRiak(this.#clock)
+      this.#servers.push({ riak, blog: await blogOn(riak, { clock: this.#clock }) })
+    }
+    const { post } = await this.blog().posts.create(input, { by: 'ann', id: postId })
+    for (let to = 1; to < count; to++) await this.replicate(0, to)
+    return post
+  }
+
+  async stop(): Promise<void> {
+    await Promise.all(this.#servers.splice(0).map(({ blog }) => blog.stop()))
+  }
+
+  blog(server = 0): Blog {
+    this.#elapsedMs += 2_000
+    return this.#servers[server]!.blog
+  }
+
+  async readPost(server = 0): Promise<PostView> {
+    return (await this.blog(server).posts.read(postId))!
+  }
+
+  async openTab(account: string, server = 0, zone = 'UTC'): Promise<SyncClient> {
+    const post = await this.readPost(server)
+    const { state } = await this.blog(server).workingCopies.open(postId, post, zone)
+    const editor = { account, zone, authorize: () => undefined }
+    const tab = new SyncClient({
+      state,
+      window: String(++this.#tabs).padStart(16, '0'),
+      send: (request) => this.blog(server).workingCopies.sync(postId, request, editor),
+    })
+    await tab.sync()
+    return tab
+  }
+
+  async editByApi({ revision }: PostView, input: PostInput, server = 0): Promise<PostView> {
+    const options = { ifMatch: revision.split('.'), mode: 'change', by: 'api' } as const
+    return (await this.blog(server).posts.save(postId, input, options))!.post
+  }
+
+  /** Saves what the tab shows. The tab learns of the revision with its next sync. */
+  async save(tab: SyncClient, server = 0): Promise<void> {
+    const shown = tab.capture()
+    await tab.sync()
+    const { posts, workingCopies } = this.blog(server)
+    const { writers, resolves } = await workingCopies.prepareSave(postId, 'ann', shown.copy)
+    const saved = await posts.save(postId, toPostInput({ ...emptyFormValues, ...shown }, []), {
+      ifMatch: shown.was.split('.'),
+      together: { mark: shown.copy, writers },
+      resolves,
+      mode: 'change',
+      by: 'ann',
+    })
+    await workingCopies.finishSave(postId, shown.copy, saved!.post.revision)
+  }
+
+  /** The content of the overlap snapshots that the account is notified of. */
+  async readOverlaps(account: string, server = 0) {
+    const { workingCopies } = this.blog(server)
+    const { snapshots } = (await workingCopies.read(postId, 'UTC'))!
+    return Promise.all(
+      snapshots
+        .filter(({ reason, offeredTo }) => reason === 'conflict' && offeredTo.includes(account))
+        .map(async ({ id }) => (await workingCopies.readSnapshot(postId, id))?.changes),
+    )
+  }
+
+  /** Delivers the post, its revisions and its working copy as siblings. */
+  async replicate(from: number, to: number): Promise<void> {
+    const [source, target] = [this.#servers[from]!.riak, this.#servers[to]!.riak]
+    const revisions = await keysUnder({ riak: source, site: 'blog' }, 'revisions', postId)
+    const objects = { revisions, posts: [postId], sites: [copyKey(postId)] }
+    for (const [type, keys] of Object.entries(objects)) {
+      for (const at of keys.map((key) => ({ type, bucket: 'blog', key }))) {
+        const known = (await target.get(at, {}))?.siblings ?? []
+        for (const { value, contentType } of (await source.get(at, {}))?.siblings ?? []) {
+          if (!known.some((sibling) => Buffer.compare(sibling.value, value) === 0))
+            await target.put(at, { value, contentType }, {})
+        }
+      }
+    }
+  }
+}

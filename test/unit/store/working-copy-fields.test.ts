@@ -1,0 +1,171 @@
+import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+
+import type { PostView } from '../../../src/store/blog/blog.ts'
+import { CopyDocument } from '../../../src/store/working-copies/copy-document.ts'
+import { emptyContent, toBase } from '../../../src/store/working-copies/base.ts'
+import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
+import type { SyncClient } from '../../../src/sync/client.ts'
+import { getFieldArray } from '../../../src/sync/document.ts'
+import { EditorServers, postId } from '../../support/editor-servers.ts'
+
+const servers = new EditorServers()
+let post: PostView
+let ann: SyncClient
+let ben: SyncClient
+
+beforeEach(async () => {
+  post = await servers.start(2, {
+    title: 'Harvest',
+    body: 'Pears.',
+    tags: ['farm', 'old'],
+    summary: 'First',
+    publishedAt: '2031-05-10T09:00:00.000Z',
+  })
+  ann = await servers.openTab('ann')
+  ben = await servers.openTab('ben', 1)
+})
+afterEach(() => servers.stop())
+
+async function deliverBensSave(): Promise<void> {
+  await servers.save(ben, 1)
+  await servers.replicate(1, 0)
+}
+
+describe.each<[string, () => Promise<unknown>]>([
+  ['offline during a save', deliverBensSave],
+  ['across a partition from a save', () => ann.sync().then(deliverBensSave)],
+  ['concurrently with an unsaved change', () => ben.sync().then(() => servers.replicate(1, 0))],
+  [
+    'in a tab that crashed before a save',
+    async () => {
+      const backup = ann.backup()
+      await deliverBensSave()
+      ann = await servers.openTab('ann')
+      ann.recover(backup)
+    },
+  ],
+])('a field that was changed %s', (_, deliver) => {
+  test.each([
+    ['tags', 'farm, old, Ann', 'ben, farm', 'Ann, ben, farm', 0],
+    ['aliases', '/ann', '/ben', '/ann\n/ben', 0],
+    ['summary', 'Same', 'Same', 'Same', 0],
+    ['summary', 'By Ann', 'By Ben', 'By Ben', 1],
+    ['at', '2031-05-11T09:00', '2031-06-01T09:00', '2031-06-01T09:00', 1],
+    ['at', '2031-06-01T09:00', '2031-05-11T09:00', '2031-06-01T09:00', 1],
+    ['at', '', '2031-06-01T09:00', '2031-06-01T09:00', 1],
+  ])('merges %s %j and %j into %j', async (name, anns, bens, merged, overlaps) => {
+    ann.set(name, anns)
+    ben.set(name, bens)
+    await deliver()
+    await ann.sync()
+    expect(ann.fields()[name]).toBe(merged)
+    const snapshots = await servers.readOverlaps('ann')
+    expect(snapshots).toHaveLength(overlaps)
+    if (overlaps > 0) expect([merged, snapshots[0]?.[name]]).toContain(anns)
+  })
+})
+
+test('an unsaved postponement wins over an earlier date from the API', async () => {
+  ann.set('at', '2031-06-01T09:00')
+  await ann.sync()
+  await servers.editByApi(post, { publishedAt: '2031-05-01T09:00:00.000Z' })
+  await ann.sync()
+  expect(ann.fields()['at']).toBe('2031-06-01T09:00')
+  expect(await servers.readOverlaps('ann')).toHaveLength(1)
+})
+
+test('an editor that has seen a postponement can reverse it, in the time zone of the site', async () => {
+  await servers.editByApi(post, { publishedAt: '2031-06-01T09:00:00.000Z' })
+  const tab = await servers.openTab('ann', 0, 'Asia/Tokyo')
+  tab.set('at', '2031-05-01T09:00')
+  await tab.sync()
+  expect(tab.fields()).toMatchObject({ at: '2031-05-01T09:00', zone: 'Asia/Tokyo' })
+  expect(await servers.readOverlaps('ann')).toEqual([])
+})
+
+test.each([
+  ['summary', 'Ripe ', 'and sweet '.repeat(20)],
+  ['tags', 'old, fr', 'uit'],
+  ['slug', 'Ripe P', 'ears'],
+])('typing in the %s field during its own save is no overlap', async (name, saved, more) => {
+  ann.set(name, saved)
+  await servers.save(ann)
+  for (const key of more) ann.set(name, ann.fields()[name]! + key)
+  await ann.sync()
+  await servers.editByApi(await servers.readPost(), { pinned: true })
+  await ann.sync()
+  expect(ann.fields()[name]).toBe(saved + more)
+  expect(await servers.readOverlaps('ann')).toEqual([])
+})
+
+test('a field without a base, from an editor of an earlier release, merges with an outside edit', async () => {
+  getFieldArray(ann.doc).push([['tags', 'ann, farm, old']])
+  await ann.sync()
+  await servers.editByApi(post, { tags: ['api', 'farm'] })
+  await ann.sync()
+  expect(ann.fields()['tags']).toBe('ann, api, farm')
+})
+
+test('a title from the API replaces a conflicting unsaved title, and reports the overlap', async () => {
+  ann.set('title', 'Harvest notes')
+  await ann.sync()
+  await servers.editByApi(post, { title: 'Harvest report' })
+  await ann.sync()
+  expect(ann.fields()['title']).toBe('Harvest report')
+  expect(await servers.readOverlaps('ann')).toMatchObject([{ title: 'Harvest notes' }])
+})
+
+test('a title from the API is not joined to the first title typed into a draft', () => {
+  const document = CopyDocument.fromSaved(seededRandom(1), emptyContent)
+  document.edit('ann', { title: 'Pears' })
+  const titled = { ...emptyContent, fields: { ...emptyContent.fields, title: 'Plums' } }
+  expect(document.importEdit(emptyContent, titled, [])).toMatchObject([
+    { changes: { title: 'Pears' } },
+  ])
+  expect(document.content.changes.title).toBe('Plums')
+})
+
+describe('field limits', () => {
+  const createFields = (count: number, prefix = 'data.recipe.f') =>
+    Array.from({ length: count }, (_, n) => [`${prefix}${n}`, 'x'] as const)
+
+  test('reject too many fields in one sync, over several syncs, and in a form', async () => {
+    getFieldArray(ben.doc).push(createFields(20_000))
+    await expect(ben.sync()).rejects.toThrow('more than 1000')
+    getFieldArray(ann.doc).push(createFields(600))
+    await ann.sync()
+    getFieldArray(ann.doc).push(createFields(600, 'other'))
+    await expect(ann.sync()).rejects.toThrow('more than 1000')
+    const edit = { changes: Object.fromEntries(createFields(20_000)), basedOn: [] }
+    await expect(servers.blog().workingCopies.merge(postId, 'ann', edit)).rejects.toThrow('1000')
+  })
+
+  test.each([
+    ['summary', 'x'.repeat(20_001)],
+    ['tags', createFields(1_001).join()],
+  ])('leave all input in the tab until the oversized %s field is shortened', async (name, text) => {
+    ann.body.insert(0, 'Typed. ')
+    ann.set(name, text)
+    await expect(ann.sync()).rejects.toThrow(new RegExp(`${name}.*shorten it`))
+    expect(ann.backup()).toHaveLength(1)
+    ann.set(name, 'short')
+    await ann.sync()
+    const tab = await servers.openTab('ben')
+    expect(tab.capture()).toMatchObject({ body: 'Typed. Pears.', [name]: 'short' })
+  })
+
+  test('do not block a tab whose oversized field was discarded', async () => {
+    await servers.blog().workingCopies.discard(postId, ann.capture().copy)
+    ann.set('summary', 'x'.repeat(20_001))
+    await ann.sync()
+    expect(ann.isPending).toBe(false)
+  })
+
+  test('do not apply to fields that an earlier release has stored', () => {
+    const changes = { ...Object.fromEntries(createFields(20_000)), title: '', body: '' }
+    const content = { base: toBase(emptyContent), changes, writers: [] }
+    const document = CopyDocument.seed(seededRandom(1), { discards: 0, compactions: 0 }, content)
+    expect(document.resolveFields()).toEqual([])
+    expect(document.content.changes).toEqual(changes)
+  })
+})
