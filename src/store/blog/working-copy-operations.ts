@@ -114,6 +114,8 @@ export interface WorkingCopies {
   ): Promise<PreparedSave>
   /** Call after that save, so that `version` stops counting as changed even if it produced no new revision. */
   finishSave(postId: string, version: string, revision: string): Promise<void>
+  /** @internal Whether `version` descends from `earlier`, with no discard in between. */
+  includes(version: string, earlier: string): Promise<boolean>
   readSnapshot(postId: string, id: string): Promise<WorkingCopyEdit | undefined>
   /** Stops offering a snapshot to the account. */
   dismiss(postId: string, account: string, id: string): Promise<void>

@@ -56,3 +56,11 @@ export function parseVersion(text = ''): Version | undefined {
 export function includesVector(whole: Vector, part: Vector): boolean {
   return [...part].every(([client, clock]) => clock <= (whole.get(client) ?? 0))
 }
+
+export function includesVersion(version: string, earlier: string): boolean {
+  const [whole, part] = [parseVersion(version), parseVersion(earlier)]
+  if (whole === undefined || part === undefined) return false
+  if (whole.epoch === part.epoch) return includesVector(whole.vector, part.vector)
+  const [after, before] = [parseEpoch(whole.epoch), parseEpoch(part.epoch)]
+  return after.discards === before.discards && after.compactions > before.compactions
+}

@@ -195,6 +195,8 @@ export function openWorkingCopies(options: Options): InternalWorkingCopies {
       update(postId, (state) => state.finishSave(version, revision)),
     dismiss: (postId, account, id) =>
       update(postId, (state) => state.snapshots.dismiss(id, account)),
+    includes: async (version, earlier) =>
+      (await import('./versions.ts')).includesVersion(version, earlier),
     recoverLegacyText: options.recoverLegacyText,
 
     async readSnapshot(postId, id) {
