@@ -9,6 +9,7 @@
 import type { ContentType, ContentTypeChange } from '../../../buckets/sites/content-types.ts'
 import type { ThemeSettings } from '../../../buckets/sites/theme.ts'
 import type { PostFields, PostKind, CollaborationInfo } from '../../../buckets/posts/schema.ts'
+import type { SlugRequest } from './draft-slug.ts'
 import type { Authors, Sessions, Tokens, Apps, Passkeys } from './account-operations.ts'
 import type {
   Comments,
@@ -105,6 +106,8 @@ export interface SaveOptions extends WriteTuning, RetryOptions {
   readonly together?: CollaborationInfo | undefined
   /** No user chose the input's slug, so it must not take another post's former URL. */
   readonly isSlugImplicit?: boolean
+  /** @internal The user has confirmed the slug, so a numbered one stays even if the requested one has become free. */
+  readonly keepsSlug?: boolean
   /** Set if this save undoes a restore (`Revision.returnsTo`). */
   readonly returnsTo?: readonly string[] | undefined
 }
@@ -169,7 +172,7 @@ export interface Posts {
     options?: ReadTuning & { readonly includeDraftSlugs?: boolean },
   ): Promise<SlugResolution>
   /** @internal The slug that the post would get if it were published with these fields now. Reserves nothing. */
-  forecastSlug(next: PostFields & { readonly id: string }, isSlugImplicit: boolean): Promise<string>
+  forecastSlug(next: PostFields & { readonly id: string }, options: SlugRequest): Promise<string>
   /** An imported old path (without leading slash). */
   byAlias(path: string): Promise<SlugResolution>
   /**

@@ -95,7 +95,7 @@ export function openPosts(options: PostsOptions): Posts {
 
     flushListings: options.flushListings,
 
-    forecastSlug: (next, isSlugImplicit) => forecastSlug(options, next, isSlugImplicit),
+    forecastSlug: (next, forecast) => forecastSlug(options, next, forecast),
 
     async save(id, input, save) {
       // A client can send back an untitled draft as it read it, so only the base shows whether an empty title is valid.
@@ -124,7 +124,7 @@ export function openPosts(options: PostsOptions): Posts {
       checked ??= checkSave(id, input, save)
       if (written !== undefined) {
         const [saved, incoming] = await Promise.all([
-          afterWrite(options, written, save.isSlugImplicit ?? !('slug' in checked), before),
+          afterWrite(options, written, save.isSlugImplicit ?? !('slug' in checked), before, save),
           listIncomingSaves(history, written.merged.value, known),
         ])
         return { ...saved, own: submitted, cameIn: incoming }
@@ -168,6 +168,7 @@ async function afterWrite(
   written: PostWriteResult,
   isSlugImplicit: boolean,
   before?: MergedPost,
+  { keepsSlug = false }: Pick<SaveOptions, 'keepsSlug'> = {},
 ): Promise<SaveOutcome> {
   const { merged, merge, changed } = written
   const saved = { merge, changed }
@@ -185,7 +186,7 @@ async function afterWrite(
   const { fields } = merged.view
   const isSameSlug = before?.view.fields.slug === fields.slug
   const requestedSlug =
-    isSameSlug && fields.status === 'published'
+    isSameSlug && !keepsSlug && fields.status === 'published'
       ? await findRequestedSlug(history, before, clock.nowMs())
       : undefined
   let onSlugClaimed: (merged: MergedPost) => void = () => undefined
