@@ -267,7 +267,7 @@ const checks = {
     workloads: ['publishing'],
     file: 'src/http/admin/publishing/publish.ts',
     find: 'await confirm(context, saves, warning)',
-    replace: '{}',
+    replace: 'saves',
   },
   'revocation-not-shared': {
     workloads: ['absence'],
