@@ -6,11 +6,17 @@ import { isNumberedSlug } from '../../../buckets/slugs/bucket.ts'
 import { isId } from '../../kernel/ids.ts'
 import type { PostInput } from './post-view.ts'
 
+export interface SlugRequest {
+  readonly isSlugImplicit: boolean
+  /** Slugs that other posts are about to claim. */
+  readonly taken: readonly string[]
+}
+
 type SlugFields = Pick<PostFields, 'title' | 'slug' | 'publishedAt' | 'slugSource'> &
   Partial<Pick<PostFields, 'status'>>
 
 /** Whether the store could have derived the slug from the title. It adds a number or the id if the slug is taken. */
-function matchesTitle({ slug, title }: Pick<PostFields, 'slug' | 'title'>): boolean {
+export function matchesTitle({ slug, title }: Pick<PostFields, 'slug' | 'title'>): boolean {
   const derived = slugify(title)
   if (derived === '') return slug === '' || isId(slug.toUpperCase())
   return slug === derived || isNumberedSlug(slug, derived)

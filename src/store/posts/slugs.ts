@@ -28,6 +28,7 @@ import { ignoreStoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock } from '../../kernel/ports.ts'
 import type { ReadTuning } from '../blog/blog.ts'
+import type { SlugRequest } from '../blog/draft-slug.ts'
 import { unsettled } from '../objects/cluster-state.ts'
 import type { Objects } from '../objects/read-merge-write.ts'
 import { requireKnown } from '../objects/replica-reader.ts'
@@ -179,22 +180,29 @@ export class Slugs {
     key: string,
     claimant: Claimant,
     source: PostSource,
-    isSlugImplicit: boolean,
+    { isSlugImplicit, taken }: SlugRequest,
   ): Promise<string> {
+    if (taken.includes(key)) return this.numbered(key, claimant, source, taken)
     const value = await this.readFresh(key)
     if (value === undefined) return key
     const isUnavailable =
       isTaken(value, claimant.post.id) ||
       (!displacesFormerOwner(claimant, isSlugImplicit) &&
         (await this.#isReserved(source, { key, value }, claimant, true)))
-    return isUnavailable ? this.numbered(key, claimant, source) : key
+    return isUnavailable ? this.numbered(key, claimant, source, taken) : key
   }
 
   /** Finds the first free `<slug>-<n>`. If two servers pick the same one, the second post gets the next number. */
-  async numbered(slug: string, claimant: Claimant, source: PostSource): Promise<string> {
+  async numbered(
+    slug: string,
+    claimant: Claimant,
+    source: PostSource,
+    taken: readonly string[] = [],
+  ): Promise<string> {
     const postId = claimant.post.id
     for (let n = 2; n <= slugNumbersMax; n++) {
       const candidate = withSlugSuffix(slug, n)
+      if (taken.includes(candidate)) continue
       const value = await this.readFresh(candidate)
       if (value === undefined) return candidate
       // Skip even a later competing claim, because its author may already have seen the URL.

@@ -6,6 +6,7 @@ import { validateCustomFields } from '../../content-types/validate-fields.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
 import { hasRole } from '../common/signed-in.ts'
 import { toPostInput, type PostFormValues } from './post-form.ts'
+import { followScheduledTitle } from './scheduled-slug.ts'
 
 /**
  * Includes only the fields that this user may change.
@@ -14,11 +15,12 @@ import { toPostInput, type PostFormValues } from './post-form.ts'
  * @throws InvalidInputError
  */
 export async function buildInput(
-  { web, signedIn }: AdminContext,
+  context: AdminContext,
   id: string,
   values: PostFormValues,
   post: PostView | 'new' | undefined,
 ): Promise<PostInput> {
+  const { web, signedIn } = context
   const { kinds } = (await web.layoutCache.load()).settings
   const saved = post === 'new' ? undefined : post
   const { author, ...input } = toPostInput(values, kinds, saved)
@@ -30,6 +32,7 @@ export async function buildInput(
     ...input,
     ...data,
     ...(post !== undefined && chooseSlug(id, input, saved)),
+    ...(saved && (await followScheduledTitle(context, input, saved))),
     ...(isChosen && { author }),
   }
 }

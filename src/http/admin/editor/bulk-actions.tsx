@@ -20,6 +20,7 @@ import { Button } from '../common/field.tsx'
 import { hasRole, requireRole, mayWrite } from '../common/signed-in.ts'
 import { openSealed, seal } from '../common/sealed.ts'
 import type { IntendedSave } from '../publishing/consequences.ts'
+import { readPlan } from '../publishing/plan.ts'
 import { saveOrPublish } from '../publishing/publish.ts'
 import { findPosts, listPath, readListView, type ListView } from './find-posts.ts'
 import { parseTagList, formatTagList } from './post-form.ts'
@@ -154,7 +155,8 @@ async function readForPublishing(
   const content = await buildInput(context, id, copy.values, post)
   checkPostInput(content, 'change')
   const together = { mark: copy.version, writers: copy.writers }
-  return { ...target, content, together, isSlugImplicit: copy.values.slug === '' }
+  const isSlugImplicit = copy.values.slug === '' || content.slug !== copy.values.slug
+  return { ...target, content, together, isSlugImplicit }
 }
 
 /**
@@ -208,7 +210,11 @@ async function changeEach(
     return [back.status === undefined ? [id, back] : [id, back, toVersion(saved.own)]]
   })
   failed += results.filter((saved) => saved === undefined).length
-  return { changed: undo.length, failed, skipped, untitled, scheduled, undo }
+  // The response to a repeated confirmation also counts the posts that the first one published.
+  const repeated = (readPlan(context) ?? []).filter(({ id }) =>
+    targets.some((target) => target?.post.id === id && target.post.status === 'published'),
+  )
+  return { changed: undo.length + repeated.length, failed, skipped, untitled, scheduled, undo }
 }
 
 function describeUntitled(

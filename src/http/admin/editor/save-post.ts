@@ -2,10 +2,9 @@
  * Saves the editor's form as a revision.
  *
  * Invariant: the revision holds the submitted fields and nothing else. The working copy, which may have changed since,
- * only supplies the co-authors.
+ * supplies the co-authors, and can cause the publish step to be shown again.
  */
 
-import type { PostFields } from '../../../../buckets/post-fields.ts'
 import { ignoreStoreError, OperationError } from '../../../kernel/errors.ts'
 import { reason } from '../../../kernel/faults.ts'
 import type { PostView, PreparedSave, SaveResult } from '../../../store/blog/blog.ts'
@@ -17,7 +16,20 @@ import { attempt } from '../common/best-effort.ts'
 import { getPostId, readEditableOrNewPost, readEditablePost } from '../common/post-access.ts'
 import { reversesUnseenStatus, toPostsVersion } from '../common/seen.ts'
 import { hasRole } from '../common/signed-in.ts'
-import { isDateChanged, isStepCurrent, saveOrPublish } from '../publishing/publish.ts'
+import type { IntendedSave } from '../publishing/consequences.ts'
+import {
+  findLaterEdits,
+  readBaseline,
+  type EditorForm,
+  type LaterEdits,
+} from '../publishing/later-edits.ts'
+import { findApplied, readPlan } from '../publishing/plan.ts'
+import {
+  isDateChanged,
+  isStepCurrent,
+  legacyVersion,
+  saveOrPublish,
+} from '../publishing/publish.ts'
 import { buildInput } from './build-input.ts'
 import { readForSave, requireCopyAccess } from './edit-access.ts'
 import { createDraftIfEdited, findEmptyRevision } from './first-edit.ts'
@@ -61,18 +73,19 @@ async function prepare(context: AdminFormContext): Promise<PreparedSave> {
     unsynced,
   )
   const prepared = await attempt(context, lookup)
-  // The confirmation page and a rejected form both resubmit this field.
-  if (prepared?.version !== undefined) form.set('copy', prepared.version)
+  // The confirmation page and a rejected form both resubmit the version.
+  if (prepared?.version !== undefined) {
+    form.set('copy', prepared.version)
+    form.set('synced', 'yes')
+  }
   return prepared ?? { ...unprepared, version: unsynced === undefined ? shown : undefined }
 }
 
 /**
  * Moves a form that is based on an earlier revision onto the working copy, which has both the form's changes and the
  * later saves. The publish step then shows, and publishes, the merged post.
- *
- * @returns the fields that the form had before.
  */
-async function rebaseForm(context: AdminFormContext, post: PostView): Promise<PostFields> {
+async function rebaseForm(context: AdminFormContext, post: PostView): Promise<void> {
   const { web, form, signedIn } = context
   const { workingCopies } = web.blog
   const changes = readFormValues(form)
@@ -85,7 +98,59 @@ async function rebaseForm(context: AdminFormContext, post: PostView): Promise<Po
   const fields = { ...copy.values, was: copy.basedOn.join('.'), copy: copy.version, synced: 'yes' }
   for (const [name, value] of Object.entries(fields)) form.set(name, value)
   form.delete('shownAt')
-  return previewFields(web, changes, post)
+}
+
+function readEditorForm(context: AdminFormContext, post: PostView | undefined): EditorForm {
+  const { form, field } = context
+  const version = form.has('synced') ? field('copy') : undefined
+  return { id: getPostId(context), post, values: readFormValues(form), version }
+}
+
+/** Finds the edits that were made while the publish step was open, unless its plan has been applied already. */
+async function findEditsSinceStep(
+  context: AdminFormContext,
+  post: PostView | undefined,
+): Promise<LaterEdits | undefined> {
+  if (['', legacyVersion].includes(context.field('confirmed'))) return undefined
+  const [planned] = readPlan(context) ?? []
+  // Without a plan, the changes that an earlier submission made cannot be told from later edits.
+  if (!planned && post?.status === 'published' && !isStepCurrent(context, [{ post }]))
+    return undefined
+  const finding = findLaterEdits(context, readEditorForm(context, post), planned?.baseline)
+  const edits = await attempt(context, finding)
+  return edits && planned && (await findApplied(context, planned)) ? undefined : edits
+}
+
+/**
+ * Updates a form that is about to be published with the changes that its user has to review.
+ *
+ * @returns a redirect instead if only the editor can show them.
+ */
+async function updateForm(
+  context: AdminFormContext,
+  post: PostView | undefined,
+): Promise<Response | Pick<IntendedSave, 'reviewed' | 'isEditedSinceStep'>> {
+  const { web, c, form, field, signedIn } = context
+  const action = readSaveAction(form)
+  const status = statusAfter(action, web.clock.nowMs()).status ?? post?.status
+  if (status !== 'published' || !hasRole(signedIn.role, 'author')) return {}
+  const was = field('was')
+  const isStaleDraft = post !== undefined && post.revision !== was && post.status !== 'published'
+  const needsRebase = isStaleDraft && !wantsJson(c) && !isStepCurrent(context, [{ post }])
+  const edits = await findEditsSinceStep(context, post)
+  if (edits === undefined && !needsRebase) return {}
+
+  const reviewed = previewFields(web, readFormValues(form), post)
+  for (const [name, value] of Object.entries(edits?.changes ?? {})) form.set(name, value)
+  if (edits?.changes['at'] !== undefined) form.delete('shownAt')
+  if (post !== undefined && (needsRebase || edits?.isInCopy === true)) {
+    await rebaseForm(context, post)
+    // The step does not show an unpublishing or a deletion, but the editor does.
+    const seen = toPostsVersion([{ revision: was }])
+    if (was !== '' && (await reversesUnseenStatus(web.blog.posts, post, 'published', seen)))
+      return c.redirect(`${editorPath(post.id)}?outdated`, 303)
+  }
+  return { reviewed, isEditedSinceStep: edits !== undefined }
 }
 
 /**
@@ -129,23 +194,14 @@ async function saveForm(
   context: AdminFormContext,
   { post, isNew }: { readonly post: PostView | undefined; readonly isNew: boolean },
 ): Promise<SaveResult | Response> {
-  const { web, c, form, signedIn } = context
+  const { web, c, form } = context
   const id = getPostId(context)
   // Somebody has published the draft meanwhile, so a save would go live. The text stays in the working copy.
   if (form.has('ifDraft') && post?.status === 'published') return c.json({ next: editorPath(id) })
   const action = readSaveAction(form)
-  const was = form.get('was') ?? ''
-  const isStale = post !== undefined && post.revision !== was
-  const isPublication =
-    action === 'publish' && post?.status !== 'published' && hasRole(signedIn.role, 'author')
-  let reviewed: PostFields | undefined
-  if (isStale && isPublication && !wantsJson(c) && !isStepCurrent(context, [{ post }])) {
-    reviewed = await rebaseForm(context, post)
-    // The step does not show an unpublishing or a deletion, but the editor does.
-    const seen = toPostsVersion([{ revision: was }])
-    if (was !== '' && (await reversesUnseenStatus(web.blog.posts, post, 'published', seen)))
-      return c.redirect(`${editorPath(id)}?outdated`, 303)
-  }
+  const isStale = post !== undefined && post.revision !== form.get('was')
+  const update = await updateForm(context, post)
+  if (update instanceof Response) return update
 
   const after = statusAfter(action, web.clock.nowMs())
   const values = readFormValues(form)
@@ -160,19 +216,22 @@ async function saveForm(
   if (isDiscarded && !isRetraction) throw discardedError()
   const input = isDiscarded ? after : { ...content, ...after }
   const together = version === undefined || isStatusOnly ? undefined : { mark: version, writers }
-  const options = { together, isSlugImplicit: values.slug === '' }
+  const isMoved = values.slug !== '' && (content.slug ?? values.slug) !== values.slug
+  const options = { together, isSlugImplicit: values.slug === '' || isMoved }
   const submitted = { values, action, audience: form.get('audience') }
   const result = await saveOrPublish(context, [
     {
       id,
       post,
       writers,
-      reviewed,
+      ...update,
+      readBaseline: () => readBaseline(context, readEditorForm(context, post)),
+      savedDate: isNew || Number.isNaN(Date.parse(values.exact)) ? undefined : values.exact,
       input,
       options: isNew
         ? options
         : { ...options, ifMatch: readBaseRevisions(form), isForm: true, resolves, submitted },
-      isUpdate: action === 'keep' || (action === 'publish' && !isStale),
+      isUpdate: !isMoved && (action === 'keep' || (action === 'publish' && !isStale)),
     },
   ])
   if (result instanceof Response) return result

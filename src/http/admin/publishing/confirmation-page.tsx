@@ -16,12 +16,14 @@ import { maySendEmail, type Consequences } from './consequences.ts'
 import type { StepNotice } from './email-preview.ts'
 
 /** The fields that this page adds to the form. */
-const ownFields = new Set(['confirmed', 'audience', 'step', 'at', 'shownAt'])
+const ownFields = new Set(['confirmed', 'plan', 'audience', 'step', 'at', 'shownAt'])
 
 interface Confirmation {
   readonly posts: readonly Consequences[]
   readonly emails: readonly EmailMessage[]
   readonly version: string
+  /** The signed `Plan`. */
+  readonly plan: string
   readonly isWebOnly: boolean
   readonly notice: StepNotice | undefined
 }
@@ -190,7 +192,7 @@ export function confirmationPage(
   context: AdminFormContext,
   confirmation: Confirmation,
 ): Promise<Response> {
-  const { posts, emails, version, notice } = confirmation
+  const { posts, emails, version, plan, notice } = confirmation
   const props = { ...confirmation, context }
   const messages = context.locale.admin.publishing
   const { pathname, search } = new URL(context.c.req.url)
@@ -215,7 +217,7 @@ export function confirmationPage(
           {[...context.form].map(([name, value]) =>
             ownFields.has(name) ? null : <input type="hidden" name={name} value={value} />,
           )}
-          <Hidden confirmed={version} />
+          <Hidden confirmed={version} plan={plan} />
           <div>
             {posts.map((post) => (
               <Summary context={context} post={post} />

@@ -21,6 +21,7 @@ import type {
 import { checkPostInput } from '../../../store/blog/post-input.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
 import { attempt } from '../common/best-effort.ts'
+import type { Baseline } from './later-edits.ts'
 
 /** The number of a draft's revisions that are searched for co-authors. */
 const revisionsSearched = 20
@@ -43,6 +44,11 @@ export interface IntendedSave {
   readonly isUpdate?: boolean
   /** What the user last saw, if the post has changed since. */
   readonly reviewed?: PostFields | undefined
+  /** The form was updated with edits that were made while the publish step was open. */
+  readonly isEditedSinceStep?: boolean
+  readonly readBaseline?: () => Promise<Baseline | undefined>
+  /** The post's date according to the form. Used if the post is unreachable. */
+  readonly savedDate?: string | undefined
   /** The accounts whose changes to the working copy are in `input`. */
   readonly writers?: readonly string[] | undefined
   /** The saved content has been published before, here or on another site, so nothing in it is private. */
@@ -50,6 +56,7 @@ export interface IntendedSave {
 }
 
 export interface Consequences {
+  readonly save: IntendedSave
   /** The post after the save. */
   readonly next: PostFields & { readonly id: string }
   readonly action: 'publish' | 'schedule' | 'update'
@@ -61,6 +68,8 @@ export interface Consequences {
   readonly base: PostFields | undefined
   /** The save publishes or schedules the post, releases it before its date, or lists it. */
   readonly isMorePublic: boolean
+  /** The post enters the listings now or at its date, which is when a post is emailed. */
+  readonly becomesListed: boolean
   /** A future date hides a post that readers can see now. */
   readonly goesOffline: boolean
   /** The save must be confirmed even if it sends no email. */
@@ -117,9 +126,10 @@ export async function findConsequences(
     .filter(({ post, input }) => (input.status ?? post?.status) === 'published')
     .filter(({ input }) => Object.keys(input).some((name) => !tagFields.has(name)))
     .map((save) => {
-      const { id, post, input } = save
+      const { id, post, input, savedDate = null } = save
+      const before = post ? pickPostFields(post) : { ...defaultFields, publishedAt: savedDate }
       const next = {
-        ...normaliseFields(checkPostInput(input, 'change'), post && pickPostFields(post)),
+        ...normaliseFields(checkPostInput(input, 'change'), before),
         id,
       }
       const wasListed = post?.kind === 'post' && isListed(post, nowMs)
@@ -150,7 +160,9 @@ export async function findConsequences(
     const isRoutine = isUpdate && !isWider && !goesOffline && email.kind !== 'backdated'
     const staysAsItIs = !becomesListed && !isWider && !goesOffline
     return {
+      save,
       next,
+      becomesListed,
       action: staysAsItIs ? 'update' : isPublic(next, nowMs) ? 'publish' : 'schedule',
       email,
       others,
@@ -162,17 +174,35 @@ export async function findConsequences(
   })
 }
 
-/** Returns the posts with the slugs that publishing will give them, or unchanged if the store does not respond. */
-export async function withForecastSlugs(
+export function forecastSlug(
+  { web }: AdminContext,
+  { input, options }: IntendedSave,
+  next: Consequences['next'],
+  taken: readonly string[] = [],
+): Promise<string> {
+  const isSlugImplicit = options.isSlugImplicit ?? input.slug === undefined
+  return web.blog.posts.forecastSlug(next, { isSlugImplicit, taken })
+}
+
+/** Returns the distinct slugs that publishing gives the posts. A new slug is undefined if the store does not respond. */
+export async function forecastSlugs(
   context: AdminContext,
-  saves: readonly IntendedSave[],
   posts: readonly Consequences[],
-): Promise<readonly Consequences[]> {
-  const forecasting = mapConcurrent(posts, limits.storeConcurrency, async (post) => {
-    const save = saves.find(({ id }) => id === post.next.id)
-    const isSlugImplicit = save?.options.isSlugImplicit ?? save?.input.slug === undefined
-    const slug = await context.web.blog.posts.forecastSlug(post.next, isSlugImplicit)
-    return { ...post, next: { ...post.next, slug } }
-  })
-  return (await attempt(context, forecasting)) ?? posts
+): Promise<readonly (string | undefined)[]> {
+  const forecastAll = async () => {
+    const slugs = await mapConcurrent(posts, limits.storeConcurrency, ({ save, next }) =>
+      forecastSlug(context, save, next).catch(ignoreStoreError),
+    )
+    const taken: string[] = []
+    for (const [at, { save, next }] of posts.entries()) {
+      const slug = slugs[at] ?? ''
+      const isDuplicate = slug !== '' && taken.includes(slug)
+      taken.push(isDuplicate ? await forecastSlug(context, save, next, taken) : slug)
+    }
+    return taken
+  }
+  const slugs = await attempt(context, forecastAll())
+  return posts.map(
+    ({ save, next }, at) => slugs?.[at] || (next.slug === save.post?.slug ? next.slug : undefined),
+  )
 }

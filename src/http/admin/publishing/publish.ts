@@ -3,32 +3,43 @@
  * `posts.create` or `posts.save`.
  *
  *     form ─▶ stays unpublished, or Update with only the publisher's changes ─▶ save
- *          └▶ publish step ─▶ the same form + `confirmed`, `audience` ────────▶ save
+ *          └▶ publish step ─▶ the same form + `plan`, `audience` ─────────────▶ save, or the step again
  *
- * Invariant: the step stores nothing. Its page resubmits the form, so what is published is what was confirmed.
+ * Invariant: a confirmation saves the text, URL, date and audience of its plan (`plan.ts`) once, or saves nothing.
  */
 
 import { hashId } from '../../../../buckets/canonical-json.ts'
 import { mapConcurrent } from '../../../kernel/async.ts'
 import { limits } from '../../../kernel/limits.ts'
-import type { PostInput, Posts, SaveResult } from '../../../store/blog/blog.ts'
+import type { Posts, SaveResult } from '../../../store/blog/blog.ts'
 import { wantsJson, type AdminFormContext } from '../common/admin-page.tsx'
+import { attempt } from '../common/best-effort.ts'
 import { hasRole } from '../common/signed-in.ts'
 import { confirmationPage } from './confirmation-page.tsx'
 import {
   findConsequences,
   maySendEmail,
-  withForecastSlugs,
+  forecastSlugs,
+  type Consequences,
   type IntendedSave,
 } from './consequences.ts'
 import { renderEmails, sendTestEmails } from './email-preview.ts'
+import {
+  applyPlan,
+  describeChange,
+  findApplied,
+  planPost,
+  readPlan,
+  sealPlan,
+  type Plan,
+} from './plan.ts'
 
 /** What the publish step of an older server submits as `confirmed`. It names no revision. */
-const legacyVersion = 'form'
+export const legacyVersion = 'form'
 
 type SaveTarget = Pick<IntendedSave, 'post' | 'isFromStore'> & Partial<Pick<IntendedSave, 'input'>>
 
-/** Identifies everything that the step shows and its form does not resubmit. */
+/** The value of `confirmed`: the stored content that the step showed. Older servers check only this. */
 const computeVersion = (saves: readonly SaveTarget[]): string =>
   hashId(
     saves.map(({ post, input, isFromStore }) => [post?.revision ?? '', isFromStore ? input : {}]),
@@ -44,48 +55,136 @@ export function isStepCurrent({ field }: AdminFormContext, saves: readonly SaveT
 export const isDateChanged = ({ form }: AdminFormContext): boolean =>
   form.has('shownAt') && form.get('shownAt') !== form.get('at')
 
-/** @returns the publish step, or else the fields to add to each publication. */
+const isConfirming = (context: AdminFormContext): boolean =>
+  context.field('confirmed') !== '' && context.field('step') === '' && !isDateChanged(context)
+
+const readAudience = ({ field }: AdminFormContext): 'web' | 'email' | undefined =>
+  (['web', 'email'] as const).find((audience) => audience === field('audience'))
+
+interface Review {
+  /** The saves to make. If absent, the step is shown. */
+  readonly approved?: readonly IntendedSave[]
+  /** What has changed since the step was shown, if anything has. */
+  readonly changes?: readonly string[]
+}
+
+async function reviewPlan(
+  context: AdminFormContext,
+  saves: readonly IntendedSave[],
+  posts: readonly Consequences[],
+  plan: Plan,
+): Promise<Review> {
+  const planned = new Map(plan.map((entry) => [entry.id, entry]))
+  const { dropped } = context.locale.admin.publishing.changed
+  const found = await mapConcurrent(posts, limits.storeConcurrency, async (post) => ({
+    id: post.next.id,
+    change: await describeChange(context, planned.get(post.next.id), post),
+  }))
+  const missing = plan.filter(({ id }) => !posts.some(({ next }) => next.id === id))
+  // Read last, because the other request of a double click may have caused those changes.
+  const applied = new Map(
+    await mapConcurrent(
+      plan,
+      limits.storeConcurrency,
+      async (entry) => [entry.id, await findApplied(context, entry)] as const,
+    ),
+  )
+  const changes = [...found, ...missing.map(({ id }) => ({ id, change: dropped }))].flatMap(
+    ({ id, change }) => (applied.get(id) === undefined ? (change ?? []) : []),
+  )
+  if (changes.length > 0) return { changes: [...new Set(changes)] }
+  const audience = readAudience(context)
+  if (!isConfirming(context) || (!audience && plan.some(({ offersEmail }) => offersEmail)))
+    return {}
+  const approved = saves.map((save) => {
+    const [entry, revision] = [planned.get(save.id), applied.get(save.id)]
+    if (revision === undefined) return entry ? applyPlan(save, entry, audience === 'web') : save
+    // A repeated confirmation changes nothing, except that it can still cancel the email.
+    const cancelsEmail = audience === 'web' && revision.fields.webOnly !== true
+    const input = cancelsEmail ? { webOnly: true } : {}
+    return { ...save, input, options: { ifMatch: [revision.id], keepsSlug: true } }
+  })
+  return { approved }
+}
+
+/** The step of an older server has no plan. */
+function reviewWithoutPlan(
+  context: AdminFormContext,
+  saves: readonly IntendedSave[],
+  posts: readonly Consequences[],
+): Review {
+  if (!isStepCurrent(context, saves) && posts.some(({ isMorePublic }) => isMorePublic))
+    return { changes: [] }
+  if (saves.some((save) => save.isEditedSinceStep)) return { changes: [] }
+  const audience = readAudience(context)
+  if (!isConfirming(context) || (audience === undefined && posts.some(maySendEmail))) return {}
+  const approved = saves.map((save) => {
+    const post = posts.find((each) => each.save === save)
+    // A step without a choice of audience said that no email will be sent.
+    const hasAudience = post && (audience ?? (post.becomesListed && post.action === 'schedule'))
+    return hasAudience ? { ...save, input: { ...save.input, webOnly: audience !== 'email' } } : save
+  })
+  return { approved }
+}
+
+async function review(
+  context: AdminFormContext,
+  saves: readonly IntendedSave[],
+  posts: readonly Consequences[],
+): Promise<Review> {
+  if (context.field('confirmed') === '')
+    return posts.some((post) => post.needsConfirmation || maySendEmail(post))
+      ? {}
+      : { approved: saves }
+  const plan = readPlan(context)
+  // Another date makes a new plan.
+  return plan === undefined || isDateChanged(context)
+    ? reviewWithoutPlan(context, saves, posts)
+    : reviewPlan(context, saves, posts, plan)
+}
+
+/** @returns the publish step, or else the saves to make. */
 async function confirm(
   context: AdminFormContext,
   saves: readonly IntendedSave[],
   warning: string | undefined,
-): Promise<Response | Pick<PostInput, 'webOnly'>> {
+): Promise<Response | readonly IntendedSave[]> {
   const { c, field, signedIn, locale } = context
   // Contributors need no confirmation, because their attempt to publish is rejected.
-  if (!hasRole(signedIn.role, 'author')) return {}
-  const isFromStep = field('confirmed') !== ''
-  const isConfirming = isFromStep && field('step') === '' && !isDateChanged(context)
-  const isCurrent = isStepCurrent(context, saves)
-  const audience = field('audience')
-  const hasAudience = audience === 'web' || audience === 'email'
-  const decision = isFromStep && hasAudience ? { webOnly: audience === 'web' } : {}
-  if (isConfirming && isCurrent && hasAudience) return decision
-
+  if (!hasRole(signedIn.role, 'author')) return saves
   const posts = await findConsequences(context, saves)
-  if (posts.length === 0) return {}
-  const emailed = posts.filter(maySendEmail)
-  // Later saves of a published post have been published themselves, so an update merges with them.
-  const isOutdated = isFromStep && !isCurrent && posts.some(({ isMorePublic }) => isMorePublic)
-  const isApproved = isFromStep
-    ? isConfirming && !isOutdated
-    : !posts.some(({ needsConfirmation }) => needsConfirmation)
-  if (isApproved && (emailed.length === 0 || 'webOnly' in decision)) return decision
+  if (posts.length === 0) return saves
+  const { approved, changes } = await review(context, saves, posts)
+  if (approved !== undefined) return approved
   if (wantsJson(c)) return c.json({ confirm: true })
 
-  const shown = await withForecastSlugs(context, saves, posts)
-  const emails = await renderEmails(context, shown.filter(maySendEmail))
+  const [slugs, baselines] = await Promise.all([
+    forecastSlugs(context, posts),
+    attempt(context, Promise.all(posts.map(async ({ save }) => save.readBaseline?.()))),
+  ])
+  // The URL with the post's id always resolves.
+  const shown = posts.map((post, at) => ({
+    ...post,
+    next: { ...post.next, slug: slugs[at] ?? post.next.id.toLowerCase() },
+  }))
+  const emailed = shown.filter(maySendEmail)
+  const emails = await renderEmails(context, emailed)
   const messages = locale.admin.publishing
   const describeState = async () => {
-    if (isOutdated) return { text: messages.outdated, isBad: true }
+    if (changes !== undefined)
+      return { text: [messages.outdated, ...changes].join(' '), isBad: true }
     if (field('step') === 'test' && emails.length > 0) return sendTestEmails(context, emails)
     if (warning !== undefined) return { text: warning, isBad: true }
     return isDateChanged(context) ? { text: messages.dateChanged, isBad: false } : undefined
   }
+  const audience = readAudience(context)
+  const plan = posts.map((post, at) => planPost(post, slugs[at], baselines?.[at]))
   return confirmationPage(context, {
     posts: shown,
     emails,
     version: computeVersion(saves),
-    isWebOnly: hasAudience ? audience === 'web' : emailed.some(({ next }) => next.webOnly === true),
+    plan: sealPlan(context, plan),
+    isWebOnly: audience ? audience === 'web' : emailed.some(({ next }) => next.webOnly === true),
     notice: await describeState(),
   })
 }
@@ -109,17 +208,15 @@ export async function saveOrPublish(
   saves: readonly IntendedSave[],
   { onError, warning }: PublishOptions = {},
 ): Promise<Response | readonly (SaveResult | undefined)[]> {
-  const decision = await confirm(context, saves, warning)
-  if (decision instanceof Response) return decision
+  const approved = await confirm(context, saves, warning)
+  if (approved instanceof Response) return approved
   const posts: Posts = context.web.blog.posts
   const by = context.signedIn.name
-  return mapConcurrent(saves, limits.storeConcurrency, ({ id, post, input, options }) => {
-    const isPublished = (input.status ?? post?.status) === 'published'
-    const fields = isPublished ? { ...input, ...decision } : input
+  return mapConcurrent(approved, limits.storeConcurrency, ({ id, input, options }) => {
     const saving: Promise<SaveResult | undefined> =
       'ifMatch' in options
-        ? posts.save(id, fields, { ...options, mode: 'change', by })
-        : posts.create(fields, { ...options, id, by })
+        ? posts.save(id, input, { ...options, mode: 'change', by })
+        : posts.create(input, { ...options, id, by })
     return saving.catch(onError)
   })
 }
