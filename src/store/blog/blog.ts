@@ -175,9 +175,7 @@ export interface Posts {
   forecastSlug(next: PostFields & { readonly id: string }, options: SlugRequest): Promise<string>
   /** An imported old path (without leading slash). */
   byAlias(path: string): Promise<SlugResolution>
-  /**
-   * Returns the id of the post that owns a current or former slug or alias, even if it is not public. Costs one read.
-   */
+  /** Returns the id of the post that owns a current or former slug or alias, even if it is not public. Costs one read. */
   findOwnerId(address: PostLocator): Promise<string | undefined>
   revisions(
     id: string,
