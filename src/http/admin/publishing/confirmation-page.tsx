@@ -51,8 +51,9 @@ function Changes({ context, post }: { context: AdminFormContext; post: Consequen
   const { base, next } = post
   if (base === undefined) return null
   const { autosaves, compare } = context.locale.admin
-  // The summary shows the status and the date.
-  const before = { ...base, status: next.status, publishedAt: next.publishedAt }
+  // The summary shows the status and the date, but not that the date has changed since the user saw it.
+  const { publishedAt } = post.save.reviewed ?? next
+  const before = { ...base, status: next.status, publishedAt }
   // Without an earlier version, the diff is the whole post.
   return (
     <details class="changes" open={base.title + base.body !== ''}>
