@@ -157,14 +157,14 @@ const draft = defineSubject({
       name: 'publish in the editor',
       prepare: confirmed(viaEditor('publish')),
       isAcknowledged: reportsSave,
-      effect: { status: 'published' },
+      effect: { status: 'published', isWebOnly: true },
       mayBeRejected: post.asksAgain,
     },
     {
       name: 'publish in the list',
       prepare: confirmed(viaList('published')),
       isAcknowledged: reportsSuccess,
-      effect: { status: 'published' },
+      effect: { status: 'published', isWebOnly: true },
       mayBeRejected: post.asksAgain,
     },
     {
