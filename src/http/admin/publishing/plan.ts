@@ -158,7 +158,8 @@ export function applyPlan(
     ...save,
     input: {
       ...save.input,
-      ...(setsSlug && { slug: slug.saved }),
+      // Both depend on what this server has read, but a retry must have the same input.
+      ...(setsSlug && { slug: slug.saved, slugSource: '' }),
       ...(offersEmail ? { webOnly: isWebOnly } : mayBeEmailedLater && { webOnly: true }),
     },
     options: { ...save.options, ...(slug && { keepsSlug: slug.saved === slug.shown }) },
