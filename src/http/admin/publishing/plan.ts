@@ -148,9 +148,10 @@ export async function describeChange(
 /** Returns the save with the URL and the audience that were confirmed. */
 export function applyPlan(
   save: IntendedSave,
-  { slug, offersEmail, becomesListed, action, publishedAt }: PlannedPost,
+  planned: PlannedPost,
   isWebOnly: boolean,
 ): IntendedSave {
+  const { slug, offersEmail, becomesListed, action, publishedAt } = planned
   // A post with a past date may have been emailed already, and its failed emails can still be resent.
   const mayBeEmailedLater = becomesListed && (action === 'schedule' || publishedAt === null)
   const setsSlug = slug && (save.input.slug !== undefined || save.post === undefined)
@@ -162,6 +163,11 @@ export function applyPlan(
       ...(setsSlug && { slug: slug.saved, slugSource: '' }),
       ...(offersEmail ? { webOnly: isWebOnly } : mayBeEmailedLater && { webOnly: true }),
     },
-    options: { ...save.options, ...(slug && { keepsSlug: slug.saved === slug.shown }) },
+    options: {
+      ...save.options,
+      // Web only is a retraction, which without a key counts as a new save on each attempt.
+      ...('ifMatch' in save.options && { idempotencyKey: hashId(planned) }),
+      ...(slug && { keepsSlug: slug.saved === slug.shown }),
+    },
   }
 }
