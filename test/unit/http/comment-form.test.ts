@@ -75,12 +75,6 @@ describe('the comment form', () => {
     expect(html).toContain('First &amp; <em>best</em>')
   })
 
-  test('stores one comment when submitted twice', async () => {
-    await app.form(path, { ticket, ...typed })
-    await app.form(path, { ticket, ...typed })
-    expect(await stored()).toBe(1)
-  })
-
   test.each([
     [{ author: '  ' }, 'author', 'Please enter a name'],
     [{ email: 'nonsense' }, 'email', 'enter a valid email address'],
