@@ -49,6 +49,7 @@ export class Server implements Connection {
       log,
       spam: { check: scriptedCheck(), mode: 'act' },
       sendLetter: () => Promise.resolve(),
+      webhookClient: { isBlocked: () => Promise.resolve(false), post: () => Promise.resolve(204) },
       config: { publicUrl, trustProxy: 0, secret, sendsMail: true },
     }))
   }
