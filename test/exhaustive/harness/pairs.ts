@@ -78,8 +78,11 @@ async function runInOrder(pair: Pair, retry?: 'connected' | 'isolated'): Promise
     : inSequence(initial, [first])
   if (retry === undefined) return trial.expectOneOf(expected)
   await trial.send(firstWrite, third)
+  // A server that has seen neither write stores the retry as the last write.
+  const isLastWrite =
+    retry === 'isolated' && subject.lastWriteWins?.some((name) => name in first.effect) === true
   // A repeated retraction may count as a new one, which hides more and destroys nothing.
-  const repeated = first.isRetraction ? [concurrently(scene, first, second)] : []
+  const repeated = first.isRetraction || isLastWrite ? [concurrently(scene, first, second)] : []
   return trial.expectOneOf(expected, ...repeated)
 }
 

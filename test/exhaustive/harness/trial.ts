@@ -68,7 +68,7 @@ export class Trial {
     const response = await this.world.step(async () => {
       const sent = await send(server, request)
       return isLost() ? undefined : sent
-    })
+    }, operation.durationMs)
     const { status = 0 } = response ?? {}
     let isAcknowledged = status > 0 && status < 400
     if (response !== undefined && operation.isAcknowledged !== undefined) {
