@@ -9,7 +9,7 @@ import {
   type ContentTypeField,
   type ContentTypeSchema,
 } from '../../../../buckets/sites/content-types.ts'
-import { canonicalJson } from '../../../../buckets/canonical-json.ts'
+import { canonicalJson, hashId } from '../../../../buckets/canonical-json.ts'
 import { slugify } from '../../../../buckets/names.ts'
 import { useAdminMessages, formatPlural, useLocale } from '../../i18n/locale.ts'
 import { fill, fillWith, type AdminMessages } from '../../i18n/messages.ts'
@@ -231,10 +231,10 @@ function nameFromTitle(title: string): string {
   return letters.replace(/^[^a-z]+/, '').slice(0, 40)
 }
 
-function numberedName(kinds: readonly ContentType[]): string {
-  let number = 1
-  while (kinds.some(({ name }) => name === `kind-${number}`)) number += 1
-  return `kind-${number}`
+/** A hash of the title lets a retry find the type, and keeps apart types that two servers create concurrently. */
+function fallbackName(title: string, kinds: readonly ContentType[]): string {
+  const existing = kinds.find(({ schema }) => schema.title === title)
+  return existing?.name ?? `kind-${hashId(title).slice(0, 6)}`
 }
 
 type FormChange = ContentTypeChange & Pick<FormState, 'skipped'>
@@ -247,10 +247,11 @@ function readChange(
   const { presets } = locale.admin
   const name = form.get('kind') ?? ''
   const action = form.get('do')
-  if (action === 'begin') return buildStarterTypes(presets).find((kind) => kind.name === name)
+  if (action === 'begin')
+    return [...kinds, ...buildStarterTypes(presets)].find((kind) => kind.name === name)
   if (action === 'make') {
     const title = (form.get('title') ?? '').trim()
-    const name = nameFromTitle(title) || numberedName(kinds)
+    const name = nameFromTitle(title) || fallbackName(title, kinds)
     const known = kinds.find((kind) => kind.name === name)
     return known ?? { name, schema: { type: 'object', title, properties: {} } }
   }

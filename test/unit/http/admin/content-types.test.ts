@@ -109,9 +109,21 @@ describe('the content types page', () => {
     expect(names).toHaveLength(6)
   })
 
-  test('accepts a non-Latin type name', async () => {
-    const created = await send('/admin/kinds', { do: 'make', title: '本' })
-    expect(created.headers.get('location')).toBe('/admin/kinds?kind=kind-1&done=saved')
+  test('creates one type for a non-Latin name, however often the form is submitted', async () => {
+    const schema = { type: 'object', title: '歌', properties: {} } as const
+    await app.blog.changeSettings({ kinds: [{ name: 'kind-1', schema }] }, 'ann')
+    const create = async (title: string) =>
+      (await send('/admin/kinds', { do: 'make', title })).headers.get('location')
+    expect(await create('歌')).toBe('/admin/kinds?kind=kind-1&done=saved')
+    expect(await create('本')).toBe(await create('本'))
+    expect((await app.blog.settings()).kinds).toHaveLength(2)
+  })
+
+  test('keeps the changes to a built-in type when it is added again', async () => {
+    await addStarterType('recipe')
+    await send('/admin/kinds', { do: 'save', kind: 'recipe', title: 'Dish' })
+    await addStarterType('recipe')
+    expect((await app.blog.settings()).kinds).toMatchObject([{ schema: { title: 'Dish' } }])
   })
 
   test('preserves post data when a type is removed', async () => {
