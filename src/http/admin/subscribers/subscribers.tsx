@@ -4,6 +4,7 @@ import type { Child } from 'hono/jsx'
 
 import { isEmailHash, hashEmail } from '../../../../buckets/subscribers/reader.ts'
 import { isFrequency } from '../../../../buckets/subscribers/subscriber.ts'
+import { ignoreStoreError } from '../../../kernel/errors.ts'
 import type { Subscriber, SubscriberState } from '../../../store/blog/blog.ts'
 import { subscriberStates } from '../../../store/blog/subscriber-operations.ts'
 import { useAdminMessages, useLocale } from '../../i18n/locale.ts'
@@ -55,7 +56,8 @@ export async function show(
   const [everyPost = 0, weekly = 0] = counts
   context.subscriberCount.set(everyPost + weekly)
   const done = new Map(Object.entries(messages.done)).get(c.req.query('done') ?? '')
-  const deliveries = await readDeliveries(context, newsletter)
+  // Unavailable posts must not hide the subscribers, or the result of an action.
+  const deliveries = (await readDeliveries(context, newsletter).catch(ignoreStoreError)) ?? []
   const listUrl = `${path}?state=${state}`
   const hasOlder = find === '' && skip + pageLength < (counts[subscriberStates.indexOf(state)] ?? 0)
   return adminPage(context, {
