@@ -54,6 +54,7 @@ function EmailPreferences({ key, choices, comment, isResult }: EmailPreferencesP
         </p>
       ) : (
         <form method="post" action={path} class="respond">
+          <input type="hidden" name="seen" value={choices.version ?? ''} />
           <p class="buttons">
             {buttons.map(({ choice, words }, at) => (
               <button
@@ -79,12 +80,17 @@ function EmailPreferences({ key, choices, comment, isResult }: EmailPreferencesP
   )
 }
 
-export function emailPreferencesPage(web: AppContext, props: EmailPreferencesProps): Page {
+export function emailPreferencesPage(
+  web: AppContext,
+  props: EmailPreferencesProps,
+  status = 200,
+): Page {
   const layout = web.layoutCache.cached()
   const head = { title: layout.locale.messages.replyNotifications.title, isUnlisted: true }
   const page = htmlPage(web, layout, head, <EmailPreferences {...props} />, {
     dependsOn: [],
     isCacheable: false,
+    status,
   })
   return withHeaders(page, secretUrlHeaders)
 }

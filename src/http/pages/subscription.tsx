@@ -153,6 +153,7 @@ export function SubscriptionChoices(props: {
         <bdi>{email}</bdi>
       </p>
       <form method="post" action={action}>
+        <input type="hidden" name="seen" value={subscriber.version ?? ''} />
         <p class="buttons">
           {buttons.map(([choice, label], at) => (
             <button

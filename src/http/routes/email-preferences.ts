@@ -7,7 +7,7 @@
 
 import type { Context } from 'hono'
 
-import { ignoreStoreError } from '../../kernel/errors.ts'
+import { ignoreStoreError, UnseenRetractionError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { systemActors } from '../../kernel/reserved-names.ts'
 import type { ReaderChoice } from '../../store/blog/blog.ts'
@@ -29,7 +29,12 @@ const parseChoice = (sent: string | undefined): ReaderChoice =>
   sent === 'mail' || sent === 'post' ? sent : 'none'
 
 /** @param choice - omit it to show the page without changing anything. */
-async function respond(web: AppContext, c: Context<Env>, choice?: ReaderChoice): Promise<Response> {
+async function respond(
+  web: AppContext,
+  c: Context<Env>,
+  choice?: ReaderChoice,
+  seen?: string,
+): Promise<Response> {
   const { replyNotifications, subscribers } = web.blog
   const key = c.req.query('key') ?? ''
   const { reader, commentId } = requireFound(decryptMailKey(key, web.config.secret))
@@ -37,15 +42,19 @@ async function respond(web: AppContext, c: Context<Env>, choice?: ReaderChoice):
   const reading = readComment(web, commentId)
   const needsPost = choice === 'mail' || choice === 'post'
   const comment = await (needsPost ? reading : reading.catch(ignoreStoreError))
+  const show = (choices: EmailPreferencesProps['choices'], status?: number) =>
+    web.pages.privately(
+      c,
+      emailPreferencesPage(web, { key, choices, comment, isResult: choice !== undefined }, status),
+    )
+  if (choice === undefined) return show(await replyNotifications.choicesOf(reader))
   if (choice === 'none') await subscribers.choose(reader, 'left', systemActors.author)
-  const choices =
-    choice === undefined
-      ? await replyNotifications.choicesOf(reader)
-      : await replyNotifications.choose(reader, choice, comment?.postId)
-  return web.pages.privately(
-    c,
-    emailPreferencesPage(web, { key, choices, comment, isResult: choice !== undefined }),
-  )
+  try {
+    return await show(await replyNotifications.choose(reader, choice, comment?.postId, { seen }))
+  } catch (error) {
+    if (!(error instanceof UnseenRetractionError)) throw error
+    return show(await replyNotifications.choicesOf(reader), 409)
+  }
 }
 
 export const showEmailPreferences = (web: AppContext, c: Context<Env>): Promise<Response> =>
@@ -53,5 +62,5 @@ export const showEmailPreferences = (web: AppContext, c: Context<Env>): Promise<
 
 export async function updateEmailPreferences(web: AppContext, c: Context<Env>): Promise<Response> {
   const form = await readForm(c, limits.formBytesMax)
-  return respond(web, c, parseChoice(form.get('choice')))
+  return respond(web, c, parseChoice(form.get('choice')), form.get('seen'))
 }

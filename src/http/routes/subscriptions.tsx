@@ -8,7 +8,7 @@
 import type { Context } from 'hono'
 import type { Child } from 'hono/jsx'
 
-import { OperationError } from '../../kernel/errors.ts'
+import { OperationError, UnseenRetractionError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { systemActors } from '../../kernel/reserved-names.ts'
 import { isPlainEmailAddress, normaliseEmail } from '../../kernel/text.ts'
@@ -82,6 +82,7 @@ async function show(
   web: AppContext,
   c: Context<Env>,
   find: (reader: string) => Promise<Subscriber | undefined>,
+  status = 200,
 ): Promise<Response> {
   const { secret } = web.config
   const reader = requireFound(decryptSubscriptionKey(c.req.query('key') ?? '', secret))
@@ -93,7 +94,7 @@ async function show(
       isResult={c.req.method === 'POST'}
     />
   )
-  return web.pages.privately(c, newsletterPage(web, choices))
+  return web.pages.privately(c, newsletterPage(web, choices, status))
 }
 
 export function showSubscription(web: AppContext, c: Context<Env>): Promise<Response> {
@@ -101,9 +102,16 @@ export function showSubscription(web: AppContext, c: Context<Env>): Promise<Resp
 }
 
 export async function receiveSubscription(web: AppContext, c: Context<Env>): Promise<Response> {
-  const choice = (await readForm(c, limits.formBytesMax)).get('choice')
+  const { subscribers } = web.blog
+  const form = await readForm(c, limits.formBytesMax)
+  const [choice, seen] = [form.get('choice'), form.get('seen')]
   const subscription = choice === 'each' || choice === 'weekly' ? choice : 'left'
-  return show(web, c, (reader) =>
-    web.blog.subscribers.choose(reader, subscription, systemActors.author),
-  )
+  try {
+    return await show(web, c, (reader) =>
+      subscribers.choose(reader, subscription, systemActors.author, { seen }),
+    )
+  } catch (error) {
+    if (!(error instanceof UnseenRetractionError)) throw error
+    return show(web, c, (reader) => subscribers.read(reader), 409)
+  }
 }

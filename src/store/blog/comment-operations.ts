@@ -10,7 +10,7 @@ import type { PostFields } from '../../../buckets/posts/schema.ts'
 import type { ModeratorNotificationState } from '../../../buckets/subscribers/reader.ts'
 import type { RecordImportSteps } from './backup-operations.ts'
 import type { PostView } from './post-view.ts'
-import type { ReadTuning, WriteTuning } from './tuning.ts'
+import type { ReadTuning, SeenVersion, WriteTuning } from './tuning.ts'
 import type { MentionProgress } from '../../../buckets/webmentions/bucket.ts'
 import type { LeasedJob } from '../../kernel/lease-keeper.ts'
 
@@ -367,6 +367,8 @@ export interface ReaderChoices {
   readonly askedMs: number
   /** Opt-out time in epoch ms, by post id. */
   readonly stopped: ReadonlyMap<string, number>
+  /** The value for `seen` in `choose`. Absent if there is no opt-out to reverse: pass the empty string then. */
+  readonly version?: string
 }
 
 /** `mail` opts in, `post` opts out for one post, and `none` opts out entirely. */
@@ -389,7 +391,12 @@ export interface ReplyNotifications {
   /** Records that a confirmation request was just sent. */
   asked(reader: string): Promise<void>
   /** @param postId - undefined if the post no longer exists. @returns the updated preferences. */
-  choose(reader: string, choice: ReaderChoice, postId: string | undefined): Promise<ReaderChoices>
+  choose(
+    reader: string,
+    choice: ReaderChoice,
+    postId: string | undefined,
+    options?: SeenVersion,
+  ): Promise<ReaderChoices>
   /** Reads the notification progress of the moderator with this email address. */
   newsOf(email: string): Promise<ModeratorNotificationState>
   noteNews(email: string, progress: ModeratorNotificationState): Promise<void>

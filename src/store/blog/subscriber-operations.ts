@@ -55,6 +55,8 @@ export interface Subscriber {
   readonly legacyRejectedMs?: number
   /** Dropped by this blog, as opposed to imported as undeliverable. */
   readonly isRestorable?: boolean
+  /** The value for `seen` in `choose`. Absent if there is no unsubscribe to reverse: pass the empty string then. */
+  readonly version?: string
 }
 
 /** A subscriber imported from another platform. */
@@ -84,7 +86,12 @@ export interface Subscribers {
   /** Subscribes to confirmation emails queued on this server. @returns an unsubscribe function. */
   onAsked(listener: () => void): () => void
   /** Sets the subscription. @returns undefined for an unknown subscriber. */
-  choose(reader: string, subscription: Subscription, by: string): Promise<Subscriber | undefined>
+  choose(
+    reader: string,
+    subscription: Subscription,
+    by: string,
+    options?: SeenVersion,
+  ): Promise<Subscriber | undefined>
   /**
    * Imports a subscriber. A choice made on this blog wins; between two imports, the one that sends less email wins.
    * @returns whether anything changed.

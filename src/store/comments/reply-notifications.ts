@@ -11,6 +11,7 @@ import type { CommentValue } from '../../../buckets/comments/schema.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
 import { isPublic } from '../../../buckets/post-fields.ts'
 import { writeRetractable } from '../../../buckets/retractable.ts'
+import { reversesUnseen, toRegistersVersion } from '../../../buckets/seen.ts'
 import {
   byErasure,
   readerObjectKey,
@@ -18,7 +19,7 @@ import {
   readers,
   type ReaderValue,
 } from '../../../buckets/subscribers/reader.ts'
-import { ignoreStoreError } from '../../kernel/errors.ts'
+import { ignoreStoreError, UnseenRetractionError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { Listeners } from '../../kernel/async.ts'
 import type {
@@ -167,11 +168,15 @@ export function openReplyNotifications(
       await change(reader, () => ({ schema: 1, askedMs: clock.nowMs() }))
     },
 
-    async choose(reader, choice, postId) {
+    async choose(reader, choice, postId, { seen } = {}) {
       const choices = await change(reader, (stored, now) => {
         const nonce = random.uint32().toString(36)
         const postChoice = stored.posts?.find(({ id }) => id === postId)
         const wants = choice === 'mail'
+        const hasUnseenOptOut =
+          reversesUnseen(stored.wants, seen, (write) => !write.value) ||
+          reversesUnseen(postChoice, seen, (write) => !write.wants)
+        if (wants && hasUnseenOptOut) throw new UnseenRetractionError(['choice'])
         const appliesToPost = choice !== 'none' && postId !== undefined
         return {
           schema: 1,
@@ -202,9 +207,11 @@ function toMailedComment(value: CommentValue): MailedComment {
 
 function toReaderChoices({ wants, askedMs = 0, posts = [] }: ReaderValue): ReaderChoices {
   const stopped = posts.filter((post) => !post.wants)
+  const optOuts = wants?.value === false ? [wants, ...stopped] : stopped
   return {
     wants: wants?.by === byErasure ? undefined : wants?.value,
     askedMs,
     stopped: new Map(stopped.map(({ id, clock }) => [id, clock])),
+    ...(optOuts.length > 0 && { version: toRegistersVersion(optOuts) }),
   }
 }

@@ -3,6 +3,7 @@
 import { termRange, timeDigits, timeMsSchema } from '../../../buckets/bucket.ts'
 import { nextClock, timeMsMax, type Register } from '../../../buckets/lattice.ts'
 import { writeRetractable } from '../../../buckets/retractable.ts'
+import { reversesUnseen, toRegistersVersion } from '../../../buckets/seen.ts'
 import { pruneMissedPosts } from '../../../buckets/subscribers/missed-posts.ts'
 import { hashEmail } from '../../../buckets/subscribers/reader.ts'
 import {
@@ -24,6 +25,7 @@ import {
 } from '../../../buckets/subscribers/subscriber.ts'
 import { mapConcurrent, prefetch, Listeners, retryWhileBusy } from '../../kernel/async.ts'
 import type { Pace } from '../../kernel/background-pace.ts'
+import { UnseenRetractionError } from '../../kernel/errors.ts'
 import { Issues } from '../../kernel/input-issues.ts'
 import { limits } from '../../kernel/limits.ts'
 import { systemActors } from '../../kernel/reserved-names.ts'
@@ -196,13 +198,17 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
       if (written !== undefined) listeners.emit()
     },
 
-    async choose(reader, subscription, by) {
+    async choose(reader, subscription, by, { seen } = {}) {
       // An unsubscribe is always stored: the subscription may not have arrived from another data centre yet.
       const written = await change(
         reader,
         subscription === 'left' ? 'create' : 'skip',
         (stored, register) => {
-          if (isErasedSubscriber(stored) && subscription !== 'left') return undefined
+          if (subscription !== 'left') {
+            if (isErasedSubscriber(stored)) return undefined
+            if (reversesUnseen(stored.subscription, seen, ({ value }) => value === 'left'))
+              throw new UnseenRetractionError(['subscription'])
+          }
           const begins = isFrequency(subscription) && !isFrequency(stored.subscription?.value)
           const fresh = { toldMs: clock.nowMs(), delivery: register({ againMs: null, reply: '' }) }
           return {
@@ -406,5 +412,8 @@ function toSubscriber(reader: string, value: SubscriberValue | undefined): Subsc
     ...(value.importedMs !== undefined && { importedMs: value.importedMs }),
     ...(isLegacyRejection(value) && { legacyRejectedMs: value.toldMs }),
     ...(isRestorable(value) && { isRestorable: true }),
+    ...(value.subscription?.value === 'left' && {
+      version: toRegistersVersion([value.subscription]),
+    }),
   }
 }

@@ -110,6 +110,21 @@ describe('the email preferences link', () => {
     expect(await wants()).toBe(false)
   })
 
+  test.each(['post', 'none'])(
+    'does not reverse the opt-out "%s" from a stale page',
+    async (choice) => {
+      const read = () => app.blog.replyNotifications.choicesOf(comment.reader)
+      const optIn = sentForm(await (await app.get(path)).text(), '/mail?', {
+        button: ['choice', 'mail'],
+      })
+      await app.form(path, optIn)
+      await press(choice)
+      const optedOut = await read()
+      expect((await app.form(path, optIn)).status).toBe(409)
+      expect(await read()).toEqual(optedOut)
+    },
+  )
+
   test('does not expose the email hash', () => {
     const key = path.split('key=')[1] ?? ''
     expect(path + Buffer.from(key, 'base64url').toString()).not.toContain(comment.reader)

@@ -1,8 +1,10 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 
 import { hashEmail } from '../../../buckets/subscribers/reader.ts'
-import { createMailKey, subscriptionLink } from '../../../src/http/comments/mail-link.ts'
+import { subscriptionLink } from '../../../src/http/comments/mail-link.ts'
 import { subscriberCountTtlMs } from '../../../src/http/admin/common/subscriber-count.ts'
+import { OperationError } from '../../../src/kernel/errors.ts'
+import { sentForm } from '../../support/sent-form.ts'
 import { ServerGroup } from '../../support/server-group.ts'
 import { findHtmlErrors } from '../../support/validate-html.ts'
 import { openTestApp, testSecret, type TestApp } from '../../support/test-app.ts'
@@ -96,19 +98,24 @@ describe('the subscription link', () => {
     expect(await stateOfAna()).toBe('left')
   })
 
+  test('reverses an unsubscribe only from a page that displayed it', async () => {
+    const loadForm = async () =>
+      sentForm(await open(link), '/subscription?', { button: ['choice', 'weekly'] })
+    const stale = await loadForm()
+    await app.form(link, { choice: 'left' })
+    const rejected = await app.form(link, stale)
+    expect([rejected.status, await stateOfAna()]).toEqual([409, 'left'])
+    expect(await rejected.text()).toContain('You are not subscribed')
+    await app.form(link, await loadForm())
+    expect(await stateOfAna()).toBe('weekly')
+  })
+
   test('rejects another blog’s key and does not restore an erased address', async () => {
     const foreign = subscriptionLink(hashEmail(ana), 'another secret')
     expect((await app.form(foreign, { choice: 'each' })).status).toBe(404)
     await app.blog.erasures.erase({ kind: 'person', id: ana }, 'ada')
     expect((await app.form(link, { choice: 'each' })).status).toBe(200)
     expect(await stateOfAna()).toBeUndefined()
-  })
-
-  test('stopping all email from a reply notification also unsubscribes', async () => {
-    await app.form(link, { choice: 'each' })
-    const key = createMailKey({ reader: hashEmail(ana), commentId: '0'.repeat(26) }, testSecret)
-    await app.form(`/mail?key=${key}`, { choice: 'none' })
-    expect(await stateOfAna()).toBe('left')
   })
 })
 
@@ -123,6 +130,11 @@ describe('subscriber CSV files', () => {
     expect(again).toContain('<code>nobody</code>')
     expect(await findHtmlErrors(again)).toEqual([])
     expect(await app.blog.subscribers.count('left')).toBe(2)
+  })
+
+  test('report their result while the list of posts is unavailable', async () => {
+    app.blog.failing.set('listings.page', new OperationError('BLOG_UNSETTLED', 'nodes are down'))
+    expect(await (await upload({ 'a.csv': ana })).text()).toContain('Added or updated: 1.')
   })
 
   test('support a dry run, and an undo that keeps existing subscribers', async () => {
