@@ -1,0 +1,4 @@
+import { checkSubject } from './harness/check.ts'
+import { webhookSubjects } from './table/webhooks.ts'
+
+webhookSubjects.forEach(checkSubject)
