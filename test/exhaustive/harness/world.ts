@@ -75,18 +75,21 @@ export class World {
 
   /** @param skewMs - how far its clock is ahead. */
   startServer(skewMs = 0): Server {
+    return new Server(this.store, this.createClock(skewMs), ++this.#seed)
+  }
+
+  createClock(skewMs: number): Clock {
     const after: Clock['after'] = (delayMs, task) => {
       const timer = { atMs: this.#elapsedMs + delayMs, task }
       this.#timers.add(timer)
       return { cancel: () => void this.#timers.delete(timer) }
     }
-    const clock: Clock = {
+    return {
       nowMs: () => Math.floor(this.#startMs + this.#elapsedMs + skewMs),
       monotonicMs: () => this.#elapsedMs,
       after,
       afterTurn: (task) => void after(0, task),
     }
-    return new Server(this.store, clock, ++this.#seed)
   }
 
   /** Runs the work, and whatever it leaves running in the background, for `durationMs` of virtual time. */
