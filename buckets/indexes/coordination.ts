@@ -3,11 +3,13 @@
  *
  *     record       id           clock        version        data.count
  *     lease        `lease`      LWW clock    holder         expiry, or 0 if released
+ *     claim        `claim/<id>` LWW clock    `ended`, empty expiry, or 0 if ended
  *     completion   `verified`   LWW clock    writer         completion time
  *     heartbeat    server name  LWW clock    release        time of writing
  *     watermark    its name     the value    empty          0
  *
- * The merge of catalogs keeps the entry with the higher clock. Earlier releases read and write the same entries.
+ * The merge of catalogs keeps the entry with the higher clock. Earlier releases read and write the same entries,
+ * except for claims, which they preserve and ignore.
  */
 
 import type { Directory, Entry, Listing } from '../listing-schema.ts'
@@ -58,6 +60,41 @@ export function parseLease(stored: Catalog | undefined): LeaseRecord | undefined
 
 export function encodeLease({ holder, expiresAtMs, clock }: LeaseRecord): Catalog {
   return buildCatalog([buildEntry('lease', clock, holder, expiresAtMs)])
+}
+
+const claimPrefix = 'claim/'
+
+/** Ended claims stop a sibling or a stale replica from restoring them. This many of the newest are kept. */
+const endedClaimsMax = 16
+
+/** One record for each server that holds the lease, competes for it, or did so recently. */
+export function parseClaims(stored: Catalog | undefined): readonly LeaseRecord[] {
+  return (stored?.entries ?? [])
+    .filter(({ id }) => id.startsWith(claimPrefix))
+    .map(({ id, data, clock }) => ({
+      holder: id.slice(claimPrefix.length),
+      expiresAtMs: data?.count ?? 0,
+      clock,
+    }))
+}
+
+/** Replaces all claims. At equal clocks an ended claim wins the merge, so ending one never overrides its renewal. */
+export function replaceClaims(
+  stored: Catalog | undefined,
+  claims: readonly LeaseRecord[],
+): Catalog {
+  const catalog: Catalog = stored ?? emptyDirectory()
+  const entries = catalog.entries.filter(({ id }) => !id.startsWith(claimPrefix))
+  const open = claims.filter(({ expiresAtMs }) => expiresAtMs > 0)
+  const ended = claims
+    .filter(({ expiresAtMs }) => expiresAtMs === 0)
+    .sort((a, b) => b.clock - a.clock)
+  return putEntries(
+    { ...catalog, entries },
+    [...open, ...ended.slice(0, endedClaimsMax)].map(({ holder, expiresAtMs, clock }) =>
+      buildEntry(claimPrefix + holder, clock, expiresAtMs === 0 ? 'ended' : '', expiresAtMs),
+    ),
+  )
 }
 
 export function parseCompletion(stored: Catalog | undefined): CompletionRecord | undefined {

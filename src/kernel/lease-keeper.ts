@@ -30,6 +30,12 @@ export interface LeaseUser {
   readonly onLost: () => void
 }
 
+/** How long after the start of a renewal no other server takes the lease. */
+export function leaseValidityMs(takeoverMs: number | undefined): number {
+  // Other servers compare the stored expiry with their own clocks. The last quarter allows for skew.
+  return takeoverMs ?? limits.leaseMs * 0.75
+}
+
 export class LeaseKeeper {
   readonly lease: LeasedJob
   readonly #clock: Clock
@@ -44,8 +50,7 @@ export class LeaseKeeper {
   constructor(lease: LeasedJob, { takeoverMs }: LeaseRule, clock: Clock) {
     this.lease = lease
     this.#clock = clock
-    // Other servers compare the stored expiry with their own clocks. The last quarter allows for skew.
-    this.#validMs = takeoverMs ?? limits.leaseMs * 0.75
+    this.#validMs = leaseValidityMs(takeoverMs)
     const renewMs = (takeoverMs ?? limits.leaseMs) / 4
     this.#renewals = recurring(
       clock,

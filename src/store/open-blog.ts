@@ -141,6 +141,7 @@ export function assembleBlog(options: BlogOptions): Blog {
       new Lease({
         objects,
         clock,
+        random,
         holder,
         takeoverMs,
         key: per === 'site' ? key : centres.localKey(key),

@@ -133,7 +133,7 @@ export class PostRound {
   #schedule(): Promise<Schedule> {
     const { newsletter } = this.#options.blog
     return this.#schedules.getOrLoad('', async () => {
-      // This detects that two servers acquired the lease concurrently.
+      // This detects a second holder, from a partition or an earlier release.
       this.#hasLease &&= await newsletter.postWork.acquire()
       await this.#saveState()
       await this.#saveCounts()

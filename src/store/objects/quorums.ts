@@ -2,8 +2,8 @@
  * The quorums and timeouts for each type of read and write.
  *
  * `pr` and `pw` fail requests while primaries are down, when the store must stay available. They are used only if the
- * caller sets them, and to confirm "not found". Even `pr=all` proves nothing while handoff may be pending (measured on
- * Riak 3.2.3).
+ * caller sets them, to confirm "not found", and in the first attempt to claim a lease. Even `pr=all` proves nothing while
+ * handoff may be pending (measured on Riak 3.2.3).
  *
  * The timeouts assume that responses take milliseconds. While all nodes are slow, the client raises them up to
  * `maxTimeoutMs`, so that one attempt suffices (`../../riak/client/hedging.ts`).
@@ -47,8 +47,12 @@ export type ReadPurpose =
   | 'merge'
   /** Like `edit`, but always waits for every reachable replica, because handoff may take any time. */
   | 'latest'
+  /** Like `merge`, but first tries a quorum of primaries, which overlaps that of every `primaryWrite`. */
+  | 'claim'
 
 export interface ReadPlan {
+  /** Tried before all others. It may fail for as long as a node is down. */
+  readonly preferred?: GetOptions
   /** Tried first while vnodes may be stale, waiting for all of them. Skipped after a recent timeout. */
   readonly ifStale?: GetOptions
   readonly first: GetOptions
@@ -126,6 +130,19 @@ const readPlans: Readonly<Record<ReadPurpose, ReadPlan>> = {
   edit,
   latest: edit,
   merge: { ...edit, mayMiss: true },
+  claim: { ...edit, mayMiss: true, preferred: { ...edit.first, pr: 'quorum' } },
+}
+
+export interface PutTuning extends WriteTuning {
+  /** Tries `primaryWrite` before the usual attempts. */
+  readonly prefersPrimaries?: boolean
+}
+
+/** It fails for as long as a node with two of the key's primaries is down, which is no sign of a new failure. */
+export const primaryWrite: PutOptions = {
+  w: 'quorum',
+  pw: 'quorum',
+  timeoutMs: quorumWriteTimeoutMs,
 }
 
 const writePlan: readonly PutOptions[] = [
@@ -168,8 +185,9 @@ export function planRead(purpose: ReadPurpose, tuning: ReadTuning = {}): ReadPla
  * The attempts for a write, in order. An explicit `w`, `dw` or `pw` gives a single attempt, which fails with an
  * indefinite outcome if the quorum is not met.
  */
-export function planWrite(tuning: WriteTuning = {}): readonly PutOptions[] {
-  if (!hasWriteQuorum(tuning)) return writePlan
+export function planWrite(tuning: PutTuning = {}): readonly PutOptions[] {
+  if (!hasWriteQuorum(tuning))
+    return tuning.prefersPrimaries ? [primaryWrite, ...writePlan] : writePlan
   const { w = 'quorum', dw, pw } = tuning
   return [{ w, ...(dw === undefined ? {} : { dw }), ...(pw === undefined ? {} : { pw }) }]
 }

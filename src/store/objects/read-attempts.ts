@@ -20,6 +20,7 @@ import {
 } from './quorums.ts'
 
 type AttemptName =
+  | 'preferred'
   | 'confirmed'
   | 'allReplicas'
   | 'bestEffort'
@@ -58,6 +59,13 @@ interface ReadAttempt {
 }
 
 export const readAttempts: readonly ReadAttempt[] = [
+  {
+    name: 'preferred',
+    options: ({ plan, cluster }) => plan.preferred && adaptTimeout(cluster, plan.preferred),
+    isNotFoundFinal: () => false,
+    tolerates: isRetryableError,
+    isOpportunistic: true,
+  },
   {
     name: 'confirmed',
     options: ({ cluster, pr }) =>

@@ -22,7 +22,7 @@ import { formatLocation, type Location } from '../../kernel/location.ts'
 import { defaultMemory } from '../../kernel/memory-budget.ts'
 import type { Clock, Log } from '../../kernel/ports.ts'
 import type { Content, Fetched, PutOptions, RiakKv } from '../../riak/riak-kv.ts'
-import type { ReadTuning, SiblingState, WriteTuning } from '../blog/blog.ts'
+import type { ReadTuning, SiblingState } from '../blog/blog.ts'
 import type { ClusterState } from './cluster-state.ts'
 import {
   assertReadable,
@@ -44,6 +44,8 @@ import {
   avoidFailedNode,
   hasReadQuorum,
   planWrite,
+  primaryWrite,
+  type PutTuning,
   type ReadPurpose,
 } from './quorums.ts'
 import {
@@ -254,7 +256,7 @@ export class Objects {
     key: string,
     value: T,
     before: MergedObject<T> | undefined,
-    tuning?: WriteTuning,
+    tuning?: PutTuning,
   ): Promise<MergedObject<T>> {
     const at = this.at(bucket.type, key)
     const sent = await this.#put(bucket, at, value, before, { returnBody: true }, tuning)
@@ -283,7 +285,7 @@ export class Objects {
     key: string,
     value: T,
     before: MergedObject<T> | undefined,
-    tuning?: WriteTuning,
+    tuning?: PutTuning,
   ): Promise<void> {
     await this.#put(bucket, this.at(bucket.type, key), value, before, {}, tuning)
   }
@@ -326,7 +328,7 @@ export class Objects {
     key: string,
     value: T,
     before: MergedObject<T> | undefined,
-    tuning?: WriteTuning,
+    tuning?: PutTuning,
   ): Promise<Stored<T>> {
     const stored = await this.put(bucket, key, value, before, tuning)
     const union = stored.value ?? value
@@ -346,12 +348,12 @@ export class Objects {
     at: Location,
     content: Content,
     options: PutOptions,
-    tuning?: WriteTuning,
+    tuning?: PutTuning,
   ): Promise<Fetched | undefined> {
     let failure: unknown
     const plan = planWrite(tuning)
     for (const [attempt, quorums] of plan.entries()) {
-      if (attempt > 0) this.#retryLog.record(at, failure)
+      if (attempt > 0 && plan[attempt - 1] !== primaryWrite) this.#retryLog.record(at, failure)
       try {
         return await this.#riak.put(at, content, {
           ...(quorums === plan.at(-1) ? quorums : this.#adaptTimeout(quorums)),
@@ -360,7 +362,7 @@ export class Objects {
           ...avoidFailedNode(failure),
         })
       } catch (error) {
-        this.#cluster.recordError(error)
+        if (quorums !== primaryWrite) this.#cluster.recordError(error)
         failure = preserveIndefinite(failure, error)
         if (!isRetryableError(error)) break
       }
@@ -379,7 +381,7 @@ export class Objects {
     value: T,
     before: MergedObject<T> | undefined,
     options: PutOptions,
-    tuning: WriteTuning | undefined,
+    tuning: PutTuning | undefined,
   ): Promise<PutResult<T>> {
     let next = { value, before }
     for (let round = 1; ; round++) {
@@ -403,7 +405,7 @@ export class Objects {
     value: T,
     before: MergedObject<T> | undefined,
     options: PutOptions,
-    tuning: WriteTuning | undefined,
+    tuning: PutTuning | undefined,
   ): Promise<PutResult<T>> {
     if (before !== undefined) await this.#quarantineAll(at, before)
     const bytes = bucket.encode(value)
