@@ -8,12 +8,12 @@ import {
   type Revision,
   type PostValue,
 } from '../../../buckets/posts/schema.ts'
-import { closedClaims, type Claim } from '../../../buckets/slugs/bucket.ts'
+import { closedClaims, openClaims, type Claim } from '../../../buckets/slugs/bucket.ts'
 import { aliasKey } from '../../../mapreduce/rows.ts'
 import { ignoreStoreError, ignoreUnsettled } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { isHash, isId } from '../../kernel/ids.ts'
-import type { AuthorReadTuning, Posts, ReadTuning, SlugResolution } from '../blog/blog.ts'
+import type { AuthorReadTuning, Posts, PostView, ReadTuning, SlugResolution } from '../blog/blog.ts'
 import { aliasPath } from '../blog/post-input.ts'
 import { unsettled } from '../objects/cluster-state.ts'
 import type { StoreCore } from '../objects/core.ts'
@@ -187,7 +187,7 @@ export async function findOwner(
 }
 
 /**
- * Costs two reads: the slug, then its post. A former slug also costs reads of revisions.
+ * Costs two reads: the slug, then its post. A former slug also costs reads of the current slug and of revisions.
  *
  * @param slug - undefined for an alias, which always redirects.
  */
@@ -221,7 +221,31 @@ async function resolveSlug(
   // defence: unpublished-posts
   if (!isPublic(post, clock.nowMs())) return { kind: 'hidden' }
   if (post.slug === slug) return { kind: 'post', post }
+  if (slug !== undefined && (await isClaimPending(options, post, tuning)))
+    return { kind: 'post', post }
   return { kind: 'moved', slug: post.slug, kindOfPost: post.kind }
+}
+
+/**
+ * A post is stored before its slug is claimed. Until then, a redirect to that slug would lead to a 404 or to another
+ * post, and browsers would cache it.
+ *
+ * @returns false if that is unknown.
+ */
+async function isClaimPending(
+  { slugs }: PostReadsOptions,
+  { id, slug }: PostView,
+  tuning: ReadTuning,
+): Promise<boolean> {
+  try {
+    const value = await slugs.find(slug, tuning)
+    if (value === undefined) return true
+    const [first, second] = openClaims(value)
+    return value.isPartial !== true && (first?.postId !== id || second !== undefined)
+  } catch (error) {
+    ignoreStoreError(error)
+    return false
+  }
 }
 
 /**
