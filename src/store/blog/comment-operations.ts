@@ -367,7 +367,7 @@ export interface ReaderChoices {
   readonly askedMs: number
   /** Opt-out time in epoch ms, by post id. */
   readonly stopped: ReadonlyMap<string, number>
-  /** The value for `seen` in `choose`. Absent if there is no opt-out to reverse: pass the empty string then. */
+  /** @internal The `seen` for `choose`. Absent if there is no opt-out to reverse: pass the empty string then. */
   readonly version?: string
 }
 
@@ -395,6 +395,7 @@ export interface ReplyNotifications {
     reader: string,
     choice: ReaderChoice,
     postId: string | undefined,
+    /** @internal */
     options?: SeenVersion,
   ): Promise<ReaderChoices>
   /** Reads the notification progress of the moderator with this email address. */

@@ -55,7 +55,7 @@ export interface Subscriber {
   readonly legacyRejectedMs?: number
   /** Dropped by this blog, as opposed to imported as undeliverable. */
   readonly isRestorable?: boolean
-  /** The value for `seen` in `choose`. Absent if there is no unsubscribe to reverse: pass the empty string then. */
+  /** @internal The `seen` for `choose`. Absent if there is no unsubscribe to reverse: pass the empty string then. */
   readonly version?: string
 }
 
@@ -90,6 +90,7 @@ export interface Subscribers {
     reader: string,
     subscription: Subscription,
     by: string,
+    /** @internal */
     options?: SeenVersion,
   ): Promise<Subscriber | undefined>
   /**
