@@ -1,6 +1,6 @@
 import { checkSubject } from './harness/check.ts'
-import { appSubjects } from './table/app-posts.ts'
+import { postInApps } from './table/app-posts.ts'
 import { newPosts } from './table/new-posts.ts'
 import { postSubjects } from './table/posts.ts'
 
-for (const subject of [...postSubjects, newPosts, ...appSubjects]) checkSubject(subject)
+for (const subject of [...postSubjects, newPosts, postInApps]) checkSubject(subject)

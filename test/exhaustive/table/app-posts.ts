@@ -29,7 +29,7 @@ function callMetaWeblog(
   }
 }
 
-const postInApps = defineSubject({
+export const postInApps = defineSubject({
   name: 'a post in apps',
   isAlwaysWritable: true,
   setUp: ({ server }) => post.createPost(server, { status: 'published' }),
@@ -61,5 +61,3 @@ const postInApps = defineSubject({
     unpublish,
   ],
 })
-
-export const appSubjects = [postInApps]

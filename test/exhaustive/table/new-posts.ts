@@ -42,10 +42,11 @@ export const newPosts = defineSubject({
       name: 'delete that post',
       follows: 'create with an idempotency key',
       async prepare(user) {
-        const found = await user.server.blog.posts.bySlug('news')
-        assert(found.kind === 'post')
-        return user.api('DELETE', `/api/posts/${found.post.id}`, undefined, {
-          'if-match': found.post.revision,
+        const { posts } = user.server.blog
+        const found = await posts.read((await posts.findOwnerId({ slug: 'news' })) ?? '')
+        assert(found !== undefined)
+        return user.api('DELETE', `/api/posts/${found.id}`, undefined, {
+          'if-match': found.revision,
         })
       },
       effect: { api: 0 },

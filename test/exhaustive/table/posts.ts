@@ -6,9 +6,16 @@ import * as post from './post-fixture.ts'
 
 const { viaApi, viaEditor, viaList, confirmed, reportsSave, reportsSuccess } = post
 
-const visibilityFacts = ['status', 'isPostponed', 'isUnlisted', 'isWebOnly', 'areCommentsClosed']
+const nonContentFacts = [
+  'slug',
+  'status',
+  'isPostponed',
+  'isUnlisted',
+  'isWebOnly',
+  'areCommentsClosed',
+]
 const editsContent = ({ effect }: Operation): boolean =>
-  Object.keys(effect).some((name) => !visibilityFacts.includes(name))
+  Object.keys(effect).some((name) => !nonContentFacts.includes(name))
 
 /** docs/merge.md#retractions: an edit turns a concurrent deletion into a draft, with a conflict. */
 function keepEditOfDeletedPost(one: Operation, other: Operation): Allowed | undefined {
@@ -37,6 +44,11 @@ const publishedPost = defineSubject({
   setUp: ({ server }) => post.createPost(server, { status: 'published' }),
   read: post.readPostFacts,
   whenConcurrent: keepEditOfDeletedPost,
+  // The list names no base, so it tags the deleted post.
+  whenOrdered: (first, second) =>
+    first.effect['status'] === 'deleted' && 'tag new' in second.effect
+      ? { status: ['deleted'], hasConflict: [false] }
+      : undefined,
   operations: [
     addSentence,
     {
@@ -135,6 +147,11 @@ const draft = defineSubject({
     if (isPublishing(one) && isPublishing(other)) return { hasConflict: [false, true] }
     return keepEditOfDeletedPost(one, other)
   },
+  // The step offers email while the newsletter's state is unknown, and leaves a post that is already public as it is.
+  whenOrdered: (first, second) =>
+    second.mayBeRejected === post.asksAgain && !('isWebOnly' in first.effect)
+      ? { isWebOnly: [true, false] }
+      : undefined,
   operations: [
     {
       name: 'publish with a new sentence',

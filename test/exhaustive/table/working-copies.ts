@@ -184,15 +184,17 @@ const history = defineSubject({
 
 const draftPath = `${post.apiPath}/draft?author=first`
 
-async function listAutosaves({ server }: User) {
-  const drafts = ['first', 'second'].map((name) => server.blog.drafts.read(postId, name))
+async function listAutosaves({ server }: User, authors = ['first', 'second']) {
+  const drafts = authors.map((name) => server.blog.drafts.read(postId, name))
   return (await Promise.all(drafts)).flatMap((draft) => draft?.versions ?? [])
 }
 
 const dropAutosave = (title: string): Operation => ({
   name: `discard the autosave of tab ${title}`,
   async prepare(user) {
-    const version = (await listAutosaves(user)).find(({ fields }) => fields.title === title)
+    const version = (await listAutosaves(user, ['first'])).find(
+      ({ fields }) => fields.title === title,
+    )
     return user.api('DELETE', `${draftPath}&versions=${version?.id ?? ''}`)
   },
   effect: { [title]: 0 },

@@ -229,6 +229,6 @@ describe.each(parsedExamples)('the stored example $file', ({ bucket, text }) => 
       .oneof(fc.subarray(changes, { maxLength: Math.min(3, changes.length) }), fc.subarray(changes))
       .map((some) => applyChanges(some)[0])
       .filter((variant) => variant !== undefined)
-    mergeLaws((a, b) => bucket.merge(a, b), variants, 50)
+    mergeLaws<unknown>((a, b) => bucket.merge(a, b), variants, 50)
   })
 })
