@@ -23,8 +23,8 @@ const create =
     blog.posts.create({ title: 'Walk', body: id, status: 'published', ...input }, { by, id })
 const change =
   (input: PostInput): Write =>
-  (blog, id, before) =>
-    blog.posts.save(id, input, { by, mode: 'change', ifMatch: [before!.revision] })
+  async (blog, id, before) =>
+    (await blog.posts.save(id, input, { by, mode: 'change', ifMatch: [before!.revision] }))!
 const remove = change({ status: 'deleted' })
 
 /** One post: how it is created before the race, and what its author does during the race. */

@@ -24,7 +24,7 @@ export function createBlogServer(blog: Blog, publicUrl = 'https://blog.example')
 }
 
 export async function writerAt(
-  server: Server,
+  server: Pick<Server, 'request'>,
   blog: Blog,
   name: string,
   role: Role = 'editor',
@@ -34,7 +34,11 @@ export async function writerAt(
   return browserAt(server, name, new Map([['ringpost_session', token]]))
 }
 
-function browserAt(server: Server, name: string, cookies: Map<string, string>): Writer {
+function browserAt(
+  server: Pick<Server, 'request'>,
+  name: string,
+  cookies: Map<string, string>,
+): Writer {
   const send = async (path: string, init: RequestInit): Promise<Response> => {
     const cookie = [...cookies].map((pair) => pair.join('=')).join('; ')
     const headers = { cookie, 'sec-fetch-site': 'same-origin' }

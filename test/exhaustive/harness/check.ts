@@ -13,7 +13,7 @@ import type { Case } from './trial.ts'
 const { CASE: filter, CASE_LOG: logFile } = process.env
 
 /** CI runs one case in this many. It is prime, so that the sample does not follow the period of the schedules. */
-const sampleInterval = rounds(11, 1)
+const sampleInterval = rounds(13, 1)
 
 function select({ name: title, regressions }: Operation, cases: readonly Case[]): readonly Case[] {
   if (filter !== undefined) return cases.filter(({ name }) => new RegExp(filter).test(name))

@@ -37,8 +37,11 @@ function concurrently({ subject, initial }: Scene, a: Operation, b: Operation): 
 }
 
 /** Moves the server to the minority side of a partition. */
-function isolate({ trial, servers }: Pair, server: Server): void {
-  const replica = trial.world.store.clone()
+function isolate(
+  { trial, servers }: Pair,
+  server: Server,
+  replica = trial.world.store.clone(),
+): void {
   trial.replicas.push(replica)
   server.intercept = (request) => runOnFallbacks(request, replica)
   for (const each of [...servers, server]) each.isDegraded = true
@@ -86,6 +89,32 @@ async function runInOrder(pair: Pair, retry?: 'connected' | 'isolated'): Promise
   return trial.expectOneOf(expected, ...repeated)
 }
 
+/** The second user sees the first one's change, but then reaches only replicas that have missed it. */
+async function runOnStaleReplicas(pair: Pair): Promise<boolean> {
+  const { scene, trial, first, second, servers } = pair
+  const { subject, initial } = scene
+  const firstWrite = await trial.prepare(first, servers[0], 0)
+  const stale = trial.world.store.clone()
+  if (!(await submit(pair, firstWrite, servers[0]))) return false
+  const secondWrite = await trial.prepareIfOffered(second, servers[1], 1)
+  if (secondWrite === undefined) return false
+  isolate(pair, servers[1], stale)
+  const { isAcknowledged, status } = await trial.send(secondWrite, servers[1])
+  const isExcused =
+    !subject.isAlwaysWritable ||
+    first.isFinal === true ||
+    (second.mayBeRejected ?? second.mustRead) !== undefined
+  if (!isAcknowledged && (!isExcused || status === 500)) trial.fail(`"${second.name}" was rejected`)
+  const expected = [
+    { ...inSequence(initial, [first, second]), ...subject.whenOrdered?.(first, second, false) },
+  ]
+  // A request that does not name what its user saw counts as concurrent.
+  if (second.follows === undefined || first.isRetraction)
+    expected.push(concurrently(scene, first, second))
+  if (!isAcknowledged) expected.push(inSequence(initial, [first]))
+  return trial.expectOneOf(...expected)
+}
+
 /** Both users load their forms before either submits. */
 async function runConcurrently(pair: Pair, isPartitioned: boolean): Promise<boolean> {
   const { scene, trial, first, second, servers } = pair
@@ -102,6 +131,7 @@ async function runConcurrently(pair: Pair, isPartitioned: boolean): Promise<bool
 
 const schedules: Readonly<Record<string, (pair: Pair) => Promise<boolean>>> = {
   afterwards: (pair) => runInOrder(pair),
+  'afterwards, on stale replicas': runOnStaleReplicas,
   'before a retry': (pair) => runInOrder(pair, 'connected'),
   'before a retry across a partition': (pair) => runInOrder(pair, 'isolated'),
   'from a stale form': (pair) => runConcurrently(pair, false),

@@ -79,6 +79,7 @@ function deletionOf({ name, effect }: Operation<string>): Operation<string> {
   return {
     name: 'delete that comment',
     follows: name,
+    mustRead: 'comments',
     async prepare(user) {
       const { comments } = await user.server.blog.comments.ofPost(postId, {
         limit: 20,

@@ -1,5 +1,6 @@
 /** The rows for saved revisions of a post. */
 
+import type { PostInput } from '../../../src/store/blog/blog.ts'
 import { defineSubject, type Allowed, type Operation } from '../harness/subject.ts'
 import type { User } from '../harness/user.ts'
 import * as post from './post-fixture.ts'
@@ -241,6 +242,35 @@ const postInConflict = defineSubject({
   ],
 })
 
+const anyRevision = (input: PostInput) => (user: User) =>
+  user
+    .load(user.api('GET', post.apiPath))
+    .then(() =>
+      user.api('PATCH', post.apiPath, input, { 'if-match': '*', 'idempotency-key': 'a key' }),
+    )
+
+const postWithoutBase = defineSubject({
+  name: 'a post that is saved with a key instead of a base',
+  setUp: ({ server }) => post.createPost(server, { status: 'published' }),
+  read: post.readPostFacts,
+  operations: [
+    {
+      name: 'retitle',
+      prepare: anyRevision({ title: 'Hike' }),
+      effect: { title: 'Hike' },
+      // docs/merge.md#saves-during-a-partition: without a readable base, a differing value is a conflict.
+      effectUnderFault: { title: ['Hike', 'Walk'], hasConflict: [false, true] },
+      regressions: /before a retry/,
+    },
+    {
+      name: 'retitle again',
+      follows: 'retitle',
+      prepare: viaApi('PATCH', () => ({ title: 'Stroll' })),
+      effect: { title: 'Stroll' },
+    },
+  ],
+})
+
 const taggedPost = defineSubject({
   name: 'a tag',
   setUp: ({ server }) => post.createPost(server, { status: 'published' }),
@@ -257,4 +287,4 @@ const taggedPost = defineSubject({
   ],
 })
 
-export const postSubjects = [publishedPost, draft, postInConflict, taggedPost]
+export const postSubjects = [publishedPost, draft, postInConflict, postWithoutBase, taggedPost]
