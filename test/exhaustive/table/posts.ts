@@ -146,6 +146,8 @@ const draft = defineSubject({
   whenConcurrent(one, other) {
     // Each publication has its own date.
     if (isPublishing(one) && isPublishing(other)) return { hasConflict: [false, true] }
+    // A post that stays private has no audience.
+    if (isPublishing(one) && other.isRetraction) return { isWebOnly: [true, false] }
     return keepEditOfDeletedPost(one, other)
   },
   // The step offers email while the newsletter's state is unknown, and leaves a post that is already public as it is.
