@@ -113,10 +113,9 @@ function loginPage(context: GuestContext, form: LoginForm): Promise<Response> {
             {nextField}
           </PasskeyForm>
         ) : null}
+        {web.config.setup?.isOpen() === true && <p class="hint">{messages.noAccount}</p>}
         <p class="hint">
-          {web.config.setup?.isOpen() === true ? (
-            messages.noAccount
-          ) : web.sendLetter === undefined ? (
+          {web.sendLetter === undefined ? (
             <ManualResetHint web={web} />
           ) : (
             <a href={forgottenPath}>{locale.admin.passwordReset.link}</a>

@@ -202,4 +202,8 @@ describe('the setup link', () => {
     }
     expect(await (await app.get('/admin/login')).text()).toContain('No account yet?')
   })
+
+  test('does not hide the password reset, because a command may have created an account', async () => {
+    expect(await (await app.get('/admin/login')).text()).toContain('Forgot your password?')
+  })
 })
