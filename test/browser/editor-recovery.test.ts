@@ -15,7 +15,7 @@ import {
   waitForErrorBanner,
   type BlogFixture,
 } from './blog-fixture.ts'
-import { placeCaretAfter, readBody } from './editor-body.ts'
+import { evaluateInEditor, placeCaretAfter, readBody } from './editor-body.ts'
 
 const text = 'One line.\n\nAnother line.\n'
 
@@ -193,6 +193,70 @@ describe.skipIf(!hasBrowser)('editor failure recovery', { timeout: 120_000 }, ()
       expect(await next.evaluate('Object.keys(localStorage)')).toEqual([])
     },
   )
+
+  test.each([1280, 320])('shows conflicts and field errors in view at %i px', async (width) => {
+    const waitUntilInView = (selector: string): Promise<unknown> =>
+      until(`${selector} is in view and not covered`, 20_000, () =>
+        page.evaluate<boolean>(`[...document.querySelectorAll('${selector}')].some((element) => {
+          const { x, width, top, bottom } = element.getBoundingClientRect()
+          return [top + 2, bottom - 2].every((y) => element.contains(document.elementFromPoint(x + width / 2, y)))
+        })`),
+      )
+    const readCaretTop = (): Promise<number> =>
+      evaluateInEditor(page, 'view.coordsAtPos(view.state.selection.main.head).top')
+    await page.setViewportSize({ width, height: 700 })
+    await page.reload()
+    await placeCaretAfter(page, 'Another')
+    await page.keyboard.insertText('\nParagraph\n'.repeat(40))
+    await waitForSaveStatus(page, 'Saved')
+    await ann.setOffline(true)
+    const ben = await fixture.signedInContext(browser, 'ben')
+    const other = await ben.newPage()
+    await other.goto(page.url())
+    await other.locator('#summary').fill('By Ben')
+    await waitForSaveStatus(other, 'Saved')
+    await closeContext(ben)
+    await page.locator('#summary').fill('By Ann')
+    await placeCaretAfter(page, 'Paragraph\n line.')
+    await page.keyboard.type(' More')
+    await waitForSaveStatus(page, 'Backed up in this browser')
+    await evaluateInEditor(page, `scrollBy(0, ${await readCaretTop()} - 500)`)
+    const caretTop = await readCaretTop()
+    await ann.setOffline(false)
+    await waitUntilInView('#unsaved .notice')
+    expect(Math.abs((await readCaretTop()) - caretTop)).toBeLessThan(2)
+    await page.keyboard.type(' text')
+    expect(await readBody(page)).toContain(' More text')
+    await Promise.all([page.waitForEvent('load'), page.locator('[name=dismiss]').click()])
+
+    await page.locator('#tags[role=combobox]').fill('long '.repeat(1_000))
+    await page.keyboard.press('Enter')
+    await page.locator('#do-publish').click()
+    await waitUntilInView('#tags-error')
+    expect(await page.locator('#trouble').textContent()).toBe(
+      'Not saved. Correct the errors below. Tags',
+    )
+    await page.locator('.chips button').click()
+    await waitForErrorBanner(page, '')
+    expect(await page.locator('#tags-error').count()).toBe(0)
+
+    await page.locator('#title').fill('long '.repeat(1_000))
+    await page.locator('#do-publish').click()
+    await waitForErrorBanner(page, 'Correct the errors below.')
+    await waitUntilInView('#title-error')
+    expect(await page.locator('#title').inputValue()).toHaveLength(5_000)
+    await page.locator('#title').fill('Short')
+
+    const longText = `('long text '.repeat(100) + '\\n\\n').repeat(1100)`
+    await evaluateInEditor(
+      page,
+      `view.focus(), view.dispatch(view.state.replaceSelection(${longText}), { scrollIntoView: true })`,
+    )
+    await page.locator('#do-publish').click()
+    await page.locator('#body-error').waitFor()
+    await waitForSaveStatus(page, 'Not saved')
+    await waitUntilInView('#body-error')
+  })
 
   test('shares the working copy between two tabs of one author', async () => {
     const other = await ann.newPage()

@@ -27,6 +27,8 @@ function showPreferredPanel(): void {
 export function revealField(field: HTMLElement): void {
   if (field.offsetParent === null) showPanel(field.closest('#settings') ? 'settings' : 'none')
   field.focus()
+  // The error is above its field, which can be taller than the viewport.
+  field.closest('.field')?.querySelector('.error')?.scrollIntoView({ block: 'center' })
 }
 
 export function setUpPanels(): void {

@@ -19,7 +19,9 @@ import {
   type Backup,
 } from '../working-copy/backups.ts'
 import { BodyBinding } from '../working-copy/binding.ts'
-import { form, showParts, writeFields } from './form.ts'
+import { form, showFieldErrors, writeFields } from './form.ts'
+import { placeNotices, showPartsAndNotices } from './notices.ts'
+import { revealField } from './panels.ts'
 import { showError, showPresence, showStatus } from './status.ts'
 import { isUploading } from './uploads.ts'
 
@@ -55,6 +57,7 @@ export class Session {
   readonly client: SyncClient<EditorSyncResponse>
   /** The account that requests must be signed in as. Empty once the user has agreed to use another one. */
   writer = account
+  readonly #view: EditorView
   readonly #binding: BodyBinding
   readonly #windowId = randomHex(16)
   #tasks: QueuedTask[] = []
@@ -66,6 +69,8 @@ export class Session {
   #editedAtMs = -Infinity
   #sentAtMs = -Infinity
   #failures = 0
+  /** Whether the field errors on the page are those of a rejected sync. */
+  #hasRejectedField = false
   #isRunning = false
   #dueMs = Infinity
   #timer: number | undefined
@@ -80,7 +85,9 @@ export class Session {
       onReset: () => this.#binding.reset(),
     })
     for (const [name, value] of earlyEdits) this.client.set(name, value)
+    this.#view = view
     this.#binding = new BodyBinding(view, this.client)
+    placeNotices()
     void this.#recoverBackups()
     this.#watchPage()
     this.#schedule(0)
@@ -223,7 +230,9 @@ export class Session {
     this.#sentAtMs = performance.now()
     const { state, others, shown, parts, names } = await client.sync({ mayDefer })
     writeFields(client.fields())
-    showParts(parts)
+    if (this.#hasRejectedField) showFieldErrors([])
+    this.#hasRejectedField = false
+    showPartsAndNotices(this.#view, parts)
     this.#shown = shown
     this.#names = { ...this.#names, ...names }
     this.#mode = others.length > 0 ? 'together' : 'alone'
@@ -246,10 +255,26 @@ export class Session {
     showPresence([])
     const isBackedUp = this.#backUp()
     if (isSaving) showStatus(isBackedUp ? text.backedUpLocally : text.notSaved)
+    const invalid = error.problem.errors && showFieldErrors(error.problem.errors)
+    if (invalid) {
+      this.#showRejectedField(invalid, hasAbandoned)
+      return
+    }
     const isPlainOutage = error.isTransient && error.status !== 401
     const lasting = this.#outcome.error === undefined ? [] : [this.#outcome.error, ' ']
     if (!isBackedUp && isPlainOutage) showError(...lasting, text.localBackupUnavailable)
     else showError(...lasting, ...this.#describeFailure(error))
+  }
+
+  /** An autosave must not move the focus, so the banner has a button that goes to the field. */
+  #showRejectedField(field: HTMLElement, hasAbandoned: boolean): void {
+    this.#hasRejectedField = true
+    // This error replaces that of the last task, and disappears once the field is corrected.
+    this.#outcome = { status: text.saved }
+    const label = field.closest('.field')?.querySelector('label')?.textContent ?? field.id
+    const button = createButton(label, () => revealField(field))
+    showError(text.validationFailed, ' ', button)
+    if (hasAbandoned) revealField(field)
   }
 
   #describeFailure({ status, problem, message, isTransient }: RequestError): (Node | string)[] {

@@ -5,7 +5,6 @@ import { raw } from 'hono/html'
 
 import { mapTextFields } from '../../../../buckets/post-fields.ts'
 import type { ContentType, ContentTypeField } from '../../../../buckets/sites/content-types.ts'
-import { limits } from '../../../kernel/limits.ts'
 import type { PostView, SiteSettings, TagCount } from '../../../store/blog/blog.ts'
 import { getInputType } from '../../../store/blog/custom-fields.ts'
 import { documentLanguage } from '../../pages/layout.tsx'
@@ -171,7 +170,6 @@ function TitleField({ typed, errors, lang }: FormProps): Child {
           lang={lang}
           rows={1}
           placeholder={label}
-          maxlength={limits.titleCharsMax}
           autofocus={typed.title === '' && errors.size === 0}
           {...describedBy(labelProps)}
         >
