@@ -140,6 +140,8 @@ export interface EditorState {
   /** Undefined if the form shows rejected input instead of the working copy. */
   readonly sync?: SyncState
   readonly errors?: FieldErrors
+  /** The audience that was selected when the user left the publish step. */
+  readonly audience?: string | undefined
   /** Notices above the form, about the last save and about autosaves. */
   readonly notices?: Child
   /** The notice about other users who have the post open. */
@@ -323,9 +325,7 @@ export function EditorPage({ context, ...state }: EditorState & { context: Admin
       {/* Enter in a field presses the first button. Outside a dialog, this one does nothing. It cannot be disabled,
           because Chromium then presses the next button if the field is a checkbox or a radio button. */}
       {raw('<button type="submit" formmethod="dialog" hidden></button>')}
-      <Hidden was={was} writer={writer} copy={state.copy} />
-      {/* The audience that was selected when the user went back from the publish step. */}
-      {context.c.req.query('audience') === 'web' && <Hidden audience="web" />}
+      <Hidden was={was} writer={writer} copy={state.copy} audience={state.audience} />
       <Hidden exact={typed.exact} zone={typed.zone} />
       <EditorToolbar
         {...bar}

@@ -38,6 +38,8 @@ import {
 } from '../common/post-access.ts'
 import { requirePostAccess, hasRole } from '../common/signed-in.ts'
 import { crosspostPath, editorPath, importPath, conflictsPath } from '../common/paths.ts'
+import { readPlan } from '../publishing/plan.ts'
+import { parseAudience, readLastAudience } from '../publishing/publish.ts'
 import { readForSave, recordAccess, requireCopyAccess } from './edit-access.ts'
 import { EditorPage, type EditorState } from './editor-page.tsx'
 import { readBaseRevisions, readSaveAction, readFormValues } from './post-form.ts'
@@ -106,7 +108,9 @@ function postNotices({ web, c, locale }: AdminContext, post: PostView): Child {
   const saved = outcome && <SaveNotice outcome={outcome} post={post} nowMs={web.clock.nowMs()} />
   return [
     c.req.query('restored') !== undefined && <Notice>{history.restored}</Notice>,
-    c.req.query('outdated') !== undefined && <Notice isBad>{publishing.outdated}</Notice>,
+    c.req.query('outdated') !== undefined && (
+      <Notice isBad>{publishing.statusChanged[post.status]}</Notice>
+    ),
     saved ?? <Conflicts post={post} />,
     <SyncNotice post={post} />,
   ]
@@ -153,6 +157,7 @@ export async function show(context: AdminContext): Promise<Response> {
     was: state.was,
     copy: copy.version,
     sync: state,
+    audience: parseAudience(c.req.query('audience')),
     unpublished,
     others: others && <PresenceNotice writers={others} />,
     unsaved:
@@ -197,7 +202,8 @@ export async function save(context: AdminFormContext): Promise<Response> {
     recordSeenRevision(context, saved.post)
     recordAccess(context, saved.post)
     await clearAutosaves(context, id)
-    const action = readSaveAction(form)
+    // Update also publishes, for example if it releases a scheduled post.
+    const action = readPlan(context)?.[0]?.action === 'publish' ? 'publish' : readSaveAction(form)
     const sent = readFormValues(form)
     if (wantsJson(c)) {
       return c.json(await buildSaveResponse(context, saved, sent, action))
@@ -245,6 +251,7 @@ async function showSubmittedForm(
     typed: readFormValues(form),
     was: form.get('was') ?? '',
     copy: form.get('copy') ?? '',
+    audience: readLastAudience(context),
     ...problems,
   }
   return renderEditor(context, state, status)

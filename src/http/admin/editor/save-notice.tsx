@@ -109,7 +109,8 @@ function StatusMessage({ outcome, post, nowMs }: NoticeProps): Child {
     )
   }
   // A concurrent save has kept the post unpublished.
-  if (outcome.deed === 'publish') return <p>{useAdminMessages().publishing.outdated}</p>
+  if (outcome.deed === 'publish')
+    return <p>{useAdminMessages().publishing.statusChanged[post.status]}</p>
   if (status === 'deleted') return <p>{messages.deleted}</p>
   if (outcome.deed === 'submit') return <p>{messages.submitted}</p>
   return <p>{fill(messages.draft, { time: dates.exactTime(nowMs) })}</p>

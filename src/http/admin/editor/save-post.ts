@@ -5,6 +5,7 @@
  * supplies the co-authors, and can cause the publish step to be shown again.
  */
 
+import { mergeText } from '../../../../buckets/text/merge-text.ts'
 import { ignoreStoreError, OperationError } from '../../../kernel/errors.ts'
 import { reason } from '../../../kernel/faults.ts'
 import type { PostView, PreparedSave, SaveResult } from '../../../store/blog/blog.ts'
@@ -23,13 +24,15 @@ import {
   type EditorForm,
   type LaterEdits,
 } from '../publishing/later-edits.ts'
-import { findApplied, readPlan } from '../publishing/plan.ts'
+import { findApplied, isEmailOverridden, readPlan } from '../publishing/plan.ts'
 import {
   isDateChanged,
   isStepCurrent,
   legacyVersion,
+  readLastAudience,
   saveOrPublish,
 } from '../publishing/publish.ts'
+import { readAutosaves } from './autosave-notices.tsx'
 import { buildInput } from './build-input.ts'
 import { readForSave, requireCopyAccess } from './edit-access.ts'
 import { createDraftIfEdited, findEmptyRevision } from './first-edit.ts'
@@ -40,6 +43,7 @@ import {
   readSnapshot,
   statusAfter,
 } from './post-form.ts'
+import { isSameText, readVersions, storeAutosave } from './store-autosave.ts'
 
 /** A longer version string is not stored. The save is then merged into the working copy by comparing text. */
 const versionCharsMax = 48_000
@@ -81,18 +85,70 @@ async function prepare(context: AdminFormContext): Promise<PreparedSave> {
   return prepared ?? { ...unprepared, version: unsynced === undefined ? shown : undefined }
 }
 
+/** The path that leads back to the editor. It has the selected audience, unless that is the default. */
+export function formatEditorPath(
+  context: AdminFormContext,
+  post: PostView | undefined,
+  ...query: readonly string[]
+): string {
+  const audience = readLastAudience(context)
+  const isDefault = audience === undefined || (audience === 'email' && post?.webOnly !== true)
+  const search = (isDefault ? query : [...query, `audience=${audience}`]).join('&')
+  return editorPath(getPostId(context)) + (search && `?${search}`)
+}
+
+/** A date from the publish step is not in the working copy yet. */
+export function markDateUnsynced(context: AdminFormContext): void {
+  if (!isDateChanged(context) || !context.form.has('synced')) return
+  context.form.delete('synced')
+  context.form.set('merged', 'yes')
+}
+
+/** Merges the form into the working copy. Once it is marked as `merged`, only its date can be new. */
+export async function mergeForm(context: AdminFormContext): Promise<void> {
+  const { web, form, signedIn } = context
+  const values = readFormValues(form)
+  const changes = form.has('merged') ? { at: values.at, zone: values.zone } : values
+  const edit = { changes, basedOn: readBaseRevisions(form) }
+  await web.blog.workingCopies.merge(getPostId(context), signedIn.name, edit)
+  form.set('merged', 'yes')
+  const held = readVersions(form, 'held')
+  if (held.length > 0)
+    await attempt(context, web.blog.drafts.settle(getPostId(context), signedIn.name, held))
+}
+
+/** Stores a form that `prepare` could not, because the user may leave the publish step without submitting it. */
+async function storeForStep(context: AdminFormContext, post: PostView | undefined): Promise<void> {
+  const { web, form, field } = context
+  if (form.has('synced') || field('confirmed') !== '' || field('copy') === '') return
+  // Unless the post is new, it is unreachable or the form lacks its base.
+  if (!post && (field('was') !== '' || (await readEditableOrNewPost(context, true)))) return
+  const values = readFormValues(form)
+  const readCopy = () => web.blog.workingCopies.read(getPostId(context), values.zone)
+  const before = await readCopy()
+  // Merging a conflict duplicates text, and a later removal of one occurrence would go unnoticed.
+  if (before && mergeText(post?.body ?? '', before.values.body, values.body).conflicts.length > 0) {
+    form.set('held', (await storeAutosave(context, post, await readAutosaves(context, post))) ?? '')
+    return
+  }
+  await mergeForm(context)
+  const copy = await readCopy()
+  if (copy?.basedOn.join('.') !== field('was') || !isSameText(copy.values, values)) return
+  form.set('copy', copy.version)
+  form.set('synced', 'yes')
+}
+
 /**
  * Moves a form that is based on an earlier revision onto the working copy, which has both the form's changes and the
  * later saves. The publish step then shows, and publishes, the merged post.
  */
 async function rebaseForm(context: AdminFormContext, post: PostView): Promise<void> {
-  const { web, form, signedIn } = context
+  const { web, form } = context
   const { workingCopies } = web.blog
   const changes = readFormValues(form)
   const { isDiscarded, version } = await prepare(context)
   if (isDiscarded) throw discardedError()
-  if (version === undefined || (form.get('copy') ?? '') === '')
-    await workingCopies.merge(post.id, signedIn.name, { changes, basedOn: readBaseRevisions(form) })
+  if (version === undefined || (form.get('copy') ?? '') === '') await mergeForm(context)
   const { copy } = await workingCopies.open(post.id, post, changes.zone)
   for (const name of Object.keys(changes)) form.delete(name)
   const fields = { ...copy.values, was: copy.basedOn.join('.'), copy: copy.version, synced: 'yes' }
@@ -136,7 +192,10 @@ async function updateForm(
   if (status !== 'published' || !hasRole(signedIn.role, 'author')) return {}
   const was = field('was')
   const isStaleDraft = post !== undefined && post.revision !== was && post.status !== 'published'
-  const needsRebase = isStaleDraft && !wantsJson(c) && !isStepCurrent(context, [{ post }])
+  const [planned] = readPlan(context) ?? []
+  const needsRebase =
+    (isStaleDraft && !wantsJson(c) && !isStepCurrent(context, [{ post }])) ||
+    (planned && isEmailOverridden(context, planned, post) && !(await findApplied(context, planned)))
   const edits = await findEditsSinceStep(context, post)
   if (edits === undefined && !needsRebase) return {}
 
@@ -148,7 +207,7 @@ async function updateForm(
     // The step does not show an unpublishing or a deletion, but the editor does.
     const seen = toPostsVersion([{ revision: was }])
     if (was !== '' && (await reversesUnseenStatus(web.blog.posts, post, 'published', seen)))
-      return c.redirect(`${editorPath(post.id)}?outdated`, 303)
+      return c.redirect(formatEditorPath(context, post, 'outdated'), 303)
   }
   return { reviewed, isEditedSinceStep: edits !== undefined }
 }
@@ -160,8 +219,7 @@ async function updateForm(
  */
 export async function savePost(context: AdminFormContext): Promise<SaveResult | Response> {
   const { form, field } = context
-  // A date from the publish step is not in the working copy yet.
-  if (isDateChanged(context)) form.delete('synced')
+  markDateUnsynced(context)
   if (readBaseRevisions(form).length > 0) {
     const { post, isAbsent } = await readForSave(context)
     if (isAbsent) throw new WebError('BLOG_GONE', reason('erased'))
@@ -171,9 +229,11 @@ export async function savePost(context: AdminFormContext): Promise<SaveResult | 
   // The form was captured before its editor learned of the empty first revision, which is its base.
   if (field('copy') !== '') {
     const isSynced = form.has('synced') && field('title') !== ''
+    // The publish step has planned a first revision, and an empty one would count as a later edit.
+    const isPlanned = readPlan(context)?.[0]?.parents === ''
     const draft =
       (await readEditablePost(context).catch(ignoreStoreError)) ??
-      (await createDraftIfEdited(context, getPostId(context), isSynced))
+      (isPlanned ? undefined : await createDraftIfEdited(context, getPostId(context), isSynced))
     const base = draft && (await findEmptyRevision(context, draft))
     if (base !== undefined) {
       form.set('was', base)
@@ -219,21 +279,21 @@ async function saveForm(
   const isMoved = values.slug !== '' && (content.slug ?? values.slug) !== values.slug
   const options = { together, isSlugImplicit: values.slug === '' || isMoved }
   const submitted = { values, action, audience: form.get('audience') }
-  const result = await saveOrPublish(context, [
-    {
-      id,
-      post,
-      writers,
-      ...update,
-      readBaseline: () => readBaseline(context, readEditorForm(context, post)),
-      savedDate: isNew || Number.isNaN(Date.parse(values.exact)) ? undefined : values.exact,
-      input,
-      options: isNew
-        ? options
-        : { ...options, ifMatch: readBaseRevisions(form), isForm: true, resolves, submitted },
-      isUpdate: !isMoved && (action === 'keep' || (action === 'publish' && !isStale)),
-    },
-  ])
+  const save: IntendedSave = {
+    id,
+    post,
+    writers,
+    ...update,
+    readBaseline: () => readBaseline(context, readEditorForm(context, post)),
+    savedDate: isNew || Number.isNaN(Date.parse(values.exact)) ? undefined : values.exact,
+    input,
+    options: isNew
+      ? options
+      : { ...options, ifMatch: readBaseRevisions(form), isForm: true, resolves, submitted },
+    isUpdate: !isMoved && (action === 'keep' || (action === 'publish' && !isStale)),
+  }
+  const beforeStep = () => attempt(context, storeForStep(context, post))
+  const result = await saveOrPublish(context, [save], { beforeStep })
   if (result instanceof Response) return result
   const saved = requireFound(result[0])
   if (together !== undefined)

@@ -17,14 +17,13 @@ import type {
 import { getTimeZone } from '../../queries/current-draft.ts'
 import { requireFound } from '../../request/problem.ts'
 import { wantsJson, type AdminContext, type AdminFormContext } from '../common/admin-page.tsx'
-import { editorPath, postsPath } from '../common/paths.ts'
+import { postsPath } from '../common/paths.ts'
 import { getPostId, readEditableOrNewPost } from '../common/post-access.ts'
-import { isDateChanged } from '../publishing/publish.ts'
 import { readArchivedAutosaves, readAutosaves } from './autosave-notices.tsx'
 import { readForSave, requireCopyAccess } from './edit-access.ts'
 import { createDraftIfEdited } from './first-edit.ts'
-import { readBaseRevisions, readFormValues, toFormValues } from './post-form.ts'
-import { discardedError } from './save-post.ts'
+import { readFormValues, toFormValues } from './post-form.ts'
+import { discardedError, formatEditorPath, markDateUnsynced, mergeForm } from './save-post.ts'
 import { matchesStoredPost, storeAutosave } from './store-autosave.ts'
 
 const buttons = ['discard', 'restore', 'dismiss', 'revert', 'take', 'drop', 'store']
@@ -69,7 +68,8 @@ export async function requireSnapshot(
 /** Preserves the input of a form that was not synced. */
 async function storeForm(context: AdminFormContext, post: PostView | undefined): Promise<void> {
   const { web, form, signedIn } = context
-  if ((form.has('synced') && !isDateChanged(context)) || !form.has('body')) return
+  markDateUnsynced(context)
+  if (form.has('synced') || !form.has('body')) return
   const [id, version] = [getPostId(context), form.get('copy')]
   // Text from a tab running an older release is private.
   if (version === null) {
@@ -81,8 +81,7 @@ async function storeForm(context: AdminFormContext, post: PostView | undefined):
   const { workingCopies } = web.blog
   const prepared = await workingCopies.prepareSave(id, signedIn.name, version, changes)
   if (prepared.isDiscarded) throw discardedError()
-  if (prepared.version === undefined)
-    await workingCopies.merge(id, signedIn.name, { changes, basedOn: readBaseRevisions(form) })
+  if (prepared.version === undefined) await mergeForm(context)
 }
 
 /** @param selected - a private draft's id, or `saved` to archive them all. */
@@ -138,7 +137,7 @@ export async function applyCopyAction(context: AdminFormContext): Promise<Respon
   if (isAbsent) await createDraftIfEdited(context, id)
 
   const isEmptied = form.has('discard') || (form.has('drop') && copy?.isChanged !== true)
-  const editor = editorPath(id) + (field('audience') === 'web' ? '?audience=web' : '')
+  const editor = formatEditorPath(context, post)
   const next = isAbsent && isEmptied ? `${postsPath}?thrown=${id}` : editor
   return wantsJson(c) ? c.json({ next }) : c.redirect(next, 303)
 }

@@ -16,7 +16,15 @@ import { maySendEmail, type Consequences } from './consequences.ts'
 import type { StepNotice } from './email-preview.ts'
 
 /** The fields that this page adds to the form. */
-const ownFields = new Set(['confirmed', 'plan', 'audience', 'step', 'at', 'shownAt'])
+const ownFields = new Set([
+  'confirmed',
+  'plan',
+  'audience',
+  'lastAudience',
+  'step',
+  'at',
+  'shownAt',
+])
 
 interface Confirmation {
   readonly posts: readonly Consequences[]
@@ -25,6 +33,8 @@ interface Confirmation {
   /** The signed `Plan`. */
   readonly plan: string
   readonly isWebOnly: boolean
+  /** The user's selection so far. A page that offers no email passes it on without applying it. */
+  readonly lastAudience: string | undefined
   readonly notice: StepNotice | undefined
 }
 
@@ -225,7 +235,11 @@ export function confirmationPage(
             ))}
             {posts.length === 1 && posts.map((post) => <Changes context={context} post={post} />)}
             {context.form.has('at') && <DatePicker context={context} />}
-            {emails.length === 0 ? null : <Audience {...props} />}
+            {emails.length === 0 ? (
+              <Hidden lastAudience={props.lastAudience} />
+            ) : (
+              <Audience {...props} />
+            )}
             <p class="acts">
               <ConfirmButton {...props} action={action} />
               <Button name="step" value="back" label={messages.back} />

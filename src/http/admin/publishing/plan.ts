@@ -1,7 +1,7 @@
 /** The plan is what the publish step showed. Its form submits it signed, so that any server can check and apply it. */
 
 import { hashId } from '../../../../buckets/canonical-json.ts'
-import { pickPostFields, type PostFields } from '../../../../buckets/post-fields.ts'
+import { isPublic, pickPostFields, type PostFields } from '../../../../buckets/post-fields.ts'
 import { ignoreStoreError } from '../../../kernel/errors.ts'
 import type { RevisionView } from '../../../store/blog/revision-views.ts'
 import { fill } from '../../i18n/messages.ts'
@@ -80,12 +80,13 @@ export function planPost(
 
 /** Finds the revision that an earlier submission of the plan has saved. */
 export function findApplied(
-  context: AdminContext,
+  context: AdminFormContext,
   { id, parents, contentHash, publishedAt, slug }: PlannedPost,
 ): Promise<RevisionView | undefined> {
   const { posts } = context.web.blog
   const isPlanned = ({ fields, savedAt }: RevisionView): boolean =>
     hashContent(fields) === contentHash &&
+    !(fields.webOnly === true && context.field('audience') === 'email') &&
     fields.publishedAt === (publishedAt ?? savedAt) &&
     (slug === undefined || fields.slug === slug.saved)
   const search = async (): Promise<RevisionView | undefined> => {
@@ -98,6 +99,29 @@ export function findApplied(
     return undefined
   }
   return attempt(context, search().catch(ignoreStoreError))
+}
+
+/** Whether the step was to publish a single post, which has gone live since. */
+export function isPublishedSinceStep(
+  context: AdminFormContext,
+  posts: readonly Consequences[],
+): boolean {
+  const [[planned, ...others], [current]] = [readPlan(context) ?? [], posts]
+  if (planned === undefined || others.length > 0 || current?.save.post === undefined) return false
+  if (!isPublic(current.save.post, context.web.clock.nowMs())) return false
+  return planned.becomesListed
+    ? !current.becomesListed
+    : planned.action !== 'update' && current.action === 'update'
+}
+
+/** Whether the user confirms an email from a form that may predate Web only, which would win the merge. */
+export function isEmailOverridden(
+  { field }: AdminFormContext,
+  planned: PlannedPost,
+  post: IntendedSave['post'],
+): boolean {
+  const isStale = planned.parents !== post?.revision.split('.').sort().join('.')
+  return isStale && post?.webOnly === true && field('audience') === 'email'
 }
 
 function isEdited(planned: PlannedPost, { save, next, isMorePublic }: Consequences): boolean {
@@ -126,6 +150,7 @@ export async function describeChange(
   const messages = context.locale.admin.publishing.changed
   if (planned === undefined) return fill(messages.added, { title })
   if (isEdited(planned, current)) return fill(messages.edited, { title })
+  if (isEmailOverridden(context, planned, save.post)) return fill(messages.webOnly, { title })
   const isDue = Date.parse(planned.publishedAt ?? '') <= context.web.clock.nowMs()
   if (planned.action === 'schedule' && isDue) return fill(messages.date, { title })
 

@@ -28,6 +28,7 @@ import {
   applyPlan,
   describeChange,
   findApplied,
+  isPublishedSinceStep,
   planPost,
   readPlan,
   sealPlan,
@@ -58,8 +59,16 @@ export const isDateChanged = ({ form }: AdminFormContext): boolean =>
 const isConfirming = (context: AdminFormContext): boolean =>
   context.field('confirmed') !== '' && context.field('step') === '' && !isDateChanged(context)
 
-const readAudience = ({ field }: AdminFormContext): 'web' | 'email' | undefined =>
-  (['web', 'email'] as const).find((audience) => audience === field('audience'))
+export type Audience = 'web' | 'email'
+
+export const parseAudience = (text: string | undefined): Audience | undefined =>
+  text === 'web' || text === 'email' ? text : undefined
+
+const readAudience = ({ field }: AdminFormContext) => parseAudience(field('audience'))
+
+/** The audience to preselect, even if the submitted page did not offer it. */
+export const readLastAudience = ({ field }: AdminFormContext): Audience | undefined =>
+  parseAudience(field('audience') || field('lastAudience'))
 
 interface Review {
   /** The saves to make. If absent, the step is shown. */
@@ -147,7 +156,7 @@ async function review(
 async function confirm(
   context: AdminFormContext,
   saves: readonly IntendedSave[],
-  warning: string | undefined,
+  { warning, beforeStep }: PublishOptions,
 ): Promise<Response | readonly IntendedSave[]> {
   const { c, field, signedIn, locale } = context
   // Contributors need no confirmation, because their attempt to publish is rejected.
@@ -158,6 +167,7 @@ async function confirm(
   if (approved !== undefined) return approved
   if (wantsJson(c)) return c.json({ confirm: true })
 
+  await beforeStep?.()
   const [slugs, baselines] = await Promise.all([
     forecastSlugs(context, posts),
     attempt(context, Promise.all(posts.map(async ({ save }) => save.readBaseline?.()))),
@@ -171,13 +181,15 @@ async function confirm(
   const emails = await renderEmails(context, emailed)
   const messages = locale.admin.publishing
   const describeState = async () => {
+    if (changes !== undefined && isPublishedSinceStep(context, posts))
+      return { text: messages.statusChanged.published, isBad: true }
     if (changes !== undefined)
       return { text: [messages.outdated, ...changes].join(' '), isBad: true }
     if (field('step') === 'test' && emails.length > 0) return sendTestEmails(context, emails)
     if (warning !== undefined) return { text: warning, isBad: true }
     return isDateChanged(context) ? { text: messages.dateChanged, isBad: false } : undefined
   }
-  const audience = readAudience(context)
+  const audience = readLastAudience(context)
   const plan = posts.map((post, at) => planPost(post, slugs[at], baselines?.[at]))
   return confirmationPage(context, {
     posts: shown,
@@ -185,6 +197,7 @@ async function confirm(
     version: computeVersion(saves),
     plan: sealPlan(context, plan),
     isWebOnly: audience ? audience === 'web' : emailed.some(({ next }) => next.webOnly === true),
+    lastAudience: audience,
     notice: await describeState(),
   })
 }
@@ -194,6 +207,8 @@ interface PublishOptions {
   readonly onError?: (error: unknown) => undefined
   /** Shown on the publish step. */
   readonly warning?: string | undefined
+  /** Runs if the publish step is about to be shown, and may change the form that it resubmits. */
+  readonly beforeStep?: () => Promise<void>
 }
 
 /**
@@ -206,9 +221,9 @@ interface PublishOptions {
 export async function saveOrPublish(
   context: AdminFormContext,
   saves: readonly IntendedSave[],
-  { onError, warning }: PublishOptions = {},
+  { onError, ...stepOptions }: PublishOptions = {},
 ): Promise<Response | readonly (SaveResult | undefined)[]> {
-  const approved = await confirm(context, saves, warning)
+  const approved = await confirm(context, saves, stepOptions)
   if (approved instanceof Response) return approved
   const posts: Posts = context.web.blog.posts
   const by = context.signedIn.name

@@ -72,6 +72,7 @@ async function submit(path: string, form: Fields) {
     status: response.status,
     location: response.headers.get('location') ?? '',
     text: plainText(html),
+    readForm: (id = 'publish-step'): Fields => Object.fromEntries(sentForm(html, `id="${id}"`)),
     slugs: [...html.matchAll(/class="url"[^>]*>[^<]*\/posts\/([^<]*)/g)].map(([, slug]) => slug),
     confirm: (more: Fields = {}) =>
       submit(path, { ...Object.fromEntries(sentForm(html, 'id="publish-step"')), ...more }),
@@ -85,6 +86,9 @@ const publish = async (id: string, fields: Fields = {}) =>
   press(id, { ...(await openForm(id)), ...fields })
 const publishAll = (...ids: string[]) =>
   submit('/admin/posts', { do: 'published', every: ids.join(' ') })
+
+const follow = async ({ location }: { location: string }) =>
+  plainText(await (await ada.get(location)).text())
 
 async function isEmailed(id: string): Promise<boolean> {
   await blog.settle()
@@ -222,6 +226,26 @@ describe('the editor’s publish step', () => {
     },
   )
 
+  test.each<[string, Fields]>([
+    ['Flour', {}],
+    ['', { step: 'back' }],
+  ])(
+    'offers a conflicting edit of %j as a private draft until it is submitted with %j',
+    async (body, fields) => {
+      const id = await create({ body })
+      await type(id, { body: 'Call today' })
+      const form = await openForm(id)
+      await type(id, { body: 'Call today\n\nNotes' }, 'ben')
+      const step = await press(id, { ...form, body: 'Please Call today' })
+      const editor = { location: `/admin/posts/${id}` }
+      expect(await type(id)).toMatchObject({ body: 'Call today\n\nNotes' })
+      expect(await follow(editor)).toContain('Continue editing')
+      await step.confirm(fields)
+      expect(await follow(editor)).not.toContain('Continue editing')
+      expect((await type(id))['body']?.match(/Please/g)).toHaveLength(1)
+    },
+  )
+
   test('asks again before an update if a co-author has removed their text', async () => {
     const id = await create({ status: 'published' })
     await type(id, { body: 'Flour 5550199 salt' }, 'ben')
@@ -275,6 +299,117 @@ describe('the editor’s publish step', () => {
     await type(id, { body: 'Call' })
     await (await step.confirm({ plan: '' })).confirm({ plan: '' })
     expect(await read(id)).toMatchObject({ status: 'published', body: 'Call', webOnly: true })
+  })
+})
+
+describe.each(['web', 'email'])('the selected audience %s', (audience) => {
+  let id: string
+  beforeEach(async () => {
+    await blog.newsletter.setEnabled(true, 'ada')
+    id = await create({ webOnly: audience === 'email' })
+  })
+  const changeDate = async (at: string) =>
+    (await publish(id)).confirm({ audience, at, step: 'date' })
+
+  test('survives a past date, with or without Go back', async () => {
+    const step = await changeDate('2020-01-01T00:00')
+    expect((await step.confirm({ at: '', step: 'date' })).readForm()).toMatchObject({ audience })
+    const { location } = await step.confirm({ step: 'back' })
+    expect(await openForm(location.replace('/admin/posts/', ''))).toMatchObject({ audience })
+  })
+
+  test('survives an invalid date', async () => {
+    const form = (await changeDate('20277-01-01T00:00')).readForm('writing')
+    expect((await press(id, { ...form, at: '' })).readForm()).toMatchObject({ audience })
+  })
+})
+
+describe('the publish step of a scheduled post', () => {
+  let id: string
+  beforeEach(async () => {
+    await blog.newsletter.setEnabled(true, 'ada')
+    id = await create({ status: 'published', publishedAt: inHours(5) })
+  })
+
+  test.each<[string, () => Promise<unknown>]>([
+    ['a co-author', () => save(id, { webOnly: true })],
+    ['another tab', async () => (await publish(id, { do: 'keep' })).confirm({ audience: 'web' })],
+  ])('asks again if %s has chosen Web only', async (_who, chooseWebOnly) => {
+    const step = await publish(id, { do: 'keep' })
+    await chooseWebOnly()
+    const again = await step.confirm()
+    expect(again.text).toContain('was set to “Web only”')
+    expect((await read(id)).webOnly).toBe(true)
+    expect((await again.confirm()).status).toBe(303)
+    expect((await read(id)).webOnly).toBeUndefined()
+  })
+
+  test('reports an early release as a publication', async () => {
+    const step = await publish(id, { do: 'keep', at: '' })
+    expect(await follow(await step.confirm())).toContain('Post published.')
+  })
+})
+
+describe.each(['a new post', 'a draft', 'a stale form'])(
+  'text typed without JavaScript in %s',
+  (kind) => {
+    const date = { step: 'date', at: '2998-01-01T00:00' }
+    test.each<[string, Fields[]]>([
+      ['Go back', [{ step: 'back' }]],
+      ['Change date and Go back', [date, { step: 'back' }]],
+      ['two confirmations', [{}, {}]],
+      ['Change date and confirmation', [date, {}]],
+    ])('is stored by the publish step, and appears once after %s', async (_name, buttons) => {
+      const id = kind === 'a new post' ? blog.posts.freshId() : await create()
+      const form = await openForm(`${id}?new`)
+      const notes = kind === 'a stale form' ? 'Notes\n\n' : ''
+      if (notes !== '') await type(id, { body: `${notes}Flour` }, 'ben')
+      const typed = { title: 'Rye', body: 'Flour and salt', summary: 'Dark' }
+      const expected = { ...typed, body: notes + typed.body }
+      const readCopy = async () => (await blog.workingCopies.read(id, 'UTC'))?.values
+      let step = await press(id, { ...form, ...typed })
+      expect(await openForm(`${id}?new`)).toMatchObject({ title: 'Rye' })
+      for (const fields of buttons) {
+        expect(await readCopy()).toMatchObject(expected)
+        const next = await step.confirm(fields)
+        expect(next.status).toBe(fields === date ? 200 : 303)
+        if (fields === date) step = next
+      }
+      expect(await readCopy()).toMatchObject({
+        ...expected,
+        ...(buttons[0] === date && { at: date.at }),
+      })
+      const isConfirmed = buttons.at(-1)?.['step'] === undefined
+      expect(await read(id)).toMatchObject(
+        isConfirmed ? { ...typed, status: 'published' } : { status: 'draft' },
+      )
+      const copy = await blog.workingCopies.read(id, 'UTC')
+      expect(copy?.isChanged).toBe(!isConfirmed || notes !== '')
+    })
+  },
+)
+
+describe('a confirmation after a change of status', () => {
+  test.each([
+    ['deleted', 'was deleted in the meantime'],
+    ['draft', 'was set to draft in the meantime'],
+  ] as const)('says that the status is now %s', async (status, message) => {
+    const id = await create()
+    const step = await publish(id)
+    await save(id, { status: 'published' })
+    await save(id, { status })
+    expect(await follow(await step.confirm())).toContain(message)
+  })
+
+  test('says that a co-author has published the post', async () => {
+    const id = await create()
+    const step = await publish(id, { body: 'Rye' })
+    await save(id, { status: 'published' })
+    const again = await step.confirm()
+    expect(again.text).toContain('was published in the meantime')
+    expect(again.text).not.toContain('nothing was published')
+    await again.confirm()
+    expect((await read(id)).body).toBe('Rye')
   })
 })
 
