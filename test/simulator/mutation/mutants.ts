@@ -266,7 +266,7 @@ const checks = {
   'publication-without-confirmation': {
     workloads: ['publishing'],
     file: 'src/http/admin/publishing/publish.ts',
-    find: 'await confirm(context, saves, warning)',
+    find: 'await confirm(context, saves, stepOptions)',
     replace: 'saves',
   },
   'revocation-not-shared': {
