@@ -179,6 +179,8 @@ export function applyPlan(
   const { slug, offersEmail, becomesListed, action, publishedAt } = planned
   // A post with a past date may have been emailed already, and its failed emails can still be resent.
   const mayBeEmailedLater = becomesListed && (action === 'schedule' || publishedAt === null)
+  // The baseline differs between servers that have each stored the same form.
+  const { baseline: _baseline, ...shown } = planned
   const setsSlug = slug && (save.input.slug !== undefined || save.post === undefined)
   return {
     ...save,
@@ -191,7 +193,7 @@ export function applyPlan(
     options: {
       ...save.options,
       // Web only is a retraction, which without a key counts as a new save on each attempt.
-      ...('ifMatch' in save.options && { idempotencyKey: hashId(planned) }),
+      ...('ifMatch' in save.options && { idempotencyKey: hashId(shown) }),
       ...(slug && { keepsSlug: slug.saved === slug.shown }),
     },
   }
