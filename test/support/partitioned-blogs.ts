@@ -43,8 +43,12 @@ async function openSide(skewMs: number): Promise<Side> {
   return { ...(await blogOn(store, { clock, passwords })), store, passwords }
 }
 
-async function replicate(from: RiakKv, to: RiakKv): Promise<void> {
-  for (const type of types) {
+export async function replicate(
+  from: RiakKv,
+  to: RiakKv,
+  bucketTypes: readonly string[] = types,
+): Promise<void> {
+  for (const type of bucketTypes) {
     for await (const keys of pageKeys(from, { type, bucket: 'blog' })) {
       for (const key of keys) {
         const at = { type, bucket: 'blog', key }

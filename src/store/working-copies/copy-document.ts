@@ -217,18 +217,23 @@ export class CopyDocument {
     for (const client of clients) this.#credit(client, account)
   }
 
-  /** Sets form fields on behalf of an account. */
+  /** Sets form fields on behalf of an account. Servers that make the same edit to the same state insert its text once. */
   edit(account: string, changes: FieldValues): void {
-    const [doc, client, before] = [this.#doc, this.#createClient(), this.#updates]
+    const [doc, before] = [this.#doc, this.#updates]
     const zone = zoneName(changes['zone'] ?? '') ?? 'UTC'
     const saved = { ...this.#savedValues(zone), zone }
     const current: FieldValues = this.values(zone)
     const changed = Object.entries(changes).filter(
       ([name, value]) => name !== 'zone' && name !== 'exact' && value !== (current[name] ?? ''),
     )
+    if (changed.length === 0) return
+    const patches = changed
+      .filter(([name]) => isTextName(name))
+      .map(([name, value]) => [name, wordPatches(current[name] ?? '', value)] as const)
+    // Unlike canonical JSON, this accepts lone surrogates.
+    const client = this.#deriveClient(JSON.stringify([account, saved, changed, patches]))
     writeAs(doc, client, () => {
-      for (const [name, value] of changed.filter(([each]) => isTextName(each)))
-        applyPatches(doc.getText(name), wordPatches(current[name] ?? '', value))
+      for (const [name, each] of patches) applyPatches(doc.getText(name), each)
       writeFieldEntries(
         doc,
         saved,
@@ -392,8 +397,7 @@ export class CopyDocument {
   ): void {
     const base = withHiddenText(to, [...(this.content.base.hidden ?? []), ...hidden])
     const patches = textNames.map((name) => [name, edits[name] ?? []] as const)
-    const hash = hashId([this.encode(), base, patches])
-    writeAs(this.#doc, firstServerClient + Number.parseInt(hash.slice(0, 12), 16), () => {
+    writeAs(this.#doc, this.#deriveClient(base, patches), () => {
       recordStep(this.#doc, base)
       for (const [name, each] of patches) applyPatches(this.#doc.getText(name), each)
       deleteSaved?.()
@@ -424,6 +428,12 @@ export class CopyDocument {
     const client = this.#clients.get(key) ?? this.#createClient()
     this.#clients.set(key, client)
     return client
+  }
+
+  /** @param inputs - everything besides the document that determines what the client writes. */
+  #deriveClient(...inputs: readonly unknown[]): number {
+    const hash = hashId([this.encode(), ...inputs])
+    return firstServerClient + Number.parseInt(hash.slice(0, 12), 16)
   }
 
   #createClient(): number {
