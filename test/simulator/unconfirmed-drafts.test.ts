@@ -19,16 +19,14 @@ function isolateSecondServer(): Promise<void> {
 beforeEach(async () => {
   cluster = await startCluster({ nodes: 5, servers: 2 })
   const [writer] = cluster.servers
-  const { authors, sessions, workingCopies } = writer.blog
+  const { authors, posts, sessions, workingCopies } = writer.blog
   const ana = await authors.add({ name: 'ana', role: 'admin' }, 'owner')
   headers = { cookie: `ringpost_session=${(await sessions.start(ana, { agent: '' })).token}` }
   drafts = []
   for (let n = 0; n < 10; n++) {
-    const { id, title } = await writer.createPost({
-      title: `D${n}`,
-      body: 'Removed',
-      status: 'draft',
-    })
+    // The ids determine the replicas. Some of these working copies have none on the isolated nodes.
+    const [id, title] = [`01JP000000000000000000000${n}`, `D${n}`]
+    await posts.create({ title, body: 'Removed' }, { id, by: 'ana' })
     await workingCopies.merge(id, 'ana', { changes: { title, body: 'Rewritten' }, basedOn: [] })
     const html = await (await writer.fetch(`/admin/posts/${id}`, { headers })).text()
     drafts.push({ id, link: /\/preview\/\w+\?key=[\w.-]+/.exec(html)![0] })
