@@ -41,7 +41,10 @@ const projects = [
     experimental: { fsModuleCache: false },
     isolate: true,
   }),
-  project('simulator', [`test/simulator/${testFiles}`], 600_000),
+  project('simulator', [`test/simulator/${testFiles}`], 600_000, {
+    // Otherwise virtual time passes while zlib waits for a thread, and results depend on the machine's load.
+    setupFiles: ['src/simulator/world/synchronous-zlib.ts'],
+  }),
   project('containers', [`test/containers/${testFiles}`], 600_000, { isolate: true }),
   project('e2e', [`test/{e2e,scenario}/${testFiles}`], 1_200_000),
   project('browser', [`test/browser/${testFiles}`], 300_000, {
