@@ -104,6 +104,8 @@ test('migrates two sites despite a kill; passwords, passkeys, tokens and unsubsc
   blog.comments.discard()
   await blog.stop()
   await old.kill('SIGTERM')
+  // The server's first sweep races with the fixture, and can leave a count that only its next sweep would correct.
+  await expectExit(0, ['index', 'rebuild'])
   const output = await expectExit(0, command)
   const secretFile = join(path(), 'data', 'session-secret')
   const secret = readFileSync(secretFile, 'utf8').trim()
