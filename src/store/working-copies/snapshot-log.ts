@@ -11,6 +11,7 @@ import {
   type SnapshotValue,
 } from '../../../buckets/collaboration/copies.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
+import { groupBy } from '../../kernel/group-by.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { removeObjects } from '../objects/remove.ts'
 import type { Content, CopyDocument } from './copy-document.ts'
@@ -18,7 +19,12 @@ import { parseVersion } from './versions.ts'
 
 /** Each reason has its own limit, so that routine snapshots never evict the others. */
 export const snapshotsPerReasonMax = 10
+/** An open offer may be the only copy of acknowledged typing, so these are counted separately. */
+const openOffersPerReasonMax = 200
 export const snapshotIntervalMs = 300_000
+
+const isOpenOffer = ({ offeredTo, dismissedBy }: SnapshotEntry): boolean =>
+  offeredTo.some((account) => !dismissedBy.includes(account))
 
 export class SnapshotLog {
   readonly #core: StoreCore
@@ -101,11 +107,13 @@ export class SnapshotLog {
 
   /** Applies the limit and stores the new snapshots. Call before storing `entries`. */
   async prepare(): Promise<void> {
-    const all = this.newestFirst()
-    this.evict(
-      (entry) =>
-        all.filter(({ reason }) => reason === entry.reason).indexOf(entry) >= snapshotsPerReasonMax,
+    const excess = [...groupBy(this.newestFirst(), ({ reason }) => reason).values()].flatMap(
+      (all) => [
+        ...all.filter(isOpenOffer).slice(openOffersPerReasonMax),
+        ...all.filter((entry) => !isOpenOffer(entry)).slice(snapshotsPerReasonMax),
+      ],
     )
+    this.evict((entry) => excess.includes(entry))
     for (const [id, { value }] of this.#pending) {
       await this.#core.objects.mergeInto(snapshots, snapshotKey(this.#postId, id), value)
     }
