@@ -1,6 +1,6 @@
 /** Servers with a store each, as on the sides of a partition, and editor tabs for one post. */
 
-import { copyKey } from '../../buckets/collaboration/copies.ts'
+import { copyKey, isSnapshotKey } from '../../buckets/collaboration/copies.ts'
 import type { Clock } from '../../src/kernel/ports.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
 import type { Blog, PostInput, PostView } from '../../src/store/blog/blog.ts'
@@ -25,8 +25,9 @@ export class EditorServers {
 
   async start(count: number, input: PostInput): Promise<PostView> {
     while (this.#servers.length < count) {
+      const seed = this.#servers.length
       const riak = memoryRiak(this.#clock)
-      this.#servers.push({ riak, blog: await blogOn(riak, { clock: this.#clock }) })
+      this.#servers.push({ riak, blog: await blogOn(riak, { clock: this.#clock, seed }) })
     }
     const { post } = await this.blog().posts.create(input, { by: 'ann', id: postId })
     for (let to = 1; to < count; to++) await this.replicate(0, to)
@@ -35,6 +36,7 @@ export class EditorServers {
 
   async stop(): Promise<void> {
     await Promise.all(this.#servers.splice(0).map(({ blog }) => blog.stop()))
+    this.#elapsedMs = this.#tabs = 0
   }
 
   blog(server = 0): Blog {
@@ -80,13 +82,13 @@ export class EditorServers {
     await workingCopies.finishSave(postId, shown.copy, saved!.post.revision)
   }
 
-  /** The content of the overlap snapshots that the account is notified of. */
-  async readOverlaps(account: string, server = 0) {
+  /** The content of the snapshots that the account is notified of. */
+  async readOverlaps(account: string, server = 0, wanted = 'conflict') {
     const { workingCopies } = this.blog(server)
     const { snapshots } = (await workingCopies.read(postId, 'UTC'))!
     return Promise.all(
       snapshots
-        .filter(({ reason, offeredTo }) => reason === 'conflict' && offeredTo.includes(account))
+        .filter(({ reason, offeredTo }) => reason === wanted && offeredTo.includes(account))
         .map(async ({ id }) => (await workingCopies.readSnapshot(postId, id))?.changes),
     )
   }
@@ -95,7 +97,9 @@ export class EditorServers {
   async replicate(from: number, to: number): Promise<void> {
     const [source, target] = [this.#servers[from]!.riak, this.#servers[to]!.riak]
     const revisions = await keysUnder({ riak: source, site: 'blog' }, 'revisions', postId)
-    const objects = { revisions, posts: [postId], sites: [copyKey(postId)] }
+    const shared = await keysUnder({ riak: source, site: 'blog' }, 'sites', 'together')
+    const sites = [...shared.filter(isSnapshotKey), copyKey(postId)]
+    const objects = { revisions, posts: [postId], sites }
     for (const [type, keys] of Object.entries(objects)) {
       for (const at of keys.map((key) => ({ type, bucket: 'blog', key }))) {
         const known = (await target.get(at, {}))?.siblings ?? []

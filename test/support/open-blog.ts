@@ -58,6 +58,7 @@ export async function blogOn(
   riak: RiakKv,
   options: {
     readonly clock?: Clock
+    readonly seed?: number
     readonly log?: Log
     readonly site?: string
     readonly centre?: string
@@ -72,7 +73,7 @@ export async function blogOn(
   const blog = await openBlog({
     riak,
     clock: options.clock ?? patientClock(),
-    random: seededRandom(nextSeed()),
+    random: seededRandom(options.seed ?? nextSeed()),
     log: options.log ?? recordingLog(),
     passwords: options.passwords ?? cheapPasswords(),
     ...(options.judgePassword === undefined ? {} : { judgePassword: options.judgePassword }),

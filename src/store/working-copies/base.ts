@@ -6,10 +6,11 @@
  *     bases   Y.Map: step → `Base` as JSON, until it has a successor
  *
  * Two servers can take a step concurrently, and both insert the same outside edit. At each fork, the step with the
- * smallest id wins, and the text of the other branches is deleted. A step that has lost never wins later.
+ * smallest id wins, and the other branches are reverted: their insertions here, their deletions in `deleted-text.ts`.
+ * A step that has lost never wins later.
  */
 
-import type * as Y from 'yjs'
+import * as Y from 'yjs'
 import { z } from 'zod'
 
 import { canonicalJson } from '../../../buckets/canonical-json.ts'
@@ -25,7 +26,8 @@ import type { OpenConflict } from '../../../buckets/posts/schema.ts'
 import { sha256 } from '../../kernel/ids.ts'
 import { textNames } from '../../sync/document.ts'
 import { toFormValues, type PostFormValues } from '../blog/form-values.ts'
-import { deleteByClient } from './yjs-items.ts'
+import type { Vector } from './versions.ts'
+import { isDeletedEntry, revertInsertions } from './yjs-items.ts'
 
 /** The merged content of a set of revisions. */
 export interface SavedContent {
@@ -35,12 +37,6 @@ export interface SavedContent {
   readonly conflicts?: readonly OpenConflict[]
 }
 
-/** Deleted characters of the body: the Yjs id of the first one, and whether a step had inserted them. */
-export type HiddenText = readonly [client: number, clock: number, text: string, isImported: boolean]
-
-/** The limit on `Base.hidden` as JSON. The oldest text is dropped first. */
-const hiddenCharsMax = 32_000
-
 /** `fields.body` is empty. */
 export interface Base extends Omit<SavedContent, 'conflicts'> {
   readonly bodyHash: string
@@ -48,8 +44,6 @@ export interface Base extends Omit<SavedContent, 'conflicts'> {
   readonly math: string
   /** The version of the working copy that was saved last. */
   readonly savedVersion: string
-  /** What this step and earlier ones deleted because of conflicts (`hidden-text.ts`). Earlier releases drop it. */
-  readonly hidden?: readonly HiddenText[]
 }
 
 const baseSchema: z.ZodType<Base> = z.object({
@@ -59,7 +53,6 @@ const baseSchema: z.ZodType<Base> = z.object({
   bodyHash: z.string(),
   math: z.string(),
   savedVersion: z.string(),
-  hidden: z.array(z.tuple([z.int(), z.int(), z.string(), z.boolean()])).exactOptional(),
 })
 
 export const emptyContent: SavedContent = { heads: [], clock: 0, fields: defaultFields }
@@ -77,23 +70,12 @@ export function toBase({ heads, clock, fields }: SavedContent, savedVersion = ''
   }
 }
 
-export function withHiddenText(
-  { hidden: _replaced, ...base }: Base,
-  all: readonly HiddenText[],
-): Base {
-  let chars = 0
-  const hidden = all.slice(
-    all.findLastIndex((each) => (chars += JSON.stringify(each).length) > hiddenCharsMax) + 1,
-  )
-  return hidden.length === 0 ? base : { ...base, hidden }
-}
-
 export function formatBase({ fields, math }: Base, zone?: string): PostFormValues {
   return { ...toFormValues(fields, zone), math }
 }
 
 /** The winning steps, oldest first, starting with the root `''`. */
-function listWinningSteps(doc: Y.Doc): readonly string[] {
+export function listWinningSteps(doc: Y.Doc): readonly string[] {
   const successors = new Map<unknown, string>()
   for (const [step, previous] of doc.getMap('steps')) {
     if (step !== '' && step <= (successors.get(previous) ?? step)) successors.set(previous, step)
@@ -106,9 +88,9 @@ function listWinningSteps(doc: Y.Doc): readonly string[] {
 
 const findLastStep = (doc: Y.Doc): string => listWinningSteps(doc).at(-1) ?? ''
 
-export function readBase(doc: Y.Doc, step: string = findLastStep(doc)): Base {
+export function readBase(doc: Y.Doc): Base {
   try {
-    return baseSchema.parse(JSON.parse(String(doc.getMap('bases').get(step))))
+    return baseSchema.parse(JSON.parse(String(doc.getMap('bases').get(findLastStep(doc)))))
   } catch {
     // A faulty client has damaged the record. The saved post is then merged in from scratch.
     return toBase(emptyContent)
@@ -127,18 +109,18 @@ export function revertLosingSteps(doc: Y.Doc): void {
   const winners = new Set(listWinningSteps(doc))
   const losers = new Set([...doc.getMap('steps').keys()].filter((step) => !winners.has(step)))
   if (losers.size === 0) return
-  for (const name of textNames) {
-    deleteByClient(doc.getText(name), (client) =>
-      losers.has(String(client)) ? [0, Infinity] : undefined,
-    )
-  }
+  for (const name of textNames)
+    revertInsertions(doc.getText(name), (client) => losers.has(String(client)))
   for (const step of losers) {
     doc.getMap('steps').delete(step)
-    if (readBase(doc, step).hidden === undefined) doc.getMap('bases').delete(step)
+    doc.getMap('bases').delete(step)
   }
 }
 
-/** The steps that have lost, and whose hidden text is not restored yet. */
-export function listRevertedSteps(doc: Y.Doc): readonly string[] {
-  return [...doc.getMap('bases').keys()].filter((step) => !doc.getMap('steps').has(step)).sort()
+/** Whether a state may still have shown text that a losing step inserted. */
+export function isOnLosingBranch(doc: Y.Doc, vector: Vector): boolean {
+  if (vector.has(Number(findLastStep(doc)))) return false
+  return Y.getTypeChildren(doc.getText('body')).some(
+    ({ id }) => vector.has(id.client) && isDeletedEntry(doc.getMap('steps'), String(id.client)),
+  )
 }

@@ -37,18 +37,24 @@ import type { PostFormValues } from '../blog/form-values.ts'
 import {
   formatBase,
   hashBody,
-  listRevertedSteps,
+  isOnLosingBranch,
   readBase,
   recordStep,
   revertLosingSteps,
   toBase,
-  withHiddenText,
   type Base,
-  type HiddenText,
   type SavedContent,
 } from './base.ts'
 import { Checkpoint } from './checkpoint.ts'
-import { listDeletedText, restoreHiddenText } from './hidden-text.ts'
+import {
+  dropRecords,
+  listDeletedText,
+  listUnrevertedSteps,
+  markReverted,
+  planRevert,
+  recordDeletedText,
+} from './deleted-text.ts'
+import { repeatsRetainedText } from './divergence.ts'
 import { findMergeBase, type AttributedText } from './merge-base.ts'
 import { mergeEntries, type FieldMerge } from './merge-entries.ts'
 import { includesVector, parseVersion, type Generation, type Vector } from './versions.ts'
@@ -61,6 +67,9 @@ import {
   listSources,
   writeAs,
 } from './yjs-items.ts'
+
+/** Part of each derived client id. Increase it when the same inputs write other Yjs items than in an earlier release. */
+const writeVersion = 2
 
 type Texts = Readonly<Record<TextName, string>>
 
@@ -260,25 +269,27 @@ export class CopyDocument {
     }
   }
 
-  /** Merges an outside edit. @returns the unsaved content that it overlapped. */
+  /** Merges an outside edit. @returns the unsaved content that it overlapped, or undefined if it cannot be merged. */
   importEdit(
     from: SavedContent,
     to: SavedContent,
     hiddenLines: readonly string[],
-  ): readonly Content[] {
+  ): readonly Content[] | undefined {
     const before = this.content
     const base = toBase(to, before.base.savedVersion)
     const body = findMergeBase(from.fields.body, this.#attributeBody(), to.fields.body, hiddenLines)
     const { texts, hasOverlap } = this.mergeTexts({ ...from.fields, body }, to.fields)
+    const edit = { from: from.fields.body, to: to.fields.body }
+    const merge = { from: before.changes.body, to: texts.body }
+    if (hiddenLines.length > 0 && repeatsRetainedText(this.savedBody, edit, merge)) return undefined
     const merges = mergeEntries(readFieldEntries(this.#doc), before.base, base)
     const patches = {
       title: wordPatches(before.changes.title, texts.title),
       body: wordPatches(before.changes.body, texts.body),
     }
-    const hasConflict = to.conflicts?.some(({ field }) => field === 'body') === true
-    const hidden = hasConflict ? listDeletedText(this.#doc, patches.body) : []
-    // Only the text is part of the step, which must be the same in every release that computes the same id for it.
-    this.#step(base, patches, hidden)
+    const deleted = listDeletedText(this.#doc, patches.body)
+    this.#step(base, patches)
+    this.#tidy(() => recordDeletedText(this.#doc, deleted))
     const overlaps = this.#applyMerges(before, merges)
     // Retained text is matched by similarity, so its authors check the result.
     return overlaps.length === 0 && (hasOverlap || body !== from.fields.body) ? [before] : overlaps
@@ -286,25 +297,36 @@ export class CopyDocument {
 
   /** Advances the base to include a revision that was saved from `version` of this document. */
   adoptSave(to: SavedContent, version: string): void {
-    this.#step(toBase(to, version), {}, [], () => this.#forgetChanges(version))
+    this.#step(toBase(to, version), {}, () => this.#forgetChanges(version))
   }
 
-  get hasRevertedSteps(): boolean {
-    return listRevertedSteps(this.#doc).length > 0
+  /** The body without unsaved insertions. */
+  get savedBody(): string {
+    const { text, sources } = this.#attributeBody()
+    return text
+      .split('')
+      .filter((_, at) => sources[at] !== undefined)
+      .join('')
   }
 
-  /** Restores the text that only losing steps have hidden. @param saved - the content of the base. */
-  restoreRevertedText(saved: SavedContent): void {
-    const [doc, { base }] = [this.#doc, this.content]
-    const steps = listRevertedSteps(doc)
-    const shared = new Set(base.hidden?.map(String))
-    const hidden = steps
-      .flatMap((step) => readBase(doc, step).hidden ?? [])
-      .filter((each) => !shared.has(String(each)))
-    const body = restoreHiddenText(doc, hidden, saved.fields.body, this.#attributeBody())
+  isOnLosingBranch(vector: Vector): boolean {
+    return isOnLosingBranch(this.#doc, vector)
+  }
+
+  get hasUnrevertedSteps(): boolean {
+    return listUnrevertedSteps(this.#doc).length > 0
+  }
+
+  /** Restores what losing steps deleted. @param saved - the content of the base. @returns false if that is impossible. */
+  revertDeletions(saved: SavedContent): boolean {
+    const plan = planRevert(this.#doc, saved.fields.body, this.#findSavedEnds())
+    if (plan === undefined) return false
+    this.#tidy(() => markReverted(this.#doc))
+    if (plan.patches.length === 0) return true
     // This step inherits the record, because it may lose as well.
-    if (hidden.length > 0) this.#step(base, { body }, hidden)
-    this.#tidy(() => steps.forEach((step) => doc.getMap('bases').delete(step)))
+    this.#step(this.content.base, { body: plan.patches })
+    this.#tidy(() => recordDeletedText(this.#doc, plan.deleted))
+    return true
   }
 
   /** For a save that produced no revision, because its changes had no effect. */
@@ -339,18 +361,22 @@ export class CopyDocument {
         )
       }
       for (const client of clients) this.#writers.delete(client)
+      if (clients.length > 0) dropRecords(doc, 0)
     })
   }
 
-  #attributeBody(): AttributedText {
-    const { base, changes } = this.content
-    const saved = parseVersion(base.savedVersion)?.vector
-    const sources = listSources(this.#doc.getText('body'), (client) =>
+  /** Returns the clock at which each client's unsaved insertions begin. */
+  #findSavedEnds(): (client: number) => number {
+    const saved = parseVersion(this.content.base.savedVersion)?.vector
+    return (client) =>
       this.#writers.has(client === firstServerClient ? 'seed 0' : String(client))
         ? (saved?.get(client) ?? 0)
-        : Infinity,
-    )
-    return { text: changes.body, sources }
+        : Infinity
+  }
+
+  #attributeBody(): AttributedText {
+    const sources = listSources(this.#doc.getText('body'), this.#findSavedEnds())
+    return { text: this.content.changes.body, sources }
   }
 
   #savedValues(zone: string): PostFormValues {
@@ -390,12 +416,10 @@ export class CopyDocument {
 
   /** The client id is a hash of the inputs, so servers that are in the same state take the very same step. */
   #step(
-    to: Base,
+    base: Base,
     edits: Partial<Record<TextName, readonly Patch[]>>,
-    hidden: readonly HiddenText[],
     deleteSaved?: () => void,
   ): void {
-    const base = withHiddenText(to, [...(this.content.base.hidden ?? []), ...hidden])
     const patches = textNames.map((name) => [name, edits[name] ?? []] as const)
     writeAs(this.#doc, this.#deriveClient(base, patches), () => {
       recordStep(this.#doc, base)
@@ -432,7 +456,7 @@ export class CopyDocument {
 
   /** @param inputs - everything besides the document that determines what the client writes. */
   #deriveClient(...inputs: readonly unknown[]): number {
-    const hash = hashId([this.encode(), ...inputs])
+    const hash = hashId([writeVersion, this.encode(), ...inputs])
     return firstServerClient + Number.parseInt(hash.slice(0, 12), 16)
   }
 

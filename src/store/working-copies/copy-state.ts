@@ -13,7 +13,7 @@ import { unsettled } from '../objects/cluster-state.ts'
 import type { StoreCore } from '../objects/core.ts'
 import type { History } from '../posts/history.ts'
 import type { MergedPost } from '../posts/merged-post.ts'
-import { emptyContent, withHiddenText } from './base.ts'
+import { emptyContent } from './base.ts'
 import { readCheckpoint } from './checkpoint.ts'
 import { CopyDocument, type Content } from './copy-document.ts'
 import { requireFieldsFit } from './field-limits.ts'
@@ -233,7 +233,7 @@ export class CopyState {
   #compact({ epoch }: CopyDocument, content: Pick<Content, 'base' | 'changes' | 'writers'>): void {
     const { discards, compactions } = parseEpoch(epoch)
     const generation = { discards, compactions: compactions + 1 }
-    const base = withHiddenText({ ...content.base, savedVersion: '' }, [])
+    const base = { ...content.base, savedVersion: '' }
     this.document = CopyDocument.seed(this.#core.random, generation, { ...content, base })
   }
 

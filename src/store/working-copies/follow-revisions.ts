@@ -24,6 +24,7 @@ import type { History } from '../posts/history.ts'
 import type { MergedPost } from '../posts/merged-post.ts'
 import { emptyContent, hashBody, type SavedContent } from './base.ts'
 import type { Content, CopyDocument } from './copy-document.ts'
+import { hasMisplacedText, lacksSavedText } from './divergence.ts'
 import { includesVector, parseVersion, type Version } from './versions.ts'
 
 /** Data that is still missing after this long, in a settled cluster, is considered lost. */
@@ -59,6 +60,11 @@ export async function readSavedContent(
     ? undefined
     : history.viewAt(post.value, heads.toSorted(byClock), mergeBody)
 }
+
+const hasNewConflict = (from: SavedContent, { conflicts = [] }: SavedContent): boolean =>
+  conflicts.some(
+    ({ id, field }) => field === 'body' && !from.conflicts?.some((old) => old.id === id),
+  )
 
 async function readHiddenLines(
   history: History,
@@ -127,7 +133,7 @@ async function traceBase(
 
 /**
  * @param onOverlap - receives the content from before an outside edit that overlapped it.
- * @returns false if the base is permanently lost, so that the document can never catch up.
+ * @returns false if the document can never catch up, because its base is lost or it has diverged (`divergence.ts`).
  */
 export async function followRevisions(
   { history, clock }: Dependencies,
@@ -137,13 +143,15 @@ export async function followRevisions(
 ): Promise<boolean> {
   const { view } = post
   const { base } = document.content
-  if (document.hasRevertedSteps) {
-    const saved = await readSavedContent(history, post, base.heads, mergeText)
-    if (saved !== undefined) document.restoreRevertedText(saved)
-  }
-  if (base.heads.join() === view.heads.join() || view.isPending || view.provisional) return true
+  if (view.isPending || view.provisional) return true
   const isLost = async (sinceMs: number): Promise<boolean> =>
     clock.nowMs() - sinceMs > lostAfterMs && (await history.canTrustAbsence())
+  if (document.hasUnrevertedSteps) {
+    const saved = await readSavedContent(history, post, base.heads, mergeText)
+    if (saved === undefined) return !(await isLost(base.clock))
+    if (!document.revertDeletions(saved)) return false
+  }
+  if (base.heads.join() === view.heads.join()) return true
   const stored = buildRevisionGraph(post.value, post.bases)
   const lineage = collectAncestors(stored, view.heads)
   const graph =
@@ -172,32 +180,21 @@ export async function followRevisions(
     const heads = union.filter((id) => !superseded.has(id))
     return readSavedContent(history, post, heads, mergeText)
   }
-  const importUpTo = async (next: SavedContent): Promise<void> => {
+  const importUpTo = async (next: SavedContent): Promise<boolean> => {
     const isChanged =
       next.heads.join() !== current.heads.join() || next.fields.body !== current.fields.body
     if (isChanged) {
       const hiddenLines = document.content.isChanged
         ? await readHiddenLines(history, post, current)
         : []
-      document.importEdit(current, next, hiddenLines).forEach(onOverlap)
+      const overlaps = document.importEdit(current, next, hiddenLines)
+      if (overlaps === undefined) return false
+      overlaps.forEach(onOverlap)
     }
     current = next
+    return true
   }
-  /** Whether a save descends from a revision whose text an outside edit hides, and has not seen that edit. */
-  const continuesHiddenEdit = async (
-    { parents }: Revision,
-    { conflicts = [] }: SavedContent,
-  ): Promise<boolean> => {
-    const seen = collectAncestors(graph, parents)
-    const ids = conflicts.flatMap(({ field, hidden, shown }) =>
-      field === 'body' && seen.has(hidden) && !seen.has(shown) ? shown : [],
-    )
-    const edits = await readRevisions(history, post, sortedUnique(ids))
-    return (
-      edits.length > 0 &&
-      edits.every(({ together, author }) => together === undefined && author !== systemActors.merge)
-    )
-  }
+  let hasLosingSave = false
   for (const revision of revisions.toSorted(byClock)) {
     const { mark = '' } = revision.together ?? {}
     const version = parseVersion(mark)
@@ -208,25 +205,23 @@ export async function followRevisions(
       if (await isLost(revision.clock)) continue
       return true
     }
-    const [before, after] = await Promise.all([readWith(revision.parents), readWith([revision.id])])
-    if (before === undefined || after === undefined) return true
-    await importUpTo(before)
-    const parent = (await continuesHiddenEdit(revision, before))
-      ? await readSavedContent(history, post, revision.parents, mergeText)
-      : undefined
+    const [parent, before, after] = await Promise.all([
+      readSavedContent(history, post, revision.parents, mergeText),
+      readWith(revision.parents),
+      readWith([revision.id]),
+    ])
+    if (parent === undefined || before === undefined || after === undefined) return true
+    if (!(await importUpTo(before))) return false
+    hasLosingSave ||= document.isOnLosingBranch(version.vector)
     document.adoptSave(after, mark)
-    // Where the save conflicts with the outside edit, the document still has the outside edit.
-    const body =
-      parent && mergeText(parent.fields.body, revision.fields.body, before.fields.body).text
-    current = {
-      ...after,
-      conflicts: before.conflicts ?? [],
-      fields: { ...after.fields, body: body ?? after.fields.body },
-    }
-    await importUpTo(after)
+    current = after
+    // The save may have edited characters that were since replaced, or show text that a conflict was hiding.
+    const isDoubtful = hasLosingSave || hasNewConflict(parent, before)
+    if (isDoubtful && lacksSavedText(document.savedBody, after.fields.body, before.fields.body))
+      return false
   }
-  await importUpTo(view)
-  return true
+  if (hasLosingSave && hasMisplacedText(document.savedBody, current.fields.body)) return false
+  return importUpTo(view)
 }
 
 /** Ids of the open conflicts between two saves that `version` includes. */

@@ -29,9 +29,10 @@ export function applyPatches(text: Y.Text, patches: readonly Patch[]): void {
   text.applyDelta(
     patches.flatMap(([from, to, insert], at) => [
       { retain: from - (patches[at - 1]?.[1] ?? 0) },
+      // Inserting first keeps text that was concurrently typed after a word after its replacement.
+      { insert },
       // Yjs throws on an empty deletion in a text that has never had content.
       ...(to > from ? [{ delete: to - from }] : []),
-      { insert },
     ]),
   )
 }
@@ -53,6 +54,32 @@ export function deleteByClient(
   for (const deletion of deletions.reverse()) sequence.delete(...deletion)
 }
 
+/** Deletes these clients' text, except for whitespace that separates what was typed into it from the adjacent word. */
+export function revertInsertions(text: Y.Text, isReverted: (client: number) => boolean): void {
+  const content = text.toJSON()
+  const isAnchored = (id: Y.ID | null | undefined): boolean => !!id && isReverted(id.client)
+  const patches: Patch[] = []
+  let [from, to] = [0, 0]
+  let previous: Y.Item | undefined
+  for (const item of Y.getTypeChildren(text)) {
+    if (item.deleted) continue
+    if (!isReverted(item.id.client)) {
+      const isTyped = isAnchored(previous?.rightOrigin) || isAnchored(item.origin)
+      const joinsWords = isTyped && /\S\S/.test(content.charAt(from - 1) + content.charAt(to))
+      const space = joinsWords ? /\s+/.exec(content.slice(from, to)) : null
+      if (space) {
+        patches.push([from, from + space.index, ''])
+        from += space.index + space[0].length
+      }
+      if (from < to) patches.push([from, to, ''])
+      from = to + item.length
+      previous = item
+    }
+    to += item.length
+  }
+  applyPatches(text, [...patches, [from, to, '']])
+}
+
 /** For each character, the client that inserted it, or undefined from that client's clock `getEnd(client)` on. */
 export function listSources(
   text: Y.Text,
@@ -72,6 +99,9 @@ export function includesEntry(vector: Vector, map: Y.Map<unknown>, key: string):
   const id = map._map.get(key)?.lastId
   return id !== undefined && id.clock < (vector.get(id.client) ?? 0)
 }
+
+export const isDeletedEntry = (map: Y.Map<unknown>, key: string): boolean =>
+  map._map.get(key)?.deleted === true
 
 /** The array elements and map values of an update that the state `known` lacks. */
 export function listNewValues(update: string, known: Vector): readonly unknown[] {

@@ -2,6 +2,7 @@ import { afterEach, expect, test } from 'vitest'
 
 import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
 import { EditorServers, postId } from '../../support/editor-servers.ts'
+import { rounds } from '../../support/rounds.ts'
 
 const servers = new EditorServers()
 afterEach(() => servers.stop())
@@ -77,7 +78,96 @@ test.each([0, 1, 2, 3, 4, 5])(
   },
 )
 
-const seeds = Array.from({ length: 18 }, (_, seed) => seed)
+test.each([0, 1, 2, 3])(
+  '40 kB that one side of a partition hid return (variant %i)',
+  async (variant) => {
+    const long = Array.from({ length: 400 }, (_, at) => `${at} ${'owl'.repeat(33)}`).join('\n')
+    const post = await servers.start(2, { title: `Farm ${variant}`, body: wrap() })
+    const ann = await servers.openTab('ann')
+    const first = await servers.editByApi(post, { body: wrap(long) })
+    await ann.sync()
+    await servers.replicate(0, 1)
+    await servers.editByApi(post, { body: wrap(rain) }, 1)
+    await servers.openTab('ben', 1)
+    await servers.editByApi(first, { body: wrap(long, owls) })
+    await ann.sync()
+    await servers.replicate(1, 0)
+    await ann.sync()
+    expect(ann.body.toJSON()).toBe(wrap(long, owls))
+  },
+)
+
+test.each(
+  ['nobody', 'the API', 'an editor save'].flatMap((by) =>
+    [0, 1].flatMap((server) => [`${owls}\n\n`, ' hunt'].map((text) => [text, by, server] as const)),
+  ),
+)(
+  'a retried save is imported once, with %j removed by %s on server %i',
+  async (text, by, server) => {
+    const post = await servers.start(2, { title: 'Farm', status: 'draft', body: wrap() })
+    const tabs = [await servers.openTab('ann'), await servers.openTab('ann', 1)]
+    const attempts = []
+    for (const [at, tab] of tabs.entries()) {
+      attempts.push(await servers.editByApi(post, { body: wrap(owls), status: 'published' }, at))
+      await tab.sync()
+    }
+    expect(attempts[0]!.revision).not.toBe(attempts[1]!.revision)
+    const [tab, body] = [tabs[server]!, wrap(owls).replace(by === 'nobody' ? '' : text, '')]
+    if (by === 'the API') await servers.editByApi(attempts[server]!, { body }, server)
+    else tab.set('body', body)
+    if (by === 'an editor save') await servers.save(tab, server)
+    await tab.sync()
+    for (const at of [0, 1]) {
+      await servers.replicate(1 - at, at)
+      await tabs[at]!.sync()
+      expect(tabs[at]!.body.toJSON()).toBe(body)
+    }
+  },
+)
+
+test.each([0, 1, 2, 3])(
+  'text that an outside edit deleted and the next one restored is in the working copy (variant %i)',
+  async (variant) => {
+    const post = await servers.start(2, { title: `Farm ${variant}`, body: wrap(owls) })
+    const [ann, ben] = [await servers.openTab('ann'), await servers.openTab('ben', 1)]
+    const deleted = await servers.editByApi(post, { body: wrap() })
+    await ann.sync()
+    await servers.editByApi(deleted, { body: wrap(owls) })
+    await ann.sync()
+    await servers.editByApi(post, { body: `${wrap(owls)} ${rain}` }, 1)
+    await ben.sync()
+    await servers.replicate(1, 0)
+    await ann.sync()
+    expect(ann.body.toJSON()).toBe(`${wrap(owls)} ${rain}`)
+  },
+)
+
+test('the late edits of many tabs are all offered after a discard', async () => {
+  await servers.start(1, { title: 'Farm', body: wrap() })
+  const tabs = []
+  for (let at = 0; at < 14; at++) tabs.push(await servers.openTab('ann'))
+  await servers.blog().workingCopies.discard(postId, tabs[0]!.capture().copy)
+  const bodies = tabs.map((_, at) => wrap(`Tab ${at}`))
+  for (const [at, tab] of tabs.entries()) {
+    tab.set('body', bodies[at]!)
+    await tab.sync()
+  }
+  const offered = await servers.readOverlaps('ann', 0, 'superseded')
+  expect(offered.map((changes) => changes?.['body'])).toEqual(bodies.toReversed())
+})
+
+test('offline typing on both sides of a word stays around the word that replaces it', async () => {
+  const post = await servers.start(1, { title: 'Farm', body: 'See owls here' })
+  const tab = await servers.openTab('ann')
+  await servers.editByApi(post, { body: 'See bats here' })
+  await servers.openTab('ben')
+  tab.body.insert(8, ' hunt')
+  tab.body.insert(4, 'the ')
+  await tab.sync()
+  expect(tab.body.toJSON()).toBe('See the bats hunt here')
+})
+
+const seeds = Array.from({ length: rounds(18, 450) }, (_, seed) => seed)
 
 test.each(seeds)(
   'each change is imported once, on any server and in any order (seed %i)',
@@ -95,7 +185,6 @@ test.each(seeds)(
     const tabs = []
     for (const server of all) tabs.push(await servers.openTab('ann', server))
     const unsaved = new Set<string>()
-    let hasSaved = false
     const findWords = (text: string): readonly string[] => text.match(/(api|typed)\d+/g) ?? []
     const pickPosition = (text: string): number => {
       const after = pick([...text.matchAll(/has:|\d+/g)])
@@ -116,7 +205,6 @@ test.each(seeds)(
       } else if (action === 'save') {
         for (const word of findWords(tab.body.toJSON())) unsaved.delete(word)
         await servers.save(tab, server)
-        hasSaved = true
       } else if (action === 'replicate') await servers.replicate(pick(all), server)
       else {
         const client = pick(clients)
@@ -143,11 +231,21 @@ test.each(seeds)(
 
     const [post, body] = [await servers.readPost(), tabs[0]!.body.toJSON()]
     const words = findWords(body)
-    expect(words).toEqual([...new Set(words)])
-    expect(words).toEqual(expect.arrayContaining([...unsaved]))
-    // Conflicting saves from the editor during a partition are a known limit (src/store/working-copies/README.md).
-    if (all.length === 1 || !hasSaved)
-      expect(words).toEqual(expect.arrayContaining([...findWords(post.body)]))
+    // Late typing can end up joined to a word. An outside edit of that line is then a reported overlap, which keeps both versions.
+    const isJoined = all.length > 1 && /typed\d+api/.test(body)
+    if (isJoined && new Set(words).size < words.length)
+      expect(await servers.readOverlaps('ann')).not.toEqual([])
+    else expect(words).toEqual([...new Set(words)])
+    const offered = await servers.readOverlaps('ann', 0, 'superseded')
+    const recoverable = [...words, ...findWords(JSON.stringify(offered))]
+    expect(
+      [...unsaved].filter((word) => !recoverable.includes(word)),
+      'unsaved',
+    ).toEqual([])
+    expect(
+      findWords(post.body).filter((word) => !words.includes(word)),
+      'saved',
+    ).toEqual([])
     for (const tab of tabs) expect(tab.body.toJSON()).toBe(body)
   },
 )

@@ -9,23 +9,28 @@ import { rounds } from '../../support/rounds.ts'
 const vocabulary = 'the the a of and to in is it river mill, old path. 水車 we'.split(' ')
 const seeds = Array.from({ length: rounds(8, 150) }, (_, seed) => seed)
 
+function createWriter(seed: number) {
+  const random = seededRandom(seed)
+  const below = (count: number): number => random.uint32() % count
+  const words = (count: number): string[] =>
+    Array.from({ length: count }, () => vocabulary[below(vocabulary.length)]!)
+  const section = (): string => [12, 6, 20].map((count) => words(count).join(' ')).join('\n\n')
+  const edit = (text: string): string => {
+    const paragraphs = text.split('\n\n')
+    const at = below(paragraphs.length)
+    if (below(4) === 0) return paragraphs.toSpliced(at, below(2), words(9).join(' ')).join('\n\n')
+    const old = paragraphs[at]!.split(' ')
+    return paragraphs
+      .with(at, old.toSpliced(1 + below(old.length), below(4), ...words(below(4))).join(' '))
+      .join('\n\n')
+  }
+  return { below, section, edit }
+}
+
 test.each(seeds)(
   'typing in one section and API edits of another both apply exactly (seed %i)',
   async (seed) => {
-    const random = seededRandom(seed)
-    const below = (count: number): number => random.uint32() % count
-    const words = (count: number): string[] =>
-      Array.from({ length: count }, () => vocabulary[below(vocabulary.length)]!)
-    const section = (): string => [12, 6, 20].map((count) => words(count).join(' ')).join('\n\n')
-    const edit = (text: string): string => {
-      const paragraphs = text.split('\n\n')
-      const at = below(paragraphs.length)
-      if (below(4) === 0) return paragraphs.toSpliced(at, below(2), words(9).join(' ')).join('\n\n')
-      const old = paragraphs[at]!.split(' ')
-      return paragraphs
-        .with(at, old.toSpliced(1 + below(old.length), below(4), ...words(below(4))).join(' '))
-        .join('\n\n')
-    }
+    const { below, section, edit } = createWriter(seed)
     const heading = '\n\n## Second section\n\n'
 
     const servers = new EditorServers()
@@ -51,5 +56,36 @@ test.each(seeds)(
       await tab.sync()
       expect(tab.body.toJSON()).toBe(typed + heading + saved.body.split(heading)[1]!)
     }
+  },
+)
+
+test.each(seeds)(
+  'edits of separate sections on two sides of a partition all apply, without a restart (seed %i)',
+  async (seed) => {
+    const { section, edit } = createWriter(seed)
+    const servers = new EditorServers()
+    onTestFinished(() => servers.stop())
+    const sections = [section(), section(), section(), section()]
+    const join = (parts: readonly string[]): string =>
+      parts.map((part, at) => `## Part ${at}\n\n${part}\n\n`).join('') + 'End.'
+    const post = await servers.start(2, {
+      title: 'Mill',
+      status: 'published',
+      body: join(sections),
+    })
+    const edited = sections.map(edit)
+    const withEdits = (...changed: number[]): string =>
+      join(sections.map((part, at) => (changed.includes(at) ? edited[at]! : part)))
+    const tabs = [await servers.openTab('ann'), await servers.openTab('ben', 1)]
+    for (const [side, tab] of tabs.entries()) {
+      await servers.editByApi(post, { body: withEdits(side) }, side)
+      await tab.sync()
+      tab.set('body', withEdits(side, 2 + side))
+      if (seed % 3 === side) await servers.save(tab, side)
+      await tab.sync()
+    }
+    await servers.replicate(1, 0)
+    await tabs[0]!.sync()
+    expect(tabs[0]!.body.toJSON()).toBe(join(edited))
   },
 )

@@ -1,0 +1,139 @@
+/**
+ * Reverts the deletions of a step that has lost (`base.ts`). Yjs cannot, so each step records what it deletes from the
+ * body, by Yjs id. The body then matches the winning base again, and the loser's revisions are merged like any others.
+ *
+ *     deletions   Y.Map: step → `DeletedText[]` as JSON, or '' once the record is dropped. Earlier releases ignore it.
+ */
+
+import * as Y from 'yjs'
+import { z } from 'zod'
+
+import { wordPatches, type Patch } from '../../../buckets/text/patches.ts'
+import { groupBy } from '../../kernel/group-by.ts'
+import { listWinningSteps } from './base.ts'
+
+/** Successive characters, with the Yjs id of the first one and whether a step had inserted them. */
+export type DeletedText = readonly [
+  client: number,
+  clock: number,
+  text: string,
+  isImported: boolean,
+]
+
+const recordSchema = z.array(z.tuple([z.int(), z.int(), z.string(), z.boolean()]))
+
+/** The limit on all records except the newest. The oldest are dropped first. */
+const recordCharsMax = 32_000
+
+const getRecords = (doc: Y.Doc): Y.Map<unknown> => doc.getMap('deletions')
+
+function readRecord(doc: Y.Doc, step: string): readonly DeletedText[] | undefined {
+  try {
+    return recordSchema.parse(JSON.parse(String(getRecords(doc).get(step))))
+  } catch {
+    return undefined
+  }
+}
+
+/** The characters that the patches would delete. */
+export function listDeletedText(doc: Y.Doc, patches: readonly Patch[]): readonly DeletedText[] {
+  const body = doc.getText('body')
+  const text = body.toJSON()
+  const deletions: DeletedText[] = []
+  let [start, next] = [0, 0]
+  for (const { id, length, deleted } of Y.getTypeChildren(body)) {
+    if (deleted) continue
+    const end = start + length
+    const isImported = doc.getMap('steps').has(String(id.client))
+    for (let patch = patches[next]; patch && patch[0] < end; patch = patches[++next]) {
+      const [from, to] = [Math.max(patch[0], start), Math.min(patch[1], end)]
+      if (from < to)
+        deletions.push([id.client, id.clock + from - start, text.slice(from, to), isImported])
+      if (patch[1] > end) break
+    }
+    start = end
+  }
+  return deletions
+}
+
+/** Records the deletions of the latest step. */
+export function recordDeletedText(doc: Y.Doc, deleted: readonly DeletedText[]): void {
+  if (deleted.length === 0) return
+  dropRecords(doc, recordCharsMax)
+  getRecords(doc).set(listWinningSteps(doc).at(-1) ?? '', JSON.stringify(deleted))
+}
+
+export function dropRecords(doc: Y.Doc, charsMax: number): void {
+  const records = getRecords(doc)
+  let chars = 0
+  for (const step of [...listWinningSteps(doc), ...listUnrevertedSteps(doc)].reverse()) {
+    const record = records.get(step)
+    if (typeof record === 'string' && record !== '' && (chars += record.length) > charsMax)
+      records.set(step, '')
+  }
+}
+
+export const listUnrevertedSteps = (doc: Y.Doc): readonly string[] =>
+  [...getRecords(doc).keys()].filter((step) => !doc.getMap('steps').has(step)).sort()
+
+export function markReverted(doc: Y.Doc): void {
+  for (const step of listUnrevertedSteps(doc)) getRecords(doc).delete(step)
+}
+
+/** The characters of each client, by clock. */
+function indexById(all: readonly DeletedText[]): ReadonlyMap<number, ReadonlyMap<number, string>> {
+  const toEntries = ([, clock, text]: DeletedText) =>
+    text.split('').map((char, at) => [clock + at, char] as const)
+  const groups = [...groupBy(all, ([client]) => client)]
+  return new Map(groups.map(([client, runs]) => [client, new Map(runs.flatMap(toEntries))]))
+}
+
+/**
+ * @param saved - the body of the winning base.
+ * @param getSavedEnd - returns the clock at which a client's unsaved insertions begin.
+ * @returns the losers' deletions and the patches that revert them, or undefined if a record has been dropped.
+ */
+export function planRevert(
+  doc: Y.Doc,
+  saved: string,
+  getSavedEnd: (client: number) => number,
+): { readonly deleted: readonly DeletedText[]; readonly patches: readonly Patch[] } | undefined {
+  const records = listUnrevertedSteps(doc).map((step) => readRecord(doc, step))
+  if (records.includes(undefined)) return undefined
+  const steps = doc.getMap('steps')
+  // What a loser inserted stays deleted, and so does what a winner deleted as well.
+  const deleted = records
+    .flatMap((record) => record ?? [])
+    .filter(([client, , , isImported]) => !isImported || steps.has(String(client)))
+  const winners = [...getRecords(doc).keys()].filter((step) => steps.has(step))
+  const byLosers = indexById(deleted)
+  const byWinners = indexById(winners.flatMap((step) => readRecord(doc, step) ?? []))
+
+  const body = doc.getText('body').toJSON()
+  /** `offset` is a position in `reverted`, which omits unsaved text. */
+  const restored: { index: number; char: string; offset: number | undefined }[] = []
+  let [index, reverted] = [0, '']
+  for (const { id, length, deleted: isDeleted } of Y.getTypeChildren(doc.getText('body'))) {
+    const savedEnd = getSavedEnd(id.client)
+    if (!isDeleted)
+      reverted += body.slice(index, (index += length)).slice(0, Math.max(0, savedEnd - id.clock))
+    const chars = isDeleted ? byLosers.get(id.client) : undefined
+    for (let clock = id.clock; chars && clock < id.clock + length; clock++) {
+      const char = chars.get(clock)
+      if (char === undefined || byWinners.get(id.client)?.has(clock)) continue
+      restored.push({ index, char, offset: clock < savedEnd ? reverted.length : undefined })
+      if (clock < savedEnd) reverted += char
+    }
+  }
+
+  // A save from the editor may have deleted the same text, and has no record.
+  const isRemoved = new Uint8Array(reverted.length)
+  for (const [from, to] of wordPatches(reverted, saved)) isRemoved.fill(1, from, to)
+  const kept = restored.filter(({ offset }) => offset === undefined || isRemoved[offset] === 0)
+  const patches = [...groupBy(kept, (each) => each.index)].map(([at, run]): Patch => [
+    at,
+    at,
+    run.map(({ char }) => char).join(''),
+  ])
+  return { deleted, patches }
+}

@@ -1,0 +1,72 @@
+/**
+ * Detects that a working copy's body differs from the saved one for a reason other than its authors' unsaved changes. Pure.
+ *
+ * This can follow conflicts that hide text and show it again, or a save from a side of a partition whose steps have lost.
+ * A repair would have to guess, so the working copy restarts from the saved post.
+ */
+
+import { normaliseText } from '../../../buckets/post-fields.ts'
+import { wordPatches } from '../../../buckets/text/patches.ts'
+import { groupBy } from '../../kernel/group-by.ts'
+import { listWords } from './merge-base.ts'
+
+interface Change {
+  readonly from: string
+  readonly to: string
+}
+
+/** The words that occur more often in `text` than in `other`. Unlike a diff, this ignores moves. */
+function findSurplus(text: string, other: string): ReadonlySet<string> {
+  const remaining = groupBy(listWords(other), (word) => word)
+  return new Set(listWords(text).filter((word) => remaining.get(word)?.pop() === undefined))
+}
+
+/** Returns a test of whether `other` lacks the character of `text` at an offset. */
+function diffCharacters(text: string, other: string): (at: number) => boolean {
+  const flags = new Uint8Array(text.length)
+  for (const [from, to] of wordPatches(text, other)) flags.fill(1, from, to)
+  return (at) => flags[at] === 1
+}
+
+const selectWords = (text: string, isSelected: (at: number) => boolean): readonly string[] =>
+  listWords(text.replace(/\S/g, (char, at: number) => (isSelected(at) ? char : ' ')))
+
+/**
+ * Whether the working copy lacks text that a save has added to the post, whose body was `merged`.
+ *
+ * @param copy - the body without unsaved insertions.
+ */
+export function lacksSavedText(copy: string, saved: string, merged: string): boolean {
+  const missing = findSurplus(saved, copy)
+  if (missing.size === 0) return false
+  const [copyLacks, mergedLacks] = [diffCharacters(saved, copy), diffCharacters(saved, merged)]
+  return selectWords(saved, (at) => copyLacks(at) && mergedLacks(at)).some((word) =>
+    missing.has(word),
+  )
+}
+
+/** Whether the working copy differs from the saved body by more than deletions and whitespace. */
+export function hasMisplacedText(copy: string, saved: string): boolean {
+  let next = 0
+  for (const char of normaliseText(copy).replace(/\s/g, '')) {
+    next = saved.indexOf(char, next) + 1
+    if (next === 0) return true
+  }
+  return false
+}
+
+/**
+ * Whether a merge repeats a line that the working copy retained while a conflict hid it (`merge-base.ts`).
+ *
+ * @param merge - the working copy's whole body before and after it.
+ */
+export function repeatsRetainedText(copy: string, edit: Change, merge: Change): boolean {
+  const shown = new Set(listWords(edit.from))
+  const [added, extra] = [findSurplus(merge.to, merge.from), findSurplus(merge.to, edit.to)]
+  return copy.split('\n').some((line) => {
+    const retained = listWords(line).filter((word) => !shown.has(word))
+    const repeated = retained.filter((word) => added.has(word) && extra.has(word))
+    // Unrelated lines can share a few words.
+    return 4 * repeated.length > retained.length
+  })
+}
