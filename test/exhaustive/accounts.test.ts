@@ -1,6 +1,4 @@
 import { checkSubject } from './harness/check.ts'
-import { accountSubjects } from './table/accounts.ts'
-import { tokenSubjects } from './table/tokens.ts'
+import { table } from './table/index.ts'
 
-accountSubjects.forEach(checkSubject)
-tokenSubjects.forEach(checkSubject)
+table.accounts.forEach(checkSubject)

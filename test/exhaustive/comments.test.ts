@@ -1,4 +1,4 @@
 import { checkSubject } from './harness/check.ts'
-import { commentSubjects } from './table/comments.ts'
+import { table } from './table/index.ts'
 
-commentSubjects.forEach(checkSubject)
+table.comments.forEach(checkSubject)

@@ -1,4 +1,4 @@
 import { checkSubject } from './harness/check.ts'
-import { mediaSubjects } from './table/media.ts'
+import { table } from './table/index.ts'
 
-mediaSubjects.forEach(checkSubject)
+table.media.forEach(checkSubject)

@@ -1,6 +1,4 @@
 import { checkSubject } from './harness/check.ts'
-import { postInApps } from './table/app-posts.ts'
-import { newPosts } from './table/new-posts.ts'
-import { postSubjects } from './table/posts.ts'
+import { table } from './table/index.ts'
 
-for (const subject of [...postSubjects, newPosts, postInApps]) checkSubject(subject)
+table.posts.forEach(checkSubject)

@@ -4,31 +4,7 @@ import { Store } from './harness/store.ts'
 import { setUpScene } from './harness/subject.ts'
 import { Trial } from './harness/trial.ts'
 import { publicUrl, World } from './harness/world.ts'
-import { accountSubjects } from './table/accounts.ts'
-import { postInApps } from './table/app-posts.ts'
-import { commentSubjects } from './table/comments.ts'
-import { mediaSubjects } from './table/media.ts'
-import { newPosts } from './table/new-posts.ts'
-import { postSubjects } from './table/posts.ts'
-import { settingsSubjects } from './table/settings.ts'
-import { subscriberSubjects } from './table/subscribers.ts'
-import { tokenSubjects } from './table/tokens.ts'
-import { webhookSubjects } from './table/webhooks.ts'
-import { workingCopySubjects } from './table/working-copies.ts'
-
-const subjects = [
-  accountSubjects,
-  postInApps,
-  commentSubjects,
-  mediaSubjects,
-  newPosts,
-  postSubjects,
-  settingsSubjects,
-  subscriberSubjects,
-  tokenSubjects,
-  webhookSubjects,
-  workingCopySubjects,
-].flat()
+import { table } from './table/index.ts'
 
 /** The routes without a row, by reason. */
 const exemptions: Readonly<Record<string, readonly string[]>> = {
@@ -72,7 +48,7 @@ const nameWrites = (routes: readonly { method: string; path: string }[]): string
 test('every route that writes has either a row in the table or an exemption', async () => {
   const { app } = new World(new Store(), 0).startServer()
   const missing = new Set(nameWrites(app.routes))
-  for (const subject of subjects) {
+  for (const subject of Object.values(table).flat()) {
     const scene = await setUpScene(subject)
     for (const operation of subject.operations.filter(({ follows }) => follows === undefined)) {
       const trial = new Trial(scene)

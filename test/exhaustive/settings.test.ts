@@ -1,4 +1,4 @@
 import { checkSubject } from './harness/check.ts'
-import { settingsSubjects } from './table/settings.ts'
+import { table } from './table/index.ts'
 
-settingsSubjects.forEach(checkSubject)
+table.settings.forEach(checkSubject)

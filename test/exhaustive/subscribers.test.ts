@@ -1,4 +1,4 @@
 import { checkSubject } from './harness/check.ts'
-import { subscriberSubjects } from './table/subscribers.ts'
+import { table } from './table/index.ts'
 
-subscriberSubjects.forEach(checkSubject)
+table.subscribers.forEach(checkSubject)

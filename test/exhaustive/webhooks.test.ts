@@ -1,4 +1,4 @@
 import { checkSubject } from './harness/check.ts'
-import { webhookSubjects } from './table/webhooks.ts'
+import { table } from './table/index.ts'
 
-webhookSubjects.forEach(checkSubject)
+table.webhooks.forEach(checkSubject)

@@ -1,4 +1,4 @@
 import { checkSubject } from './harness/check.ts'
-import { workingCopySubjects } from './table/working-copies.ts'
+import { table } from './table/index.ts'
 
-workingCopySubjects.forEach(checkSubject)
+table.workingCopies.forEach(checkSubject)

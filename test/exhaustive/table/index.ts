@@ -1,0 +1,24 @@
+/** All subjects, by the test file that checks them. */
+
+import { accountSubjects } from './accounts.ts'
+import { postInApps } from './app-posts.ts'
+import { commentSubjects } from './comments.ts'
+import { mediaSubjects } from './media.ts'
+import { newPosts } from './new-posts.ts'
+import { postSubjects } from './posts.ts'
+import { settingsSubjects } from './settings.ts'
+import { subscriberSubjects } from './subscribers.ts'
+import { tokenSubjects } from './tokens.ts'
+import { webhookSubjects } from './webhooks.ts'
+import { workingCopySubjects } from './working-copies.ts'
+
+export const table = {
+  accounts: [...accountSubjects, ...tokenSubjects],
+  comments: commentSubjects,
+  media: mediaSubjects,
+  posts: [...postSubjects, newPosts, postInApps],
+  settings: settingsSubjects,
+  subscribers: subscriberSubjects,
+  webhooks: webhookSubjects,
+  workingCopies: workingCopySubjects,
+}
