@@ -214,6 +214,8 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
           return {
             subscription: replaceSubscription(stored, register(subscription, by)),
             ...(begins ? fresh : {}),
+            ...(subscription === 'left' &&
+              stored.question && { question: register({ ...stored.question.value, dueMs: null }) }),
           }
         },
       )
@@ -307,7 +309,9 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
         const reply = (delivery ?? stored.delivery?.value)?.reply ?? ''
         return {
           toldMs,
-          ...(question && { question: register(question) }),
+          // A failed attempt must not reschedule a confirmation email that was cancelled meanwhile.
+          ...(question &&
+            stored.question?.value.dueMs !== null && { question: register(question) }),
           ...(delivery && { delivery: register(delivery) }),
           ...(missed.length > 0 && { missed }),
           ...(isDropped &&
