@@ -13,6 +13,7 @@ import {
   nothingSent,
 } from '../../../buckets/webmentions/bucket.ts'
 import { toBatches, mapConcurrent } from '../../kernel/async.ts'
+import { ignoreUnsettled } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { systemActors } from '../../kernel/reserved-names.ts'
 import type { FetchFailure, PublicWeb } from '../../kernel/ports.ts'
@@ -139,7 +140,10 @@ export function createMentionSender(options: MentionOptions): JobGroup {
         if (round.isOver()) return false
         // Confirming a post does not change its clock, so the follower would not deliver it again.
         if (post?.isUnconfirmed === true) isComplete = false
-        else if (post !== undefined) await processPost(post, sinceMs, round)
+        else if (post !== undefined) {
+          const processing = processPost(post, sinceMs, round).then(() => true)
+          if ((await processing.catch(ignoreUnsettled)) !== true) isComplete = false
+        }
       }
     }
     return isComplete

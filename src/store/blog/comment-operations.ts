@@ -430,6 +430,7 @@ export interface SentMentions {
   readPost(id: string): Promise<PostView | undefined>
   /** Ids of posts whose `dueMs` has come. */
   due(): Promise<readonly string[]>
+  /** @throws OperationError `BLOG_UNSETTLED` if the record may exist on unreachable nodes. */
   read(postId: string): Promise<MentionProgress | undefined>
   write(postId: string, progress: MentionProgress): Promise<void>
 }

@@ -14,6 +14,7 @@ import {
 import { systemActors } from '../../kernel/reserved-names.ts'
 import { pageIndex } from '../../riak/index-pages.ts'
 import type { PostView, SentMentions } from '../blog/blog.ts'
+import { unsettled } from '../objects/cluster-state.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { readIndexedObject } from '../objects/index-pagination.ts'
 import { readLatest, restoredAtKey } from '../objects/watermark.ts'
@@ -80,6 +81,12 @@ export function openSentMentions(
       return ids
     },
 
-    read: async (id) => (await objects.read(sentMentions, mentionsPrefix + id, 'edit'))?.value,
+    async read(id) {
+      const lookup = await objects.lookUp(sentMentions, mentionsPrefix + id, 'edit')
+      if (lookup.status === 'found') return lookup.object.value
+      // A new record would replace an unreachable one, along with its removed links and pending targets.
+      if (lookup.status === 'absent' || cluster.isSteady()) return undefined
+      throw unsettled(`the webmention record of post ${id}`)
+    },
   }
 }
