@@ -11,13 +11,15 @@ import type { AppContext } from '../context/app-context.ts'
 const requestMsMax = 20_000
 
 /** A tag's listing has only public posts, so the others are found through the admin post index. */
-const sources = [
+const adminSources = [
   { shelf: 'draft' },
   { shelf: 'scheduled' },
   { shelf: 'unlisted' },
   { shelf: 'published', kind: 'page' },
-  'listing',
 ] as const
+
+/** The second pass finds a post that left the listing after the first. */
+const sources = [...adminSources, 'listing', ...adminSources] as const
 
 /** The index of a source, and the position within it. */
 export const retagCursorPattern: RegExp = new RegExp(`^([0-${sources.length - 1}]):(.*)$`)
@@ -101,11 +103,14 @@ export async function retagPosts(
 
   const untilMs = clock.monotonicMs() + requestMsMax
   const counts = { changed: 0, failed: 0 }
+  const visited = new Set<string>()
   const [, first = '0', firstPosition = ''] = retagCursorPattern.exec(cursor) ?? []
   let [index, position] = [Number(first), firstPosition]
   for (let source = sources[index]; source !== undefined; source = sources[index]) {
     const { ids, next } = await readCandidates(blog, source, tag, position || undefined)
     await mapConcurrent(ids, limits.storeConcurrency, async (id) => {
+      if (visited.has(id)) return
+      visited.add(id)
       const result = (await retag(id).catch(ignoreStoreError)) ?? 'failed'
       if (result !== 'skipped') counts[result]++
     })
