@@ -155,9 +155,6 @@ export function getStrictness(name: StoredSetting): Strictness | undefined {
   return rule === 'latest' ? undefined : rule
 }
 
-export const isRetraction = (name: StoredSetting, value: unknown): boolean =>
-  (getStrictness(name)?.(value) ?? 0) > 0
-
 function settingRule(name: StoredSetting): Merge<Register<unknown>> {
   const strictness = getStrictness(name)
   if (strictness === undefined) return later

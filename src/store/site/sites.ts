@@ -8,13 +8,7 @@ import {
   type Register,
 } from '../../../buckets/lattice.ts'
 import { writeRetractable } from '../../../buckets/retractable.ts'
-import {
-  isRetractable,
-  isRetraction,
-  mergeSites,
-  sites,
-  storedSettings,
-} from '../../../buckets/sites/bucket.ts'
+import { isRetractable, mergeSites, sites, storedSettings } from '../../../buckets/sites/bucket.ts'
 import type { SiteValue, StoredSetting } from '../../../buckets/sites/bucket.ts'
 import {
   buildOriginsField,
@@ -173,8 +167,8 @@ export function openSite(
       found?.value?.[name]?.clock !== last[name]?.clock ||
       // An explicit time zone is stored even if it is the default, so that no import infers a different one.
       (name === 'timeZone' && last.timeZone === undefined) ||
-      // The other side of a partition may have reversed the retraction that is stored here.
-      (!cluster.isSettled() && isRetraction(name, wanted[name])) ||
+      // An unreachable replica may hold a different value.
+      !cluster.isSettled() ||
       canonicalJson(wanted[name]) !== canonicalJson(before[name])
     // An inferred value must lose to any stored value that is currently unreachable.
     const write = { nowMs: isGuess && !isKnown() ? 0 : clock.nowMs(), by, nonce: nonce() }
