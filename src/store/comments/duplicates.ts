@@ -109,13 +109,26 @@ export async function deleteDuplicate(
   const others = (await findDuplicates(options, value)).filter(
     ({ id, erased }) => erased === undefined || hasLegacyId || ownIds.includes(id),
   )
-  const retry = others.some((other) => isPreferred(other, value)) ? value : others.find(isUntouched)
+  const retry = others.some((other) => isPreferred(other, value))
+    ? value
+    : (others.find(isUntouched) ?? (await findGuestAttempt(options, value)))
   if (retry === undefined) return undefined
   return options.source.update(`${retry.postId}/${retry.id}`, (current, nowMs) => {
     if (!isUntouched(current)) return current
     const [judged, clock] = [textHash(current.text), nextClock(nowMs, [commentClock(current)])]
     return moderate(current, { status: 'deleted', by: systemActors.server, judged, clock })
   })
+}
+
+/** A server that cannot verify the session stores a user's comment as that of a guest with the same name. */
+async function findGuestAttempt(
+  options: Options,
+  { account, ...asGuest }: CommentValue,
+): Promise<CommentValue | undefined> {
+  if (account === undefined) return undefined
+  return (await findDuplicates(options, asGuest)).find(
+    (other) => other.erased === undefined && isUntouched(other),
+  )
 }
 
 /** The later duplicate is preferred only if its state would survive another server concurrently deleting it. */
