@@ -5,17 +5,24 @@ import { crc32 } from 'node:zlib'
 import { beforeAll, describe, expect, test } from 'vitest'
 
 import { rounds } from '../../support/rounds.ts'
-import { listFaultCases } from './faults.ts'
+import { listDeliveryCases, type DeliveryJob } from './deliveries.ts'
+import { listColdCases, listFaultCases } from './faults.ts'
+import { listOverlapCases } from './overlaps.ts'
 import { listPairCases } from './pairs.ts'
+import { listReaderCases } from './readers.ts'
 import { setUpScene, type Operation, type Scene, type Subject } from './subject.ts'
 import type { Case } from './trial.ts'
+import { listTripleCases } from './triples.ts'
 
 const { CASE: filter, CASE_LOG: logFile } = process.env
 
 /** CI runs one case in this many. It is prime, so that the sample does not follow the period of the schedules. */
-const sampleInterval = rounds(13, 1)
+const sampleInterval = rounds(29, 1)
 
-function select({ name: title, regressions }: Operation, cases: readonly Case[]): readonly Case[] {
+function select(
+  { name: title, regressions }: Operation | DeliveryJob,
+  cases: readonly Case[],
+): readonly Case[] {
   if (filter !== undefined) return cases.filter(({ name }) => new RegExp(filter).test(name))
   return cases.filter(
     ({ name }, index) => (crc32(title) + index) % sampleInterval === 0 || regressions?.test(name),
@@ -37,6 +44,15 @@ async function findViolations(title: string, cases: readonly Case[]): Promise<st
   return violations
 }
 
+const claims = {
+  'takes effect once under any fault': listFaultCases,
+  'takes effect once on a cold server': listColdCases,
+  'combines with any other operation': listPairCases,
+  'does not undo a retraction that overlaps it': listOverlapCases,
+  'combines with two other operations': listTripleCases,
+  'shows readers only what is public': listReaderCases,
+}
+
 export function checkSubject(subject: Subject): void {
   describe(subject.name, () => {
     let scene: Scene
@@ -46,17 +62,19 @@ export function checkSubject(subject: Subject): void {
 
     for (const operation of subject.operations.filter(({ follows }) => follows === undefined)) {
       const title = `${subject.name}: ${operation.name}`
-      test(`"${operation.name}" takes effect once under any fault`, async () => {
-        expect(
-          await findViolations(title, select(operation, await listFaultCases(scene, operation))),
-        ).toEqual([])
-      })
-      if (subject.operations.length === 1) continue
-      test(`"${operation.name}" combines with any other operation`, async () => {
-        expect(
-          await findViolations(title, select(operation, listPairCases(scene, operation))),
-        ).toEqual([])
-      })
+      for (const [claim, listCases] of Object.entries(claims)) {
+        if (listCases === listReaderCases && subject.pages === undefined) continue
+        test(`"${operation.name}" ${claim}`, async () => {
+          const cases = select(operation, await listCases(scene, operation))
+          expect(await findViolations(title, cases)).toEqual([])
+        })
+      }
     }
+  })
+}
+
+export function checkDeliveryJob(job: DeliveryJob): void {
+  test(`the job for ${job.name} delivers what is due under any fault`, async () => {
+    expect(await findViolations(job.name, select(job, await listDeliveryCases(job)))).toEqual([])
   })
 }

@@ -21,6 +21,8 @@ export interface Connection {
   intercept: Interceptor
   /** The server can tell that nodes are unreachable. */
   isDegraded: boolean
+  /** The monotonic time at which `isDegraded` last changed. */
+  readonly changedAtMs?: number
 }
 
 /** Serves a request from replicas that include fewer than two primaries. As in Riak, a failed put is still stored. */
@@ -74,7 +76,11 @@ export function connect(connection: Connection, clock: Clock): RiakKv {
       }),
     fetchCounter: (at) => send('get', at, (store) => sumCounter(store, at)),
     mapReduce: () => Promise.reject(new JobRefusedError('unknown-function', 'no module')),
-    health: () => ({ up: connection.isDegraded ? 2 : 5, of: 5, changedAtMs: 0 }),
+    health: () => ({
+      up: connection.isDegraded ? 2 : 5,
+      of: 5,
+      changedAtMs: connection.changedAtMs ?? 0,
+    }),
     counts: () => noCalls,
     ping: () => Promise.resolve(),
     stop: () => Promise.resolve(),

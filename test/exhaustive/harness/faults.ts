@@ -6,7 +6,7 @@ import { keyOf, Store } from './store.ts'
 import type { Operation, Scene } from './subject.ts'
 import { inSequence, Trial, type Case } from './trial.ts'
 
-interface Fault {
+export interface Fault {
   readonly name: string
   /** The requests that it affects, starting with the chosen one. A fault of a key outlasts the store's own retries. */
   readonly scope: 'request' | 'key' | 'server'
@@ -17,7 +17,7 @@ interface Fault {
   readonly replica?: (request: RiakRequest, store: Store) => Store | undefined
 }
 
-function reject(): never {
+export function reject(): never {
   throw new OperationError('BLOG_UNAVAILABLE', 'no node can be reached')
 }
 
@@ -26,7 +26,7 @@ function loseResponse(request: RiakRequest, store: Store): never {
   throw new OperationError('BLOG_TIMEOUT', 'no response in time', 'indefinite')
 }
 
-const faults: readonly Fault[] = [
+export const faults: readonly Fault[] = [
   { name: 'fails once', scope: 'request', kinds: ['get', 'put', 'query'], fail: reject },
   { name: 'keeps failing', scope: 'key', kinds: ['get', 'put', 'query'], fail: reject },
   { name: 'loses one response', scope: 'request', kinds: ['put'], fail: loseResponse },
@@ -47,15 +47,22 @@ const faults: readonly Fault[] = [
   },
 ]
 
+/** @param isCold - the write goes to a new server, instead of the one that showed its form. */
+async function startTrial(scene: Scene, operation: Operation, isCold: boolean) {
+  const trial = new Trial(scene)
+  const warm = trial.world.startServer()
+  const write = await trial.prepare(operation, warm, 0)
+  return { trial, write, server: isCold ? trial.world.startServer() : warm }
+}
+
 /** Runs the write without a fault. @returns the requests that it sent. */
 async function recordRequests(
   scene: Scene,
   operation: Operation,
   isDegraded: boolean,
+  isCold = false,
 ): Promise<readonly RiakRequest[]> {
-  const trial = new Trial(scene)
-  const server = trial.world.startServer()
-  const write = await trial.prepare(operation, server, 0)
+  const { trial, server, write } = await startTrial(scene, operation, isCold)
   const requests: RiakRequest[] = []
   server.isDegraded = isDegraded
   server.intercept = (request) => {
@@ -68,8 +75,21 @@ async function recordRequests(
   return requests
 }
 
+const recordings = new WeakMap<Scene, Map<Operation, readonly RiakRequest[]>>()
+
+/** The requests of the write on a healthy cluster. */
+export async function listRequests(
+  scene: Scene,
+  operation: Operation,
+): Promise<readonly RiakRequest[]> {
+  const known = recordings.get(scene) ?? new Map<Operation, readonly RiakRequest[]>()
+  const requests = known.get(operation) ?? (await recordRequests(scene, operation, false))
+  recordings.set(scene, known.set(operation, requests))
+  return requests
+}
+
 /** Applies the fault from the request with this index. */
-function inject(fault: Fault, index: number, store: Store) {
+export function inject(fault: Fault, index: number, store: Store) {
   const state: { count: number; key?: string; replica?: Store | undefined } = { count: 0 }
   const intercept: Interceptor = (request) => {
     const isChosen = state.count++ === index
@@ -100,11 +120,10 @@ async function runWithFault(
   operation: Operation,
   fault: Fault,
   index: number,
+  isCold = false,
 ): Promise<boolean> {
-  const trial = new Trial(scene)
+  const { trial, server, write } = await startTrial(scene, operation, isCold)
   const { world } = trial
-  const server = world.startServer()
-  const write = await trial.prepare(operation, server, 0)
   const { state, intercept } = inject(fault, index, world.store)
   server.intercept = intercept
   server.isDegraded = fault.replica !== undefined
@@ -133,7 +152,7 @@ async function runWithFault(
 }
 
 export async function listFaultCases(scene: Scene, operation: Operation): Promise<Case[]> {
-  const healthy = await recordRequests(scene, operation, false)
+  const healthy = await listRequests(scene, operation)
   const degraded = await recordRequests(scene, operation, true)
   return faults.flatMap((fault) =>
     (fault.replica ? degraded : healthy).flatMap(({ kind, at }, index) => {
@@ -142,4 +161,20 @@ export async function listFaultCases(scene: Scene, operation: Operation): Promis
       return { name, run: () => runWithFault(scene, operation, fault, index) }
     }),
   )
+}
+
+/** A server without caches gets a stale or empty replica at its first read of each bucket type. */
+export async function listColdCases(scene: Scene, operation: Operation): Promise<Case[]> {
+  const requests = await recordRequests(scene, operation, true, true)
+  const { store } = scene.world
+  return requests.flatMap((request, index) => {
+    const { type, key } = request.at
+    if (request !== requests.find(({ kind, at }) => kind === 'get' && at.type === type)) return []
+    return faults
+      .filter(({ replica }) => replica?.(request, store) !== undefined)
+      .map((fault) => ({
+        name: `request ${index} (get ${type}/${key}) ${fault.name} on a cold server`,
+        run: () => runWithFault(scene, operation, fault, index, true),
+      }))
+  })
 }

@@ -1,12 +1,11 @@
 /** The cases of two operations on one object, by two users on two servers whose clocks differ. */
 
-import { runOnFallbacks } from './connection.ts'
-import type { Allowed, Operation, Scene } from './subject.ts'
+import type { Allowed, Operation, Scene, Subject } from './subject.ts'
 import { inSequence, Trial, type Case, type Write } from './trial.ts'
 import type { Server } from './world.ts'
 
 /** Longer than a case, so that the clocks can reverse the order of its writes. */
-const skewMs = 30_000
+export const skewMs = 30_000
 
 interface Pair {
   readonly scene: Scene
@@ -17,7 +16,7 @@ interface Pair {
 }
 
 /** The facts after two operations that have not seen each other. */
-function concurrently({ subject, initial }: Scene, a: Operation, b: Operation): Allowed {
+export function concurrently({ subject, initial }: Scene, a: Operation, b: Operation): Allowed {
   const allowed = { ...inSequence(initial, [a, b]) }
   if (a.isFinal || b.isFinal) return allowed
   for (const [name, ours] of Object.entries(a.effect)) {
@@ -36,15 +35,14 @@ function concurrently({ subject, initial }: Scene, a: Operation, b: Operation): 
   return { ...allowed, ...subject.whenConcurrent?.(a, b), ...subject.whenConcurrent?.(b, a) }
 }
 
-/** Moves the server to the minority side of a partition. */
+/** Starts a partition that both sides notice. */
 function isolate(
   { trial, servers }: Pair,
   server: Server,
   replica = trial.world.store.clone(),
 ): void {
-  trial.replicas.push(replica)
-  server.intercept = (request) => runOnFallbacks(request, replica)
-  for (const each of [...servers, server]) each.isDegraded = true
+  trial.isolate(server, replica)
+  for (const each of servers) each.isDegraded = true
 }
 
 /** @param earlier - an operation that the server may know of. @returns whether the write was acknowledged. */
@@ -129,6 +127,21 @@ async function runConcurrently(pair: Pair, isPartitioned: boolean): Promise<bool
   return trial.expectOneOf({ ...concurrently(scene, first, second), ...ordered }, ...undone)
 }
 
+/** A stale form goes to the server that stored a retraction, which now reaches only replicas that have missed it. */
+async function runAgainstMemory(pair: Pair): Promise<boolean> {
+  const { scene, trial, first, second, servers } = pair
+  const firstWrite = await trial.prepare(first, servers[0], 0)
+  const secondWrite = await trial.prepare(second, servers[0], 1)
+  const stale = trial.world.store.clone()
+  if (!(await submit(pair, firstWrite, servers[0]))) return false
+  isolate(pair, servers[0], stale)
+  const { isAcknowledged } = await trial.send(secondWrite, servers[0])
+  const both = concurrently(scene, first, second)
+  const ordered = { ...both, ...scene.subject.whenOrdered?.(first, second, true) }
+  const undone = isAcknowledged ? [] : [inSequence(scene.initial, [first])]
+  return trial.expectOneOf(both, ordered, ...undone)
+}
+
 const schedules: Readonly<Record<string, (pair: Pair) => Promise<boolean>>> = {
   afterwards: (pair) => runInOrder(pair),
   'afterwards, on stale replicas': runOnStaleReplicas,
@@ -138,20 +151,33 @@ const schedules: Readonly<Record<string, (pair: Pair) => Promise<boolean>>> = {
   'across a partition': (pair) => runConcurrently(pair, true),
 }
 
+export const shareFact = (a: Operation, b: Operation): boolean =>
+  Object.keys(a.effect).some((name) => name in b.effect)
+
+/** The operations that can run after this one. */
+export const listPartners = ({ operations }: Subject, first: Operation): Operation[] =>
+  operations.filter((other) => other !== first && (other.follows ?? first.name) === first.name)
+
 export function listPairCases(scene: Scene, first: Operation): Case[] {
-  const others = scene.subject.operations.filter(
-    (other) => other !== first && (other.follows ?? first.name) === first.name,
-  )
-  return others.flatMap((second) =>
-    Object.entries(schedules).flatMap(([schedule, run]) =>
-      [skewMs, -skewMs].map((aheadMs) => ({
-        name: `"${second.name}" ${schedule}, with its clock ${aheadMs > 0 ? 'ahead' : 'behind'}`,
-        run() {
-          const trial = new Trial(scene)
-          const servers = [trial.world.startServer(), trial.world.startServer(aheadMs)] as const
-          return run({ scene, trial, first, second, servers })
-        },
-      })),
-    ),
-  )
+  return listPartners(scene.subject, first).flatMap((second) => {
+    const toCase = (
+      schedule: string,
+      run: (pair: Pair) => Promise<boolean>,
+      aheadMs = 0,
+    ): Case => ({
+      name: `"${second.name}" ${schedule}`,
+      run() {
+        const trial = new Trial(scene)
+        const servers = [trial.world.startServer(), trial.world.startServer(aheadMs)] as const
+        return run({ scene, trial, first, second, servers })
+      },
+    })
+    const cases = Object.entries(schedules).flatMap(([schedule, run]) => [
+      toCase(`${schedule}, with its clock ahead`, run, skewMs),
+      toCase(`${schedule}, with its clock behind`, run, -skewMs),
+    ])
+    if (first.isRetraction && second.follows === undefined)
+      cases.push(toCase('on the same server, with a stale form and replicas', runAgainstMemory))
+    return cases
+  })
 }

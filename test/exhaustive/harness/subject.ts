@@ -57,6 +57,8 @@ export interface Subject<Fixture = unknown> {
   readonly lastWriteWins?: readonly string[]
   /** Its writes are edits or comments, which must be accepted even by a stale or empty replica. */
   readonly isAlwaysWritable?: true
+  /** Its public pages, and the texts that its operations add to them or remove from them. */
+  readonly pages?: { readonly paths: readonly string[]; readonly texts: readonly string[] }
   readonly operations: readonly Operation<Fixture>[]
 }
 

@@ -1,8 +1,9 @@
 /** One case in progress: sends the operations of a scene, and compares the result with what is allowed. */
 
+import { runOnFallbacks } from './connection.ts'
 import type { Store } from './store.ts'
 import { observe, type Allowed, type Facts, type Operation, type Scene } from './subject.ts'
-import { NotOffered, send, User, type HttpRequest } from './user.ts'
+import { NotOffered, send, User, type HttpRequest, type HttpResponse } from './user.ts'
 import type { Server, World } from './world.ts'
 
 export interface Case {
@@ -64,11 +65,15 @@ export class Trial {
 
   /** @param isLost - called when the server responds. Returns true if the response does not arrive. */
   async send(write: Write, server: Server, isLost = (): boolean => false): Promise<Outcome> {
-    const { operation, request, user } = write
+    const { operation, request } = write
     const response = await this.world.step(async () => {
       const sent = await send(server, request)
       return isLost() ? undefined : sent
     }, operation.durationMs)
+    return this.classify(write, response)
+  }
+
+  async classify({ operation, user }: Write, response: HttpResponse | undefined): Promise<Outcome> {
     const { status = 0 } = response ?? {}
     let isAcknowledged = status > 0 && status < 400
     if (response !== undefined && operation.isAcknowledged !== undefined) {
@@ -82,15 +87,31 @@ export class Trial {
     return { status, isAcknowledged }
   }
 
+  /** Moves the server to the minority side of a partition. */
+  isolate(server: Server, replica = this.world.store.clone()): void {
+    this.replicas.push(replica)
+    server.intercept = (request) => runOnFallbacks(request, replica)
+    server.isDegraded = true
+  }
+
+  /** A copy of the world after handoff. */
+  heal(): World {
+    const healed = this.world.fork()
+    for (const replica of this.replicas) healed.store.receive(replica)
+    return healed
+  }
+
+  observe(): Promise<Facts> {
+    return observe(this.#scene, this.heal())
+  }
+
   fail(message: string): never {
     throw new Error(`${message}; responses: ${this.#responses.join(', ')}`)
   }
 
   /** Checks that, if the case ended now, the facts would match one of the alternatives. */
   async expectOneOf(...alternatives: readonly Allowed[]): Promise<true> {
-    const ended = this.world.fork()
-    for (const replica of this.replicas) ended.store.receive(replica)
-    const facts = await observe(this.#scene, ended)
+    const facts = await this.observe()
     const differences = alternatives.map((allowed) =>
       Object.entries(allowed).flatMap(([name, values]) =>
         values.some((value) => value === facts[name])

@@ -1,5 +1,8 @@
 /** The servers and the virtual time of one case. No background job runs unless a request starts it. */
 
+// Otherwise virtual time passes while zlib waits for a thread.
+import '../../../src/simulator/world/synchronous-zlib.ts'
+
 import { setImmediate as nextTurn } from 'node:timers/promises'
 
 import { createApp, type AppWithParts } from '../../../src/http/app.tsx'
@@ -18,14 +21,15 @@ export const secret = 'a secret of tests'
 /** Every step takes this long, however long its real I/O takes. Longer timeouts therefore never end during a step. */
 const stepMs = 4_500
 const realStepMsMax = 60_000
-const log = { write: () => undefined }
+export const log = { write: () => undefined }
 
 export class Server implements Connection {
   intercept: Interceptor
-  isDegraded = false
+  changedAtMs = 0
   readonly clock: Clock
   readonly blog: Blog
   #app: AppWithParts | undefined
+  #isDegraded = false
 
   constructor(store: Store, clock: Clock, seed: number) {
     this.intercept = (request) => request.runOn(store)
@@ -39,6 +43,15 @@ export class Server implements Connection {
       site: 'blog',
       url: publicUrl,
     })
+  }
+
+  get isDegraded(): boolean {
+    return this.#isDegraded
+  }
+
+  set isDegraded(value: boolean) {
+    if (value !== this.#isDegraded) this.changedAtMs = this.clock.monotonicMs()
+    this.#isDegraded = value
   }
 
   /** Created on first use, because it costs as much as the rest of a case. */
@@ -74,8 +87,8 @@ export class World {
   }
 
   /** @param skewMs - how far its clock is ahead. */
-  startServer(skewMs = 0): Server {
-    return new Server(this.store, this.createClock(skewMs), ++this.#seed)
+  startServer(skewMs = 0, seed = ++this.#seed): Server {
+    return new Server(this.store, this.createClock(skewMs), seed)
   }
 
   createClock(skewMs: number): Clock {
@@ -105,6 +118,10 @@ export class World {
     } while (this.#runNextTimer(endMs) || !state.isDone)
     this.#elapsedMs = endMs
     return result
+  }
+
+  wait(durationMs: number): Promise<void> {
+    return this.step(() => Promise.resolve(), durationMs)
   }
 
   #runNextTimer(endMs: number): boolean {

@@ -17,6 +17,7 @@ export const email = 'ana@example.org'
 export const passwords = {
   old: 'the original password',
   changed: 'a changed password',
+  later: 'a second changed password',
   linked: 'a password set with a link',
 }
 

@@ -6,7 +6,7 @@ import { createResetUrl } from '../../../src/http/admin/users/invitation.ts'
 import type { AppContext } from '../../../src/http/context/app-context.ts'
 import * as authenticator from '../../support/authenticator.ts'
 import { defineSubject, type Allowed, type Operation } from '../harness/subject.ts'
-import type { HttpRequest, User } from '../harness/user.ts'
+import { NotOffered, type HttpRequest, type User } from '../harness/user.ts'
 import { secret } from '../harness/world.ts'
 import * as account from './account-fixture.ts'
 
@@ -152,6 +152,19 @@ const credentials = defineSubject<account.Browser & { readonly link: string }>({
       prepare: account.changePassword,
       isAcknowledged: reportsDone,
       effect: { password: 'changed', isSignedIn: false },
+      isRetraction: true,
+    },
+    {
+      name: 'sign in and change the password again',
+      follows: 'change the password',
+      async prepare(user) {
+        const { blog } = user.server
+        if (!(await blog.authors.verify(name, passwords.changed))) throw new NotOffered()
+        const fields = { old: passwords.changed, ...account.newPassword(passwords.later) }
+        return viaAccount('name="old"', fields)(user, await account.signIn(blog, 'phone'))
+      },
+      isAcknowledged: reportsDone,
+      effect: { password: 'later' },
       isRetraction: true,
     },
     {

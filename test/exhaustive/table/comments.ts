@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict'
 
-import type { Blog, CommentView } from '../../../src/store/blog/blog.ts'
+import type { Blog, CommentView, QueuedComment } from '../../../src/store/blog/blog.ts'
 import { defineSubject, type Operation } from '../harness/subject.ts'
 import type { HttpRequest, User } from '../harness/user.ts'
 import { apiPath, createPost, postId, reportsSuccess } from './post-fixture.ts'
@@ -10,8 +10,8 @@ import { apiPath, createPost, postId, reportsSuccess } from './post-fixture.ts'
 const pagePath = '/posts/walk'
 
 /** The comments that moderators can find. Readers must see exactly the approved ones. */
-async function listComments({ comments }: Blog): Promise<readonly CommentView[]> {
-  const all: CommentView[] = []
+async function listComments({ comments }: Blog): Promise<readonly QueuedComment[]> {
+  const all: QueuedComment[] = []
   for (const status of ['approved', 'pending', 'spam', 'deleted'] as const)
     all.push(...(await comments.queue({ status, limit: 20 })).comments)
   const bodiesOf = (list: readonly CommentView[]): string[] => list.map(({ body }) => body).sort()
@@ -50,6 +50,7 @@ const additions: readonly Operation<string>[] = [
   },
   {
     name: 'comment when signed in',
+    regressions: /get tokens.*cold server/,
     prepare: (user) => fillCommentForm(user, 'author'),
     effect: { author: 1 },
   },
@@ -137,28 +138,30 @@ const skipsChanged = 'a decision skips a comment that has changed since the mode
 const edit: Operation<OwnComment> = {
   name: 'edit as the commenter',
   prepare: editOwn({ body: 'edited' }),
-  effect: { body: 'edited', isPublic: true },
+  effect: { body: 'edited', isPublic: true, isRemoved: false },
   // It is held if its post may have been unpublished or closed.
   effectUnderFault: { isPublic: [true, false] },
 }
 
+async function createHeldComment(user: User): Promise<OwnComment> {
+  await createPost(user.server, { status: 'published' })
+  const { headers } = await user.load(await fillCommentForm(user.withCookie(), 'mistyped'))
+  const [comment] = (await user.server.blog.comments.queue({ status: 'pending', limit: 1 }))
+    .comments
+  const own = {
+    id: comment?.id ?? '',
+    cookie: headers
+      .getSetCookie()
+      .map((each) => each.split(';')[0])
+      .join('; '),
+  }
+  await user.load(await editOwn({ body: 'private words' })(user, own))
+  return own
+}
+
 const heldComment = defineSubject<OwnComment>({
   name: 'a held comment',
-  async setUp(user) {
-    await createPost(user.server, { status: 'published' })
-    const { headers } = await user.load(await fillCommentForm(user.withCookie(), 'mistyped'))
-    const [comment] = (await user.server.blog.comments.queue({ status: 'pending', limit: 1 }))
-      .comments
-    const own = {
-      id: comment?.id ?? '',
-      cookie: headers
-        .getSetCookie()
-        .map((each) => each.split(';')[0])
-        .join('; '),
-    }
-    await user.load(await editOwn({ body: 'private words' })(user, own))
-    return own
-  },
+  setUp: createHeldComment,
   async read({ server }, { id }, store) {
     await server.blog.erasures.reapply()
     const comment = (await listComments(server.blog)).find((each) => each.id === id)
@@ -231,4 +234,66 @@ const heldComment = defineSubject<OwnComment>({
   ],
 })
 
-export const commentSubjects = [thread, heldComment]
+const tabs = ['tab A', 'tab B', 'tab C']
+
+/** No edit has seen another, so moderators must find every body. */
+const disputedComment = defineSubject({
+  name: 'a comment that is open in three tabs',
+  async setUp(user) {
+    const own = await createHeldComment(user)
+    return Promise.all(tabs.map((body) => editOwn({ body })(user, own)))
+  },
+  async read({ server }) {
+    const [{ body = '', otherBodies = [] } = {}] = await listComments(server.blog)
+    return Object.fromEntries(tabs.map((tab) => [tab, [body, ...otherBodies].includes(tab)]))
+  },
+  operations: tabs.map((tab, index) => ({
+    name: `edit in ${tab}`,
+    prepare: (_user: User, forms: HttpRequest[]) => forms[index]!,
+    effect: { [tab]: true },
+  })),
+})
+
+const findOperations = (...names: string[]) =>
+  heldComment.operations.filter(({ name }) => names.includes(name))
+
+const approvedComment = defineSubject<OwnComment>({
+  name: 'an approved comment',
+  pages: { paths: [pagePath, `${apiPath}/comments`], texts: ['private words'] },
+  async setUp(user) {
+    const own = await createHeldComment(user)
+    await user.server.blog.comments.moderate(own.id, 'approved', 'first')
+    return own
+  },
+  read: (...context) => heldComment.read(...context),
+  operations: findOperations('mark as spam in the queue', 'erase'),
+})
+
+/** The approvals have seen only the earlier text. */
+const changedComment = defineSubject({
+  name: 'a held comment that was edited after moderators loaded it',
+  async setUp(user) {
+    const own = await createHeldComment(user)
+    const approvals = [
+      await moderateInQueue('approved')(user, own),
+      await moderateViaApi(user, own.id, 'approved'),
+    ]
+    await user.server.blog.comments.edit(own.id, { body: 'unreviewed' })
+    return { ...own, approvals }
+  },
+  read: (...context) => heldComment.read(...context),
+  operations: ['in the queue', 'with PATCH'].map((route, index) => ({
+    name: `approve ${route}`,
+    prepare: (_user: User, { approvals }: { approvals: HttpRequest[] }) => approvals[index]!,
+    isAcknowledged: () => true,
+    effect: {},
+  })),
+})
+
+export const commentSubjects = [
+  thread,
+  heldComment,
+  disputedComment,
+  approvedComment,
+  changedComment,
+]

@@ -31,6 +31,19 @@ export const addAtEnd = (body: string): string => `${body}\n\n${additions.end}`
 export const removeTop = (body: string): string => body.replace(`${additions.top}\n\n`, '')
 export const removePhone = (body: string): string => body.replace(`${phone}\n\n`, '')
 
+export const pages = {
+  paths: [
+    '/',
+    '/posts/walk',
+    '/tags/old',
+    '/feed.json',
+    '/sitemap-2026.xml',
+    '/api/posts',
+    apiPath,
+  ],
+  texts: [...Object.values(additions), phone, 'Walk', 'Hike', 'Stroll', '/posts/walk', '/tags/new'],
+}
+
 export const countIn = (text: string, part: string): number => text.split(part).length - 1
 
 export function readBodyFacts(body: string): Facts {

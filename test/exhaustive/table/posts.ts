@@ -41,6 +41,7 @@ export const unpublish: Operation = {
 
 const publishedPost = defineSubject({
   name: 'a published post',
+  pages: post.pages,
   isAlwaysWritable: true,
   setUp: ({ server }) => post.createPost(server, { status: 'published' }),
   read: post.readPostFacts,
@@ -140,6 +141,7 @@ const isPublishing = ({ effect }: Operation): boolean => effect['status'] === 'p
 
 const draft = defineSubject({
   name: 'a draft',
+  pages: post.pages,
   isAlwaysWritable: true,
   setUp: ({ server }) => post.createPost(server, { status: 'draft' }),
   read: post.readPostFacts,
@@ -213,6 +215,46 @@ const draft = defineSubject({
   ],
 })
 
+const resendAsDraft: Operation = {
+  name: 'send it back unchanged as a draft',
+  prepare: viaApi('PATCH', ({ title, body }) => ({ title, body, status: 'draft' })),
+  effect: { status: 'draft' },
+  isRetraction: true,
+}
+
+const restrictions = { status: 'draft', unlisted: true, commentsClosed: true } as const
+
+/** A retraction that changes nothing on its own server must still win over a reversal elsewhere. */
+const retractedPost = defineSubject({
+  name: 'a retracted post',
+  async setUp(user) {
+    await post.createPost(user.server, { status: 'published' })
+    await user.load(await viaApi('PATCH', () => restrictions)(user))
+  },
+  read: post.readPostFacts,
+  // On a healthy cluster, sending back the current post stores nothing.
+  whenOrdered: (first, second) =>
+    first === resendAsDraft && isPublishing(second) ? { status: ['published'] } : undefined,
+  operations: [
+    {
+      name: 'publish, list and open comments',
+      prepare: viaApi('PATCH', () => ({
+        status: 'published',
+        unlisted: false,
+        commentsClosed: false,
+      })),
+      effect: { status: 'published', isUnlisted: false, areCommentsClosed: false },
+    },
+    resendAsDraft,
+    {
+      name: 'repeat the retractions',
+      prepare: viaApi('PATCH', () => restrictions),
+      effect: { status: 'draft', isUnlisted: true, areCommentsClosed: true },
+      isRetraction: true,
+    },
+  ],
+})
+
 const resolveWith = (choice: string) => (user: User) =>
   user.fill(`${post.editorPath}/conflicts`, 'name="answer-', {
     set: (form) => ({
@@ -280,6 +322,7 @@ const taggedPost = defineSubject({
   operations: [
     {
       name: 'rename',
+      regressions: /overlaps/,
       prepare: (user) => user.api('PATCH', '/api/tags/misspelt', { name: 'corrected' }),
       isAcknowledged: ({ status, text }) => status === 200 && text.includes('"failed":0'),
       effect: { 'tag misspelt': false, 'tag corrected': true },
@@ -289,4 +332,11 @@ const taggedPost = defineSubject({
   ],
 })
 
-export const postSubjects = [publishedPost, draft, postInConflict, postWithoutBase, taggedPost]
+export const postSubjects = [
+  publishedPost,
+  draft,
+  retractedPost,
+  postInConflict,
+  postWithoutBase,
+  taggedPost,
+]

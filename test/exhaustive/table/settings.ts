@@ -56,10 +56,14 @@ const openComments: Operation = {
 
 const settings = defineSubject({
   name: 'the settings',
-  setUp: storeSettings(
-    { tagline: 'Walks', comments: 'closed' },
-    { title: 'Paths', tagline: 'Hikes', about: 'By Ana', comments: 'open' },
-  ),
+  pages: { paths: ['/', '/feed.json'], texts: ['Paths', 'Trails', 'Hikes', 'Walks', 'By Ana'] },
+  async setUp(user) {
+    await createPost(user.server, { status: 'published' })
+    await storeSettings(
+      { tagline: 'Walks', comments: 'closed' },
+      { title: 'Paths', tagline: 'Hikes', about: 'By Ana', comments: 'open' },
+    )(user)
+  },
   read: readSettings,
   lastWriteWins: ['title'],
   operations: [
@@ -72,6 +76,7 @@ const settings = defineSubject({
     },
     {
       name: 'restore the earlier tagline with the API',
+      regressions: /stale value on a cold server/,
       prepare: viaApi({ tagline: 'Walks' }),
       effect: { tagline: 'Walks' },
     },
@@ -94,9 +99,11 @@ const commentSettings = defineSubject({
   name: 'the comment settings',
   setUp: storeSettings({ comments: 'closed', commentOrigins: [oldOrigin] }),
   read: readSettings,
+  // On a healthy cluster, closing them again changes nothing, so the form still shows the current retraction.
+  whenOrdered: (_first, second) => (second === openComments ? { comments: ['open'] } : undefined),
   operations: [
     openComments,
-    { ...closeComments, follows: openComments.name },
+    closeComments,
     {
       name: 'add an origin',
       prepare: editOrigins((text) => `${text}\n${newOrigin}`),
@@ -113,6 +120,21 @@ const commentSettings = defineSubject({
       name: 'remove an origin',
       prepare: editOrigins((text) => text.replace(oldOrigin, '')),
       effect: { allowsOldOrigin: false },
+      isRetraction: true,
+    },
+  ],
+})
+
+const commentPeriod = defineSubject({
+  name: 'the comment period',
+  setUp: storeSettings({ commentDays: 30 }),
+  read: async ({ server }) => ({ days: (await server.blog.settings()).commentDays }),
+  operations: [
+    { name: 'extend', prepare: viaForm({ commentDays: '60' }), effect: { days: 60 } },
+    {
+      name: 'shorten',
+      prepare: viaForm({ commentDays: '7' }),
+      effect: { days: 7 },
       isRetraction: true,
     },
   ],
@@ -322,6 +344,7 @@ const siteList = defineSubject({
 export const settingsSubjects = [
   settings,
   commentSettings,
+  commentPeriod,
   theme,
   contentType,
   contentTypeList,

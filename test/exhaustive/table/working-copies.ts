@@ -52,6 +52,7 @@ const readEditorFacts: Subject['read'] = async (user, fixture, store): Promise<F
     'tag old': values.tags.includes('old'),
     isPublic,
     isTypedTextPublic: isPublic && saved['top'] !== 0,
+    isTypedTagPublic: isPublic && saved['tag new'] === true,
     isPhonePublic: isPublic && saved['phone'] !== 0,
   }
 }
@@ -65,6 +66,11 @@ const removePhone: Operation = {
   name: 'remove a sentence',
   ...typing(2, ({ body }) => ({ body: post.removePhone(body) })),
   effect: { phone: 0 },
+}
+const typeTag: Operation = {
+  name: 'type a tag',
+  ...typing(4, ({ tags = '' }) => ({ tags: `${tags}, new` })),
+  effect: { 'tag new': true },
 }
 const saveSentence: Operation = {
   name: 'save a sentence with PATCH',
@@ -86,11 +92,7 @@ const unchangedCopy = defineSubject({
       effect: { top: 0 },
     },
     removePhone,
-    {
-      name: 'type a tag',
-      ...typing(4, ({ tags = '' }) => ({ tags: `${tags}, new` })),
-      effect: { 'tag new': true },
-    },
+    typeTag,
     {
       name: 'remove a tag',
       ...typing(5, ({ tags = '' }) => ({
@@ -128,16 +130,17 @@ const discard: Operation = {
   name: 'discard the changes',
   regressions: /get posts.*no value/,
   prepare: (user) => user.fill(editorPath, 'id="writing"', { button: ['discard', 'yes'] }),
-  effect: { middle: 0, summary: 'Late', top: 0 },
+  effect: { middle: 0, summary: 'Late', top: 0, 'tag new': false },
   isRetraction: true,
 }
 
 const changedCopy = defineSubject({
   name: 'unpublished changes',
+  pages: post.pages,
   isAlwaysWritable: true,
   setUp: createChangedPost,
   read: readEditorFacts,
-  operations: [discard, typeSentence, saveSentence],
+  operations: [discard, typeSentence, saveSentence, { ...typeTag, follows: discard.name }],
 })
 
 const publications = [post.viaEditor('publish'), post.viaList('published')].map(
@@ -161,9 +164,27 @@ const autosavedDraft = defineSubject({
     return {
       isPhonePublic: [first !== removePhone],
       isTypedTextPublic: [first === typeSentence && !isStale],
+      isTypedTagPublic: [first === typeTag && !isStale],
     }
   },
-  operations: [...publications, typeSentence, removePhone],
+  operations: [...publications, typeSentence, removePhone, typeTag],
+})
+
+const draftInForm = defineSubject({
+  name: 'a draft that is also edited without JavaScript',
+  isAlwaysWritable: true,
+  setUp: (user) => createChangedPost(user, 'draft'),
+  read: readEditorFacts,
+  operations: [
+    {
+      name: 'save a sentence in the form',
+      prepare: post.viaEditor('draft', (body) => ({ body: post.addAtEnd(body) })),
+      isAcknowledged: post.reportsSave,
+      effect: { end: 1 },
+    },
+    typeSentence,
+    removePhone,
+  ],
 })
 
 const history = defineSubject({
@@ -248,6 +269,7 @@ export const workingCopySubjects = [
   unchangedCopy,
   changedCopy,
   autosavedDraft,
+  draftInForm,
   history,
   privateDraft,
 ]
