@@ -142,10 +142,10 @@ function verify(
   const { adds = [], cancels = [], permits = [] } = change ?? {}
   const hasRiakFault = request !== undefined || timing === 'across a partition'
   const repeats = hasRiakFault ? job.repeatsAfterFault : undefined
+  const history = all.map(({ topic, reply, run }) => `${topic} ${reply} in run ${run}`).join(', ')
   const due = [...job.topics, ...adds, ...(job.later?.adds ?? [])]
   for (const topic of new Set([...due, ...all.map((each) => each.topic)])) {
     const attempts = all.filter((each) => each.topic === topic)
-    const history = attempts.map(({ reply, run }) => `${reply} in run ${run}`).join(', ')
     const check = (holds: boolean, problem: string): void => {
       if (!holds) throw new Error(`"${topic}" ${problem}; attempts: ${history}`)
     }

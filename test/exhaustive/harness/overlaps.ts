@@ -16,8 +16,9 @@ async function runOverlap(
   const trial = new Trial(scene)
   const { world } = trial
   const [server, other] = [world.startServer(), world.startServer(-skewMs)]
-  const outer = await trial.prepare(operation, server, 0)
   const inner = await trial.prepare(retraction, other, 1)
+  // Prepared last, so that its server's caches are as old as when its requests were listed.
+  const outer = await trial.prepare(operation, server, 0)
   const state: { count: number; response?: Promise<HttpResponse> } = { count: 0 }
   server.intercept = async (request) => {
     if (state.count++ === index) state.response = send(other, inner.request)

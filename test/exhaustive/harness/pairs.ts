@@ -88,7 +88,7 @@ async function runInOrder(pair: Pair, retry?: 'connected' | 'isolated'): Promise
 }
 
 /** The second user sees the first one's change, but then reaches only replicas that have missed it. */
-async function runOnStaleReplicas(pair: Pair): Promise<boolean> {
+async function runOnStaleReplicas(pair: Pair, isServerStale = false): Promise<boolean> {
   const { scene, trial, first, second, servers } = pair
   const { subject, initial } = scene
   const firstWrite = await trial.prepare(first, servers[0], 0)
@@ -97,7 +97,8 @@ async function runOnStaleReplicas(pair: Pair): Promise<boolean> {
   const secondWrite = await trial.prepareIfOffered(second, servers[1], 1)
   if (secondWrite === undefined) return false
   isolate(pair, servers[1], stale)
-  const { isAcknowledged, status } = await trial.send(secondWrite, servers[1])
+  const server = isServerStale ? await trial.startIsolated(secondWrite, stale) : servers[1]
+  const { isAcknowledged, status } = await trial.send(secondWrite, server)
   const isExcused =
     !subject.isAlwaysWritable ||
     first.isFinal === true ||
@@ -178,6 +179,8 @@ export function listPairCases(scene: Scene, first: Operation): Case[] {
     ])
     if (first.isRetraction && second.follows === undefined)
       cases.push(toCase('on the same server, with a stale form and replicas', runAgainstMemory))
+    if (first.isRetraction || shareFact(first, second))
+      cases.push(toCase('afterwards, on a stale server', (pair) => runOnStaleReplicas(pair, true)))
     return cases
   })
 }

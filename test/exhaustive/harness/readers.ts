@@ -86,15 +86,16 @@ async function runInPartition(
 ): Promise<boolean> {
   const trial = new Trial(scene)
   const { world } = trial
-  const [one, other, reader] = [world.startServer(), world.startServer(), world.startServer()]
+  const [one, reader] = [world.startServer(), world.startServer()]
   const before = await browse(scene, world, reader)
   const stale = world.store.clone()
   trial.isolate(reader, stale)
   await trial.send(await trial.prepare(retraction, one, 0), one)
+  let other: Server | undefined
   for (const edit of edits) {
-    const write = await trial.prepareIfOffered(edit, other, 1)
+    const write = await trial.prepareIfOffered(edit, other ?? one, 1)
     if (write === undefined) return false
-    trial.isolate(other, stale)
+    other ??= await trial.startIsolated(write, stale)
     await trial.send(write, other)
     const shown = [...(await browse(scene, world, other)), ...(await browse(scene, world, reader))]
     const permitted = [...before, ...(await browseHealed(scene, trial))]
@@ -115,9 +116,9 @@ export function listReaderCases(scene: Scene, operation: Operation): Case[] {
   const edits = listPartners(scene.subject, operation).filter(
     (edit) => !edit.isRetraction && !edit.follows && !shareFact(edit, operation),
   )
-  const partitioned = edits.map((edit, index) => ({
-    name: `readers during a partition, after "${edit.name}" and the next edit`,
-    run: () => runInPartition(scene, operation, edits.slice(index, index + 2)),
+  const partitioned = edits.map((edit) => ({
+    name: `readers during a partition, after "${edit.name}" and another edit`,
+    run: () => runInPartition(scene, operation, [edit, ...edits.slice(0, 1)]),
   }))
   return [...cached, ...partitioned]
 }

@@ -94,6 +94,15 @@ export class Trial {
     server.isDegraded = true
   }
 
+  /** Starts an isolated server that has verified the write's credentials, and has only ever read this replica. */
+  async startIsolated({ operation, user }: Write, replica: Store): Promise<Server> {
+    const server = this.world.startServer()
+    server.intercept = (request) => request.runOn(replica)
+    await this.prepareIfOffered(operation, server, user)
+    this.isolate(server, replica)
+    return server
+  }
+
   /** A copy of the world after handoff. */
   heal(): World {
     const healed = this.world.fork()

@@ -83,8 +83,8 @@ async function runThird(
   const write = await loader.prepareIfOffered(third, formServer, 0)
   if (write === undefined) return false
   const isIsolated = schedule === 'on stale replicas'
-  if (isIsolated) trial.isolate(server, before.world.store.clone())
-  const { status, isAcknowledged } = await trial.send(write, server)
+  const target = isIsolated ? await trial.startIsolated(write, before.world.store.clone()) : server
+  const { status, isAcknowledged } = await trial.send(write, target)
   const isExcused =
     (isIsolated && !after.subject.isAlwaysWritable) ||
     third.mayBeRejected !== undefined ||

@@ -43,6 +43,8 @@ export class Server implements Connection {
       site: 'blog',
       url: publicUrl,
     })
+    // The sweep needs it before `app` is created.
+    this.blog.comments.setIdSecret(secret)
   }
 
   get isDegraded(): boolean {

@@ -218,7 +218,9 @@ const webhooks: DeliveryJob = {
         isBlocked: () => Promise.resolve(false),
         async post(_url, { headers, body }) {
           const { type } = JSON.parse(body) as { type: string }
-          return toHttpFailure(await receive(type, headers['webhook-id'])) ?? 204
+          // docs/changes.md: clients treat these two alike.
+          const topic = type === 'post.created' ? 'post.updated' : type
+          return toHttpFailure(await receive(topic, headers['webhook-id'])) ?? 204
         },
       },
     }),
