@@ -263,14 +263,14 @@ function readChange(
 
 export async function submit(context: AdminFormContext): Promise<Response> {
   const { web, c, form, signedIn } = context
+  // The edit form names no version. It must not reverse a removal that follows the read below.
+  const seen = form.get('do') === 'save' ? await web.blog.settingsVersion() : readSeen(form)
   const change = readChange(context, (await web.blog.settings()).kinds)
   if (change === undefined)
     return show(context, { errorMessage: context.locale.admin.contentTypes.notFound })
   const { name, schema, skipped = [] } = change
   try {
-    await web.blog.changeSettings({ kinds: [{ name, schema }] }, signedIn.name, {
-      seen: readSeen(form),
-    })
+    await web.blog.changeSettings({ kinds: [{ name, schema }] }, signedIn.name, { seen })
   } catch (error) {
     const isForm = form.get('do') === 'save' && schema !== null
     const edited = isForm ? { name, schema } : undefined
