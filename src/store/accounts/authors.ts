@@ -124,9 +124,9 @@ export function openAuthors(options: AuthorsOptions): Authors {
 
     setPassword: (name, password, by) => changeAccount(options, name, { password }, by),
 
-    async changeOwn(owner, changes) {
+    async changeOwn(owner, changes, { isReset } = {}) {
       try {
-        return await changeAccount(options, owner.name, changes, owner.name, owner)
+        return await changeAccount(options, owner.name, changes, owner.name, owner, isReset)
       } catch (error) {
         if (!(error instanceof UnseenRetractionError) || changes.password === undefined) throw error
         // If the form was submitted twice, the other request has set this password.
@@ -162,6 +162,7 @@ async function changeAccount(
   { password, ...input }: Parameters<Authors['changeOwn']>[1],
   by: string,
   owner?: AuthorView,
+  isReset = false,
 ): Promise<AuthorView | undefined> {
   const { source, passwords, clock, random } = options
   const issues = new Issues()
@@ -177,6 +178,8 @@ async function changeAccount(
   const value = await source.update(name, (account, writeClock) => {
     if ((hash ?? profile.email) !== undefined && isRevokedSince(account, owner))
       throw new UnseenRetractionError([hash === undefined ? 'email' : 'password'])
+    if (isReset && toAuthorView(account).email !== owner?.email)
+      throw new UnseenRetractionError(['password'])
     const id = freshId(clock, random)
     const write = { clock: writeClock, by }
     const changed = withProfile(account, profile, write, id)

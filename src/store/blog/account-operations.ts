@@ -113,6 +113,8 @@ export interface Authors {
   changeOwn(
     owner: AuthorView,
     changes: Partial<AuthorProfile> & { readonly password?: string },
+    /** @internal A reset link is also revoked by a new email address. */
+    options?: { readonly isReset?: boolean },
   ): Promise<AuthorView | undefined>
   /** Reopens a closed account. With `reopen: false`, a closed account is returned unchanged. */
   setRole(

@@ -169,6 +169,7 @@ const credentials = defineSubject<account.Browser & { readonly link: string }>({
     },
     {
       name: 'reset the password',
+      regressions: /email address" overlaps/,
       prepare: (user, { link }) =>
         user.withCookie().fill(link, 'name="key"', { set: account.newPassword(passwords.linked) }),
       isAcknowledged: reportsDone,

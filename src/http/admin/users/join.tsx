@@ -109,7 +109,9 @@ export async function join(context: GuestContext, path: LinkPath): Promise<Respo
   }
   try {
     const changes = { ...(path === joinPath && profile), password: field('password') }
-    const updated = await web.blog.authors.changeOwn(account, changes)
+    const updated = await web.blog.authors.changeOwn(account, changes, {
+      isReset: path === resetPath,
+    })
     if (updated === undefined) return await invalidLinkPage(context, path)
     // After a reset, the account page lets the owner spot passkeys that someone else added.
     const next = path === resetPath ? `${accountPath}?done=password` : '/admin'
