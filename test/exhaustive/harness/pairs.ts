@@ -179,7 +179,7 @@ export function listPairCases(scene: Scene, first: Operation): Case[] {
     ])
     if (first.isRetraction && second.follows === undefined)
       cases.push(toCase('on the same server, with a stale form and replicas', runAgainstMemory))
-    if (first.isRetraction || shareFact(first, second))
+    if ((first.isRetraction || shareFact(first, second)) && second.namesNoVersion === undefined)
       cases.push(toCase('afterwards, on a stale server', (pair) => runOnStaleReplicas(pair, true)))
     return cases
   })

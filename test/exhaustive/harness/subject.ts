@@ -23,6 +23,8 @@ export interface Operation<Fixture = unknown> {
   readonly follows?: string
   /** By default, any status below 400 acknowledges the write. */
   isAcknowledged?(response: HttpResponse, user: User): boolean | Promise<boolean>
+  /** The documented rule by which it cannot change a write that its server has never read. */
+  readonly namesNoVersion?: string
   /** The documented rule by which a retry is a new write. It is then not retried. */
   readonly notIdempotent?: string
   /** The documented rule by which it may be rejected although a node could store it. */

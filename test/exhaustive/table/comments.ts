@@ -244,8 +244,9 @@ const disputedComment = defineSubject({
     return Promise.all(tabs.map((body) => editOwn({ body })(user, own)))
   },
   async read({ server }) {
-    const [{ body = '', otherBodies = [] } = {}] = await listComments(server.blog)
-    return Object.fromEntries(tabs.map((tab) => [tab, [body, ...otherBodies].includes(tab)]))
+    const comments = await listComments(server.blog)
+    const bodies = comments.flatMap(({ body, otherBodies = [] }) => [body, ...otherBodies])
+    return Object.fromEntries(tabs.map((tab) => [tab, bodies.includes(tab)]))
   },
   operations: tabs.map((tab, index) => ({
     name: `edit in ${tab}`,

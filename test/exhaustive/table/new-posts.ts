@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict'
 
 import { defineSubject } from '../harness/subject.ts'
+import { NotOffered } from '../harness/user.ts'
 import { reportsSave } from './post-fixture.ts'
 
 const title = 'News'
@@ -44,7 +45,7 @@ export const newPosts = defineSubject({
       async prepare(user) {
         const { posts } = user.server.blog
         const found = await posts.read((await posts.findOwnerId({ slug: 'news' })) ?? '')
-        assert(found !== undefined)
+        if (found === undefined) throw new NotOffered('the post is missing')
         return user.api('DELETE', `/api/posts/${found.id}`, undefined, {
           'if-match': found.revision,
         })

@@ -112,6 +112,7 @@ const commentSettings = defineSubject({
     {
       name: 'remove that origin',
       follows: 'add an origin',
+      namesNoVersion: 'docs/merge.md#stale-forms: it applies to whatever the server reads',
       prepare: viaApi({ commentOrigins: [oldOrigin] }),
       effect: { allowsNewOrigin: false },
       isRetraction: true,
@@ -219,7 +220,12 @@ const contentType = defineSubject({
   },
   ...storedAsOneValue({ title: 'Walk', fields: 'km' }),
   operations: [
-    { name: 'rename', prepare: editType({ title: 'Hike' }), effect: { title: 'Hike' } },
+    {
+      name: 'rename',
+      regressions: /overlaps/,
+      prepare: editType({ title: 'Hike' }),
+      effect: { title: 'Hike' },
+    },
     {
       name: 'add a field',
       prepare: editType({ 'title-1': 'Start' }),
