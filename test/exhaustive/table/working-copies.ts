@@ -129,6 +129,7 @@ async function createChangedPost(
 const discard: Operation = {
   name: 'discard the changes',
   regressions: /get posts.*no value/,
+  mustRead: 'posts',
   prepare: (user) => user.fill(editorPath, 'id="writing"', { button: ['discard', 'yes'] }),
   effect: { middle: 0, summary: 'Late', top: 0, 'tag new': false },
   isRetraction: true,
