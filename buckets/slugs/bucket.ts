@@ -22,6 +22,8 @@ export interface Claim {
   readonly sinceMs: number
   /** When the post changed to another slug. From then on, this one redirects. 0 if the post never owned the slug. */
   readonly untilMs?: number
+  /** The post has not been given the slug yet, so every other open claim takes precedence. */
+  readonly isTentative?: true
 }
 
 export interface SlugValue extends MaybePartial {
@@ -37,6 +39,7 @@ const slugSchema: z.ZodType<SlugValue> = z.looseObject({
       postId: z.string().min(1),
       sinceMs: timeMsSchema,
       untilMs: timeMsSchema.exactOptional(),
+      isTentative: z.literal(true).exactOptional(),
     }),
   ),
 })
@@ -94,6 +97,7 @@ const byAge = (a: Claim, b: Claim): number =>
 /**
  * Merges two claims of one post: the later period wins. If it is the same period, an end wins over no end, and of two
  * ends the earlier. A post that takes its old slug back begins a new period, so an old copy cannot end it.
+ * A confirmed claim has the larger JSON, so it replaces the tentative one, also in versions that do not know the flag.
  */
 function joinClaims(a: Claim, b: Claim): Claim {
   if (a.sinceMs !== b.sinceMs) return a.sinceMs > b.sinceMs ? a : b

@@ -4,7 +4,8 @@ import { describe, expect, test } from 'vitest'
 import { posts } from '../../buckets/posts/bucket.ts'
 import { slugs } from '../../buckets/slugs/bucket.ts'
 import type { Blog, PostInput, PostView } from '../../src/store/blog/blog.ts'
-import { isFullRun, rounds, variants } from '../support/rounds.ts'
+import { lost } from '../support/intercept-riak.ts'
+import { rounds, variants } from '../support/rounds.ts'
 import type { RiakRequest } from './harness/connection.ts'
 import { checkInterleavings, type Race } from './harness/interleavings.ts'
 import { Store } from './harness/store.ts'
@@ -38,8 +39,6 @@ interface Scenario {
   readonly scripts: readonly Script[]
   /** The first post gives up `walk`, and the documented rules let the second take it. */
   readonly allowsReuse?: true
-  /** Checks the URLs that are given out during the race after every request, and not only at the end. */
-  readonly watchesNewUrls?: true
 }
 
 const claim = { during: create() }
@@ -112,11 +111,7 @@ async function createPosts({ scripts }: Scenario): Promise<Start> {
 }
 
 /** @param skewMs - how far each server's clock is ahead of the previous server's. */
-function setUpRace(
-  { scripts, allowsReuse, watchesNewUrls }: Scenario,
-  start: Start,
-  skewMs: number,
-): Race {
+function setUpRace({ scripts, allowsReuse }: Scenario, start: Start, skewMs: number): Race {
   const world = start.world.fork()
   // The reader's clock is behind no author's, so that no post appears to be scheduled.
   const { blog } = world.startServer(Math.max(0, scripts.length * skewMs))
@@ -141,9 +136,8 @@ function setUpRace(
   async function checkUrl(slug: string, id: string): Promise<void> {
     assert.equal(await resolveSlug(blog, slug), id, `"${slug}" no longer leads to its post`)
   }
-  const earlierOwners = new Map(owners)
   async function checkStep(): Promise<void> {
-    for (const [slug, id] of watchesNewUrls ? owners : earlierOwners) await checkUrl(slug, id)
+    for (const [slug, id] of owners) await checkUrl(slug, id)
   }
   async function checkPosts(): Promise<void> {
     for (const [slug, id] of owners) await checkUrl(slug, id)
@@ -180,26 +174,36 @@ const createAndEdit: Write = async (blog, id) => {
   return edited
 }
 
-// A claim that collided cannot be told from one made beyond a partition, so until it is withdrawn the earlier one wins.
-describe('known limit: until a colliding claim with an earlier time is withdrawn', () => {
-  const limits: readonly (Scenario & { readonly violation: string })[] = [
+describe('a colliding claim with an earlier time', () => {
+  const collisions: readonly Scenario[] = [
+    { name: 'never takes a new URL', scripts: [claim, claim] },
     {
-      name: 'a new URL leads to the other post',
-      scripts: [claim, claim],
-      watchesNewUrls: true,
-      violation: 'no longer leads to its post',
-    },
-    {
-      name: 'an edit moves the post that won the slug',
+      name: 'does not move the winner when it is edited',
       scripts: [{ during: createAndEdit }, claim],
-      violation: 'an edit moved the post',
     },
   ]
-  test.runIf(isFullRun).each(limits)('$name', async (scenario) => {
+  test.each(collisions)('$name', async (scenario) => {
     const start = await createPosts(scenario)
-    const search = checkInterleavings(scenario.name, { preemptions: 3 }, () =>
+    const orders = await checkInterleavings(scenario.name, { preemptions: rounds(2, 3) }, () =>
       setUpRace(scenario, start, -1_000),
     )
-    await expect(search).rejects.toThrow(scenario.violation)
+    expect(orders).toBeGreaterThan(1)
+  })
+
+  test('loses in the sweep if its server dies before withdrawing it', async () => {
+    const { world } = await createPosts({ name: '', scripts: [] })
+    const [{ blog }, loser] = [world.startServer(), world.startServer(-60_000)]
+    const before = world.store.clone()
+    await world.step(() => create()(blog, postId(0), undefined))
+    let isDead = false
+    loser.intercept = ({ kind, at, runOn }) => {
+      if (isDead) throw lost()
+      isDead = kind === 'put' && at.type === slugs.type
+      return runOn(kind === 'get' ? before : world.store)
+    }
+    await world.step(() => create()(loser.blog, postId(1), undefined))
+    await world.step(() => blog.sweeper.sweepOnce(0))
+    expect(await resolveSlug(blog, 'walk')).toBe(postId(0))
+    expect(await resolveSlug(blog, 'walk-2')).toBe(postId(1))
   })
 })

@@ -307,6 +307,8 @@ export class Objects {
     readonly isWritten: boolean
     readonly isSkipped?: true
     readonly before: MergedObject<T> | undefined
+    /** Absent if nothing was written. */
+    readonly after?: MergedObject<T>
   }> {
     const before = await this.read(bucket, key, 'merge')
     const current = before?.value
@@ -318,8 +320,8 @@ export class Objects {
     if (current !== undefined && before?.isUniform === true && isSame(bucket, current, next)) {
       return { value: current, isWritten: false, before }
     }
-    const { value } = await this.putUnion(bucket, key, next, before)
-    return { value, isWritten: true, before }
+    const after = await this.putUnion(bucket, key, next, before)
+    return { value: after.value, isWritten: true, before, after }
   }
 
   /** Puts a value. If siblings come back that differ, their merge is put as well, once. */

@@ -5,6 +5,7 @@
  * Riak has no compare-and-set, so a new claim wins only if its put returns no other open claim. Quorums overlap, so at
  * most one of several concurrent claims wins, but they may all see each other. A claim that collides is therefore
  * withdrawn and tried again. The last post to withdraw finds the slug free, unless another has claimed it again.
+ * A save's claim is tentative until a second put confirms it, so that a colliding claim never displaces the winner.
  *
  * A save never takes a slug that is in use, but both sides of a partition may assign the same one. The post that was
  * published under it first then keeps it; between drafts, the earlier claim wins (`chooseOwner`). See
@@ -30,6 +31,7 @@ import type { Clock } from '../../kernel/ports.ts'
 import type { ReadTuning } from '../blog/blog.ts'
 import type { SlugRequest } from '../blog/draft-slug.ts'
 import { unsettled } from '../objects/cluster-state.ts'
+import type { MergedObject } from '../objects/merged-object.ts'
 import type { Objects } from '../objects/read-merge-write.ts'
 import { requireKnown } from '../objects/replica-reader.ts'
 import { isReserved, type Claimant } from './former-slugs.ts'
@@ -75,6 +77,7 @@ export interface ClaimOptions {
 
 interface StoredClaim extends KeyedClaim {
   readonly value: SlugValue
+  readonly object: MergedObject<SlugValue> | undefined
   readonly isWritten: boolean
   /** `existing` if the claim was already stored or has ended. */
   readonly outcome: 'new' | 'skipped' | 'existing'
@@ -135,8 +138,16 @@ export class Slugs {
     // A claim that cannot win is not written, because it would turn away a concurrent one that can.
     const isUnavailable = async (value: SlugValue): Promise<boolean> =>
       (yields && isTaken(value, id)) || hasFormerOwner(value)
+    // An import saves the second put.
+    const isTentative = isNewSlug && !isBlind
     const results = await mapConcurrent(claimRows(merged), limits.storeConcurrency, (row) =>
-      this.#claim(row, isBlind, isUnavailable),
+      this.#claim(
+        isTentative && row.key === fields.slug
+          ? { ...row, claim: { ...row.claim, isTentative } }
+          : row,
+        isBlind,
+        isUnavailable,
+      ),
     )
     const isWritten = results.some((result) => result.isWritten)
     const current = results.find(({ key }) => key === fields.slug)
@@ -152,7 +163,17 @@ export class Slugs {
     if (!claimants.includes(id)) return { isWritten, isLost: false, losers: [] }
     const isLost =
       (await hasFormerOwner(value)) || (await chooseOwner(source, key, value))?.postId !== id
-    return { isWritten, isLost, losers: isLost ? [] : claimants.filter((other) => other !== id) }
+    if (isLost) return { isWritten, isLost, losers: [] }
+    // A tentative claim is withdrawn by its own save, or by the sweeper after a crash.
+    const losers = listConfirmed(value).flatMap(({ postId }) => (postId === id ? [] : postId))
+    const tentative = findTentative(value, id)
+    if (tentative !== undefined) await this.#confirm(current)
+    return { isWritten: isWritten || tentative !== undefined, isLost, losers }
+  }
+
+  async #confirm({ key, claim, value, object }: StoredClaim): Promise<void> {
+    const delta = markPartial(fromClaims([toConfirmed(claim)]), true)
+    await this.#objects.putUnion(slugBucket, key, slugBucket.merge(value, delta), object)
   }
 
   /**
@@ -161,7 +182,7 @@ export class Slugs {
    * @param attempt - the number of earlier collisions.
    */
   async withdraw({ key, claim, rank }: Collision, attempt: number): Promise<void> {
-    await this.#claim({ key, claim: { ...claim, untilMs: 0 } }, false)
+    await this.#claim({ key, claim: { ...toConfirmed(claim), untilMs: 0 } }, false)
     const backoffMs = rank * backoffSlotMs * (2 ** attempt - 1)
     if (backoffMs > 0) await sleep(this.#clock, backoffMs)
   }
@@ -234,30 +255,36 @@ export class Slugs {
       claim.untilMs === undefined && stored?.claims.some(isSame) !== true
     const isSame = (other: Claim): boolean =>
       other.postId === claim.postId && other.untilMs === undefined
+    // Merging the claim again would confirm it before it has won.
+    const awaitsConfirmation = (stored: SlugValue): boolean =>
+      claim.untilMs === undefined && findTentative(stored, claim.postId) !== undefined
     return this.#queue.run(`slugs/${key}`, async () => {
       // One claim says nothing about the others, so merging it must not complete a partial value.
       const delta = markPartial(fromClaims([claim]), true)
       const initial = async () =>
         markPartial(delta, await this.#objects.mayExist(slugBucket, key, 1))
       if (isBlind) {
-        const { value } = await this.#objects.putUnion(slugBucket, key, await initial(), undefined)
+        const object = await this.#objects.putUnion(slugBucket, key, await initial(), undefined)
         return {
           key,
           claim,
-          value,
+          value: object.value,
+          object,
           isWritten: true,
           outcome: isNew(undefined) ? 'new' : 'existing',
         }
       }
-      const { value, isWritten, isSkipped, before } = await this.#objects.mergeInto(
+      const { value, isWritten, isSkipped, before, after } = await this.#objects.mergeInto(
         slugBucket,
         key,
         delta,
-        async (stored) => isNew(stored) && (await isUnavailable?.(stored)) === true,
+        async (stored) =>
+          isNew(stored) ? (await isUnavailable?.(stored)) === true : awaitsConfirmation(stored),
         initial,
       )
-      const outcome = isNew(before?.value) ? 'new' : 'existing'
-      return { key, claim, value, isWritten, outcome: isSkipped ? 'skipped' : outcome }
+      const ifNew = isSkipped ? 'skipped' : 'new'
+      const outcome = isNew(before?.value) ? ifNew : 'existing'
+      return { key, claim, value, object: after ?? before, isWritten, outcome }
     })
   }
 }
@@ -266,6 +293,14 @@ export class Slugs {
 export function uniqueSlug(slug: string, postId: string): string {
   return withSlugSuffix(slug, postId.toLowerCase())
 }
+
+const toConfirmed = ({ isTentative: _isTentative, ...claim }: Claim): Claim => claim
+
+const listConfirmed = (value: SlugValue): readonly Claim[] =>
+  openClaims(value).filter(({ isTentative }) => !isTentative)
+
+const findTentative = (value: SlugValue, postId: string): Claim | undefined =>
+  openClaims(value).find((claim) => claim.postId === postId && claim.isTentative)
 
 /** Whether another post currently claims the slug. */
 function isTaken({ claims }: SlugValue, postId: string): boolean {
@@ -282,8 +317,9 @@ export async function chooseOwner(
   slug: string,
   value: SlugValue,
 ): Promise<Claim | undefined> {
-  const claims = openClaims(value)
-  if (claims.length < 2) return owner(value)
+  const confirmed = listConfirmed(value)
+  const claims = confirmed.length > 0 ? confirmed : openClaims(value)
+  if (claims.length < 2) return confirmed[0] ?? owner(value)
   const publicSinceMs = await mapConcurrent(
     claims,
     limits.storeConcurrency,
