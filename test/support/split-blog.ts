@@ -8,6 +8,7 @@ import { patientClock } from './patient-clock.ts'
 
 export interface OtherSide {
   readonly other: Blog
+  readonly store: MemoryRiakKv
   /** Hands everything on the other side over to the original store. */
   readonly heal: () => Promise<void>
 }
@@ -18,7 +19,7 @@ export async function splitOff(riak: MemoryRiakKv, aheadMs = 3_600_000): Promise
   const copy = memoryRiak()
   await handOver(riak, copy)
   const other = await blogOn(copy, { clock: { ...base, nowMs: () => base.nowMs() + aheadMs } })
-  return { other, heal: () => other.settle().then(() => handOver(copy, riak)) }
+  return { other, store: copy, heal: () => other.settle().then(() => handOver(copy, riak)) }
 }
 
 async function handOver(from: MemoryRiakKv, to: MemoryRiakKv): Promise<void> {

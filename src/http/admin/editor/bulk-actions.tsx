@@ -17,7 +17,7 @@ import type { PostInput, PostView, SaveOptions } from '../../../store/blog/blog.
 import { formatPlural, useAdminMessages, useLocale } from '../../i18n/locale.ts'
 import type { AdminFormContext, AdminContext } from '../common/admin-page.tsx'
 import { Button } from '../common/field.tsx'
-import { hasRole, requireRole, mayWrite } from '../common/signed-in.ts'
+import { hasRole, requireRole } from '../common/signed-in.ts'
 import { openSealed, seal } from '../common/sealed.ts'
 import type { IntendedSave } from '../publishing/consequences.ts'
 import { readPlan } from '../publishing/plan.ts'
@@ -29,7 +29,7 @@ import { planRetag, renameTag, retagPosts, type RetagResult } from '../../querie
 import { checkPostInput } from '../../../store/blog/post-input.ts'
 import { readSeen, reversesUnseenStatus, toPostsVersion } from '../common/seen.ts'
 import { buildInput } from './build-input.ts'
-import { createDraftIfEdited } from './first-edit.ts'
+import { readBase, readChangeable } from './bulk-access.tsx'
 
 /** The maximum number of posts on a page of the list. */
 const selectedMax = 2 * limits.adminPagePosts
@@ -97,25 +97,28 @@ function plan(post: PostView, change: Change): { input: PostInput; back: Change 
   return { input, back: { tag: formatTagList(removed), untag: formatTagList(added) } }
 }
 
-/** @returns undefined if the post is unavailable, or this user may not change it in bulk. */
-async function readChangeable(
-  context: AdminContext | AdminFormContext,
+/** Unpublishing and deleting need only a base revision. @returns undefined if the change needs the post. */
+function planUnreachable(
+  context: AdminFormContext,
   id: string,
-): Promise<PostView | undefined> {
-  const { web, signedIn } = context
-  // The list can show a draft that has no revision yet.
-  const post =
-    (await web.blog.posts.read(id, { seen: [] }).catch(ignoreStoreError)) ??
-    ('form' in context ? await createDraftIfEdited(context, id) : undefined)
-  // Crossposts are managed on their own page, because deleting one cannot be undone.
-  if (post === undefined || post.carries !== undefined || !mayWrite(signedIn, post))
-    return undefined
-  return post.status !== 'published' || hasRole(signedIn.role, 'author') ? post : undefined
+  change: Change,
+): IntendedSave | undefined {
+  const { status = 'published' } = change
+  const { role } = context.signedIn
+  // The post may have been published, and contributors may not change published posts.
+  if (status === 'published' || !hasRole(role, 'author')) return undefined
+  // Undo names no base. That suffices for a retraction, by somebody who may change every post.
+  const undone = verifyOutcome(context, context.field('undo'))
+  const isRetraction =
+    undone !== undefined && (undone.status === 'published' || status === 'deleted')
+  const ifMatch = isRetraction && hasRole(role, 'editor') ? '*' : readBase(context, id)
+  return ifMatch && { id, post: undefined, input: change, options: { ifMatch, isForm: true } }
 }
 
 /** A post, with the content of its working copy if that is to be saved too. */
 interface Target extends Pick<SaveOptions, 'together' | 'isSlugImplicit'> {
-  readonly post: PostView
+  /** Undefined if neither the post nor the displayed revision is reachable. */
+  readonly post: PostView | undefined
   readonly content?: PostInput
   /** The change would reverse a retraction that the user has not seen. */
   readonly isSkipped: boolean
@@ -128,6 +131,7 @@ async function readTarget(
   [id, { status }, seen]: Outcome['undo'][number],
 ): Promise<Target | undefined> {
   const post = await readChangeable(context, id)
+  if (post === 'unreachable') return { post: undefined, isSkipped: false }
   return (
     post && {
       post,
@@ -143,7 +147,7 @@ async function readForPublishing(
 ): Promise<Target | undefined> {
   const seen = readSeen(context.form)
   const target = await readTarget(context, [id, { status: 'published' }, seen])
-  if (target === undefined || target.isSkipped) return target
+  if (target?.post === undefined || target.isSkipped) return target
   const { post } = target
   // Without a version, only the list of deleted posts is known to have displayed a deletion.
   if (seen === undefined && post.status === 'deleted' && context.c.req.query('shelf') !== 'deleted')
@@ -169,7 +173,7 @@ async function changeEach(
   read = (change: Outcome['undo'][number]) => readTarget(context, change),
 ): Promise<Outcome | Response> {
   const targets = await mapConcurrent(changes, limits.storeConcurrency, read)
-  const saves: (IntendedSave & { readonly back: Change | undefined })[] = []
+  const saves: (IntendedSave & { readonly back?: Change | undefined })[] = []
   let failed = 0
   const skipped: string[] = []
   let scheduled = 0
@@ -179,6 +183,12 @@ async function changeEach(
     else if (target.isSkipped) skipped.push(id)
     if (target === undefined || target.isSkipped || target.isUntitled === true) continue
     const { post, content, together, isSlugImplicit = true } = target
+    if (post === undefined) {
+      const save = planUnreachable(context, id, change)
+      if (save === undefined) failed++
+      else saves.push(save)
+      continue
+    }
     const nowMs = context.web.clock.nowMs()
     if (change.status === 'published' && !isPublic({ ...post, ...content, ...change }, nowMs))
       scheduled++
@@ -212,9 +222,11 @@ async function changeEach(
   failed += results.filter((saved) => saved === undefined).length
   // The response to a repeated confirmation also counts the posts that the first one published.
   const repeated = (readPlan(context) ?? []).filter(({ id }) =>
-    targets.some((target) => target?.post.id === id && target.post.status === 'published'),
+    targets.some((target) => target?.post?.id === id && target.post.status === 'published'),
   )
-  return { changed: undo.length + repeated.length, failed, skipped, untitled, scheduled, undo }
+  const deferred = saves.filter(({ post }, at) => post === undefined && results[at] !== undefined)
+  const changed = undo.length + repeated.length + deferred.length
+  return { changed, failed, skipped, untitled, scheduled, undo }
 }
 
 function describeUntitled(
@@ -397,7 +409,7 @@ export async function readSkippedTitles(context: AdminContext): Promise<readonly
     readChangeable(context, id),
   )
   return posts.flatMap((post) =>
-    post ? post.title || context.locale.admin.autosaves.untitled : [],
+    typeof post === 'object' ? post.title || context.locale.admin.autosaves.untitled : [],
   )
 }
 

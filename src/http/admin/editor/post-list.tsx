@@ -55,6 +55,7 @@ import {
 } from './find-posts.ts'
 import { EmailStatus, readEmailStatuses, type EmailStatuses } from './email-status.tsx'
 import { KnownTags } from './editor-page.tsx'
+import { BaseRevisions } from './bulk-access.tsx'
 import { readSkippedTitles, BulkActionNotice, BulkActionBar, RenameTag } from './bulk-actions.tsx'
 import { mapCheckboxes, getDisplayStatus } from './post-form.ts'
 import { draftName } from './autosave-notices.tsx'
@@ -363,6 +364,7 @@ function PostList(props: PostListProps): Child {
       {first === undefined ? null : (
         <form method="post" action={listPath(view)} class="many">
           <input type="hidden" name="seen" value={toPostsVersion(page.posts)} />
+          <BaseRevisions context={context} posts={page.posts} />
           <BulkActionBar
             mayPublish={hasRole(context.signedIn.role, 'author')}
             view={view}
