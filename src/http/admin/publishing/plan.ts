@@ -192,7 +192,8 @@ export function applyPlan(
     },
     options: {
       ...save.options,
-      // Web only is a retraction, which without a key counts as a new save on each attempt.
+      // For attempts that `findApplied` cannot see, as across a partition. Web only is a retraction, which without a
+      // key counts as a new save each time.
       ...('ifMatch' in save.options && { idempotencyKey: hashId(shown) }),
       ...(slug && { keepsSlug: slug.saved === slug.shown }),
     },

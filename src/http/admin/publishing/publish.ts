@@ -56,9 +56,6 @@ export function isStepCurrent({ field }: AdminFormContext, saves: readonly SaveT
 export const isDateChanged = ({ form }: AdminFormContext): boolean =>
   form.has('shownAt') && form.get('shownAt') !== form.get('at')
 
-const isConfirming = (context: AdminFormContext): boolean =>
-  context.field('confirmed') !== '' && context.field('step') === '' && !isDateChanged(context)
-
 export type Audience = 'web' | 'email'
 
 export const parseAudience = (text: string | undefined): Audience | undefined =>
@@ -69,6 +66,12 @@ const readAudience = ({ field }: AdminFormContext) => parseAudience(field('audie
 /** The audience to preselect, even if the submitted page did not offer it. */
 export const readLastAudience = ({ field }: AdminFormContext): Audience | undefined =>
   parseAudience(field('audience') || field('lastAudience'))
+
+/** Whether the user has confirmed the step, and has chosen an audience if it offered email. */
+function isConfirmed(context: AdminFormContext, offersEmail: boolean): boolean {
+  if (context.field('step') !== '' || isDateChanged(context)) return false
+  return !offersEmail || readAudience(context) !== undefined
+}
 
 interface Review {
   /** The saves to make. If absent, the step is shown. */
@@ -102,9 +105,9 @@ async function reviewPlan(
     ({ id, change }) => (applied.get(id) === undefined ? (change ?? []) : []),
   )
   if (changes.length > 0) return { changes: [...new Set(changes)] }
+  const offersEmail = plan.some((entry) => entry.offersEmail)
+  if (!isConfirmed(context, offersEmail)) return {}
   const audience = readAudience(context)
-  if (!isConfirming(context) || (!audience && plan.some(({ offersEmail }) => offersEmail)))
-    return {}
   const approved = saves.map((save) => {
     const [entry, revision] = [planned.get(save.id), applied.get(save.id)]
     if (revision === undefined) return entry ? applyPlan(save, entry, audience === 'web') : save
@@ -125,8 +128,8 @@ function reviewWithoutPlan(
   if (!isStepCurrent(context, saves) && posts.some(({ isMorePublic }) => isMorePublic))
     return { changes: [] }
   if (saves.some((save) => save.isEditedSinceStep)) return { changes: [] }
+  if (!isConfirmed(context, posts.some(maySendEmail))) return {}
   const audience = readAudience(context)
-  if (!isConfirming(context) || (audience === undefined && posts.some(maySendEmail))) return {}
   const approved = saves.map((save) => {
     const post = posts.find((each) => each.save === save)
     // A step without a choice of audience said that no email will be sent.
