@@ -53,7 +53,11 @@ export interface MediaUsage {
 }
 
 export interface Media {
-  /** The same bytes are stored once, with all their names. An upload restores a deleted file; an import does not. */
+  /**
+   * The same bytes are stored once, with all their names. An upload restores a deleted file; an import does not.
+   *
+   * @throws OperationError `BLOG_UNSETTLED` if the file was uploaded before, and its deletion may be unreachable.
+   */
   put(input: MediaInput): Promise<{ readonly file: MediaFile; readonly isNew: boolean }>
   /**
    * Reads a file's metadata. Use `OpenMedia.bytes` for its content.

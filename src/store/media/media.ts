@@ -31,6 +31,7 @@ import { systemActors } from '../../kernel/reserved-names.ts'
 import type { Media, MediaFile, MediaInput } from '../blog/blog.ts'
 import { unsettled } from '../objects/cluster-state.ts'
 import type { StoreCore } from '../objects/core.ts'
+import { readCurrent } from '../objects/current-value.ts'
 import type { Objects } from '../objects/read-merge-write.ts'
 import { removeObjects } from '../objects/remove.ts'
 import { isSiblingLimit } from '../objects/sibling-stats.ts'
@@ -114,11 +115,16 @@ export function openMedia(options: StoreCore): StoredMedia {
   /** @param shorten - called if the file has no short name yet. */
   const store = async (
     bytes: Uint8Array,
-    describe: (known: MediaValue | undefined) => FileMetadata,
+    describe: (known: MediaValue | undefined, mayBeDeleted: boolean) => FileMetadata,
     shorten: (hash: string) => Promise<string | undefined>,
   ): Promise<Stored> => {
     const hash = await hashIncrementally(bytes, clock)
-    const known = (await objects.read(mediaBucket, hash, 'edit'))?.value
+    const { found, mayBeStale } = await readCurrent(options, mediaBucket, hash)
+    const known = found?.value
+    // A file that has left no trace counts as new, so that a first upload stays available.
+    const mayBeDeleted =
+      mayBeStale && (known !== undefined || (await readShortNameHolder(options, hash)) === hash)
+    const { contentType, names, added, pixels, uploadKeys, deleted } = describe(known, mayBeDeleted)
     const defaultChunkBytes = limits.mediaChunkBytesMax
     const byteLength = bytes.length
     const { chunkCount, chunkBytes } = known ?? {
@@ -132,7 +138,6 @@ export function openMedia(options: StoreCore): StoredMedia {
         return putChunk(objects, `${hash}/${chunk}`, part)
       })
     }
-    const { contentType, names, added, pixels, uploadKeys, deleted } = describe(known)
     const shortName = known?.shortName ?? (await shorten(hash))
     const { value, isWritten } = await objects.mergeInto(mediaBucket, hash, {
       schema: 1,
@@ -196,9 +201,16 @@ export function openMedia(options: StoreCore): StoredMedia {
       checkMedia(input)
       const { name, contentType, by, size, idempotencyKey } = input
       const uploadKeys = idempotencyKey === undefined ? undefined : [hashId([by, idempotencyKey])]
-      const describe = (known: MediaValue | undefined): FileMetadata => {
+      const describe = (known: MediaValue | undefined, mayBeDeleted: boolean): FileMetadata => {
         const isRetry = uploadKeys?.some((key) => known?.uploadKeys?.includes(key)) === true
-        const restores = isDeletedFile(known) && !isRetry && by !== systemActors.importer
+        const mustRestore = !isRetry && by !== systemActors.importer
+        const restores = mustRestore && isDeletedFile(known)
+        if (mustRestore && mayBeDeleted && !restores) {
+          throw new OperationError(
+            'BLOG_UNSETTLED',
+            `${name} was uploaded before, and may have been deleted on nodes that are down or recovering; upload it again later`,
+          )
+        }
         return {
           contentType,
           names: [name],
@@ -383,13 +395,22 @@ export async function resolveFileHash(
   return found?.value?.hashes[0]
 }
 
+/** @returns the hash of the file that owns this hash's prefix. */
+async function readShortNameHolder(
+  { objects }: Pick<StoreCore, 'objects'>,
+  hash: string,
+): Promise<string | undefined> {
+  const key = shortNameKey(toShortHash(hash))
+  return (await objects.readSource(shortNames, key, 'edit'))?.value?.hashes[0]
+}
+
 /** @returns the file's short name, or undefined if another file owns the prefix. */
 async function claimShortName(
   { objects }: Pick<StoreCore, 'objects'>,
   file: { readonly hash: string; readonly name: string },
 ): Promise<string | undefined> {
   const key = shortNameKey(toShortHash(file.hash))
-  const holder = (await objects.readSource(shortNames, key, 'edit'))?.value?.hashes[0]
+  const holder = await readShortNameHolder({ objects }, file.hash)
   if (holder !== undefined && holder !== file.hash) return undefined
   if (holder === undefined) {
     await objects.mergeInto(shortNames, key, { schema: 1, hashes: [file.hash] })

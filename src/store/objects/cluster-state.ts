@@ -121,6 +121,12 @@ export class ClusterState {
     return this.#incompleteNodes.length > 0 || this.#isDegraded()
   }
 
+  /** Whether all reachable replicas of a key may have missed a write. One failed node cannot cause that. */
+  mayMissWrites(): boolean {
+    if (!this.#isDegraded()) return false
+    return this.#hasUnexplainedFailure() || this.nodes.listUntrusted().length > 1
+  }
+
   #isDegraded(): boolean {
     if (this.#isNodeMissing()) return true
     if (this.isSingleNode) return false

@@ -58,9 +58,13 @@ export class NodeHistory {
     return this.#clock.monotonicMs() - Math.max(...this.#failedMs.values())
   }
 
+  listUntrusted(): readonly string[] {
+    return [...this.#failedMs.keys()].filter((name) => !this.isTrusted(name))
+  }
+
   /** Whether one node has been down for `limits.unsettledMs`, and all others are trusted. */
   isOneDownForLong(): boolean {
-    const [node, second] = [...this.#failedMs.keys()].filter((name) => !this.isTrusted(name))
+    const [node, second] = this.listUntrusted()
     if (node === undefined || second !== undefined) return false
     return this.isDown(node) && !this.#isRecent(this.#downSinceMs.get(node))
   }
