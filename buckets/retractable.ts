@@ -67,23 +67,28 @@ export function retractableSchema<W extends Clocked>(
 }
 
 /**
- * Creates a write that replaces everything in `seen`, and nothing else. Its clock is raised above that of `seen`.
+ * Creates a write that replaces everything in `seen` and `unread`, and nothing else. Its clock is raised above theirs.
  *
  * @param seen - the register as the writer saw it. Pass `undefined` for a first write, and for one that must not reverse
  *   a retraction (an import, a retry); merge the result with the stored register in that case.
  * @param nonce - distinguishes writes with equal clocks: random, or constant if repeating the write must change nothing.
+ * @param unread - the ids of further writes to replace, which the user has seen but the server could not read.
  */
 export function writeRetractable<W extends Clocked>(
   seen: Retractable<NoInfer<W>> | undefined,
   write: W,
   nonce: string,
+  unread: readonly string[] = [],
 ): Retractable<W> {
   const { heads, replaced, floor } =
     seen === undefined ? { heads: [], replaced: [], floor: 0 } : unpack<W>(seen)
-  const clock = seen === undefined ? write.clock : Math.max(write.clock, nextClock(0, [seen.clock]))
+  const clocks = [...(seen === undefined ? [] : [seen.clock]), ...unread.map(parseWriteClock)]
+  const clock = clocks.length === 0 ? write.clock : Math.max(write.clock, nextClock(0, clocks))
   const causal = {
     id: `${timeDigits(clock)}.${nonce}`,
-    replaced: sortedUnique([...replaced, ...heads.map(({ id }) => id)]).slice(-replacedMax),
+    replaced: sortedUnique([...replaced, ...heads.map(({ id }) => id), ...unread]).slice(
+      -replacedMax,
+    ),
     floor,
   }
   return { ...write, clock, causal }
@@ -135,6 +140,18 @@ export function retractable<W extends Clocked>(
 /** The concurrent writes that the register holds, oldest first. */
 export function readHeads<W extends Clocked>(register: Retractable<W>): readonly Head<W>[] {
   return unpack<W>(register).heads
+}
+
+/** @returns NaN if `id` is not the id of a write. */
+export function parseWriteClock(id: string): number {
+  const digits = /^(\d+)(?:\.\S{0,64})?$/.exec(id)?.[1]
+  return timeDigits(Number(digits)) === digits ? Number(digits) : NaN
+}
+
+/** Whether the register holds the write, or has replaced it. */
+export function includesWrite<W extends Clocked>(register: Retractable<W>, id: string): boolean {
+  const { heads, replaced, floor } = unpack<W>(register)
+  return id < timeDigits(floor) || replaced.includes(id) || heads.some((head) => head.id === id)
 }
 
 function unpack<W extends Clocked>(

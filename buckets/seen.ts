@@ -1,11 +1,15 @@
 /**
  * What a user has seen. A page sends the version of the data that it displayed with its forms, in the field `seen`. Pure.
  *
- * A version is a set of short hashes of post revisions or register writes. It is never stored.
+ * A version is a set of short hashes of post revisions or register writes, optionally followed by write ids. It is
+ * never stored.
  */
 
 import { hashId } from './canonical-json.ts'
-import { readHeads, type Retractable } from './retractable.ts'
+import { includesWrite, parseWriteClock, readHeads, type Retractable } from './retractable.ts'
+
+/** A form is not signed, so it must not advance a register's clock further than a wrong server clock explains. */
+const clockAheadMsMax = 86_400_000
 
 export const joinVersions = (versions: readonly string[]): string => versions.join('.')
 
@@ -16,6 +20,29 @@ export const hasSeen = (seen: string, item: unknown): boolean => seen.includes(t
 
 export const toRegistersVersion = (registers: readonly { readonly clock: number }[]): string =>
   toVersion(registers.flatMap((register) => readHeads(register)))
+
+/** Also names the writes by id, so that a server can reverse them without reading them. @param registers - by name. */
+export function toReversibleVersion(
+  registers: Readonly<Record<string, { readonly clock: number }>>,
+): string {
+  const ids = Object.entries(registers).flatMap(([name, register]) =>
+    readHeads(register).map(({ id }) => `${name}:${id}`),
+  )
+  return [toRegistersVersion(Object.values(registers)), ...ids].join('~')
+}
+
+/** The ids of the writes that the user has seen, but that this replica of the named register lacks. */
+export function listUnreadWrites(
+  name: string,
+  register: { readonly clock: number } | undefined,
+  seen: string | undefined,
+  nowMs: number,
+): readonly string[] {
+  return (seen?.split('~') ?? [])
+    .flatMap((part) => (part.startsWith(`${name}:`) ? part.slice(name.length + 1) : []))
+    .filter((id) => parseWriteClock(id) < nowMs + clockAheadMsMax)
+    .filter((id) => register === undefined || !includesWrite(register, id))
+}
 
 /**
  * Whether a write would replace a stricter one that the user has not seen.

@@ -55,7 +55,7 @@ export interface Subscriber {
   readonly legacyRejectedMs?: number
   /** Dropped by this blog, as opposed to imported as undeliverable. */
   readonly isRestorable?: boolean
-  /** @internal The `seen` for `choose`. Absent if there is no unsubscribe to reverse: pass the empty string then. */
+  /** @internal The `seen` for `choose` and `restore`. Absent if there is nothing to reverse: pass the empty string then. */
   readonly version?: string
 }
 
@@ -121,9 +121,19 @@ export interface Subscribers {
    * Resubscribes one dropped subscriber, or all. An unsubscribe or an erasure wins, even a concurrent one.
    *
    * @returns how many were restored.
+   * @throws OperationError `BLOG_UNSETTLED` after restoring the others, if some could not be checked.
    */
-  restore(reader?: string): Promise<number>
-  /** Queues a post for the active subscribers who missed it. Call `Newsletter.renew` first. @returns their number. */
+  restore(
+    reader?: string,
+    /** @internal */
+    displayed?: SeenVersion & { readonly frequency?: Frequency },
+  ): Promise<number>
+  /**
+   * Queues a post for the active subscribers who missed it. Call `Newsletter.renew` first.
+   *
+   * @returns their number.
+   * @throws OperationError `BLOG_UNSETTLED` after queuing it for the others, if some could not be checked.
+   */
   resend(post: Announcement): Promise<number>
   /** Active subscribers who are waiting for the post or have missed it. Weekly ones count only after a failure. */
   countUndelivered(post: Announcement): Promise<BoundedCount>

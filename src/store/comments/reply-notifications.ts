@@ -11,7 +11,7 @@ import type { CommentValue } from '../../../buckets/comments/schema.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
 import { isPublic } from '../../../buckets/post-fields.ts'
 import { writeRetractable } from '../../../buckets/retractable.ts'
-import { reversesUnseen, toRegistersVersion } from '../../../buckets/seen.ts'
+import { listUnreadWrites, reversesUnseen, toReversibleVersion } from '../../../buckets/seen.ts'
 import {
   byErasure,
   readerObjectKey,
@@ -177,16 +177,32 @@ export function openReplyNotifications(
           reversesUnseen(stored.wants, seen, (write) => !write.value) ||
           reversesUnseen(postChoice, seen, (write) => !write.wants)
         if (wants && hasUnseenOptOut) throw new UnseenRetractionError(['choice'])
+        const unread = (name: string, register: { readonly clock: number } | undefined) =>
+          listUnreadWrites(name, register, seen, clock.nowMs())
         const appliesToPost = choice !== 'none' && postId !== undefined
         return {
           schema: 1,
           ...(choice === 'post'
             ? {}
             : {
-                wants: writeRetractable(stored.wants, { value: wants, clock: now, by: '' }, nonce),
+                wants: writeRetractable(
+                  stored.wants,
+                  { value: wants, clock: now, by: '' },
+                  nonce,
+                  unread('wants', stored.wants),
+                ),
               }),
           ...(appliesToPost
-            ? { posts: [writeRetractable(postChoice, { id: postId, wants, clock: now }, nonce)] }
+            ? {
+                posts: [
+                  writeRetractable(
+                    postChoice,
+                    { id: postId, wants, clock: now },
+                    nonce,
+                    unread(postId, postChoice),
+                  ),
+                ],
+              }
             : {}),
         }
       })
@@ -207,11 +223,14 @@ function toMailedComment(value: CommentValue): MailedComment {
 
 function toReaderChoices({ wants, askedMs = 0, posts = [] }: ReaderValue): ReaderChoices {
   const stopped = posts.filter((post) => !post.wants)
-  const optOuts = wants?.value === false ? [wants, ...stopped] : stopped
+  const optOuts = {
+    ...(wants?.value === false && { wants }),
+    ...Object.fromEntries(stopped.map((post) => [post.id, post])),
+  }
   return {
     wants: wants?.by === byErasure ? undefined : wants?.value,
     askedMs,
     stopped: new Map(stopped.map(({ id, clock }) => [id, clock])),
-    ...(optOuts.length > 0 && { version: toRegistersVersion(optOuts) }),
+    ...(Object.keys(optOuts).length > 0 && { version: toReversibleVersion(optOuts) }),
   }
 }

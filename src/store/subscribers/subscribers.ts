@@ -3,7 +3,7 @@
 import { termRange, timeDigits, timeMsSchema } from '../../../buckets/bucket.ts'
 import { nextClock, timeMsMax, type Register } from '../../../buckets/lattice.ts'
 import { writeRetractable } from '../../../buckets/retractable.ts'
-import { reversesUnseen, toRegistersVersion } from '../../../buckets/seen.ts'
+import { listUnreadWrites, reversesUnseen, toReversibleVersion } from '../../../buckets/seen.ts'
 import { pruneMissedPosts } from '../../../buckets/subscribers/missed-posts.ts'
 import { hashEmail } from '../../../buckets/subscribers/reader.ts'
 import {
@@ -25,7 +25,7 @@ import {
 } from '../../../buckets/subscribers/subscriber.ts'
 import { mapConcurrent, prefetch, Listeners, retryWhileBusy } from '../../kernel/async.ts'
 import type { Pace } from '../../kernel/background-pace.ts'
-import { UnseenRetractionError } from '../../kernel/errors.ts'
+import { OperationError, UnseenRetractionError } from '../../kernel/errors.ts'
 import { Issues } from '../../kernel/input-issues.ts'
 import { limits } from '../../kernel/limits.ts'
 import { systemActors } from '../../kernel/reserved-names.ts'
@@ -40,6 +40,7 @@ import type {
   Subscribers,
 } from '../blog/subscriber-operations.ts'
 import type { StoreCore } from '../objects/core.ts'
+import { readCurrent } from '../objects/current-value.ts'
 import { idOfKey } from '../objects/keys.ts'
 import { removeObjects } from '../objects/remove.ts'
 import { readIndexPage } from './subscriber-index.ts'
@@ -56,7 +57,17 @@ const emptySubscriber: SubscriberValue = { schema: 1, email: '', toldMs: 0, aske
 type Change = (
   stored: SubscriberValue,
   register: <T>(value: T, by?: string) => Register<T>,
+  mayBeStale: boolean,
 ) => Partial<SubscriberValue> | undefined
+
+interface ChangeOptions {
+  readonly recordSteps?: RecordImportSteps | undefined
+  /** Otherwise `mayBeStale` is always false. */
+  readonly checksStaleness?: boolean
+}
+
+/** `unknown`: nothing was written, but the replica may be stale. */
+type UpdateOutcome = 'counted' | 'skipped' | 'unknown'
 
 export interface StoredSubscribers extends Subscribers {
   /** Rewrites subscribers whose siblings are indexed under different states, which makes lists and counts wrong. */
@@ -69,9 +80,21 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
   const { riak, site, clock, random, cluster, objects, queue } = core
   const listeners = new Listeners()
 
-  /** Replaces the subscription that was read. A concurrent unsubscribe still wins. */
-  const replaceSubscription = (stored: SubscriberValue, write: Register<Subscription>) =>
-    writeRetractable(stored.subscription, write, random.uint32().toString(36))
+  const listUnread = (stored: SubscriberValue, seen: string | undefined) =>
+    listUnreadWrites('subscription', stored.subscription, seen, clock.nowMs())
+
+  /** Replaces the subscription that was read or that the user has seen. A concurrent unsubscribe still wins. */
+  const replaceSubscription = (
+    stored: SubscriberValue,
+    write: Register<Subscription>,
+    seen?: string,
+  ) =>
+    writeRetractable(
+      stored.subscription,
+      write,
+      random.uint32().toString(36),
+      listUnread(stored, seen),
+    )
 
   const readValue = async (reader: string): Promise<SubscriberValue | undefined> =>
     (await objects.readSource(subscribers, subscriberObjectKey(reader), 'edit'))?.value
@@ -88,11 +111,13 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
     reader: string,
     ifAbsent: 'create' | 'skip',
     buildDelta: Change,
-    recordSteps?: RecordImportSteps,
+    { recordSteps, checksStaleness = false }: ChangeOptions = {},
   ): Promise<SubscriberValue | undefined> => {
     const key = subscriberObjectKey(reader)
     return queue.run(`${subscribers.type}/${key}`, async () => {
-      const before = await objects.read(subscribers, key, 'edit')
+      const { found: before, mayBeStale } = checksStaleness
+        ? await readCurrent(core, subscribers, key)
+        : { found: await objects.read(subscribers, key, 'edit'), mayBeStale: false }
       if (before?.value === undefined && ifAbsent === 'skip' && (await isAbsent())) return undefined
       const stored = before?.value ?? emptySubscriber
       if (ifAbsent === 'skip' && isErasedSubscriber(stored) && (await isAbsent())) return undefined
@@ -101,7 +126,7 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
         clock.nowMs(),
         clocks.map((item) => item?.clock ?? 0),
       )
-      const delta = buildDelta(stored, (value, by = '') => ({ value, clock: now, by }))
+      const delta = buildDelta(stored, (value, by = '') => ({ value, clock: now, by }), mayBeStale)
       if (delta === undefined) return undefined
       const merged = subscribers.merge(stored, { ...stored, ...delta })
       // A delivery record can quote the email address.
@@ -124,41 +149,39 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
   const due = (prefix: EmailTaskPrefix, untilMs: number): AsyncIterable<string> =>
     readersIn(emailTaskField, { from: `${prefix}/`, to: `${prefix}/${timeDigits(untilMs)}0` })
 
-  /** @returns for how many readers `update` returned true. */
+  /**
+   * @returns how many readers were changed, or need no change because `isPending` holds.
+   * @throws OperationError `BLOG_UNSETTLED` after changing all others, if a stale replica may have hidden some.
+   */
   const updateAll = async (
     readers: Iterable<string> | AsyncIterable<string>,
-    update: (reader: string) => Promise<boolean>,
+    buildDelta: Change,
+    isPending: (stored: SubscriberValue) => boolean = () => false,
   ): Promise<number> => {
-    let count = 0
+    const update = async (reader: string): Promise<UpdateOutcome> => {
+      let ifUnchanged: UpdateOutcome = 'skipped'
+      const classify: Change = (stored, register, mayBeStale) => {
+        if (mayBeStale) ifUnchanged = 'unknown'
+        else if (isPending(stored)) ifUnchanged = 'counted'
+        return buildDelta(stored, register, mayBeStale)
+      }
+      const written = await change(reader, 'skip', classify, { checksStaleness: true })
+      return isFrequency(written?.subscription?.value) ? 'counted' : ifUnchanged
+    }
+    const counts = { counted: 0, skipped: 0, unknown: 0 }
     const retrying = (reader: string) => retryWhileBusy(clock, () => update(reader))
-    for await (const isCounted of prefetch(readers, limits.storeConcurrency, retrying))
-      count += Number(isCounted)
-    return count
+    for await (const outcome of prefetch(readers, limits.storeConcurrency, retrying))
+      counts[outcome]++
+    if (counts.unknown === 0) return counts.counted
+    throw new OperationError(
+      'BLOG_UNSETTLED',
+      `${counts.unknown} of the subscribers could not be checked, because nodes are down or recovering; repeat the action later`,
+      'indefinite',
+    )
   }
 
-  const restoreOne = async (reader: string): Promise<boolean> => {
-    const written = await change(reader, 'skip', (stored, register) => {
-      if (!isRestorable(stored)) return undefined
-      const frequency =
-        stored.delivery?.value.frequency ?? stored.question?.value.frequency ?? 'each'
-      return { subscription: replaceSubscription(stored, register(frequency, byRestore)) }
-    })
-    return isFrequency(written?.subscription?.value)
-  }
-
-  const resendOne = async (reader: string, { id, atMs }: Announcement): Promise<boolean> => {
-    let isWaiting = false
-    const written = await change(reader, 'skip', (stored) => {
-      if (!isFrequency(subscriptionState(stored))) return undefined
-      isWaiting = stored.toldMs < atMs
-      const record = stored.missed?.find((post) => post.id === id)
-      const hasMissed =
-        record?.isSent === false || (isLegacyRejection(stored) && stored.toldMs === atMs)
-      if (!hasMissed) return undefined
-      const sinceMs = nextClock(clock.nowMs(), [record?.sinceMs ?? 0])
-      return { missed: [{ id, sinceMs, failures: 0, retryMs: clock.nowMs(), isSent: false }] }
-    })
-    return written !== undefined || isWaiting
+  async function* activeReaders() {
+    for (const state of ['each', 'weekly']) yield* readersIn(subscriberField, termRange(state))
   }
 
   return {
@@ -209,10 +232,12 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
             if (reversesUnseen(stored.subscription, seen, ({ value }) => value === 'left'))
               throw new UnseenRetractionError(['subscription'])
           }
-          const begins = isFrequency(subscription) && !isFrequency(stored.subscription?.value)
+          const wasActive =
+            isFrequency(stored.subscription?.value) && listUnread(stored, seen).length === 0
+          const begins = isFrequency(subscription) && !wasActive
           const fresh = { toldMs: clock.nowMs(), delivery: register({ againMs: null, reply: '' }) }
           return {
-            subscription: replaceSubscription(stored, register(subscription, by)),
+            subscription: replaceSubscription(stored, register(subscription, by), seen),
             ...(begins ? fresh : {}),
             ...(subscription === 'left' &&
               stored.question && { question: register({ ...stored.question.value, dueMs: null }) }),
@@ -258,7 +283,7 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
       }
       if (isDryRun === true)
         return buildDelta((await readValue(hashEmail(email))) ?? emptySubscriber) !== undefined
-      return (await change(hashEmail(email), 'create', buildDelta, recordSteps)) !== undefined
+      return (await change(hashEmail(email), 'create', buildDelta, { recordSteps })) !== undefined
     },
 
     count: async (state) => (await collect(readersIn(subscriberField, termRange(state)))).size,
@@ -323,18 +348,33 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
       })
     },
 
-    restore: (reader) =>
+    restore: (reader, { seen, frequency: displayed } = {}) =>
       updateAll(
         reader === undefined ? readersIn(subscriberField, termRange('dropped')) : [reader],
-        restoreOne,
+        (stored, register) => {
+          const isDropUnread =
+            stored.subscription?.value !== 'left' && listUnread(stored, seen).length > 0
+          if (!isDropUnread && !isRestorable(stored)) return undefined
+          const former = stored.delivery?.value.frequency ?? stored.question?.value.frequency
+          const frequency = (isDropUnread ? displayed : former) ?? 'each'
+          return { subscription: replaceSubscription(stored, register(frequency, byRestore), seen) }
+        },
       ),
 
-    async resend(post) {
-      // Reads every subscriber, because no index lists the rejections that older servers recorded.
-      const resendTo = (state: Subscription): Promise<number> =>
-        updateAll(readersIn(subscriberField, termRange(state)), (reader) => resendOne(reader, post))
-      return (await resendTo('each')) + (await resendTo('weekly'))
-    },
+    // Reads every subscriber, because no index lists the rejections that older servers recorded.
+    resend: ({ id, atMs }) =>
+      updateAll(
+        activeReaders(),
+        (stored) => {
+          const record = stored.missed?.find((post) => post.id === id)
+          const hasMissed =
+            record?.isSent === false || (isLegacyRejection(stored) && stored.toldMs === atMs)
+          if (!hasMissed || !isFrequency(subscriptionState(stored))) return undefined
+          const sinceMs = nextClock(clock.nowMs(), [record?.sinceMs ?? 0])
+          return { missed: [{ id, sinceMs, failures: 0, retryMs: clock.nowMs(), isSent: false }] }
+        },
+        (stored) => isFrequency(subscriptionState(stored)) && stored.toldMs < atMs,
+      ),
 
     async countUndelivered({ id, atMs }) {
       const readers = new Set<string>()
@@ -416,8 +456,9 @@ function toSubscriber(reader: string, value: SubscriberValue | undefined): Subsc
     ...(value.importedMs !== undefined && { importedMs: value.importedMs }),
     ...(isLegacyRejection(value) && { legacyRejectedMs: value.toldMs }),
     ...(isRestorable(value) && { isRestorable: true }),
-    ...(value.subscription?.value === 'left' && {
-      version: toRegistersVersion([value.subscription]),
-    }),
+    ...(value.subscription &&
+      !isFrequency(value.subscription.value) && {
+        version: toReversibleVersion({ subscription: value.subscription }),
+      }),
   }
 }

@@ -10,6 +10,7 @@ import type { AdminFormContext, AdminContext } from '../common/admin-page.tsx'
 import { ButtonForm } from '../common/field.tsx'
 import { formatCount } from '../common/components.tsx'
 import { deliveryPath } from '../common/paths.ts'
+import { readSeen } from '../common/seen.ts'
 import { awaitOrDetach } from './background.ts'
 
 /** This many recent posts are always listed. Older posts are listed only if a subscriber has missed them. */
@@ -100,7 +101,11 @@ export async function restoreOrResend({
   const messages = locale.admin.subscribers
   const [restore, resend] = [form.get('restore') ?? '', form.get('resend') ?? '']
   if (restore === 'all' || isEmailHash(restore)) {
-    const work = subscribers.restore(restore === 'all' ? undefined : restore)
+    const frequency = form.get('frequency') === 'weekly' ? 'weekly' : 'each'
+    const work =
+      restore === 'all'
+        ? subscribers.restore()
+        : subscribers.restore(restore, { seen: readSeen(form), frequency })
     const count = await awaitOrDetach(
       web,
       work,

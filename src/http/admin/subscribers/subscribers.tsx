@@ -162,7 +162,16 @@ function List({ people }: { people: readonly Subscriber[] }): Child {
 
 function Row(subscriber: Subscriber): Child {
   const { admin, messages: publicMessages, dates, comma } = useLocale()
-  const { reader, email, state, createdMs, isRestorable = false } = subscriber
+  const {
+    reader,
+    email,
+    state,
+    createdMs,
+    version,
+    delivery,
+    question,
+    isRestorable = false,
+  } = subscriber
   return (
     <li>
       <p>
@@ -176,6 +185,9 @@ function Row(subscriber: Subscriber): Child {
       </p>
       {isFrequency(state) || isRestorable ? (
         <form method="post" action={path}>
+          {isRestorable ? (
+            <Hidden seen={version} frequency={delivery.frequency ?? question?.frequency} />
+          ) : null}
           <Button
             name={isRestorable ? 'restore' : 'leave'}
             value={reader}
