@@ -21,7 +21,7 @@ import {
   queuePosition,
 } from '../../../buckets/subscribers/newsletter.ts'
 import type { Announcement, NewsletterValue } from '../../../buckets/subscribers/newsletter.ts'
-import { reversesUnseen, toRegistersVersion } from '../../../buckets/seen.ts'
+import { listUnreadWrites, reversesUnseen, toReversibleVersion } from '../../../buckets/seen.ts'
 import { mapConcurrent } from '../../kernel/async.ts'
 import { limits } from '../../kernel/limits.ts'
 import { systemActors } from '../../kernel/reserved-names.ts'
@@ -190,7 +190,7 @@ export function openNewsletter(options: NewsletterOptions): InternalNewsletter {
       const { isOn, posts, sending, nodeWait } = await read()
       return {
         isOn: isOn.value,
-        version: toRegistersVersion([isOn]),
+        version: toReversibleVersion({ isOn }),
         posts: posts.map(asQueued).sort((a, b) => a.atMs - b.atMs),
         ...(sending && { sending: sending.value }),
         ...(nodeWait?.value && { nodeWait: nodeWait.value }),
@@ -218,12 +218,13 @@ export function openNewsletter(options: NewsletterOptions): InternalNewsletter {
 
     async setEnabled(value, by, { seen } = {}) {
       await change((stored) => {
-        if (value && stored.isOn.value) return stored
+        const unread = listUnreadWrites('isOn', stored.isOn, seen, clock.nowMs())
+        if (value && stored.isOn.value && unread.length === 0) return stored
         if (value && reversesUnseen(stored.isOn, seen, (write) => !write.value && write.clock > 0))
           throw new UnseenRetractionError(['isOn'])
         const write = { value, clock: nextClock(clock.nowMs(), []), by }
         const nonce = options.random.uint32().toString(36)
-        return { ...stored, isOn: writeRetractable(stored.isOn, write, nonce) }
+        return { ...stored, isOn: writeRetractable(stored.isOn, write, nonce, unread) }
       })
       options.events.emit({ kind: 'settings' })
     },

@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest'
 
+import { timeDigits } from '../../../buckets/bucket.ts'
+import { timeMsMax } from '../../../buckets/lattice.ts'
+import { listUnreadWrites } from '../../../buckets/seen.ts'
 import { hashEmail } from '../../../buckets/subscribers/reader.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
@@ -43,6 +46,47 @@ test('opting out of reply notifications wins over a concurrent opt-in with a lat
   const after = await replyNotifications.choose(reader, 'mail', 'A')
   expect([after.wants, after.stopped.size]).toEqual([true, 0])
 })
+
+test.each([false, true])(
+  'a form on a stale replica reverses only the opt-outs that it displayed (another follows: %s)',
+  async (optsOutAgain) => {
+    const riak = memoryRiak()
+    const { subscribers, replyNotifications, newsletter } = await blogOn(riak)
+    await subscribers.importOne({ email, state: 'each', createdMs: 1 })
+    await newsletter.setEnabled(true, 'admin')
+    const { other, heal } = await splitOff(riak)
+    const optOut = async () => {
+      await subscribers.choose(reader, 'left', 'author')
+      await replyNotifications.choose(reader, 'post', 'A')
+      await replyNotifications.choose(reader, 'none', undefined)
+      await newsletter.setEnabled(false, 'admin')
+    }
+    const readAll = () =>
+      Promise.all([
+        subscribers.read(reader),
+        replyNotifications.choicesOf(reader),
+        newsletter.read(),
+      ])
+    await optOut()
+    const versions = (await readAll()).map((each) => ({ seen: each?.version }))
+    if (optsOutAgain) await optOut()
+    await other.subscribers.choose(reader, 'weekly', 'author', versions[0])
+    await other.replyNotifications.choose(reader, 'mail', 'A', versions[1])
+    await other.newsletter.setEnabled(true, 'admin', versions[2])
+    await heal()
+    const [subscriber, { wants, stopped }, { isOn }] = await readAll()
+    expect([subscriber?.state, wants, stopped.size, isOn]).toEqual(
+      optsOutAgain ? ['left', false, 1, false] : ['weekly', true, 0, true],
+    )
+  },
+)
+
+test.each(['', 'text', '1.a', `${timeDigits(timeMsMax)}.a`])(
+  'a version with the invalid write id "%s" names no write',
+  (id) => {
+    expect(listUnreadWrites('isOn', undefined, `~isOn:${id}`, 1_000)).toEqual([])
+  },
+)
 
 test('an unsubscribe takes effect even if the subscription has not been replicated yet', async () => {
   const riak = memoryRiak()
