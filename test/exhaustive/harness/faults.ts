@@ -139,8 +139,7 @@ async function runWithFault(
     trial.fail('it was rejected')
 
   const done = { ...inSequence(scene.initial, [operation]), ...operation.effectUnderFault }
-  const mayBeSkipped = state.replica !== undefined && operation.needsCurrentValue !== undefined
-  const undone = first.isAcknowledged && !mayBeSkipped ? [] : [inSequence(scene.initial, [])]
+  const undone = first.isAcknowledged ? [] : [inSequence(scene.initial, [])]
   if (state.replica !== undefined) trial.replicas.push(state.replica)
   await trial.expectOneOf(done, ...undone)
   if (operation.notIdempotent !== undefined) return true

@@ -33,8 +33,6 @@ export interface Operation<Fixture = unknown> {
   readonly mustRead?: string
   /** The names of the cases that have found a bug. CI runs them in addition to its sample. */
   readonly regressions?: RegExp
-  /** The documented rule by which it has no effect on a stale or empty replica. Its retry must still have one. */
-  readonly needsCurrentValue?: string
   /** The virtual time that the write may take, if it backs off for longer than a step. */
   readonly durationMs?: number
 }

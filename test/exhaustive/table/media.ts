@@ -69,6 +69,11 @@ const newFile = defineSubject({
   operations: uploads,
 })
 
+const uploadAgain: Operation = {
+  ...uploadWithApi,
+  mayBeRejected: 'docs/merge.md#stale-forms: a server that is cut off cannot rule out a deletion',
+}
+
 const uploadedFile = defineSubject({
   name: 'an uploaded file',
   async setUp(user) {
@@ -76,9 +81,9 @@ const uploadedFile = defineSubject({
     await storeFile(user, 'final.pdf')
   },
   read: readFileFacts,
-  operations: [deleteInAdmin, deleteWithApi, uploadWithApi],
+  operations: [deleteInAdmin, deleteWithApi, uploadAgain],
   // docs/merge.md#stale-forms: an upload names no version, so it restores a file whose deletion the server has read.
-  whenOrdered: (_first, second) => (second === uploadWithApi ? { files: [1] } : undefined),
+  whenOrdered: (_first, second) => (second === uploadAgain ? { files: [1] } : undefined),
 })
 
 const deletedFile = defineSubject({
@@ -90,7 +95,7 @@ const deletedFile = defineSubject({
   read: readFileFacts,
   operations: uploads.map((operation) => ({
     ...operation,
-    needsCurrentValue: 'an upload reverses only a deletion that the server can read',
+    regressions: /get media.*(stale|no) value/,
   })),
 })
 

@@ -77,7 +77,7 @@ const publishedPost = defineSubject({
     },
     {
       name: 'add a tag in the list',
-      mustRead: 'posts',
+      regressions: /get posts.*no value/,
       prepare: viaList('tag', { tag: 'new' }),
       isAcknowledged: reportsSuccess,
       effect: { 'tag new': true },
@@ -103,7 +103,7 @@ const publishedPost = defineSubject({
     },
     {
       name: 'unpublish in the list',
-      mustRead: 'posts',
+      regressions: /get posts.*no value/,
       prepare: viaList('draft'),
       isAcknowledged: reportsSuccess,
       effect: { status: 'draft' },

@@ -61,9 +61,6 @@ const press = (page: string, name: string, value: string) => (user: User) =>
 /** Actions on a whole list retry with backoff, and respond after 20 seconds at the latest. */
 const durationMs = 21_000
 
-const needsCurrentValue =
-  'docs/merge.md#stale-forms: the server must read the state that it reverses'
-
 const importCsv = (fileName: string) => ({
   durationMs,
   async prepare(user: User) {
@@ -176,7 +173,7 @@ const formerSubscriber = defineSubject({
   operations: [
     {
       name: 'subscribe again',
-      needsCurrentValue,
+      regressions: /(subscribers|newsletter).*(stale|no) value/,
       prepare: (user) => choose(user, link, 'each'),
       effect: { emails: 'each' },
     },
@@ -197,7 +194,7 @@ const undeliverableSubscriber = defineSubject({
       name,
       prepare: press(`${adminPath}?state=dropped`, 'restore', value),
       durationMs,
-      needsCurrentValue,
+      regressions: /(subscribers|newsletter).*(stale|no) value/,
       effect: { emails: 'each' },
     })),
     { ...unsubscribeWithApi, isFinal: true },
@@ -247,7 +244,7 @@ const replyPreferences = defineSubject({
 const turnOn: Operation = {
   name: 'turn on',
   prepare: press(adminPath, 'do', 'on'),
-  needsCurrentValue,
+  regressions: /(subscribers|newsletter).*(stale|no) value/,
   effect: { isOn: true },
 }
 
@@ -284,7 +281,7 @@ const enabledNewsletter = defineSubject({
       prepare: (user) => user.fill(adminPath, 'name="resend"'),
       isAcknowledged: ({ text }) => text.includes('The post is queued for 1 subscriber.'),
       durationMs,
-      needsCurrentValue: 'docs/subscribers.md: only a recorded failure is resent',
+      regressions: /(subscribers|newsletter).*(stale|no) value/,
       effect: { isResendQueued: true },
     },
     turnOff,
