@@ -14,7 +14,11 @@ export async function readCurrent<T>(
   const found = await objects.read(bucket, key, 'edit')
   if (!cluster.mayMissWrites()) return { found, mayBeStale: false }
   const latest = await objects.lookUp(bucket, key, 'latest')
+  const known = foundObject(latest) ?? found
   // The lookup probes the ring, which may trace the failure to a single node.
-  const mayBeStale = !isConfirmed(latest) && cluster.mayMissWrites()
-  return { found: foundObject(latest) ?? found, mayBeStale }
+  if (isConfirmed(latest) || !cluster.mayMissWrites()) return { found: known, mayBeStale: false }
+  // Together, even primaries that have just recovered have every write that reached one of them.
+  const all = await objects.readPrimaries(bucket, key, 'all')
+  if (all === 'unreachable') return { found: known, mayBeStale: true }
+  return { found: all ?? known, mayBeStale: false }
 }

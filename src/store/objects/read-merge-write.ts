@@ -197,15 +197,19 @@ export class Objects {
   /** Whether a key that was not found may have an unreachable value, so that a new one must be marked as partial. */
   async mayExist<T>(bucket: Bucket<T>, key: string, pr: PrimaryQuorum): Promise<boolean> {
     return (
-      this.#cluster.mayUseFallbacks() && (await this.#readPrimaries(bucket, key, pr)) !== undefined
+      this.#cluster.mayUseFallbacks() && (await this.readPrimaries(bucket, key, pr)) !== undefined
     )
   }
 
   #confirmPartial<T>(bucket: Bucket<T>, key: string, found: MergedObject<T>) {
-    return confirmPartial(bucket, found, () => this.#readPrimaries(bucket, key, 'quorum'))
+    return confirmPartial(bucket, found, () => this.readPrimaries(bucket, key, 'quorum'))
   }
 
-  async #readPrimaries<T>(bucket: Bucket<T>, key: string, pr: PrimaryQuorum) {
+  async readPrimaries<T>(
+    bucket: Bucket<T>,
+    key: string,
+    pr: PrimaryQuorum | 'all',
+  ): Promise<MergedObject<T> | 'unreachable' | undefined> {
     const at = this.at(bucket.type, key)
     const queryEveryNode = () => this.#replicas.get(at, { ...primaryVnodes, pr })
     try {
