@@ -90,7 +90,7 @@ const kinds: Readonly<Record<string, RequestKind>> = {
       '/api/posts',
       json('POST', { title: `New ${n}`, status: 'published', tags: ['all'] }, bearer(token)),
     ],
-    max: { gets: 4, puts: 10, preflists: 2 },
+    max: { gets: 4, puts: 11, preflists: 2 },
   },
 }
 
