@@ -21,6 +21,8 @@ const adminSources = [
 /** The second pass finds a post that left the listing after the first. */
 const sources = [...adminSources, 'listing', ...adminSources] as const
 
+export type TaggedPost = Pick<PostView, 'tags' | 'tagNames' | 'updatedAt'>
+
 /** The index of a source, and the position within it. */
 export const retagCursorPattern: RegExp = new RegExp(`^([0-${sources.length - 1}]):(.*)$`)
 
@@ -45,7 +47,7 @@ export interface RetagResult {
 
 /** @returns undefined if nothing would change. */
 export function planRetag(
-  post: PostView,
+  post: TaggedPost,
   { add, remove }: TagChange,
 ): { input: PostInput; added: readonly string[]; removed: readonly string[] } | undefined {
   const names = tagDisplayNames(post)

@@ -34,6 +34,7 @@ export const addSentence: Operation = {
 
 export const unpublish: Operation = {
   name: 'unpublish with PATCH',
+  regressions: /during a partition, after "add a tag/,
   prepare: viaApi('PATCH', () => ({ status: 'draft' })),
   effect: { status: 'draft' },
   isRetraction: true,

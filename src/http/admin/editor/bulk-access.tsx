@@ -1,17 +1,21 @@
 /**
- * Reads the posts of a bulk action. For each post that its user may change, the list submits the displayed revision,
- * signed. As in the editor, a change can then be saved while no replica of the post is reachable.
+ * Reads the posts of a bulk action. For each post that its user may change, the list submits the displayed revision
+ * and tags, signed. As in the editor, a change can then be saved while no replica of the post is reachable.
  */
 
 import type { Child } from 'hono/jsx'
 
 import { ignoreStoreError, StoreError } from '../../../kernel/errors.ts'
 import type { AdminPostEntry, PostView } from '../../../store/blog/blog.ts'
+import type { TaggedPost } from '../../queries/retag.ts'
 import type { AdminContext, AdminFormContext } from '../common/admin-page.tsx'
 import { Hidden } from '../common/field.tsx'
 import { openSealed, seal } from '../common/sealed.ts'
 import { hasRole, mayWrite } from '../common/signed-in.ts'
 import { createDraftIfEdited } from './first-edit.ts'
+
+/** What the list displayed of a post. */
+type ListedPost = TaggedPost & Pick<PostView, 'revision'>
 
 const toPurpose = ({ signedIn }: AdminContext, id: string): string =>
   `listed post 1 ${id} ${signedIn.name}`
@@ -38,17 +42,20 @@ export function BaseRevisions({
   const fields = posts
     .filter((post) => post.revision !== '' && mayChange(context, post))
     .map(
-      ({ id, revision }) =>
-        [`base-${id}`, seal(toPurpose(context, id), revision.split('.'), secret)] as const,
+      ({ id, revision, tags, tagNames, updatedAt }) =>
+        [
+          `base-${id}`,
+          seal(toPurpose(context, id), { revision, tags, tagNames, updatedAt }, secret),
+        ] as const,
     )
   return <Hidden {...Object.fromEntries(fields)} />
 }
 
 /** @returns undefined unless the list showed this user a revision of the post, and let them change it. */
-export function readBase(context: AdminFormContext, id: string): readonly string[] | undefined {
+export function readBase(context: AdminFormContext, id: string): ListedPost | undefined {
   const { field, web } = context
   return openSealed(toPurpose(context, id), field(`base-${id}`), web.config.secret) as
-    | readonly string[]
+    | ListedPost
     | undefined
 }
 
@@ -58,11 +65,13 @@ export async function readChangeable(
   id: string,
 ): Promise<PostView | 'unreachable' | undefined> {
   const base = 'form' in context ? readBase(context, id) : undefined
-  let post = await context.web.blog.posts.read(id, { seen: base ?? [] }).catch((error: unknown) => {
-    ignoreStoreError(error)
-    const isUnreachable = error instanceof StoreError && error.code === 'BLOG_UNSETTLED'
-    return isUnreachable ? ('unreachable' as const) : undefined
-  })
+  let post = await context.web.blog.posts
+    .read(id, { seen: base?.revision.split('.') ?? [] })
+    .catch((error: unknown) => {
+      ignoreStoreError(error)
+      const isUnreachable = error instanceof StoreError && error.code === 'BLOG_UNSETTLED'
+      return isUnreachable ? ('unreachable' as const) : undefined
+    })
   // The list can show a draft that has no revision yet.
   if (typeof post !== 'object' && base === undefined && 'form' in context)
     post = (await createDraftIfEdited(context, id)) ?? post
@@ -71,4 +80,16 @@ export async function readChangeable(
   return mayChange(context, post, post.startedBy === undefined && base !== undefined)
     ? post
     : undefined
+}
+
+/** Whether the list displayed a revision that this server cannot read, and which may be less public than `post`. */
+export async function lacksListedRevision(
+  context: AdminFormContext,
+  post: PostView,
+): Promise<boolean> {
+  const heads = readBase(context, post.id)?.revision.split('.') ?? []
+  const revisions = heads
+    .filter((id) => !post.revision.includes(id))
+    .map((id) => context.web.blog.posts.revisionAt(post.id, id).catch(ignoreStoreError))
+  return (await Promise.all(revisions)).includes(undefined)
 }

@@ -25,11 +25,17 @@ import { saveOrPublish } from '../publishing/publish.ts'
 import { findPosts, listPath, readListView, type ListView } from './find-posts.ts'
 import { parseTagList, formatTagList } from './post-form.ts'
 import { readDraftChanges } from '../../queries/current-draft.ts'
-import { planRetag, renameTag, retagPosts, type RetagResult } from '../../queries/retag.ts'
+import {
+  planRetag,
+  renameTag,
+  retagPosts,
+  type RetagResult,
+  type TaggedPost,
+} from '../../queries/retag.ts'
 import { checkPostInput } from '../../../store/blog/post-input.ts'
 import { readSeen, reversesUnseenStatus, toPostsVersion } from '../common/seen.ts'
 import { buildInput } from './build-input.ts'
-import { readBase, readChangeable } from './bulk-access.tsx'
+import { lacksListedRevision, readBase, readChangeable } from './bulk-access.tsx'
 
 /** The maximum number of posts on a page of the list. */
 const selectedMax = 2 * limits.adminPagePosts
@@ -81,13 +87,17 @@ const verifyOutcome = ({ web }: AdminContext, sealed = ''): Outcome | undefined 
 
 /** @returns the fields to save and the inverse change, or undefined if nothing would change. */
 function plan(post: PostView, change: Change): { input: PostInput; back: Change } | undefined {
-  const { tag = '', untag = '', ...publication } = change
+  const { tag: _tag, untag: _untag, ...publication } = change
   if (publication.status !== undefined) {
     if (publication.status === post.status) return undefined
     // Publishing sets the date if it is missing.
     const undated = post.publishedAt === null ? { publishedAt: null } : {}
     return { input: publication, back: { status: post.status, ...undated } }
   }
+  return planTags(post, change)
+}
+
+function planTags(post: TaggedPost, { tag = '', untag = '' }: Change): ReturnType<typeof plan> {
   // The field suggests existing tags without quotes, even if they contain a comma.
   const parse = (text: string): readonly string[] =>
     tagDisplayNames(post).includes(text) ? [text] : parseTagList(text).slice(0, limits.tagsMax + 1)
@@ -97,27 +107,29 @@ function plan(post: PostView, change: Change): { input: PostInput; back: Change 
   return { input, back: { tag: formatTagList(removed), untag: formatTagList(added) } }
 }
 
-/** Unpublishing and deleting need only a base revision. @returns undefined if the change needs the post. */
+/** Plans a change against what the list displayed. @returns undefined if the change needs the post. */
 function planUnreachable(
   context: AdminFormContext,
   id: string,
   change: Change,
 ): IntendedSave | undefined {
-  const { status = 'published' } = change
+  const { status } = change
   const { role } = context.signedIn
   // The post may have been published, and contributors may not change published posts.
   if (status === 'published' || !hasRole(role, 'author')) return undefined
+  const base = readBase(context, id)
+  const input = status === undefined ? base && planTags(base, change)?.input : change
   // Undo names no base. That suffices for a retraction, by somebody who may change every post.
   const undone = verifyOutcome(context, context.field('undo'))
   const isRetraction =
     undone !== undefined && (undone.status === 'published' || status === 'deleted')
-  const ifMatch = isRetraction && hasRole(role, 'editor') ? '*' : readBase(context, id)
-  return ifMatch && { id, post: undefined, input: change, options: { ifMatch, isForm: true } }
+  const ifMatch = isRetraction && hasRole(role, 'editor') ? '*' : base?.revision.split('.')
+  return input && ifMatch && { id, post: undefined, input, options: { ifMatch, isForm: true } }
 }
 
 /** A post, with the content of its working copy if that is to be saved too. */
 interface Target extends Pick<SaveOptions, 'together' | 'isSlugImplicit'> {
-  /** Undefined if neither the post nor the displayed revision is reachable. */
+  /** Undefined if the displayed revision is unreachable, and the post cannot stand in for it. */
   readonly post: PostView | undefined
   readonly content?: PostInput
   /** The change would reverse a retraction that the user has not seen. */
@@ -131,7 +143,9 @@ async function readTarget(
   [id, { status }, seen]: Outcome['undo'][number],
 ): Promise<Target | undefined> {
   const post = await readChangeable(context, id)
-  if (post === 'unreachable') return { post: undefined, isSkipped: false }
+  const isTagging = status === undefined
+  if (post === 'unreachable' || (post && isTagging && (await lacksListedRevision(context, post))))
+    return { post: undefined, isSkipped: false }
   return (
     post && {
       post,
