@@ -270,6 +270,20 @@ const approvedComment = defineSubject<OwnComment>({
   operations: findOperations('mark as spam in the queue', 'erase'),
 })
 
+const unapprovedComment = defineSubject<OwnComment>({
+  name: 'a comment that a moderator has unapproved',
+  async setUp(user) {
+    const own = await createHeldComment(user)
+    for (const status of ['approved', 'pending'] as const)
+      await user.server.blog.comments.moderate(own.id, status, 'first')
+    return own
+  },
+  read: (...context) => heldComment.read(...context),
+  operations: [
+    { name: edit.name, prepare: editOwn({ body: 'edited' }), effect: { body: 'edited' } },
+  ],
+})
+
 /** The approvals have seen only the earlier text. */
 const changedComment = defineSubject({
   name: 'a held comment that was edited after moderators loaded it',
@@ -296,5 +310,6 @@ export const commentSubjects = [
   heldComment,
   disputedComment,
   approvedComment,
+  unapprovedComment,
   changedComment,
 ]

@@ -182,6 +182,10 @@ const newsletter: DeliveryJob = {
     { name: 'unlist', apply: save({ unlisted: true }), cancels: toBoth('Walk') },
     { name: 'make it web only', apply: save({ webOnly: true }), cancels: toBoth('Walk') },
     {
+      name: 'change the frequency and change it back',
+      apply: (blog) => choose('ana', 'weekly')(blog).then(() => choose('ana', 'each')(blog)),
+    },
+    {
       name: 'unsubscribe',
       apply: choose('ana', 'left'),
       cancels: ['Walk to ana', 'Swim to ana'],

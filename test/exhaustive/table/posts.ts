@@ -2,7 +2,7 @@
 
 import type { PostInput } from '../../../src/store/blog/blog.ts'
 import { defineSubject, type Allowed, type Operation } from '../harness/subject.ts'
-import type { User } from '../harness/user.ts'
+import type { HttpRequest, User } from '../harness/user.ts'
 import * as post from './post-fixture.ts'
 
 const { viaApi, viaEditor, viaList, confirmed, reportsSave, reportsSuccess } = post
@@ -287,6 +287,27 @@ const postInConflict = defineSubject({
   ],
 })
 
+const postWithSavedConflict = defineSubject({
+  name: 'a post whose open conflict is stored in a later save',
+  async setUp(user) {
+    const ifMatch = [await post.createPost(user.server, { status: 'published' })]
+    const stale = await addSentence.prepare(user, undefined)
+    const options = { by: 'second', mode: 'change' } as const
+    const { posts } = user.server.blog
+    await posts.save(post.postId, { summary: 'Rival' }, { ...options, ifMatch })
+    await posts.save(post.postId, { title: 'Hike' }, { ...options, ifMatch: '*' })
+    return stale
+  },
+  read: post.readPostFacts,
+  operations: [
+    {
+      name: 'add a sentence to a revision from before the conflict',
+      prepare: (_user: User, stale: HttpRequest) => stale,
+      effect: addSentence.effect,
+    },
+  ],
+})
+
 const anyRevision = (input: PostInput) => (user: User) =>
   user
     .load(user.api('GET', post.apiPath))
@@ -338,6 +359,7 @@ export const postSubjects = [
   draft,
   retractedPost,
   postInConflict,
+  postWithSavedConflict,
   postWithoutBase,
   taggedPost,
 ]
