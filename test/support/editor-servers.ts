@@ -83,12 +83,13 @@ export class EditorServers {
   }
 
   /** The content of the snapshots that the account is notified of. */
-  async readOverlaps(account: string, server = 0, wanted = 'conflict') {
+  async readOffers(account: string, server = 0, wanted = 'conflict') {
     const { workingCopies } = this.blog(server)
     const { snapshots } = (await workingCopies.read(postId, 'UTC'))!
     return Promise.all(
       snapshots
         .filter(({ reason, offeredTo }) => reason === wanted && offeredTo.includes(account))
+        .filter(({ dismissedBy }) => !dismissedBy.includes(account))
         .map(async ({ id }) => (await workingCopies.readSnapshot(postId, id))?.changes),
     )
   }

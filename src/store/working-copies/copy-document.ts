@@ -62,6 +62,7 @@ import {
   applyPatches,
   countServerWrites,
   deleteByClient,
+  firstRecordClient,
   firstServerClient,
   includesEntry,
   listSources,
@@ -183,6 +184,10 @@ export class CopyDocument {
 
   get vector(): Vector {
     return Y.decodeStateVector(Y.encodeStateVector(this.#doc))
+  }
+
+  get hasBrowserEdits(): boolean {
+    return [...this.vector.keys()].some((client) => client < firstServerClient)
   }
 
   includes(vector: Vector): boolean {
@@ -461,7 +466,7 @@ export class CopyDocument {
   }
 
   #createClient(): number {
-    return firstServerClient + this.#random.uint32() * 2 ** 16 + (this.#random.uint32() >>> 16)
+    return firstRecordClient + this.#random.uint32() * 2 ** 16 + (this.#random.uint32() >>> 16)
   }
 }
 

@@ -1,6 +1,7 @@
 /** The changes that can be made to a post's working copy. `replica.ts` loads and stores the result. */
 
 import type { StoredDocument } from '../../../buckets/collaboration/copies.ts'
+import { isEmptyDraft } from '../../../buckets/posts/schema.ts'
 import { wordPatches } from '../../../buckets/text/patches.ts'
 import { InvalidInputError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
@@ -178,7 +179,14 @@ export class CopyState {
     const { writers = [] } = document?.content ?? {}
     const resolves = post ? await findResolvedConflicts(this.#core.history, post, shown) : []
     if (unsynced === undefined) return { isDiscarded, version, writers, resolves }
-    if (document?.content.version !== version) return { ...outside, writers }
+    if (document === undefined) return outside
+    if (document.content.version !== version) {
+      // The browser's Back button returns to a new post's form, whose earlier submission is all that is stored.
+      const isNewForm = shown.vector.size === 1 && (!post || isEmptyDraft(post.view.fields))
+      if (!isNewForm || writers.join() !== account || document.hasBrowserEdits)
+        return { ...outside, writers }
+      this.snapshots.take('restore', document.content)
+    }
     // Otherwise, unsaved text that the form has removed would stay in the working copy.
     requireFits(measure(unsynced))
     requireFieldsFit(Object.entries(unsynced), [])

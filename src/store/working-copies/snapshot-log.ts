@@ -16,6 +16,7 @@ import type { StoreCore } from '../objects/core.ts'
 import { removeObjects } from '../objects/remove.ts'
 import type { Content, CopyDocument } from './copy-document.ts'
 import { parseVersion } from './versions.ts'
+import { firstRecordClient } from './yjs-items.ts'
 
 /** Each reason has its own limit, so that routine snapshots never evict the others. */
 export const snapshotsPerReasonMax = 10
@@ -82,13 +83,19 @@ export class SnapshotLog {
    * final snapshots.
    */
   retire(document: CopyDocument): void {
-    const known = this.#entries.flatMap(({ ends }) => {
+    const known = this.#entries.flatMap(({ id, ends }) => {
       const version = parseVersion(ends)
-      return version?.epoch === document.epoch ? [version.vector] : []
+      return version?.epoch === document.epoch ? [{ id, vector: version.vector }] : []
     })
-    const offeredTo = document.writersAfter(known)
+    const offeredTo = document.writersAfter(known.map(({ vector }) => vector))
     const { content } = document
-    if (offeredTo.length > 0) this.take('superseded', content, { offeredTo, ends: content.version })
+    if (offeredTo.length === 0) return
+    this.take('superseded', content, { offeredTo, ends: content.version })
+    // Restoring an earlier state of the same typing as well would repeat it.
+    for (const { id, vector } of known) {
+      const input = new Map([...vector].filter(([client]) => client < firstRecordClient))
+      if (document.includes(input)) for (const account of offeredTo) this.dismiss(id, account)
+    }
   }
 
   dismiss(id: string, account: string): void {

@@ -8,6 +8,8 @@ import type { Vector } from './versions.ts'
 
 /** Client ids from here on belong to servers. Browsers use smaller ones. */
 export const firstServerClient: number = 2 ** 40
+/** Server clients from here on keep records, such as `writers`, and never write an author's input. */
+export const firstRecordClient: number = 2 ** 49
 
 export function countServerWrites({ store }: Y.Doc): number {
   const servers = [...store.clients.keys()].filter((client) => client >= firstServerClient)

@@ -59,7 +59,7 @@ describe.each<[string, () => Promise<unknown>]>([
     await deliver()
     await ann.sync()
     expect(ann.fields()[name]).toBe(merged)
-    const snapshots = await servers.readOverlaps('ann')
+    const snapshots = await servers.readOffers('ann')
     expect(snapshots).toHaveLength(overlaps)
     if (overlaps > 0) expect([merged, snapshots[0]?.[name]]).toContain(anns)
   })
@@ -71,7 +71,7 @@ test('an unsaved postponement wins over an earlier date from the API', async () 
   await servers.editByApi(post, { publishedAt: '2031-05-01T09:00:00.000Z' })
   await ann.sync()
   expect(ann.fields()['at']).toBe('2031-06-01T09:00')
-  expect(await servers.readOverlaps('ann')).toHaveLength(1)
+  expect(await servers.readOffers('ann')).toHaveLength(1)
 })
 
 test('an editor that has seen a postponement can reverse it, in the time zone of the site', async () => {
@@ -80,7 +80,7 @@ test('an editor that has seen a postponement can reverse it, in the time zone of
   tab.set('at', '2031-05-01T09:00')
   await tab.sync()
   expect(tab.fields()).toMatchObject({ at: '2031-05-01T09:00', zone: 'Asia/Tokyo' })
-  expect(await servers.readOverlaps('ann')).toEqual([])
+  expect(await servers.readOffers('ann')).toEqual([])
 })
 
 test.each([
@@ -95,7 +95,7 @@ test.each([
   await servers.editByApi(await servers.readPost(), { pinned: true })
   await ann.sync()
   expect(ann.fields()[name]).toBe(saved + more)
-  expect(await servers.readOverlaps('ann')).toEqual([])
+  expect(await servers.readOffers('ann')).toEqual([])
 })
 
 test('a field without a base, from an editor of an earlier release, merges with an outside edit', async () => {
@@ -112,7 +112,7 @@ test('a title from the API replaces a conflicting unsaved title, and reports the
   await servers.editByApi(post, { title: 'Harvest report' })
   await ann.sync()
   expect(ann.fields()['title']).toBe('Harvest report')
-  expect(await servers.readOverlaps('ann')).toMatchObject([{ title: 'Harvest notes' }])
+  expect(await servers.readOffers('ann')).toMatchObject([{ title: 'Harvest notes' }])
 })
 
 test('a title from the API is not joined to the first title typed into a draft', () => {

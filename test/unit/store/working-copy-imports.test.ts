@@ -152,7 +152,7 @@ test('the late edits of many tabs are all offered after a discard', async () => 
     tab.set('body', bodies[at]!)
     await tab.sync()
   }
-  const offered = await servers.readOverlaps('ann', 0, 'superseded')
+  const offered = await servers.readOffers('ann', 0, 'superseded')
   expect(offered.map((changes) => changes?.['body'])).toEqual(bodies.toReversed())
 })
 
@@ -165,6 +165,19 @@ test('offline typing on both sides of a word stays around the word that replaces
   tab.body.insert(4, 'the ')
   await tab.sync()
   expect(tab.body.toJSON()).toBe('See the bats hunt here')
+})
+
+test('a tab that keeps typing through a discard is offered only its latest text', async () => {
+  await servers.start(1, { title: 'Farm', body: '' })
+  const tab = await servers.openTab('ann')
+  const { copy } = tab.capture()
+  tab.set('body', 'The owls')
+  await tab.sync()
+  await servers.blog().workingCopies.discard(postId, copy)
+  tab.set('body', owls)
+  await tab.sync()
+  expect(await servers.readOffers('ann', 0, 'discard')).toEqual([])
+  expect(await servers.readOffers('ann', 0, 'superseded')).toMatchObject([{ body: owls }])
 })
 
 const seeds = Array.from({ length: rounds(18, 450) }, (_, seed) => seed)
@@ -234,9 +247,9 @@ test.each(seeds)(
     // Late typing can end up joined to a word. An outside edit of that line is then a reported overlap, which keeps both versions.
     const isJoined = all.length > 1 && /typed\d+api/.test(body)
     if (isJoined && new Set(words).size < words.length)
-      expect(await servers.readOverlaps('ann')).not.toEqual([])
+      expect(await servers.readOffers('ann')).not.toEqual([])
     else expect(words).toEqual([...new Set(words)])
-    const offered = await servers.readOverlaps('ann', 0, 'superseded')
+    const offered = await servers.readOffers('ann', 0, 'superseded')
     const recoverable = [...words, ...findWords(JSON.stringify(offered))]
     expect(
       [...unsaved].filter((word) => !recoverable.includes(word)),

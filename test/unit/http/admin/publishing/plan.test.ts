@@ -389,6 +389,19 @@ describe.each(['a new post', 'a draft', 'a stale form'])(
   },
 )
 
+test('a new post that is corrected after Back, without JavaScript, has only the corrected text', async () => {
+  const id = blog.posts.freshId()
+  const form = { ...(await openForm(`${id}?new`)), title: 'Rye' }
+  await press(id, { ...form, body: 'Mix the flower.\n\nBake it.', summary: 'Dark' })
+  const corrected = { body: 'Mix the flour.\n\nBake it.', summary: '' }
+  await (await press(id, { ...form, ...corrected })).confirm()
+  expect(await read(id)).toMatchObject({ ...corrected, status: 'published' })
+  expect(await blog.workingCopies.read(id, 'UTC')).toMatchObject({
+    values: corrected,
+    isChanged: false,
+  })
+})
+
 describe('a confirmation after a change of status', () => {
   test.each([
     ['deleted', 'was deleted in the meantime'],
