@@ -20,7 +20,7 @@ import { CopyDocument, type Content } from './copy-document.ts'
 import { requireFieldsFit } from './field-limits.ts'
 import { findResolvedConflicts, followRevisions, readSavedContent } from './follow-revisions.ts'
 import { SnapshotLog } from './snapshot-log.ts'
-import { compareEpochs, parseEpoch, parseVector, parseVersion } from './versions.ts'
+import { compareEpochs, parseEpoch, parseVector, parseVersion, type Version } from './versions.ts'
 import { isPlainUpdate, listNewValues } from './yjs-items.ts'
 
 /** Larger than a post may be, so that an author can still shorten a text that is too long to save. */
@@ -181,10 +181,7 @@ export class CopyState {
     if (unsynced === undefined) return { isDiscarded, version, writers, resolves }
     if (document === undefined) return outside
     if (document.content.version !== version) {
-      // The browser's Back button returns to a new post's form, whose earlier submission is all that is stored.
-      const isNewForm = shown.vector.size === 1 && (!post || isEmptyDraft(post.view.fields))
-      if (!isNewForm || writers.join() !== account || document.hasBrowserEdits)
-        return { ...outside, writers }
+      if (!this.#continuesNewPost(document, account, shown)) return { ...outside, writers }
       this.snapshots.take('restore', document.content)
     }
     // Otherwise, unsaved text that the form has removed would stay in the working copy.
@@ -236,6 +233,14 @@ export class CopyState {
       this.snapshots.take('periodic', content, { ends: content.version })
       this.#compact(document, content)
     }
+  }
+
+  /** Whether a new post's form has missed only its empty first revision or, after Back, its own earlier submission. */
+  #continuesNewPost(document: CopyDocument, account: string, { epoch, vector }: Version): boolean {
+    if (this.post !== undefined && !isEmptyDraft(this.post.view.fields)) return false
+    if (document.hasBrowserEdits || document.content.writers.join() !== account) return false
+    const wasUnedited = vector.size === 1
+    return wasUnedited || (epoch === document.epoch && document.writersAfter([vector]).length === 0)
   }
 
   #compact({ epoch }: CopyDocument, content: Pick<Content, 'base' | 'changes' | 'writers'>): void {

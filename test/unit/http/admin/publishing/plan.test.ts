@@ -389,18 +389,22 @@ describe.each(['a new post', 'a draft', 'a stale form'])(
   },
 )
 
-test('a new post that is corrected after Back, without JavaScript, has only the corrected text', async () => {
-  const id = blog.posts.freshId()
-  const form = { ...(await openForm(`${id}?new`)), title: 'Rye' }
-  await press(id, { ...form, body: 'Mix the flower.\n\nBake it.', summary: 'Dark' })
-  const corrected = { body: 'Mix the flour.\n\nBake it.', summary: '' }
-  await (await press(id, { ...form, ...corrected })).confirm()
-  expect(await read(id)).toMatchObject({ ...corrected, status: 'published' })
-  expect(await blog.workingCopies.read(id, 'UTC')).toMatchObject({
-    values: corrected,
-    isChanged: false,
-  })
-})
+test.each(['cached', 'reloaded'])(
+  'a new post that is corrected after Back to its %s form, without JavaScript, has only the corrected text',
+  async (page) => {
+    const id = blog.posts.freshId()
+    const form = { ...(await openForm(`${id}?new`)), title: 'Rye' }
+    await press(id, { ...form, body: 'Mix the flower.\n\nBake it.', summary: 'Dark' })
+    const corrected = { body: 'Mix the flour.\n\nBake it.', summary: '' }
+    const again = page === 'cached' ? form : await openForm(`${id}?new`)
+    await (await press(id, { ...again, ...corrected })).confirm()
+    expect(await read(id)).toMatchObject({ ...corrected, status: 'published' })
+    expect(await blog.workingCopies.read(id, 'UTC')).toMatchObject({
+      values: corrected,
+      isChanged: false,
+    })
+  },
+)
 
 describe('a confirmation after a change of status', () => {
   test.each([
