@@ -143,7 +143,8 @@ async function dropsRecentEdit(
   { revision, fields }: Candidate,
   change: Change,
 ): Promise<boolean> {
-  if (fields === undefined) return false
+  // An unavailable base cannot be compared, and the app may have reopened a version that lacks its text.
+  if (fields === undefined) return change(post).body !== undefined
   const dropped = findAddedTokens(fields.body, normaliseText(change(fields).body ?? fields.body))
   if (dropped.size === 0) return false
   const history = await walkHistory(web.blog.posts, post.id, [revision], { limit: ancestorsMax })

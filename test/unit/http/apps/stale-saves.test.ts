@@ -12,6 +12,7 @@ import {
 } from '../../../support/app-client.ts'
 import { blogOn, memoryRiak } from '../../../support/open-blog.ts'
 import { createBlogServer, type Server } from '../../../support/writers.ts'
+import { OperationError } from '../../../../src/kernel/errors.ts'
 
 const original = 'The ferry leaves at six.\n\nBring a coat.\n\nTickets are sold on board.'
 const byAnn = (body: string): string => body.replace('at six', 'at seven from pier two')
@@ -300,3 +301,15 @@ test.each(['published', 'draft'] as const)(
     expect(JSON.stringify(await blog.posts.conflicts(id))).toContain('pier two')
   },
 )
+
+test('an edit conflicts with an own save that it lacks, if that save cannot be compared', async () => {
+  await read()
+  await saveBody(byAnn(original))
+  await annSaves({ summary: 'Times' })
+  simulatePartition()
+  const unreachable = new OperationError('BLOG_UNSETTLED', 'some nodes are unreachable')
+  const spy = vi.spyOn(other.posts, 'revision').mockRejectedValue(unreachable)
+  await saveBody(byApp(original)).finally(() => spy.mockRestore())
+  await expectPost({ body: byApp(original) })
+  expect(JSON.stringify(await blog.posts.conflicts(id))).toContain('pier two')
+})
