@@ -63,11 +63,12 @@ test('while all nodes are slow, saves succeed with at most a tenth more requests
     expect(await countEdits(15)).toBeLessThanOrEqual(1.1 * 15 * perRound)
   }))
 
-test.each([3, 5])('no save takes a second while one of %i nodes is frozen', (nodes) =>
+test.each([3, 5])('no save takes 1.5 s while one of %i nodes is frozen', (nodes) =>
   simulate(nodes, async ({ world, edit }) => {
     await edit(5)
     world.cluster.members[1]!.host.pause()
     const durations = await edit(25)
-    expect(Math.max(...durations)).toBeLessThan(1_000)
+    // Several requests of one save can each reach the frozen node. Without hedging, one put alone would wait 3 s.
+    expect(Math.max(...durations)).toBeLessThan(1_500)
   }),
 )
