@@ -128,7 +128,8 @@ async function analyse(
   for (const text of texts) {
     const positions: string[] = []
     for (const token of tokens(text)) {
-      positions.push(...toPositions(token))
+      // A token can have more parts than a call can have arguments.
+      for (const position of toPositions(token)) positions.push(position)
       for (const term of token.nameParts) inexact.add(term)
       if (!token.isDense) token.parts.forEach((part, at) => addStems(part, token.spellings[at]))
       if (token.joined !== undefined) addStems(token.joined)
