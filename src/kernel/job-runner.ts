@@ -11,6 +11,7 @@ import { jittered } from './async.ts'
 import { PaceStopped, proportionalPace, type Pace } from './background-pace.ts'
 import { backoffMs } from './backoff.ts'
 import { logStoreError } from './errors.ts'
+import { FailedItems, type FailedItem } from './failed-items.ts'
 import { jobTable } from './job-table.ts'
 import type { JobName, JobRow, LeasedJobName, LeaseRule } from './job-table.ts'
 import { LeaseKeeper, type LeasedJob, type LeaseUser } from './lease-keeper.ts'
@@ -76,6 +77,8 @@ export interface JobStatus {
     readonly outcome: JobOutcome
   }
   readonly runs: Readonly<Record<JobOutcome, number>>
+  /** @internal Absent if there are none. */
+  readonly failedItems?: readonly FailedItem[]
 }
 
 /** `interrupted`: the job was stopped or lost its lease. */
@@ -86,6 +89,8 @@ export interface JobRunner {
   define(name: JobName, definition: JobDefinition): Job
   /** The stored lease of a job, which also records its last completion. */
   lease(name: LeasedJobName): LeasedJob
+  /** @internal */
+  failedItems(name: JobName): FailedItems
   /** The jobs that have been defined, in the order of the table. */
   statuses(): readonly JobStatus[]
 }
@@ -120,6 +125,7 @@ interface Statistics {
 export function createJobRunner(options: JobRunnerOptions): JobRunner {
   const keepers = new Map<string, LeaseKeeper>()
   const statistics = new Map<JobName, Statistics>()
+  const failedByJob = new Map<JobName, FailedItems>()
   const findKeeper = (rule: LeaseRule): LeaseKeeper => {
     const keeper =
       keepers.get(rule.key) ?? new LeaseKeeper(options.openLease(rule), rule, options.clock)
@@ -140,18 +146,33 @@ export function createJobRunner(options: JobRunnerOptions): JobRunner {
       return new ScheduledJob(options, name, definition, shared, lease && findKeeper(lease))
     },
     lease: (name) => findKeeper(jobTable[name].lease).lease,
+    failedItems(name) {
+      const failed = failedByJob.get(name) ?? new FailedItems(name, options)
+      failedByJob.set(name, failed)
+      return failed
+    },
     statuses: () =>
       (Object.keys(jobTable) as JobName[]).flatMap((name) => {
         const found = statistics.get(name)
-        return found === undefined ? [] : [toStatus(name, found)]
+        return found === undefined ? [] : [toStatus(name, found, failedByJob.get(name)?.list())]
       }),
   }
 }
 
-function toStatus(name: JobName, statistics: Statistics): JobStatus {
+function toStatus(
+  name: JobName,
+  statistics: Statistics,
+  failedItems: readonly FailedItem[] = [],
+): JobStatus {
   const { started, running, waiting, lastRun, runs } = statistics
   const state = running > 0 ? 'running' : started > 0 ? waiting : 'stopped'
-  return { name, state, runs: { ...runs }, ...(lastRun && { lastRun }) }
+  return {
+    name,
+    state,
+    runs: { ...runs },
+    ...(lastRun && { lastRun }),
+    ...(failedItems.length > 0 && { failedItems }),
+  }
 }
 
 /** `once` runs the jobs in order, and starts none after `stop`. */

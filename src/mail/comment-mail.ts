@@ -32,6 +32,7 @@ export interface CommentMailOptions {
 export function createCommentMail(options: CommentMailOptions): JobGroup {
   const { blog, mailer, url, clock, log } = options
   const { replyNotifications, moderatorEmails } = blog
+  const failedItems = blog.jobRunner.failedItems('email-moderators')
 
   /** @returns the ids of those comments that this moderator no longer waits for. */
   const notifyModerator = async (
@@ -75,7 +76,7 @@ export function createCommentMail(options: CommentMailOptions): JobGroup {
   const notifyModerators = async ({ rest, isOver, signal }: JobRun): Promise<void> => {
     const comments = await moderatorEmails.unsent()
     if (comments.length === 0) return
-    const recipients = new Set((await listModerators(blog)).map(({ email }) => email))
+    const recipients = new Map((await listModerators(blog)).map(({ email, name }) => [email, name]))
     if (recipients.size === 0) {
       // During an outage, the accounts may only appear to be missing.
       if ((await blog.health()).isSettled) await moderatorEmails.markSent(comments)
@@ -83,8 +84,10 @@ export function createCommentMail(options: CommentMailOptions): JobGroup {
     }
     let sentToAll = comments
     const send = async (email: string): Promise<boolean> => {
+      const name = recipients.get(email) ?? ''
       recipients.delete(email)
-      const sent = await notifyModerator(email, comments, signal)
+      const sent =
+        (await failedItems.attempt(name, () => notifyModerator(email, comments, signal))) ?? []
       sentToAll = sentToAll.filter(({ id }) => sent.includes(id))
       return false
     }
@@ -92,7 +95,7 @@ export function createCommentMail(options: CommentMailOptions): JobGroup {
       clock,
       concurrency: () => 1,
       isOver,
-      due: () => [...recipients],
+      due: () => [...recipients.keys()],
       send,
     })
     if (recipients.size > 0) return

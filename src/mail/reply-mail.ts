@@ -10,7 +10,7 @@
  */
 
 import { KeyedQueue } from '../kernel/async.ts'
-import { StoreError } from '../kernel/errors.ts'
+import { isSingleObjectError, type StoreError } from '../kernel/errors.ts'
 import { createLruCache } from '../kernel/promise-cache.ts'
 import { limits } from '../kernel/limits.ts'
 import type {
@@ -67,6 +67,7 @@ export function shouldNotify(
 
 export function createReplyMail(options: ReplyMailOptions): JobGroup {
   const { notifications, templates, mailer, clock, log } = options
+  const failedItems = options.jobRunner.failedItems('email-replies')
   /** Emails per recipient in the last hour. This only prevents floods, so it is not persisted. */
   const recentCounts = createLruCache<{ readonly sinceMs: number; count: number }>(
     trackedRecipientsMax,
@@ -146,28 +147,34 @@ export function createReplyMail(options: ReplyMailOptions): JobGroup {
       return notifications.markSent(key)
     const { mailed, publishedMs, dueMs = publishedMs } = published
     const lateMs = clock.nowMs() - dueMs
+    // The two emails have different recipients, so one must not wait for the other.
+    const errors: StoreError[] = []
+    const postpone = (error: unknown): false => {
+      if (!isSingleObjectError(error)) throw error
+      errors.push(error)
+      return false
+    }
     const isConfirmationDone =
       mailed === 'question' ||
-      (await confirmations.run(published.comment.reader, () => sendConfirmation(published, signal)))
-    const isNotificationDone = mailed === 'answer' || (await sendNotification(published, signal))
+      (await confirmations
+        .run(published.comment.reader, () => sendConfirmation(published, signal))
+        .catch(postpone))
+    const isNotificationDone =
+      mailed === 'answer' || (await sendNotification(published, signal).catch(postpone))
     if (isConfirmationDone && isNotificationDone) return notifications.markSent(key)
     // Exponential backoff: each delay equals the time elapsed so far, except that by which this attempt was late.
     const elapsedMs = clock.nowMs() - publishedMs - lateMs
-    const atMs = clock.nowMs() + Math.max(limits.mailRetryMs, elapsedMs)
+    const atMs = clock.nowMs() + Math.max(limits.mailRetryMs, errors.length > 0 ? 0 : elapsedMs)
     await notifications.markSent(key, {
       atMs,
       mailed: isConfirmationDone ? 'question' : isNotificationDone ? 'answer' : undefined,
     })
+    if (errors[0] !== undefined) throw errors[0]
   }
 
   const pass = async ({ isOver, signal }: JobRun): Promise<void> => {
     const send = async (key: string): Promise<boolean> => {
-      await processComment(key, signal).catch((error: unknown) => {
-        // A corrupt comment must not block the others.
-        const isDamaged = error instanceof StoreError && error.code === 'BLOG_UNREADABLE_VALUE'
-        if (!isDamaged) throw error
-        log.write('warn', 'skipped notifications for an unreadable comment', { key })
-      })
+      await failedItems.attempt(key, () => processComment(key, signal))
       return false
     }
     // Query again, because another server may have sent them meanwhile.

@@ -25,6 +25,7 @@ export function createReportWorker(options: {
   readonly log: Log
 }): JobGroup {
   const { reports, check, clock, jobRunner, log } = options
+  const failedItems = jobRunner.failedItems('report-spam')
   let purgeAtMs = 0
 
   /** @returns whether Akismet has accepted it. */
@@ -44,7 +45,7 @@ export function createReportWorker(options: {
       let accepted = 0
       for (const key of due) {
         if (isOver() || check.state() !== 'well') return
-        if (await send(key)) accepted++
+        if ((await failedItems.attempt(key, () => send(key))) === true) accepted++
       }
       if (!isMore || accepted === 0) return
     }

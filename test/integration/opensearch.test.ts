@@ -182,6 +182,23 @@ describe.skipIf(!hasOpenSearch)(
       await waitForHits(search, 'otter', ['A', 'B'])
     })
 
+    test.each<Fault>(['invalid', 'too-large'])(
+      'names a post that is rejected as %s, indexes the others and completes a rebuild',
+      async (fault) => {
+        const { blog, proxy, search, feeder, waitUntilLive } = await startBehindProxy(['A'])
+        proxy.intercept = ({ body }) => (body.includes('poison') ? fault : undefined)
+        const id = await publish(blog, { title: 'Bad', body: 'otter poison' })
+        await publish(blog, { title: 'B', body: 'otter' })
+        await waitUntilLive((await feeder.beginRebuild()).generation)
+        await waitForHits(search, 'otter', ['A', 'B'])
+        const failed = blog.jobRunner.failedItems('sync-search-index')
+        expect(failed.list()).toMatchObject([{ key: id }])
+        await edit(blog, id, { body: 'otter' })
+        await waitForHits(search, 'otter', ['A', 'B', 'Bad'])
+        await until('the failure is cleared', waitMs, () => failed.list().length === 0)
+      },
+    )
+
     test('keeps serving the old index until a rebuild is complete', async () => {
       const { blog, ids, proxy, search, feeder, index, waitUntilLive } = await startBehindProxy([
         'A',

@@ -14,8 +14,11 @@ export interface ProxiedRequest {
   readonly body: string
 }
 
-/** `partial` rejects the first item of a bulk request with 429. `lost` forwards a request and drops the response. */
-export type Fault = 'down' | 'hang' | 'partial' | 'lost' | undefined
+/**
+ * `partial` rejects the first item of a bulk request with 429. `lost` forwards a request and drops the response.
+ * `invalid` damages the documents that contain the word "poison". `too-large` responds with 413.
+ */
+export type Fault = 'down' | 'hang' | 'partial' | 'lost' | 'invalid' | 'too-large' | undefined
 
 export interface OpenSearchProxy {
   readonly port: number
@@ -71,6 +74,9 @@ export async function startOpenSearchProxy(
       respond(200, await rejectFirstItem(request))
       return
     }
+    if (fault === 'too-large') return void outgoing.writeHead(413).end()
+    if (fault === 'invalid')
+      request.body = request.body.replace(/"publishedMs":\d+(?=.*poison)/g, '"publishedMs":"x"')
     const response = await forward(request)
     const body = await response.text()
     if (fault === 'lost') throw new Error('lost')

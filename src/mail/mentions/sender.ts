@@ -13,7 +13,7 @@ import {
   nothingSent,
 } from '../../../buckets/webmentions/bucket.ts'
 import { toBatches, mapConcurrent } from '../../kernel/async.ts'
-import { ignoreUnsettled } from '../../kernel/errors.ts'
+import { OperationError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { systemActors } from '../../kernel/reserved-names.ts'
 import type { FetchFailure, PublicWeb } from '../../kernel/ports.ts'
@@ -55,6 +55,7 @@ function withDue(progress: MentionProgress, dueMs: number | undefined): MentionP
 export function createMentionSender(options: MentionOptions): JobGroup {
   const { blog, web, isPublic, findLinks, clock, log } = options
   const { mentions } = blog
+  const failedItems = blog.jobRunner.failedItems('send-webmentions')
 
   /** When a scheduled post will be public. */
   const scheduledMs = (post: PostView, nowMs: number): number | undefined => {
@@ -104,6 +105,9 @@ export function createMentionSender(options: MentionOptions): JobGroup {
   }
 
   const processPost = async (post: PostView, sinceMs: number, round: JobRun): Promise<void> => {
+    // Confirming a post does not change its clock, so the follower would not deliver it again.
+    if (post.isUnconfirmed === true)
+      throw new OperationError('BLOG_UNSETTLED', `the replicas of post ${post.id} are unreachable`)
     if (post.startedBy === systemActors.importer || post.carries !== undefined) return
     const stored = await mentions.read(post.id)
     const isNew = post.status === 'published' && Date.parse(post.publishedAt ?? '') >= sinceMs
@@ -129,24 +133,18 @@ export function createMentionSender(options: MentionOptions): JobGroup {
     )
   }
 
-  /** @returns false if some of the posts must be processed again. */
-  const processPosts = async (
-    ids: readonly string[],
-    { sinceMs, round }: Pass,
-  ): Promise<boolean> => {
-    let isComplete = true
+  /** @returns false if the run was interrupted. */
+  const processPosts = async (ids: readonly string[], { sinceMs, round }: Pass) => {
+    const failedKeys: string[] = []
     for (const batch of toBatches(unique(ids), limits.storeConcurrency)) {
       for (const post of await Promise.all(batch.map((id) => mentions.readPost(id)))) {
         if (round.isOver()) return false
-        // Confirming a post does not change its clock, so the follower would not deliver it again.
-        if (post?.isUnconfirmed === true) isComplete = false
-        else if (post !== undefined) {
-          const processing = processPost(post, sinceMs, round).then(() => true)
-          if ((await processing.catch(ignoreUnsettled)) !== true) isComplete = false
-        }
+        if (post === undefined) continue
+        const work = () => processPost(post, sinceMs, round).then(() => true)
+        if ((await failedItems.attempt(post.id, work)) === undefined) failedKeys.push(post.id)
       }
     }
-    return isComplete
+    return { failedKeys }
   }
 
   let current: Pass

@@ -15,10 +15,10 @@ import type { Blog, ChangeBatch } from '../../store/blog/blog.ts'
 import type { SearchPost } from '../index/search-index.ts'
 import { toSearchPost } from '../search-post.ts'
 import { toDocument, type PostMarker } from './documents.ts'
-import type { SiteIndex, SiteIndexes, StoredMarker, Write } from './site-indexes.ts'
+import type { FailedWrite, SiteIndex, SiteIndexes, StoredMarker, Write } from './site-indexes.ts'
 
 export interface CopyOptions {
-  readonly blog: Pick<Blog, 'postScan'>
+  readonly blog: Pick<Blog, 'postScan' | 'jobRunner'>
   readonly clock: Clock
   readonly indexes: SiteIndexes
   readonly index: SiteIndex
@@ -32,33 +32,45 @@ const bulkCharsMax = 2_000_000
 /** The pauses before further attempts at documents that were rejected or had changed. */
 const retryDelaysMs = [0, 100, 500]
 
-/** @returns whether every change is in the index. @throws OpenSearchError, StoreError */
+/**
+ * @returns the posts that cannot be indexed, or false if others remain because of conflicts or overload.
+ * @throws OpenSearchError, StoreError
+ */
 export async function copyChanges(
   options: CopyOptions,
   { changes, isRecheck }: Omit<ChangeBatch, 'type'>,
-): Promise<boolean> {
+): Promise<false | { readonly failedKeys: readonly string[] }> {
   const { indexes, index, clock, pace = unpaced } = options
   const changedMs = new Map(changes.map((change) => [change.key, change.changedMs]))
   const isOutdated = ({ id, marker }: StoredMarker): boolean =>
     isRecheck || marker === undefined || marker.changedMs < (changedMs.get(id) ?? 0)
+  const failedItems = options.blog.jobRunner.failedItems('sync-search-index')
+  const failedKeys: string[] = []
   let ids: readonly string[] = [...changedMs.keys()]
   for (const delayMs of [undefined, ...retryDelaysMs]) {
     if (ids.length === 0) break
     if (delayMs !== undefined) await sleep(clock, delayMs)
     const outdated = (await indexes.readMarkers(index, ids)).filter(isOutdated)
-    const failed: string[] = []
+    const failed: FailedWrite[] = []
     for (const batch of toBatches(outdated, bulkPostsMax))
       failed.push(...(await pace(() => copyPosts(options, batch))))
-    ids = failed
+    const unwritten = new Set(failed.map(({ id }) => id))
+    for (const { id } of outdated) if (!unwritten.has(id)) failedItems.delete(id)
+    for (const { id, rejection } of failed) {
+      if (rejection === undefined) continue
+      failedItems.add(id, rejection)
+      failedKeys.push(id)
+    }
+    ids = failed.flatMap(({ id, rejection }) => (rejection === undefined ? id : []))
   }
-  return ids.length === 0
+  return ids.length === 0 && { failedKeys }
 }
 
-/** @returns the ids to try again. A post that cannot be read now is compared again by a later pass. */
+/** A post that cannot be read now is compared again by a later pass. */
 async function copyPosts(
   options: CopyOptions,
   stored: readonly StoredMarker[],
-): Promise<readonly string[]> {
+): Promise<readonly FailedWrite[]> {
   const { blog, clock, indexes, index, siteLanguage } = options
   const updates = await blog.postScan.readMany(
     stored.map(({ id }) => id),
@@ -66,7 +78,7 @@ async function copyPosts(
   )
   const pause = (): Promise<void> => nextTurn(clock)
   const nowMs = clock.nowMs()
-  const failed: string[] = []
+  const failed: FailedWrite[] = []
   const writes: Write[] = []
   let chars = 0
   const flush = async (): Promise<void> => {
@@ -79,7 +91,11 @@ async function copyPosts(
     if (update === undefined || update.post.isPending) continue
     const post = toSearchPost(update)
     if (!isNewer(post, before.marker, nowMs)) continue
-    writes.push({ before, document: await toDocument(post, { siteLanguage, nowMs, pause }) })
+    try {
+      writes.push({ before, document: await toDocument(post, { siteLanguage, nowMs, pause }) })
+    } catch (error) {
+      failed.push({ id: before.id, rejection: `cannot analyse the post: ${String(error)}` })
+    }
     chars += post.text.length
     await (chars > bulkCharsMax ? flush() : pause())
   }

@@ -132,10 +132,11 @@ export class OpenSearchFeeder implements JobGroup {
       await this.#copyToAll({ changes: due.map((key) => ({ key, changedMs: 0 })), isRecheck: true })
   }
 
+  /** Rejected posts count as copied, because the complete passes retry them. */
   async #copyToAll(batch: Omit<ChangeBatch, 'type'>): Promise<boolean> {
     let isCopied = true
     for (const index of await this.#indexes.list()) {
-      if (!(await copyChanges(await this.#copyOptions(index), batch))) isCopied = false
+      if ((await copyChanges(await this.#copyOptions(index), batch)) === false) isCopied = false
     }
     return isCopied
   }
@@ -209,7 +210,7 @@ export class OpenSearchFeeder implements JobGroup {
     return index
   }
 
-  /** @returns whether a pass has run, and has indexed every post of a steady cluster. */
+  /** @returns whether a pass has run, and has indexed every post of a steady cluster that OpenSearch accepts. */
   async #passIfDue(index: SiteIndex, run: JobRun): Promise<boolean> {
     const { clock } = this.#deps
     const feed = this.#feeds.get(index.name) ?? this.#follow(index, run)
@@ -238,12 +239,12 @@ export class OpenSearchFeeder implements JobGroup {
       },
       handle: async (batch) => {
         if (index.name !== this.#live?.name) await this.#maintainLive(feed.run)
-        const isCopied = await copyChanges(
+        const result = await copyChanges(
           { ...(await this.#copyOptions(index)), pace: feed.run.pace },
           batch,
         )
-        feed.hasSkipped ||= !isCopied
-        return isCopied
+        feed.hasSkipped ||= result === false
+        return result
       },
     })
     const feed: Feed = {

@@ -56,6 +56,14 @@ export interface Write {
   readonly document: PostMarker
 }
 
+export interface FailedWrite {
+  readonly id: string
+  /** Why the document itself is not accepted. Undefined after a conflict or overload. */
+  readonly rejection: string | undefined
+}
+
+const isAboutDocument = (status: number | undefined): boolean => status === 400 || status === 413
+
 const markerSchema = z.object({
   changedMs: z.number(),
   version: z.number(),
@@ -186,14 +194,29 @@ export class SiteIndexes {
 
   /**
    * @param isUrgent - makes the documents searchable immediately instead of within a second.
-   * @returns the ids of documents that have changed since they were read, or that OpenSearch rejected.
+   * @returns the documents that have changed since they were read, or that OpenSearch rejected.
    */
-  write(index: SiteIndex, writes: readonly Write[], isUrgent: boolean): Promise<readonly string[]> {
+  async write(
+    index: SiteIndex,
+    writes: readonly Write[],
+    isUrgent: boolean,
+  ): Promise<readonly FailedWrite[]> {
     const lines = writes.flatMap(({ before: { id, condition }, document }) => [
       condition === undefined ? { create: { _id: id } } : { index: { _id: id, ...condition } },
       document,
     ])
-    return this.#bulk(index, lines, isUrgent)
+    try {
+      return await this.#bulk(index, lines, isUrgent)
+    } catch (error) {
+      if (!(error instanceof OpenSearchError) || !isAboutDocument(error.status)) throw error
+      // Write the documents separately to find the cause, unless the index rejects everything.
+      await this.assertWritable(index)
+      if (writes.length === 1)
+        return writes.map(({ before: { id } }) => ({ id, rejection: error.message }))
+      const failed: FailedWrite[] = []
+      for (const write of writes) failed.push(...(await this.write(index, [write], isUrgent)))
+      return failed
+    }
   }
 
   /** Sends a write whose condition cannot hold. @throws OpenSearchError if the index rejects it for another reason. */
@@ -223,7 +246,7 @@ export class SiteIndexes {
     { name }: SiteIndex,
     lines: readonly object[],
     isUrgent: boolean,
-  ): Promise<readonly string[]> {
+  ): Promise<readonly FailedWrite[]> {
     const { items } = await this.send({
       method: 'POST',
       path: `/${writeAlias(name)}/_bulk`,
@@ -234,19 +257,20 @@ export class SiteIndexes {
     const failed = items
       .flatMap((item) => Object.values(item))
       .filter(({ status }) => status >= 300)
+    const describe = ({ error, status }: z.infer<typeof itemSchema>): string =>
+      `OpenSearch rejected a write to ${name} (${error?.type ?? status})`
     const [first] = failed
     if (
       first !== undefined &&
       failed.length === items.length &&
       failed.every(({ status }) => status !== 409)
     ) {
-      throw new OpenSearchError(
-        `OpenSearch rejected a write to ${name} (${first.error?.type ?? first.status})`,
-        first.status,
-        first.error?.type,
-      )
+      throw new OpenSearchError(describe(first), first.status, first.error?.type)
     }
-    return failed.map(({ _id }) => _id)
+    return failed.map((item) => ({
+      id: item._id,
+      rejection: isAboutDocument(item.status) ? describe(item) : undefined,
+    }))
   }
 
   async #get<Source>({ name }: SiteIndex, ids: readonly string[], source: z.ZodType<Source>) {

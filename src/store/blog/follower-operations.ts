@@ -43,8 +43,13 @@ export interface ChangeConsumer {
    * entries too, and the complete index after a fault or if that fits on one page.
    */
   readonly comparesEntries?: boolean
-  /** Must be idempotent. @returns false to have the batch delivered again by the next pass. */
-  handle(batch: ChangeBatch): Promise<boolean>
+  /**
+   * Must be idempotent.
+   *
+   * @returns false to have the batch delivered again by the next pass, or `failedKeys` to have only those objects
+   *   rechecked by each pass until they succeed.
+   */
+  handle(batch: ChangeBatch): Promise<boolean | { readonly failedKeys: readonly string[] }>
 }
 
 export interface CatchUpOptions {
@@ -58,7 +63,7 @@ export interface ChangeSubscription {
   /**
    * Delivers every change since the checkpoint, and advances it if the cluster is healthy.
    *
-   * @returns `isComplete` if every batch was handled and the cluster was steady. @throws StoreError
+   * @returns `isComplete` if every batch was handled, apart from `failedKeys`, and the cluster was steady. @throws StoreError
    */
   catchUp(options?: CatchUpOptions): Promise<{ readonly isComplete: boolean }>
   /** Delivers only new entries among the most recent, with one query per type and no checkpoint. @throws StoreError */

@@ -110,7 +110,8 @@ export function openReplyNotifications(
         // Skip older comments, which were published while the blog was not sending email.
         from: String(Math.max(0, nowMs - limits.emailRetryPeriodMs)),
         to: String(nowMs),
-        maxResults: dueCommentsMax,
+        // A comment that cannot be read cannot be postponed either, so it stays at the front.
+        maxResults: dueCommentsMax + options.jobRunner.failedItems('email-replies').list().length,
       })
       return [...new Set(entries.map(({ key }) => key))]
     },

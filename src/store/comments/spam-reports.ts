@@ -39,7 +39,7 @@ export interface InternalSpamReports extends SpamReports {
 
 /** @param peekVersion - returns a number that grows with each change, or undefined if one may be missed. */
 export function openSpamReports(
-  { riak, site, clock }: StoreCore,
+  { riak, site, clock, jobRunner }: StoreCore,
   source: CommentSource,
   peekVersion: () => number | undefined,
 ): InternalSpamReports {
@@ -109,13 +109,16 @@ export function openSpamReports(
 
     async forget() {
       const { entries } = await queryUntil(visitorField, clock.nowMs() - visitorRetentionMs)
-      await mapConcurrent(entries, limits.storeConcurrency, ({ key }) =>
-        source.update(key, (value, nowMs) => {
-          const isExpired = (value.check?.atMs ?? nowMs) <= nowMs - visitorRetentionMs
-          return isExpired ? withoutVisitorData(value) : value
-        }),
+      const failedItems = jobRunner.failedItems('report-spam')
+      const updated = await mapConcurrent(entries, limits.storeConcurrency, ({ key }) =>
+        failedItems.attempt(key, () =>
+          source.update(key, (value, nowMs) => {
+            const isExpired = (value.check?.atMs ?? nowMs) <= nowMs - visitorRetentionMs
+            return isExpired ? withoutVisitorData(value) : value
+          }),
+        ),
       )
-      return entries.length
+      return updated.filter((written) => written !== undefined).length
     },
 
     counted: () => counted,

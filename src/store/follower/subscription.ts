@@ -3,6 +3,7 @@
  *
  *     always                      from the checkpoint, with an overlap; the last hour; the newest 100 objects
  *     with one node down          the same, but from a provisional position that is held in memory
+ *     while objects keep failing  the same, and rechecks those objects
  *     while the cluster heals     rechecks the fault's last hour, before and after handoff, or once if a node stays down
  *     once after a fault          rechecks from the checkpoint, and the day before the fault ended
  *     after replication stalled   rechecks from the start of the outage, for some hours
@@ -13,12 +14,14 @@
  */
 
 import { pacedPages, unpaced, type Pace } from '../../kernel/background-pace.ts'
+import { failedItemsMax } from '../../kernel/failed-items.ts'
 import { limits } from '../../kernel/limits.ts'
 import { createLruCache } from '../../kernel/promise-cache.ts'
 import { dayMs } from '../../kernel/time-zone.ts'
 import { pageChanges } from '../../riak/index-pages.ts'
 import type {
   CatchUpOptions,
+  ChangeBatch,
   ChangeConsumer,
   ChangedKey,
   ChangeSubscription,
@@ -67,8 +70,13 @@ export class Subscription implements ChangeSubscription {
   readonly #recent: Record<SourceType, RecentRange>
   /** Whether the cluster was healthy when each entry was handled. If not, the entry is delivered once more. */
   readonly #delivered = createLruCache<boolean>(rememberedMax)
-  /** Replaces the checkpoint while one node is down, so that passes do not grow with the outage. */
-  #provisional: Checkpoint | undefined
+  /** The objects that the consumer has reported as failed, by key. */
+  readonly #failed: Record<SourceType, Map<string, ChangedKey>> = {
+    posts: new Map(),
+    comments: new Map(),
+  }
+  /** Replaces the checkpoint while one node is down or objects keep failing, so that passes do not grow meanwhile. */
+  #provisional: (Checkpoint & { readonly phase: ClusterPhase }) | undefined
   /** When the last complete pass over a healthy cluster began. Monotonic, like the following times. */
   #healthyPassMs = -Infinity
   #seenHealthyMs = -Infinity
@@ -125,12 +133,14 @@ export class Subscription implements ChangeSubscription {
         isSmall ? 0 : Math.min(sinceMs, this.#recent[type].fromMs),
       )
       const skipsDelivered = !comparesEntries
+      const failedBefore = [...this.#failed[type].values()]
       const scanned = await this.#scan(type, { fromMs, recheckFromMs, skipsDelivered, pace })
+      await this.#retry(type, failedBefore, notBeforeMs)
       isHandled &&= scanned.isHandled
       newestMs = Math.max(newestMs, scanned.newest.at(-1)?.changedMs ?? 0)
       const changes = scanned.newest.filter(({ changedMs }) => changedMs < recheckFromMs)
       if (recheck === 'newest' && changes.length > 0) {
-        if (!(await this.#consumer.handle({ type, changes, isRecheck: true }))) isHandled = false
+        if (!(await this.#handle({ type, changes, isRecheck: true }))) isHandled = false
       }
     }
     if (recheckFromMs < Infinity && recheck !== 'all' && recheck !== 'day') {
@@ -144,18 +154,30 @@ export class Subscription implements ChangeSubscription {
     if (isHandled && phase === 'one-down') {
       // Repeated entries cost such a consumer no reads, and the change feed relies on them to find slow clocks' writes.
       const provisionalMs = Math.min(throughMs, comparesEntries ? nowMs - dayMs : Infinity)
-      this.#provisional = { throughMs: Math.max(provisionalMs, before.throughMs), importedMs }
+      this.#provisional = {
+        throughMs: Math.max(provisionalMs, before.throughMs),
+        importedMs,
+        phase,
+      }
     }
-    const hasAdvanced = throughMs > before.throughMs || importedMs > (before.importedMs ?? 0)
-    if (isHandled && phase === 'healthy' && hasAdvanced) {
+    if (isHandled && phase === 'healthy') {
       const after = { throughMs: Math.max(throughMs, before.throughMs), importedMs }
-      await pace(() => checkpoint.save(after))
+      await this.#advance(confirmed, after, pace)
     }
     if (phase === 'healthy' && (isHandled || ++this.#unhandledPasses >= recheckAttemptsMax)) {
       this.#healthyPassMs = Math.max(this.#healthyPassMs, startedMs)
       this.#unhandledPasses = 0
     }
     return { isComplete: isHandled && wasSteady && cluster.isSteady() }
+  }
+
+  /** The stored checkpoint waits for failed objects, so that another server finds them too. */
+  async #advance(stored: Checkpoint, next: Checkpoint, pace: Pace): Promise<void> {
+    const hasFailed = Object.values(this.#failed).some(({ size }) => size > 0)
+    this.#provisional = hasFailed ? { ...next, phase: 'healthy' } : undefined
+    const hasAdvanced =
+      next.throughMs > stored.throughMs || (next.importedMs ?? 0) > (stored.importedMs ?? 0)
+    if (hasAdvanced && !hasFailed) await pace(() => this.#consumer.checkpoint.save(next))
   }
 
   #plan(
@@ -218,7 +240,7 @@ export class Subscription implements ChangeSubscription {
     const wasHealthy = this.#isHealthy()
     let isHandled = false
     try {
-      isHandled = await this.#consumer.handle({ type, changes, isRecheck })
+      isHandled = await this.#handle({ type, changes, isRecheck })
       return isHandled
     } finally {
       const isHealthy = wasHealthy && this.#isHealthy()
@@ -227,6 +249,37 @@ export class Subscription implements ChangeSubscription {
         else this.#delivered.delete(formatEntry(type, change))
       }
     }
+  }
+
+  /** @returns whether the batch was handled, apart from objects that are retried separately. */
+  async #handle(batch: ChangeBatch): Promise<boolean> {
+    const result = await this.#consumer.handle(batch)
+    if (!result) return false
+    const failedKeys = new Set(result === true ? [] : result.failedKeys)
+    const failed = this.#failed[batch.type]
+    for (const change of batch.changes) {
+      if (!failedKeys.has(change.key)) {
+        // Outside a recheck, such a consumer may have skipped the object.
+        if (batch.isRecheck || this.#consumer.comparesEntries !== true) failed.delete(change.key)
+      } else if (failed.has(change.key) || failed.size < failedItemsMax)
+        failed.set(change.key, change)
+      else return false
+    }
+    return true
+  }
+
+  /** Rechecks those of the earlier failures that this pass has not delivered again. */
+  async #retry(
+    type: SourceType,
+    earlier: readonly ChangedKey[],
+    notBeforeMs: number,
+  ): Promise<void> {
+    const failed = this.#failed[type]
+    const changes = earlier
+      .filter((change) => failed.get(change.key) === change)
+      .sort((a, b) => a.changedMs - b.changedMs)
+    await this.#deliver(type, changes, true)
+    for (const { key, changedMs } of changes) if (changedMs < notBeforeMs) failed.delete(key)
   }
 
   #isDelivered(type: SourceType, change: ChangedKey): boolean {
@@ -240,7 +293,7 @@ export class Subscription implements ChangeSubscription {
     const phase = readPhase(cluster)
     if (phase === 'healthy') this.#seenHealthyMs = clock.monotonicMs()
     if (phase === 'degraded') this.#seenDegradedMs = clock.monotonicMs()
-    if (phase !== 'one-down' && phase !== 'suspect') this.#provisional = undefined
+    if (phase !== this.#provisional?.phase && phase !== 'suspect') this.#provisional = undefined
     return phase
   }
 

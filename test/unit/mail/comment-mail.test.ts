@@ -1,6 +1,7 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 
 import { newComment } from '../../../buckets/comments/bucket.ts'
+import { hashEmail, readerObjectKey, readers } from '../../../buckets/subscribers/reader.ts'
 import { derivedId } from '../../../src/kernel/ids.ts'
 import { systemActors } from '../../../src/kernel/reserved-names.ts'
 import { limits } from '../../../src/kernel/limits.ts'
@@ -10,6 +11,7 @@ import { EmailDeferred, EmailRejected } from '../../../src/mail/mailer.ts'
 import type { JobGroup } from '../../../src/kernel/job-runner.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { ClusterState } from '../../../src/store/objects/cluster-state.ts'
+import { corruptObject } from '../../support/corrupt-object.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
 import { uncheckedRecord } from '../../support/spam-checks.ts'
@@ -288,4 +290,22 @@ describe('the moderator notification', () => {
     expect(sent[0]?.text).toContain(`https://blog.example/posts/${postId}/comments/${id}`)
     expect(sent[0]?.text).not.toContain('Seen.')
   })
+})
+
+test('a moderator with an unreadable record does not block emails to the others', async () => {
+  await blog.authors.add(
+    { name: 'zoe', role: 'editor', email: 'zoe@blog.example', password },
+    'tests',
+  )
+  await blog.replyNotifications.noteNews('ann@blog.example', { toldMs: 0 })
+  const repair = await corruptObject(
+    riak,
+    readers.type,
+    readerObjectKey(hashEmail('ann@blog.example')),
+  )
+  await comment('More salt!')
+  await pollAfter(limits.mailPollMs)
+  await repair()
+  await pollAfter(limits.mailRetryMs)
+  expect(sent.map(({ to }) => to)).toEqual(['zoe@blog.example', 'ann@blog.example'])
 })

@@ -1,5 +1,6 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 
+import { hashEmail } from '../../../buckets/subscribers/reader.ts'
 import { createReplyEmails } from '../../../src/http/comments/reply-emails.ts'
 import { decryptMailKey } from '../../../src/http/comments/mail-link.ts'
 import { limits } from '../../../src/kernel/limits.ts'
@@ -12,6 +13,8 @@ import type { EmailMessage } from '../../../src/mail/email-message.ts'
 import { EmailDeferred, EmailRejected, smtpReplyTimeoutMs } from '../../../src/mail/mailer.ts'
 import { stopGraceMs, type JobGroup } from '../../../src/kernel/job-runner.ts'
 import type { Blog, ReaderChoice } from '../../../src/store/blog/blog.ts'
+import { unsettled } from '../../../src/store/objects/cluster-state.ts'
+import { corruptObject } from '../../support/corrupt-object.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
 import { uncheckedRecord } from '../../support/spam-checks.ts'
@@ -394,6 +397,37 @@ test('a reply is emailed although a stale read showed it as unpublished', async 
   vi.spyOn(blog.replyNotifications, 'read').mockResolvedValueOnce(undefined)
   expect(await nextMails()).toEqual([])
   clock.advance(limits.mailRetryMs)
+  expect(subjects(await nextMails())).toEqual([notification])
+})
+
+test('unreachable preferences delay only the emails to that commenter', async () => {
+  const parent = await addConfirmedComment()
+  const choicesOf = blog.replyNotifications.choicesOf.bind(blog.replyNotifications)
+  const unreachable = vi
+    .spyOn(blog.replyNotifications, 'choicesOf')
+    .mockImplementation((reader) =>
+      reader === hashEmail(ben) ? Promise.reject(unsettled('a record')) : choicesOf(reader),
+    )
+  const id = await comment({ email: ben, parent, wantsAnswers: true })
+  clock.advance(1_000)
+  await comment({ email: ben, parent })
+  expect(subjects(await nextMails())).toEqual([notification, notification])
+  expect(await nextMails()).toEqual([])
+  const failed = blog.jobRunner.failedItems('email-replies')
+  expect(failed.list()).toMatchObject([{ key: `${postId}/${id}` }])
+  unreachable.mockRestore()
+  clock.advance(limits.mailRetryMs)
+  expect(await nextMails()).toMatchObject([{ to: ben }])
+  expect(failed.list()).toEqual([])
+})
+
+test('a full batch of unreadable comments does not block later reply emails', async () => {
+  const parent = await addConfirmedComment()
+  for (let count = 0; count < 30; count++)
+    await corruptObject(riak, 'comments', `${postId}/${await comment({ parent })}`)
+  clock.advance(1_000)
+  await comment({ email: ben, parent })
+  await nextMails()
   expect(subjects(await nextMails())).toEqual([notification])
 })
 

@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 
 import { visitorRetentionMs } from '../../../src/store/comments/spam-reports.ts'
+import { corruptObject } from '../../support/corrupt-object.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import { createReportWorker } from '../../../src/spam/report-worker.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
@@ -188,3 +189,15 @@ test.each([
     expect(log.lines.filter(({ event }) => event.includes('Akismet'))).toHaveLength(count)
   },
 )
+
+test('an unreadable comment blocks neither other Akismet reports nor the deletion of visitor data', async () => {
+  await corruptObject(riak, 'comments', `${postId}/${await decide('unreadable')}`)
+  clock.advance(1_000)
+  await decide('buy now')
+  const { reports, jobRunner } = blog
+  await createReportWorker({ reports, check, clock, jobRunner, log: recordingLog() }).once()
+  expect(bodies()).toEqual(['buy now'])
+  clock.advance(visitorRetentionMs)
+  await reports.forget()
+  expect(await reports.forget()).toBe(0)
+})

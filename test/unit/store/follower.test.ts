@@ -67,6 +67,31 @@ test('delivers a batch again until the consumer has handled it', async () => {
   expect([await catchUp(), await catchUp()]).toEqual([[id], []])
 })
 
+test('retries a failed object separately, also on another server, and goes on', async () => {
+  const bad = await group.publish(blog, 'Bad')
+  group.clock.advance(dayMs)
+  const good = await group.publish(blog, 'Good')
+  const batches: string[][] = []
+  let failedKeys = [bad]
+  const { catchUp, checkpoint } = follow({
+    handle({ changes }) {
+      batches.push(changes.map(({ key }) => key))
+      return Promise.resolve({ failedKeys })
+    },
+  })
+  await catchUp()
+  await catchUp()
+  expect(batches.splice(0)).toEqual([[bad, good], [bad]])
+  const held = await checkpoint.read()
+  const readOnly = { read: () => checkpoint.read(), save: () => Promise.resolve() }
+  expect(await follow({ checkpoint: readOnly }, await group.openBlog()).catchUp()).toContain(bad)
+  failedKeys = []
+  await catchUp()
+  await catchUp()
+  expect(batches).toEqual([[bad]])
+  expect((await checkpoint.read()).throughMs).toBeGreaterThanOrEqual(held.throughMs + dayMs)
+})
+
 test('delivers a write from a slow clock that is among the newest', async () => {
   const { catchUp } = follow()
   await group.publish(blog, 'Current')

@@ -10,6 +10,8 @@ import { fill } from '../../i18n/messages.ts'
 import { Notice } from '../common/components.tsx'
 import { Table, Time } from './table.tsx'
 
+const shownItemsMax = 5
+
 export function ClockWarning({ skewMs }: { skewMs: number | undefined }): Child {
   const { number } = useLocale()
   const messages = useAdminMessages().cluster.clock
@@ -46,6 +48,7 @@ export function BackgroundJobs({ statuses }: { statuses: readonly JobStatus[] })
             {status.name}{' '}
             <small>{messages.scopes[jobTable[status.name].lease?.per ?? 'server']}</small>
             <p>{messages.descriptions[status.name]}</p>
+            <FailedItemList {...status} />
           </>,
           <Status {...status} />,
           status.lastRun ? <Time atMs={status.lastRun.endedAtMs} /> : messages.notYet,
@@ -53,6 +56,26 @@ export function BackgroundJobs({ statuses }: { statuses: readonly JobStatus[] })
           number(status.runs.failed),
         ])}
       />
+    </>
+  )
+}
+
+function FailedItemList({ failedItems }: JobStatus): Child {
+  const { number } = useLocale()
+  const messages = useAdminMessages().cluster.jobs
+  if (failedItems === undefined) return null
+  return (
+    <>
+      <p>
+        <strong class="error">
+          {fill(messages.failedItems, { total: number(failedItems.length) })}
+        </strong>
+      </p>
+      {failedItems.slice(0, shownItemsMax).map(({ key, error }) => (
+        <p class="failed-item" lang="en" dir="ltr">
+          <code>{key}</code>: {error}
+        </p>
+      ))}
     </>
   )
 }

@@ -159,3 +159,16 @@ test.each([
   expect(html).not.toContain('All data is available')
   expect(html.includes('notice bad')).toBe(isAlert)
 })
+
+test('the cluster page names the failed items of a job', async () => {
+  const app = openTestApp({ cluster: () => Promise.resolve(report) })
+  app.blog.addAccount('ann', 'admin')
+  const job = app.blog.jobRunner.define('email-replies', { run: () => undefined })
+  job.start()
+  app.blog.jobRunner.failedItems('email-replies').add('post/comment', new Error('<unreadable>'))
+  const html = await (await app.get('/admin/cluster', await app.blog.signIn('ann'))).text()
+  await job.stop()
+  expect(html).toContain('Failed items awaiting retry: 1')
+  expect(html).toContain('<code>post/comment</code>: &lt;unreadable&gt;')
+  expect(await findHtmlErrors(html)).toEqual([])
+})

@@ -1,0 +1,71 @@
+/**
+ * Isolates the items of a job that fail on their own, and names them in the log and on `/admin/cluster`.
+ *
+ * The list is only a report. An item is retried because it stays in its outbox, or because the change follower delivers
+ * it again.
+ */
+
+import { isSingleObjectError } from './errors.ts'
+import type { JobName } from './job-table.ts'
+import type { Clock, Log } from './ports.ts'
+
+/** How many failed items a job tracks. More indicate a general failure. */
+export const failedItemsMax = 1_000
+/** An item that has not failed again for this long has expired, or was completed by another server. */
+const retentionMs = 900_000
+/** Further items are logged at debug level, because a partition can fail hundreds together. */
+const warningsMax = 20
+
+export interface FailedItem {
+  readonly key: string
+  readonly error: string
+}
+
+export class FailedItems {
+  readonly #job: JobName
+  readonly #clock: Clock
+  readonly #log: Log
+  /** `atMs` is the monotonic time of the last failure. */
+  readonly #items = new Map<string, FailedItem & { readonly atMs: number }>()
+
+  constructor(job: JobName, { clock, log }: { readonly clock: Clock; readonly log: Log }) {
+    this.#job = job
+    this.#clock = clock
+    this.#log = log
+  }
+
+  /** @returns undefined if the item has failed. @throws any error that does not concern a single object. */
+  async attempt<T>(key: string, work: () => Promise<T>): Promise<T | undefined> {
+    try {
+      const result = await work()
+      this.delete(key)
+      return result
+    } catch (error) {
+      if (!isSingleObjectError(error)) throw error
+      this.add(key, error)
+      return undefined
+    }
+  }
+
+  add(key: string, cause: unknown): void {
+    const error = cause instanceof Error ? cause.message : String(cause)
+    if (!this.#items.has(key)) {
+      const count = this.list().length
+      if (count >= failedItemsMax) return
+      const level = count < warningsMax ? 'warn' : 'debug'
+      this.#log.write(level, 'an item failed and will be retried', { job: this.#job, key, error })
+    }
+    this.#items.set(key, { key, error, atMs: this.#clock.monotonicMs() })
+  }
+
+  delete(key: string): void {
+    this.#items.delete(key)
+  }
+
+  /** The longest failing first. */
+  list(): readonly FailedItem[] {
+    const expiredMs = this.#clock.monotonicMs() - retentionMs
+    for (const { key, atMs } of this.#items.values()) if (atMs < expiredMs) this.delete(key)
+    return [...this.#items.values()]
+  }
+}
