@@ -86,7 +86,7 @@ export const jobTable: JobTable = {
   'email-moderators': { ...mail, lease: keptForMail('mail/lease') },
   'email-replies': { ...mail, lease: perSite('mail/answers') },
   'email-confirmations': { ...mail, lease: perSite('mail/questions') },
-  'email-newsletter': { ...mail, lease: perSite('mail/posts') },
+  'email-newsletter': { ...mail, lease: keptForMail('mail/posts') },
   'purge-unconfirmed': { ...mail, everyMs: 60 * minute },
   'send-webmentions': { ...mail, lease: keptForMail('mentions/lease') },
   'poll-webhooks': { ...webhook, everyMs: 2_500, idleMs: minute },
