@@ -19,6 +19,8 @@ export interface MissedPost {
 
 const retentionMs = 30 * 86_400_000
 const missedPostsMax = 100
+/** Applies to posts that await a retry, because one digest can have more than `missedPostsMax`. */
+const retriedPostsMax = 1_000
 
 export const missedPostSchema: z.ZodType<MissedPost> = z.looseObject({
   id: z.string().min(1),
@@ -52,5 +54,9 @@ export function pruneMissedPosts(
   const recent = posts.filter(
     ({ sinceMs, retryMs }) => retryMs !== null || nowMs - sinceMs < retentionMs,
   )
-  return mergeMissedPosts(recent.sort((a, b) => b.sinceMs - a.sinceMs).slice(0, missedPostsMax))
+  return mergeMissedPosts(
+    recent
+      .sort((a, b) => b.sinceMs - a.sinceMs)
+      .filter(({ retryMs }, at) => at < (retryMs === null ? missedPostsMax : retriedPostsMax)),
+  )
 }

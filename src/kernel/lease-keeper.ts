@@ -18,6 +18,8 @@ export interface LeasedJob {
   doneMs(): Promise<number>
   /** Acquires or renews the lease. @returns whether this server holds it. */
   acquire(): Promise<boolean>
+  /** @internal Whether a primary quorum shows this server as the only holder, as on at most one side of a partition. */
+  confirm(): Promise<boolean>
   /** Records completion. @param atMs - defaults to now. */
   done(atMs?: number): Promise<void>
   /** Releases the lease without recording completion. */

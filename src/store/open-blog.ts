@@ -313,7 +313,8 @@ export function assembleBlog(options: BlogOptions): Blog {
   })
   const newsletter = openNewsletter({
     ...core,
-    listings: pages,
+    follower,
+    deriver,
     source,
     history,
     subscribers,

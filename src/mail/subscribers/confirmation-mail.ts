@@ -32,6 +32,7 @@ export function createConfirmationMail(options: SubscriberMailOptions): JobGroup
   }
 
   const task: DeliveryTask = {
+    job: 'email-confirmations',
     connections: () => connections,
     due: () => subscribers.due('question', clock.nowMs()),
     async send(subscriber, deliver) {

@@ -1,6 +1,7 @@
 /** Shared by confirmation emails and posts: sends to the subscribers who are due, concurrently, and logs the outcome. */
 
-import { StoreError } from '../../kernel/errors.ts'
+import { subscriberObjectKey } from '../../../buckets/subscribers/subscriber.ts'
+import type { JobName } from '../../kernel/job-table.ts'
 import type { Blog, Subscriber } from '../../store/blog/blog.ts'
 import type { EmailMessage, SubscriberTemplates } from '../email-message.ts'
 import {
@@ -43,11 +44,16 @@ export interface Failure {
 export type Deliver = (email: EmailMessage, to: string) => Promise<Failure | undefined>
 
 export interface DeliveryTask {
+  readonly job: JobName
   readonly connections: () => number
   /** Lists the ids of the subscribers who are due. */
   readonly due: () => AsyncIterable<string>
-  /** @returns whether more may be due. */
-  readonly send: (subscriber: Subscriber, deliver: Deliver) => Promise<boolean>
+  /** @param isConfirmed - the subscriber was read from a primary quorum. @returns whether more may be due. */
+  readonly send: (
+    subscriber: Subscriber,
+    deliver: Deliver,
+    isConfirmed: boolean,
+  ) => Promise<boolean>
 }
 
 export async function isAnyDue({ due }: Pick<DeliveryTask, 'due'>): Promise<boolean> {
@@ -80,9 +86,10 @@ function describeFailure(error: unknown): Failure {
 export async function deliverAll(
   { blog, openMailer, clock, log }: SubscriberMailOptions,
   { isOver, signal }: JobRun,
-  { due, send, connections }: DeliveryTask,
+  { job, due, send, connections }: DeliveryTask,
 ): Promise<void> {
   const mailer = openMailer()
+  const failedItems = blog.jobRunner.failedItems(job)
   const counts = { taken: 0, deferred: 0, refused: 0 }
   /** The SMTP reply of the last failure. */
   let reply = ''
@@ -103,17 +110,15 @@ export async function deliverAll(
   }
 
   const sendTo = async (reader: string): Promise<boolean> => {
-    try {
-      const subscriber = await blog.subscribers.read(reader)
+    const mayBeMore = await failedItems.attempt(subscriberObjectKey(reader), async () => {
+      const { subscriber, isConfirmed } = await blog.subscribers.lookUp(reader)
       return (
-        subscriber !== undefined && subscriber.email !== '' && (await send(subscriber, deliver))
+        subscriber !== undefined &&
+        subscriber.email !== '' &&
+        send(subscriber, deliver, isConfirmed)
       )
-    } catch (error) {
-      const code = error instanceof StoreError ? error.code : undefined
-      if (code !== 'BLOG_UNREADABLE_VALUE' && code !== 'BLOG_UNSETTLED') throw error
-      log.write('warn', 'postponed an unreadable subscriber', { code })
-      return false
-    }
+    })
+    return mayBeMore === true
   }
 
   try {

@@ -1,5 +1,5 @@
 /**
- * Sends new posts to subscribers. Every server polls; the one that holds the lease sends.
+ * Sends new posts to subscribers. The server that holds the lease polls and sends.
  *
  *     a post appears ─▶ announced ─▶ somebody is waiting, and delivery is not paused ─▶ `PostRound`
  *
@@ -15,7 +15,10 @@ import { isAnyDue, type SubscriberMailOptions } from './deliver.ts'
 import { PostRound } from './post-round.ts'
 import { newestDueMs, readSchedule, waitingReaders, type Schedule } from './schedule.ts'
 
-/** While nodes are down, emails wait this long: a server on the other side of a partition would send them too. */
+/**
+ * While nodes are down, an email waits this long unless its lease, newsletter, posts and subscriber were each read from a
+ * primary quorum. Otherwise a server on the other side of a partition might send it too.
+ */
 const nodeWaitMs = 3_600_000
 
 export function createPostMail(options: SubscriberMailOptions): JobGroup {
@@ -47,44 +50,34 @@ export function createPostMail(options: SubscriberMailOptions): JobGroup {
     })
   }
 
-  /** Stores why emails are waiting. @returns what a round needs, or undefined if none may start. */
-  const prepareRound = async () => {
+  /** Also stores why emails are waiting. */
+  const sendDue = async (run: JobRun): Promise<void> => {
+    await newsletter.announce(run.pace)
     const { posts, sending = {}, nodeWait } = await newsletter.read()
     const schedule = await readSchedule(options, posts)
     const dueMs = newestDueMs(schedule)
     const mustWait = (current: Schedule): boolean =>
       newsletter.isUnsettled() && clock.nowMs() < waitEndMs(nodeWait, newestDueMs(current))
     const isDue = await isAnyWaiting(schedule)
-    if (isDue && mustWait(schedule)) {
-      await saveNodeWait(nodeWait, { untilMs: waitEndMs(nodeWait, dueMs), isStalled: true })
-      return undefined
-    }
-    const ongoing = newsletter.isUnsettled() ? nodeWait : undefined
-    await saveNodeWait(nodeWait, ongoing && { ...ongoing, isStalled: false })
     if (!isDue) await endIdlePause(sending, schedule)
-    return isDue && maySend(sending, dueMs, clock.nowMs()) ? { sending, mustWait } : undefined
+    const { isStalled } =
+      isDue && maySend(sending, dueMs, clock.nowMs())
+        ? await new PostRound(options, run, sending, mustWait).run()
+        : { isStalled: false }
+    const ongoing = newsletter.isUnsettled() ? nodeWait : undefined
+    const untilMs = isStalled ? waitEndMs(nodeWait, dueMs) : ongoing?.untilMs
+    await saveNodeWait(nodeWait, untilMs === undefined ? undefined : { untilMs, isStalled })
   }
 
   /** Index queries can fail while a node is down. The next poll tries again, with no backoff. */
   const waitForNodes = async (error: unknown): Promise<void> => {
     if (!(error instanceof StoreError) || !newsletter.isUnsettled()) throw error
-    const { nodeWait, posts } = await newsletter.read()
-    if (!posts.some(({ isMailed }) => isMailed) && !(await newsletter.hasNews())) return
+    const { nodeWait } = await newsletter.read()
     await saveNodeWait(nodeWait, { untilMs: waitEndMs(nodeWait, 0), isStalled: true })
   }
 
-  const hasWork = async (): Promise<boolean> =>
-    (await newsletter.hasNews()) || (await prepareRound()) !== undefined
-
-  const sendDue = async (run: JobRun): Promise<void> => {
-    if (await newsletter.hasNews()) await newsletter.announce()
-    const round = await prepareRound()
-    if (round !== undefined) await new PostRound(options, run, round.sending, round.mustWait).run()
-  }
-
   return blog.jobRunner.define('email-newsletter', {
-    isDue: async () =>
-      (await newsletter.read()).isOn && (await hasWork().catch(waitForNodes)) === true,
+    isDue: async () => (await newsletter.read()).isOn,
     run: (run) => sendDue(run).catch(waitForNodes),
     onError: warnOnError(log, 'newsletter delivery failed and will be retried'),
   })

@@ -10,7 +10,6 @@ import type {
   DeliveryCounts,
   DeliveryProgress,
   MissedPost,
-  PostView,
   SendingState,
   Subscriber,
 } from '../../store/blog/blog.ts'
@@ -22,10 +21,12 @@ import { deliverAll, type Deliver, type Failure, type SubscriberMailOptions } fr
 import { planEmail, type EmailPlan } from './email-plan.ts'
 import { countEmail, rateWaitMs } from './rate-limit.ts'
 import {
+  lookUpPost,
   newestDueMs,
   readSchedule,
   waitingReaders,
   type DuePost,
+  type PostLookup,
   type Schedule,
 } from './schedule.ts'
 
@@ -39,13 +40,18 @@ const missingReportsMax = 11
 /** A delivery that is still making progress after this gets another five days. */
 const renewAfterMs = 86_400_000
 
+interface RoundSchedule extends Schedule {
+  /** The lease and the newsletter were each read from a primary quorum. */
+  readonly isConfirmed: boolean
+}
+
 export class PostRound {
   readonly #options: SubscriberMailOptions
   readonly #round: JobRun
   readonly #mustWait: (schedule: Schedule) => boolean
   readonly #breaker: CircuitBreaker
-  readonly #schedules: PromiseCache<Schedule>
-  readonly #posts: PromiseCache<PostView | undefined>
+  readonly #schedules: PromiseCache<RoundSchedule>
+  readonly #posts: PromiseCache<PostLookup>
   readonly #templates: PromiseCache<(reader: string) => EmailMessage>
   /**
    * Progress stored in this round, which reads may miss while nodes are down. Keyed by reader, and by `reader/post`.
@@ -58,8 +64,9 @@ export class PostRound {
   #recent: NonNullable<SendingState['recent']>
   #hasLease = true
   #isStopped = false
+  #isStalled = false
 
-  /** @param mustWait - whether sending has to wait for nodes that are down. */
+  /** @param mustWait - whether emails without primary quorums have to wait for nodes that are down. */
   constructor(
     options: SubscriberMailOptions,
     round: JobRun,
@@ -72,25 +79,28 @@ export class PostRound {
     this.#mustWait = mustWait
     this.#breaker = new CircuitBreaker(state, clock)
     this.#schedules = new PromiseCache(clock, { max: 1, ms: refreshMs })
-    this.#posts = new PromiseCache(clock, { max: 100, ms: refreshMs })
+    this.#posts = new PromiseCache(clock, { max: 1_000, ms: refreshMs })
     this.#templates = new PromiseCache(clock, { max: 8, ms: limits.mailPollMs })
     this.#saved = state
     this.#recent = state.recent ?? []
   }
 
-  async run(): Promise<void> {
+  /** @returns `isStalled` if some emails are waiting for nodes. */
+  async run(): Promise<{ readonly isStalled: boolean }> {
     try {
       await deliverAll(
         this.#options,
         { ...this.#round, isOver: () => this.#isOver() },
         {
+          job: 'email-newsletter',
           due: () => this.#due(),
-          send: (subscriber, deliver) => this.#sendTo(subscriber, deliver),
+          send: (...args) => this.#sendTo(...args),
           connections: () => this.#breaker.connections,
         },
       )
       // Emails aborted by a shutdown do not indicate a provider problem.
       if (!this.#round.isOver()) await this.#breaker.finish()
+      return { isStalled: this.#isStalled }
     } finally {
       await this.#saveState()
       await this.#saveCounts()
@@ -130,22 +140,23 @@ export class PostRound {
     }
   }
 
-  #schedule(): Promise<Schedule> {
+  #schedule(): Promise<RoundSchedule> {
     const { newsletter } = this.#options.blog
     return this.#schedules.getOrLoad('', async () => {
       // This detects a second holder, from a partition or an earlier release.
       this.#hasLease &&= await newsletter.postWork.acquire()
       await this.#saveState()
       await this.#saveCounts()
-      const { isOn, posts } = await newsletter.read()
+      const { isOn, posts, isConfirmed } = await newsletter.lookUp()
       this.#isStopped ||= !isOn
-      return readSchedule(this.#options, posts)
+      const schedule = await readSchedule(this.#options, posts)
+      return { ...schedule, isConfirmed: isConfirmed && (await newsletter.postWork.confirm()) }
     })
   }
 
   async *#due(): AsyncGenerator<string> {
     const { blog, clock } = this.#options
-    await blog.newsletter.announce()
+    await blog.newsletter.announce(this.#round.pace)
     this.#schedules.clear()
     const schedule = await this.#schedule()
     const { pause } = this.#breaker.state
@@ -183,8 +194,31 @@ export class PostRound {
     )
   }
 
+  /** Records whether an email has to wait. @param isConfirmed - its subscriber and posts were read from primary quorums. */
+  #stallUnless(isConfirmed: boolean, schedule: RoundSchedule): boolean {
+    if ((isConfirmed && schedule.isConfirmed) || !this.#mustWait(schedule)) return false
+    this.#isStalled = true
+    this.#isStopped ||= !schedule.isConfirmed
+    return true
+  }
+
+  /** Moves unreadable posts to the subscriber's retries, so that they do not hold up later ones. */
+  async #postpone(reader: string, plan: EmailPlan, posts: readonly MissedPost[]): Promise<void> {
+    const nowMs = this.#options.clock.nowMs()
+    const missed = posts.map((post) => {
+      const delayMs = Math.max(limits.mailRetryMs, nowMs - post.sinceMs)
+      return { ...post, retryMs: nowMs + Math.min(delayMs, limits.mailBackoffMsMax) }
+    })
+    await this.#saveProgress(reader, { missed })
+    this.#count(posts, plan, false)
+  }
+
   /** @returns whether more may be due. */
-  async #sendTo(subscriber: Subscriber, deliver: Deliver): Promise<boolean> {
+  async #sendTo(
+    subscriber: Subscriber,
+    deliver: Deliver,
+    isSubscriberConfirmed: boolean,
+  ): Promise<boolean> {
     const { blog, clock, templates, rate } = this.#options
     const { reader, email, state, delivery } = subscriber
     const schedule = await this.#schedule()
@@ -195,9 +229,16 @@ export class PostRound {
     }
     const plan = this.#plan(subscriber, schedule[state])
     const found = await Promise.all(
-      plan.posts.map(({ id }) => this.#posts.getOrLoad(id, () => blog.newsletter.post(id))),
+      plan.posts.map(({ id }) => this.#posts.getOrLoad(id, () => lookUpPost(blog, id))),
     )
-    const posts = found.filter((post) => post !== undefined)
+    const isConfirmed =
+      isSubscriberConfirmed &&
+      found.every((lookup) => lookup?.isConfirmed === true) &&
+      !schedule.unconfirmed.some(({ atMs }) => atMs > subscriber.toldMs && atMs <= plan.toldMs)
+    if (this.#stallUnless(isConfirmed, schedule)) return false
+    const unreadable = plan.posts.filter((_post, at) => found[at] === undefined)
+    if (unreadable.length > 0) return this.#postpone(reader, plan, unreadable).then(() => false)
+    const posts = found.flatMap((lookup) => lookup?.post ?? [])
     if (posts.length === 0) {
       const withdrawn = plan.posts.map((post) => ({ ...post, retryMs: null }))
       await this.#saveProgress(reader, {
@@ -212,8 +253,8 @@ export class PostRound {
     const template = await this.#templates.getOrLoad(version, () => templates.posts(posts))
 
     const waitMs = rateWaitMs(this.#recent, rate, clock.nowMs())
-    this.#isStopped ||= waitMs > rateSleepMsMax || this.#mustWait(schedule)
-    if (this.#isOver()) return false
+    this.#isStopped ||= waitMs > rateSleepMsMax
+    if (this.#isOver() || this.#stallUnless(isConfirmed, schedule)) return false
     // The subscriber is read again later, and may have unsubscribed by then.
     if (waitMs > 0) return sleep(clock, waitMs).then(() => true)
     this.#recent = countEmail(this.#recent, rate, clock.nowMs())
@@ -235,7 +276,7 @@ export class PostRound {
       () => deliver(template(reader), email),
       async (failure) => {
         await this.#recordOutcome(reader, plan, failure, mayBeRequeued)
-        const included = plan.posts.filter((_post, at) => found[at] !== undefined)
+        const included = plan.posts.filter((_post, at) => found[at]?.post !== undefined)
         this.#count(included, plan, failure === undefined)
         this.#count(plan.skipped, plan, false)
         if (failure === undefined) await this.#renew(plan, schedule[state])

@@ -2,7 +2,7 @@
 
 import { limits } from '../../kernel/limits.ts'
 import { wallMs } from '../../kernel/time-zone.ts'
-import type { Announcement, Frequency, Subscribers } from '../../store/blog/blog.ts'
+import type { Announcement, Frequency, Newsletter, Subscribers } from '../../store/blog/blog.ts'
 import type { SubscriberMailOptions } from './deliver.ts'
 
 const hourMs = 3_600_000
@@ -18,7 +18,20 @@ export interface DuePost extends Announcement {
 }
 
 /** The earliest first. */
-export type Schedule = Readonly<Record<Frequency, readonly DuePost[]>>
+export interface Schedule extends Readonly<Record<Frequency, readonly DuePost[]>> {
+  /** The due posts that were not read from a primary quorum, including those that appear to be withdrawn. */
+  readonly unconfirmed: readonly Announcement[]
+}
+
+/** Undefined if the post cannot be read now. */
+export type PostLookup = Awaited<ReturnType<Newsletter['lookUpPost']>> | undefined
+
+export function lookUpPost(
+  { jobRunner, newsletter }: SubscriberMailOptions['blog'],
+  id: string,
+): Promise<PostLookup> {
+  return jobRunner.failedItems('email-newsletter').attempt(id, () => newsletter.lookUpPost(id))
+}
 
 /** The next Sunday at 08:00 in this time zone. */
 function weeklyMs(afterMs: number, zone: string): number {
@@ -33,6 +46,7 @@ export async function readSchedule(
   announced: readonly Announcement[],
 ): Promise<Schedule> {
   const schedule: Record<Frequency, DuePost[]> = { each: [], weekly: [] }
+  const unconfirmed: Announcement[] = []
   const mailed = announced.filter(({ isMailed }) => isMailed)
   const zone = mailed.length === 0 ? 'UTC' : (await blog.settings()).timeZone
   const nowMs = clock.nowMs()
@@ -43,11 +57,15 @@ export async function readSchedule(
       const dueMs = frequency === 'each' ? Math.min(post.atMs, nowMs) : weeklyMs(post.atMs, zone)
       if (dueMs > nowMs) continue
       const isExpired = nowMs - Math.max(dueMs, post.renewedMs ?? 0) > limits.emailRetryPeriodMs
-      if (!isExpired) isPublic ??= (await blog.newsletter.post(post.id)) !== undefined
+      if (!isExpired && isPublic === undefined) {
+        const found = await lookUpPost(blog, post.id)
+        isPublic = found === undefined || found.post !== undefined
+        if (found?.isConfirmed !== true) unconfirmed.push(post)
+      }
       if (isPublic !== false) schedule[frequency].push({ ...post, dueMs, isExpired })
     }
   }
-  return schedule
+  return { ...schedule, unconfirmed }
 }
 
 /** @returns 0 if no post is due. */

@@ -15,6 +15,7 @@ import type {
   ConfirmationRequest,
   Subscription,
 } from '../../../buckets/subscribers/subscriber.ts'
+import type { Pace } from '../../kernel/background-pace.ts'
 import type { BoundedCount, LeasedJob } from './comment-operations.ts'
 import type { RecordImportSteps } from './backup-operations.ts'
 import type { PostView } from './post-view.ts'
@@ -81,6 +82,10 @@ export interface DeliveryProgress {
 export interface Subscribers {
   /** @throws OperationError `BLOG_UNSETTLED` if the subscriber was not found but may exist. */
   read(reader: string): Promise<Subscriber | undefined>
+  /** @internal Like `read`, and says whether a primary quorum responded. */
+  lookUp(
+    reader: string,
+  ): Promise<{ readonly subscriber: Subscriber | undefined; readonly isConfirmed: boolean }>
   /** Queues a confirmation email regardless of the current subscription, at most once a day and three times a month. */
   requestConfirmation(email: string, frequency: Frequency): Promise<void>
   /** Subscribes to confirmation emails queued on this server. @returns an unsubscribe function. */
@@ -184,6 +189,8 @@ export interface Newsletter {
   readonly postWork: LeasedJob
   readonly questionWork: LeasedJob
   read(): Promise<NewsletterState>
+  /** @internal Like `read`. While the cluster is unsettled, it also says whether a primary quorum responded. */
+  lookUp(): Promise<NewsletterState & { readonly isConfirmed: boolean }>
   /** Replaces the given parts; null removes one. */
   saveStatus(status: {
     readonly sending?: SendingState
@@ -195,13 +202,20 @@ export interface Newsletter {
   /** Whether a published post has yet to be announced. */
   hasNews(): Promise<boolean>
   /** Decides, once for each newly published post, whether to email it. */
-  announce(): Promise<void>
+  announce(
+    /** @internal */
+    pace?: Pace,
+  ): Promise<void>
   /** Predicts what `announce` decides if these posts are saved now. @throws OperationError `BLOG_UNSETTLED` */
   forecast(
     posts: readonly (PostFields & { readonly id: string })[],
   ): Promise<readonly EmailForecast[]>
   /** @returns undefined if the post was withdrawn or is web only. */
   post(id: string): Promise<PostView | undefined>
+  /** @internal Like `post`. While the cluster is unsettled, it also says whether a primary quorum responded. */
+  lookUpPost(
+    id: string,
+  ): Promise<{ readonly post: PostView | undefined; readonly isConfirmed: boolean }>
   /** Whether nodes are down or recovering, so that other servers may not see this server's writes. */
   isUnsettled(): boolean
 }

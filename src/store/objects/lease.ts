@@ -103,6 +103,15 @@ export class Lease implements LeasedJob {
     })
   }
 
+  confirm(): Promise<boolean> {
+    return this.#serialise(async () => {
+      const lookup = await this.#objects.lookUp(catalogs, this.#key, 'latest')
+      if (lookup.status !== 'found' || !lookup.isConfirmed) return false
+      const seen = this.#observe(lookup.object)
+      return this.#isValid(seen) && seen.entry?.holder === this.#holder && seen.competing.size === 0
+    })
+  }
+
   async done(doneMs: number = this.#clock.nowMs()): Promise<void> {
     const clock = nextClock(this.#clock.nowMs(), [(await this.#readCompletion())?.clock ?? 0])
     const completion = encodeCompletion({ writer: this.#holder, doneMs, clock })

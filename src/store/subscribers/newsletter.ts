@@ -1,7 +1,7 @@
 /**
  * Finds the posts to announce to subscribers.
  *
- *     the newest of the listing `all` ─▶ not announced yet? ─▶ its history: public for the first time? ─▶ announced
+ *     `post-candidates.ts` ─▶ not announced yet? ─▶ its history: public for the first time? ─▶ announced
  *
  * Invariants:
  * - A post is classified by its first public revision, so no later save makes an old post new.
@@ -23,16 +23,20 @@ import {
 import type { Announcement, NewsletterValue } from '../../../buckets/subscribers/newsletter.ts'
 import { listUnreadWrites, reversesUnseen, toReversibleVersion } from '../../../buckets/seen.ts'
 import { mapConcurrent } from '../../kernel/async.ts'
+import { mapPaced, unpaced, type Pace } from '../../kernel/background-pace.ts'
 import { limits } from '../../kernel/limits.ts'
 import { systemActors } from '../../kernel/reserved-names.ts'
 import { UnseenRetractionError } from '../../kernel/errors.ts'
-import type { Listings, PostView } from '../blog/blog.ts'
-import type { EmailForecast, Newsletter } from '../blog/subscriber-operations.ts'
+import type { ChangeFollower, PostView } from '../blog/blog.ts'
+import type { EmailForecast, Newsletter, NewsletterState } from '../blog/subscriber-operations.ts'
 import { unsettled } from '../objects/cluster-state.ts'
-import type { MergedObject } from '../objects/merged-object.ts'
+import { assertReadable, type MergedObject } from '../objects/merged-object.ts'
 import type { StoreCore } from '../objects/core.ts'
+import { foundObject, isConfirmed } from '../objects/replica-reader.ts'
+import type { PostDeriver } from '../posts/deriver.ts'
 import type { History } from '../posts/history.ts'
 import type { PostSource } from '../posts/post-source.ts'
+import { openPostCandidates } from './post-candidates.ts'
 import type { StoredSubscribers } from './subscribers.ts'
 
 /** A post backdated by up to this much still counts as new, since authors may set the date and keep writing. */
@@ -41,8 +45,8 @@ const backDatedMs = 3_600_000
 const importedAheadMs = 86_400_000
 /** Announcements are retained until the last weekly digest containing them has expired. */
 const announcementRetentionMs = 14 * 86_400_000
-/** Number of recent posts checked. */
-const candidatesMax = 100
+/** Earlier releases announced only this many of the newest posts. An upgrade must not email the others late. */
+const legacyCandidatesMax = 100
 
 const initialState: NewsletterValue = {
   schema: 1,
@@ -51,7 +55,8 @@ const initialState: NewsletterValue = {
 }
 
 export interface NewsletterOptions extends StoreCore {
-  readonly listings: Listings
+  readonly follower: ChangeFollower
+  readonly deriver: PostDeriver
   readonly source: PostSource
   readonly history: History
   readonly subscribers: StoredSubscribers
@@ -74,7 +79,8 @@ function toState(found: MergedObject<NewsletterValue> | undefined): NewsletterVa
 }
 
 export function openNewsletter(options: NewsletterOptions): InternalNewsletter {
-  const { clock, cluster, objects, listings, source, history, subscribers } = options
+  const { clock, cluster, objects, deriver, source, history, subscribers } = options
+  const failedItems = options.jobRunner.failedItems('email-newsletter')
 
   const read = async (): Promise<NewsletterValue> =>
     toState(await objects.readSource(newsletters, newsletterKey, 'edit'))
@@ -101,20 +107,6 @@ export function openNewsletter(options: NewsletterOptions): InternalNewsletter {
   const sinceMs = ({ isOn }: NewsletterValue): number =>
     isOn.value ? Math.max(isOn.clock - 1, clock.nowMs() - limits.emailRetryPeriodMs) : Infinity
 
-  /** Returns post ids, oldest first. */
-  const unannounced = async (stored: NewsletterValue): Promise<readonly string[]> => {
-    if (!stored.isOn.value) return []
-    const { entries } = await listings.page(
-      { kind: 'all' },
-      { limit: candidatesMax, isHomeOnly: true },
-    )
-    return entries
-      .filter((entry) => dateMs(entry) >= sinceMs(stored))
-      .map(({ id }) => id)
-      .filter((id) => !stored.posts.some((post) => post.id === id))
-      .reverse()
-  }
-
   /** @param untilMs - when the heads are replaced. */
   const firstPublic = async (
     value: PostValue,
@@ -130,13 +122,60 @@ export function openNewsletter(options: NewsletterOptions): InternalNewsletter {
     return undefined
   }
 
-  /** @returns undefined unless the post is publicly listed. */
-  const readListed = async (id: string) => {
-    const found = await source.read(id, 'edit')
+  /** Only an unsettled cluster needs the slower read that can confirm a value. */
+  const readMerged = async (id: string) => {
+    const latest = cluster.isSettled() ? undefined : await source.readLatest(id)
+    const found = latest === undefined ? await source.read(id, 'edit') : latest.found
     if (found === undefined) await cluster.assertSettled(`post ${id}`)
-    const merged = found?.merged
-    if (merged?.post.isUnconfirmed === true) throw unsettled(`post ${id}`)
-    return merged && isListedPost(merged.post, clock.nowMs()) ? merged : undefined
+    else assertReadable(objects.at('posts', id), found.found)
+    if (found?.merged?.post.isUnconfirmed === true) throw unsettled(`post ${id}`)
+    return { merged: found?.merged, isConfirmed: latest?.isConfirmed === true }
+  }
+
+  const lookUpPost: Newsletter['lookUpPost'] = async (id) => {
+    const { merged, ...evidence } = await readMerged(id)
+    const post = merged?.post
+    const isEmailed =
+      post !== undefined && isListedPost(post, clock.nowMs()) && post.webOnly !== true
+    return { ...evidence, post: isEmailed ? post : undefined }
+  }
+
+  const candidates = openPostCandidates({
+    ...options,
+    readPost: async (id) => (await readMerged(id)).merged,
+    async isEligible({ post, value }) {
+      if (!isListedPost(post, Infinity) || post.carries !== undefined) return false
+      // The history of such a post always shows the import, and thousands of announcements would not fit in one object.
+      const first = await firstPublic(value)
+      return first?.author !== systemActors.importer || dateMs(post) > first.savedAtMs
+    },
+  })
+
+  const findUnannounced = async (stored: NewsletterValue, pace: Pace) => {
+    const announced = new Set(stored.posts.map(({ id }) => id))
+    return stored.isOn.value ? candidates.find({ sinceMs: sinceMs(stored), announced, pace }) : []
+  }
+
+  const wasPassedOver = ({ posts }: NewsletterValue, publishedMs: number): boolean =>
+    candidates.isFirstPass() &&
+    posts.filter(({ atMs }) => atMs > publishedMs).length >= legacyCandidatesMax
+
+  /** @returns undefined unless the post is publicly listed. */
+  const prepareAnnouncement = async (
+    id: string,
+    stored: NewsletterValue,
+  ): Promise<Omit<Announcement, 'atMs'> | undefined> => {
+    const { merged } = await readMerged(id)
+    if (merged === undefined || !isListedPost(merged.post, clock.nowMs())) return undefined
+    const first = await firstPublic(merged.value)
+    if (first === undefined || !isNew(first, sinceMs(stored))) return { id, isMailed: false }
+    const publishedMs = Math.max(first.savedAtMs, dateMs(first.fields))
+    const { body, webOnly = false } = merged.post
+    if (isReaction(body) || webOnly || wasPassedOver(stored, publishedMs))
+      return { id, isMailed: false }
+    // The email links to the slug, which an interrupted save may not have claimed.
+    await deriver.rederive(id)
+    return { id, isMailed: true, publishedMs }
   }
 
   return {
@@ -147,13 +186,11 @@ export function openNewsletter(options: NewsletterOptions): InternalNewsletter {
 
     async hasNews() {
       const stored = await read()
-      return listOvertaken(stored).length > 0 || (await unannounced(stored)).length > 0
+      return listOvertaken(stored).length > 0 || (await findUnannounced(stored, unpaced)).length > 0
     },
 
-    async post(id) {
-      const post = (await readListed(id))?.post
-      return post?.webOnly === true ? undefined : post
-    },
+    lookUpPost,
+    post: async (id) => (await lookUpPost(id)).post,
 
     async forecast(posts) {
       const stored = toState(
@@ -186,15 +223,17 @@ export function openNewsletter(options: NewsletterOptions): InternalNewsletter {
       })
     },
 
-    async read() {
-      const { isOn, posts, sending, nodeWait } = await read()
-      return {
-        isOn: isOn.value,
-        version: toReversibleVersion({ isOn }),
-        posts: posts.map(asQueued).sort((a, b) => a.atMs - b.atMs),
-        ...(sending && { sending: sending.value }),
-        ...(nodeWait?.value && { nodeWait: nodeWait.value }),
-      }
+    read: async () => toView(await read()),
+
+    async lookUp() {
+      const lookup = await objects.lookUp(
+        newsletters,
+        newsletterKey,
+        cluster.isSettled() ? 'edit' : 'latest',
+      )
+      const found = foundObject(lookup)
+      if (found !== undefined) assertReadable(objects.at(newsletters.type, newsletterKey), found)
+      return { ...toView(toState(found)), isConfirmed: isConfirmed(lookup) }
     },
 
     saveStatus: ({ sending, nodeWait }) =>
@@ -229,25 +268,15 @@ export function openNewsletter(options: NewsletterOptions): InternalNewsletter {
       options.events.emit({ kind: 'settings' })
     },
 
-    async announce() {
+    async announce(pace = unpaced) {
       const stored = await read()
-      const announcements: Omit<Announcement, 'atMs'>[] = []
-      for (const id of await unannounced(stored)) {
-        const merged = await readListed(id)
-        if (merged === undefined) continue
-        const first = await firstPublic(merged.value)
-        const isMailed =
-          first !== undefined &&
-          isNew(first, sinceMs(stored)) &&
-          !isReaction(merged.post.body) &&
-          merged.post.webOnly !== true
-        announcements.push({
-          id,
-          isMailed,
-          ...(isMailed && { publishedMs: Math.max(first.savedAtMs, dateMs(first.fields)) }),
-        })
-      }
+      if (!stored.isOn.value) return
+      const prepared = await mapPaced(pace, await findUnannounced(stored, pace), (id) =>
+        failedItems.attempt(id, () => prepareAnnouncement(id, stored)),
+      )
+      const announcements = prepared.filter((announcement) => announcement !== undefined)
       if (announcements.length > 0 || listOvertaken(stored).length > 0) await add(announcements)
+      await candidates.endFirstPass()
     },
 
     async skipAnnouncement(post) {
@@ -257,6 +286,16 @@ export function openNewsletter(options: NewsletterOptions): InternalNewsletter {
       if ((isRecent || isPlaceholder) && (await read()).isOn.value)
         await add([{ id: post.id, isMailed: false, ...(isPlaceholder && { isPlaceholder }) }])
     },
+  }
+}
+
+function toView({ isOn, posts, sending, nodeWait }: NewsletterValue): NewsletterState {
+  return {
+    isOn: isOn.value,
+    version: toReversibleVersion({ isOn }),
+    posts: posts.map(asQueued).sort((a, b) => a.atMs - b.atMs),
+    ...(sending && { sending: sending.value }),
+    ...(nodeWait?.value && { nodeWait: nodeWait.value }),
   }
 }
 

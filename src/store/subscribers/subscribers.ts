@@ -42,7 +42,9 @@ import type {
 import type { StoreCore } from '../objects/core.ts'
 import { readCurrent } from '../objects/current-value.ts'
 import { idOfKey } from '../objects/keys.ts'
+import { assertReadable } from '../objects/merged-object.ts'
 import { removeObjects } from '../objects/remove.ts'
+import { isConfirmed, requireKnown } from '../objects/replica-reader.ts'
 import { readIndexPage } from './subscriber-index.ts'
 
 /** The rate limit window for confirmation emails, and the retention of unconfirmed addresses. */
@@ -184,19 +186,20 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
     for (const state of ['each', 'weekly']) yield* readersIn(subscriberField, termRange(state))
   }
 
+  const lookUp: Subscribers['lookUp'] = async (reader) => {
+    const key = subscriberObjectKey(reader)
+    const lookup = await objects.lookUp(subscribers, key, 'latest')
+    const found = requireKnown(lookup, 'a subscriber')
+    if (found !== undefined) assertReadable(objects.at(subscribers.type, key), found)
+    const subscriber = await toSubscriberIfKnown(reader, found?.value)
+    return { subscriber, isConfirmed: isConfirmed(lookup) }
+  }
+
   return {
     due,
     onAsked: listeners.add,
-
-    async read(reader) {
-      const found = await objects.find(
-        subscribers,
-        subscriberObjectKey(reader),
-        'latest',
-        'a subscriber',
-      )
-      return toSubscriberIfKnown(reader, found?.value)
-    },
+    lookUp,
+    read: async (reader) => (await lookUp(reader)).subscriber,
 
     async requestConfirmation(address, frequency) {
       const issues = new Issues()
@@ -398,10 +401,13 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
     },
 
     async forgetUnconfirmed() {
+      const failedItems = core.jobRunner.failedItems('purge-unconfirmed')
       const untilMs = Math.max(0, clock.nowMs() - unconfirmedRetentionMs)
       for await (const reader of due('unconfirmed', untilMs)) {
         const key = subscriberObjectKey(reader)
-        const found = await objects.readSource(subscribers, key, 'edit')
+        const found = await failedItems.attempt(key, () =>
+          objects.readSource(subscribers, key, 'edit'),
+        )
         const value = found?.value
         // The confirmation may be on a node that is down.
         if (value === undefined || subscriptionState(value) !== undefined || !cluster.isSettled())

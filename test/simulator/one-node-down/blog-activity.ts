@@ -11,6 +11,7 @@ import { Transcript, User } from './transcript.ts'
 
 const password = 'a long and unusual password'
 const moderator = 'eve@example.org'
+const subscriber = 'sam@example.org'
 const webhookUrl = 'https://receiver.example.com/hook'
 /** Every worker has run after this long, and every server's cache and search index are current. */
 const deliveryMs = limits.mailPollMs + 15_000
@@ -69,7 +70,7 @@ export class BlogActivity {
 
   async setUp(): Promise<void> {
     const server = this.#server
-    const { authors, newsletter } = server.blog
+    const { authors, newsletter, subscribers } = server.blog
     await authors.add({ name: 'owner', role: 'admin', password }, 'owner')
     await authors.add({ name: 'ada', role: 'author', password }, 'owner')
     await authors.add({ name: 'eve', role: 'editor', email: moderator, password }, 'owner')
@@ -79,6 +80,7 @@ export class BlogActivity {
       this.#oldPosts.push(await server.createPost({ ...fields, slug: `${topic}-0` }))
     }
     await newsletter.setEnabled(true, 'owner')
+    await subscribers.importOne({ email: subscriber, state: 'each', createdMs: undefined })
     const api = new User('client', server, new Transcript(), server.token)
     await api.request('/api/webhooks', { json: { url: webhookUrl } })
   }
@@ -257,7 +259,8 @@ export class BlogActivity {
       editor.request(path, { form: { every: ids.join(' '), ...fields } })
     await submit({ do: 'tag', tag: this.#name('notes') })
     await editor.request(path, fillForm(await submit({ do: 'published' }), 'id="publish-step"'))
-    await this.#cluster.advance(15_000)
+    // Otherwise the time of the next poll would decide whether the retracted posts are emailed.
+    await this.#cluster.advance(deliveryMs)
     await submit({ do: 'deleted', every: ids[0] })
     await submit({ do: 'draft', every: ids[1] })
     for (const [index, status] of [410, 404, 200].entries())
@@ -299,18 +302,14 @@ export class BlogActivity {
   }
 
   #recordEmails(from: number): void {
-    // Delivery is at least once, and a duplicate keeps its id.
-    const emails = new Map(
-      this.#cluster.emails.slice(from).map((email) => [`${email.to} ${email.id}`, email]),
-    )
-    for (const { to, subject, text } of emails.values()) {
-      // The newsletter pauses while a node is down.
-      const isNewsletter = /\/posts\/(?:essay|note)-/.test(text)
-      if (!isNewsletter && to !== moderator) this.transcript.record(`${to}, ${subject}`, text)
-    }
+    for (const { to, subject, text } of this.#cluster.emails.slice(from))
+      if (to !== moderator) this.transcript.record(`${to}, ${subject}`, text)
+    const ids = this.#cluster.emails.map(({ to, id }) => `${to} ${id}`)
+    expect(ids).toEqual([...new Set(ids)])
+    expect(this.#readInbox(subscriber)).toContain(this.#name('essay'))
     // The exact time decides which other comments the moderator's email includes.
     const inbox = this.#readInbox(moderator)
-    this.transcript.record(moderator, [...new Set(inbox.match(/^> held.*/gm))].join('\n'))
+    this.transcript.record(moderator, (inbox.match(/^> held.*/gm) ?? []).join('\n'))
     expect(inbox).toContain(this.#name('held'))
     for (const topic of topics)
       expect(this.#readInbox(this.#email(topic))).toContain(this.#name('reply'))

@@ -11,8 +11,6 @@ const variableParts: readonly (readonly [RegExp, string])[] = [
   [/\b[0-9a-z]{26,}\b/g, 'HASH'],
   [/\d{1,2}:\d\d(?::\d\d(?:\.\d+)?)?(?:\s[AP]M)?/g, 'TIME'],
   [/just now|\d+ (?:second|minute)s? ago/g, 'TIME'],
-  // The newsletter pauses while a node is down.
-  [/Not emailed|Emails sent: \d+/g, ''],
 ]
 const shownLinesMax = 4
 const shownLabelsMax = 12

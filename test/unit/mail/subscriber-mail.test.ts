@@ -261,7 +261,7 @@ describe('newsletter delivery on several servers', () => {
     expect(await pollAfter(hour)).toEqual([])
   })
 
-  test('waits an hour while nodes are down, to avoid duplicates across a partition', async () => {
+  test('waits an hour without primary quorums, to avoid duplicates across a partition', async () => {
     await publish('Bread')
     vi.spyOn(blog.newsletter, 'isUnsettled').mockReturnValue(true)
     expect(await pollAfter(minute)).toEqual([])
