@@ -32,11 +32,7 @@ export interface Post extends PostFields {
   readonly revision: string
 }
 
-type NewPost = Partial<PostFields> & {
-  readonly publishedAt?: string
-  readonly kind?: 'page'
-  readonly webOnly?: true
-}
+type NewPost = Partial<PostFields> & { readonly publishedAt?: string; readonly kind?: 'page' }
 
 export interface Comment {
   readonly id: string

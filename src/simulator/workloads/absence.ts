@@ -79,9 +79,8 @@ export const absence: Workload<World> = defineWorkload(weights, async (fixture) 
     return new Client(world.server((index + 1) % world.servers.length), report)
   }
 
-  // This workload checks no emails.
   const create = (actor: Actor): Promise<Post> =>
-    createPost(useOtherServer(actor), token, `${tag}-${actor.word}`, { tags: [tag], webOnly: true })
+    createPost(useOtherServer(actor), token, `${tag}-${actor.word}`, { tags: [tag] })
 
   async function publish(actor: Actor): Promise<Post> {
     const post = await create(actor)
