@@ -57,7 +57,8 @@ export function createSender(
     if (limit === 0) return false
     try {
       const since = outbox.value.cursor
-      const page = await blog.changeLog.read({ audience, since, limit, acceptsDelay: !isOnce })
+      const request = { audience, since, limit, acceptsDelay: !isOnce } as const
+      const page = await blog.changeLog.read({ ...request, waitsForRewind: true })
       await outbox.save(enqueue(outbox.value, webhook, page, clock.nowMs()))
       return page.hasMore
     } catch (error) {

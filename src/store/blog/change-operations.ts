@@ -25,6 +25,8 @@ export interface ChangeRequest {
   readonly limit: number
   /** For a caller that polls continuously: scans only after a change is detected, which may take another second. */
   readonly acceptsDelay?: boolean
+  /** @internal Returns empty pages while the changes of a fault are being repeated, and then lists each of them once. */
+  readonly waitsForRewind?: boolean
 }
 
 export interface ChangePage {

@@ -12,24 +12,39 @@ import { parseSource, type FeedStore, type Position } from './feed-store.ts'
 import type { FeedContext } from './observe.ts'
 import type { Reconciler } from './reconciler.ts'
 
+/** Servers share failure times, so they consider the cluster settled within this long of each other. */
+const settleSpreadMs = 5_000
+
 export async function readPage(
   context: FeedContext,
   reconciler: Reconciler,
-  { since, limit, acceptsDelay = false }: ChangeRequest,
+  { since, limit, acceptsDelay = false, waitsForRewind = false }: ChangeRequest,
 ): Promise<ChangePage> {
   const { store } = context
   const cursor = await resolveCursor(context, since === 'now' ? undefined : since)
-  // Only scans that start on a reliable cluster repeat the unconfirmed records. Rewinding before that lists them twice.
-  const mayRewind = store.isReliable()
+  const isRewindPending = cursor.rewindTo !== null
   // A client that is paging through a backlog does not need to wait for newer changes.
-  const progress =
-    cursor.position.source === undefined ? await reconciler.catchUp(acceptsDelay) : 'skipped'
+  const skipsScans =
+    cursor.position.source !== undefined && !(isRewindPending && store.isReliable())
+  const progress = skipsScans ? 'skipped' : await reconciler.catchUp(acceptsDelay)
   const wasReliable = store.isReliable()
+  // Rewinding before the unconfirmed records are repeated lists them twice, and so does reading the repeats first.
+  const mayRewind = wasReliable && !skipsScans && reconciler.hasRepeated()
+  const mayBeRepeating =
+    (wasReliable || isAboutToSettle(context)) && !(progress instanceof StoreError)
+  if (waitsForRewind && isRewindPending && !mayRewind && mayBeRepeating) {
+    return {
+      changes: [],
+      next: encodeCursor(cursor),
+      hasMore: progress === 'running',
+      isSettled: false,
+    }
+  }
   const head = (await store.readHead())?.sequence ?? 0
 
   let { position, rewindTo } = cursor
   if (since === 'now') position = { order: head }
-  if (rewindTo !== null && mayRewind && wasReliable && progress === 'done') {
+  if (rewindTo !== null && mayRewind) {
     position = { order: rewindTo }
     rewindTo = null
   }
@@ -56,6 +71,11 @@ export async function readPage(
     hasMore: last !== undefined || progress !== 'done',
     isSettled: wasReliable && rewindTo === null,
   }
+}
+
+function isAboutToSettle({ store, cluster }: FeedContext): boolean {
+  const remainingMs = limits.unsettledMs - (cluster.failureAgeMs() ?? 0)
+  return store.phase() === 'healing' && remainingMs <= settleSpreadMs
 }
 
 function lastPassedSequence({ order, source }: Position): number {

@@ -34,6 +34,7 @@ export class Reconciler {
   #recentScan: Scan = Promise.resolve(undefined)
   #isRecentScanQueued = false
   #deepScan: Scan | undefined
+  #hasRepeated = false
   /** This and all following times are monotonic. */
   #lastDeepScan:
     | { readonly phase: ClusterPhase; readonly endedMs: number; readonly pauseMs: number }
@@ -55,6 +56,11 @@ export class Reconciler {
   lagMs(): number {
     const nowMs = this.#context.clock.monotonicMs()
     return nowMs - this.#requestedMs > lagExpiryMs ? 0 : nowMs - (this.#behindSinceMs ?? nowMs)
+  }
+
+  /** Whether the unconfirmed records have been repeated since the last read on an unreliable cluster. */
+  hasRepeated(): boolean {
+    return this.#hasRepeated
   }
 
   /** Announces the writes that precede this call. @returns `running` if that takes too long. */
@@ -112,8 +118,10 @@ export class Reconciler {
   async #scanDeepIfDue(): Scan {
     const last = this.#lastDeepScan
     const nowMs = this.#context.clock.monotonicMs()
-    const pausesElapsed =
-      last?.phase === this.#context.store.phase() ? (nowMs - last.endedMs) / last.pauseMs : Infinity
+    const phase = this.#context.store.phase()
+    this.#hasRepeated &&= phase === 'healthy'
+    const isCurrent = last?.phase === phase && (phase !== 'healthy' || this.#hasRepeated)
+    const pausesElapsed = isCurrent ? (nowMs - last.endedMs) / last.pauseMs : Infinity
     if (pausesElapsed < 1) return undefined
     this.#deepScan ??= this.#catchError(this.#scanDeep()).finally(() => {
       this.#deepScan = undefined
@@ -131,6 +139,7 @@ export class Reconciler {
     const shouldRepeat = phase === 'healthy' || (phase === 'incomplete' && last?.phase !== phase)
     if (shouldRepeat) await this.#scanner.repeatUnconfirmed()
     else await this.#scanner.releaseInterrupted()
+    this.#hasRepeated = phase === 'healthy' && store.isReliable()
     // A change of phase, which one timeout can cause, is no reason to read the sources early.
     const isEarly = last !== undefined && startedMs < last.endedMs + last.pauseMs
     if (isEarly && !this.#scanner.changes.isRecheckDue()) {
