@@ -1,5 +1,6 @@
 /** Checks the blog's accounts, pending comments, last export and additional sites. */
 
+import { ignoreUnsettled } from '../../kernel/errors.ts'
 import { pluralise } from '../../kernel/text.ts'
 import { reservedNames } from '../../kernel/reserved-names.ts'
 import type { AuthorView, BoundedCount, OtherSite } from '../../store/blog/blog.ts'
@@ -10,8 +11,16 @@ import { note, ok, wrong, type Finding, formatAge, type Findings } from './findi
 
 /** Changes by an account with a reserved name are indistinguishable from system actions. */
 export async function checkAccounts({ blog }: CheckContext): Promise<Findings> {
-  const found = await Promise.all(reservedNames.map((name) => blog.authors.read(name)))
-  return assessAccounts(found.filter((account) => account !== undefined))
+  try {
+    const found = await Promise.all(reservedNames.map((name) => blog.authors.read(name)))
+    return assessAccounts(found.filter((account) => account !== undefined))
+  } catch (error) {
+    ignoreUnsettled(error)
+    // While a node is down, a new process cannot confirm that a name is unused, but it can list the accounts.
+    const listed = await blog.authors.list()
+    if (listed.length === 0) throw error
+    return assessAccounts(listed.filter(({ name }) => reservedNames.includes(name)))
+  }
 }
 
 /** @param reserved - accounts with reserved names. Closed accounts are ignored. */

@@ -17,7 +17,15 @@ import {
   probeContent,
 } from './check.ts'
 import { isRiak2 } from './nodes.ts'
-import { formatNames, ok, wrong, type Finding, note, type Findings } from './finding.ts'
+import {
+  formatNames,
+  ok,
+  withOutageRole,
+  wrong,
+  type Finding,
+  note,
+  type Findings,
+} from './finding.ts'
 import type { Random } from '../../kernel/ports.ts'
 import { mapConcurrent } from '../../kernel/async.ts'
 
@@ -234,9 +242,12 @@ export function assessDvv(facts: readonly DvvFacts[], admin: string): Findings {
   const [first] = untried
   if (first !== undefined) {
     findings.push(
-      note(
-        `could not test dvv_enabled of ${formatNames(untried.map(({ type }) => type))}: ${first.reason}`,
-        `${admin} bucket-type status ${first.type} shows it`,
+      withOutageRole(
+        'unchecked',
+        note(
+          `could not test dvv_enabled of ${formatNames(untried.map(({ type }) => type))}: ${first.reason}`,
+          `${admin} bucket-type status ${first.type} shows it`,
+        ),
       ),
     )
   }

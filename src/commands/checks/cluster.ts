@@ -4,6 +4,7 @@
  *
  *     each node ──preflist of a key──▶ the owners of its replicas, up or not
  *               ──get, pr=all──▶ fails immediately if one of them is down
+ *               ──get, n_val=1──▶ after a failure or timeout, tests each member alone
  *
  * A preflist over Protocol Buffers does not show which nodes are down.
  *
@@ -14,9 +15,10 @@
 import { postType, bucketTypes } from '../../../buckets/bucket-types.ts'
 import { StoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
+import type { Location } from '../../kernel/location.ts'
 import type { Random } from '../../kernel/ports.ts'
 import { classifyNodes, ringMembers, type RingReport } from '../../riak/cluster-identity.ts'
-import type { RiakKv } from '../../riak/riak-kv.ts'
+import type { GetOptions, RiakKv } from '../../riak/riak-kv.ts'
 import { mapConcurrent } from '../../kernel/async.ts'
 import type { ReachableNode } from './probe-nodes.ts'
 import {
@@ -31,6 +33,7 @@ import {
   formatNames,
   note,
   ok,
+  withOutageRole,
   wrong,
   type Finding,
   type Findings,
@@ -42,12 +45,17 @@ export interface KeyProbe {
   readonly isMet: boolean
 }
 
+/** `hung`: requests time out, because Riak has not yet noticed that the member does not respond. */
+type MemberState = 'up' | 'down' | 'hung'
+
 /** One node's view of the cluster. */
 export interface ClusterFacts {
   readonly address: string
   readonly node: string
   /** Undefined if the node returned no preflists. All nodes are queried for the same keys. */
   readonly probes: readonly KeyProbe[] | undefined
+  /** The members that were tested alone, because a probe failed. */
+  readonly members?: ReadonlyMap<string, MemberState>
   /** Why the query failed. Absent if the Riak version has no preflists. */
   readonly failure?: string
   /** Required bucket types that the node does not have. */
@@ -80,7 +88,8 @@ export async function checkCluster({
   site,
 }: CheckContext): Promise<Findings> {
   if (isEmbedded || reachable.length === 0) return []
-  const facts = await Promise.all(reachable.map((node) => inspectNode(node, site)))
+  const names = reachable.map(({ node }) => node)
+  const facts = await Promise.all(reachable.map((node) => inspectNode(node, site, names)))
   const aliases = new Set<string>()
   for (const [a, b] of findSameNamePairs(reachable)) {
     if (await isSameStore(a.riak, b.riak, random)) aliases.add(`${a.address} ${b.address}`)
@@ -99,14 +108,19 @@ const probeKeys: readonly string[] = Array.from({ length: checkRingKeys }, (_, a
 async function inspectNode(
   { address, node, riak }: ReachableNode,
   site: string,
+  reachable: readonly string[],
 ): Promise<ClusterFacts> {
   try {
-    const looks = await mapConcurrent(probeKeys, limits.storeConcurrency, (key) =>
-      probeKey(riak, key),
-    )
+    const { probes, members } = await probeRing(riak)
+    const slow = reachable.find((name) => members.get(name) === 'hung')
+    if (slow !== undefined) {
+      return { address, node, probes: undefined, failure: `a read from ${slow} timed out` }
+    }
     const lacks = await findMissingTypes(riak)
+    // A coverage query would wait for the hung member.
+    if ([...members.values()].includes('hung')) return { address, node, probes, members, lacks }
     const hasData = lacks.length > 0 ? false : await hasPosts(riak, site)
-    return { address, node, probes: looks, lacks, hasData }
+    return { address, node, probes, members, lacks, hasData }
   } catch (error) {
     if (!(error instanceof StoreError)) throw error
     const failureInfo = hasNoPreflists(error) ? {} : { failure: toSingleLine(error.message) }
@@ -114,17 +128,41 @@ async function inspectNode(
   }
 }
 
-async function probeKey(riak: RiakKv, key: string): Promise<KeyProbe> {
-  const at = { type: 'default', bucket: probeBucket, key }
-  const preflist = await riak.preflist(at)
-  const owners = [...new Set(preflist.map(({ node }) => node))]
+async function probeRing(riak: RiakKv) {
+  let hasTimedOut = false
+  const keys = await mapConcurrent(probeKeys, limits.storeConcurrency, async (key) => {
+    const at = { type: 'default', bucket: probeBucket, key }
+    const owners = [...new Set((await riak.preflist(at)).map(({ node }) => node))]
+    // Waiting for every key would exceed the timeout of the check.
+    const state = hasTimedOut ? 'hung' : await readState(riak, at, allOwners)
+    hasTimedOut ||= state === 'hung'
+    return { at, owners, state }
+  })
+  const members = new Map<string, MemberState>()
+  if (keys.some(({ state }) => state !== 'up')) {
+    const byFirstOwner = new Map(keys.map(({ at, owners: [first = ''] }) => [first, at]))
+    await mapConcurrent([...byFirstOwner], limits.storeConcurrency, async ([member, at]) => {
+      members.set(member, await readState(riak, at, firstOwner))
+    })
+  }
+  const isUp = (member: string): boolean => (members.get(member) ?? 'up') === 'up'
+  const probes = keys.map(({ owners, state }): KeyProbe => ({
+    owners,
+    isMet: state === 'hung' ? owners.every(isUp) : state === 'up',
+  }))
+  return { probes, members }
+}
+
+const allOwners: GetOptions = { pr: 'all', timeoutMs: limits.ringProbeMs }
+const firstOwner: GetOptions = { r: 1, firstOwnerOnly: true, timeoutMs: 2 * limits.ringProbeMs }
+
+async function readState(riak: RiakKv, at: Location, options: GetOptions): Promise<MemberState> {
   try {
-    await riak.get(at, { pr: 'all' })
-    return { owners, isMet: true }
+    await riak.get(at, options)
+    return 'up'
   } catch (error) {
-    if (error instanceof StoreError && error.code === 'BLOG_QUORUM_UNMET') {
-      return { owners, isMet: false }
-    }
+    if (error instanceof StoreError && error.code === 'BLOG_QUORUM_UNMET') return 'down'
+    if (error instanceof StoreError && error.code === 'BLOG_TIMEOUT') return 'hung'
     throw error
   }
 }
@@ -162,13 +200,13 @@ function ownersSeenBy({ probes: looks }: ClusterFacts): readonly string[] | unde
  * the queried node.
  */
 function findSuspectNodes(
-  { node, probes: looks = [] }: ClusterFacts,
+  { node, probes: looks = [], members }: ClusterFacts,
   reachable: ReadonlySet<string>,
 ) {
   const up = new Set(looks.filter(({ isMet }) => isMet).flatMap(({ owners }) => owners))
   const unmet = looks
     .filter(({ isMet }) => !isMet)
-    .map(({ owners }) => owners.filter((owner) => !up.has(owner)))
+    .map(({ owners }) => owners.filter((owner) => !up.has(owner) && members?.get(owner) !== 'up'))
   const downOwners = new Set(unmet.flat().filter((owner) => !reachable.has(owner)))
   const unexplained = unmet.filter((owners) => !owners.some((owner) => downOwners.has(owner)))
   const unseen = new Set(unexplained.flat().filter((owner) => owner !== node))
@@ -298,15 +336,29 @@ function assessDownNodes(
     down.size === 1
       ? 'with one node down, the blog works normally after five minutes; a missing page returns 503 instead of 404 if most of its primary replicas are down'
       : 'with several nodes down, some pages come from the cache or return 503, and lists in /admin may fail'
-  findings.push(
-    unreachable.length > 0
-      ? note(`${subject} down; fallback nodes accept writes and hand them off later`, effect)
+  const isHung = [...down].every((node) =>
+    facts.some(({ members }) => members?.get(node) === 'hung'),
+  )
+  const hung = `${subject} not responding to the other nodes, so some requests time out`
+  const hungEffect =
+    'Riak usually marks such a node as down within a minute, and then uses fallback nodes'
+  let cause: Finding
+  if (unreachable.length > 0) {
+    cause = isHung
+      ? note(hung, hungEffect)
+      : note(`${subject} down; fallback nodes accept writes and hand them off later`, effect)
+  } else {
+    cause = isHung
+      ? wrong(
+          hung,
+          `run riak ping on that machine, and restart the node if that fails; ${hungEffect}`,
+        )
       : wrong(
           `${subject} down, although every address in RIAK_NODES responds; fallback nodes are in use`,
           `on that machine: riak ping, riak start; ${admin} cluster status shows it as down! (member-status lists even a dead node as valid); ${effect}`,
-        ),
-  )
-  return findings
+        )
+  }
+  return [...findings, withOutageRole('cause', cause)]
 }
 
 /** Whether a preflist failed because the node does not support preflist requests (Riak before 2.1). */

@@ -28,12 +28,14 @@ import { checkStored } from './scan-store.ts'
 import {
   toSingleLine,
   withCheckName,
+  withOutageRole,
   note,
   wrong,
   type Finding,
   type NamedFinding,
   type Findings,
 } from './finding.ts'
+import { isOutageError, summariseOutage } from './outage.ts'
 import { checkRestore } from './restore.ts'
 import { openStateFile } from '../../bootstrap/state-file.ts'
 
@@ -134,6 +136,12 @@ export async function examineStore(
   const reachable = nodes.filter((node) => node.kind === 'answers')
   const disconnect = () => Promise.all(reachable.map(({ riak }) => riak.stop()))
   const close = (): void => void disconnect()
+  // The summary of an outage needs all later findings, so they wait for it to stay in order.
+  const deferred: NamedFinding[] = []
+  const collect = (finding: NamedFinding): void => {
+    if (deferred.length === 0 && finding.outageRole === undefined) report(finding)
+    else deferred.push(finding)
+  }
   signal?.addEventListener('abort', close)
   try {
     if (signal?.aborted === true) return nodes
@@ -146,15 +154,16 @@ export async function examineStore(
       admin: chooseAdminCommand(store.riakAdmin, nodes),
     }
     const isSelected = (check: Check): boolean => check.isQuick || context.isThorough
-    await runChecks(nodeChecks.filter(isSelected), context, report)
+    await runChecks(nodeChecks.filter(isSelected), context, collect)
     if (reachable.length === 0) return nodes
     // The ring monitor determines whether "not found" is reliable. A server has already started it.
     if (context.isThorough) await store.blog.ring.start()
-    await runChecks(storeChecks.filter(isSelected), context, report)
+    await runChecks(storeChecks.filter(isSelected), context, collect)
     return nodes
   } finally {
     signal?.removeEventListener('abort', close)
     await disconnect()
+    for (const finding of summariseOutage(deferred)) report(finding)
   }
 }
 
@@ -204,7 +213,8 @@ async function runWithTimeout(check: Check, context: CheckContext): Promise<Find
 function reportTimeout({ name }: Check): Finding {
   const seconds = Math.round(checkTimeoutMs / 1_000)
   const message = `${name}: timed out after ${seconds} s`
-  return wrong(message, 'see the node findings, and try again when the nodes respond')
+  const advice = 'see the node findings, and try again when the nodes respond'
+  return withOutageRole('unchecked', wrong(message, advice))
 }
 
 /** @throws `error` unless it is a StoreError. */
@@ -216,12 +226,13 @@ function reportFailure({ name }: Check, error: unknown): Findings {
     const message = `${name}: cannot be checked now, because too few replicas are reliable`
     const advice =
       'a node is down or recovering (try again in five minutes), or the cluster is responding slowly'
-    return [note(message, advice)]
+    return [withOutageRole('unchecked', note(message, advice))]
   }
   if (error.code === 'BLOG_NO_INDEXES') {
     return [note(`${name}: cannot be checked without secondary indexes`)]
   }
-  return [wrong(`${name}: ${toSingleLine(error.message)}`, adviceFor(error))]
+  const finding = wrong(`${name}: ${toSingleLine(error.message)}`, adviceFor(error))
+  return [isOutageError(error) ? withOutageRole('unchecked', finding) : finding]
 }
 
 const adviceByCode: Partial<Record<StoreErrorCode, string>> = {

@@ -44,6 +44,23 @@ export interface Finding {
   readonly what: string
   /** What to do, if possible as a command. */
   readonly advice?: string | undefined
+  /** Removed by `summariseOutage` before the finding is reported. */
+  readonly outageRole?: OutageRole
+}
+
+/** How a finding relates to a node that is down. */
+export type OutageRole =
+  /** An address in RIAK_NODES does not respond. The node may still serve the cluster. */
+  | 'unreachable'
+  /** The other members cannot reach a node. */
+  | 'cause'
+  /** Expected while a node is down. */
+  | 'effect'
+  /** The check has no result, which a node that is down explains. */
+  | 'unchecked'
+
+export function withOutageRole(outageRole: OutageRole, finding: Finding): Finding {
+  return { ...finding, outageRole }
 }
 
 export type Findings = readonly Finding[]

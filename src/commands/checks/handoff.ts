@@ -3,7 +3,7 @@
 import type { CommandOutput, HandoffStatus } from '../../http/app.tsx'
 import { pluralise } from '../../kernel/text.ts'
 import type { CheckContext } from './check.ts'
-import { note, ok, type Findings } from './finding.ts'
+import { note, ok, withOutageRole, type Findings } from './finding.ts'
 import { runTransfersCommand } from './transfers-command.ts'
 
 /** The report omits a node or some of its partitions, or lists a transfer such as a repair. */
@@ -34,13 +34,19 @@ export async function checkHandoff(
   if (handoff.state === 'none') return [ok('no handoff is pending')]
   return [
     handoff.state === 'pending'
-      ? note(
-          `handoff is pending for ${pluralise(handoff.partitions, 'partition')}: some reads may be out of date`,
-          `if this lasts while all nodes are up, check that ${admin} transfer-limit is not 0 and that the handoff port is open`,
+      ? withOutageRole(
+          'effect',
+          note(
+            `handoff is pending for ${pluralise(handoff.partitions, 'partition')}: some reads may be out of date`,
+            `if this lasts while all nodes are up, check that ${admin} transfer-limit is not 0 and that the handoff port is open`,
+          ),
         )
-      : note(
-          'handoff status is unknown: RIAK_TRANSFERS_COMMAND failed, or its output is inconclusive',
-          `run it as this user: it must print the output of ${admin} transfers`,
+      : withOutageRole(
+          'unchecked',
+          note(
+            'handoff status is unknown: RIAK_TRANSFERS_COMMAND failed, or its output is inconclusive',
+            `run it as this user: it must print the output of ${admin} transfers`,
+          ),
         ),
   ]
 }

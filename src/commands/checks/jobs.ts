@@ -19,12 +19,14 @@ import { JobRefusedError, StoreError, type JobFailureReason } from '../../kernel
 import { limits } from '../../kernel/limits.ts'
 import type { RiakKv } from '../../riak/riak-kv.ts'
 import { withProbe, type CheckContext, createProbeLocation } from './check.ts'
+import { isOutageError } from './outage.ts'
 import type { Location } from '../../kernel/location.ts'
 import {
   toSingleLine,
   formatNames,
   note,
   ok,
+  withOutageRole,
   wrong,
   type Finding,
   type Findings,
@@ -139,6 +141,8 @@ async function runJob(
     return { kind: isExpected(rows) ? 'runs' : 'differs' }
   } catch (error) {
     if (!(error instanceof StoreError) || error.code === 'BLOG_NO_BUCKET_TYPE') throw error
+    // These say nothing about the module.
+    if (isOutageError(error) || error.code === 'BLOG_OVERLOADED') throw error
     const reason = error instanceof JobRefusedError ? error.reason : 'failed'
     return { kind: 'refused', reason, message: error.message }
   }
@@ -207,9 +211,12 @@ export function assessJobs(facts: readonly JobFacts[]): Findings {
   const lacking = facts.filter(
     ({ erlang: result }) => result.kind === 'refused' && result.reason !== 'not-allowed',
   )
-  return lacking.length === 0
-    ? findings
-    : [...findings, assessMissingModule(lacking, erlang, facts)]
+  if (lacking.length === 0) return findings
+  const missing = assessMissingModule(lacking, erlang, facts)
+  // A job also crashes if one of its vnodes goes down.
+  const hasCrashed = lacking.every((member) => isRejected(member.erlang, 'failed'))
+  const isInconclusive = hasCrashed && missing.state === 'wrong'
+  return [...findings, isInconclusive ? withOutageRole('unchecked', missing) : missing]
 }
 
 /** Members without the module, or on which it fails. */

@@ -6,7 +6,15 @@ import { connectFailures } from '../../riak/riak-kv.ts'
 import type { NodeFacts, ReachableNode } from './probe-nodes.ts'
 import type { CheckContext } from './check.ts'
 import { groupBy } from '../../kernel/group-by.ts'
-import { ok, wrong, type Finding, formatNames, note, type Findings } from './finding.ts'
+import {
+  ok,
+  withOutageRole,
+  wrong,
+  type Finding,
+  formatNames,
+  note,
+  type Findings,
+} from './finding.ts'
 
 export function assessNodes(
   nodes: readonly NodeFacts[],
@@ -38,7 +46,8 @@ function reportUnreachable(
   }
   const reason = extractReason(error, address)
   const message = `node ${address} is unreachable: ${reason}`
-  return wrong(message, isEmbedded ? 'start it: npm start' : adviceFor(reason, address))
+  const advice = isEmbedded ? 'start it: npm start' : adviceFor(reason, address)
+  return withOutageRole('unreachable', wrong(message, advice))
 }
 
 /** The message of the error contains the reason for each address. */
@@ -91,8 +100,8 @@ function adviceFor(reason: string, address: string): string {
     return 'the machine cannot be reached: is it up, and is there a route from here?'
   }
   return (
-    'the node hangs, or packets are being dropped: run riak ping on that machine, and check that no ' +
-    `firewall blocks ${address}`
+    'the node hangs, or packets are being dropped: run riak ping on that machine; if that fails, restart the node, ' +
+    `otherwise check the network between here and ${address}`
   )
 }
 

@@ -3,7 +3,15 @@
 import { limits } from '../../kernel/limits.ts'
 import type { CheckContext } from './check.ts'
 import type { RingState } from '../../store/blog/blog.ts'
-import { note, ok, wrong, formatNames, formatAge, type Findings } from './finding.ts'
+import {
+  note,
+  ok,
+  withOutageRole,
+  wrong,
+  formatNames,
+  formatAge,
+  type Findings,
+} from './finding.ts'
 
 export async function checkSettled({ blog }: CheckContext): Promise<Findings> {
   return assessSettled({
@@ -39,9 +47,12 @@ export function assessSettled(facts: SettledFacts): Findings {
     ]
   }
   return [
-    note(
-      `the store is reachable, but a node is down or recovering${seen}: "not found" is trusted only for keys with a majority of reliable primary replicas`,
-      `this clears automatically ${minutes} minutes after the node recovers`,
+    withOutageRole(
+      'effect',
+      note(
+        `the store is reachable, but a node is down or recovering${seen}: "not found" is trusted only for keys with a majority of reliable primary replicas`,
+        `this clears automatically ${minutes} minutes after the node recovers`,
+      ),
     ),
   ]
 }

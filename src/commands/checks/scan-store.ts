@@ -26,6 +26,7 @@ import {
   withCheckName,
   note,
   ok,
+  withOutageRole,
   wrong,
   type Finding,
   type Findings,
@@ -293,7 +294,8 @@ function assessFailures(facts: readonly TypeFacts[]): Findings {
   const [first] = failed
   if (first?.failure === undefined) return []
   const types = joinWithAnd(failed.map(({ type }) => type))
-  return [wrong(`could not check all of ${types}: ${toSingleLine(first.failure)}`, 'see above')]
+  const message = `could not check all of ${types}: ${toSingleLine(first.failure)}`
+  return [withOutageRole('unchecked', wrong(message, 'see above'))]
 }
 
 function formatKeyCount(facts: readonly TypeFacts[]): string {

@@ -15,7 +15,7 @@ import {
   createProbeLocation,
   probeContent,
 } from './check.ts'
-import { formatNames, ok, wrong, type Findings } from './finding.ts'
+import { formatNames, ok, withOutageRole, wrong, type Findings } from './finding.ts'
 
 export interface IndexFacts {
   readonly queriedCount: number
@@ -132,9 +132,12 @@ export function assessIndexes(facts: IndexFacts): Findings {
   }
   if (isFound === false) {
     return [
-      wrong(
-        'a query did not find a newly written index entry',
-        'if a node is down or recovering, try again in five minutes; otherwise check error.log on the nodes',
+      withOutageRole(
+        'unchecked',
+        wrong(
+          'a query did not find a newly written index entry',
+          'if a node is down or recovering, try again in five minutes; otherwise check error.log on the nodes',
+        ),
       ),
     ]
   }
