@@ -161,14 +161,12 @@ async function startServer(
     discardPageCopies: (closed) => discardPageCopies(closed, { ...environment, blog, log }),
   })
   stops.unshift(() => sites.close())
-  await Promise.all([site.app.start(), sites.start()])
+  const heartbeat = { start: () => void stops.unshift(blog.monitoring.servers.register(identity)) }
+  await site.start({ sites, heartbeat: node === undefined ? heartbeat : undefined })
   if (shutdown.isRequested()) return
-  if (node === undefined) stops.unshift(blog.monitoring.servers.register(identity))
   httpServer.attach(sites)
   // The HTTP server now depends on everything else, so it must stop first.
   stops.unshift(() => httpServer.close())
-  blog.sweeper.start()
-  blog.indexScheduler.start()
   printAddresses(options, node, url, setup)
   for (const finding of await findProblems()) terminal.printStderr(formatFinding(finding))
   // Checks a cluster in the background; the embedded node needs no check.

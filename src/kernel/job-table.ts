@@ -1,4 +1,4 @@
-/** Every background job of a server. `job-runner.ts` runs them, and only them. */
+/** Every background job of a server. `job-runner.ts` runs them, and `src/server/site-jobs.ts` starts them. */
 
 import type { Backoff } from './backoff.ts'
 import { limits } from './limits.ts'
@@ -69,6 +69,7 @@ export const jobTable: JobTable = {
   'report-index-job': { everyMs: 1_000, isExact: true },
   'resume-erasures': { everyMs: minute, isExact: true },
   'drop-legacy-documents': { everyMs: minute, isExact: true },
+  'backfill-content-index': { everyMs: 10 * minute, firstMs: 0, isExact: true },
   // Caches
   'poll-changes': { everyMs: 800, firstMs: 0, isExact: true },
   'poll-changes-idle': { everyMs: 4_000, isExact: true },
@@ -78,6 +79,14 @@ export const jobTable: JobTable = {
   'save-page-snapshots': { everyMs: minute, firstMs: 5_000, isExact: true },
   'sync-local-state': { everyMs: 15_000, firstMs: 0, isExact: true },
   'poll-sites': { everyMs: 5_000, isExact: true },
+  // Built-in search
+  'update-search-index': {
+    everyMs: 1_000,
+    firstMs: 0,
+    idleMs: minute,
+    isExact: true,
+    backoff: { firstMs: 1_000, maxMs: 4_000 },
+  },
   // OpenSearch
   'sync-search-index': { ...search, everyMs: 4_000, firstMs: 0 },
   'index-recent-posts': { ...search, everyMs: 500 },
@@ -92,6 +101,8 @@ export const jobTable: JobTable = {
   'poll-webhooks': { ...webhook, everyMs: 2_500, idleMs: minute },
   'send-webhook': { ...webhook, everyMs: 1_000, lease: webhookLease },
   'report-spam': { everyMs: 10_000, firstMs: soon },
+  // Statistics
+  'flush-views': { everyMs: 10_000 },
   // Monitoring
   'probe-ring': { everyMs: limits.ringPollMs },
   'check-clock': { everyMs: minute, firstMs: 0 },
@@ -126,6 +137,7 @@ type LocalJobName =
   | 'report-index-job'
   | 'resume-erasures'
   | 'drop-legacy-documents'
+  | 'backfill-content-index'
   | 'poll-changes'
   | 'poll-changes-idle'
   | 'read-shared-scan'
@@ -133,10 +145,12 @@ type LocalJobName =
   | 'save-page-snapshots'
   | 'sync-local-state'
   | 'poll-sites'
+  | 'update-search-index'
   | 'read-search-status'
   | 'purge-unconfirmed'
   | 'poll-webhooks'
   | 'report-spam'
+  | 'flush-views'
   | 'probe-ring'
   | 'check-clock'
   | 'write-heartbeat'

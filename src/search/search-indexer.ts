@@ -13,9 +13,11 @@
  */
 
 import { toBatches, waitAtMost } from '../kernel/async.ts'
+import { backoffMs, type Backoff } from '../kernel/backoff.ts'
 import { StoreError } from '../kernel/errors.ts'
+import type { Job, JobRun } from '../kernel/job-runner.ts'
 import { limits } from '../kernel/limits.ts'
-import type { Clock, Log, Threads, Timer, AtomicFile } from '../kernel/ports.ts'
+import type { Clock, Log, Threads, AtomicFile } from '../kernel/ports.ts'
 import type {
   Blog,
   ChangeBatch,
@@ -32,13 +34,8 @@ import { startSearchThread, type SearchThread } from './search-thread.ts'
 const searchSaveMs = 1_800_000
 /** The save interval during the initial build. */
 const searchSaveBuildingMs = 60_000
-/** How often an idle indexer checks whether a fault has ended. */
-const faultCheckMs = 60_000
-/** The bounds of the exponential backoff after an error. */
-const searchRetryMsMin = 1_000
-const searchRetryMsMax = 60_000
-/** The backoff limit during a store outage, so that indexing resumes soon after recovery. */
-const outageRetryMsMax = 4_000
+/** The pause before a new thread, while threads keep exiting within `maxMs` of their start. */
+const restartBackoff: Backoff = { firstMs: 1_000, maxMs: 60_000 }
 /** The queue limit for changed posts. Overflow triggers a rescan. */
 const defaultPendingChangesMax = 1_000
 
@@ -48,7 +45,10 @@ export const fullIndexAdvice =
   'set RINGPOST_SEARCH_URL to use OpenSearch (docs/opensearch.md), or raise RINGPOST_MEMORY_MB if it is below 768'
 
 export interface SearchIndexerDeps {
-  readonly blog: Pick<Blog, 'site' | 'postScan' | 'listings' | 'changes' | 'events' | 'follower'> &
+  readonly blog: Pick<
+    Blog,
+    'site' | 'postScan' | 'listings' | 'changes' | 'events' | 'follower' | 'jobRunner'
+  > &
     Partial<Pick<Blog, 'localState'>>
   readonly clock: Clock
   readonly log: Log
@@ -82,10 +82,18 @@ const catchUpWaitMs = 250
 
 const emptyState: IndexState = { posts: 0, known: 0, bytes: 0, isFull: false }
 
+interface StartedThread {
+  readonly thread: SearchThread
+  readonly changes: ChangeSubscription
+  /** Monotonic. */
+  readonly startedMs: number
+}
+
 export class SearchIndexer {
+  readonly #job: Job
   readonly #deps: SearchIndexerDeps
   /** The running thread. It is also assigned to `#thread` once the index has loaded. */
-  #started: SearchThread | undefined
+  #started: StartedThread | undefined
   #thread: SearchThread | undefined
   #index: IndexState = emptyState
   /** All posts have been read once. */
@@ -104,17 +112,22 @@ export class SearchIndexer {
   readonly #pending = new Map<string, PostUpdate>()
   /** Whether changes were missed, which requires catching up from the checkpoint. */
   #isBehind = false
-  #pace: StoppablePace | undefined
-  #running: Promise<void> | undefined
+  /** Unlike the job's own pace, it pauses only while the server has traffic. */
+  readonly #pace: StoppablePace
   #isStopping = false
-  /** Interrupts the current sleep. */
-  #wake: (() => void) | undefined
-  /** Whether a changed post should interrupt the sleep. */
-  #isListening = false
-  #unsubscribers: (() => void)[] = []
+  #isFailing = false
+  #exitsInRow = 0
 
   constructor(deps: SearchIndexerDeps) {
     this.#deps = deps
+    this.#pace = proportionalPace(deps.clock, deps.requestCount)
+    this.#job = deps.blog.jobRunner.define('update-search-index', {
+      clock: deps.clock,
+      isDue: () => this.#thread === undefined || this.#pending.size > 0 || this.#mustCatchUp(),
+      run: (run) => this.#update(run),
+      onDue: (wake) => this.#subscribe(wake),
+      onError: (error) => this.#onError(error),
+    })
   }
 
   /** Undefined while no thread has loaded the index. */
@@ -143,33 +156,36 @@ export class SearchIndexer {
 
   /** Starts indexing in the background. Idempotent. */
   start(): void {
-    if (this.#running !== undefined || this.#isStopping) return
-    this.#pace = proportionalPace(this.#deps.clock, this.#deps.requestCount)
-    const { events } = this.#deps.blog
-    this.#unsubscribers = [
-      events.on('seen', ({ update }) => this.#enqueue(update)),
-      events.on('many', () => {
-        this.#isBehind = true
-        if (this.#isListening) this.#wake?.()
-      }),
-    ]
-    this.#running = this.#run()
+    if (!this.#isStopping) this.#job.start()
   }
 
   /** Saves the index if it has changed. Idempotent. */
   async stop(): Promise<void> {
     this.#isStopping = true
-    for (const unsubscribe of this.#unsubscribers.splice(0)) unsubscribe()
-    this.#pace?.stop()
-    this.#wake?.()
-    await this.#running
+    this.#pace.stop()
+    await this.#job.stop()
     if (this.#thread !== undefined && !this.#isSaved) {
       await this.#save(this.#thread).catch((error: unknown) => {
         this.#warn('the search index could not be saved', error)
       })
     }
-    await this.#started?.end()
+    await this.#started?.thread.end()
     this.#thread = undefined
+  }
+
+  #subscribe(wake: () => void): () => void {
+    const { events } = this.#deps.blog
+    const unsubscribers = [
+      events.on('seen', ({ update }) => {
+        this.#enqueue(update)
+        wake()
+      }),
+      events.on('many', () => {
+        this.#isBehind = true
+        wake()
+      }),
+    ]
+    return () => unsubscribers.forEach((unsubscribe) => unsubscribe())
   }
 
   #enqueue(changed: PostUpdate): void {
@@ -179,43 +195,43 @@ export class SearchIndexer {
       return
     }
     this.#pending.set(changed.post.id, changed)
-    if (this.#isListening) this.#wake?.()
   }
 
-  /** Starts a thread, and another one whenever it ends, until `stop`. */
-  async #run(): Promise<void> {
-    let retryMs: number = searchRetryMsMin
-    while (!this.#mustStop()) {
-      const thread = startSearchThread(this.#deps, {
-        site: this.#deps.blog.site,
-        bytesMax: this.#deps.bytesMax,
-        textCharsMax: this.#deps.textCharsMax,
-      })
-      this.#started = thread
-      const startedMs = this.#deps.clock.monotonicMs()
-      const ended = thread.over.then((reason) => {
-        if (!this.#isStopping) this.#warn('rebuilding the search index', reason)
-        this.#thread = undefined
-        this.#isComplete = false
-        this.#wake?.()
-      })
-      await this.#runThread(thread)
-      if (this.#mustStop()) return
-      await thread.end()
-      await ended
-      // Back off if threads keep exiting soon after they start.
-      const livedMs = this.#deps.clock.monotonicMs() - startedMs
-      if (livedMs > searchRetryMsMax) retryMs = searchRetryMsMin
-      await this.#sleep(retryMs)
-      retryMs = Math.min(retryMs * 2, searchRetryMsMax)
+  async #update({ rest }: JobRun): Promise<void> {
+    const { thread, changes, startedMs } = (this.#started ??= this.#startThread())
+    try {
+      if (!thread.hasEnded()) await this.#followChanges(thread, changes)
+      this.#isFailing = false
+    } catch (error) {
+      if (!thread.hasEnded()) throw error
     }
+    if (!thread.hasEnded()) return
+    await thread.end()
+    await thread.over
+    this.#started = this.#thread = undefined
+    if (this.#deps.clock.monotonicMs() - startedMs > restartBackoff.maxMs) this.#exitsInRow = 0
+    rest(backoffMs(restartBackoff, ++this.#exitsInRow))
   }
 
-  /** Returns when the thread has ended, or after `stop`. */
-  async #runThread(thread: SearchThread): Promise<void> {
-    let retryMs: number = searchRetryMsMin
-    let isLoaded = false
-    const changes = this.#deps.blog.follower.follow({
+  #onError(error: unknown): void {
+    const event = 'search indexing failed and will be retried'
+    if (!(error instanceof StoreError)) this.#deps.log.write('error', event, { error })
+    // Log only once per outage.
+    else if (!this.#isFailing) this.#warn(event, error)
+    this.#isFailing = true
+    this.#isBehind = true
+  }
+
+  #startThread(): StartedThread {
+    const { blog, clock, bytesMax, textCharsMax } = this.#deps
+    const thread = startSearchThread(this.#deps, { site: blog.site, bytesMax, textCharsMax })
+    void thread.over.then((reason) => {
+      if (!this.#isStopping) this.#warn('rebuilding the search index', reason)
+      this.#thread = undefined
+      this.#isComplete = false
+      this.#job.wake()
+    })
+    const changes = blog.follower.follow({
       types: ['posts'],
       includesImports: true,
       comparesEntries: true,
@@ -225,22 +241,7 @@ export class SearchIndexer {
       },
       handle: (batch) => this.#indexBatch(thread, batch),
     })
-    while (!this.#mustStop() && !thread.hasEnded()) {
-      try {
-        if (!isLoaded) await this.#load(thread)
-        isLoaded = true
-        await this.#followChanges(thread, changes)
-      } catch (error) {
-        if (error instanceof PaceStopped || thread.hasEnded()) return
-        this.#isBehind = true
-        const event = 'search indexing failed and will be retried'
-        if (!(error instanceof StoreError)) this.#deps.log.write('error', event, { error })
-        // Log only once per outage.
-        else if (retryMs === searchRetryMsMin) this.#warn(event, error)
-        await this.#sleep(retryMs)
-        retryMs = Math.min(retryMs * 2, outageRetryMsMax)
-      }
-    }
+    return { thread, changes, startedMs: clock.monotonicMs() }
   }
 
   async #load(thread: SearchThread): Promise<void> {
@@ -268,22 +269,31 @@ export class SearchIndexer {
     this.#thread = thread
   }
 
-  /** Keeps the index up to date, and saves it from time to time, until the thread ends. */
   async #followChanges(thread: SearchThread, changes: ChangeSubscription): Promise<void> {
-    while (!this.#mustStop() && !thread.hasEnded()) {
-      const sinceSavedMs = this.#deps.clock.monotonicMs() - this.#savedAtMs
-      const isDue = sinceSavedMs >= searchSaveMs
-      if (this.#isBehind || isDue || changes.isRecheckDue()) await this.#catchUp(thread, changes)
+    if (this.#thread === undefined) await this.#load(thread)
+    if (this.#isStopping) return
+    if (this.#mustCatchUp()) {
+      const isSaveDue = this.#isSaveDue()
+      await this.#catchUp(thread, changes)
       if (thread.hasEnded()) return
       await this.#indexPending(thread)
-      if (isDue && !this.#isSaved) await this.#save(thread)
-      if (isDue) this.#savedAtMs = this.#deps.clock.monotonicMs()
-      if (this.#pending.size > 0 || this.#isBehind) continue
-      this.#isListening = true
-      const untilSaveMs = this.#savedAtMs + searchSaveMs - this.#deps.clock.monotonicMs()
-      await this.#sleep(Math.min(untilSaveMs, faultCheckMs))
-      this.#isListening = false
+      if (isSaveDue && !this.#isSaved) await this.#save(thread)
+      else if (isSaveDue) this.#savedAtMs = this.#deps.clock.monotonicMs()
     }
+    await this.#indexPending(thread)
+  }
+
+  #mustCatchUp(): boolean {
+    return this.#isBehind || this.#isSaveDue() || this.#started?.changes.isRecheckDue() === true
+  }
+
+  #isSaveDue(): boolean {
+    return this.#deps.clock.monotonicMs() - this.#savedAtMs >= searchSaveMs
+  }
+
+  #requestSave(): void {
+    this.#savedAtMs = -Infinity
+    this.#job.wake()
   }
 
   async #wasReset(): Promise<boolean> {
@@ -310,7 +320,7 @@ export class SearchIndexer {
 
   /** Reads the posts whose current version is not indexed yet, or may not be. */
   async #indexBatch(thread: SearchThread, { changes, isRecheck }: ChangeBatch): Promise<boolean> {
-    if (this.#mustStop()) throw new PaceStopped()
+    if (this.#isStopping) throw new PaceStopped()
     const versions = changes.map(({ key, changedMs }) => ({ id: key, changedMs }))
     const unknown = await thread.request('unknown', { changes: versions })
     this.#unread = unknown.length
@@ -334,9 +344,9 @@ export class SearchIndexer {
     let indexing = Promise.resolve()
     try {
       for (const ids of toBatches(postIds, limits.searchBatchPosts)) {
-        const found = await this.#pace?.pace(() => this.#deps.blog.postScan.readMany(ids))
+        const found = await this.#pace.pace(() => this.#deps.blog.postScan.readMany(ids))
         await indexing
-        indexing = this.#put(thread, [...(found?.values() ?? [])]).then(() => {
+        indexing = this.#put(thread, [...found.values()]).then(() => {
           onIndexed?.(ids.length)
         })
         indexing.catch(() => undefined)
@@ -365,10 +375,10 @@ export class SearchIndexer {
       this.#index = await thread.request('put', { posts: batch })
       this.#isSaved = false
       // Save now, because the snapshot still contains the erased post's words.
-      if (batch.some(({ isErased }) => isErased)) this.#savedAtMs = -Infinity
+      if (batch.some(({ isErased }) => isErased)) this.#requestSave()
       if (this.#index.isFull && !wasFull) {
         // `doctor` reads this state from the snapshot.
-        this.#savedAtMs = -Infinity
+        this.#requestSave()
         this.#deps.log.write('warn', fullIndexProblem, { advice: fullIndexAdvice })
       }
     }
@@ -390,23 +400,6 @@ export class SearchIndexer {
     } catch (error) {
       this.#warn('the search index could not be saved', error)
     }
-  }
-
-  /** Waits for some time, or until `#wake` is called. */
-  async #sleep(ms: number): Promise<void> {
-    if (this.#isStopping) return
-    let timer: Timer | undefined
-    await new Promise<void>((resolve) => {
-      this.#wake = resolve
-      timer = this.#deps.clock.after(ms, resolve)
-    })
-    this.#wake = undefined
-    timer?.cancel()
-  }
-
-  /** A method, because the value may change during an `await`. */
-  #mustStop(): boolean {
-    return this.#isStopping
   }
 
   #warn(event: string, reason: unknown): void {

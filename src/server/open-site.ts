@@ -30,6 +30,7 @@ import { startSearch, SearchPool } from './start-search.ts'
 import type { OpenSite } from './sites/active-sites.ts'
 import { pageCopiesPath } from './sites/page-cache-files.ts'
 import type { SiteOpener } from './sites/sites.ts'
+import { startJobs, type SiteComponents } from './site-jobs.ts'
 import { createTransactionalSender, openWorkers, openSpamCheck } from './site-workers.ts'
 import type { SpamCheck } from '../spam/spam-check.ts'
 import type { Machine } from '../bootstrap/machine.ts'
@@ -65,6 +66,7 @@ export interface SiteOptions {
 export interface RunningSite extends OpenSite {
   readonly app: AppWithParts
   readonly spamCheck: SpamCheck
+  start(shared: Pick<SiteComponents, 'sites' | 'heartbeat'>): Promise<void>
 }
 
 export function openSite(
@@ -102,10 +104,10 @@ export function openSite(
   const { metrics } = app.parts
   const site = { blog, metrics, url, secret, spamCheck, rendered }
   const workers = openWorkers(environment, machine, site)
-  workers.start()
   return {
     app,
     spamCheck,
+    start: (shared) => startJobs({ ...shared, blog, app, search, workers }),
     fetch(request, bindings) {
       // The app's middleware would send the same response, but routing and promises add a fifth to its CPU time.
       const cached = request.method === 'GET' ? pages.fromMemory(request, bindings) : undefined
@@ -165,9 +167,7 @@ export function createSiteOpener(
       search: environment.openSearch === undefined ? searches.add(begin) : begin(),
       more: { firstApp },
     })
-    await site.app.start()
-    blog.sweeper.start()
-    blog.indexScheduler.start()
+    await site.start({ sites: undefined, heartbeat: undefined })
     return { ...site, close: () => closeAll([() => site.close(), () => blog.stop()]) }
   }
   return {

@@ -9,7 +9,7 @@ import {
 } from '../http/app.tsx'
 import { createReplyEmails } from '../http/comments/reply-emails.ts'
 import { sleep } from '../kernel/async.ts'
-import type { Clock } from '../kernel/ports.ts'
+import type { Clock, WebhookClient } from '../kernel/ports.ts'
 import { emailBacklogCounters } from '../mail/backlog.ts'
 import { observeMailer } from '../mail/email-results.ts'
 import { createReplyMail } from '../mail/reply-mail.ts'
@@ -18,6 +18,7 @@ import {
   EmailRejected,
   openBulkMailer,
   openMailer,
+  type BulkMailer,
   type MailAccount,
   type Mailer,
 } from '../mail/mailer.ts'
@@ -53,46 +54,83 @@ export interface WorkerSite {
   readonly metrics: Pick<Metrics, 'isScraped' | 'recordBacklog' | 'recordEmail'>
 }
 
-/** An active site calls `start`. Maintenance of an inactive site calls `once`. */
-export function openWorkers(
-  environment: Environment,
-  machine: Machine,
-  site: WorkerSite,
-): JobGroup {
-  const { clock, log } = machine
-  const { blog, spamCheck: check } = site
-  const { jobRunner } = blog
+/** The services that the workers call. The simulator supplies its own. */
+export interface WorkerPorts extends Pick<Machine, 'clock' | 'log' | 'downloads'> {
+  /** Whether this data centre sends email, webmentions and webhooks. */
+  readonly isSender: boolean
+  readonly mail: MailPorts | undefined
+  readonly webhookClient: WebhookClient
+  readonly searchCluster: ReturnType<typeof findSearchCluster>
+  /** How often each webhook reads the feed. */
+  readonly feedPollMs?: number
+}
+
+interface MailPorts {
+  readonly rate?: MailAccount['rate'] | undefined
+  readonly mailer: Mailer
+  readonly openBulkMailer: () => BulkMailer
+}
+
+type MailWorkerName = 'moderators' | 'replies' | 'confirmations' | 'newsletter'
+type WorkerName = MailWorkerName | 'spam' | 'mentions' | 'webhooks' | 'openSearch' | 'backlog'
+
+/** `site-jobs.ts` starts those of an active site. Maintenance of an inactive site calls `once`. */
+export interface Workers extends Omit<JobGroup, 'start'> {
+  /** Undefined if the configuration disables the worker. */
+  readonly byName: Readonly<Record<WorkerName, JobGroup | undefined>>
+}
+
+export function openWorkers(environment: Environment, machine: Machine, site: WorkerSite): Workers {
   const { mail, centre, sendingCentre = centre } = environment
-  // A lease cannot exclude a data centre to which it has not replicated yet.
-  const isSender = centre === sendingCentre
-  const mentions = openMentions(machine, site)
-  const client = createWebhookClient(environment.webhookHosts)
+  const ports: WorkerPorts = {
+    ...machine,
+    // A lease cannot exclude a data centre to which it has not replicated yet.
+    isSender: centre === sendingCentre,
+    mail: mail && {
+      mailer: openMailer(mail),
+      openBulkMailer: () => openBulkMailer(mail),
+      rate: mail.rate,
+    },
+    webhookClient: createWebhookClient(environment.webhookHosts),
+    searchCluster: findSearchCluster(environment, machine.clock),
+  }
+  return createWorkers(ports, site)
+}
+
+export function createWorkers(ports: WorkerPorts, site: WorkerSite): Workers {
+  const { clock, log, isSender, mail, searchCluster, webhookClient: client } = ports
+  const { blog, metrics, spamCheck: check } = site
+  const { jobRunner } = blog
+  const mentions = openMentions(ports, site)
   // Every data centre counts, so that the backlog stays visible if the sending one is down.
   const counters = {
     ...(mail && emailBacklogCounters(blog, clock)),
     ...(mentions && { webmention: () => countMentions(blog) }),
     webhook: () => blog.webhooks.backlog(),
   }
-  const cluster = findSearchCluster(environment, clock)
-  const workers = [
-    createReportWorker({ reports: blog.reports, check, clock, jobRunner, log }),
-    ...(isSender && mail !== undefined ? openMail(mail, machine, site) : []),
-    isSender ? mentions : undefined,
-    isSender
+  const email = isSender && mail !== undefined ? openMail(mail, ports, site) : undefined
+  const byName: Workers['byName'] = {
+    spam: createReportWorker({ reports: blog.reports, check, clock, jobRunner, log }),
+    moderators: email?.moderators,
+    replies: email?.replies,
+    confirmations: email?.confirmations,
+    newsletter: email?.newsletter,
+    mentions: isSender ? mentions : undefined,
+    webhooks: isSender
       ? createWebhookDispatcher({
+          ...ports,
           blog,
           client,
           postUrl: (post) => site.url + postPath(post),
-          clock,
-          log,
         })
       : undefined,
-    cluster && new OpenSearchFeeder({ blog, clock, log, ...cluster }),
-    createBacklogSampler({ jobRunner, log, site: blog.site, counters, metrics: site.metrics }),
-  ].filter((worker) => worker !== undefined)
-  const jobs = combineJobs(workers)
+    openSearch: searchCluster && new OpenSearchFeeder({ blog, clock, log, ...searchCluster }),
+    backlog: createBacklogSampler({ jobRunner, log, site: blog.site, counters, metrics }),
+  }
+  const jobs = combineJobs(Object.values(byName).filter((worker) => worker !== undefined))
   return {
-    ...jobs,
+    byName,
+    once: () => jobs.once(),
     stop() {
       check.stop()
       return jobs.stop()
@@ -105,30 +143,34 @@ async function countMentions({ mentions, monitoring }: Blog): Promise<number> {
   return isEnabled ? monitoring.webmentionBacklog() : 0
 }
 
-function openMail(mail: MailAccount, { clock, log }: Machine, site: WorkerSite): JobGroup[] {
+function openMail(
+  mail: MailPorts,
+  { clock, log }: WorkerPorts,
+  site: WorkerSite,
+): Record<MailWorkerName, JobGroup> {
   const { blog, url } = site
   const { replyNotifications } = blog
   const { recordEmail } = site.metrics
-  const shared = { mailer: observeMailer(openMailer(mail), recordEmail), clock, log }
+  const shared = { mailer: observeMailer(mail.mailer, recordEmail), clock, log }
   const templates = createSubscriberEmails(site)
   const bulk = {
     blog,
     templates,
-    openMailer: () => observeMailer(openBulkMailer(mail), recordEmail),
+    openMailer: () => observeMailer(mail.openBulkMailer(), recordEmail),
     clock,
     log,
   }
-  return [
-    createCommentMail({ ...shared, blog, url }),
-    createReplyMail({
+  return {
+    moderators: createCommentMail({ ...shared, blog, url }),
+    replies: createReplyMail({
       ...shared,
       jobRunner: blog.jobRunner,
       notifications: replyNotifications,
       templates: createReplyEmails(site),
     }),
-    createConfirmationMail(bulk),
-    createPostMail({ ...bulk, rate: mail.rate }),
-  ]
+    confirmations: createConfirmationMail(bulk),
+    newsletter: createPostMail({ ...bulk, rate: mail.rate }),
+  }
 }
 
 /** Retry delays for transactional email. Greylisting commonly requires five minutes. */

@@ -399,7 +399,7 @@ export function assembleBlog(options: BlogOptions): Blog {
       start() {
         sweeper.start()
         changes.sharing.start()
-        backfill.start()
+        backfill.job.start()
         erasures.scheduler.start()
         clockJob?.start()
       },
@@ -407,7 +407,7 @@ export function assembleBlog(options: BlogOptions): Blog {
         await Promise.all([
           sweeper.stop(),
           changes.sharing.stop(),
-          backfill.stop(),
+          backfill.job.stop(),
           erasures.scheduler.stop(),
           clockJob?.stop(),
         ])

@@ -2,7 +2,7 @@
 
 import type { Clock, Log, Threads, AtomicFile } from '../../src/kernel/ports.ts'
 import { openSearch, type Search } from '../../src/search/search.ts'
-import type { Blog } from '../../src/store/blog/blog.ts'
+import type { SearchIndexerDeps } from '../../src/search/search-indexer.ts'
 import { recordingLog } from './open-blog.ts'
 import { realClock } from './real-clock.ts'
 import { searchThreads } from '../../src/simulator/world/search-threads.ts'
@@ -30,7 +30,7 @@ export function memoryFile(): MemoryFile {
 }
 
 export function searchOn(
-  blog: Pick<Blog, 'site' | 'postScan' | 'listings' | 'changes' | 'events' | 'follower'>,
+  blog: SearchIndexerDeps['blog'],
   options: {
     readonly clock?: Clock
     readonly log?: Log

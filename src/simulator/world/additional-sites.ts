@@ -4,6 +4,7 @@ import { siteSecret } from '../../bootstrap/session-secret.ts'
 import { createApp, type AppWithParts, type Library } from '../../http/app.tsx'
 import type { AtomicFile } from '../../kernel/ports.ts'
 import { closeAll } from '../../server/open-site.ts'
+import { startJobs } from '../../server/site-jobs.ts'
 import type { OpenSite } from '../../server/sites/active-sites.ts'
 import { openLibrary } from '../../server/sites/library.ts'
 import { openSiteList, Sites } from '../../server/sites/sites.ts'
@@ -22,8 +23,8 @@ export interface AdditionalSitesOptions extends Pick<Process, 'clock' | 'log'> {
 
 export interface AdditionalSites {
   readonly library: Library
-  /** @returns a handler that selects the site by the `Host` header. */
-  start(firstApp: AppWithParts): Promise<RequestHandler>
+  /** `fetch` selects the site by the `Host` header. */
+  serve(firstApp: AppWithParts): { start(): Promise<void>; readonly fetch: RequestHandler }
 }
 
 export async function openAdditionalSites(
@@ -52,9 +53,8 @@ export async function openAdditionalSites(
       copies: { file: file(`pages-${site.name}`), version: 'simulator' },
       stateFile: file(`state-${site.name}`),
     })
-    await app.start()
-    if (options.runsWorkers)
-      for (const worker of [blog.sweeper, blog.indexScheduler]) worker.start()
+    const absent = { search: undefined, workers: undefined, sites: undefined, heartbeat: undefined }
+    await (options.runsWorkers ? startJobs({ ...absent, blog, app }) : app.start())
     return {
       fetch: (request) => app.fetch(request),
       isBusy: () => blog.backgroundJobs.isRunning(),
@@ -64,7 +64,7 @@ export async function openAdditionalSites(
 
   return {
     library,
-    async start(firstApp) {
+    serve(firstApp) {
       const sites = new Sites({
         clock,
         log,
@@ -76,9 +76,11 @@ export async function openAdditionalSites(
         open: (site) => openSite(site, firstApp),
         maintain: () => Promise.resolve(),
       })
-      await sites.start()
-      return (request) =>
-        sites.fetch(request, { incoming: { headers: Object.fromEntries(request.headers) } })
+      return {
+        start: () => sites.start(),
+        fetch: (request) =>
+          sites.fetch(request, { incoming: { headers: Object.fromEntries(request.headers) } }),
+      }
     },
   }
 }

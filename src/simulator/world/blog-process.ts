@@ -7,22 +7,15 @@ import '../../store/legacy/erase-writers.ts'
 import '../../store/legacy/shared-document.ts'
 import '../../store/working-copies/replica.ts'
 
-import { openMentions } from '../../server/site-workers.ts'
+import { startJobs } from '../../server/site-jobs.ts'
+import { createWorkers, type Workers } from '../../server/site-workers.ts'
 import { getClusterRequirements } from '../../commands/store/open-store.ts'
-import { createApp, createSubscriberEmails, type AppWithParts } from '../../http/app.tsx'
-import { postPath } from '../../http/urls/links.ts'
-import { createReplyEmails } from '../../http/comments/reply-emails.ts'
+import { createApp, type AppWithParts } from '../../http/app.tsx'
 import type { PeerNetwork, AtomicFile } from '../../kernel/ports.ts'
-import { createReplyMail } from '../../mail/reply-mail.ts'
-import { createCommentMail } from '../../mail/comment-mail.ts'
-import { createPostMail } from '../../mail/subscribers/post-mail.ts'
-import { createConfirmationMail } from '../../mail/subscribers/confirmation-mail.ts'
 import { connectRiak } from '../../riak/client/connect-riak.ts'
 import { openSearch } from '../../search/search.ts'
-import { createReportWorker } from '../../spam/report-worker.ts'
 import type { Blog } from '../../store/blog/blog.ts'
 import { openBlog } from '../../store/open-blog.ts'
-import { createWebhookDispatcher } from '../../webhooks/dispatcher.ts'
 import { openAdditionalSites, type RequestHandler } from './additional-sites.ts'
 import { cheapPasswords } from './cheap-passwords.ts'
 import type { ExternalServices } from './external-services.ts'
@@ -76,8 +69,7 @@ export async function startBlogProcess(ports: BlogPorts): Promise<BlogProcess> {
     file: file('search'),
     program: new URL('about:blank'),
   })
-  search.start()
-  const sites = ports.servesAdditionalSites
+  const additional = ports.servesAdditionalSites
     ? await openAdditionalSites({
         ...ports,
         firstBlog: blog,
@@ -92,46 +84,43 @@ export async function startBlogProcess(ports: BlogPorts): Promise<BlogProcess> {
     ...machine,
     blog,
     search,
-    ...(sites && { library: sites.library }),
+    ...(additional && { library: additional.library }),
     config: { publicUrl: blogUrl, trustProxy: 1, secret: sessionSecret, sendsMail: true },
     spam: { check: services.spamCheck, mode: 'act' },
     copies: { file: file('pages'), version: 'simulator' },
     stateFile: file('state'),
     webhookClient: services.webhookClient(clock),
   })
-  await app.start()
-  if (ports.runsWorkers) startWorkers(ports, { blog, app })
-  return { blog, app, fetch: sites ? await sites.start(app) : (request) => app.fetch(request) }
+  const sites = additional?.serve(app)
+  if (ports.runsWorkers) {
+    const workers = openWorkers(ports, { blog, app })
+    await startJobs({ blog, app, search, workers, sites, heartbeat: undefined })
+  } else {
+    search.start()
+    await Promise.all([app.start(), sites?.start()])
+  }
+  return { blog, app, fetch: sites?.fetch ?? ((request) => app.fetch(request)) }
 }
 
-function startWorkers(
+function openWorkers(
   { clock, log, services }: BlogPorts,
   { blog, app }: Pick<BlogProcess, 'blog' | 'app'>,
-): void {
-  const source = { blog, url: blogUrl, secret: sessionSecret, rendered: app.parts.web.rendered }
+): Workers {
+  const { metrics, web } = app.parts
+  const { spamCheck } = services
   const mailer = services.mailer(clock)
-  const shared = { clock, log, blog, mailer, jobRunner: blog.jobRunner }
-  const bulk = { ...shared, templates: createSubscriberEmails(source), openMailer: () => mailer }
-  const workers = [
-    blog.sweeper,
-    blog.indexScheduler,
-    createReportWorker({ ...shared, reports: blog.reports, check: services.spamCheck }),
-    createCommentMail({ ...shared, url: blogUrl }),
-    createReplyMail({
-      ...shared,
-      notifications: blog.replyNotifications,
-      templates: createReplyEmails(source),
-    }),
-    createConfirmationMail(bulk),
-    createPostMail(bulk),
-    openMentions({ ...shared, downloads: services.web(clock) }, source),
-    // Polling the feed each second would dominate the CPU time of a run.
-    createWebhookDispatcher({
-      ...shared,
-      client: services.webhookClient(clock),
-      postUrl: (post) => blogUrl + postPath(post),
+  return createWorkers(
+    {
+      clock,
+      log,
+      isSender: true,
+      downloads: services.web(clock),
+      mail: { mailer, openBulkMailer: () => mailer },
+      webhookClient: services.webhookClient(clock),
+      searchCluster: undefined,
+      // Polling the feed each second would dominate the CPU time of a run.
       feedPollMs: 5_000,
-    }),
-  ]
-  for (const worker of workers) worker?.start()
+    },
+    { blog, metrics, spamCheck, url: blogUrl, secret: sessionSecret, rendered: web.rendered },
+  )
 }

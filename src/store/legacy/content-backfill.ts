@@ -9,9 +9,9 @@
 import { posts as postBucket } from '../../../buckets/posts/bucket.ts'
 import { contentIndexTerms } from '../../../buckets/posts/content-index.ts'
 import { waitAtMost } from '../../kernel/async.ts'
-import { mapPaced, PaceStopped, proportionalPace } from '../../kernel/background-pace.ts'
-import type { Pace, StoppablePace } from '../../kernel/background-pace.ts'
+import { mapPaced, type Pace } from '../../kernel/background-pace.ts'
 import { logStoreError, OperationError } from '../../kernel/errors.ts'
+import type { Job } from '../../kernel/job-runner.ts'
 import { readFullyDerivedMs } from '../backups/import-runs.ts'
 import type { ChangeFollower } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
@@ -29,45 +29,47 @@ type BackfillOptions = StoreCore & {
 }
 
 export class ContentBackfill {
+  readonly job: Job
   readonly #options: BackfillOptions
   /** `usable`: all posts were scanned once, but recent or unreachable ones remain to be checked. */
   #state: 'unknown' | 'usable' | 'complete' = 'unknown'
-  #run: (StoppablePace & { readonly done: Promise<void> }) | undefined
+  /** Single-flight, because a query can start a run too. */
+  #run: Promise<void> | undefined
 
   constructor(options: BackfillOptions) {
     this.#options = options
-  }
-
-  /** Starts a run in the background, unless one is in progress or has completed. */
-  start(): void {
-    if (this.#run !== undefined || this.#state === 'complete') return
-    const { clock, log } = this.#options
-    const pacing = proportionalPace(clock)
-    const done = this.#backfill(pacing.pace)
-      .catch((error: unknown) => {
-        if (error instanceof PaceStopped) return
-        logStoreError(log, 'info', 'the content index backfill will resume when needed', error)
-      })
-      .finally(() => (this.#run = undefined))
-    this.#run = { ...pacing, done }
-  }
-
-  async stop(): Promise<void> {
-    this.#run?.stop()
-    await this.#run?.done
+    this.job = options.jobRunner.define('backfill-content-index', {
+      isDue: () => this.#isDue(),
+      run: ({ pace }) =>
+        (this.#run ??= this.#backfill(pace).finally(() => (this.#run = undefined))),
+      onError: (error) =>
+        logStoreError(
+          options.log,
+          'info',
+          'the content index backfill failed and will be retried',
+          error,
+        ),
+    })
   }
 
   /** @returns whether the index is complete. @throws OperationError `BLOG_UNSETTLED` during the first run. */
   async waitUntilUsable(): Promise<boolean> {
-    const { clock, cluster } = this.#options
-    // No run can complete until the cluster is steady.
-    if (this.#state === 'usable' && !cluster.isSteady()) return false
-    this.start()
-    if (this.#run) await waitAtMost(clock, queryWaitMs, this.#run.done, () => undefined)
+    if (this.#isDue()) {
+      // The job logs a failure.
+      const run = this.#run?.catch(() => undefined) ?? this.job.once()
+      await waitAtMost(this.#options.clock, queryWaitMs, run, () => undefined)
+    }
     if (this.#state !== 'unknown') return this.#state === 'complete'
     throw new OperationError(
       'BLOG_UNSETTLED',
       'The index of pages and content types is not ready yet. Try again shortly.',
+    )
+  }
+
+  #isDue(): boolean {
+    // No run can complete until the cluster is steady.
+    return (
+      this.#state === 'unknown' || (this.#state === 'usable' && this.#options.cluster.isSteady())
     )
   }
 

@@ -16,17 +16,15 @@ import {
   type Ranking,
   type Tally,
 } from '../../../buckets/views/bucket.ts'
-import { limitConcurrency, mapConcurrent, jittered, waitAtMost } from '../../kernel/async.ts'
+import { limitConcurrency, mapConcurrent, waitAtMost } from '../../kernel/async.ts'
 import { limits } from '../../kernel/limits.ts'
-import type { Journal, Journals, Timer } from '../../kernel/ports.ts'
+import type { Journal, Journals } from '../../kernel/ports.ts'
 import { compareText } from '../../kernel/text.ts'
 import { wallMs, dayMs } from '../../kernel/time-zone.ts'
 import { freshId } from '../../kernel/ids.ts'
 import type { Blog, Views } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 
-/** Maximum delay before a view is flushed. */
-const storeAfterMs = 10_000
 /** Views per second that are journalled before the response. Doing so for all would cost a busy server over 3%. */
 const singleWritesMax = 100
 /** Further views are batched for this long. */
@@ -137,7 +135,6 @@ export function openViews(
   let journals: Journals | undefined
   let second = Number.NaN
   let viewsInSecond = 0
-  let timer: Timer | undefined
   let isStopped = false
 
   const unstored = (): readonly OpenTally[] =>
@@ -194,23 +191,17 @@ export function openViews(
     log.write('warn', 'failed to store view counts', { error: String(error) })
   }
 
-  function scheduleFlush(withinMs = storeAfterMs): void {
-    if (timer !== undefined || isStopped) return
-    timer = clock.after(jittered(random, withinMs), () => {
-      void flush()
-        .catch(warn)
-        .then(() => {
-          timer = undefined
-          if (unstored().length > 0) scheduleFlush()
-        })
-    })
-  }
+  const job = core.jobRunner.define('flush-views', {
+    isDue: () => unstored().length > 0,
+    run: flush,
+    onError: warn,
+  })
 
   return {
     count(timeZone, postId = '', referrer = '') {
       const active = today(timeZone)
       addView(active, postId, referrer)
-      scheduleFlush()
+      if (!isStopped) job.start()
       if (journals === undefined) return
       if (active.journal === undefined) {
         compactJournal(active)
@@ -229,7 +220,9 @@ export function openViews(
         if (active === undefined) journal.remove()
         else tallies = [{ ...active, journal }, ...tallies]
       }
-      if (tallies.length > 0) scheduleFlush(0)
+      if (tallies.length === 0 || isStopped) return
+      job.start()
+      job.wake()
     },
 
     async report(timeZone, count) {
@@ -261,7 +254,8 @@ export function openViews(
 
     async stop() {
       isStopped = true
-      timer?.cancel()
+      // A flush in progress delays the final one, whose wait is bounded.
+      void job.stop()
       for (const active of tallies) writeLines(active)
       if (unstored().length > 0) await waitAtMost(clock, lastPutMs, flush(), warn)
     },
