@@ -29,6 +29,18 @@ export function memoryFile(): MemoryFile {
   }
 }
 
+/** Runs timers without a delay on the event loop, so that the indexer's job wakes while a virtual clock stands still. */
+function withImmediateTimers(clock: Clock): Clock {
+  return {
+    ...clock,
+    after(delayMs, task) {
+      if (delayMs > 0) return clock.after(delayMs, task)
+      const immediate = setImmediate(task)
+      return { cancel: () => clearImmediate(immediate) }
+    },
+  }
+}
+
 export function searchOn(
   blog: SearchIndexerDeps['blog'],
   options: {
@@ -43,7 +55,7 @@ export function searchOn(
   const clock = options.clock ?? realClock()
   return openSearch({
     blog,
-    clock,
+    clock: withImmediateTimers(clock),
     log: options.log ?? recordingLog(),
     threads: options.threads ?? searchThreads(clock),
     file: options.file ?? memoryFile(),
