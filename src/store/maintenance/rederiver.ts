@@ -13,6 +13,7 @@ export interface Rederived {
   readonly key: string
   /** Whether anything was written. Undefined if the source was not found or an error occurred. */
   readonly isWritten: boolean | undefined
+  readonly error?: unknown
 }
 
 export interface Rederiver {
@@ -41,7 +42,7 @@ export function openRederiver(options: {
       return { key, isWritten: result?.isWritten }
     } catch (error) {
       logStoreError(log, 'warn', 'failed to rederive a post or comment', error, { type, key })
-      return { key, isWritten: undefined }
+      return { key, isWritten: undefined, error }
     }
   }
 

@@ -20,6 +20,13 @@ import type { Rederiver } from './rederiver.ts'
 
 const recheckEveryMs = 3_600_000
 const sourceTypes = ['posts', 'comments'] as const
+const notDerived = -1
+
+interface RepairResult {
+  readonly healed: number
+  readonly failedKeys: readonly string[]
+  readonly isStopped: boolean
+}
 
 export interface SweeperOptions extends StoreCore {
   readonly follower: ChangeFollower
@@ -36,6 +43,7 @@ export interface SweeperOptions extends StoreCore {
 
 export function openSweeper(options: SweeperOptions): Sweeper {
   const { riak, site, clock, log, follower, rederiver, derived } = options
+  const failedItems = options.jobRunner.failedItems('repair-changes')
   /** Read once: it can only change while no server runs. */
   let fullyDerivedMs: number | undefined
   let recheckAtMs = clock.monotonicMs() + recheckEveryMs
@@ -47,26 +55,35 @@ export function openSweeper(options: SweeperOptions): Sweeper {
   async function repair(
     { type, changes, isRecheck }: ChangeBatch,
     shouldStop: () => boolean,
-  ): Promise<{ readonly healed: number; readonly isComplete: boolean }> {
+  ): Promise<RepairResult> {
     const due = new Map<string, number>()
     for (const { key, changedMs } of changes) {
       if (isRecheck || derived.get(`${type}/${key}`) !== changedMs) due.set(key, changedMs)
     }
     const results = await rederiver.run(type, [...due.keys()], shouldStop)
-    for (const { key, isWritten } of results) {
-      derived.set(`${type}/${key}`, isWritten === undefined ? -1 : (due.get(key) ?? -1))
+    const failedKeys: string[] = []
+    for (const { key, isWritten, error } of results) {
+      const name = `${type}/${key}`
+      if (error === undefined) failedItems.delete(name)
+      else failedItems.add(name, error)
+      // An index can list a key before a quorum has it, so a missing source gets a second attempt.
+      const isRetried = error !== undefined || derived.get(name) !== notDerived
+      if (isWritten === undefined && isRetried) failedKeys.push(key)
+      derived.set(name, isWritten === undefined ? notDerived : (due.get(key) ?? notDerived))
     }
     const healed = results.filter(({ isWritten }) => isWritten === true).length
     healedCount += healed
-    const derivedCount = results.filter(({ isWritten }) => isWritten !== undefined).length
-    return { healed, isComplete: derivedCount === due.size }
+    return { healed, failedKeys, isStopped: results.length < due.size }
   }
 
   const subscription = follower.follow({
     types: sourceTypes,
     checkpoint: follower.storedCheckpoint('sweep/mark'),
     notBeforeMs: async () => (fullyDerivedMs ??= await readFullyDerivedMs(options)),
-    handle: async (batch) => (await repair(batch, isRunOver)).isComplete,
+    async handle(batch) {
+      const { failedKeys, isStopped } = await repair(batch, isRunOver)
+      return !isStopped && { failedKeys }
+    },
   })
 
   async function sweep({ pace, isOver }: JobRun): Promise<void> {

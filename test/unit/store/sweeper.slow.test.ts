@@ -4,6 +4,7 @@ import { limits } from '../../../src/kernel/limits.ts'
 import type { Location } from '../../../src/kernel/location.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
+import { corruptObject } from '../../support/corrupt-object.ts'
 import { removeIndex } from '../../support/remove-index.ts'
 import { interceptRiak, lost } from '../../support/intercept-riak.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
@@ -362,6 +363,24 @@ describe('the sweeper', () => {
     await advance(clock, 90_000)
     await here.sweeper.stop()
     expect(updates.at(-1)).toBe('From here: From there.')
+  })
+
+  test.each(['repaired', 'deleted'])('lists an unreadable post until it is %s', async (remedy) => {
+    const fixture = await setUp()
+    const { riak, clock } = fixture
+    const id = await writeAndCrash(fixture)
+    const repair = await corruptObject(riak, 'posts', id)
+    const blog = await fixture.open()
+    const failedItems = blog.jobRunner.failedItems('repair-changes')
+    blog.sweeper.start()
+    await advance(clock, 60_000)
+    expect(failedItems.list().map(({ key }) => key)).toContain(`posts/${id}`)
+
+    const at = { type: 'posts', bucket: 'blog', key: id }
+    await (remedy === 'repaired' ? repair() : riak.delete(at))
+    await advance(clock, 180_000)
+    expect(failedItems.list()).toEqual([])
+    expect(await riak.get({ type: 'indexes', bucket: 'blog', key: 'sweep/mark' })).toBeDefined()
   })
 
   test('continues past an unreadable source without advancing the watermark', async () => {
