@@ -313,6 +313,7 @@ export function assembleBlog(options: BlogOptions): Blog {
   })
   const newsletter = openNewsletter({
     ...core,
+    listings: pages,
     follower,
     deriver,
     source,

@@ -27,7 +27,7 @@ import { mapPaced, unpaced, type Pace } from '../../kernel/background-pace.ts'
 import { limits } from '../../kernel/limits.ts'
 import { systemActors } from '../../kernel/reserved-names.ts'
 import { UnseenRetractionError } from '../../kernel/errors.ts'
-import type { ChangeFollower, PostView } from '../blog/blog.ts'
+import type { ChangeFollower, Listings, PostView } from '../blog/blog.ts'
 import type { EmailForecast, Newsletter, NewsletterState } from '../blog/subscriber-operations.ts'
 import { unsettled } from '../objects/cluster-state.ts'
 import { assertReadable, type MergedObject } from '../objects/merged-object.ts'
@@ -45,7 +45,7 @@ const backDatedMs = 3_600_000
 const importedAheadMs = 86_400_000
 /** Announcements are retained until the last weekly digest containing them has expired. */
 const announcementRetentionMs = 14 * 86_400_000
-/** Earlier releases announced only this many of the newest posts. An upgrade must not email the others late. */
+/** Earlier releases announced only the posts of one listing page. An upgrade must not email the others late. */
 const legacyCandidatesMax = 100
 
 const initialState: NewsletterValue = {
@@ -55,6 +55,7 @@ const initialState: NewsletterValue = {
 }
 
 export interface NewsletterOptions extends StoreCore {
+  readonly listings: Listings
   readonly follower: ChangeFollower
   readonly deriver: PostDeriver
   readonly source: PostSource
@@ -79,7 +80,7 @@ function toState(found: MergedObject<NewsletterValue> | undefined): NewsletterVa
 }
 
 export function openNewsletter(options: NewsletterOptions): InternalNewsletter {
-  const { clock, cluster, objects, deriver, source, history, subscribers } = options
+  const { clock, cluster, objects, listings, deriver, source, history, subscribers } = options
   const failedItems = options.jobRunner.failedItems('email-newsletter')
 
   const read = async (): Promise<NewsletterValue> =>
@@ -156,9 +157,12 @@ export function openNewsletter(options: NewsletterOptions): InternalNewsletter {
     return stored.isOn.value ? candidates.find({ sinceMs: sinceMs(stored), announced, pace }) : []
   }
 
-  const wasPassedOver = ({ posts }: NewsletterValue, publishedMs: number): boolean =>
-    candidates.isFirstPass() &&
-    posts.filter(({ atMs }) => atMs > publishedMs).length >= legacyCandidatesMax
+  /** Whether an earlier release has announced other posts since, and would never have found this one. */
+  const wasPassedOver = async ({ posts }: NewsletterValue, id: string, publishedMs: number) => {
+    if (!candidates.isFirstPass() || !posts.some(({ atMs }) => atMs > publishedMs)) return false
+    const { entries } = await listings.page({ kind: 'all' }, { limit: legacyCandidatesMax })
+    return !entries.some((entry) => entry.id === id)
+  }
 
   /** @returns undefined unless the post is publicly listed. */
   const prepareAnnouncement = async (
@@ -171,7 +175,7 @@ export function openNewsletter(options: NewsletterOptions): InternalNewsletter {
     if (first === undefined || !isNew(first, sinceMs(stored))) return { id, isMailed: false }
     const publishedMs = Math.max(first.savedAtMs, dateMs(first.fields))
     const { body, webOnly = false } = merged.post
-    if (isReaction(body) || webOnly || wasPassedOver(stored, publishedMs))
+    if (isReaction(body) || webOnly || (await wasPassedOver(stored, id, publishedMs)))
       return { id, isMailed: false }
     // The email links to the slug, which an interrupted save may not have claimed.
     await deriver.rederive(id)

@@ -57,14 +57,18 @@ describe('announcing posts', () => {
 
   test('skips a post that an earlier release passed over, but not one from just before the upgrade', async () => {
     await lab.publish('Passed over')
-    const atMs = lab.clock.nowMs() + 1
-    const posts = Array.from({ length: 100 }, (_, n) => ({ id: `${n}`, atMs, isMailed: false }))
+    for (let n = 0; n < 100; n++) {
+      lab.clock.advance(1)
+      const input = { title: `Note ${n}`, status: 'published', webOnly: true } as const
+      await lab.blog.posts.create(input, { by: 'ada' })
+    }
+    await lab.publish('Bread')
+    const posts = [{ id: 'announced', atMs: lab.clock.nowMs() + 1, isMailed: false }]
     const isOn = { value: false, clock: 0, by: '' }
     await lab.riak.put(
       { type: newsletters.type, bucket: 'blog', key: newsletterKey },
       { value: newsletters.encode({ schema: 1, isOn, posts }), contentType: 'application/json' },
     )
-    await lab.publish('Bread')
     await lab.run(2)
     expect(listInboxes()).toEqual([['Bread'], ['Bread']])
   })
