@@ -220,8 +220,8 @@ const blind = {
   'upload-retry-restores-deleted-file': {
     workloads: ['media'],
     file: 'src/store/media/media.ts',
-    find: 'isDeletedFile(known) && !isRetry && by !== systemActors.importer',
-    replace: 'isDeletedFile(known) && by !== systemActors.importer',
+    find: 'mustRestore = !isRetry && by !== systemActors.importer',
+    replace: 'mustRestore = by !== systemActors.importer',
   },
   'late-autosave-keeps-predecessor': {
     workloads: ['writing'],
