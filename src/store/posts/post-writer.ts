@@ -12,12 +12,12 @@ import { nextClock } from '../../../buckets/lattice.ts'
 import { markPartial } from '../../../buckets/partial.ts'
 import {
   addRevision,
-  droppedHeads,
   classifyRevision,
+  droppedHeads,
   mergePosts,
   newPost,
-  posts as postBucket,
   postClock,
+  posts as postBucket,
 } from '../../../buckets/posts/bucket.ts'
 import { buildRevisionGraph, collectAncestors } from '../../../buckets/posts/graph.ts'
 import { isReference, makeRevision } from '../../../buckets/posts/schema.ts'
@@ -37,6 +37,7 @@ import {
   type MergedObject,
 } from '../objects/merged-object.ts'
 import type { PrimaryQuorum } from '../objects/partial-values.ts'
+import { findCleanMerge } from './stored-merge.ts'
 import type { History } from './history.ts'
 import type { SavePlan } from './post-save.ts'
 
@@ -220,8 +221,9 @@ export class PostWriter {
   }
 
   /**
-   * Merges siblings, records missing slugs and memberships, and writes any change. @returns undefined if the post is
-   * not found.
+   * Merges siblings, stores a clean merge of the heads, records missing slugs and memberships, and writes any change.
+   *
+   * @returns undefined if the post is not found.
    */
   reconcile(id: string): Promise<PostWriteResult | ErasedPostCleanup | undefined> {
     return this.#queue.run(`posts/${id}`, async () => {
@@ -230,13 +232,19 @@ export class PostWriter {
         return { isErased: true, isWritten: await this.#erased.settle(id, read.found) }
       }
       if (read?.merged === undefined) return undefined
-      const { found, merged } = read
+      const { found } = read
+      const merge = findCleanMerge(read.merged)
+      const merged =
+        merge === undefined
+          ? read.merged
+          : await this.#source.merged(addRevision(read.merged.value, merge))
       const isResolved = hasResolvedSiblings(found) && isIndexed(postBucket, found)
       if (isResolved && headIds(merged.value).join() === headIds(found.value).join()) {
         if (merged.view.isPending || this.#source.isComplete(merged)) return unchanged(merged)
       }
       const next = this.#source.complete(merged)
-      return this.#put(id, { kind: 'put', next, fresh: [], merge: 'none' }, found, undefined)
+      const fresh = merge === undefined ? [] : [merge]
+      return this.#put(id, { kind: 'put', next, fresh, merge: 'none' }, found, undefined)
     })
   }
 

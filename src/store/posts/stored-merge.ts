@@ -4,12 +4,14 @@
  * A post with several heads is served under their joined ids, and a save on that base merges them again. If two servers
  * merged differently, the save would revert text that its author never saw. Joined ids therefore always stand for the
  * view with `mergeTextLegacy`, which does not recognise retries. Any other result is served as a revision of its own.
+ *
+ * Repair also stores clean merges, so that the text does not change when a later release merges differently.
  */
 
 import { isSameJson } from '../../../buckets/canonical-json.ts'
 import { addRevision, droppedHeads, trimPost } from '../../../buckets/posts/bucket.ts'
-import type { PostValue, Revision } from '../../../buckets/posts/schema.ts'
-import { mergeRevision, view, type View } from '../../../buckets/posts/view.ts'
+import { isReference, type PostValue, type Revision } from '../../../buckets/posts/schema.ts'
+import { mergeRevision, neededBases, view, type View } from '../../../buckets/posts/view.ts'
 import { mergeTextLegacy } from '../../../buckets/text/legacy-merge.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
@@ -45,4 +47,16 @@ export async function storeMerge(
     .acknowledgeAll(value.id, [...droppedHeads([value], next), revision])
     .catch(ignoreStoreError)
   return next
+}
+
+/** @returns the revision for repair to store, if several heads merge without a new conflict and nothing is unread. */
+export function findCleanMerge({ value, view: merged, bases }: Merged): Revision | undefined {
+  if (merged.heads.length === 1 || value.isPartial === true) return undefined
+  if (neededBases(value, bases).length > 0) return undefined
+  const inherited = value.heads
+    .flatMap((head) => (isReference(head) ? bases.get(head.id) : head)?.conflicts ?? [])
+    .map(({ id }) => id)
+  return merged.conflicts.every(({ id }) => inherited.includes(id))
+    ? mergeRevision(merged)
+    : undefined
 }
