@@ -202,7 +202,7 @@ describe('a crosspost', () => {
     const find = async (query: string): Promise<string> =>
       (await server.site('garden').read(`/admin/library?${query}`, { cookie })).text
     await vi.waitFor(async () => {
-      expect(await find('find=velvet')).toContain('Cross-post')
+      expect(await find('find=velvet')).toContain('/posts/roses')
     }, 5_000)
     expect(await find('find=velvet&site=kitchen')).toContain('No posts.')
     expect(await find('find=velvet&site=blog')).toContain('/posts/roses')
