@@ -14,7 +14,7 @@ export interface Item {
 }
 
 export interface Genre {
-  readonly name: 'prose' | 'lists' | 'tables' | 'code' | 'CJK'
+  readonly name: 'prose' | 'wrapped prose' | 'lists' | 'tables' | 'code' | 'CJK'
   readonly header?: string
   /** The whitespace between the items of a block, and between blocks. */
   readonly gaps: readonly [inside: string, between: string]
@@ -131,3 +131,9 @@ export function render(genre: Genre, items: readonly Item[]): string {
   })
   return (genre.header ?? '') + parts.join('')
 }
+
+/** Breaks lines at the last space that fits the width. */
+export const wrap = (text: string, width: number): string =>
+  text.replace(new RegExp(`(.{1,${width}})(?: |\n)`, 'g'), '$1\n')
+
+export const unwrap = (text: string): string => text.replace(/(?<=.)\n(?=.)/g, ' ')

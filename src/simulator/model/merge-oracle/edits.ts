@@ -10,6 +10,7 @@ import {
   listOptions,
   render,
   renumber,
+  wrap,
   type Genre,
   type Item,
 } from './documents.ts'
@@ -55,12 +56,11 @@ export function generatePair(seed: number): EditPair {
     return { ...version, items: renumber(version.items) }
   }
   const sides = [createSide(), createSide()] as const
-  const texts = [
-    render(genre, base),
-    render(genre, sides[0].items),
-    render(genre, sides[1].items),
-  ] as const
-  return { genre, base, sides, texts }
+  const isWrapped = genre.gaps[0] === ' ' && choose.oneIn(2)
+  const write = (items: readonly Item[]): string =>
+    isWrapped ? wrap(render(genre, items), choose.one([40, 72, 72, 72])) : render(genre, items)
+  const texts = [write(base), write(sides[0].items), write(sides[1].items)] as const
+  return { genre: isWrapped ? { ...genre, name: 'wrapped prose' } : genre, base, sides, texts }
 }
 
 function edit(choose: Choices, genre: Genre, version: Version): Version {

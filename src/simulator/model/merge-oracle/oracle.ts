@@ -1,6 +1,6 @@
 /** Checks a clean merge against what the two authors did. It uses the identities of the items, and no diff. */
 
-import { gapBetween, renderItem, type Item } from './documents.ts'
+import { gapBetween, renderItem, unwrap, type Item } from './documents.ts'
 import type { EditPair, Version } from './edits.ts'
 
 export type Verdict = 'correct' | 'conflict' | 'wrong'
@@ -8,12 +8,11 @@ export type Verdict = 'correct' | 'conflict' | 'wrong'
 /** @param merged - undefined if the merge reported a conflict. */
 export function classify(pair: EditPair, merged: string | undefined): Verdict {
   if (merged === undefined) return 'conflict'
-  const { header = '' } = pair.genre
+  const { header = '', name } = pair.genre
+  const text = name === 'wrapped prose' ? unwrap(merged) : merged
   const items = mergeItems(pair)
   const isCorrect =
-    items &&
-    merged.startsWith(header) &&
-    isArrangement(pair, merged.slice(header.length), [], items)
+    items && text.startsWith(header) && isArrangement(pair, text.slice(header.length), [], items)
   return isCorrect ? 'correct' : 'wrong'
 }
 
