@@ -14,7 +14,7 @@ import { clusterSuite } from './cluster-suite.ts'
 import { mapReduceSuite } from './mapreduce-suite.ts'
 import { loadSuite } from './load-suite.ts'
 import { describeMachine } from './machine.ts'
-import { mergeAccuracySuite } from './merge-accuracy-suite.ts'
+import { mergeAccuracySuite, realMergeSuite } from './merge-accuracy-suite.ts'
 import { mergeSuite } from './merge-suite.ts'
 import { pagesSuite } from './pages-suite.ts'
 import { buildOther } from './other-build.ts'
@@ -43,6 +43,7 @@ const suites: readonly Suite[] = [
   riakSuite,
   mergeSuite,
   mergeAccuracySuite,
+  realMergeSuite,
   pagesSuite,
   apiSuite,
   wordpressSuite,

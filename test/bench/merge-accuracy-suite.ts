@@ -1,21 +1,26 @@
-/** `merge.*`: the outcomes of merging generated edits, beside those of `git merge-file`. */
+/** `merge.*`: the outcomes of merging generated and real edits, beside those of `git merge-file`. */
 
-import { spawnSync } from 'node:child_process'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { delimiter, join } from 'node:path'
 
 import { mergeText } from '../../buckets/text/merge-text.ts'
-import { generatePair, type EditPair } from '../../src/simulator/model/merge-oracle/edits.ts'
+import { generatePair } from '../../src/simulator/model/merge-oracle/edits.ts'
 import {
   classify,
   isAmbiguous,
   type Verdict,
 } from '../../src/simulator/model/merge-oracle/oracle.ts'
+import { mergeWithGit, readRealPairs, type Texts } from './git-merges.ts'
+import type { TableResult } from './report.ts'
 import type { Suite } from './suite.ts'
 
 const pairCount = 20_000
 const verdicts: readonly Verdict[] = ['correct', 'conflict', 'wrong']
+const outcomes = ['equal', 'conflict', 'different']
+
+/** The outcome of one pair with each tool. */
+type Row = Readonly<Record<'ringpost' | 'git', string>>
 
 export const mergeAccuracySuite: Suite = {
   names: verdicts.map((verdict) => `merge.${verdict}`),
@@ -25,51 +30,73 @@ export const mergeAccuracySuite: Suite = {
     cleanUp(() => rmSync(folder, { recursive: true }))
     const rows = Array.from({ length: pairCount }, (_, seed) => {
       const pair = generatePair(seed)
-      const { text, conflicts } = mergeText(...pair.texts)
       return {
         seed,
         group: isAmbiguous(pair) ? 'ambiguous' : pair.genre.name,
-        ringpost: classify(pair, conflicts.length === 0 ? text : undefined),
-        git: classify(pair, mergeWithGit(folder, pair)),
+        ringpost: classify(pair, mergeCleanly(pair.texts)),
+        git: classify(pair, mergeWithGit(folder, pair.texts)),
       }
     })
-    const count = (of: typeof rows, tool: 'ringpost' | 'git', verdict: Verdict): number =>
-      of.filter((row) => row[tool] === verdict).length
     for (const group of new Set(rows.map((row) => row.group).sort())) {
       const members = rows.filter((row) => row.group === group)
-      const counts = verdicts.map(
-        (verdict) =>
-          `${count(members, 'ringpost', verdict)} ${verdict} (git ${count(members, 'git', verdict)})`,
-      )
-      logProgress(`merge, ${members.length} ${group} pairs: ${counts.join(', ')}`)
+      logProgress(`merge, ${members.length} ${group} pairs: ${summarise(members, verdicts)}`)
     }
     const decidable = rows.filter(({ group }) => group !== 'ambiguous')
-    for (const verdict of verdicts) {
-      addResult({
-        name: `merge.${verdict}`,
-        unit: verdict === 'correct' ? 'merges' : 'pairs',
-        value: count(decidable, 'ringpost', verdict),
-        floor: count(decidable, 'git', verdict),
-        p50: 0,
-        p99: 0,
-      })
-    }
+    for (const verdict of verdicts) addResult(toResult('merge', decidable, verdict))
     const wrong = decidable.filter(({ ringpost }) => ringpost === 'wrong').map(({ seed }) => seed)
     if (wrong.length > 0) throw new Error(`Wrong merges for the seeds ${wrong.join(', ')}`)
   },
 }
 
-/** @returns undefined if Git reports a conflict. */
-function mergeWithGit(folder: string, { texts }: EditPair): string | undefined {
-  for (const [at, name] of ['base', 'earlier', 'later'].entries())
-    writeFileSync(join(folder, name), texts[at]!)
-  const args = ['merge-file', '--stdout', 'earlier', 'base', 'later']
-  const { status, stdout, stderr, error } = spawnSync('git', args, {
-    cwd: folder,
-    encoding: 'utf8',
-  })
-  // An exit code up to 127 is the number of conflicts.
-  if (status === null || status > 127)
-    throw new Error(`git merge-file failed: ${error?.message ?? stderr}`)
-  return status === 0 ? stdout : undefined
+/** A clean merge that differs from the committed file needs reading, because people also edit while they merge. */
+export const realMergeSuite: Suite = {
+  names: outcomes.map((outcome) => `merge.real.${outcome}`),
+
+  async run({ cleanUp, logProgress, addResult }) {
+    const repositories = process.env['BENCH_GIT_DIRS']?.split(delimiter).filter(Boolean) ?? []
+    if (repositories.length === 0) {
+      logProgress(
+        `merge.real: skipped. Set BENCH_GIT_DIRS to Git repositories, separated by "${delimiter}".`,
+      )
+      return
+    }
+    const folder = mkdtempSync(join(tmpdir(), 'ringpost-merge-'))
+    cleanUp(() => rmSync(folder, { recursive: true }))
+    const rows = repositories.flatMap((repository) => {
+      const found = Array.from(readRealPairs(repository), ({ name, texts, committed }): Row => {
+        const compare = (merged: string | undefined): string =>
+          merged === undefined ? 'conflict' : merged === committed ? 'equal' : 'different'
+        const ringpost = compare(mergeCleanly(texts))
+        if (ringpost === 'different') logProgress(`merge.real: the result differs from ${name}`)
+        return { ringpost, git: compare(mergeWithGit(folder, texts)) }
+      })
+      logProgress(
+        `merge.real, ${found.length} pairs in ${repository}: ${summarise(found, outcomes)}`,
+      )
+      return found
+    })
+    for (const outcome of outcomes) addResult(toResult('merge.real', rows, outcome))
+  },
 }
+
+function mergeCleanly(texts: Texts): string | undefined {
+  const { text, conflicts } = mergeText(...texts)
+  return conflicts.length === 0 ? text : undefined
+}
+
+const count = (rows: readonly Row[], tool: keyof Row, outcome: string): number =>
+  rows.filter((row) => row[tool] === outcome).length
+
+const summarise = (rows: readonly Row[], names: readonly string[]): string =>
+  names
+    .map((name) => `${count(rows, 'ringpost', name)} ${name} (git ${count(rows, 'git', name)})`)
+    .join(', ')
+
+const toResult = (prefix: string, rows: readonly Row[], outcome: string): TableResult => ({
+  name: `${prefix}.${outcome}`,
+  unit: outcome === 'correct' || outcome === 'equal' ? 'merges' : 'pairs',
+  value: count(rows, 'ringpost', outcome),
+  floor: count(rows, 'git', outcome),
+  p50: 0,
+  p99: 0,
+})
