@@ -1,11 +1,14 @@
 /** A base and two edits of it, with their units (lines or sentences) matched and divided into regions. */
 
-import { listIndexes, rangeSize, type Budget, type Range } from './hunks.ts'
+import { listIndexes, rangeSize, uniquePositions, type Budget, type Range } from './hunks.ts'
 import { Matching } from './matching.ts'
 import {
   findRegions,
   mapBoth,
   mapThree,
+  otherSide,
+  sideNames,
+  versionNames,
   spend,
   type Both,
   type Region,
@@ -13,13 +16,21 @@ import {
   type SideName,
   type Three,
 } from './regions.ts'
-import { createWeights, sharesHalf, type Weigh } from './similarity.ts'
-import { findWords, type SplitText, type Units } from './tokens.ts'
+import { sharesHalf } from './similarity.ts'
+import {
+  findWords,
+  findFence,
+  isParagraphBreak,
+  unwrap,
+  type SplitText,
+  type Units,
+} from './tokens.ts'
 
 /** One line or sentence. */
 export interface Unit {
   /** Its index in each text that has it. */
   readonly at: Three<number | undefined>
+  /** Without soft line breaks. */
   readonly texts: Three<string | undefined>
 }
 
@@ -29,28 +40,70 @@ const steps = { perAlignment: 200, perUnit: 16 }
 /** @returns undefined if the budgets do not cover it. */
 export function align(
   texts: Three<string>,
-  split: (text: string) => SplitText,
+  split: (texts: Three<string>) => Three<SplitText>,
   budgets: Both<Budget>,
 ): Alignment | undefined {
   if (!spend(budgets, steps.perAlignment)) return undefined
-  const parts = mapThree((name) => split(texts[name]))
+  const { parts, folded } = foldUnchanged(split(texts))
   const count = Math.max(
     parts.base.units.length,
     parts.earlier.units.length,
     parts.later.units.length,
   )
   if (!spend(budgets, count * steps.perUnit)) return undefined
-  const baseWords = new Map(parts.base.units.map((unit) => [unit, findWords(unit)]))
-  const units = mapThree((name) => ({
-    ...parts[name],
-    words: parts[name].units.map((unit) => baseWords.get(unit) ?? findWords(unit)),
-  }))
+  const words = new Map<string, readonly string[]>(folded.map((unit) => [unit, []]))
+  const listWords = (unit: string): readonly string[] => {
+    if (!words.has(unit)) words.set(unit, findWords(unit))
+    return words.get(unit) ?? []
+  }
+  const units = mapThree((name) => {
+    const contents = parts[name].units.map((unit) => (words.has(unit) ? unit : unwrap(unit)))
+    return { ...parts[name], contents, words: contents.map(listWords) }
+  })
   return new Alignment(units, budgets)
+}
+
+/** The number of unchanged units that stay separate beside a change. */
+const contextSize = 4
+
+/** Joins each long run that nobody changed into one unit, so that the cost depends on the edits. */
+function foldUnchanged(texts: Three<SplitText>): { parts: Three<SplitText>; folded: string[] } {
+  const positions = mapThree((name) => uniquePositions(texts[name].units))
+  const parts = mapThree((name) => ({ units: [...texts[name].units], gaps: [...texts[name].gaps] }))
+  const folded: string[] = []
+  const { units, gaps } = texts.base
+  for (let from = 0, length = 1; from < units.length; from += length, length = 1) {
+    const starts = mapThree((name) => positions[name].get(units[from] ?? '') ?? -1)
+    if (Object.values(starts).includes(-1)) continue
+    const isSame = (side: SideName): boolean =>
+      texts[side].units[starts[side] + length] === units[from + length] &&
+      texts[side].gaps[starts[side] + length] === gaps[from + length]
+    while (from + length < units.length && sideNames.every(isSame)) length++
+    if (length < 3 * contextSize) continue
+    const unit = joinUnits(texts.base, [from + contextSize, from + length - contextSize])
+    folded.push(unit)
+    for (const name of versionNames) {
+      const first = starts[name] + contextSize
+      parts[name].units.fill('', first, starts[name] + length - contextSize)[first] = unit
+    }
+  }
+  const compact = (part: SplitText): SplitText => ({
+    units: part.units.filter((unit) => unit !== ''),
+    gaps: part.gaps.filter((_gap, at) => part.units[at] !== ''),
+  })
+  return { parts: mapThree((name) => compact(parts[name])), folded }
+}
+
+/** The text of a range of units, with the whitespace between them. */
+export function joinUnits({ units, gaps }: SplitText, [from, to]: Range): string {
+  return units
+    .slice(from, to)
+    .map((unit, at) => (at === 0 ? unit : `${gaps[from + at] ?? ''}${unit}`))
+    .join('')
 }
 
 export class Alignment {
   readonly texts: Three<Units>
-  readonly weigh: Weigh
   readonly regions: readonly Region[]
   /** The units of each text. A matched unit is the same object in every list. */
   readonly units: Three<readonly Unit[]>
@@ -59,14 +112,13 @@ export class Alignment {
 
   constructor(texts: Three<Units>, budgets: Both<Budget>) {
     this.texts = texts
-    this.weigh = createWeights(texts.base)
-    const matchings = mapBoth(
-      (side) => new Matching(texts.base, texts[side], this.weigh, budgets[side]),
-    )
+    const matchings = mapBoth((side) => new Matching(texts.base, texts[side], budgets[side]))
     this.#matchings = matchings
     const createUnit = (at: Unit['at']): Unit => ({
       at,
-      texts: mapThree((name) => (at[name] === undefined ? undefined : texts[name].units[at[name]])),
+      texts: mapThree((name) =>
+        at[name] === undefined ? undefined : texts[name].contents[at[name]],
+      ),
     })
     const base = texts.base.units.map((_text, at) =>
       createUnit(mapThree((name) => (name === 'base' ? at : matchings[name].toSide.get(at)))),
@@ -81,8 +133,12 @@ export class Alignment {
     this.units = { base, ...sides }
     this.regions = findRegions(
       base.length,
-      mapBoth((side) => matchings[side].hunks),
-      (a, b) => this.#isRewording(a, b) || this.#isRewording(b, a),
+      mapBoth((side) => this.#listHunks(side)),
+      (a, b) =>
+        a.base[1] < b.base[0] ||
+        this.#areInSeparateBlocks(a, b) ||
+        this.#isRewording(a, b) ||
+        this.#isRewording(b, a),
     )
     this.#regionsByUnit = mapThree((name) =>
       this.regions.flatMap((region) => listIndexes(region[name]).map(() => region)),
@@ -105,13 +161,64 @@ export class Alignment {
     return at.base !== undefined && this.#matchings[side].moved.has(at.base)
   }
 
-  /** The text of a range of units, with the whitespace between them. */
-  slice(name: SideName | 'base', [from, to]: Range): string {
+  isChanged(region: Region, side: SideName): boolean {
+    return (
+      region.hunks.some(({ by }) => by === side) ||
+      this.unitsIn(region, 'base').some(({ texts }) => texts[side] !== texts.base)
+    )
+  }
+
+  /** A unit as it was written, with its line breaks. */
+  source({ at }: Unit, name: SideName | 'base'): string | undefined {
+    return at[name] === undefined ? undefined : this.texts[name].units[at[name]]
+  }
+
+  /** Divides large hunks into blocks, so that a smaller edit of the other side conflicts only with the blocks that it touches. */
+  #listHunks(by: SideName): readonly SideHunk[] {
+    const rivals = this.units.base.map(() => 0)
+    // Any block of a replacement may hold the text that the other side deleted.
+    for (const { base, side } of this.#matchings[otherSide(by)].hunks)
+      rivals.fill(rangeSize(side) === 0 ? Infinity : rangeSize(base), ...base)
+    return this.#matchings[by].hunks.flatMap(({ base, side }): SideHunk | SideHunk[] => {
+      if (rangeSize(base) === 0)
+        return {
+          base,
+          side,
+          by,
+          rank: Number(this.#isBlockStart(by, side[0])) - Number(this.#isBlockStart(by, side[1])),
+        }
+      if (rivals.slice(...base).some((size) => size >= rangeSize(base))) return { base, side, by }
+      const [from, to] = [this.#listBlockStarts('base', base), this.#listBlockStarts(by, side)]
+      return from.map((start, at) => ({
+        base: [start, from[at + 1] ?? base[1]],
+        side: [to[at] ?? side[1], (at + 1 < from.length ? to[at + 1] : undefined) ?? side[1]],
+        by,
+      }))
+    })
+  }
+
+  #isBlockStart(name: SideName | 'base', at: number): boolean {
     const { units, gaps } = this.texts[name]
-    return units
-      .slice(from, to)
-      .map((unit, at) => (at === 0 ? unit : `${gaps[from + at] ?? ''}${unit}`))
-      .join('')
+    return at === 0 || at === units.length || isParagraphBreak(gaps[at])
+  }
+
+  #listBlockStarts(name: SideName | 'base', range: Range): readonly number[] {
+    let isInFence = false
+    return listIndexes(range).filter((at) => {
+      const isStart = at === range[0] || (!isInFence && this.#isBlockStart(name, at))
+      if (findFence(this.texts[name].units[at] ?? '')) isInFence = !isInFence
+      return isStart
+    })
+  }
+
+  /** Whether one of two touching hunks extends a block, such as a list, and the other is outside it. */
+  #areInSeparateBlocks(a: SideHunk, b: SideHunk): boolean {
+    return (
+      (a.rank === -1 || b.rank === 1) &&
+      this.#isBlockStart('base', b.base[0]) &&
+      this.#isBlockStart(a.by, a.side[1]) &&
+      this.#isBlockStart(b.by, b.side[0])
+    )
   }
 
   /** Whether a hunk replaces units one for one, so that the other side's neighbouring change keeps its position. */
@@ -124,7 +231,9 @@ export class Alignment {
     if (rangeSize(neighbour.base) > 0) return true
     // An insertion may belong to a block that was replaced with another.
     const keepsSpacing = ([0, 1] as const).every(
-      (end) => this.texts.base.gaps[base[end]] === this.texts[by].gaps[side[end]],
+      (end) =>
+        isParagraphBreak(this.texts.base.gaps[base[end]]) ===
+        isParagraphBreak(this.texts[by].gaps[side[end]]),
     )
     const isSimilar = (unit: Unit, at: number): boolean =>
       unit.texts.base === after[at]?.texts[by] ||

@@ -37,28 +37,17 @@ export const stepsMax = 500_000
 /** Maximum depth of recursion. */
 const depthMax = 16
 
-interface Span {
-  readonly base: Range
-  readonly side: Range
-}
-
 /** Returns undefined, and empties the budget, if the diff needs too many steps. */
 export function diffTokens(
   base: readonly string[],
   side: readonly string[],
   budget: Budget,
 ): readonly Hunk[] | undefined {
-  const numbers = new Map<string, number>()
-  const intern = (token: string): number => {
-    const known = numbers.get(token)
-    if (known !== undefined) return known
-    numbers.set(token, numbers.size)
-    return numbers.size - 1
-  }
-  const texts = { base: base.map(intern), side: side.map(intern) }
   const hunks: Hunk[] = []
-  const fullSpan: Span = { base: [0, base.length], side: [0, side.length] }
-  return compare(texts, fullSpan, budget, hunks, depthMax) ? joinTouching(hunks) : undefined
+  const fullSpan: Hunk = { base: [0, base.length], side: [0, side.length] }
+  return compare({ base, side }, fullSpan, budget, hunks, depthMax)
+    ? joinTouching(hunks)
+    : undefined
 }
 
 /**
@@ -86,7 +75,6 @@ function listUnchanged(base: readonly string[], side: readonly string[], budget:
     const changed = new Set([...base.slice(...hunk.base), ...side.slice(...hunk.side)])
     let count = 0
     for (const [at, token] of run.entries()) {
-      if (token === ' ') continue
       if (!changed.has(token)) break
       count = at + 1
     }
@@ -157,12 +145,9 @@ export function trimCommonEnds<Name extends string>(
   return Object.fromEntries(middles) as Record<Name, Range>
 }
 
-interface Texts {
-  readonly base: readonly number[]
-  readonly side: readonly number[]
-}
+type Texts = Readonly<Record<keyof Hunk, readonly string[]>>
 
-function compare(texts: Texts, span: Span, budget: Budget, hunks: Hunk[], depth: number): boolean {
+function compare(texts: Texts, span: Hunk, budget: Budget, hunks: Hunk[], depth: number): boolean {
   const rest = trimSpan(texts, span)
   const [baseFrom, baseTo] = rest.base
   const [sideFrom, sideTo] = rest.side
@@ -176,7 +161,7 @@ function compare(texts: Texts, span: Span, budget: Budget, hunks: Hunk[], depth:
   let base = baseFrom
   let side = sideFrom
   for (const [baseAt, sideAt] of [...anchors, [baseTo, sideTo] as const]) {
-    const gap: Span = { base: [base, baseAt], side: [side, sideAt] }
+    const gap: Hunk = { base: [base, baseAt], side: [side, sideAt] }
     if (!compare(texts, gap, budget, hunks, depth - 1)) return false
     base = baseAt + 1
     side = sideAt + 1
@@ -185,7 +170,7 @@ function compare(texts: Texts, span: Span, budget: Budget, hunks: Hunk[], depth:
 }
 
 /** The span without equal tokens at its beginning and end. */
-function trimSpan({ base, side }: Texts, span: Span): Span {
+function trimSpan({ base, side }: Texts, span: Hunk): Hunk {
   let [baseFrom, baseTo] = span.base
   let [sideFrom, sideTo] = span.side
   while (baseFrom < baseTo && sideFrom < sideTo && base[baseFrom] === side[sideFrom]) {
@@ -203,12 +188,12 @@ function trimSpan({ base, side }: Texts, span: Span): Span {
  * Finds the tokens that occur exactly once in each list, and returns the positions of the longest sequence that has the
  * same order in both.
  */
-function findAnchors({ base, side }: Texts, span: Span): readonly Pair[] {
+function findAnchors({ base, side }: Texts, span: Hunk): readonly Pair[] {
   const inBase = uniquePositions(base, span.base)
   const inSide = uniquePositions(side, span.side)
   const pairs: Pair[] = []
   for (let at = span.base[0]; at < span.base[1]; at++) {
-    const token = base[at] ?? -1
+    const token = base[at] ?? ''
     const sideAt = inSide.get(token)
     if (inBase.get(token) === at && sideAt !== undefined && sideAt >= 0) pairs.push([at, sideAt])
   }
@@ -216,13 +201,13 @@ function findAnchors({ base, side }: Texts, span: Span): readonly Pair[] {
 }
 
 /** Token → its position; -1 where it occurs more than once. */
-function uniquePositions(
-  tokens: readonly number[],
-  [from, to]: Range,
-): ReadonlyMap<number, number> {
-  const at = new Map<number, number>()
+export function uniquePositions(
+  tokens: readonly string[],
+  [from, to]: Range = [0, tokens.length],
+): ReadonlyMap<string, number> {
+  const at = new Map<string, number>()
   for (let index = from; index < to; index++) {
-    const token = tokens[index] ?? -1
+    const token = tokens[index] ?? ''
     at.set(token, at.has(token) ? -1 : index)
   }
   return at
@@ -255,7 +240,7 @@ export function longestIncreasingSubsequence(pairs: readonly Pair[]): readonly P
 }
 
 /** Charges the budget the square of the edit count, which is the cost of Myers' algorithm. */
-function compareByMyers({ base, side }: Texts, span: Span, budget: Budget, hunks: Hunk[]): boolean {
+function compareByMyers({ base, side }: Texts, span: Hunk, budget: Budget, hunks: Hunk[]): boolean {
   const changes = diffArrays(base.slice(...span.base), side.slice(...span.side), {
     maxEditLength: Math.floor(Math.sqrt(Math.max(0, budget.steps))),
   }) as readonly { added: boolean; removed: boolean; count: number }[] | undefined
@@ -292,13 +277,6 @@ function joinTouching(hunks: readonly Hunk[]): readonly Hunk[] {
   return joined
 }
 
-/**
- * Splits texts into lines and words, to compare them.
- *
- * Words are found by fixed ranges of code points, not by the engine's Unicode tables: servers with different
- * releases of Node.js must split, and therefore merge, in the same way.
- */
-
 /** Splits into lines, keeping the line endings. */
 export function splitLines(text: string): readonly string[] {
   const lines: string[] = []
@@ -312,7 +290,7 @@ export function splitLines(text: string): readonly string[] {
   return lines
 }
 
-/** Matches newlines, spaces, words and single punctuation marks. Kana and Han are split by character. */
+/** Matches newlines, spaces, words and single punctuation marks. Kana and Han are split by character. Fixed ranges, as in `tokens.ts`. */
 const words =
   /\n|[ \t]+|[\u3000-\u9fff\uf900-\ufaff]|[\u{20000}-\u{3ffff}]|(?:[0-9A-Za-z_]|[\u0080-\u2fff\ua000-\ud7ff\ue000-\uf8ff\ufb00-\uffff]|[\u{10000}-\u{1ffff}]|[\u{e0000}-\u{10ffff}])+|[^]/gu
 

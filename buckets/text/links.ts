@@ -2,7 +2,9 @@
 
 import type { Alignment } from './alignment.ts'
 import { rangeSize } from './hunks.ts'
+import { describeChange, findAlike, type Change, type Passage } from './passages.ts'
 import {
+  areAdjacent,
   mapBoth,
   mapThree,
   mergeTrivially,
@@ -12,8 +14,8 @@ import {
   type Region,
   type SideName,
 } from './regions.ts'
-import { findOverlaps, subtract, type Overlap, type Words } from './similarity.ts'
-import { describeLayout, findWords, parseSentences } from './tokens.ts'
+import { subtract } from './similarity.ts'
+import { describeLayout } from './tokens.ts'
 
 export interface Link {
   readonly from: Region
@@ -23,29 +25,31 @@ export interface Link {
   readonly deletedBy?: SideName | undefined
 }
 
-type WordChange = Readonly<Record<'removed' | 'added', Words>>
 /** What each side changed in each region. */
-type Changes = Both<readonly WordChange[]>
+type Changes = Both<ReadonlyMap<Region, Change>>
 
 export function findLinks(alignment: Alignment): readonly Link[] {
-  const changes = mapBoth((side) =>
-    alignment.regions.map((region) => diffWords(alignment, region, side)),
-  )
+  const moves = sideNames.flatMap((side) => findMovedUnits(alignment, side))
+  if (alignment.regions.length < 2) return moves
+  const changes = mapBoth((side) => {
+    const changed = alignment.regions.filter((region) => alignment.isChanged(region, side))
+    return new Map(changed.map((region) => [region, describeChange(alignment, region, side)]))
+  })
   return [
-    ...sideNames.flatMap((side) => findMovedUnits(alignment, side)),
-    ...findMovedWords(alignment, changes),
+    ...moves,
+    ...findMovedPassages(alignment, changes),
     ...findLayoutConflicts(alignment),
     ...findColumnChanges(alignment),
-    ...findRepeatedUnits(alignment),
-    ...findRepeatedWords(alignment, changes),
+    ...findRepeatedPassages(alignment, changes),
   ]
 }
 
 function findMovedUnits(alignment: Alignment, side: SideName): readonly Link[] {
   const other = otherSide(side)
-  return alignment.units.base.flatMap((unit) => {
+  const moved = alignment.units.base.filter((unit) => alignment.isMoved(unit, side))
+  return moved.flatMap((unit) => {
     const [from, to] = [alignment.findRegion(unit, 'base'), alignment.findRegion(unit, side)]
-    if (!from || !to || !alignment.isMoved(unit, side)) return []
+    if (!from || !to) return []
     const theirs = alignment.findRegion(unit, other)
     if (theirs === undefined) return { from, to, isConflict: true, deletedBy: other }
     if (alignment.isMoved(unit, other)) return { from, to, isConflict: theirs !== to }
@@ -58,60 +62,39 @@ function findMovedUnits(alignment: Alignment, side: SideName): readonly Link[] {
 }
 
 /** Covers what unit matching cannot follow: split and joined lines, and passages that moved into another line. */
-function findMovedWords(alignment: Alignment, changes: Changes): readonly Link[] {
-  const { regions, weigh } = alignment
-  const moves = mapBoth((side) =>
-    findOverlaps(
-      changes[side].map(({ removed }) => removed),
-      changes[side].map(({ added }) => added),
-      weigh,
-    ).filter(isMove),
-  )
+function findMovedPassages(alignment: Alignment, changes: Changes): readonly Link[] {
+  const moves = mapBoth((side) => {
+    const list = (kind: 'removed' | 'added'): readonly Passage[] =>
+      [...changes[side].values()].flatMap((change) => change[kind])
+    const isReworded = ({ region }: Passage): boolean =>
+      changes[side].get(region)?.isRewording === true
+    // Replaced words that also appear elsewhere did not move, unless their sentence was split.
+    return findAlike(list('removed'), list('added'), { share: 0.5, wordsMin: 4 }).filter(
+      ([a, b]) => !isReworded(a) || (!isReworded(b) && areAdjacent(a.region, b.region)),
+    )
+  })
   return sideNames.flatMap((side) => {
     const other = otherSide(side)
-    const sources = new Set(moves[other].map(({ from }) => from))
-    const same = new Set(moves[other].map(({ from, to }) => `${from} ${to}`))
-    // The moved words that the other side removed too, and did not put in the same place.
-    const contested = findOverlaps(
-      changes[side].map(({ removed }, at) =>
-        subtract(removed, subtract(removed, changes[other][at]?.removed ?? [])),
-      ),
-      changes[side].map(({ added }, at) => subtract(added, changes[other][at]?.added ?? [])),
-      weigh,
-    )
-    const contestedCounts = new Map(
-      contested.map(({ from, to, count }) => [`${from} ${to}`, count]),
-    )
+    const sources = new Set(moves[other].map(([{ region }]) => region))
     const vacated = new Set(findMovedUnits(alignment, other).map(({ from }) => from))
-    return moves[side].flatMap((move) => {
-      const [from, to, key] = [regions[move.from], regions[move.to], `${move.from} ${move.to}`]
-      if (!from || !to) return []
-      const count = contestedCounts.get(key) ?? 0
+    const insertions = new Map([...changes[other].keys()].map((each) => [each.base.join(), each]))
+    return moves[side].flatMap(([{ region: from, terms }, { region: to, terms: arrived }]) => {
+      const moved = subtract(terms, subtract(terms, arrived))
+      const missing = moved.filter((term) => (changes[other].get(to)?.growth(term) ?? 0) <= 0)
       // Both moved the same passage, and one may have reworded it.
-      if (same.has(key) && count < 3) return { from, to, isConflict: false }
+      if (sources.has(from) && 2 * missing.length < moved.length)
+        return { from, to, isConflict: false }
+      const contested = missing.filter((term) => (changes[other].get(from)?.growth(term) ?? 0) < 0)
+      const isDeleted = 2 * contested.length > moved.length && !sources.has(from)
       // One side split or joined a line that the other side moved, or inserted a line between its parts.
-      const isTorn =
-        areAdjacent(from, to) &&
-        (Math.abs(move.to - move.from) > 1 || vacated.has(from) || vacated.has(to))
-      const isDeleted = 2 * count > move.count && !sources.has(move.from)
-      return { from, to, isConflict: count > 0 || isTorn, deletedBy: isDeleted ? other : undefined }
+      const seam = Math.max(from.base[0], to.base[0])
+      const tear = [from, to].find((end) => vacated.has(end)) ?? insertions.get(`${seam},${seam}`)
+      return [
+        { from, to, isConflict: contested.length > 0, deletedBy: isDeleted ? other : undefined },
+        ...(tear && areAdjacent(from, to) ? [{ from, to: tear, isConflict: true }] : []),
+      ]
     })
   })
-}
-
-/** Several rare words, or most of a passage, unless that is a single common word. */
-function isMove({ count, weight, containment, similarity }: Overlap): boolean {
-  return weight >= 3 || (containment >= 0.5 && (count > 1 || weight >= 1 || similarity >= 0.5))
-}
-
-function diffWords(alignment: Alignment, region: Region, side: SideName): WordChange {
-  const listOnlyIn = (name: SideName | 'base', other: SideName | 'base'): Words =>
-    alignment
-      .unitsIn(region, name)
-      .filter(({ texts }) => texts[side] !== texts.base)
-      .flatMap((unit) => subtract(alignment.words(unit, name), alignment.words(unit, other)))
-  const [removed, added] = [listOnlyIn('base', side), listOnlyIn(side, 'base')]
-  return { removed: subtract(removed, added), added: subtract(added, removed) }
 }
 
 /** Finds lines that would become neighbours, although only one of them was renumbered, indented or given a column. */
@@ -152,10 +135,7 @@ function findColumnChanges(alignment: Alignment): readonly Link[] {
   let isInTable = false
   for (const region of alignment.regions) {
     const rows = mapThree((name) =>
-      alignment
-        .slice(name, region[name])
-        .split('\n')
-        .filter((line) => line.startsWith('|')),
+      alignment.texts[name].units.slice(...region[name]).filter((line) => line.startsWith('|')),
     )
     if (Object.values(rows).every(({ length }) => length === 0))
       [table, isInTable] = [undefined, false]
@@ -181,85 +161,32 @@ function findColumnChanges(alignment: Alignment): readonly Link[] {
   return links
 }
 
-const areAdjacent = (a: Region, b: Region): boolean =>
-  a.base[1] === b.base[0] || b.base[1] === a.base[0]
-
-/** Finds new lines or sentences that both sides wrote, at different positions. */
-function findRepeatedUnits(alignment: Alignment): readonly Link[] {
-  const { regions } = alignment
-  if (regions.length < 2) return []
-  const existing = new Set(alignment.texts.base.words.map((words) => words.join(' ')))
-  const listSentences = (text = ''): Words =>
-    parseSentences(text).units.map((sentence) => findWords(sentence).join(' '))
-  const listNew = (region: Region, side: SideName): Words =>
-    alignment
-      .unitsIn(region, side)
-      .filter(({ texts }) => texts[side] !== texts.base && texts.earlier !== texts.later)
-      .filter((unit) => !existing.has(alignment.words(unit, side).join(' ')))
-      .flatMap(({ texts }) =>
-        subtract(listSentences(texts[side]), listSentences(texts.base)).filter(
-          // A short remark, such as "Done.", may well be added to several lines.
-          (sentence) => texts.base === undefined || sentence.split(' ').length > 2,
-        ),
+/** Finds passages that both sides wrote in nearly the same words, at different positions. */
+function findRepeatedPassages(alignment: Alignment, changes: Changes): readonly Link[] {
+  const existing = new Set(alignment.texts.base.words.map((words) => words.join()))
+  const added = mapBoth((side) =>
+    [...changes[side]].flatMap(([region, change]) => {
+      const theirs = changes[otherSide(side)].get(region)?.added
+      const common = new Set(theirs?.map(({ words }) => words.join()))
+      // A short remark, such as "Done.", may well be added to several lines.
+      const lengthMin = region.hunks.length > 0 ? 1 : 3
+      return change.added.filter(
+        ({ words }) =>
+          words.length >= lengthMin && !existing.has(words.join()) && !common.has(words.join()),
       )
-      .filter((text) => text !== '')
-  const countSentences = (region: Region, name: SideName | 'base'): number =>
-    alignment.unitsIn(region, name).flatMap(({ texts }) => listSentences(texts[name])).length
-  const added = mapBoth((side) => regions.map((region) => listNew(region, side)))
-  // Counted only for the regions of an overlap, and only once each.
-  const lengthened = mapBoth(() => new Map<Region, boolean>())
-  const isLonger = (region: Region, side: SideName): boolean => {
-    const known = lengthened[side].get(region)
-    const result = known ?? countSentences(region, side) > countSentences(region, 'base')
-    lengthened[side].set(region, result)
-    return result
-  }
-  const { earlier, later } = mapBoth((side) =>
-    added[side].map((sentences, at) => subtract(sentences, added[otherSide(side)][at] ?? [])),
+    }),
   )
-  return findOverlaps(earlier, later, (unit) => unit.length).flatMap((overlap) => {
-    const [from, to] = [regions[overlap.from], regions[overlap.to]]
-    if (!from || !to) return []
+  const whole = mapBoth((side) =>
+    added[side].map((each) => ({ ...each, terms: [each.words.join()] })),
+  )
+  const isLonger = (change?: Change): boolean =>
+    (change?.added.length ?? 0) > (change?.removed.length ?? 0)
+  return [
+    ...findAlike(whole.earlier, whole.later, { share: 1, wordsMin: 1 }),
+    ...findAlike(added.earlier, added.later, { share: 0.75, wordsMin: 8 }),
+  ].flatMap(([{ region: from }, { region: to }]) => {
     // Two distant lines may well be changed to the same text, such as "Status: done".
-    const isRewording = !isLonger(from, 'earlier') && !isLonger(to, 'later')
-    return isRewording && !areAdjacent(from, to) ? [] : { from, to, isConflict: true }
-  })
-}
-
-/**
- * Finds passages that both sides added in nearly the same words. A short passage counts only beside a new unit, or on both
- * sides of a line break.
- */
-function findRepeatedWords(alignment: Alignment, changes: Changes): readonly Link[] {
-  const { regions } = alignment
-  const changesEnd = (region: Region, side: SideName, end: 0 | -1): boolean => {
-    const unit = alignment.unitsIn(region, side).at(end)
-    return (
-      unit?.at.base !== undefined &&
-      alignment.words(unit, side).at(end) !== alignment.words(unit, 'base').at(end)
-    )
-  }
-  // Words that both sides added in one region are merged there, unless one side moved a unit out of it.
-  const isDivided = regions.map((region) =>
-    alignment
-      .unitsIn(region, 'base')
-      .some((unit) => alignment.isMoved(unit, 'earlier') !== alignment.isMoved(unit, 'later')),
-  )
-  const { earlier, later } = mapBoth((side) =>
-    changes[side].map(({ added }, at) =>
-      isDivided[at] ? added : subtract(added, changes[otherSide(side)][at]?.added ?? []),
-    ),
-  )
-  return findOverlaps(earlier, later, () => 1).flatMap(({ count, containment, ...overlap }) => {
-    const [from, to] = [regions[overlap.from], regions[overlap.to]]
-    if (!from || !to) return []
-    const isNear = areAdjacent(from, to) && [from, to].some(({ base }) => rangeSize(base) === 0)
-    const isRepeated = isNear ? count > 2 && containment >= 0.7 : count >= 8 && containment >= 0.8
-    const isFirst = overlap.from < overlap.to
-    const isAtOneBreak =
-      areAdjacent(from, to) &&
-      changesEnd(from, 'earlier', isFirst ? -1 : 0) &&
-      changesEnd(to, 'later', isFirst ? 0 : -1)
-    return isRepeated || (isAtOneBreak && containment === 1) ? { from, to, isConflict: true } : []
+    const isNew = isLonger(changes.earlier.get(from)) || isLonger(changes.later.get(to))
+    return isNew || areAdjacent(from, to) ? { from, to, isConflict: true } : []
   })
 }

@@ -21,9 +21,8 @@ import {
   measureSimilarity,
   sharesHalf,
   type Overlap,
-  type Weigh,
 } from './similarity.ts'
-import type { Units } from './tokens.ts'
+import { isParagraphBreak, type Units } from './tokens.ts'
 
 /** An edited unit keeps at least this much of its words. */
 const containmentMin = 0.5
@@ -47,19 +46,24 @@ export class Matching {
   readonly #baseCounts: ReadonlyMap<string, number>
   readonly #sideCounts: ReadonlyMap<string, number>
 
-  constructor(base: Units, side: Units, weigh: Weigh, budget: Budget) {
+  constructor(base: Units, side: Units, budget: Budget) {
     this.#base = base
     this.#side = side
-    this.#baseCounts = countItems(base.units)
-    this.#sideCounts = countItems(side.units)
+    this.#baseCounts = countItems(base.contents)
+    this.#sideCounts = countItems(side.contents)
     this.#matchUnique()
-    this.#matchSimilar(weigh)
+    this.#matchSimilar()
     this.#matchRepeated(budget)
     const doubtful = [
       ...this.#pairs().filter((pair) => this.#isDisplaced(...pair)),
       ...this.#findMisattached(),
     ]
-    for (const [from, to] of doubtful) this.#remove(from, to)
+    for (const [from, to] of doubtful) {
+      this.#remove(from, to)
+      // A repeated unit was identified by this one.
+      const [unit, next = -1] = [base.contents[from + 1] ?? '', this.toSide.get(from + 1)]
+      if (unit === side.contents[next] && !this.#isUnique(unit)) doubtful.push([from + 1, next])
+    }
     this.#doubtful = {
       base: new Set(doubtful.map(([from]) => from)),
       side: new Set(doubtful.map(([, to]) => to)),
@@ -79,19 +83,21 @@ export class Matching {
   }
 
   #matchUnique(): void {
-    const positions = new Map(this.#side.units.map((unit, at) => [unit, at]))
-    for (const [from, unit] of this.#base.units.entries()) {
-      if (this.#baseCounts.get(unit) === 1 && this.#sideCounts.get(unit) === 1)
-        this.#add(from, positions.get(unit) ?? 0)
+    const positions = new Map(this.#side.contents.map((unit, at) => [unit, at]))
+    for (const [from, unit] of this.#base.contents.entries()) {
+      if (this.#isUnique(unit)) this.#add(from, positions.get(unit) ?? 0)
     }
   }
 
-  #matchSimilar(weigh: Weigh): void {
+  #isUnique(unit: string): boolean {
+    return this.#baseCounts.get(unit) === 1 && this.#sideCounts.get(unit) === 1
+  }
+
+  #matchSimilar(): void {
     const [base, side] = [this.#base, this.#side]
     const overlaps = findOverlaps(
       base.words.map((words, at) => (this.toSide.has(at) ? [] : words)),
       side.words.map((words, at) => (this.toBase.has(at) ? [] : words)),
-      weigh,
     ).toSorted((a, b) => b.similarity - a.similarity)
     const bestOfSide = findClearBest(overlaps, 'to')
     const matches = [...findClearBest(overlaps, 'from')].filter(
@@ -111,10 +117,10 @@ export class Matching {
   #matchRepeated(budget: Budget): void {
     for (const { base, side } of this.#between(this.#pairs())) {
       let end = side[0]
-      while (end < this.#side.units.length && !this.toBase.has(end)) end++
+      while (end < this.#side.contents.length && !this.toBase.has(end)) end++
       if (base[0] === base[1] || side[0] === end) continue
-      const units = this.#base.units.slice(...base)
-      const matches = matchUnambiguous(units, this.#side.units.slice(side[0], end), budget)
+      const units = this.#base.contents.slice(...base)
+      const matches = matchUnambiguous(units, this.#side.contents.slice(side[0], end), budget)
       for (const [at, unit] of units.entries()) {
         const to = matches.get(at)
         if (to !== undefined) this.#add(base[0] + at, side[0] + to)
@@ -152,14 +158,14 @@ export class Matching {
   #findMisattached(): readonly Pair[] {
     const [base, side] = [this.#base, this.#side]
     const opensParagraph = ({ gaps }: Units, at: number): boolean =>
-      at === 0 || /\n.*\n/s.test(gaps[at] ?? '')
+      at === 0 || isParagraphBreak(gaps[at])
     const isRepeated = (from: number): boolean =>
-      (this.#baseCounts.get(base.units[from] ?? '') ?? 0) > 1
+      (this.#baseCounts.get(base.contents[from] ?? '') ?? 0) > 1
     return this.#pairs().flatMap(([from, to]) => {
       if (isRepeated(from)) return []
       const rivals: Pair[] = []
       for (; !opensParagraph(base, from) && !opensParagraph(side, to); from--, to--) {
-        if (!isRepeated(from - 1) || base.units[from - 1] !== side.units[to - 1]) return []
+        if (!isRepeated(from - 1) || base.contents[from - 1] !== side.contents[to - 1]) return []
         const matched = this.toBase.get(to - 1) ?? from - 1
         if (matched !== from - 1) rivals.push([matched, to - 1])
       }
@@ -169,12 +175,15 @@ export class Matching {
 
   #isChange({ base, side }: Hunk): boolean {
     if (base[0] < base[1] || side[0] < side[1]) return true
-    const isInside = base[0] > 0 && base[0] < this.#base.units.length
-    return isInside && this.#base.gaps[base[0]] !== this.#side.gaps[side[0]]
+    const isInside = base[0] > 0 && base[0] < this.#base.contents.length
+    return (
+      isInside &&
+      isParagraphBreak(this.#base.gaps[base[0]]) !== isParagraphBreak(this.#side.gaps[side[0]])
+    )
   }
 
   #between(pairs: readonly Pair[]): readonly Hunk[] {
-    return listSpansBetween(pairs, [this.#base.units.length, this.#side.units.length])
+    return listSpansBetween(pairs, [this.#base.contents.length, this.#side.contents.length])
   }
 
   #pairs(): readonly Pair[] {
@@ -208,6 +217,7 @@ function findClearBest(overlaps: readonly Overlap[], of: 'from' | 'to'): Readonl
 
 /** A unit stayed in place if it is in the longest increasing subsequence, whichever end the search starts from. */
 function findMoved(pairs: readonly Pair[]): ReadonlySet<number> {
+  if (pairs.every(([, to], at) => to > (pairs[at - 1]?.[1] ?? -1))) return new Set()
   const mirrored = pairs.map(([from, to]): Pair => [from, -to]).reverse()
   const forward = new Map(longestIncreasingSubsequence(pairs))
   const backward = new Map(longestIncreasingSubsequence(mirrored))

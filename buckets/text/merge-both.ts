@@ -2,13 +2,15 @@
 
 import { align, type Alignment, type Unit } from './alignment.ts'
 import { rangeSize, trimCommonEnds } from './hunks.ts'
+import { parseLines } from './lines.ts'
 import { mergeLine } from './merge-text.ts'
-import { alignTokens, mergeTokens } from './merge-tokens.ts'
+import { alignTokens, mergePart, mergeTokens } from './merge-tokens.ts'
 import { mergeUnit, mergeUnits } from './merge-units.ts'
 import { createPiece, joinPieces, type Piece } from './pieces.ts'
 import {
   createBudgets,
   mapBoth,
+  mapThree,
   mergeTrivially,
   otherSide,
   sideNames,
@@ -17,7 +19,7 @@ import {
   type SideName,
   type Three,
 } from './regions.ts'
-import { isBlank, parseLines, parseSentences, splitTokens, type SplitText } from './tokens.ts'
+import { isBlank, parseSentences, splitTokens } from './tokens.ts'
 
 export interface CombinedText {
   readonly text: string
@@ -31,22 +33,22 @@ export function mergeKeepingBoth(base: string, ours: string, theirs: string): Co
   const budgets = createBudgets()
   let hasOverlap = false
 
+  // The first token gets a space before it like the others, because it may not stay first.
   const combineTokens = (texts: Three<string>): string =>
-    alignTokens(texts, budgets)
+    alignTokens(
+      mapThree((name) => ` ${texts[name]}`),
+      budgets,
+    )
       .map((part) => {
-        const text = mergeTrivially(part) ?? applyBesideInsertion(part)
+        const text = mergePart(part) ?? applyBesideInsertion(part)
         hasOverlap ||= text === undefined && !isBlank(part.base)
         return text ?? concatenate(part)
       })
       .join('')
+      .trimStart()
 
   const combineUnits =
-    (
-      parse: (text: string) => SplitText,
-      separator: string,
-      merge: typeof mergeLine,
-      combine: Combine,
-    ) =>
+    (parse: typeof parseLines, separator: string, merge: typeof mergeLine, combine: Combine) =>
     (texts: Three<string>): string => {
       const alignment = align(texts, parse, budgets)
       if (alignment === undefined) {
@@ -104,7 +106,7 @@ function keepBoth(alignment: Alignment, region: Region, combine: Combine): reado
     alignment
       .unitsIn(region, side)
       .filter((unit) => isKept(unit, side))
-      .map((unit) => createPiece(mergeUnit(unit, side, combine), unit.at, region)),
+      .map((unit) => createPiece(mergeUnit(alignment, unit, side, combine), unit.at, region)),
   )
 }
 
@@ -150,8 +152,7 @@ function concatenateChanges(texts: Both<string>): string {
 function concatenate({ earlier, later }: Both<string>): string {
   if (findSurroundings(later, earlier.trim())) return later
   if (findSurroundings(earlier, later.trim())) return earlier
-  if (earlier.endsWith(' ') && later.startsWith(' ')) return earlier + later.slice(1)
   const hasSameEnd = /[.,;:!?]$/.test(earlier) && earlier.at(-1) === later.at(-1)
-  const first = hasSameEnd ? earlier.slice(0, -1) : earlier
+  const first = hasSameEnd && !later.startsWith('\n') ? earlier.slice(0, -1) : earlier
   return first + (joinsTokens(first, later) ? ' ' : '') + later
 }

@@ -18,6 +18,7 @@ import {
   type Budget,
   type Range,
 } from './hunks.ts'
+import { parseLines } from './lines.ts'
 import { mergeTokens } from './merge-tokens.ts'
 import { laterWins, mergeUnits, type Conflict, type Outcome } from './merge-units.ts'
 import { createPiece, joinPieces, type Piece } from './pieces.ts'
@@ -27,12 +28,13 @@ import {
   mergeTrivially,
   otherSide,
   sideNames,
+  versionNames,
   type Both,
   type Region,
   type SideName,
   type Three,
 } from './regions.ts'
-import { isBlank, parseLines, parseSentences } from './tokens.ts'
+import { isBlank, parseSentences, type SplitText } from './tokens.ts'
 
 /** Lines that could not be merged, as ranges [from, to) in each text. */
 export type TextConflict = Three<Range> & Conflict
@@ -60,7 +62,7 @@ export function mergeText(base: string, earlier: string, later: string): MergedT
   )
   return {
     text: joinPieces(alignment.texts, pieces, '\n'),
-    conflicts: listConflicts(texts, outcomes),
+    conflicts: listConflicts(texts, alignment, outcomes),
   }
 }
 
@@ -83,33 +85,37 @@ function showSide(alignment: Alignment, region: Region, side: SideName): readonl
   return alignment
     .unitsIn(region, side)
     .filter((unit) => !alignment.isMoved(unit, side) || unit.at[otherSide(side)] !== undefined)
-    .map(({ texts, at }) => ({ ...createPiece(texts[side] ?? '', at, region), shown: side }))
+    .map((unit) => ({
+      ...createPiece(alignment.source(unit, side) ?? '', unit.at, region),
+      shown: side,
+    }))
 }
 
 /** Converts regions to ranges of lines. They include the blank lines that choosing the other side would change. */
 function listConflicts(
   texts: Three<string>,
+  alignment: Alignment,
   outcomes: readonly Outcome[],
 ): readonly TextConflict[] {
+  const unmerged = outcomes.filter((outcome) => 'shown' in outcome)
+  if (unmerged.length === 0) return []
   const lines = mapThree((name) => splitLines(texts[name]))
-  const unitLines = mapThree((name) => lines[name].flatMap((line, at) => (isBlank(line) ? [] : at)))
+  const unitLines = mapThree((name) => locateUnits(alignment.texts[name]))
   const conflicts: TextConflict[] = []
   const differs = ({ earlier, later }: Both<Range>): boolean =>
     lines.earlier.slice(...earlier).join('') !== lines.later.slice(...later).join('')
-  const unmerged = outcomes.filter((outcome) => 'shown' in outcome)
   for (const [index, { region, shown, links }] of unmerged.entries()) {
     const ranges = mapThree((name): [number, number] => {
       const [from, to] = region[name]
-      const at = (unit: number): number =>
-        unitLines[name][unit] ?? (unit < 0 ? -1 : lines[name].length)
-      return region.hunks.length === 0 ? [at(from), at(from) + 1] : [at(from - 1) + 1, at(to)]
+      const at = unitLines[name]
+      if (region.hunks.length === 0) return [...(at[from] ?? [0, 0])]
+      return [at[from - 1]?.[1] ?? 0, at[to]?.[0] ?? lines[name].length]
     })
     for (const end of [0, 1] as const) {
       const isPadded = (name: SideName | 'base'): boolean =>
         ranges[name][0] < ranges[name][1] && isBlank(lines[name][ranges[name][end] - end] ?? '')
       while (sideNames.every(isPadded)) {
-        for (const name of (['base', ...sideNames] as const).filter(isPadded))
-          ranges[name][end] += end === 0 ? 1 : -1
+        for (const name of versionNames.filter(isPadded)) ranges[name][end] += end === 0 ? 1 : -1
       }
     }
     const last = conflicts.at(-1)
@@ -125,6 +131,13 @@ function listConflicts(
     } else conflicts.push({ ...ranges, shown })
   }
   return conflicts.filter(differs)
+}
+
+/** The lines that each unit occupies. */
+function locateUnits({ units, gaps }: SplitText): readonly Range[] {
+  let line = 0
+  const skip = (text = ''): number => (line += text.split('\n').length - 1)
+  return units.map((unit, at) => [skip(gaps[at]), skip(unit) + 1])
 }
 
 /** Finds lines of one text in another version of it. @returns undefined where they differ too much. */

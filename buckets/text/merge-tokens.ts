@@ -1,6 +1,13 @@
 /** Merges two edits of one sentence. A token is never assembled from both. */
 
-import { listSpansBetween, matchUnambiguous, rangeSize, type Budget, type Hunk } from './hunks.ts'
+import {
+  listIndexes,
+  listSpansBetween,
+  matchUnambiguous,
+  rangeSize,
+  type Budget,
+  type Hunk,
+} from './hunks.ts'
 import { laterWins, type Conflict } from './merge-units.ts'
 import {
   findRegions,
@@ -10,47 +17,49 @@ import {
   sideNames,
   spend,
   type Both,
-  type SideHunk,
   type Three,
 } from './regions.ts'
 import { subtract } from './similarity.ts'
-import { isBlank, isOneValue, splitTokens } from './tokens.ts'
+import { isBlank, mayBeOneValue, parseTokens, splitTokens, unwrap } from './tokens.ts'
 
-/** Divides the sentence into parts that can be merged separately. If there is doubt, it is a single part. */
+/**
+ * Divides the sentence into parts that can be merged separately. Edits of neighbouring tokens are in one part. If there
+ * is doubt, so is the whole sentence.
+ */
 export function alignTokens(texts: Three<string>, budgets: Both<Budget>): readonly Three<string>[] {
-  const split = mapThree((name) => splitTokens(texts[name]))
-  if (!spend(budgets, 2 * (split.base.length + split.earlier.length + split.later.length)))
-    return [texts]
-  const tokens = mapThree((name) => joinValues(split[name]))
+  if (!spend(budgets, texts.base.length + texts.earlier.length + texts.later.length)) return [texts]
+  const split = mapThree((name) => parseTokens(texts[name]))
+  const tokens = mapThree((name) => split[name].units.map(unwrap))
   const hunks = mapBoth((side) => findHunks(tokens.base, tokens[side], budgets[side]))
-  const isRewrapping = ({ base, side, by }: SideHunk): boolean =>
-    [...tokens.base.slice(...base), ...tokens[by].slice(...side)].every(isBlank)
-  const areIndependent = (...pair: SideHunk[]): boolean =>
-    pair.every(({ base, side }) => rangeSize(base) > 0 && rangeSize(side) > 0) &&
-    pair.some(isRewrapping)
+  const areIndependent = ({ base: first }: Hunk, { base: second }: Hunk): boolean =>
+    first[1] < second[0] &&
+    (rangeSize(first) * rangeSize(second) === 0 ||
+      !mayBeOneValue(tokens.base.slice(first[1] - 1, Math.min(second[0] + 1, first[1] + 5))))
+  // A token keeps the whitespace before it, so that no line starts with a list marker by accident.
   const parts = findRegions(tokens.base.length, hunks, areIndependent).map((region) =>
-    mapThree((name) => tokens[name].slice(...region[name]).join('')),
+    mapThree((name) => {
+      const { units, gaps } = split[name]
+      return listIndexes(region[name])
+        .map((at) => `${gaps[at] ?? ''}${units[at] ?? ''}`)
+        .join('')
+    }),
   )
-  return repeatsAnEdit(parts) ? [texts] : parts
+  return repeatsAnEdit(parts)
+    ? [texts]
+    : [...parts, mapThree((name) => split[name].gaps.at(-1) ?? '')]
 }
 
 export function mergeTokens(texts: Three<string>, budgets: Both<Budget>): string | Conflict {
-  const parts = alignTokens(texts, budgets).map(mergeTrivially)
+  const parts = alignTokens(texts, budgets).map(mergePart)
   return parts.includes(undefined) ? laterWins : parts.join('')
 }
 
-function joinValues(tokens: readonly string[]): readonly string[] {
-  const joined: string[] = []
-  for (const [at, token] of tokens.entries()) {
-    if (
-      tokens[at - 1] === ' ' &&
-      isOneValue(tokens[at - 2] ?? '', token, joined.at(-2) !== tokens[at - 2])
-    ) {
-      const [value = ''] = joined.splice(-2)
-      joined.push(`${value} ${token}`)
-    } else joined.push(token)
-  }
-  return joined
+/** Like `mergeTrivially`, but rewrapping yields to any other change. */
+export function mergePart(part: Three<string>): string | undefined {
+  const contents = mapThree((name) => unwrap(part[name]))
+  const merged = mergeTrivially(contents)
+  const candidates = sideNames.filter((side) => contents[side] === merged)
+  return mergeTrivially(part) ?? candidates.map((side) => part[side]).sort()[0]
 }
 
 const listWords = (text: string): readonly string[] =>
@@ -89,6 +98,7 @@ function repeatsAnEdit(parts: readonly Three<string>[]): boolean {
   const edits = sideNames.flatMap((side) => [
     ...new Set(
       parts
+        .map((part) => mapThree((name) => unwrap(part[name])))
         .filter((part) => part[side] !== part.base && part.earlier !== part.later)
         .filter((part) => mergeTrivially(part) !== undefined)
         .flatMap((part) => {

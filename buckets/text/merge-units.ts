@@ -5,7 +5,7 @@
  * therefore neither lost nor duplicated.
  */
 
-import type { Alignment, Unit } from './alignment.ts'
+import { joinUnits, type Alignment, type Unit } from './alignment.ts'
 import { rangeSize, type Range } from './hunks.ts'
 import { findLinks, type Link } from './links.ts'
 import { createPiece, type Piece } from './pieces.ts'
@@ -17,7 +17,7 @@ import {
   type SideName,
   type Three,
 } from './regions.ts'
-import { isBlank, splitTokens } from './tokens.ts'
+import { parseTokens } from './tokens.ts'
 
 export interface Conflict {
   /** The side whose text readers see. */
@@ -46,10 +46,12 @@ export function mergeUnits(alignment: Alignment, merge: MergeUnit): readonly Out
 
 /** The merged text of a unit of one side. */
 export function mergeUnit<T>(
-  { texts }: Unit,
+  alignment: Alignment,
+  unit: Unit,
   side: SideName,
   merge: (texts: Three<string>) => T,
 ): string | T {
+  const texts = mapThree((name) => alignment.source(unit, name))
   const { base, earlier, later } = texts
   if (base === undefined || earlier === undefined || later === undefined) return texts[side] ?? ''
   return mergeTrivially({ base, earlier, later }) ?? merge({ base, earlier, later })
@@ -61,8 +63,11 @@ function mergeGroup(
   merge: MergeUnit,
 ): readonly Outcome[] {
   const results = regions.map((region) => mergeRegion(alignment, region, merge))
-  const isClean =
-    results.every((result) => Array.isArray(result)) && !links.some((link) => link.isConflict)
+  // An edit cannot conflict with itself.
+  const isContested =
+    links.some((link) => link.isConflict) &&
+    sideNames.every((side) => regions.some((region) => alignment.isChanged(region, side)))
+  const isClean = results.every((result) => Array.isArray(result)) && !isContested
   const pieces = isClean ? results : mergeRewrapped(alignment, regions, merge)
   if (pieces) return regions.map((region, at) => ({ region, pieces: pieces[at] ?? [] }))
   const showsEarlier = results.some((result) => 'shown' in result && result.shown === 'earlier')
@@ -121,7 +126,7 @@ function mergeRegion(alignment: Alignment, region: Region, merge: MergeUnit): Pi
   }
   const pieces: Piece[] = []
   for (const [index, unit] of units[side].entries()) {
-    const text = mergeUnit(unit, side, merge)
+    const text = mergeUnit(alignment, unit, side, merge)
     if (typeof text !== 'string') return text
     const at = mapThree((name) =>
       units[name].length === units[side].length ? region[name][0] + index : unit.at[name],
@@ -161,15 +166,12 @@ function mergeRewrapped(
       regions.reduce((sum, region) => sum + rangeSize(region[side]), 0) === rangeSize(ranges[side]),
   )
   if (!isContiguous || rangeSize(ranges.base) === 0) return undefined
-  const texts = mapThree((name) => alignment.slice(name, ranges[name]))
-  const content = mapThree((name) =>
-    splitTokens(texts[name])
-      .filter((token) => !isBlank(token))
-      .join(' '),
-  )
-  const isRewrapped = sideNames.some(
-    (side) => content[side] === content.base && texts[side] !== texts.base,
-  )
+  const texts = mapThree((name) => joinUnits(alignment.texts[name], ranges[name]))
+  const content = mapThree((name) => parseTokens(texts[name]).units.join(' '))
+  // Indented lines may be code, in which whitespace matters.
+  const isRewrapped =
+    !Object.values(texts).some((text) => /\n[ \t]/.test(text)) &&
+    sideNames.some((side) => content[side] === content.base && texts[side] !== texts.base)
   const hasMoves = regions.some((region) =>
     alignment
       .unitsIn(region, 'base')

@@ -56,6 +56,7 @@ function findGap(texts: Three<Units>, left: Piece, right: Piece): string | undef
       : mergeGaps({ base, earlier, later })
   }
   const written = mergeAt((name) => {
+    if (left.shown && left.shown === right.shown && left.shown !== name) return undefined
     const at = left.ranges[name]?.[1]
     if (at !== undefined && at === right.ranges[name]?.[0]) return at
     // If both sides replaced the units beside a gap, they still share its base.

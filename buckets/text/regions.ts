@@ -15,6 +15,7 @@ export type Both<T> = Readonly<Record<SideName, T>>
 export type Three<T> = Both<T> & { readonly base: T }
 
 export const sideNames: readonly SideName[] = ['earlier', 'later']
+export const versionNames = ['base', 'earlier', 'later'] as const
 export const otherSide = (side: SideName): SideName => (side === 'later' ? 'earlier' : 'later')
 
 export function mapBoth<T>(create: (side: SideName) => T): Both<T> {
@@ -43,6 +44,8 @@ export function mergeTrivially({ base, earlier, later }: Three<string>): string 
 
 export interface SideHunk extends Hunk {
   readonly by: SideName
+  /** Orders insertions at one position. */
+  readonly rank?: number
 }
 
 export interface Region extends Three<Range> {
@@ -50,28 +53,34 @@ export interface Region extends Three<Range> {
   readonly hunks: readonly SideHunk[]
 }
 
+export const areAdjacent = (a: Region, b: Region): boolean =>
+  a.base[1] === b.base[0] || b.base[1] === a.base[0]
+
 /**
- * Overlapping hunks form one region. So do hunks that touch, unless they are independent.
+ * Overlapping hunks form one region. So do successive hunks of the two sides, unless they are independent.
  *
  * @returns regions that cover all three texts, in order.
  */
 export function findRegions(
   baseLength: number,
   hunks: Both<readonly Hunk[]>,
-  areIndependent: (a: SideHunk, b: SideHunk) => boolean = () => false,
+  areIndependent: (a: SideHunk, b: SideHunk) => boolean = (a, b) => a.base[1] < b.base[0],
 ): readonly Region[] {
   const sorted = sideNames
-    .flatMap((by) => hunks[by].map((hunk) => ({ ...hunk, by })))
-    .sort((a, b) => a.base[0] - b.base[0] || a.base[1] - b.base[1])
-  const groups: [SideHunk, ...SideHunk[]][] = []
-  const last: Partial<Record<SideName, SideHunk>> = {}
-  for (const hunk of sorted) {
-    const other = last[otherSide(hunk.by)]
-    const distance = hunk.base[0] - (other?.base[1] ?? -1)
-    if (other && (distance < 0 || (distance === 0 && !areIndependent(other, hunk))))
-      groups.at(-1)?.push(hunk)
-    else groups.push([hunk])
-    last[hunk.by] = hunk
+    .flatMap((by) => hunks[by].map((hunk): SideHunk => ({ ...hunk, by })))
+    .sort((a, b) => a.base[0] - b.base[0] || a.base[1] - b.base[1] || (a.rank ?? 0) - (b.rank ?? 0))
+  /** The index of each group's first hunk. */
+  const starts: number[] = []
+  const seen = mapBoth((): [number, SideHunk][] => [])
+  for (const [index, hunk] of sorted.entries()) {
+    // The last hunk of the other side may be at the same position, so the one before it is a neighbour too.
+    const [first = index] =
+      seen[otherSide(hunk.by)]
+        .slice(-2)
+        .find(([, other]) => hunk.base[0] < other.base[1] || !areIndependent(other, hunk)) ?? []
+    starts.push(index)
+    while ((starts.at(-1) ?? 0) > first) starts.pop()
+    seen[hunk.by].push([index, hunk])
   }
 
   const regions: Region[] = []
@@ -87,9 +96,9 @@ export function findRegions(
     const { base, earlier, later } = mapThree((name): Range => [from[name], at + shift[name]])
     regions.push({ base, earlier, later, hunks: group })
   }
-  for (const group of groups) {
-    while (at < group[0].base[0]) add([])
-    add(group)
+  for (const [index, start] of starts.entries()) {
+    while (at < (sorted[start]?.base[0] ?? 0)) add([])
+    add(sorted.slice(start, starts[index + 1]))
   }
   while (at < baseLength) add([])
   return regions

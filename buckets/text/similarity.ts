@@ -1,17 +1,13 @@
-/** Finds passages that have words in common. Rare words count for more, because they identify a passage. */
-
-import type { Units } from './tokens.ts'
+/** Finds passages that have words in common. */
 
 export type Words = readonly string[]
-export type Weigh = (word: string) => number
 
 export interface Overlap {
   /** Indexes of the two passages. */
   readonly from: number
   readonly to: number
-  /** The number and total weight of the shared words. */
+  /** The number of distinct shared words. */
   readonly count: number
-  readonly weight: number
   /** The shared part of the shorter passage, from 0 to 1. */
   readonly containment: number
   /** The shared part of both passages (the Dice coefficient), from 0 to 1. */
@@ -23,46 +19,35 @@ const passagesPerWordMax = 16
 /** Passages with a lower containment are unrelated. */
 const containmentMin = 0.2
 
-/** Weighs a word by the inverse of the number of units that contain it. */
-export function createWeights(base: Units): Weigh {
-  const counts = countItems(base.words.flatMap((words) => [...new Set(words)]))
-  return (word) => 1 / (counts.get(word) ?? 1)
-}
-
 export function findOverlaps(
   sources: readonly Words[],
   targets: readonly Words[],
-  weigh: Weigh,
 ): readonly Overlap[] {
   const index = new Map<string, number[]>()
-  const targetWeights = targets.map((words, to) => {
-    let total = 0
-    for (const word of new Set(words)) {
-      total += weigh(word)
+  for (const [to, words] of targets.entries())
+    for (const word of new Set(words))
       if (index.get(word)?.push(to) === undefined) index.set(word, [to])
-    }
-    return total
-  })
-  return sources.flatMap((words, from) => {
-    const shared = new Map<number, { count: number; weight: number }>()
-    let total = 0
+  const sizes = targets.map(() => 0)
+  for (const found of index.values())
+    if (found.length <= passagesPerWordMax) for (const to of found) sizes[to] = (sizes[to] ?? 0) + 1
+  const overlaps: Overlap[] = []
+  for (const [from, words] of sources.entries()) {
+    const shared = new Map<number, number>()
+    let size = 0
     for (const word of new Set(words)) {
-      const [weight, found = []] = [weigh(word), index.get(word)]
-      total += weight
-      for (const to of found.length > passagesPerWordMax ? [] : found) {
-        const sum = shared.get(to) ?? { count: 0, weight: 0 }
-        sum.count++
-        sum.weight += weight
-        shared.set(to, sum)
-      }
+      const found = index.get(word) ?? []
+      if (found.length > passagesPerWordMax) continue
+      size++
+      for (const to of found) shared.set(to, (shared.get(to) ?? 0) + 1)
     }
-    return [...shared].flatMap(([to, { count, weight }]) => {
-      const other = targetWeights[to] ?? 0
-      const containment = weight / Math.min(total, other)
-      if (containment < containmentMin) return []
-      return { from, to, count, weight, containment, similarity: (2 * weight) / (total + other) }
-    })
-  })
+    for (const [to, count] of shared) {
+      const other = sizes[to] ?? 0
+      const containment = count / Math.min(size, other)
+      if (containment >= containmentMin)
+        overlaps.push({ from, to, count, containment, similarity: (2 * count) / (size + other) })
+    }
+  }
+  return overlaps
 }
 
 export function countItems(items: Words): Map<string, number> {
@@ -82,7 +67,7 @@ export function subtract(words: Words, others: Words): Words {
   })
 }
 
-/** The unweighted Dice coefficient, from 0 to 1. */
+/** The Dice coefficient, from 0 to 1. */
 export function measureSimilarity(a: Words = [], b: Words = []): number {
   return (2 * (a.length - subtract(a, b).length)) / Math.max(1, a.length + b.length)
 }

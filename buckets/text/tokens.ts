@@ -1,9 +1,12 @@
 /**
- * Splits text for merging: into lines, a line into sentences, and a sentence into tokens.
+ * Splits a line into sentences, and a sentence into tokens.
  *
  * Characters are classified by fixed ranges of code points, not by the engine's Unicode tables, so that every release of
  * Node.js merges in the same way.
  */
+
+import type { Range } from './hunks.ts'
+import { mapThree, type Three } from './regions.ts'
 
 /** A text as its non-blank lines or its sentences. */
 export interface SplitText {
@@ -13,6 +16,8 @@ export interface SplitText {
 }
 
 export interface Units extends SplitText {
+  /** Each unit without soft line breaks, for comparing. */
+  readonly contents: readonly string[]
   /** The words of each unit, for measuring similarity. */
   readonly words: readonly (readonly string[])[]
 }
@@ -20,28 +25,47 @@ export interface Units extends SplitText {
 const cjkPunctuation =
   '\u3001\u3002\u3008-\u3011\u3014-\u301b\uff01\uff08\uff09\uff0c\uff1a\uff1b\uff1f'
 const ideographs = '\u3040-\u9fff\uf900-\ufaff\u{20000}-\u{3ffff}'
+const cjk = `[${ideographs}${cjkPunctuation}]`
 const letters = 'A-Za-z\u00c0-\u1fff\ua000-\ud7ff\ufb00-\ufdff'
 const capitals = 'A-Z\u00c0-\u00de\u010c\u0141\u015a\u0160\u017d\u0386-\u03ab\u0400-\u042f'
+const lowercase = 'a-z\u00df-\u00ff\u03ac-\u03ce\u0430-\u045f'
+const digits = '0-9\u0660-\u0669\u06f0-\u06f9\u0966-\u096f\u09e6-\u09ef\u0e50-\u0e59\uff10-\uff19'
 const spaces = ' \t\r\n\u3000'
 
 /** Indentation, the Markdown marks of a heading, quote or list item, and the number of a table row. */
 const marker = /^[ \t>]*(?:#{1,6} +|[-*+] +)?(?:\d{1,9}[.)] +|\| *\d{1,3} *(?=\|))?(?:\[[ xX]\] +)?/
+const fence = /^[ \t>]*(`{3,}(?=[^`]*$)|~{3,}|\$\$(?= *$))/
+const blank = new RegExp(`^[${spaces}]*$`)
 const word = new RegExp(`[${ideographs}]|\\d+(?:[-.,:/]\\d+){1,8}|[\\d_${letters}]+`, 'gu')
-const digits = '0-9\uff10-\uff19'
+/** Includes the quote marks that continue a wrapped line. */
+const whitespace = `(?:\\n[ \\t>]*|[${spaces}])+`
 /** A full-width comma or colon between digits belongs to the number. */
 const token = new RegExp(
-  `[${spaces}]+|[${cjkPunctuation}]|(?:[^${spaces}${cjkPunctuation}]+|(?<=[${digits}])[，：](?=[${digits}]))+`,
+  `${whitespace}|[${cjkPunctuation}]|(?:[^${spaces}${cjkPunctuation}]+|(?<=[${digits}])[，：](?=[${digits}])|(?<=[${ideographs}])\\n(?=[${ideographs}]))+`,
+  'gu',
+)
+const softBreak = /(?<![ \n\\]) ?\n[ \t>]*(?=[^ \t>\n])/g
+const cjkBreak = new RegExp(`\\n(?<=${cjk}\\n)[ \\t>]*(?=${cjk})`, 'gu')
+/** Before a full stop, such a word may be an abbreviation or an ordinal: "Dr.", "e.g.", "3. März". */
+const abbreviation = `(?:^|[${spaces}(])(?:[${capitals}][${lowercase}]{0,2}|\\d{1,2})|\\.[${letters}]`
+const sentenceEnd = new RegExp(
+  `[.!?؟।](?<!(?:${abbreviation})\\.)["'’”»)\\]*_]{0,4}(?=[ \\t\\n][ \\t\\n>]*[^ \\t\\n>\\d${lowercase}]|\\n\\n)|[。！？]+[」』）”]*`,
   'g',
 )
-const blank = new RegExp(`^[${spaces}]*$`)
-const abbreviation = /\b(?:[A-Z]|Mrs?|Ms|Dr|Prof|St|[ap]\.m)\.$/
-const dayAndMonth = /\d\. (?:Jan|Feb|Mär|Apr|Mai|Jun|Jul|Aug|Sep|Okt|Nov|Dez)/
-const sentenceEnd = /[.!?]["'\u2019\u201d)\]*_]{0,4}(?=[ \t\n]+[^ \t\n\d])|[。！？]+[」』）”]*/g
+const leadingWhitespace = new RegExp(`^${whitespace}`)
 
 export const isBlank = (text: string): boolean => blank.test(text)
 
 /** Tokens and the whitespace between them. Joining them gives the text. */
 export const splitTokens = (text: string): readonly string[] => text.match(token) ?? []
+
+/** Replaces soft line breaks with what they stand for. */
+export const unwrap = (text: string): string =>
+  text.includes('\n') ? text.replace(cjkBreak, '').replace(softBreak, ' ') : text
+
+export const isParagraphBreak = (gap = ''): boolean => gap.indexOf('\n') !== gap.lastIndexOf('\n')
+
+export const findFence = (line: string): string | undefined => fence.exec(line)?.[1]
 
 const findMarker = (line: string): string => marker.exec(line)?.[0] ?? ''
 
@@ -51,79 +75,61 @@ export function describeLayout(line: string): string {
   return `${findMarker(line).replace(/\[.\] +$/, '')}${columns}`
 }
 
-export function parseLines(text: string): SplitText {
-  return collectUnits(text.split(/(\n)/))
+export function listSentenceEnds(text: string): readonly number[] {
+  const ends: number[] = []
+  while (sentenceEnd.test(text)) ends.push(sentenceEnd.lastIndex)
+  return ends
 }
+
+export const parseSentences = (lines: Three<string>): Three<SplitText> =>
+  mapThree((name) => splitSentences(lines[name]))
 
 /** A line's marker is a unit of its own, so that it stays in front when sentences are added or moved. */
-export function parseSentences(line: string): SplitText {
+export function splitSentences(line: string): SplitText {
   const start = findMarker(line).length
-  const ends = [...line.matchAll(sentenceEnd)].map((match) => match.index + match[0].length)
-  const isEnd = (at: number): boolean => {
-    const before = line.slice(Math.max(0, at - 6), at)
-    return (
-      at > start &&
-      !abbreviation.test(before) &&
-      !dayAndMonth.test(line.slice(Math.max(0, at - 2), at + 4))
-    )
-  }
-  const cuts = [0, start, ...ends.filter(isEnd)]
-  return collectUnits(cuts.flatMap((from, at) => splitPadding(line.slice(from, cuts[at + 1]))))
+  const cuts = [0, start, ...listSentenceEnds(line).filter((at) => at > start)]
+  const ranges = cuts.map((cut, at): [number, number] => {
+    const part = line.slice(cut, cuts[at + 1])
+    return [cut + (leadingWhitespace.exec(part)?.[0].length ?? 0), cut + part.trimEnd().length]
+  })
+  return sliceUnits(
+    line,
+    ranges.filter(([from, to]) => from < to),
+  )
 }
 
-function splitPadding(text: string): readonly string[] {
-  let [from, to] = [0, text.length]
-  while (from < to && isBlank(text.charAt(from))) from++
-  while (to > from && isBlank(text.charAt(to - 1))) to--
-  return [text.slice(0, from), text.slice(from, to), text.slice(to)]
+export function parseTokens(sentence: string): SplitText {
+  const tokens = [...sentence.matchAll(token)].filter(([text]) => !leadingWhitespace.test(text))
+  return sliceUnits(
+    sentence,
+    tokens.map(({ index, 0: text }) => [index, index + text.length]),
+  )
 }
 
-function collectUnits(parts: readonly string[]): SplitText {
-  const units: string[] = []
-  const gaps: string[] = []
-  let gap = ''
-  for (const part of parts) {
-    if (isBlank(part)) gap += part
-    else {
-      units.push(part)
-      gaps.push(gap)
-      gap = ''
-    }
+export function sliceUnits(text: string, ranges: readonly Range[]): SplitText {
+  return {
+    units: ranges.map((range) => text.slice(range[0], range[1])),
+    gaps: [...ranges, []].map((range, at) => text.slice(ranges[at - 1]?.[1] ?? 0, range[0])),
   }
-  return { units, gaps: [...gaps, gap] }
 }
 
 export function findWords(unit: string): readonly string[] {
-  const content = unit.slice(findMarker(`${unit} `).length)
+  const content = fence.test(unit) ? '' : unit.slice(findMarker(`${unit} `).length)
   return content.replace(/[A-Z]+/g, (upper) => upper.toLowerCase()).match(word) ?? []
 }
 
-const number = /^[("'*_$€£¥+-]{0,3}\d/
-const name = new RegExp(`^[(["'“*_]{0,3}[${capitals}]`)
-const unitOfMeasure = new RegExp(`^[\\d${letters}%°€$£µ]`)
-const magnitude = /^(?:hundred|thousand|[mb]illion)\b/
-const tens = /^(?:twenty|thirty|forty|fifty|sixty|seventy|eighty|ninety)$/i
-const weekday = /^(?:[A-Z][a-z]{2,5}(?:day|tag)|Mittwoch),$/
-const rangeMark = /^(?:to|bis|[-–—x×])$/
-const connector = /^(?:of|de[lnr]?|d[aiu]|v[ao]n|[ap]\.?m\.?)$/
+const number = new RegExp(`[${digits}]`)
+const numberOrName = new RegExp(`[${digits}${capitals}]`)
+const separator = new RegExp(`^[|${cjkPunctuation}]$`)
 
-/**
- * Whether two successive tokens form one name, date or quantity, such as "San Diego", "3rd of May" or "5 mg".
- *
- * @param isContinued - `left` already belongs to the token before it.
- */
-export function isOneValue(left: string, right: string, isContinued: boolean): boolean {
-  if ((isContinued && connector.test(left)) || dayAndMonth.test(`${left} ${right}`)) return true
-  if (tens.test(left) || (weekday.test(left) && (number.test(right) || name.test(right))))
-    return true
-  if (isContinued && rangeMark.test(left)) return number.test(right)
-  if (left.endsWith(',')) return number.test(left) && /^\d{4}\b/.test(right)
-  if (/[.;:!?]$/.test(left) && !abbreviation.test(left))
-    return left.endsWith('.') && name.test(left) && number.test(right)
-  if (number.test(left) || magnitude.test(left))
-    return unitOfMeasure.test(right) || rangeMark.test(right)
+/** Whether three to five tokens may be one quantity, date or name: "2 million yen", "3 de mayo de 2026", "Rio de Janeiro". */
+export function mayBeOneValue(tokens: readonly string[]): boolean {
+  const [ends, inner] = [[tokens[0] ?? '', tokens.at(-1) ?? ''], tokens.slice(1, -1)]
+  if (inner.length > 3 || inner.some((each) => separator.test(each))) return false
+  if (inner.length === 1 && tokens.some((each) => number.test(each))) return true
+  const particleLengthMax = inner.length === 1 ? 3 : 2
+  const words = inner.filter((each) => each.length > particleLengthMax && !numberOrName.test(each))
   return (
-    magnitude.test(right) ||
-    (name.test(left) && [name, number, connector].some((kind) => kind.test(right)))
+    words.length <= 1 && ends.every((end) => (words.length > 0 ? number : numberOrName).test(end))
   )
 }

@@ -277,7 +277,7 @@ describe('an external edit', () => {
     ['It ends.', 'It ends. One two', 'It ends. One', 'It ends. One two', false],
     ['A tpyo', 'A tpyo and more', 'A typo', 'A typo and more', false],
     ['a\n', 'a\nThe cat.\n', 'a\nThe dog.\n', 'a\nThe cat.\nThe dog.\n', false],
-    ['a b c', 'a  c', 'a X c', 'a X c', true],
+    ['a b c', 'a  c', 'a X c', 'a X  c', true],
     ['a dog', 'a cats', 'a cat', 'a cats cat', true],
   ])('of %j merges %j and %j into %j', (base, ours, theirs, text, hasOverlap) => {
     expect(mergeKeepingBoth(base, ours, theirs)).toEqual({ text, hasOverlap })

@@ -81,7 +81,7 @@ test.each([0, 1, 2, 3, 4, 5])(
 test.each([0, 1, 2, 3])(
   '40 kB that one side of a partition hid return (variant %i)',
   async (variant) => {
-    const long = Array.from({ length: 400 }, (_, at) => `${at} ${'owl'.repeat(33)}`).join('\n')
+    const long = Array.from({ length: 400 }, (_, at) => `- ${at} ${'owl'.repeat(33)}`).join('\n')
     const post = await servers.start(2, { title: `Farm ${variant}`, body: wrap() })
     const ann = await servers.openTab('ann')
     const first = await servers.editByApi(post, { body: wrap(long) })

@@ -14,6 +14,10 @@ const paragraphs: Record<string, string> = {
   c: 'Tickets cost less than before.',
   d: 'Dredging continues until autumn.',
   n: 'A second pier is planned.',
+  x: '```bash\ncd site\nnpm test\n```',
+  y: '```bash\ncd site\nmake install\n```',
+  u: '我们今天在山上看到大海。',
+  v: '上海的大人们到今年还在等我看天山。',
   '/': '\n\n',
   ' ': ' ',
 }
@@ -86,6 +90,65 @@ describe.each([
     ['a split and an edit', ...essays('a b s/d', 'a b/s/d', 'a b S/d', 'a b/S/d')],
     ['a join and an edit', ...essays('a b/s/d', 'a b s/d', 'a b/S/d', 'a b S/d')],
     ['deletions of neighbouring paragraphs', ...essays('a/s/b/c', 'a/b/c', 'a/s/c', 'a/c')],
+    [
+      'one word inserted at a line break',
+      'We voted\nto close it.',
+      'We voted not\nto close it.',
+      'We voted\nnot to close it.',
+      'We voted\nnot to close it.',
+    ],
+    [
+      'a rewrapped quote and a word',
+      '> We sail at dawn\n> from the old pier.',
+      '> We sail at\n> dawn from the old pier.',
+      '> We sail at dawn\n> from the new pier.',
+      '> We sail at\n> dawn from the new pier.',
+    ],
+    [
+      'a rewrapped paragraph and its deletion',
+      'Hello.\n\nWe sail\nat dawn.',
+      'Hello.\n\nWe sail at\ndawn.',
+      'Hello.',
+      'Hello.',
+    ],
+    [
+      'adjacent lines of code',
+      '```\nmake\ntest\n```',
+      '```\nbuild\ntest\n```',
+      '```\nmake\ncheck\n```',
+      '```\nbuild\ncheck\n```',
+    ],
+    [
+      'two quantities',
+      'Buy 5 apples and 7 pears.',
+      'Buy 6 apples and 7 pears.',
+      'Buy 5 apples and 9 pears.',
+      'Buy 6 apples and 9 pears.',
+    ],
+    ['adjacent cells', '| tea | 1 | 2 |', '| tea | 3 | 2 |', '| tea | 1 | 4 |', '| tea | 3 | 4 |'],
+    [
+      'a shared edit, and its opposite elsewhere',
+      'The shop is shut.\n\nBring tea.\n\nThe road is free.',
+      'The shop is free.\n\nBring tea.\n\nThe road is shut.',
+      'The shop is free.\n\nBring tea.\n\nThe road is free.',
+      'The shop is free.\n\nBring tea.\n\nThe road is shut.',
+    ],
+    ['two code blocks with a common line', ...essays('a/b/c', 'a/x/b/c', 'a/b/y/c', 'a/x/b/y/c')],
+    [
+      'unrelated Chinese insertions with common characters',
+      ...essays('a/b/c', 'a/u/b/c', 'a/b/c/v', 'a/u/b/c/v'),
+    ],
+    [
+      'the same rewrite, and one of the next paragraph',
+      ...essays('a/b/c/d', 'a/n/c/d', 'a/n/s/d', 'a/n/s/d'),
+    ],
+    [
+      'a last item and a section after its list',
+      '- tea\n- jam\n',
+      '- tea\n- jam\n- oil\n',
+      '- tea\n- jam\n\n## Tools\n',
+      '- tea\n- jam\n- oil\n\n## Tools\n',
+    ],
   ])('merge cleanly: %s', (_name, base, one, other, text) => {
     expect(mergeText(base, ...arrange(one, other))).toEqual({ text, conflicts: [] })
     expect(mergeKeepingBoth(base, ...arrange(one, other))).toEqual({ text, hasOverlap: false })
@@ -109,12 +172,6 @@ describe.each([
       'We got 2 million euros.',
       'We got 3 million euros.',
       'We got 2 million yen.',
-    ],
-    [
-      'one word inserted at a line break',
-      'We voted\nto close it.',
-      'We voted not\nto close it.',
-      'We voted\nnot to close it.',
     ],
     [
       'swapped columns and a new row',
@@ -214,6 +271,29 @@ describe.each([
     ['two moves of a paragraph', ...essays('a/s/b/c/d', 'a/b/c/s/d', 'a/b/c/d/s')],
     ['two moves of a sentence', ...essays('a s/b/c/d', 'a/b/c s/d', 'a/b/c/d s')],
     ['one paragraph inserted at two positions', ...essays('a/b/c', 'a/n/b/c', 'a/b/c/n')],
+    [
+      'a quantity across a line break',
+      'Take 5\nmg daily.',
+      'Take 500\nmg daily.',
+      'Take 5\ng daily.',
+    ],
+    [
+      'a currency before its amount',
+      'It costs $ 20 now.',
+      'It costs € 20 now.',
+      'It costs $ 25 now.',
+    ],
+    ['a French date', 'le 3 mai 2026', 'le 4 mai 2026', 'le 3 mai 2027'],
+    ['a Spanish date', 'el 3 de mayo de 2026', 'el 4 de mayo de 2026', 'el 3 de mayo de 2027'],
+    ['an Arabic date', 'في ٣ مايو ٢٠٢٦', 'في ٤ مايو ٢٠٢٦', 'في ٣ مايو ٢٠٢٧'],
+    ['a name with a particle', 'Ask Jan van Dam.', 'Ask Piet van Dam.', 'Ask Jan van Loon.'],
+    ['two negations', 'It is safe here.', "It isn't safe here.", 'It is unsafe here.'],
+    [
+      'a Chinese name across a line break',
+      '地点是北\n京市。',
+      '地点是南\n京市。',
+      '地点是北\n海市。',
+    ],
   ])('conflict: %s', (_name, base, one, other) => {
     expect(mergeText(base, ...arrange(one, other)).conflicts).not.toEqual([])
     expect(mergeKeepingBoth(base, ...arrange(one, other)).hasOverlap).toBe(true)
@@ -259,7 +339,8 @@ test('two moves of a paragraph are one conflict, so that resolving it cannot dro
 describe('generated edits', () => {
   /** Pairs that exercise rare rules: repeated headings, and unchanged lines with a doubtful match. */
   const rareSeeds = [
-    102_863, 105_244, 111_094, 115_342, 133_224, 136_198, 144_387, 303_174, 305_132, 307_844,
+    12_880, 102_863, 105_244, 111_094, 115_342, 133_224, 136_198, 144_387, 303_174, 305_132,
+    307_844,
   ]
   const pairs = [...Array(400).keys(), ...rareSeeds]
     .map((seed) => generatePair(seed))

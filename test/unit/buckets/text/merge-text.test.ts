@@ -160,8 +160,7 @@ describe('mergeText', () => {
 
   test.each([
     ['edits far apart', '1\n2\n3\n', 'A\n2\n3\n', '1\n2\nB\n', 'A\n2\nB\n', 0],
-    // A newline between two edits is enough to separate them.
-    ['edits on adjacent lines', '1\n2\n', 'A\n2\n', '1\nB\n', 'A\nB\n', 0],
+    ['edits on adjacent lines', '1\n2\n3\n', 'A\n2\n3\n', '1\nB\n3\n', 'A\nB\n3\n', 0],
     [
       'an insertion below a changed line',
       '1\n2\n3\n',
@@ -170,7 +169,14 @@ describe('mergeText', () => {
       '1\nB\nA\n3\n',
       0,
     ],
-    ['an insertion right before a changed word', '1\n2\n', '1\nA\n2\n', '1\nB\n', '1\nA\nB\n', 0],
+    [
+      'an insertion right before a changed word',
+      '- 1\n- 2\n',
+      '- 1\n- A\n- 2\n',
+      '- 1\n- B\n',
+      '- 1\n- A\n- B\n',
+      0,
+    ],
     ['two insertions at one place', '1\n2\n', '1\nA\n2\n', '1\nB\n2\n', '1\nB\n2\n', 1],
     ['two appended lines', 'a\n', 'a\nb\n', 'a\nc\n', 'a\nc\n', 1],
     ['a removal and an edit of the same line', '1\n2\n3\n', '1\n3\n', '1\nB\n3\n', '1\nB\n3\n', 1],

@@ -1,0 +1,145 @@
+/** What readers see while two edits of hard-wrapped prose conflict. */
+
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+
+import { mergeText, sliceLines } from '../../../../buckets/text/merge-text.ts'
+import { unwrap, wrap } from '../../../../src/simulator/model/merge-oracle/documents.ts'
+import { generatePair } from '../../../../src/simulator/model/merge-oracle/edits.ts'
+import { rounds } from '../../../support/rounds.ts'
+
+const vocabulary =
+  'the a is not open closed safe wise bridge ferry river road to in at of our old new long late today crosses leaves carries north south market harbour winter'
+const word = fc.constantFrom(...vocabulary.split(' '))
+const words = fc.array(word, { minLength: 4, maxLength: 14 })
+const width = fc.integer({ min: 26, max: 80 })
+const options = { numRuns: rounds(60, 600) }
+
+/** Paragraphs of sentences of words. Each sentence starts with a name that identifies it. */
+type Essay = readonly (readonly (readonly string[])[])[]
+const createName = (...at: number[]): string =>
+  `Item${String.fromCharCode(...at.map((each) => 97 + each))}`
+const essay = fc
+  .array(fc.array(words, { minLength: 1, maxLength: 4 }), {
+    minLength: 2,
+    maxLength: 20,
+    size: 'max',
+  })
+  .map((all): Essay =>
+    all.map((sentences, p) => sentences.map((each, s) => [createName(p, s), ...each])),
+  )
+
+const write = (all: Essay, columns: number): string =>
+  wrap(
+    `${all.map((sentences) => sentences.map((each) => `${each.join(' ')}.`).join(' ')).join('\n\n')}\n`,
+    columns,
+  )
+const listSentences = (text: string): string[] =>
+  unwrap(text)
+    .trim()
+    .split(/(?<=\.)\s+/)
+
+function reword(all: Essay, paragraph: number, at: number, next: readonly string[]): Essay {
+  const sentences = all[paragraph]!
+  const sentence = sentences[at % sentences.length]!
+  const edited = sentence.toSpliced(1 + (at % (sentence.length - 1)), 1, ...next)
+  return all.with(paragraph, sentences.with(at % sentences.length, edited))
+}
+
+test('a conflict across a line break shows one whole sentence', () => {
+  const [one, other] = ['it is not\nwise to swim', 'it is\npleasant to swim']
+  expect(mergeText('it is\nsafe to swim', one, other).text).toBe(other)
+  expect(mergeText('it is\nsafe to swim', other, one).text).toBe(one)
+})
+
+test('a conflict shows each sentence once, as one side wrote it', () => {
+  fc.assert(
+    fc.property(
+      essay,
+      fc.nat(99),
+      words,
+      fc.tuple(width, width, width),
+      (base, at, added, widths) => {
+        const sides = [reword(base, 0, at, ['this', ...added]), reword(base, 0, at, ['that'])]
+        const [old = '', one = '', other = ''] = [base, ...sides].map((each, index) =>
+          write(each, widths[index]!),
+        )
+        for (const [earlier, later] of [
+          [one, other],
+          [other, one],
+        ] as const) {
+          const { text, conflicts } = mergeText(old, earlier, later)
+          expect(conflicts).not.toEqual([])
+          expect(listSentences(text)).toEqual(listSentences(later))
+          for (const conflict of conflicts)
+            expect(text).toContain(sliceLines(later, conflict.later))
+        }
+      },
+    ),
+    options,
+  )
+})
+
+test('edits of different sentences merge, however their paragraph is rewrapped', () => {
+  fc.assert(
+    fc.property(essay, fc.nat(99), fc.tuple(width, width, width), (base, at, widths) => {
+      fc.pre(base[0]!.length > 1)
+      const [one, other] = [reword(base, 0, at, ['this']), reword(base, 0, at + 1, ['that'])]
+      const { text, conflicts } = mergeText(
+        write(base, widths[0]),
+        write(one, widths[1]),
+        write(other, widths[2]),
+      )
+      expect(conflicts).toEqual([])
+      expect(unwrap(text)).toBe(unwrap(write(reword(one, 0, at + 1, ['that']), 80)))
+    }),
+    options,
+  )
+})
+
+test('no edit conflicts with a change of the heading', () => {
+  fc.assert(
+    fc.property(fc.nat(), (seed) => {
+      const [base, edited] = generatePair(seed).texts
+      const [old, renamed] = ['# Harbour notes\n\n', '# Harbour diary\n\n']
+      expect(mergeText(old + base, old + edited, renamed + base)).toEqual({
+        text: renamed + edited,
+        conflicts: [],
+      })
+    }),
+    options,
+  )
+})
+
+test('a conflict hides no edit of another paragraph', () => {
+  fc.assert(
+    fc.property(
+      essay,
+      fc.nat(99),
+      fc.nat(99),
+      word,
+      width,
+      (base, at, elsewhere, next, columns) => {
+        const unrelated = reword(base, 1 + (elsewhere % (base.length - 1)), elsewhere, [next])
+        const [earlier, later] = [reword(unrelated, 0, at, ['this']), reword(base, 0, at, ['that'])]
+        const { text } = mergeText(
+          write(base, columns),
+          write(earlier, columns),
+          write(later, columns),
+        )
+        expect(unwrap(text)).toBe(unwrap(write(reword(unrelated, 0, at, ['that']), columns)))
+      },
+    ),
+    options,
+  )
+})
+
+test('an edit within a deleted section restores only its own paragraph', () => {
+  const base = 'Hello.\n\nWe left early.\n\nIt rained all day.\n\nNobody came.\n\nGoodbye.\n'
+  expect(
+    mergeText(base, 'Hello.\n\nGoodbye.\n', base.replace('all day', 'all week')),
+  ).toMatchObject({
+    text: 'Hello.\n\nIt rained all week.\n\nGoodbye.\n',
+    conflicts: [{ shown: 'later' }],
+  })
+})
