@@ -135,7 +135,7 @@ function createBulkOptions({ blog, clock }: Server, mailer: ReturnType<typeof cr
 const setNewsletter = (isOn: boolean) => (blog: Blog) => blog.newsletter.setEnabled(isOn, 'first')
 const signUp = (name: string) => (blog: Blog) =>
   blog.subscribers.requestConfirmation(toEmail(name), 'each')
-const choose = (name: string, choice: 'each' | 'left') => (blog: Blog) =>
+const choose = (name: string, choice: 'each' | 'weekly' | 'left') => (blog: Blog) =>
   blog.subscribers.choose(toReader(name), choice, 'first')
 
 const confirmations: DeliveryJob = {

@@ -129,7 +129,7 @@ const commentSettings = defineSubject({
 const commentPeriod = defineSubject({
   name: 'the comment period',
   setUp: storeSettings({ commentDays: 30 }),
-  read: async ({ server }) => ({ days: (await server.blog.settings()).commentDays }),
+  read: async ({ server }) => ({ days: (await server.blog.settings()).commentDays ?? 'unlimited' }),
   operations: [
     { name: 'extend', prepare: viaForm({ commentDays: '60' }), effect: { days: 60 } },
     {

@@ -96,7 +96,8 @@ test.each([
   const ours = view(value, new Map([[baseId, decode(revisions, base!.siblings[0]!.value)]]))!
   const body = 'It was and seems safe.'
   const theirs = { ...ours, fields: { ...ours.fields, body }, conflicts: [] }
-  for (const head of value.heads.filter((each) => !isReference(each))) {
+  for (const head of value.heads) {
+    if (isReference(head)) continue
     const at = { type: 'revisions', bucket: 'blog', key: `${id}/${head.id}` }
     await riak.put(at, { value: revisions.encode(head), contentType: 'application/json' })
   }
