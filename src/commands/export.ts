@@ -1,7 +1,7 @@
 /** `ringpost export PATH`: shows the progress; the last line on stdout has the counts. */
 
 import { pluralise } from '../kernel/text.ts'
-import { exportTo } from '../export/export-to.ts'
+import { exportTo, outageGap } from '../export/export-to.ts'
 import type { Layout, Manifest } from '../export/format.ts'
 import { DestinationInUseError } from '../export/workspace.ts'
 import { diskFull, StoreError, systemCode } from '../kernel/errors.ts'
@@ -118,6 +118,13 @@ function printSummary(
       `${pluralise(comments, 'comment')}, ${pluralise(media, 'file')} of media`,
   )
   if (manifest.complete) return
+  if (manifest.gaps.every((gap) => gap === outageGap)) {
+    throw new CommandError(
+      `the export in ${destination} can be imported, but may be incomplete because a Riak node is down or recovering. ` +
+        'Keep your previous export too, and export again once all nodes have been up for five minutes. ' +
+        'To check the nodes, run `ringpost doctor`',
+    )
+  }
   throw new CommandError(
     `the export in ${destination} is incomplete: missing objects are listed above and in its manifest. ` +
       'Run `ringpost doctor`, then export again',

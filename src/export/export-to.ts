@@ -51,6 +51,10 @@ const exportCheckMs = 5_000
 /** Inside a running server, an export alternates this much work with an equally long pause. */
 const workSliceMs = 50
 
+/** A node that seems down may be cut off and accepting writes, so no outage is too old to report. */
+export const outageGap =
+  'any writes that exist only on Riak nodes that were down or recovering during the export'
+
 export interface ExportRequest {
   readonly blog: Blog
   readonly clock: Clock
@@ -134,11 +138,7 @@ class ExportRun {
     await (layout === 'json' ? writeJson(this) : writeMarkdown(this))
     await this.#addMedia()
     await this.#checkNodes()
-    if (this.#wasUnsettled) {
-      this.#recordMissing(
-        'nodes were away or had just returned: an index may have named too little',
-      )
-    }
+    if (this.#wasUnsettled) this.#recordMissing(outageGap)
     const sums = await this.#write(sumsName, createReadStream(this.#checksumsPath))
     const manifest: Manifest = {
       ringpostExport: exportFormat,

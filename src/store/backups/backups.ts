@@ -364,7 +364,7 @@ async function requiredSpamOffset(
 ): Promise<number | undefined> {
   const total = parseCounterRecord(record)
   if (total === undefined) throw invalidRecord(record, 'invalid counter record')
-  const local = await counter.read()
+  const local = await counter.readForBackup()
   const { spamBefore } = await settings.settings()
   return local === undefined || local.killed + spamBefore >= total
     ? undefined

@@ -243,11 +243,15 @@ export class ExportScan {
   async *#spamCounter(): AsyncGenerator<ExportScanStep> {
     const { counter, clock, settings } = this.#options
     const at = { type: 'counters', key: spamCounterKey } as const
-    const killed = (await counter.read())?.killed
+    const killed = (await counter.readForBackup())?.killed
     if (killed === undefined) {
       yield {
         kind: 'gap',
-        gap: { ...at, kind: 'absent', reason: 'the spam counter is unavailable' },
+        gap: {
+          ...at,
+          kind: 'absent',
+          reason: 'too few replicas of the spam counter are available',
+        },
       }
       return
     }

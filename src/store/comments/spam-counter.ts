@@ -55,6 +55,23 @@ export class SpamCounter {
     }
   }
 
+  /**
+   * Like `read`, but waits longer and has the primary replicas confirm a missing counter. A command cannot rely on
+   * `isSteady`, because a new process does not know how long a node has been down.
+   */
+  async readForBackup(): Promise<{ readonly killed: number } | undefined> {
+    const { riak, objects } = this.#core
+    try {
+      const killed = await riak.fetchCounter(this.#location)
+      if (killed !== undefined) return { killed: Math.max(0, killed) }
+      const { status } = await objects.lookUpSiblings(this.#location, 'edit')
+      return status === 'absent' ? { killed: 0 } : await this.read()
+    } catch (error) {
+      ignoreStoreError(error)
+      return undefined
+    }
+  }
+
   async idle(): Promise<void> {
     await Promise.all(this.#running)
   }
