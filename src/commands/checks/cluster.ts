@@ -38,6 +38,7 @@ import {
   type Finding,
   type Findings,
 } from './finding.ts'
+import { adviseLabRestart } from './nodes.ts'
 
 /** The owners of a key, and whether all of them are up. */
 export interface KeyProbe {
@@ -348,14 +349,16 @@ function assessDownNodes(
       ? note(hung, hungEffect)
       : note(`${subject} down; fallback nodes accept writes and hand them off later`, effect)
   } else {
+    const restart =
+      adviseLabRestart(all) ??
+      (isHung
+        ? 'run riak ping on that machine, and restart the node if that fails'
+        : `on that machine: riak ping, riak start; ${admin} cluster status shows it as down! (member-status lists even a dead node as valid)`)
     cause = isHung
-      ? wrong(
-          hung,
-          `run riak ping on that machine, and restart the node if that fails; ${hungEffect}`,
-        )
+      ? wrong(hung, `${restart}; ${hungEffect}`)
       : wrong(
           `${subject} down, although every address in RIAK_NODES responds; fallback nodes are in use`,
-          `on that machine: riak ping, riak start; ${admin} cluster status shows it as down! (member-status lists even a dead node as valid); ${effect}`,
+          `${restart}; ${effect}`,
         )
   }
   return [...findings, withOutageRole('cause', cause)]

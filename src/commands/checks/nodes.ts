@@ -20,6 +20,7 @@ export function assessNodes(
   nodes: readonly NodeFacts[],
   context: Pick<CheckContext, 'isEmbedded' | 'admin'>,
 ): Findings {
+  const labAdvice = adviseLabRestart(nodes.filter((node) => node.kind === 'answers'))
   return nodes.map((node) => {
     if (node.kind === 'answers') {
       const { address, node: name, version, roundTripMs } = node
@@ -28,14 +29,26 @@ export function assessNodes(
         `${kind} ${address}: ${name}, Riak ${version}, responds in ${formatMs(roundTripMs)}`,
       )
     }
-    return reportUnreachable(node.address, node.error, context)
+    return reportUnreachable(node.address, node.error, context, labAdvice)
   })
+}
+
+/** Embedded nodes report themselves as Riak, so only their names suggest a Lab. @returns undefined for other clusters. */
+export function adviseLabRestart(
+  reachable: readonly Pick<ReachableNode, 'node'>[],
+): string | undefined {
+  const isLab =
+    reachable.length > 0 && reachable.every(({ node }) => /^dev\d+@127\.0\.0\.1$/.test(node))
+  return isLab
+    ? 'for a Lab cluster, run ringpost riak status in its folder, then ringpost riak start NODE, or ringpost riak resume NODE if the node is paused'
+    : undefined
 }
 
 function reportUnreachable(
   address: string,
   error: StoreError,
   { isEmbedded, admin }: Pick<CheckContext, 'isEmbedded' | 'admin'>,
+  labAdvice: string | undefined,
 ): Finding {
   if (error.code === 'BLOG_SECURITY_ON' || /Security is enabled/.test(error.message)) {
     const message = `node ${address}: Riak security is enabled, and Ringpost is not authenticated`
@@ -46,7 +59,7 @@ function reportUnreachable(
   }
   const reason = extractReason(error, address)
   const message = `node ${address} is unreachable: ${reason}`
-  const advice = isEmbedded ? 'start it: npm start' : adviceFor(reason, address)
+  const advice = isEmbedded ? 'start it: npm start' : adviceFor(reason, address, labAdvice)
   return withOutageRole('unreachable', wrong(message, advice))
 }
 
@@ -58,7 +71,7 @@ function extractReason(error: StoreError, address: string): string {
   return from < 0 ? message : message.slice(from + prefix.length).replace(/\)$/, '')
 }
 
-function adviceFor(reason: string, address: string): string {
+function adviceFor(reason: string, address: string, labAdvice: string | undefined): string {
   if (/ENOTFOUND|EAI_AGAIN/.test(reason)) {
     return 'the host name does not resolve: correct RIAK_NODES or DNS'
   }
@@ -89,8 +102,9 @@ function adviceFor(reason: string, address: string): string {
   }
   if (/ECONNREFUSED/.test(reason)) {
     return (
+      labAdvice ??
       'nothing is listening: run riak ping and riak start on that machine; if it has left the cluster, remove ' +
-      `${address} from RIAK_NODES; otherwise check listener.protobuf.internal in its riak.conf`
+        `${address} from RIAK_NODES; otherwise check listener.protobuf.internal in its riak.conf`
     )
   }
   if (reason.includes(connectFailures.otherProtocol)) {
@@ -100,8 +114,9 @@ function adviceFor(reason: string, address: string): string {
     return 'the machine cannot be reached: is it up, and is there a route from here?'
   }
   return (
+    labAdvice ??
     'the node hangs, or packets are being dropped: run riak ping on that machine; if that fails, restart the node, ' +
-    `otherwise check the network between here and ${address}`
+      `otherwise check the network between here and ${address}`
   )
 }
 

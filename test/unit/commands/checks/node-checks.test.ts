@@ -67,6 +67,22 @@ describe('assessNodes', () => {
     expect(finding?.advice).toMatch(advice)
   })
 
+  test.each(['connect ECONNREFUSED', 'no answer to a ping'])(
+    'advises the Lab commands for a Lab node: %s',
+    (reason) => {
+      const peer = {
+        address: 'lab:10017',
+        node: 'dev1@127.0.0.1',
+        version: '3.2.3',
+        roundTripMs: 1,
+      }
+      const failed = unreachableNode(reason, 'BLOG_UNAVAILABLE')
+      const [finding] = assessNodes([failed, { kind: 'answers', ...peer }], context)
+      expect(finding?.advice).toMatch(/ringpost riak start NODE.*ringpost riak resume NODE/)
+      expect(finding?.advice).not.toMatch(/riak ping|riak\.conf/)
+    },
+  )
+
   test('reports that Riak security is enabled, with the command to disable it', () => {
     const why = 'Security is enabled, please STARTTLS first'
     const [finding] = assessNodes([unreachableNode(why, 'BLOG_SECURITY_ON')], context)
