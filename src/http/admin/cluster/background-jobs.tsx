@@ -2,6 +2,7 @@
 
 import type { Child } from 'hono/jsx'
 
+import type { FailedItem } from '../../../kernel/failed-items.ts'
 import type { JobStatus } from '../../../kernel/job-runner.ts'
 import { jobTable } from '../../../kernel/job-table.ts'
 import { formatMs } from '../../../kernel/text.ts'
@@ -48,7 +49,6 @@ export function BackgroundJobs({ statuses }: { statuses: readonly JobStatus[] })
             {status.name}{' '}
             <small>{messages.scopes[jobTable[status.name].lease?.per ?? 'server']}</small>
             <p>{messages.descriptions[status.name]}</p>
-            <FailedItemList {...status} />
           </>,
           <Status {...status} />,
           status.lastRun ? <Time atMs={status.lastRun.endedAtMs} /> : messages.notYet,
@@ -60,29 +60,46 @@ export function BackgroundJobs({ statuses }: { statuses: readonly JobStatus[] })
   )
 }
 
-function FailedItemList({ failedItems }: JobStatus): Child {
+/** One alert for each job that has failed items. */
+export function FailedItemAlerts({ statuses }: { statuses: readonly JobStatus[] }): Child {
   const { number } = useLocale()
   const messages = useAdminMessages().cluster.jobs
-  if (failedItems === undefined) return null
   return (
     <>
-      <p>
-        <strong class="error">
-          {fill(messages.failedItems, { total: number(failedItems.length) })}
-        </strong>
-      </p>
-      {failedItems.slice(0, shownItemsMax).map(({ key, error }) => (
-        <p class="failed-item" lang="en" dir="ltr">
-          <code>{key}</code>: {error}
-        </p>
-      ))}
+      {statuses.map(({ name, failedItems }) =>
+        failedItems === undefined ? null : (
+          <div id={`failed-${name}`} class="notice bad failed-items" role="alert">
+            <p>
+              <strong>{fill(messages.failedItems, { total: number(failedItems.length) })}</strong>{' '}
+              <a href="#jobs">{name}</a>
+            </p>
+            <ul lang="en" dir="ltr">
+              {failedItems.slice(0, shownItemsMax).map((item) => (
+                <li>{describeFailedItem(item)}</li>
+              ))}
+            </ul>
+          </div>
+        ),
+      )}
     </>
   )
 }
 
-function Status({ state, lastRun }: JobStatus): Child {
+/** Most store errors already name the object, although with another prefix than the item's key. */
+function describeFailedItem({ key, error }: FailedItem): string {
+  return error.includes(`/${key.slice(key.indexOf('/') + 1)}`) ? error : `${error} (${key})`
+}
+
+function Status({ name, state, lastRun, failedItems }: JobStatus): Child {
   const { states } = useAdminMessages().cluster.jobs
   if (state === 'paused') return <strong class="error">{states.paused}</strong>
+  if (failedItems !== undefined) {
+    return (
+      <a href={`#failed-${name}`}>
+        <strong class="error">{states.retrying}</strong>
+      </a>
+    )
+  }
   if (state === 'running' || state === 'standby') return states[state]
   return lastRun?.outcome === 'failed' ? (
     <strong class="error">{states.failed}</strong>

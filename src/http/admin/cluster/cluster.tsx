@@ -11,7 +11,7 @@ import { type AdminMessages, fill, fillWith } from '../../i18n/messages.ts'
 import { adminPage, type AdminContext } from '../common/admin-page.tsx'
 import { Stats, InEnglish, Svg } from '../common/components.tsx'
 import { groupBy } from '../../../kernel/group-by.ts'
-import { BackgroundJobs, ClockWarning } from './background-jobs.tsx'
+import { BackgroundJobs, ClockWarning, FailedItemAlerts } from './background-jobs.tsx'
 import { IndexJobs, buildRefreshHeader } from './index-jobs.tsx'
 import { OwnershipChanges, Servers } from './scale-out.tsx'
 
@@ -112,6 +112,7 @@ export async function show(context: AdminContext): Promise<Response> {
   const command = (
     <code>ringpost export FILE.zip{web.isAdditionalSite ? ` --site ${web.blog.site}` : ''}</code>
   )
+  const statuses = web.blog.jobRunner.statuses()
   const isRebalancing = web.blog.monitoring.status().state === 'rebalancing'
   const isHealthy =
     answers &&
@@ -129,6 +130,7 @@ export async function show(context: AdminContext): Promise<Response> {
           {report?.isEmbedded === true ? null : <p>{describeHandoff(locale, report)}</p>}
         </div>
         <ClockWarning skewMs={web.blog.monitoring.clockSkewMs()} />
+        <FailedItemAlerts statuses={statuses} />
         {report === undefined ? <p>{messages.statusUnavailable}</p> : <Report report={report} />}
         {report?.isEmbedded === false ? (
           <OwnershipChanges report={report} moves={state.moves ?? []} nowMs={web.clock.nowMs()} />
@@ -138,7 +140,7 @@ export async function show(context: AdminContext): Promise<Response> {
         <Stats figures={maintenanceStats} />
         <p class="hint">{fillWith(messages.maintenanceHint, { command })}</p>
         <IndexJobs job={job} />
-        <BackgroundJobs statuses={web.blog.jobRunner.statuses()} />
+        <BackgroundJobs statuses={statuses} />
       </>
     ),
   })
