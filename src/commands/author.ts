@@ -5,6 +5,7 @@ import type { AuthorView, Role } from '../store/blog/blog.ts'
 import { CommandError } from '../terminal/command-error.ts'
 import { withBlog, type StoreRequest, type BlogCommand } from './store/open-store.ts'
 import { readPassword } from '../terminal/read-password.ts'
+import { reportUnread } from './report-unread.ts'
 
 /** The actor recorded in the account's history for these changes. */
 const { operator } = systemActors
@@ -31,10 +32,12 @@ export async function addAuthor(
 
 export async function listAuthors({ blog, terminal, environment }: BlogCommand): Promise<void> {
   const { isSettled } = await blog.health()
-  const accounts = await blog.authors.list()
+  const unread: string[] = []
+  const accounts = await blog.authors.list(unread)
+  reportUnread(terminal, unread)
   for (const account of accounts) terminal.print(formatAccount(account))
   if (!isSettled) terminal.printStderr('A node is down or recovering: accounts may be missing.')
-  if (accounts.length === 0) {
+  if (accounts.length + unread.length === 0) {
     const { site } = environment
     terminal.printStderr(`No accounts yet: ringpost author add NAME --role admin --site ${site}`)
   }
@@ -79,7 +82,7 @@ export async function setAuthorRole(
 export async function closeAuthor({ blog, terminal }: BlogCommand, name: string): Promise<void> {
   const account = requireAccount(name, await blog.authors.close(name, operator))
   terminal.print(`Closed the account ${account.name} and revoked all sessions.`)
-  const others = await blog.authors.list()
+  const others = await blog.authors.list([])
   if (!others.some(({ role }) => role === 'admin')) {
     terminal.printStderr('No administrator is left: ringpost author add NAME --role admin')
   }

@@ -14,6 +14,7 @@ import type { BlogCommand } from './store/open-store.ts'
 import { CommandError } from '../terminal/command-error.ts'
 import { showProgress } from '../terminal/progress.ts'
 import type { Terminal } from '../terminal/terminal.ts'
+import { reportUnread } from './report-unread.ts'
 
 const confirmationWord = 'erase'
 
@@ -102,9 +103,11 @@ export async function eraseAgain({ blog, terminal }: BlogCommand): Promise<void>
 }
 
 export async function listErasures({ blog, terminal }: BlogCommand): Promise<void> {
-  const erasures = await blog.erasures.list()
+  const unread: string[] = []
+  const erasures = await blog.erasures.list(unread)
+  reportUnread(terminal, unread)
   for (const erasure of erasures) terminal.print(formatErasure(erasure))
-  if (erasures.length === 0) terminal.printStderr('No erasures yet.')
+  if (erasures.length + unread.length === 0) terminal.printStderr('No erasures yet.')
 }
 
 function formatErasure({ at, by, kind, counts, isPending }: ErasureRecord): string {

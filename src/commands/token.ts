@@ -3,6 +3,7 @@
 import type { TokenInput, TokenView } from '../store/blog/blog.ts'
 import { CommandError } from '../terminal/command-error.ts'
 import type { BlogCommand } from './store/open-store.ts'
+import { reportUnread } from './report-unread.ts'
 
 export async function createToken(
   { blog, terminal }: BlogCommand,
@@ -19,9 +20,12 @@ export async function createToken(
 
 export async function listTokens({ blog, terminal }: BlogCommand): Promise<void> {
   const { isSettled } = await blog.health()
-  const tokens = await blog.tokens.list()
+  const unread: string[] = []
+  const tokens = await blog.tokens.list(unread)
+  reportUnread(terminal, unread)
   for (const token of tokens) terminal.print(formatToken(token))
-  if (tokens.length === 0) terminal.printStderr('No tokens: ringpost token create --name NAME')
+  if (tokens.length + unread.length === 0)
+    terminal.printStderr('No tokens: ringpost token create --name NAME')
   if (!isSettled) terminal.printStderr('A node is down or recovering: tokens may be missing.')
 }
 

@@ -189,6 +189,22 @@ export function isSingleObjectError(error: unknown): error is StoreError {
   return error.code === 'BLOG_UNREADABLE_VALUE' || error.code === 'BLOG_UNSETTLED'
 }
 
+/**
+ * A `.catch` handler that adds the id of an unparsable record to `unread`.
+ *
+ * @param unread - if undefined, the error is rethrown, for callers that need every record.
+ */
+export function collectUnread(
+  unread: string[] | undefined,
+  id: string,
+): (error: unknown) => undefined {
+  return (error) => {
+    const isUnreadable = error instanceof StoreError && error.code === 'BLOG_UNREADABLE_VALUE'
+    if (!isUnreadable || unread === undefined) throw error
+    if (!unread.includes(id)) unread.push(id)
+  }
+}
+
 /** A `.catch` handler that treats an unreliable "not found" as "not found". */
 export function ignoreUnsettled(error: unknown): undefined {
   if (!(error instanceof StoreError) || error.code !== 'BLOG_UNSETTLED') throw error

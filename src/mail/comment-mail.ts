@@ -76,13 +76,17 @@ export function createCommentMail(options: CommentMailOptions): JobGroup {
   const notifyModerators = async ({ rest, isOver, signal }: JobRun): Promise<void> => {
     const comments = await moderatorEmails.unsent()
     if (comments.length === 0) return
-    const recipients = new Map((await listModerators(blog)).map(({ email, name }) => [email, name]))
-    if (recipients.size === 0) {
+    const unread: string[] = []
+    const moderators = await listModerators(blog, unread)
+    for (const name of unread) failedItems.add(name, 'the account cannot be read')
+    const recipients = new Map(moderators.map(({ email, name }) => [email, name]))
+    if (recipients.size + unread.length === 0) {
       // During an outage, the accounts may only appear to be missing.
       if ((await blog.health()).isSettled) await moderatorEmails.markSent(comments)
       return
     }
-    let sentToAll = comments
+    // An unreadable account may be a moderator's, so its comments stay queued.
+    let sentToAll = unread.length === 0 ? comments : []
     const send = async (email: string): Promise<boolean> => {
       const name = recipients.get(email) ?? ''
       recipients.delete(email)
@@ -110,9 +114,9 @@ export function createCommentMail(options: CommentMailOptions): JobGroup {
   })
 }
 
-async function listModerators(blog: CommentMailOptions['blog']) {
+async function listModerators(blog: CommentMailOptions['blog'], unread: string[] = []) {
   // The email address of a pending invitation may be mistyped.
-  return (await blog.authors.list()).filter(
+  return (await blog.authors.list(unread)).filter(
     ({ role, email, hasPassword }) =>
       (role === 'admin' || role === 'editor') && email !== '' && hasPassword,
   )

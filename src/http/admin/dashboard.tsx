@@ -44,7 +44,7 @@ async function readDashboard(context: AdminContext) {
   const mayModerate = hasRole(signedIn.role, 'editor')
   const count = (status: PostStatusFilter): Promise<BoundedCount | undefined> =>
     blog.adminPosts.count(status, by, signedIn.name).catch(ignoreStoreError)
-  const autosaves = blog.drafts.listByAuthor(signedIn.name, { limit: 1 })
+  const autosaves = blog.drafts.listByAuthor(signedIn.name, { limit: 1 }, [])
   const countComments = async (status: CommentStatus): Promise<BoundedCount | undefined> =>
     mayModerate ? blog.comments.queueCount(status).catch(ignoreStoreError) : undefined
   const [
@@ -127,7 +127,7 @@ async function readSiteAlerts({ web, locale }: AdminContext): Promise<readonly A
     blog.backups.exportedAtMs().catch(ignoreStoreError),
     blog.health(),
     blog.adminPosts.count('published').catch(ignoreStoreError),
-    blog.authors.list().catch(ignoreStoreError),
+    blog.authors.list([]).catch(ignoreStoreError),
     blog.newsletter.read().catch(ignoreStoreError),
   ])
   const pause = newsletter && describePause(newsletter, locale)

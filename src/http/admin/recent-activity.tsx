@@ -12,7 +12,7 @@ import { renderCommentMarkdown } from '../markdown/markdown.ts'
 import { commentAnchor } from '../urls/links.ts'
 import { contentLanguage, type AdminContext } from './common/admin-page.tsx'
 import { attempt } from './common/best-effort.ts'
-import { SavedAt } from './common/components.tsx'
+import { SavedAt, UnreadableRecords } from './common/components.tsx'
 import { editorPath, postsPath, withQuery } from './common/paths.ts'
 import { hasRole, mayWrite } from './common/signed-in.ts'
 import { readChangedCopies, withDraftChanges } from './editor/listed-copies.tsx'
@@ -122,14 +122,24 @@ async function readComments({ web }: AdminContext): Promise<Child[]> {
 }
 
 async function readSubscribers({ web }: AdminContext): Promise<Child[]> {
+  const unread: string[] = []
   const pages = await Promise.all(
-    (['each', 'weekly'] as const).map((state) => web.blog.subscribers.page({ state, limit })),
+    (['each', 'weekly'] as const).map((state) =>
+      web.blog.subscribers.page({ state, limit }, unread),
+    ),
   )
-  return pages
+  const rows = pages
     .flatMap((page) => page.subscribers)
     .toSorted((a, b) => b.createdMs - a.createdMs)
     .slice(0, limit)
     .map((subscriber) => <SubscriberRow {...subscriber} />)
+  if (unread.length === 0) return rows
+  return [
+    ...rows,
+    <li>
+      <UnreadableRecords ids={unread} />
+    </li>,
+  ]
 }
 
 /** The lists that the user's role permits. */

@@ -19,7 +19,14 @@ import {
   type Endpoint,
 } from './endpoint.ts'
 import { savedFields, autosaveFields, lenientFields } from './post-schemas.ts'
-import { defineResponse, idSchema, nextSchema, defineRequest, timeSchema } from './schema-names.ts'
+import {
+  defineResponse,
+  idSchema,
+  nextSchema,
+  defineRequest,
+  timeSchema,
+  unreadSchema,
+} from './schema-names.ts'
 
 const hashes = (description: string): z.ZodExactOptional<z.ZodArray<z.ZodString>> =>
   z.array(z.string()).describe(description).exactOptional()
@@ -61,6 +68,7 @@ const draftSchema: z.ZodType<DraftView> = defineResponse(
 
 const draftsSchema = defineResponse('Drafts', 'One author’s autosaves, most recent first.', {
   drafts: z.array(draftSchema),
+  unread: unreadSchema,
   next: nextSchema,
 })
 
@@ -112,11 +120,19 @@ export const draftEndpoints: readonly Endpoint[] = [
     statuses: { 200: 'A page of autosaves.' },
     async run({ web, caller, query }) {
       const { author, ...page } = query
+      const unread: string[] = []
       const { drafts, next } = await web.blog.drafts.listByAuthor(
         resolveAuthor(caller, author),
         page,
+        unread,
       )
-      return { value: { drafts: drafts.map(withEditableFields), next } }
+      return {
+        value: {
+          drafts: drafts.map(withEditableFields),
+          next,
+          ...(unread.length > 0 && { unread }),
+        },
+      }
     },
   }),
   endpoint({

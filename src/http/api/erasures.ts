@@ -6,7 +6,7 @@ import { limits } from '../../kernel/limits.ts'
 import type { ErasureTarget } from '../../store/blog/blog.ts'
 import { requireFound } from '../request/problem.ts'
 import { endpoint, type Endpoint } from './endpoint.ts'
-import { defineResponse, defineRequest, timeSchema } from './schema-names.ts'
+import { defineResponse, defineRequest, timeSchema, unreadSchema } from './schema-names.ts'
 
 const target = {
   kind: z.enum(['post', 'comment', 'person']),
@@ -76,6 +76,7 @@ const recordSchema = defineResponse(
 
 const recordsSchema = defineResponse('Erasures', 'All erasures, newest first.', {
   erasures: z.array(z.object(record)),
+  unread: unreadSchema,
   running: z
     .array(
       z.object({
@@ -103,7 +104,9 @@ export const erasureEndpoints: readonly Endpoint[] = [
     statuses: { 200: 'All erasure records.' },
     run: async ({ web }) => {
       const { erasures } = web.blog
-      return { value: { erasures: await erasures.list(), running: erasures.running() } }
+      const unread: string[] = []
+      const value = { erasures: await erasures.list(unread), running: erasures.running() }
+      return { value: { ...value, ...(unread.length > 0 && { unread }) } }
     },
   }),
   // The target is sent in the body to keep email addresses out of logs.

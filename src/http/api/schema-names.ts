@@ -45,6 +45,13 @@ export const idSchema: z.ZodType<string> = z
   .regex(/^[0-7][0-9A-HJKMNP-TV-Z]{25}$/)
   .describe('A ULID.')
 
+export const unreadSchema: z.ZodExactOptional<z.ZodArray<z.ZodString>> = z
+  .array(z.string())
+  .describe(
+    'The ids of records that are omitted because they cannot be read. Absent if there are none.',
+  )
+  .exactOptional()
+
 export const nextSchema: z.ZodType<string | null> = z
   .string()
   .nullable()

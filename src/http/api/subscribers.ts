@@ -11,7 +11,13 @@ import { subscriberStates } from '../../store/blog/subscriber-operations.ts'
 import type { AppContext } from '../context/app-context.ts'
 import { requireFound, WebError } from '../request/problem.ts'
 import { endpoint, paging, type Endpoint } from './endpoint.ts'
-import { defineRequest, defineResponse, nextSchema, timeSchema } from './schema-names.ts'
+import {
+  defineRequest,
+  defineResponse,
+  nextSchema,
+  timeSchema,
+  unreadSchema,
+} from './schema-names.ts'
 
 const stateSchema = z
   .enum(subscriberStates, { error: `state must be one of ${subscriberStates.join(', ')}.` })
@@ -31,6 +37,7 @@ const subscribersSchema = defineResponse(
   'Subscribers by state, then newest first.',
   {
     subscribers: z.array(subscriberSchema),
+    unread: unreadSchema,
     next: nextSchema,
   },
 )
@@ -78,8 +85,11 @@ export const subscriberEndpoints: readonly Endpoint[] = [
     response: subscribersSchema,
     statuses: { 200: 'A page of subscribers.' },
     async run({ web, query }) {
-      const { subscribers, next } = await web.blog.subscribers.page(query)
-      return { value: { subscribers: subscribers.map(toJson), next } }
+      const unread: string[] = []
+      const { subscribers, next } = await web.blog.subscribers.page(query, unread)
+      return {
+        value: { subscribers: subscribers.map(toJson), next, ...(unread.length > 0 && { unread }) },
+      }
     },
   }),
   endpoint({

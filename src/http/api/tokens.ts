@@ -15,7 +15,7 @@ import {
   writeTuning,
   type Endpoint,
 } from './endpoint.ts'
-import { defineResponse, defineRequest, timeSchema } from './schema-names.ts'
+import { defineResponse, defineRequest, timeSchema, unreadSchema } from './schema-names.ts'
 
 const scope: z.ZodType<Scope> = z
   .enum(['read', 'write', 'admin'])
@@ -60,6 +60,7 @@ const createdTokenSchema = defineResponse('MadeToken', 'A new token.', {
 
 const tokensSchema = defineResponse('Tokens', 'Tokens that are valid, newest first.', {
   tokens: z.array(z.object(view)),
+  unread: unreadSchema,
 })
 
 /** The token is derived from the Idempotency-Key and the server's secret: a repeated request gets the same one. */
@@ -78,7 +79,11 @@ export const tokenEndpoints: readonly Endpoint[] = [
     scope: 'admin',
     response: tokensSchema,
     statuses: { 200: 'All valid tokens.' },
-    run: async ({ web }) => ({ value: { tokens: await web.blog.tokens.list() } }),
+    async run({ web }) {
+      const unread: string[] = []
+      const tokens = await web.blog.tokens.list(unread)
+      return { value: { tokens, ...(unread.length > 0 && { unread }) } }
+    },
   }),
   endpoint({
     id: 'createToken',

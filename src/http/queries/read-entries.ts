@@ -1,6 +1,6 @@
 /**
- * Reads a listing's posts, tolerating some that are not readable yet, for example during replication between data
- * centres.
+ * Reads a listing's posts, tolerating some that are corrupt or not available yet, for example during replication
+ * between data centres.
  */
 
 import { mapConcurrent } from '../../kernel/async.ts'
@@ -11,7 +11,7 @@ import type { AppContext } from '../context/app-context.ts'
 
 /**
  * @returns `posts` in entry order, with undefined for missing or unreadable ones, and the unreadable ids as `unread`.
- * @throws OperationError if no post is readable or the store is unavailable.
+ * @throws OperationError if all posts or the store are unavailable.
  */
 export async function readEntries(
   { blog, crossposts }: Pick<AppContext, 'blog' | 'crossposts'>,
@@ -26,9 +26,11 @@ export async function readEntries(
       const post = await blog.posts.read(id, { ...tuning, isBulk: true })
       return post && (await crossposts.post(post))
     } catch (error) {
-      const isUnsettled = error instanceof StoreError && error.code === 'BLOG_UNSETTLED'
+      const code = error instanceof StoreError ? error.code : undefined
       unread.add(id)
-      if (isUnsettled && unread.size < entries.length) return undefined
+      // A retry would not help, so the client must be able to page past this post.
+      if (code === 'BLOG_UNREADABLE_VALUE') return undefined
+      if (code === 'BLOG_UNSETTLED' && unread.size < entries.length) return undefined
       hasFailed = true
       throw error
     }

@@ -11,7 +11,7 @@ import {
 import { hashId } from '../../../buckets/canonical-json.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
 import { mapConcurrent } from '../../kernel/async.ts'
-import { OperationError } from '../../kernel/errors.ts'
+import { OperationError, collectUnread } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { pageKeys } from '../../riak/index-pages.ts'
 import { isAlreadyStored, type MergedObject } from '../objects/merged-object.ts'
@@ -62,10 +62,12 @@ export class AccountSource {
   }
 
   /** Every account, in pages, unsorted. */
-  async *all(): AsyncGenerator<readonly AuthorValue[]> {
+  async *all(unread?: string[]): AsyncGenerator<readonly AuthorValue[]> {
     const { riak, site } = this.#core
     for await (const names of pageKeys(riak, { type: authorBucket.type, bucket: site })) {
-      const found = await mapConcurrent(names, limits.storeConcurrency, (name) => this.#find(name))
+      const found = await mapConcurrent(names, limits.storeConcurrency, (name) =>
+        this.#find(name).catch(collectUnread(unread, name)),
+      )
       yield found.flatMap((object) => object?.value ?? [])
     }
   }

@@ -89,9 +89,9 @@ export function openAuthors(options: AuthorsOptions): Authors {
       return value && toAuthorView(value)
     },
 
-    async list() {
+    async list(unread) {
       const found: AuthorView[] = []
-      for await (const accounts of source.all()) {
+      for await (const accounts of source.all(unread)) {
         found.push(...accounts.map(toAuthorView))
         if (found.length >= listedAccountsMax) break
       }

@@ -7,7 +7,7 @@ import {
   type TokenValue,
 } from '../../../buckets/tokens/bucket.ts'
 import { mapConcurrent } from '../../kernel/async.ts'
-import { OperationError } from '../../kernel/errors.ts'
+import { OperationError, collectUnread } from '../../kernel/errors.ts'
 import { reason } from '../../kernel/faults.ts'
 import { Issues } from '../../kernel/input-issues.ts'
 import { limits } from '../../kernel/limits.ts'
@@ -49,13 +49,15 @@ export function openTokens(options: AppsOptions): Tokens {
       return { ...toTokenView(id, stored.value), token }
     },
 
-    async list() {
+    async list(unread = []) {
       const now = clock.nowMs()
       const ids = await tokenIds(options)
       const found = await mapConcurrent(ids, limits.storeConcurrency, async (id) => {
-        const value = await readIndexed(options, id)
+        const skip = collectUnread(unread, id)
+        const value = await readIndexed(options, id).catch(skip)
         if (value?.kind !== 'token' || !isLive(value, now)) return []
-        const isRevoked = value.app !== undefined && !(await readAppAccount(options, value))
+        const isRevoked =
+          value.app !== undefined && !(await readAppAccount(options, value).catch(skip))
         return isRevoked ? [] : [toTokenView(id, value)]
       })
       return found.flat().sort((a, b) => (a.createdAt < b.createdAt ? 1 : -1))
@@ -130,7 +132,7 @@ async function readIndexed(
   { objects, queue }: StoreCore,
   id: string,
 ): Promise<TokenValue | undefined> {
-  const found = await objects.read(tokenBucket, id, 'edit')
+  const found = await objects.readSource(tokenBucket, id, 'edit')
   const isIndexed = found?.indexes.some(({ field }) => field === kindField) === true
   if (found?.value === undefined || isIndexed) return found?.value
   return queue.run(`tokens/${id}`, async () => {

@@ -38,7 +38,10 @@ export interface Tokens {
    */
   create(input: TokenInput, options?: WriteTuning): Promise<TokenView & { readonly token: string }>
   /** Valid tokens, newest first. */
-  list(): Promise<readonly TokenView[]>
+  list(
+    /** @internal Receives the ids of unreadable records, which are skipped. */
+    unread?: string[],
+  ): Promise<readonly TokenView[]>
   /** `admin` includes `write`, which includes `read`. */
   authenticate(token: string): Promise<{ readonly name: string; readonly scope: Scope } | undefined>
   /** Revokes the token. Other servers notice within seconds. @returns false if it does not exist. */
@@ -92,7 +95,10 @@ export interface Authors {
   /** Also returns closed accounts. */
   read(name: string): Promise<AuthorView | undefined>
   /** Lists accounts by name, including closed ones. */
-  list(): Promise<readonly AuthorView[]>
+  list(
+    /** @internal Receives the ids of unreadable records. Without it, they cause an error. */
+    unread?: string[],
+  ): Promise<readonly AuthorView[]>
   /** Filters `sites` to those where this username has a role. */
   sitesOf(name: string, sites: readonly string[]): Promise<readonly string[]>
   /**

@@ -107,6 +107,8 @@ export interface Drafts {
   listByAuthor(
     author: string,
     page: { readonly limit: number; readonly cursor?: string | undefined },
+    /** @internal Receives the ids of unreadable records. Without it, they cause an error. */
+    unread?: string[],
   ): Promise<{ readonly drafts: readonly DraftView[]; readonly next: string | null }>
   /** Removes versions that were saved or discarded. Later versions are unaffected. */
   settle(

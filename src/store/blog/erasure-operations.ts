@@ -99,7 +99,10 @@ export interface Erasures {
    */
   reapply(): Promise<number>
   /** Newest first, including pending ones. Returns only the latest 100 if 2i is unavailable. */
-  list(): Promise<readonly ErasureRecord[]>
+  list(
+    /** @internal Receives the ids of unreadable records, which are skipped. */
+    unread?: string[],
+  ): Promise<readonly ErasureRecord[]>
   /** @deprecated Use `blog.events.on('erased', …)`. */
   onErased(listener: (postId: string) => void): () => void
 }

@@ -109,13 +109,22 @@ export interface Subscribers {
   ): Promise<boolean>
   count(state: SubscriberState): Promise<number>
   /** Orders by state, then newest first. @throws OperationError `BLOG_BAD_REQUEST` if the cursor is invalid. */
-  page(request: {
-    readonly state?: SubscriberState
-    readonly limit: number
-    readonly cursor?: string
-  }): Promise<{ readonly subscribers: readonly Subscriber[]; readonly next: string | null }>
+  page(
+    request: {
+      readonly state?: SubscriberState
+      readonly limit: number
+      readonly cursor?: string
+    },
+    /** @internal Receives the ids of unreadable records. Without it, they cause an error. */
+    unread?: string[],
+  ): Promise<{ readonly subscribers: readonly Subscriber[]; readonly next: string | null }>
   /** The newest first. */
-  list(state: SubscriberState, range?: { skip: number; limit: number }): AsyncIterable<Subscriber>
+  list(
+    state: SubscriberState,
+    range?: { skip: number; limit: number },
+    /** @internal Receives the ids of unreadable records, which are skipped. */
+    unread?: string[],
+  ): AsyncIterable<Subscriber>
   /**
    * Ids of the readers in this queue that are due by `untilMs`, oldest first. The index may be stale, so read each one.
    */

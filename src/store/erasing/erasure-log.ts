@@ -9,11 +9,12 @@ import {
   type ErasureValue,
 } from '../../../buckets/erasures/bucket.ts'
 import { mapConcurrent } from '../../kernel/async.ts'
-import { ignoreStoreError } from '../../kernel/errors.ts'
+import { ignoreStoreError, collectUnread } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { pageIndex } from '../../riak/index-pages.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { keysUnder } from '../objects/remove.ts'
+import { idOfKey } from '../objects/keys.ts'
 
 const recordKey = (id: string): string => `${erasuresPrefix}/${id}`
 
@@ -33,8 +34,8 @@ export async function updateRecord(
 }
 
 /** Newest first. */
-export function listRecords(core: StoreCore): Promise<readonly ErasureValue[]> {
-  return readRecords(core, () => keysUnder(core, erasures.type, erasuresPrefix))
+export function listRecords(core: StoreCore, unread?: string[]): Promise<readonly ErasureValue[]> {
+  return readRecords(core, () => keysUnder(core, erasures.type, erasuresPrefix), unread)
 }
 
 /** The result can include verified records, for example from an outdated index entry. */
@@ -51,6 +52,7 @@ export function listUnverified(core: StoreCore): Promise<readonly ErasureValue[]
 async function readRecords(
   { objects, cluster }: StoreCore,
   queryKeys: () => Promise<readonly string[]>,
+  unread: string[] = [],
 ): Promise<readonly ErasureValue[]> {
   const indexed = await queryKeys().catch(ignoreStoreError)
   const keys = new Set(indexed)
@@ -59,7 +61,7 @@ async function readRecords(
     for (const id of recent?.value?.ids ?? []) keys.add(recordKey(id))
   }
   const found = await mapConcurrent([...keys], limits.storeConcurrency, (key) =>
-    objects.read(erasures, key, 'edit'),
+    objects.readSource(erasures, key, 'edit').catch(collectUnread(unread, idOfKey(key))),
   )
   return found.flatMap((object) => object?.value ?? []).sort((a, b) => b.atMs - a.atMs)
 }

@@ -142,8 +142,8 @@ export function openErasures(options: EraserOptions): StoredErasures {
         hasFailed: state === 'failed',
       })),
 
-    async list() {
-      const records = await listRecords(options)
+    async list(unread) {
+      const records = await listRecords(options, unread)
       forgetApplied(records)
       return records.map(toErasureRecord)
     },

@@ -8,7 +8,7 @@
  * Invariant: only versions listed in the request are removed. A version that arrives after its removal stays removed.
  */
 
-import { ErasedPostError, ignoreStoreError } from '../../kernel/errors.ts'
+import { ErasedPostError, ignoreStoreError, collectUnread } from '../../kernel/errors.ts'
 import { isErased, type PostSource } from './post-source.ts'
 import {
   autosave,
@@ -42,6 +42,7 @@ import type { StoreCore } from '../objects/core.ts'
 import { paginateByIndex } from '../objects/index-pagination.ts'
 import { isAlreadyStored } from '../objects/merged-object.ts'
 import { hasWriteQuorum } from '../objects/quorums.ts'
+import { postOfKey } from '../objects/keys.ts'
 
 /** Maximum number of earlier, unacknowledged autosaves that a request may name. */
 const versionsNamedMax = 100
@@ -105,7 +106,7 @@ export function openDrafts(options: StoreCore & { readonly source: PostSource })
 
     read: (postId, author, tuning) => read(`${postId}/${author}`, tuning),
 
-    async listByAuthor(author, { limit, cursor }) {
+    async listByAuthor(author, { limit, cursor }, unread) {
       const { found, next } = await paginateByIndex({
         riak,
         clock,
@@ -114,7 +115,8 @@ export function openDrafts(options: StoreCore & { readonly source: PostSource })
         limit,
         cursor,
         isSearch: false,
-        read: async ({ key }) => (await read(key)) ?? 'nothing',
+        read: async ({ key }) =>
+          (await read(key).catch(collectUnread(unread, postOfKey(key)))) ?? 'nothing',
       })
       return { drafts: found, next }
     },

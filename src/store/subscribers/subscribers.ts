@@ -25,7 +25,7 @@ import {
 } from '../../../buckets/subscribers/subscriber.ts'
 import { mapConcurrent, prefetch, Listeners, retryWhileBusy } from '../../kernel/async.ts'
 import type { Pace } from '../../kernel/background-pace.ts'
-import { OperationError, UnseenRetractionError } from '../../kernel/errors.ts'
+import { OperationError, UnseenRetractionError, collectUnread } from '../../kernel/errors.ts'
 import { Issues } from '../../kernel/input-issues.ts'
 import { limits } from '../../kernel/limits.ts'
 import { systemActors } from '../../kernel/reserved-names.ts'
@@ -303,10 +303,10 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
       return { each: each.size, weekly: weekly.size, retrying }
     },
 
-    async page(request) {
+    async page(request, unread) {
       const { entries, next } = await readIndexPage(core, request)
       const found = await mapConcurrent(entries, limits.storeConcurrency, async ({ id, term }) => {
-        const subscriber = toSubscriber(id, await readValue(id))
+        const subscriber = toSubscriber(id, await readValue(id).catch(collectUnread(unread, id)))
         return subscriber !== undefined && term.startsWith(`${subscriber.state}/`)
           ? [subscriber]
           : []
@@ -314,15 +314,13 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
       return { subscribers: found.flat(), next }
     },
 
-    async *list(state, { skip, limit } = { skip: 0, limit: Infinity }) {
+    async *list(state, { skip, limit } = { skip: 0, limit: Infinity }, unread = []) {
       const readers = new Set<string>()
       for await (const reader of readersIn(subscriberField, termRange(state))) {
         if (readers.add(reader).size >= skip + limit) break
       }
-      const read = async (reader: string): Promise<Subscriber | undefined> => {
-        const found = await objects.read(subscribers, subscriberObjectKey(reader), 'edit')
-        return toSubscriber(reader, found?.value)
-      }
+      const read = async (reader: string): Promise<Subscriber | undefined> =>
+        toSubscriber(reader, await readValue(reader).catch(collectUnread(unread, reader)))
       for await (const item of prefetch([...readers].slice(skip), limits.storeConcurrency, read)) {
         if (item?.state === state) yield item
       }

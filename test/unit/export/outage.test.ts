@@ -9,7 +9,9 @@ import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { exportsFolder, runTestExport } from '../../support/round-trip.ts'
 
 const folder = exportsFolder()
-afterAll(() => folder.remove())
+afterAll(() => {
+  folder.remove()
+})
 
 test.each([
   { down: 1, spam: 0, gaps: [] },

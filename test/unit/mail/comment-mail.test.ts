@@ -164,6 +164,17 @@ describe('the moderator notification', () => {
     expect(sentTo('dee').map(({ id }) => id)).toEqual([sentTo('ann')[0]?.id])
   })
 
+  test('reaches the other moderators while an account is corrupt, and that one after its repair', async () => {
+    await blog.authors.change('ben', { email: 'ben@blog.example' }, 'tests')
+    const repair = await corruptObject(riak, 'authors', 'ann')
+    await comment('One.')
+    await pollAfter(limits.mailPollMs)
+    expect(blog.jobRunner.failedItems('email-moderators').list()).toMatchObject([{ key: 'ann' }])
+    await repair()
+    await pollAfter(moderatorEmailIntervalMs)
+    expect(sent.map(({ to }) => to)).toEqual(['ben@blog.example', 'ann@blog.example'])
+  })
+
   test('is not retried for a rejected address', async () => {
     await comment('One.')
     failures.set('ann@blog.example', new EmailRejected('550 no such user'))

@@ -218,3 +218,15 @@ export function UnreadableNotice({
   const values = { count: number(ids.length), [placeholder]: ids.slice(0, 5).join(', '), command }
   return <Notice isBad>{fillWith(pluralForm(message, ids.length), values)}</Notice>
 }
+
+/** Names the records that a list omits because they cannot be parsed. */
+export function UnreadableRecords({ ids }: { ids: readonly string[] }): Child {
+  const { admin, number } = useLocale()
+  if (ids.length === 0) return null
+  const values = {
+    total: number(ids.length),
+    ids: <bdi>{ids.slice(0, 5).join(', ')}</bdi>,
+    command: <code>ringpost doctor --all</code>,
+  }
+  return <Notice isBad>{fillWith(admin.lists.unreadable, values)}</Notice>
+}

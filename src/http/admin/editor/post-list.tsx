@@ -40,6 +40,7 @@ import {
   linkTo,
   NoticeLine,
   UnreadableNotice,
+  UnreadableRecords,
 } from '../common/components.tsx'
 import { type DisplayNames, loadDisplayNames } from '../common/display-names.ts'
 import { hasRole } from '../common/signed-in.ts'
@@ -75,6 +76,7 @@ interface PostListProps {
   /** Post counts by status. Failed counts are omitted. */
   readonly counts: ReadonlyMap<StatusFilter, BoundedCount>
   readonly unsaved: { readonly drafts: readonly DraftView[]; readonly next: string | null }
+  readonly unreadAutosaves: readonly string[]
   /** False while nodes are down or recovering, when indexes may be incomplete. */
   readonly isSteady: boolean
   readonly copies: ReadonlyMap<string, WorkingCopyView>
@@ -286,7 +288,7 @@ function Entry(props: EntryProps): Child {
 }
 
 /** Notices about unreadable posts and an incomplete search. */
-function Notes({ page, isSteady }: PostListProps): Child {
+function Notes({ page, isSteady, unreadAutosaves }: PostListProps): Child {
   const { posts, next, searched, unread } = page
   const locale = useLocale()
   const messages = useAdminMessages().posts
@@ -294,6 +296,7 @@ function Notes({ page, isSteady }: PostListProps): Child {
     <>
       {isSteady ? null : <Notice isNeutral>{messages.clusterDegraded}</Notice>}
       <UnreadableNotice ids={unread} message={messages.loadFailed} placeholder="texts" />
+      <UnreadableRecords ids={unreadAutosaves} />
       {next !== null && posts.length < limits.adminPagePosts ? (
         <p>
           {formatPlural(locale, messages.searched, searched, {
@@ -405,12 +408,17 @@ export async function show(context: AdminContext): Promise<Response> {
 async function showList(context: AdminContext, view: ListView): Promise<Response> {
   const { web, c, signedIn, locale } = context
   const cursor = c.req.query('unsaved')
+  const unreadAutosaves: string[] = []
   const [page, counts, unsaved, months = []] = await Promise.all([
     web.layoutCache.load().then(() => findPosts(context, view)),
     countAll(statusFilters, (shelf) =>
       web.blog.adminPosts.count(shelf, getOwnerFilter(context, view), signedIn.name),
     ),
-    web.blog.drafts.listByAuthor(signedIn.name, { limit: autosavesListed, cursor }),
+    web.blog.drafts.listByAuthor(
+      signedIn.name,
+      { limit: autosavesListed, cursor },
+      unreadAutosaves,
+    ),
     web.layoutCache.months().catch(ignoreStoreError),
   ])
   const copies = await readChangedCopies(context, page.posts)
@@ -435,6 +443,7 @@ async function showList(context: AdminContext, view: ListView): Promise<Response
           counts,
           months,
           unsaved,
+          unreadAutosaves,
           copies,
           isSteady: web.blog.ring.isSteady(),
           displayNameOf,

@@ -30,7 +30,7 @@ import { english, fill, fillWith } from '../../i18n/messages.ts'
 import { erasingPath } from '../common/paths.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import { Button, Field, Submit, Hidden } from '../common/field.tsx'
-import { Notice } from '../common/components.tsx'
+import { Notice, UnreadableRecords } from '../common/components.tsx'
 
 const id = '([0-7][0-9A-HJKMNP-TV-Z]{25})'
 const commentLink = new RegExp(`(?:comment-|/comments/)${id}`, 'i')
@@ -186,7 +186,11 @@ function Records({ records }: { records: readonly ErasureRecord[] }): Child {
 async function show(context: AdminContext, outcome: FormState = {}): Promise<Response> {
   const { web, c, locale } = context
   const messages = locale.admin.erasing
-  const [records, { isSettled }] = await Promise.all([web.blog.erasures.list(), web.blog.health()])
+  const unread: string[] = []
+  const [records, { isSettled }] = await Promise.all([
+    web.blog.erasures.list(unread),
+    web.blog.health(),
+  ])
   const done =
     c.req.method === 'GET'
       ? records.find(({ id, isPending }) => id === c.req.query('done') && isPending !== true)
@@ -200,6 +204,7 @@ async function show(context: AdminContext, outcome: FormState = {}): Promise<Res
     <>
       <Notice>{outcome.notice ?? notice}</Notice>
       <Notice isBad>{outcome.formError}</Notice>
+      <UnreadableRecords ids={unread} />
       {running.map((erasure) => (
         <Running erasure={erasure} />
       ))}

@@ -57,7 +57,7 @@ export function createIdentify({ blog, clock }: AppContext): Identify {
       return { identifier: username, username, verify }
     }
     const identifier = normaliseEmail(submitted)
-    const accounts = await lists.getOrLoad('', () => blog.authors.list())
+    const accounts = await lists.getOrLoad('', () => blog.authors.list([]))
     const matches = ({ email, role, hasPassword }: AuthorView): boolean =>
       normaliseEmail(email) === identifier && role !== 'none' && hasPassword
     // Addresses are neither verified nor unique. The oldest account wins, so nobody can displace the blog's owner.

@@ -4,14 +4,21 @@ import type { Child } from 'hono/jsx'
 
 import { isEmailHash, hashEmail } from '../../../../buckets/subscribers/reader.ts'
 import { isFrequency } from '../../../../buckets/subscribers/subscriber.ts'
-import { ignoreStoreError } from '../../../kernel/errors.ts'
+import { ignoreStoreError, collectUnread } from '../../../kernel/errors.ts'
 import type { Subscriber, SubscriberState } from '../../../store/blog/blog.ts'
 import { subscriberStates } from '../../../store/blog/subscriber-operations.ts'
 import { useAdminMessages, useLocale } from '../../i18n/locale.ts'
 import { fill, fillWith } from '../../i18n/messages.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import { Button, Labelled, Hidden, formatValidationError } from '../common/field.tsx'
-import { InEnglish, Notice, Pagination, Tabs, linkTo } from '../common/components.tsx'
+import {
+  InEnglish,
+  Notice,
+  Pagination,
+  Tabs,
+  linkTo,
+  UnreadableRecords,
+} from '../common/components.tsx'
 import { subscriberColumns, subscriberLine } from '../../../import/csv/subscriber-csv.ts'
 import { readSeen } from '../common/seen.ts'
 import { Deliveries, describePause, readDeliveries, restoreOrResend } from './delivery.tsx'
@@ -27,11 +34,16 @@ const pageLength = 50
 async function listSubscribers({ web, c }: AdminContext, state: SubscriberState, skip: number) {
   const { subscribers } = web.blog
   const find = c.req.query('find') ?? ''
-  if (find !== '')
-    return [await subscribers.read(hashEmail(find))].filter((one) => one !== undefined)
-  const all: Subscriber[] = []
-  for await (const each of subscribers.list(state, { skip, limit: pageLength })) all.push(each)
-  return all
+  const people: Subscriber[] = []
+  const unread: string[] = []
+  if (find === '') {
+    for await (const each of subscribers.list(state, { skip, limit: pageLength }, unread))
+      people.push(each)
+    return { people, unread }
+  }
+  const id = hashEmail(find)
+  const found = await subscribers.read(id).catch(collectUnread(unread, id))
+  return { people: found === undefined ? [] : [found], unread }
 }
 
 export async function show(
@@ -48,7 +60,7 @@ export async function show(
   const state = subscriberStates.find((each) => each === c.req.query('state')) ?? 'each'
   const skip = Number(/^\d{1,9}$/.exec(c.req.query('skip') ?? '')?.[0] ?? 0)
   const find = c.req.query('find') ?? ''
-  const [newsletter, counts, people] = await Promise.all([
+  const [newsletter, counts, { people, unread }] = await Promise.all([
     blog.newsletter.read(),
     Promise.all(subscriberStates.map((each) => blog.subscribers.count(each))),
     listSubscribers(context, state, skip),
@@ -90,7 +102,9 @@ export async function show(
           }))}
         />
         {state === 'dropped' && people.length > 0 ? <RestoreAll /> : null}
-        {people.length === 0 ? <p class="empty">{messages.none}</p> : <List people={people} />}
+        <UnreadableRecords ids={unread} />
+        {people.length + unread.length === 0 ? <p class="empty">{messages.none}</p> : null}
+        {people.length === 0 ? null : <List people={people} />}
         <Pagination
           first={skip > 0 ? [listUrl, lists.newest] : null}
           next={hasOlder ? [`${listUrl}&skip=${skip + pageLength}`, lists.older] : null}
@@ -256,13 +270,16 @@ export async function uploadFiles(context: AdminContext): Promise<Response> {
 export async function exportSubscribers({ web, c }: AdminContext): Promise<Response> {
   const others = c.req.query('all') === undefined ? [] : (['left', 'dropped'] as const)
 
+  const unread: string[] = []
   const lines = [subscriberColumns]
   for (const state of ['each', 'weekly', ...others] as const) {
-    for await (const each of web.blog.subscribers.list(state)) lines.push(subscriberLine(each))
+    for await (const each of web.blog.subscribers.list(state, undefined, unread))
+      lines.push(subscriberLine(each))
   }
   const day = new Date(web.clock.nowMs()).toISOString().slice(0, 10)
+  const suffix = unread.length === 0 ? '' : `-incomplete-${unread.length}-unreadable`
   return c.body(lines.join(''), 200, {
     'content-type': 'text/csv; charset=utf-8',
-    'content-disposition': `attachment; filename="subscribers-${day}.csv"`,
+    'content-disposition': `attachment; filename="subscribers-${day}${suffix}.csv"`,
   })
 }

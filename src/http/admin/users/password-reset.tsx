@@ -61,7 +61,7 @@ async function findAccounts(
   identifier: string,
 ): Promise<readonly AuthorView[]> {
   const accounts = identifier.includes('@')
-    ? (await blog.authors.list()).filter(
+    ? (await blog.authors.list([])).filter(
         ({ email }) => normaliseEmail(email) === normaliseEmail(identifier),
       )
     : [await blog.authors.read(identifier)].filter((account) => account !== undefined)

@@ -16,7 +16,7 @@ import {
   ButtonForm,
   type FormErrors,
 } from '../common/field.tsx'
-import { CopyableValue, Notice } from '../common/components.tsx'
+import { CopyableValue, Notice, UnreadableRecords } from '../common/components.tsx'
 import { dayMs } from '../../../kernel/time-zone.ts'
 
 export const path = '/admin/tokens'
@@ -33,7 +33,8 @@ interface FormState extends FormErrors {
 export async function show(context: AdminContext, outcome: FormState = {}): Promise<Response> {
   const { web, c, locale } = context
   const messages = locale.admin.tokens
-  const tokens = await web.blog.tokens.list()
+  const unread: string[] = []
+  const tokens = await web.blog.tokens.list(unread)
   const isRevoked = c.req.method === 'GET' && c.req.query('done') === 'end'
   const isRejected = outcome.errors !== undefined || outcome.formError !== undefined
   return adminPage(context, {
@@ -44,6 +45,7 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
       <>
         {isRevoked ? <Notice>{messages.revoked}</Notice> : null}
         <Notice isBad>{outcome.formError}</Notice>
+        <UnreadableRecords ids={unread} />
         {outcome.created === undefined ? null : <TokenToCopy {...outcome.created} />}
         <p>{messages.intro}</p>
         {web.blog.ring.isSteady() ? null : <p class="hint">{messages.clusterDegraded}</p>}

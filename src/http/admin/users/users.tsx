@@ -32,7 +32,7 @@ import {
   Hidden,
   formatValidationError,
 } from '../common/field.tsx'
-import { Notice, CopyableValue, linkTo } from '../common/components.tsx'
+import { Notice, CopyableValue, linkTo, UnreadableRecords } from '../common/components.tsx'
 import { readSeen } from '../common/seen.ts'
 import { createInvitationUrl, emailInvitation } from './invitation.ts'
 
@@ -212,7 +212,8 @@ function Invite({ errors = new Map(), submitted, seen }: FormState & { seen: str
 
 export async function show(context: AdminContext, outcome: FormState = {}): Promise<Response> {
   const { web, c, signedIn, locale } = context
-  const accounts = await web.blog.authors.list()
+  const unread: string[] = []
+  const accounts = await web.blog.authors.list(unread)
   const done = c.req.method === 'GET' ? (c.req.query('done') ?? '') : ''
   // Only the name of an existing account is shown.
   const changed = accounts.find(({ name }) => name === c.req.query('name'))
@@ -225,6 +226,7 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
       <>
         <Notice>{changed && successMessage(locale.admin, done, changed)}</Notice>
         <Notice isBad>{outcome.formError}</Notice>
+        <UnreadableRecords ids={unread} />
         {outcome.link === undefined ? null : <InvitationLink {...outcome.link} />}
         {web.blog.ring.isSteady() ? null : (
           <p class="hint">{locale.admin.accounts.clusterDegraded}</p>

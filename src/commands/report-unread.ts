@@ -1,0 +1,11 @@
+/** Names the records that a command's list omits. */
+
+import { pluralise } from '../kernel/text.ts'
+import type { Terminal } from '../terminal/terminal.ts'
+
+export function reportUnread(terminal: Terminal, unread: readonly string[]): void {
+  if (unread.length === 0) return
+  terminal.printStderr(
+    `${pluralise(unread.length, 'record')} could not be read: ${unread.join(', ')}. For details, run: ringpost doctor --all`,
+  )
+}
