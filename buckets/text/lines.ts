@@ -57,11 +57,19 @@ function listSentenceBreaks({ lines }: Paragraph): readonly string[] {
   })
 }
 
-/** Three or more short lines that end no sentence. */
-const isUnmarkedList = ({ lines }: Paragraph): boolean =>
-  lines.length > 2 && lines.every((line) => line.length < 25 && !/[.!?。！？]["”)*_]?$/.test(line))
+/** Three or more short lines that end no sentence, and are single words, capitalised, or alike in their first or last word. */
+function isUnmarkedList({ lines }: Paragraph): boolean {
+  if (lines.length < 3 || lines.some((line) => /.{25}|[.!?。！？]["”)*_]?$/.test(line)))
+    return false
+  return (
+    [/^\w+$/, /^[A-Z\d]/].some((shape) => lines.every((line) => shape.test(line))) ||
+    [/^\w+/, /\w+$/].some(
+      (end) => new Set(lines.map((line) => end.exec(line)?.[0] ?? line)).size === 1,
+    )
+  )
+}
 
-function listParagraphs(text: string): readonly Paragraph[] {
+export function listParagraphs(text: string): readonly Paragraph[] {
   const paragraphs: Paragraph[] = []
   let openFence: string | undefined
   let [previous, start, isInList] = ['', 0, false]

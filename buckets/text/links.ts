@@ -1,6 +1,6 @@
 /** Finds regions that cannot be merged separately, for example because text moved from one to the other. */
 
-import type { Alignment } from './alignment.ts'
+import { joinUnits, type Alignment } from './alignment.ts'
 import { rangeSize } from './hunks.ts'
 import { describeChange, findAlike, type Change, type Passage } from './passages.ts'
 import {
@@ -15,7 +15,7 @@ import {
   type SideName,
 } from './regions.ts'
 import { subtract } from './similarity.ts'
-import { describeLayout } from './tokens.ts'
+import { describeLayout, isParagraphBreak } from './tokens.ts'
 
 export interface Link {
   readonly from: Region
@@ -38,6 +38,7 @@ export function findLinks(alignment: Alignment): readonly Link[] {
   return [
     ...moves,
     ...findMovedPassages(alignment, changes),
+    ...sideNames.flatMap((side) => findDelimiterPairs(alignment, side)),
     ...findLayoutConflicts(alignment),
     ...findColumnChanges(alignment),
     ...findRepeatedPassages(alignment, changes),
@@ -95,6 +96,36 @@ function findMovedPassages(alignment: Alignment, changes: Changes): readonly Lin
       ]
     })
   })
+}
+
+const fences = [/^[ \t>]*```/gm, /^[ \t>]*~~~/gm]
+const inlineDelimiters = [/(?<=\S)\*+|\*+(?=\S)/g, /\b_|_\b/g, /[[\]]/g]
+
+/** Links the two ends of a code fence, emphasis or link that one side added or removed. */
+function findDelimiterPairs(alignment: Alignment, side: SideName): readonly Link[] {
+  const links: Link[] = []
+  const open = new Map<RegExp, { from: Region; tear: Region | undefined }>()
+  for (const region of alignment.regions) {
+    const tear = region.hunks.some(({ by }) => by !== side) ? region : undefined
+    if (isParagraphBreak(alignment.texts[side].gaps[region[side][0]]))
+      for (const delimiter of inlineDelimiters) open.delete(delimiter)
+    for (const span of open.values()) span.tear ??= tear
+    if (!alignment.isChanged(region, side)) continue
+    const { base, earlier, later } = mapThree((name) =>
+      joinUnits(alignment.texts[name], region[name]),
+    )
+    const text = earlier === later ? '' : `${base}\n${side === 'later' ? later : earlier}`
+    for (const delimiter of [...fences, ...inlineDelimiters]) {
+      if ((text.match(delimiter)?.length ?? 0) % 2 === 0) continue
+      const span = open.get(delimiter)
+      if (!open.delete(delimiter)) open.set(delimiter, { from: region, tear })
+      if (span) links.push({ from: span.from, to: region, isConflict: false })
+      // The other side split or reordered the enclosed text.
+      if (span?.tear && !fences.includes(delimiter))
+        links.push({ from: region, to: span.tear, isConflict: true })
+    }
+  }
+  return links
 }
 
 /** Finds lines that would become neighbours, although only one of them was renumbered, indented or given a column. */

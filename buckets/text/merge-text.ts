@@ -18,7 +18,7 @@ import {
   type Budget,
   type Range,
 } from './hunks.ts'
-import { parseLines } from './lines.ts'
+import { listParagraphs, parseLines } from './lines.ts'
 import { mergeTokens } from './merge-tokens.ts'
 import { laterWins, mergeUnits, type Conflict, type Outcome } from './merge-units.ts'
 import { createPiece, joinPieces, type Piece } from './pieces.ts'
@@ -77,7 +77,12 @@ export function mergeLine(line: Three<string>, budgets: Both<Budget>): string | 
     return showsEarlier ? { shown: 'earlier' } : laterWins
   }
   const pieces = outcomes.flatMap((outcome) => outcome.pieces)
-  return joinPieces(alignment.texts, pieces, ' ') || laterWins
+  const text = joinPieces(alignment.texts, pieces, ' ')
+  // A line break may end up where it is not soft, as in a new heading.
+  const isSplit =
+    sideNames.every((side) => listParagraphs(line[side]).length === 1) &&
+    listParagraphs(text).length > 1
+  return text === '' || isSplit ? laterWins : text
 }
 
 /** If each side moved a line that the other deleted, neither line is shown. */

@@ -12,12 +12,13 @@ import { createPiece, type Piece } from './pieces.ts'
 import {
   mapThree,
   mergeTrivially,
+  otherSide,
   sideNames,
   type Region,
   type SideName,
   type Three,
 } from './regions.ts'
-import { parseTokens } from './tokens.ts'
+import { describeLayout, parseTokens } from './tokens.ts'
 
 export interface Conflict {
   /** The side whose text readers see. */
@@ -151,7 +152,7 @@ const isEdited = ({ texts }: Unit): boolean =>
 const isEditedAndDeleted = (unit: Unit): boolean =>
   isEdited(unit) && sideNames.some((side) => unit.at[side] === undefined)
 
-/** If one side only split, joined or rewrapped successive lines, they are merged as one unit. */
+/** If one side only split, joined or rewrapped successive lines, and the other kept their markup, they are merged as one unit. */
 function mergeRewrapped(
   alignment: Alignment,
   regions: readonly Region[],
@@ -168,10 +169,18 @@ function mergeRewrapped(
   if (!isContiguous || rangeSize(ranges.base) === 0) return undefined
   const texts = mapThree((name) => joinUnits(alignment.texts[name], ranges[name]))
   const content = mapThree((name) => parseTokens(texts[name]).units.join(' '))
+  const layouts = mapThree((name) =>
+    alignment.texts[name].units
+      .slice(...ranges[name])
+      .map((unit) => describeLayout(unit) + unit.replace(/[^*_[]+/g, ''))
+      .join(),
+  )
+  const onlyRewraps = (side: SideName): boolean =>
+    content[side] === content.base &&
+    texts[side] !== texts.base &&
+    layouts[otherSide(side)] === layouts.base
   // Indented lines may be code, in which whitespace matters.
-  const isRewrapped =
-    !Object.values(texts).some((text) => /\n[ \t]/.test(text)) &&
-    sideNames.some((side) => content[side] === content.base && texts[side] !== texts.base)
+  const isRewrapped = sideNames.some(onlyRewraps) && !/\n[ \t]/.test(Object.values(texts).join())
   const hasMoves = regions.some((region) =>
     alignment
       .unitsIn(region, 'base')

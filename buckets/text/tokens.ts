@@ -127,9 +127,9 @@ export function mayBeOneValue(tokens: readonly string[]): boolean {
   const [ends, inner] = [[tokens[0] ?? '', tokens.at(-1) ?? ''], tokens.slice(1, -1)]
   if (inner.length > 3 || inner.some((each) => separator.test(each))) return false
   if (inner.length === 1 && tokens.some((each) => number.test(each))) return true
-  const particleLengthMax = inner.length === 1 ? 3 : 2
-  const words = inner.filter((each) => each.length > particleLengthMax && !numberOrName.test(each))
-  return (
-    words.length <= 1 && ends.every((end) => (words.length > 0 ? number : numberOrName).test(end))
-  )
+  const countWords = (lengthMin: number): number =>
+    inner.filter((each) => each.length >= lengthMin && !numberOrName.test(each)).length
+  return ends.every((end) => number.test(end))
+    ? countWords(3) < 2 || inner.some((each) => number.test(each))
+    : countWords(4) === 0 && ends.every((end) => numberOrName.test(end))
 }

@@ -294,6 +294,37 @@ describe.each([
       '地点是南\n京市。',
       '地点是北\n海市。',
     ],
+    [
+      'a quantity in three short lines',
+      'Take 5\nmg daily\nwith food',
+      'Take 500\nmg daily\nwith food',
+      'Take 5\ng daily\nwith food',
+    ],
+    [
+      'a Vietnamese date',
+      'ngày 3 tháng 5 năm 2026',
+      'ngày 4 tháng 5 năm 2026',
+      'ngày 3 tháng 5 năm 2027',
+    ],
+    ['a join and a code block between its parts', ...essays('a/b', 'a b', 'a/x/b')],
+    [
+      'a join and a heading mark',
+      'We left.\n\nIt rained.',
+      'We left. It rained.',
+      'We left.\n\n## It rained.',
+    ],
+    [
+      'a split within new emphasis',
+      'We left. It rained.',
+      '**We left. It rained.**',
+      'We left.\n\nIt rained.',
+    ],
+    [
+      'a move out of a new link',
+      'We left. It rained. All slept.',
+      '[We left. It rained.](/log) All slept.',
+      'It rained. All slept. We left.',
+    ],
   ])('conflict: %s', (_name, base, one, other) => {
     expect(mergeText(base, ...arrange(one, other)).conflicts).not.toEqual([])
     expect(mergeKeepingBoth(base, ...arrange(one, other)).hasOverlap).toBe(true)

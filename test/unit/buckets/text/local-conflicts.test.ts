@@ -143,3 +143,28 @@ test('an edit within a deleted section restores only its own paragraph', () => {
     conflicts: [{ shown: 'later' }],
   })
 })
+
+test.each([
+  [
+    'a removed fence',
+    'Run:\n\n```\nls\n```\n\nStop.',
+    'Run:\n\nls\n\nStop.',
+    'Run:\n\n```sh\nls\n```\n\nStop.',
+  ],
+  ['another kind of fence', '```\nls\n```', '~~~\nls\n~~~', '```sh\nls\n```'],
+  [
+    'emphasis',
+    'We left early.\nIt rained.',
+    '**We left early.\nIt rained.**',
+    'They left early.\nIt rained.',
+  ],
+  [
+    'a wrapped heading',
+    'How we crossed the sea',
+    '## How we crossed the sea',
+    'How we crossed\nthe sea',
+  ],
+])('a conflict shows all or none of %s', (_name, base, one, other) => {
+  expect(mergeText(base, one, other)).toMatchObject({ text: other, conflicts: [{}] })
+  expect(mergeText(base, other, one)).toMatchObject({ text: one, conflicts: [{}] })
+})
