@@ -1,6 +1,7 @@
 /** A base and two edits of it, with their units (lines or sentences) matched and divided into regions. */
 
 import { listIndexes, rangeSize, uniquePositions, type Budget, type Range } from './hunks.ts'
+import { isListItem } from './lines.ts'
 import { Matching } from './matching.ts'
 import {
   findRegions,
@@ -180,13 +181,7 @@ export class Alignment {
     for (const { base, side } of this.#matchings[otherSide(by)].hunks)
       rivals.fill(rangeSize(side) === 0 ? Infinity : rangeSize(base), ...base)
     return this.#matchings[by].hunks.flatMap(({ base, side }): SideHunk | SideHunk[] => {
-      if (rangeSize(base) === 0)
-        return {
-          base,
-          side,
-          by,
-          rank: Number(this.#isBlockStart(by, side[0])) - Number(this.#isBlockStart(by, side[1])),
-        }
+      if (rangeSize(base) === 0) return { base, side, by, rank: this.#rankInsertion(by, side) }
       if (rivals.slice(...base).some((size) => size >= rangeSize(base))) return { base, side, by }
       const [from, to] = [this.#listBlockStarts('base', base), this.#listBlockStarts(by, side)]
       return from.map((start, at) => ({
@@ -195,6 +190,14 @@ export class Alignment {
         by,
       }))
     })
+  }
+
+  /** @returns -1 if it extends only the block before it, 1 if only the block after it, and otherwise 0. */
+  #rankInsertion(by: SideName, [from, to]: Range): number {
+    const { units } = this.texts[by]
+    const isBoundary = (at: number): boolean =>
+      this.#isBlockStart(by, at) && !(isListItem(units[at - 1]) && isListItem(units[at]))
+    return Number(isBoundary(from)) - Number(isBoundary(to))
   }
 
   #isBlockStart(name: SideName | 'base', at: number): boolean {
@@ -214,7 +217,7 @@ export class Alignment {
   /** Whether one of two touching hunks extends a block, such as a list, and the other is outside it. */
   #areInSeparateBlocks(a: SideHunk, b: SideHunk): boolean {
     return (
-      (a.rank === -1 || b.rank === 1) &&
+      (a.rank ?? 0) < (b.rank ?? 0) &&
       this.#isBlockStart('base', b.base[0]) &&
       this.#isBlockStart(a.by, a.side[1]) &&
       this.#isBlockStart(b.by, b.side[0])

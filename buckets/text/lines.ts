@@ -12,6 +12,8 @@ interface Paragraph {
 const listItem = /^[ \t>]*(?:[-*+]|\d{1,9}[.)]|\[\^[^\]]+\]:)(?:[ \t]|$)/
 /** A heading, table row, link definition, tag, image or rule, or an empty line. */
 const standalone = /^(?:[ \t>]*(?:#{1,6} |\||\[[^^\]][^\]]*\]:|<.*>$|!\[.*\)$)|[-=*_ \t>]*$)/
+/** Starts a line of a form, a dialogue or YAML. */
+const label = /^ *[\w-]+:(?: |$)/
 const indentation = /^(?: {2}|\t)/
 const withinSentence = ''
 
@@ -96,11 +98,14 @@ export function listParagraphs(text: string): readonly Paragraph[] {
   return paragraphs
 }
 
+export const isListItem = (line = ''): boolean => listItem.test(line)
+
 const isProse = (line: string): boolean => !standalone.test(line) && !line.includes(' | ')
 
 const isSoftBreak = (line: string, next: string): boolean =>
   isProse(line) &&
   isProse(next) &&
+  !(label.test(line) && label.test(next)) &&
   !line.endsWith('  ') &&
   !line.endsWith('\\') &&
   (line.startsWith('>') || !next.startsWith('>'))

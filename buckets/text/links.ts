@@ -199,8 +199,8 @@ function findRepeatedPassages(alignment: Alignment, changes: Changes): readonly 
     [...changes[side]].flatMap(([region, change]) => {
       const theirs = changes[otherSide(side)].get(region)?.added
       const common = new Set(theirs?.map(({ words }) => words.join()))
-      // A short remark, such as "Done.", may well be added to several lines.
-      const lengthMin = region.hunks.length > 0 ? 1 : 3
+      // A short remark, such as "Done.", may well be added to several lines or sections.
+      const lengthMin = region.hunks.length > 0 && change.added.length < 3 ? 1 : 3
       return change.added.filter(
         ({ words }) =>
           words.length >= lengthMin && !existing.has(words.join()) && !common.has(words.join()),

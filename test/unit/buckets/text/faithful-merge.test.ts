@@ -149,6 +149,20 @@ describe.each([
       '- tea\n- jam\n\n## Tools\n',
       '- tea\n- jam\n- oil\n\n## Tools\n',
     ],
+    [
+      'a last item and a section after a loose list',
+      '- tea\n\n- jam',
+      '- tea\n\n- jam\n\n- oil',
+      '- tea\n\n- jam\n\n## Tools',
+      '- tea\n\n- jam\n\n- oil\n\n## Tools',
+    ],
+    [
+      'labelled lines',
+      'Serves: 4\nMinutes: 30',
+      'Serves: 6\nMinutes: 30',
+      'Serves: 4\nMinutes: 45',
+      'Serves: 6\nMinutes: 45',
+    ],
   ])('merge cleanly: %s', (_name, base, one, other, text) => {
     expect(mergeText(base, ...arrange(one, other))).toEqual({ text, conflicts: [] })
     expect(mergeKeepingBoth(base, ...arrange(one, other))).toEqual({ text, hasOverlap: false })
