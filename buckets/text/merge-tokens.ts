@@ -17,10 +17,11 @@ import {
   sideNames,
   spend,
   type Both,
+  type SideName,
   type Three,
 } from './regions.ts'
 import { subtract } from './similarity.ts'
-import { isBlank, mayBeOneValue, parseTokens, splitTokens, unwrap } from './tokens.ts'
+import { findWords, isBlank, mayBeOneValue, parseTokens, splitTokens, unwrap } from './tokens.ts'
 
 /**
  * Divides the sentence into parts that can be merged separately. Edits of neighbouring tokens are in one part. If there
@@ -50,6 +51,13 @@ export function alignTokens(texts: Three<string>, budgets: Both<Budget>): readon
 }
 
 export function mergeTokens(texts: Three<string>, budgets: Both<Budget>): string | Conflict {
+  // A sentence that keeps only half of its words may be a new one, to which the other side's edit does not apply.
+  const isReplaced = (side: SideName): boolean => {
+    const [before, after] = [findWords(texts.base), findWords(texts[side])]
+    const kept = before.length - subtract(before, after).length
+    return kept < before.length && 2 * kept <= Math.min(before.length, after.length)
+  }
+  if (sideNames.some(isReplaced)) return mergePart(texts) ?? laterWins
   const parts = alignTokens(texts, budgets).map(mergePart)
   return parts.includes(undefined) ? laterWins : parts.join('')
 }

@@ -384,7 +384,7 @@ test('two moves of a paragraph are one conflict, so that resolving it cannot dro
 describe('generated edits', () => {
   /** Pairs that exercise rare rules: repeated headings, and unchanged lines with a doubtful match. */
   const rareSeeds = [
-    12_880, 102_863, 105_244, 111_094, 115_342, 133_224, 136_198, 144_387, 303_174, 305_132,
+    12_880, 17_293, 102_863, 105_244, 111_094, 115_342, 133_224, 136_198, 144_387, 303_174, 305_132,
     307_844,
   ]
   const pairs = [...Array(400).keys(), ...rareSeeds]
