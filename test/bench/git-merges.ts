@@ -22,7 +22,8 @@ export function* readRealPairs(repository: string): Generator<RealPair> {
   const listChanged = (from: string, to: string, filter = 'M'): string[] =>
     git(
       'diff-tree',
-      '-rz',
+      '-r',
+      '-z',
       '--name-only',
       `--diff-filter=${filter}`,
       from,
