@@ -61,6 +61,9 @@ export const notifications: Workload<World> = defineWorkload(
 
     const isSent = (recipient: string, word: string): boolean =>
       world.services.emails.some(({ to, text }) => to === recipient && text.includes(word))
+    /** An email to a moderator is not retried after a permanent error (`docs/online.md`). */
+    const isRejected = (word: string): boolean =>
+      world.services.rejectedEmails.some(({ to, text }) => to === moderator && text.includes(word))
 
     return {
       operations: {
@@ -83,7 +86,7 @@ export const notifications: Workload<World> = defineWorkload(
         if (!isSettled) return
         for (const [word, { isAcknowledged }] of held)
           report.require(
-            !isAcknowledged || isSent(moderator, word),
+            !isAcknowledged || isSent(moderator, word) || isRejected(word),
             'side-effects',
             'a moderator is notified of every held comment',
             word,

@@ -17,6 +17,8 @@ const responseMs = 400
 
 export class ExternalServices {
   readonly emails: (EmailMessage & { readonly to: string; readonly atMs: number })[] = []
+  /** Emails that got a permanent error while the SMTP server was throttled. */
+  readonly rejectedEmails: (EmailMessage & { readonly to: string })[] = []
   /** The target URL of each webmention. */
   readonly webmentions: string[] = []
   /** Handlers by URL, which return a status. Other URLs are unreachable. */
@@ -38,8 +40,10 @@ export class ExternalServices {
   mailer(clock: Clock): Mailer & BulkMailer {
     return {
       send: async (email, to) => {
-        if (clock.monotonicMs() < this.throttledUntilMs)
+        if (clock.monotonicMs() < this.throttledUntilMs) {
+          this.rejectedEmails.push({ ...email, to })
           throw new EmailRejected('550 Try again later')
+        }
         if (this.missingMailboxes.has(to)) throw new MailboxMissing('550 5.1.1 User unknown')
         this.emails.push({ ...email, to, atMs: clock.monotonicMs() })
         await sleep(clock, responseMs)
