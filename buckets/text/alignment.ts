@@ -176,13 +176,14 @@ export class Alignment {
 
   /** Divides large hunks into blocks, so that a smaller edit of the other side conflicts only with the blocks that it touches. */
   #listHunks(by: SideName): readonly SideHunk[] {
-    const rivals = this.units.base.map(() => 0)
-    // Any block of a replacement may hold the text that the other side deleted.
+    const otherHunkSizes = this.units.base.map(() => 0)
+    // A hunk that overlaps a deletion is not divided, because any of its blocks may contain the deleted text.
     for (const { base, side } of this.#matchings[otherSide(by)].hunks)
-      rivals.fill(rangeSize(side) === 0 ? Infinity : rangeSize(base), ...base)
+      otherHunkSizes.fill(rangeSize(side) === 0 ? Infinity : rangeSize(base), ...base)
     return this.#matchings[by].hunks.flatMap(({ base, side }): SideHunk | SideHunk[] => {
       if (rangeSize(base) === 0) return { base, side, by, rank: this.#rankInsertion(by, side) }
-      if (rivals.slice(...base).some((size) => size >= rangeSize(base))) return { base, side, by }
+      if (otherHunkSizes.slice(...base).some((size) => size >= rangeSize(base)))
+        return { base, side, by }
       const [from, to] = [this.#listBlockStarts('base', base), this.#listBlockStarts(by, side)]
       return from.map((start, at) => ({
         base: [start, from[at + 1] ?? base[1]],

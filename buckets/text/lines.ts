@@ -3,7 +3,7 @@
 import { mapThree, versionNames, type Three } from './regions.ts'
 import { findFence, isBlank, listSentenceEnds, sliceUnits, type SplitText } from './tokens.ts'
 
-/** Lines of prose with soft breaks between them, or one line of anything else. */
+/** A Markdown paragraph or list item. Any other line, such as a heading or code, is a paragraph of its own. */
 interface Paragraph {
   readonly start: number
   readonly lines: string[]

@@ -29,7 +29,8 @@ export interface Link {
 type Changes = Both<ReadonlyMap<Region, Change>>
 
 export function findLinks(alignment: Alignment): readonly Link[] {
-  const moves = sideNames.flatMap((side) => findMovedUnits(alignment, side))
+  const movedUnits = mapBoth((side) => findMovedUnits(alignment, side))
+  const moves = sideNames.flatMap((side) => movedUnits[side])
   if (alignment.regions.length < 2) return moves
   const changes = mapBoth((side) => {
     const changed = alignment.regions.filter((region) => alignment.isChanged(region, side))
@@ -37,7 +38,7 @@ export function findLinks(alignment: Alignment): readonly Link[] {
   })
   return [
     ...moves,
-    ...findMovedPassages(alignment, changes),
+    ...findMovedPassages(changes, movedUnits),
     ...sideNames.flatMap((side) => findDelimiterPairs(alignment, side)),
     ...findLayoutConflicts(alignment),
     ...findColumnChanges(alignment),
@@ -63,7 +64,7 @@ function findMovedUnits(alignment: Alignment, side: SideName): readonly Link[] {
 }
 
 /** Covers what unit matching cannot follow: split and joined lines, and passages that moved into another line. */
-function findMovedPassages(alignment: Alignment, changes: Changes): readonly Link[] {
+function findMovedPassages(changes: Changes, movedUnits: Both<readonly Link[]>): readonly Link[] {
   const moves = mapBoth((side) => {
     const list = (kind: 'removed' | 'added'): readonly Passage[] =>
       [...changes[side].values()].flatMap((change) => change[kind])
@@ -77,7 +78,7 @@ function findMovedPassages(alignment: Alignment, changes: Changes): readonly Lin
   return sideNames.flatMap((side) => {
     const other = otherSide(side)
     const sources = new Set(moves[other].map(([{ region }]) => region))
-    const vacated = new Set(findMovedUnits(alignment, other).map(({ from }) => from))
+    const vacated = new Set(movedUnits[other].map(({ from }) => from))
     const insertions = new Map([...changes[other].keys()].map((each) => [each.base.join(), each]))
     return moves[side].flatMap(([{ region: from, terms }, { region: to, terms: arrived }]) => {
       const moved = subtract(terms, subtract(terms, arrived))

@@ -11,17 +11,12 @@ import {
   listIndexes,
   listSpansBetween,
   longestIncreasingSubsequence,
+  uniquePositions,
   type Pair,
   type Budget,
   type Hunk,
 } from './hunks.ts'
-import {
-  countItems,
-  findOverlaps,
-  measureSimilarity,
-  sharesHalf,
-  type Overlap,
-} from './similarity.ts'
+import { findOverlaps, measureSimilarity, sharesHalf, type Overlap } from './similarity.ts'
 import { isParagraphBreak, type Units } from './tokens.ts'
 
 /** An edited unit keeps at least this much of its words. */
@@ -43,14 +38,15 @@ export class Matching {
   readonly #doubtful: Readonly<Record<keyof Hunk, ReadonlySet<number>>>
   readonly #base: Units
   readonly #side: Units
-  readonly #baseCounts: ReadonlyMap<string, number>
-  readonly #sideCounts: ReadonlyMap<string, number>
+  /** The index of each unit, or -1 if it is repeated. */
+  readonly #basePositions: ReadonlyMap<string, number>
+  readonly #sidePositions: ReadonlyMap<string, number>
 
   constructor(base: Units, side: Units, budget: Budget) {
     this.#base = base
     this.#side = side
-    this.#baseCounts = countItems(base.contents)
-    this.#sideCounts = countItems(side.contents)
+    this.#basePositions = uniquePositions(base.contents)
+    this.#sidePositions = uniquePositions(side.contents)
     this.#matchUnique()
     this.#matchSimilar()
     this.#matchRepeated(budget)
@@ -60,7 +56,7 @@ export class Matching {
     ]
     for (const [from, to] of doubtful) {
       this.#remove(from, to)
-      // A repeated unit was identified by this one.
+      // If the next unit is repeated, it was matched only because it follows this one.
       const [unit, next = -1] = [base.contents[from + 1] ?? '', this.toSide.get(from + 1)]
       if (unit === side.contents[next] && !this.#isUnique(unit)) doubtful.push([from + 1, next])
     }
@@ -83,14 +79,13 @@ export class Matching {
   }
 
   #matchUnique(): void {
-    const positions = new Map(this.#side.contents.map((unit, at) => [unit, at]))
     for (const [from, unit] of this.#base.contents.entries()) {
-      if (this.#isUnique(unit)) this.#add(from, positions.get(unit) ?? 0)
+      if (this.#isUnique(unit)) this.#add(from, this.#sidePositions.get(unit) ?? 0)
     }
   }
 
   #isUnique(unit: string): boolean {
-    return this.#baseCounts.get(unit) === 1 && this.#sideCounts.get(unit) === 1
+    return (this.#basePositions.get(unit) ?? -1) >= 0 && (this.#sidePositions.get(unit) ?? -1) >= 0
   }
 
   #matchSimilar(): void {
@@ -124,7 +119,7 @@ export class Matching {
       for (const [at, unit] of units.entries()) {
         const to = matches.get(at)
         if (to !== undefined) this.#add(base[0] + at, side[0] + to)
-        else if (this.#baseCounts.get(unit) === 1) break
+        else if (this.#basePositions.get(unit) !== -1) break
       }
     }
   }
@@ -160,7 +155,7 @@ export class Matching {
     const opensParagraph = ({ gaps }: Units, at: number): boolean =>
       at === 0 || isParagraphBreak(gaps[at])
     const isRepeated = (from: number): boolean =>
-      (this.#baseCounts.get(base.contents[from] ?? '') ?? 0) > 1
+      this.#basePositions.get(base.contents[from] ?? '') === -1
     return this.#pairs().flatMap(([from, to]) => {
       if (isRepeated(from)) return []
       const rivals: Pair[] = []

@@ -20,7 +20,7 @@ import {
   type SideName,
   type Three,
 } from './regions.ts'
-import { subtract } from './similarity.ts'
+import { countShared, subtract } from './similarity.ts'
 import { findWords, isBlank, mayBeOneValue, parseTokens, splitTokens, unwrap } from './tokens.ts'
 
 /**
@@ -51,10 +51,11 @@ export function alignTokens(texts: Three<string>, budgets: Both<Budget>): readon
 }
 
 export function mergeTokens(texts: Three<string>, budgets: Both<Budget>): string | Conflict {
+  const before = findWords(texts.base)
   // A sentence that keeps only half of its words may be a new one, to which the other side's edit does not apply.
   const isReplaced = (side: SideName): boolean => {
-    const [before, after] = [findWords(texts.base), findWords(texts[side])]
-    const kept = before.length - subtract(before, after).length
+    const after = findWords(texts[side])
+    const kept = countShared(before, after)
     return kept < before.length && 2 * kept <= Math.min(before.length, after.length)
   }
   if (sideNames.some(isReplaced)) return mergePart(texts) ?? laterWins
@@ -64,10 +65,13 @@ export function mergeTokens(texts: Three<string>, budgets: Both<Budget>): string
 
 /** Like `mergeTrivially`, but rewrapping yields to any other change. */
 export function mergePart(part: Three<string>): string | undefined {
+  const trivial = mergeTrivially(part)
+  if (trivial !== undefined) return trivial
   const contents = mapThree((name) => unwrap(part[name]))
   const merged = mergeTrivially(contents)
   const candidates = sideNames.filter((side) => contents[side] === merged)
-  return mergeTrivially(part) ?? candidates.map((side) => part[side]).sort()[0]
+  // Sorting makes the choice independent of the order of the saves.
+  return candidates.map((side) => part[side]).sort()[0]
 }
 
 const listWords = (text: string): readonly string[] =>
@@ -103,10 +107,10 @@ function findHunks(base: readonly string[], side: readonly string[], budget: Bud
 
 /** Whether both sides inserted, or both deleted, the same words at different positions, such as a missing "not". */
 function repeatsAnEdit(parts: readonly Three<string>[]): boolean {
+  const contents = parts.map((part) => mapThree((name) => unwrap(part[name])))
   const edits = sideNames.flatMap((side) => [
     ...new Set(
-      parts
-        .map((part) => mapThree((name) => unwrap(part[name])))
+      contents
         .filter((part) => part[side] !== part.base && part.earlier !== part.later)
         .filter((part) => mergeTrivially(part) !== undefined)
         .flatMap((part) => {

@@ -56,6 +56,7 @@ function findGap(texts: Three<Units>, left: Piece, right: Piece): string | undef
       : mergeGaps({ base, earlier, later })
   }
   const written = mergeAt((name) => {
+    // Within a conflict, only the side that is shown provides whitespace.
     if (left.shown && left.shown === right.shown && left.shown !== name) return undefined
     const at = left.ranges[name]?.[1]
     if (at !== undefined && at === right.ranges[name]?.[0]) return at

@@ -50,7 +50,7 @@ export function findOverlaps(
   return overlaps
 }
 
-export function countItems(items: Words): Map<string, number> {
+function countItems(items: Words): Map<string, number> {
   const counts = new Map<string, number>()
   for (const item of items) counts.set(item, (counts.get(item) ?? 0) + 1)
   return counts
@@ -67,13 +67,15 @@ export function subtract(words: Words, others: Words): Words {
   })
 }
 
+export const countShared = (a: Words, b: Words): number => a.length - subtract(a, b).length
+
 /** The Dice coefficient, from 0 to 1. */
 export function measureSimilarity(a: Words = [], b: Words = []): number {
-  return (2 * (a.length - subtract(a, b).length)) / Math.max(1, a.length + b.length)
+  return (2 * countShared(a, b)) / Math.max(1, a.length + b.length)
 }
 
 /** Whether at least half of the shorter passage's words are in the other. */
 export function sharesHalf(a: Words = [], b: Words = []): boolean {
-  const shared = a.length - subtract(a, b).length
+  const shared = countShared(a, b)
   return shared > 0 && 2 * shared >= Math.min(a.length, b.length)
 }

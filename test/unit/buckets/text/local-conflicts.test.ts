@@ -97,7 +97,7 @@ test('edits of different sentences merge, however their paragraph is rewrapped',
   )
 })
 
-test('no edit conflicts with a change of the heading', () => {
+test('any edit of the body merges cleanly with an edit of the heading above it', () => {
   fc.assert(
     fc.property(fc.nat(), (seed) => {
       const [base, edited] = generatePair(seed).texts
