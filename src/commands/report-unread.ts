@@ -1,4 +1,4 @@
-/** Names the records that a command's list omits. */
+/** Warns about unreadable records that a list command has skipped. */
 
 import { pluralise } from '../kernel/text.ts'
 import type { Terminal } from '../terminal/terminal.ts'

@@ -85,7 +85,7 @@ export function createCommentMail(options: CommentMailOptions): JobGroup {
       if ((await blog.health()).isSettled) await moderatorEmails.markSent(comments)
       return
     }
-    // An unreadable account may be a moderator's, so its comments stay queued.
+    // An unreadable account may belong to a moderator, so no comment is marked as sent until it is repaired.
     let sentToAll = unread.length === 0 ? comments : []
     const send = async (email: string): Promise<boolean> => {
       const name = recipients.get(email) ?? ''

@@ -164,7 +164,7 @@ describe('the moderator notification', () => {
     expect(sentTo('dee').map(({ id }) => id)).toEqual([sentTo('ann')[0]?.id])
   })
 
-  test('reaches the other moderators while an account is corrupt, and that one after its repair', async () => {
+  test('reaches the other moderators while an account is corrupt, and reaches its owner after the repair', async () => {
     await blog.authors.change('ben', { email: 'ben@blog.example' }, 'tests')
     const repair = await corruptObject(riak, 'authors', 'ann')
     await comment('One.')
