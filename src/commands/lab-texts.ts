@@ -1,18 +1,21 @@
 /** The editable text on the Lab page: a post in the blog's store, saved through the node that the user selects. */
 
 import { postType } from '../../buckets/bucket-types.ts'
+import { isReference, postSchema } from '../../buckets/posts/schema.ts'
 import { loadBundle } from '../bundler/load.ts'
 import {
   readNodeFiles,
   shortName,
   type LabConflict,
+  type LabQuorums,
   type LabText,
   type LabTexts,
   type LabCollaboration,
 } from '../embedded/index.ts'
 import { canKeepBoth, isInPlace, applyResolutions } from '../http/admin/merging/resolution.ts'
 import { limitConcurrency } from '../kernel/async.ts'
-import { ignoreUnsettled } from '../kernel/errors.ts'
+import { utf8 } from '../kernel/bytes.ts'
+import { ignoreUnsettled, QuorumUnmetError } from '../kernel/errors.ts'
 import type { Blog, ConflictView, SaveResult } from '../store/blog/blog.ts'
 import { CommandError } from '../terminal/command-error.ts'
 import type { CommandRuntime } from './program-options.ts'
@@ -79,6 +82,7 @@ export function openLabTexts({ environment, machine }: CommandRuntime): LabTexts
   let merging: Promise<unknown> = Promise.resolve()
   return {
     at: { type: postType.type, bucket: site, key: textId },
+    decode: decodeRevisions,
     forget,
     script: findScript,
     together: openLabCollaboration(blogAt),
@@ -86,19 +90,18 @@ export function openLabTexts({ environment, machine }: CommandRuntime): LabTexts
       merging = (await blogAt(name)).sweeper.sweepOnce(0)
       await merging
     },
-    read: async (name) => {
+    read: async (name, quorums) => {
       const blog = await blogAt(name)
-      const text = await readText(blog.posts)
+      const text = await readText(blog.posts, quorums).catch(explainUnmetQuorum)
       if (text !== undefined) return text
       return serialise(() => readOrCreate(blog))
     },
-    write: async (name, body, revision, by) => {
+    write: async (name, body, revision, by, quorums) => {
       const { posts } = await blogAt(name)
       const ifMatch = revision === '' ? '*' : revision.split('.')
-      return toSavedText(
-        posts,
-        requireText(await posts.save(textId, { body }, { ifMatch, mode: 'change', by })),
-      )
+      const options = { ...quorums, ifMatch, mode: 'change', by } as const
+      const saved = await posts.save(textId, { body }, options).catch(explainUnmetQuorum)
+      return toSavedText(posts, requireText(saved))
     },
     settle: async (name, conflictId, resolution) => {
       const { posts } = await blogAt(name)
@@ -119,9 +122,32 @@ export function openLabTexts({ environment, machine }: CommandRuntime): LabTexts
   }
 }
 
+function decodeRevisions(value: Uint8Array): ReturnType<LabTexts['decode']> {
+  try {
+    return postSchema
+      .parse(JSON.parse(utf8(value)))
+      .heads.map((head) =>
+        isReference(head)
+          ? { by: '', text: '(a large revision, stored under its own key)' }
+          : { by: head.author, text: head.fields.body },
+      )
+  } catch {
+    // Any Riak client can write to this key.
+    return [{ by: '', text: '(not a post)' }]
+  }
+}
+
+function explainUnmetQuorum(error: unknown): never {
+  if (!(error instanceof QuorumUnmetError)) throw error
+  throw new CommandError(`quorum not met (${error.answered} of ${error.required} replicas)`)
+}
+
 /** @returns undefined if it does not exist, or no replica can be reached. */
-async function readText(posts: Blog['posts']): Promise<LabText | undefined> {
-  const post = await posts.read(textId, { seen: [] }).catch(ignoreUnsettled)
+async function readText(
+  posts: Blog['posts'],
+  quorums: LabQuorums = {},
+): Promise<LabText | undefined> {
+  const post = await posts.read(textId, { ...quorums, seen: [] }).catch(ignoreUnsettled)
   return post && toLabText(posts, post, 'none')
 }
 

@@ -5,9 +5,6 @@ export interface ClusterNode {
   readonly state: 'up' | 'paused' | 'down' | 'silent'
   /** The nodes that it is partitioned from. */
   readonly cut: readonly string[]
-  /** The number of fallback partitions that it holds. */
-  readonly hints: number
-  readonly handoffs: readonly { readonly kind: string; readonly to: string }[]
 }
 
 export interface Replica {
@@ -15,7 +12,9 @@ export interface Replica {
   readonly partition: number
   readonly isPrimary: boolean
   readonly clock: Readonly<Record<string, number>>
-  readonly siblings: number
+  readonly state: 'current' | 'stale' | 'diverged'
+  /** The revisions in each sibling. */
+  readonly values: readonly (readonly Edit[])[]
 }
 
 export interface ClusterState {
@@ -48,11 +47,19 @@ export interface Post {
   readonly clashes: readonly Conflict[]
 }
 
-/** Sends a POST if there is a body, otherwise a GET. @throws with the server's message on an error status. */
+/** A read that reaches a node just as it is paused must not stop the polling. */
+const readTimeoutMs = 5_000
+
+/** Sends a POST if there is a body, otherwise a GET. @throws with the server's message if the request fails. */
 export async function request<T>(path: string, body?: object): Promise<T> {
-  const response = await fetch(path, body && { method: 'POST', body: JSON.stringify(body) })
-  const json = (await response.json()) as T & { said?: string }
-  if (!response.ok) throw new Error(json.said ?? `status ${response.status}`)
+  const response = await fetch(
+    path,
+    body
+      ? { method: 'POST', body: JSON.stringify(body) }
+      : { signal: AbortSignal.timeout(readTimeoutMs) },
+  )
+  const json = (await response.json()) as T & { said?: string; hasFailed?: true }
+  if (!response.ok || json.hasFailed) throw new Error(json.said ?? `status ${response.status}`)
   return json
 }
 

@@ -1,13 +1,15 @@
 import { requireElement } from '../shared/dom.ts'
-import type { Action } from './api.ts'
+import type { Action, ClusterNode } from './api.ts'
 
-/** Binds the buttons that partition the cluster into two halves and heal it. */
+/** Binds the buttons that partition the running nodes into two halves and heal it. */
 export function bindNetworkButtons(
-  getNodes: () => readonly string[],
+  getNodes: () => readonly ClusterNode[],
   onAction: (action: Action, nodes: readonly string[]) => void,
 ): void {
   requireElement('[data-act=cut]', HTMLElement).addEventListener('click', () => {
     const nodes = getNodes()
+      .filter(({ state }) => state !== 'down')
+      .map(({ name }) => name)
     onAction('cut', nodes.slice(0, Math.floor(nodes.length / 2)))
   })
   requireElement('[data-act=heal]', HTMLElement).addEventListener('click', () =>

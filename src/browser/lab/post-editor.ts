@@ -1,87 +1,179 @@
-import { requireElement } from '../shared/dom.ts'
+import { requireElement, setText } from '../shared/dom.ts'
 import {
   errorMessage,
   request,
   shortName,
+  type ClusterNode,
   type Conflict,
   type Post,
   type Resolution,
 } from './api.ts'
-import { logEvent } from './event-log.ts'
+import type { Message } from './messages.ts'
+import { chooseNode, describeFailover } from './topology.ts'
 
 const mergeMessages: Readonly<Record<string, string>> = {
-  none: 'saved',
-  clean: "saved and merged with the other author's changes",
-  pending: 'saved; will be merged when the other nodes are reachable',
+  clean: ' and merged',
+  conflict: ' with a conflict',
+  pending: '; the merge waits for other nodes',
 }
 
-/** One author's form, which reads and saves the post through the selected node. */
+export interface AuthorState {
+  readonly name: string
+  readonly preferredNode: string
+  /** The node in use. Undefined if none is up on the author's side. */
+  readonly node: string | undefined
+  readonly failover: string
+  readonly body: string
+  readonly status: Message | undefined
+  readonly conflicts: readonly Conflict[]
+}
+
+/** @returns the selected quorums as query parameters, such as `pw=2`. */
+function readQuorums(...names: readonly string[]): readonly string[] {
+  return names.flatMap((name) => {
+    const { value } = requireElement(`#quorums [name=${name}]`, HTMLSelectElement)
+    return value === '' ? [] : `${name}=${value}`
+  })
+}
+
+const formatQuorums = (quorums: readonly string[]): string =>
+  quorums.length === 0 ? '' : ` with ${quorums.join(', ')}`
+
+/** One author's form, which reads and saves the post through the selected node, or another one on its side. */
 export class PostEditor {
-  conflicts: readonly Conflict[] = []
-  readonly #author: string
+  isSaving = false
+  readonly #form: HTMLFormElement
+  readonly #name: string
   readonly #textarea: HTMLTextAreaElement
   readonly #nodeSelect: HTMLSelectElement
-  readonly #status: HTMLOutputElement
   readonly #defaultNode: 'first' | 'last'
+  #nodes: readonly ClusterNode[] = []
+  #preferredNode = ''
+  #draft = ''
   #savedBody = ''
   #revision = ''
+  #conflicts: readonly Conflict[] = []
+  #saveStatus: Message | undefined
+  #readError: Message | undefined
+  /** The read in flight. A write or a failover discards it, because its response may be stale. */
+  #read: { readonly node: string } | undefined
 
-  constructor(form: HTMLFormElement, defaultNode: 'first' | 'last') {
-    this.#author = form.dataset['by'] ?? ''
+  constructor(
+    form: HTMLFormElement,
+    defaultNode: 'first' | 'last',
+    onEvent: (event: Message) => void,
+  ) {
+    this.#form = form
+    this.#name = form.dataset['by'] ?? ''
     this.#textarea = requireElement('textarea', HTMLTextAreaElement, form)
     this.#nodeSelect = requireElement('select', HTMLSelectElement, form)
-    this.#status = requireElement('output', HTMLOutputElement, form)
     this.#defaultNode = defaultNode
     form.onsubmit = (event) => {
       event.preventDefault()
-      void this.#save()
+      if (!this.isSaving) void this.#save().then(onEvent)
     }
-    this.#nodeSelect.onchange = () => this.refresh()
+    this.#textarea.oninput = () => (this.#draft = this.#textarea.value)
+    this.#nodeSelect.onchange = () => (this.#preferredNode = this.#nodeSelect.value)
   }
 
-  setNodes(nodes: readonly string[]): void {
-    if (this.#nodeSelect.options.length === nodes.length) return
-    this.#nodeSelect.replaceChildren(...nodes.map((name) => new Option(shortName(name), name)))
-    this.#nodeSelect.selectedIndex = this.#defaultNode === 'first' ? 0 : nodes.length - 1
+  get state(): AuthorState {
+    return {
+      name: this.#name,
+      preferredNode: this.#preferredNode,
+      node: chooseNode(this.#nodes, this.#preferredNode),
+      failover: describeFailover(this.#nodes, this.#preferredNode),
+      body: this.#savedBody,
+      status:
+        this.#saveStatus?.tone === 'bad' ? this.#saveStatus : (this.#readError ?? this.#saveStatus),
+      conflicts: this.#conflicts,
+    }
+  }
+
+  setNodes(nodes: readonly ClusterNode[]): void {
+    const names = nodes.map(({ name }) => name)
+    if (names.join() !== this.#nodes.map(({ name }) => name).join())
+      this.#nodeSelect.replaceChildren(...names.map((name) => new Option(shortName(name), name)))
+    if (!names.includes(this.#preferredNode))
+      this.#preferredNode = names.at(this.#defaultNode === 'first' ? 0 : -1) ?? ''
+    this.#nodes = nodes
+  }
+
+  /** @param past - shown read-only in place of the live state. Unsaved text is kept. */
+  render(past?: AuthorState): void {
+    const { preferredNode, failover, status } = past ?? this.state
+    const body = past?.body ?? this.#draft
+    const isReadOnly = past !== undefined || this.#revision === ''
+    if (this.#textarea.value !== body) this.#textarea.value = body
+    if (this.#nodeSelect.value !== preferredNode) this.#nodeSelect.value = preferredNode
+    this.#textarea.readOnly = isReadOnly
+    this.#nodeSelect.disabled = past !== undefined
+    requireElement('button', HTMLButtonElement, this.#form).disabled = isReadOnly
+    setText(requireElement('.failover', Element, this.#form), failover)
+    const output = requireElement('output', HTMLElement, this.#form)
+    const isUnsaved = !past && status?.tone !== 'bad' && !this.isSaving && body !== this.#savedBody
+    setText(output, isUnsaved ? 'Unsaved changes' : (status?.text ?? ''))
+    output.dataset['tone'] = isUnsaved ? 'neutral' : (status?.tone ?? 'neutral')
   }
 
   async refresh(): Promise<void> {
-    try {
-      this.#render(await request(`/text?node=${encodeURIComponent(this.#nodeSelect.value)}`))
-    } catch (error) {
-      this.#status.textContent = errorMessage(error)
-    }
+    const { node } = this.state
+    if (node === undefined || node === this.#read?.node || this.isSaving) return
+    const read = (this.#read = { node })
+    const quorums = readQuorums('r', 'pr')
+    const result = await request<Post>(
+      `/text?${[`node=${encodeURIComponent(node)}`, ...quorums].join('&')}`,
+    ).catch(errorMessage)
+    if (this.#read !== read) return
+    this.#read = this.#readError = undefined
+    if (typeof result === 'string')
+      this.#readError = { tone: 'bad', text: `Read${formatQuorums(quorums)} failed: ${result}` }
+    else this.#receive(result)
   }
 
   async resolve({ id }: Conflict, choice: Resolution): Promise<void> {
-    this.#render(await request('/settle', { node: this.#nodeSelect.value, clash: id, choice }))
+    this.#receive(await request('/settle', { node: this.#requireNode(), clash: id, choice }))
   }
 
-  #render(post: Post): void {
-    this.conflicts = post.clashes
+  #requireNode(): string {
+    const { node } = this.state
+    if (node === undefined) throw new Error('no node is reachable')
+    return node
+  }
+
+  #receive(post: Post): void {
+    this.#read = undefined
+    this.#conflicts = post.clashes
     // Preserve unsaved changes. Saving merges them with the stored post.
-    if (this.#textarea.value !== this.#savedBody) return
-    this.#textarea.value = this.#savedBody = post.body
+    if (this.#draft !== this.#savedBody) return
+    this.#draft = this.#savedBody = post.body
     this.#revision = post.revision
   }
 
-  async #save(): Promise<void> {
-    const body = this.#textarea.value
-    const node = this.#nodeSelect.value
+  /** @returns the event for the history. */
+  async #save(): Promise<Message> {
+    const [body, by, quorums] = [this.#draft, this.#name, readQuorums('w', 'pw')]
+    this.isSaving = true
+    this.#saveStatus = { tone: 'neutral', text: 'Saving…' }
+    this.render()
     try {
-      const post = await request<Post>('/text', {
+      const node = this.#requireNode()
+      const post = await request<Post>(`/text?${quorums.join('&')}`, {
         node,
         body,
         revision: this.#revision,
-        by: this.#author,
+        by,
       })
-      if (this.#textarea.value === body) this.#savedBody = body
-      this.#render(post)
-      const message = mergeMessages[post.merge] ?? 'saved with a conflict; resolve it above'
-      this.#status.textContent = message
-      logEvent(`${this.#author} through ${shortName(node)}: ${message}`)
+      if (this.#draft === body) this.#savedBody = body
+      this.#receive(post)
+      const result = `through ${shortName(node)}${formatQuorums(quorums)}${mergeMessages[post.merge] ?? ''}`
+      this.#saveStatus = { tone: 'good', text: `Saved ${result}` }
+      return { tone: 'neutral', text: `${by} saved ${result}` }
     } catch (error) {
-      this.#status.textContent = `not saved: ${errorMessage(error)}`
+      const result = `${formatQuorums(quorums)} failed: ${errorMessage(error)}`
+      this.#saveStatus = { tone: 'bad', text: `Write${result}` }
+      return { tone: 'bad', text: `${by}'s write${result}` }
+    } finally {
+      this.isSaving = false
     }
   }
 }

@@ -34,7 +34,11 @@ export interface LabReplica {
   readonly isPrimary: boolean
   /** The vector clock, summed per node (`dev1`). */
   readonly clock: Readonly<Record<string, number>>
+  /** `stale`: another replica is newer. `diverged`: another is concurrent. */
+  readonly state: 'current' | 'stale' | 'diverged'
   readonly siblings: number
+  /** The revisions in each sibling. */
+  readonly values: readonly (readonly LabSide[])[]
 }
 
 export interface LabView {
@@ -67,6 +71,12 @@ export interface LabSide {
   readonly text: string
 }
 
+/** Without a quorum, the tenant uses its defaults. */
+export type LabQuorums = Readonly<Partial<Record<'r' | 'pr' | 'w' | 'pw', number>>>
+
+const quorum = z.enum(['1', '2', '3']).transform(Number).exactOptional()
+const quorumsSchema = z.object({ r: quorum, pr: quorum, w: quorum, pw: quorum })
+
 export const labChoices = ['shown', 'hidden', 'both'] as const
 export type LabChoice = (typeof labChoices)[number]
 
@@ -77,7 +87,10 @@ export type LabOperation = (typeof labOperations)[number]
 export interface LabNodes {
   inspect(): Promise<LabView>
   /** @param nodes - one node, or one side of the partition for `cut`. @returns a status message. */
-  act(operation: LabOperation, nodes: readonly string[]): Promise<string>
+  act(
+    operation: LabOperation,
+    nodes: readonly string[],
+  ): Promise<{ readonly said: string; readonly hasFailed?: true }>
 }
 
 /** A collaborative editing session. */
@@ -89,9 +102,17 @@ export interface LabCollaboration {
 /** The demo document, which the tenant stores and two users edit through different nodes. */
 export interface LabTexts {
   readonly at: { readonly type: string; readonly bucket: string; readonly key: string }
-  read(node: string): Promise<LabText>
+  /** Returns the revisions in a stored value. */
+  decode(value: Uint8Array): readonly LabSide[]
+  read(node: string, quorums: LabQuorums): Promise<LabText>
   /** @param revision - the base revision of the edit. */
-  write(node: string, body: string, revision: string, by: string): Promise<LabText>
+  write(
+    node: string,
+    body: string,
+    revision: string,
+    by: string,
+    quorums: LabQuorums,
+  ): Promise<LabText>
   /** Resolves a conflict. Does nothing if it is already resolved. */
   settle(node: string, conflictId: string, choice: LabChoice): Promise<LabText>
   /** Returns the browser script at a URL path. The host application bundles them. */
@@ -107,6 +128,7 @@ export interface LabTexts {
 const files: ReadonlyMap<string, readonly [name: string, type: string]> = new Map([
   ['/', ['lab.html', 'text/html; charset=utf-8']],
   ['/together', ['together.html', 'text/html; charset=utf-8']],
+  ['/base.css', ['base.css', 'text/css; charset=utf-8']],
   ['/lab.css', ['lab.css', 'text/css; charset=utf-8']],
 ])
 
@@ -152,15 +174,17 @@ export function createLab(
       const [name, type] = file
       return createResponse(200, type, await readFile(new URL(`assets/${name}`, import.meta.url)))
     }
+    const quorums = quorumsSchema.safeParse(Object.fromEntries(url.searchParams)).data
+    if (quorums === undefined) return json({ said: 'r, pr, w and pw must be 1, 2 or 3' }, 400)
     switch (`${method} ${url.pathname}`) {
       case 'GET /state':
         return json(await nodes.inspect())
       case 'GET /text':
-        return json(await texts.read(url.searchParams.get('node') ?? ''))
+        return json(await texts.read(url.searchParams.get('node') ?? '', quorums))
       case 'POST /text': {
         const form = parseBody(request, { node: text, body: text, revision: text, by: text })
         if (form === undefined) return json({ said: 'a field is missing' }, 400)
-        return json(await texts.write(form.node, form.body, form.revision, form.by))
+        return json(await texts.write(form.node, form.body, form.revision, form.by, quorums))
       }
       case 'POST /settle': {
         const form = parseBody(request, { node: text, clash: text, choice: z.enum(labChoices) })
@@ -175,7 +199,7 @@ export function createLab(
       case 'POST /act': {
         const form = parseBody(request, { verb: z.enum(labOperations), nodes: z.array(text) })
         if (form === undefined) return json({ said: 'unknown operation' }, 400)
-        return json({ said: await nodes.act(form.verb, form.nodes) })
+        return json(await nodes.act(form.verb, form.nodes))
       }
       default: {
         const script = texts.script(url.pathname)

@@ -8,7 +8,6 @@ import { shortName } from '../commands/node-file.ts'
 import {
   fetchNodeReplicas,
   type NodeReplica,
-  type NodeReport,
   type DiscoveredNode,
 } from '../commands/node-report.ts'
 import type { LabNode, LabNodes, LabReplica, LabTexts, LabOperation, LabView } from './lab-app.ts'
@@ -34,11 +33,11 @@ export function createLabNodes(
   let siblingsSinceMs: number | undefined
   let isMerging = false
   const mergeLater = (view: LabView): void => {
-    const isHealthy = view.nodes.every(({ state, cut }) => state === 'up' && cut.length === 0)
+    const isConnected = view.nodes.every(({ cut }) => cut.length === 0)
     const isSettled = view.replicas.every(({ siblings }) => siblings === 1)
     const nowMs = machine.clock.monotonicMs()
-    siblingsSinceMs = isHealthy && !isSettled ? (siblingsSinceMs ?? nowMs) : undefined
-    const [node] = view.nodes
+    siblingsSinceMs = isConnected && !isSettled ? (siblingsSinceMs ?? nowMs) : undefined
+    const node = view.nodes.find(({ state }) => state === 'up')
     if (siblingsSinceMs === undefined || node === undefined || isMerging) return
     if (nowMs - siblingsSinceMs < siblingsShownMs) return
     isMerging = true
@@ -54,7 +53,7 @@ export function createLabNodes(
   return {
     inspect: async () => {
       const nodes = await inspectNodes(environment.dataFolder)
-      const view = buildView(nodes, await fetchReplicas(environment.dataFolder, nodes, texts.at))
+      const view = buildView(nodes, await fetchReplicas(environment.dataFolder, nodes, texts))
       mergeLater(view)
       return view
     },
@@ -65,12 +64,11 @@ export function createLabNodes(
   }
 }
 
-/** @returns a status message. */
 async function runOperation(
   lab: Omit<NodeCommandContext, 'terminal'>,
   operation: LabOperation,
   nodes: readonly string[],
-): Promise<string> {
+): ReturnType<LabNodes['act']> {
   const messages: string[] = []
   const record = (text: string): void => {
     messages.push(text)
@@ -93,9 +91,9 @@ async function runOperation(
     }
   } catch (error) {
     if (!(error instanceof CommandError) && !(error instanceof OperationError)) throw error
-    record(error.message)
+    return { said: [...messages, error.message].join('; '), hasFailed: true }
   }
-  return messages.join('; ')
+  return { said: messages.join('; ') }
 }
 
 /** Omits nodes that have left the cluster but still have data on disk. */
@@ -123,8 +121,9 @@ function toLabNode({ name, state, report }: DiscoveredNode): LabNode {
 async function fetchReplicas(
   dataFolder: string,
   nodes: readonly DiscoveredNode[],
-  { type, bucket, key }: LabTexts['at'],
+  texts: LabTexts,
 ): Promise<readonly LabReplica[]> {
+  const { type, bucket, key } = texts.at
   const hashes = new Map(
     nodes.map(({ name }) => [createHash('sha1').update(name).digest('hex').slice(0, 8), name]),
   )
@@ -132,24 +131,46 @@ async function fetchReplicas(
     nodes.map(async ({ name, report }) => {
       if (report === undefined) return []
       const replicas = await fetchNodeReplicas(dataFolder, name, type, bucket, key)
-      return replicas.map((replica) => toLabReplica(name, report, replica, hashes))
+      return replicas.map((replica) => ({
+        ...replica,
+        node: name,
+        isPrimary: report.owners[replica.partition] === name,
+      }))
     }),
   )
-  return found.flat().toSorted((a, b) => a.partition - b.partition)
+  return found
+    .flat()
+    .toSorted((a, b) => a.partition - b.partition)
+    .map((replica, _index, all) => ({
+      ...replica,
+      clock: sumClockByNode(replica, hashes),
+      state: classifyReplica(replica, all),
+      siblings: replica.values.length,
+      values: replica.values.map((value) =>
+        value === null ? [] : texts.decode(Buffer.from(value, 'base64')),
+      ),
+    }))
 }
 
-function toLabReplica(
-  node: string,
-  report: NodeReport,
+function descends(replica: NodeReplica, other: NodeReplica): boolean {
+  const counters = new Map(replica.clock)
+  return other.clock.every(([actor, counter]) => (counters.get(actor) ?? 0) >= counter)
+}
+
+function classifyReplica(replica: NodeReplica, all: readonly NodeReplica[]): LabReplica['state'] {
+  const unseen = all.filter((other) => !descends(replica, other))
+  if (unseen.length === 0) return 'current'
+  return unseen.every((other) => descends(other, replica)) ? 'stale' : 'diverged'
+}
+
+function sumClockByNode(
   replica: NodeReplica,
   hashes: ReadonlyMap<string, string>,
-): LabReplica {
+): LabReplica['clock'] {
   const clock: Record<string, number> = {}
   for (const [actor, counter] of replica.clock) {
     const actorNode = shortName(hashes.get(actor.slice(0, 8)) ?? 'another')
     clock[actorNode] = (clock[actorNode] ?? 0) + counter
   }
-  const { partition, values } = replica
-  const isPrimary = report.owners[partition] === node
-  return { node, partition, isPrimary, clock, siblings: values.length }
+  return Object.fromEntries(Object.entries(clock).sort(([a], [b]) => a.localeCompare(b)))
 }

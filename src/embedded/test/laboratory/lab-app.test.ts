@@ -20,12 +20,12 @@ function openLab() {
     inspect: async () => ({ nodes: [], owners: [], isReady: true, replicas: [] }),
     act: async (verb, named) => {
       acts.push([verb, named])
-      return 'done'
+      return { said: 'done' }
     },
   }
   const texts = {
     script: (path: string) => (path === '/lab.js' ? 'export {}' : undefined),
-    read: async () => text,
+    read: async (_node: string, quorums: object) => ({ ...text, body: JSON.stringify(quorums) }),
     write: async (_node: string, body: string) => ({ ...text, body }),
     settle: async (_node: string, clash: string, choice: string) => ({
       ...text,
@@ -63,6 +63,13 @@ describe('Lab HTTP handler', () => {
     )
     expect(await (await request('/act', 'localhost:8000', kill)).json()).toEqual({ said: 'done' })
     expect(acts).toEqual([['kill', ['dev2@127.0.0.1']]])
+  })
+
+  test('passes quorums from 1 to 3 to the store, and rejects others', async () => {
+    const { ask: request } = openLab()
+    const read = (query: string) => request(`/text?node=dev1&${query}`, '127.0.0.1:8000')
+    expect(await (await read('pr=2')).json()).toMatchObject({ body: '{"pr":2}' })
+    for (const query of ['r=0', 'pw=4', 'w=all']) expect((await read(query)).status).toBe(400)
   })
 
   test('accepts only known choices when resolving a conflict', async () => {

@@ -1,0 +1,131 @@
+/** Describes the cluster's state, and what changed between two states. */
+
+import { shortName, type ClusterState } from './api.ts'
+import {
+  findHandoffs,
+  subtractFallbacks,
+  describeNodeState,
+  findSides,
+  formatSides,
+  isUp,
+} from './topology.ts'
+
+export type Tone = 'neutral' | 'good' | 'warning' | 'bad' | 'siblings'
+
+export interface Message {
+  readonly tone: Tone
+  readonly text: string
+}
+
+export interface Summary extends Message {
+  readonly detail: string
+}
+
+const countSiblings = ({ replicas }: ClusterState): number =>
+  Math.max(0, ...replicas.map(({ values }) => values.length))
+
+export function summarise(state: ClusterState, hasConflict: boolean): Summary {
+  const { nodes, replicas } = state
+  const summary = (tone: Tone, text: string, detail: string) => ({ tone, text, detail })
+  const offline = nodes.filter((node) => !isUp(node))
+  if (offline.length === nodes.length)
+    return summary('bad', 'No node is up', 'Start or resume a node to read and save the post.')
+  if (findSides(nodes).length > 1) {
+    return summary(
+      'bad',
+      `The network is partitioned: ${formatSides(nodes)}`,
+      replicas.some((replica) => replica.state === 'diverged')
+        ? 'The replicas have diverged: each vector clock counts a write that the other lacks. Now heal the network.'
+        : 'Fallbacks replace unreachable primaries. Save an edit on each side, or set pw to 3 to see a strict write fail.',
+    )
+  }
+  if (countSiblings(state) > 1)
+    return summary(
+      'siblings',
+      `Riak keeps ${countSiblings(state)} siblings`,
+      'The writes were concurrent. Reads already merge them, and the merge is stored in a few seconds.',
+    )
+  if (offline.length > 0)
+    return summary(
+      'warning',
+      offline.map((node) => `${shortName(node.name)} is ${describeNodeState(node)}`).join(', '),
+      'Save an edit. A fallback stores it for each missing primary, and hands it off when that node returns.',
+    )
+  if (hasConflict)
+    return summary(
+      'warning',
+      'The edits overlap',
+      'Both revisions stay in the post until you resolve the conflict.',
+    )
+  if (replicas.some((replica) => !replica.isPrimary || replica.state !== 'current'))
+    return summary(
+      'warning',
+      'The replicas are catching up',
+      'Fallbacks hand off to the primaries, and reads repair stale replicas.',
+    )
+  if (!state.isReady)
+    return summary(
+      'warning',
+      'The ring is changing',
+      'The nodes are agreeing on who owns each vnode.',
+    )
+  if (replicas[0]?.values[0]?.[0]?.by === 'merge')
+    return summary(
+      'good',
+      'The siblings are merged into one text',
+      'Every replica has both edits. Step back through the history to see how.',
+    )
+  return summary(
+    'good',
+    'All replicas agree',
+    'Partition the network, then change a different line in each editor and save. Or kill a node.',
+  )
+}
+
+function listNodeChanges(before: ClusterState, after: ClusterState): readonly Message[] {
+  const changes = after.nodes
+    .filter(({ name, state }) => before.nodes.find((node) => node.name === name)?.state !== state)
+    .map((node): Message => ({
+      tone: isUp(node) ? 'good' : 'bad',
+      text: `${shortName(node.name)} is ${describeNodeState(node)}`,
+    }))
+  const sides = formatSides(after.nodes)
+  if (sides === formatSides(before.nodes)) return changes
+  if (findSides(after.nodes).length > 1)
+    changes.push({ tone: 'bad', text: `Partitioned: ${sides}` })
+  else if (findSides(before.nodes).length > 1 && after.nodes.some(isUp))
+    changes.push({ tone: 'good', text: 'Network healed' })
+  return changes
+}
+
+function listFallbackChanges(before: ClusterState, after: ClusterState): readonly Message[] {
+  const created = new Set(
+    subtractFallbacks(after, before)
+      .map(({ node }) => shortName(node))
+      .sort(),
+  )
+  const handoffs = new Set(
+    findHandoffs(before, after)
+      .map(({ to }) => shortName(to))
+      .sort(),
+  )
+  const changes: Message[] = []
+  if (created.size > 0)
+    changes.push({ tone: 'warning', text: `Fallback on ${[...created].join(', ')}` })
+  if (handoffs.size > 0)
+    changes.push({ tone: 'warning', text: `Handoff to ${[...handoffs].join(', ')}` })
+  return changes
+}
+
+export function listChanges(before: ClusterState, after: ClusterState): readonly Message[] {
+  const changes = [...listNodeChanges(before, after)]
+  const siblings = countSiblings(after)
+  if (siblings > Math.max(1, countSiblings(before)))
+    changes.push({ tone: 'siblings', text: `${siblings} siblings` })
+  // Siblings also disappear from view when their node goes down.
+  const hadSiblings = before.replicas.some(
+    ({ node, values }) => values.length > 1 && after.replicas.some((each) => each.node === node),
+  )
+  if (hadSiblings && siblings === 1) changes.push({ tone: 'good', text: 'Siblings merged' })
+  return [...changes, ...listFallbackChanges(before, after)]
+}
