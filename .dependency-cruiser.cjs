@@ -84,7 +84,14 @@ const mayImport = {
     ...['src/commands', 'src/terminal', 'src/sync', 'buckets'],
   ],
   // `ringpost/testing`. No other layer imports it.
-  'src/testing': ['src/kernel', 'src/store', 'src/embedded', 'src/simulator', 'buckets'],
+  'src/testing': [
+    'src/kernel',
+    'src/riak',
+    'src/store',
+    'src/embedded',
+    'src/simulator',
+    'buckets',
+  ],
 }
 /** The folders of `src/http` that pages, feeds and routes build on. */
 const pageSupport = ['urls', 'themes', 'content-types', 'page-data', 'context', 'queries']

@@ -25,7 +25,7 @@ function parseQuorums(text: string): SimulateFlags['quorums'] {
 
 function parseHosts(text: string): readonly string[] {
   const hosts = parseList(text)
-  if (hosts.every((host) => /^[ns]\d+$/.test(host))) return hosts
+  if (hosts.every((host) => /^[cns]\d+$/.test(host))) return hosts
   throw new InvalidArgumentError('Use a list of servers and nodes, such as s0,n2.')
 }
 
@@ -55,8 +55,8 @@ export function addSimulate(program: Command, terminal: Terminal): void {
     .option('--nodes <n>', 'Riak nodes, up to 32 (default: 3 to 5, by seed)', integerInRange(1, 32))
     .option(
       '--servers <n>',
-      'blog servers, up to 8 (default: 2 or 3, by seed)',
-      integerInRange(1, 8),
+      'blog servers, up to 8, or 0 with --scenario (default: 2 or 3, by seed)',
+      integerInRange(0, 8),
     )
     .option(
       '--faults <list>',

@@ -68,12 +68,12 @@ export async function observe(
 
 export async function checkConvergence(options: ConvergenceOptions): Promise<Convergence> {
   const { world, runs, checkpointsMs, stopAt, trace } = options
-  const { scheduler, servers } = world
+  const { scheduler, clientHosts } = world
   const checks = runs.map(({ check }) => check)
   const recoveredAtMs = scheduler.nowMs
   await scheduler.sleep(reconnectMs)
   let violations = await observe(
-    [world.server(0)],
+    world.servers.slice(0, 1),
     runs.map(({ reconnect }) => reconnect),
     false,
   )
@@ -82,10 +82,10 @@ export async function checkConvergence(options: ConvergenceOptions): Promise<Con
   for (const elapsedMs of checkpointsMs) {
     const isSettled = elapsedMs >= convergenceMsMax
     await scheduler.sleep(recoveredAtMs + elapsedMs - scheduler.nowMs)
-    violations = await observe(servers, checks, isSettled)
+    violations = await observe(clientHosts, checks, isSettled)
     if (violations.length > 0 && (isSettled || elapsedMs !== checkpointsMs[0])) {
       await scheduler.sleep(revalidationMs)
-      violations = await observe(servers, checks, isSettled)
+      violations = await observe(clientHosts, checks, isSettled)
     }
     options.onRound?.(violations, elapsedMs)
     for (const { rule, cases } of violations)
@@ -95,7 +95,7 @@ export async function checkConvergence(options: ConvergenceOptions): Promise<Con
       // A rebuild must not hide anything, so the checks are repeated after one.
       const rebuild: Check = (observer) => observer.store(({ jobs }) => jobs.rebuild())
       violations = await observe(
-        [world.server(0)],
+        world.servers.slice(0, 1),
         [rebuild, ...checks, ...runs.map(({ finish }) => finish)],
         isSettled,
       )

@@ -6,7 +6,7 @@
  */
 
 import { Choices } from './model/choices.ts'
-import { checkedAfterRestore, type Plan, type Step } from './model/plan.ts'
+import { checkedAfterRestore, countClientHosts, type Plan, type Step } from './model/plan.ts'
 import { varyPlan, withLongOutage } from './vary-plan.ts'
 import { faultGroups } from './workloads/faults.ts'
 import { workloads } from './workloads/registry.ts'
@@ -153,6 +153,7 @@ export function generatePlan(seed: number, options: PlanOptions = {}): Plan {
     workloads: [choose.one(candidates), choose.one(candidates), choose.one(candidates)],
   }
   const { nodes = drawn.nodes, servers = drawn.servers, lastWriteWins, quorums } = options
+  const hosts = countClientHosts(servers)
   const { scenario, operations, duration } = options
   const chosen = operations ? ['scenario'] : [...new Set(options.workloads ?? drawn.workloads)]
   const requests = operations ?? chosen.flatMap((name) => chooseOperations(choose, name))
@@ -182,10 +183,10 @@ export function generatePlan(seed: number, options: PlanOptions = {}): Plan {
     const isFault = operation.startsWith('faults.')
     // A fault strikes while the previous request is in flight, and at its server.
     atMs += choose.below(isFault ? inFlightMs : choose.one([20, 400, 2_000]))
-    if (!isFault) server = choose.below(servers)
+    if (!isFault) server = choose.below(hosts)
     const repeat = {
       afterMs: choose.below(choose.one([5, 1_000, 15_000])),
-      server: choose.below(servers),
+      server: choose.below(hosts),
     }
     const isRepeated = !isFault && !operations && choose.oneIn(repeatInterval)
     steps.push({
@@ -199,7 +200,7 @@ export function generatePlan(seed: number, options: PlanOptions = {}): Plan {
     // Sometimes the cluster has detected the partition before the next request.
     if (operation.startsWith('faults.partition') && choose.oneIn(2)) atMs += 15_000
   }
-  const raced = choose.oneIn(2) ? withRaces(steps, choose, requests, servers) : steps
+  const raced = choose.oneIn(2) ? withRaces(steps, choose, requests, hosts) : steps
   const editsPosts = !operations && (options.workloads?.includes('posts') ?? true)
   const plan = {
     seed,

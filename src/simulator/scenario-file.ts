@@ -4,10 +4,13 @@ import { pathToFileURL } from 'node:url'
 import { z } from 'zod'
 
 import { CommandError } from '../terminal/command-error.ts'
+import { customTypesSchema, type CustomTypes } from './world/bucket-types.ts'
 
 export type ScenarioFunction = (context: object, state?: unknown) => unknown
 
 export interface ScenarioModule {
+  readonly servers?: number | undefined
+  readonly bucketTypes: CustomTypes
   readonly setUp?: ScenarioFunction | undefined
   readonly operations: Readonly<Record<string, ScenarioFunction>>
   readonly check?: ScenarioFunction | undefined
@@ -20,6 +23,8 @@ const callback = z.custom<ScenarioFunction>(
 
 const moduleSchema = z.object({
   default: z.strictObject({
+    servers: z.int().min(0).max(8).optional(),
+    bucketTypes: customTypesSchema.default({}),
     setUp: callback.optional(),
     operations: z
       .record(z.string(), callback)

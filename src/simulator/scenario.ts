@@ -36,6 +36,21 @@ const drainMsMax = 20_000
 /** Every request must finish this soon after the faults have ended. */
 const requestMsMax = 120_000
 
+async function setUpBlog(client: Client): Promise<Pick<Fixture, 'token' | 'session'>> {
+  const { token } = await client.store(async (blog) => {
+    await blog.changeSettings({ title: siteTitle }, administrator)
+    await blog.authors.add(
+      { name: administrator, role: 'admin', password: initialPassword },
+      administrator,
+    )
+    return blog.tokens.create({ name: administrator, scope: 'admin' })
+  })
+  const { cookies } = (
+    await client.request(signInRequest(administrator, initialPassword))
+  ).assertSuccess()
+  return { token: bearer(token), session: cookies }
+}
+
 export class Scenario<W extends System> {
   /** Violations during the steps. They fail the run regardless of the final state. */
   readonly report: Report = new Report()
@@ -57,23 +72,11 @@ export class Scenario<W extends System> {
     workloads: Iterable<readonly [name: string, workload: Pick<Workload<W>, 'setUp'>]>,
   ): Promise<void> {
     const world = this.#world
-    const client = new Client(world.server(0), this.report)
-    const { token } = await client.store(async (blog) => {
-      await blog.changeSettings({ title: siteTitle }, administrator)
-      await blog.authors.add(
-        { name: administrator, role: 'admin', password: initialPassword },
-        administrator,
-      )
-      return blog.tokens.create({ name: administrator, scope: 'admin' })
-    })
-    const { cookies } = (
-      await client.request(signInRequest(administrator, initialPassword))
-    ).assertSuccess()
+    const client = new Client(world.clientHost(0), this.report)
     const fixture: Fixture<W> = {
       world,
       client,
-      token: bearer(token),
-      session: cookies,
+      ...(world.servers.length > 0 ? await setUpBlog(client) : { token: {}, session: {} }),
       settings: new History(),
     }
     for (const [name, workload] of workloads) this.#runs.set(name, await workload.setUp(fixture))
@@ -154,7 +157,7 @@ export class Scenario<W extends System> {
         violations,
       },
       recording: {
-        hosts: [...this.#world.servers.map(({ name }) => name), ...nodes],
+        hosts: [...this.#world.clientHosts.map(({ name }) => name), ...nodes],
         startMs: this.#startMs ?? recoveredAtMs,
         recoveredAtMs,
         attempts: this.timeline.attempts.map((each) => ({ ...each, detail: rename(each.detail) })),

@@ -10,13 +10,14 @@ import type { Log } from '../kernel/ports.ts'
 import { convergenceMsMax, sideEffectsMsMax } from './convergence.ts'
 import type { Names } from './model/names.ts'
 import type { Outcome } from './model/outcome.ts'
-import type { Plan } from './model/plan.ts'
+import { countClientHosts, type Plan } from './model/plan.ts'
 import { Scenario } from './scenario.ts'
 import { checkStoredKeys } from './stored-keys.ts'
 import { getSetupAgeMs, listActiveFaults } from './workloads/faults.ts'
 import { workloads } from './workloads/registry.ts'
 import type { Workload } from './workloads/workload.ts'
 import type { ServerOptions } from './world/blog-server.ts'
+import type { CustomTypes } from './world/bucket-types.ts'
 import { World } from './world/world.ts'
 
 /** Idle minutes are most of a run's cost, so it ends at the first of these times at which every check passes. */
@@ -36,7 +37,8 @@ export interface RunOptions {
 export type CustomWorkload = (
   world: World,
   names: Names,
-) => Pick<Workload<World>, 'setUp'> & Pick<ServerOptions, 'onOpen'>
+) => Pick<Workload<World>, 'setUp'> &
+  Pick<ServerOptions, 'onOpen'> & { readonly bucketTypes: CustomTypes }
 
 export interface SimulationOutcome extends Outcome {
   readonly trace: readonly string[]
@@ -109,7 +111,9 @@ class Simulation {
     const { stopAt } = this.#options
     const custom = createCustom?.(this.#world, this.#scenario.report.names)
     const builtIn = [...workloads].filter(([name]) => plan.workloads.includes(name))
-    await this.#world.start(custom?.onOpen)
+    await this.#world.start(custom?.onOpen, custom?.bucketTypes)
+    while (this.#world.clientHosts.length < countClientHosts(plan.servers))
+      await this.#world.startClient()
     await this.#scenario.setUp(custom ? [['scenario', custom], ...builtIn] : builtIn)
     // The varying part moves the run across the product's time windows.
     this.#world.scheduler.epochMs += getSetupAgeMs(plan.steps) + (plan.seed % 10) * 60_000

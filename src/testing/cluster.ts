@@ -7,12 +7,14 @@ import { convergenceMsMax, observe } from '../simulator/convergence.ts'
 import type { Violation } from '../simulator/model/report.ts'
 import { checkHomePage, verifyIndexes } from '../simulator/workloads/maintenance.ts'
 import { administrator, siteTitle } from '../simulator/workloads/workload.ts'
+import { customTypesSchema, type CustomTypes } from '../simulator/world/bucket-types.ts'
 import { smallestRingSize } from '../simulator/world/ring-size.ts'
 import { World } from '../simulator/world/world.ts'
 import { createFaults, describeFaults } from './faults.ts'
 import type { HttpListener } from './http-listener.ts'
 import { InvariantError } from './invariant-error.ts'
 import { exposeOutgoing } from './outgoing.ts'
+import { createRiakProxy } from './process-proxy.ts'
 import { findUnrepairedObject, readPostReplicas } from './replicas.ts'
 import { assertPostId, exposeServer } from './server.ts'
 import { parseDuration, TimeDriver } from './time-driver.ts'
@@ -27,7 +29,8 @@ const conditionPollMs = 100
 
 const optionsSchema = z.strictObject({
   nodes: z.int().min(1).max(32).default(3),
-  servers: z.int().min(1).max(8).default(2),
+  servers: z.int().min(0).max(8).default(2),
+  bucketTypes: customTypesSchema.optional(),
   seed: z.uint32().default(1),
   lastWriteWins: z.boolean().optional(),
   log: z.function().optional(),
@@ -96,7 +99,7 @@ export async function openCluster(options: ClusterOptions): Promise<TestCluster>
   try {
     const token = await time.call(
       () => 'the start',
-      () => setUp(world, recorder),
+      () => setUp(world, recorder, options.bucketTypes),
     )
     for (const simulated of world.servers) {
       const [server, listener] = await exposeServer(simulated, time, token)
@@ -118,6 +121,15 @@ export async function openCluster(options: ClusterOptions): Promise<TestCluster>
     settle,
     assertInvariants,
     stop,
+    async connect() {
+      return createRiakProxy(
+        await time.call(
+          () => 'the connection',
+          () => world.startClient(),
+        ),
+        time,
+      )
+    },
     async advance(ms) {
       await time.sleep(parseDuration(ms))
     },
@@ -143,9 +155,14 @@ function createWorld(options: ClusterOptions): World {
   }))
 }
 
-/** @returns an API token. */
-async function setUp(world: World, recorder: WriteRecorder): Promise<string> {
-  await world.start((blog, server) => recorder.attach(blog, server))
+/** @returns an API token, if there are servers. */
+async function setUp(
+  world: World,
+  recorder: WriteRecorder,
+  types: CustomTypes = {},
+): Promise<string> {
+  await world.start((blog, server) => recorder.attach(blog, server), types)
+  if (world.servers.length === 0) return ''
   const { blog } = world.server(0)
   await blog.changeSettings({ title: siteTitle }, administrator)
   const { token } = await blog.tokens.create({ name: administrator, scope: 'admin' })

@@ -66,7 +66,9 @@ export function createFaults(world: World, time: TimeDriver): Faults {
 
   async function start(host: Host): Promise<void> {
     const node = cluster.members.find((each) => each.host === host)
-    await (node ? cluster.start(node) : world.servers.find((each) => each.host === host)?.start())
+    await (node
+      ? cluster.start(node)
+      : world.clientHosts.find((each) => each.host === host)?.start())
   }
 
   /** Applies a change synchronously, then waits until the cluster has detected it. */
@@ -154,7 +156,9 @@ export function createFaults(world: World, time: TimeDriver): Faults {
       const host = findHost(name)
       const node = cluster.members.find((each) => each.host === host)
       if (node === undefined)
-        throw new RangeError(`${host.name} is a server: only nodes can be wiped`)
+        throw new RangeError(
+          `${host.name} is a ${host.name.startsWith('s') ? 'server' : 'client'}: only nodes can be wiped`,
+        )
       const wasRunning = host.isRunning
       host.crash()
       await wipeDisk(node.disk)

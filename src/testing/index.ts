@@ -8,7 +8,7 @@ export { bucketTypes } from './bucket-types.ts'
 export { InvariantError } from './invariant-error.ts'
 export type * from './types.ts'
 
-/** Starts Riak nodes with the blog's bucket types, and blog servers on them, all in memory. Call `stop` afterwards. */
+/** Starts Riak nodes, and any blog servers on them, all in memory. Call `stop` afterwards. */
 export function startCluster<Servers extends number = 2>(
   options?: ClusterOptions<Servers>,
 ): Promise<TestCluster<Servers>>

@@ -16,6 +16,10 @@ import type { PostHead, PostReplica } from './types.ts'
 const replicaCount = 3
 
 function locatePost(world: World, id: string) {
+  if (world.servers.length === 0)
+    throw new Error(
+      'a cluster with servers: 0 has no posts: use the get() or preflist() of a client',
+    )
   const bucket = Buffer.from(world.server(0).blog.site)
   return { type: Buffer.from(posts.type), bucket, key: Buffer.from(id) }
 }
@@ -77,16 +81,21 @@ function parseHeads(value: Uint8Array): readonly PostHead[] {
   })
 }
 
-/** Names an object of the blog that does not have exactly `n_val` equal replicas, if there is one. */
+/** Names an object of the blog or the test that does not have exactly `n_val` equal replicas, if there is one. */
 export async function findUnrepairedObject({ cluster }: World): Promise<string | undefined> {
   for (const [key, replicas] of await readReplicas(cluster.members.map(({ disk }) => disk))) {
     const parts = key.split(/\0./s)
-    const props = bucketTypes.find(({ type }) => type === parts[0])?.props
-    if (props === undefined) continue
+    const [type = Buffer.of(), bucket = Buffer.of()] = parts.map((part) =>
+      Buffer.from(part, 'latin1'),
+    )
+    const count = cluster.replicaLog.customTypes.has(type.toString())
+      ? cluster.members[0]?.riak?.buckets.props({ type, bucket }).get('n_val')
+      : bucketTypes.find((each) => each.type === parts[0])?.props.n_val
+    if (count === undefined) continue
     const agree = replicas.every((one) =>
       replicas.every((other) => descends(one.vclock, other.vclock)),
     )
-    if (!agree || replicas.length !== props.n_val) return parts.join('/')
+    if (!agree || replicas.length !== count) return parts.join('/')
   }
   return undefined
 }

@@ -1,12 +1,17 @@
 /** The public types of `ringpost/testing`. They must not depend on `@types` packages. */
 
+import type { RiakKv } from '../riak/riak-kv.ts'
 import type { Blog, PostInput, PostView } from '../store/blog/blog.ts'
 
 export interface ClusterOptions<Servers extends number = number> {
   /** Riak nodes, named `n0`, `n1` and so on. From 1 to 32; default 3. */
   readonly nodes?: number
-  /** Blog servers, named `s0`, `s1` and so on. Each connects to every node. From 1 to 8; default 2. */
+  /** Blog servers, named `s0`, `s1` and so on. Each connects to every node. From 0 to 8; default 2. */
   readonly servers?: Servers
+  /** Bucket types for your own data, such as `{ carts: { allow_mult: true } }`. */
+  readonly bucketTypes?: Readonly<
+    Record<string, Readonly<Record<string, number | boolean | string>>>
+  >
   /** Seeds ids and network latency. Default 1. */
   readonly seed?: number
   /** Sets `allow_mult=false`, so that Riak discards all but one of several concurrent writes. */
@@ -41,7 +46,7 @@ export interface TestServer {
   readPost(id: string): Promise<PostView>
 }
 
-/** A server, or the name of a node or server. */
+/** A server, or the name of a node, server or client. */
 export type HostRef = string | TestServer
 
 export interface PostReplica {
@@ -94,7 +99,9 @@ export interface Outgoing {
 }
 
 export interface ScenarioContext extends Outgoing {
-  /** The server of this step or check. */
+  /** The Riak client of the host on which this step or check runs. */
+  readonly riak: RiakKv
+  /** The server of this step or check. With `servers: 0`, using it throws. */
   readonly server: Omit<TestServer, 'url'>
   readonly servers: readonly Omit<TestServer, 'url'>[]
   /** Waits in virtual time. */
@@ -109,12 +116,14 @@ export interface StepContext extends ScenarioContext {
 }
 
 /** The default export of a module for `ringpost simulate --scenario`. */
-export interface Scenario<State = undefined> {
+export interface Scenario<State = undefined> extends Pick<ClusterOptions, 'bucketTypes'> {
+  /** The default for `--servers`. With 0, the steps run on two Riak clients, `c0` and `c1`. */
+  readonly servers?: number
   /** Runs before the first fault. */
   readonly setUp?: (context: ScenarioContext) => State | Promise<State>
   /** Each step runs one of these. Steps overlap each other and the faults. */
   readonly operations: Readonly<Record<string, (context: StepContext, state: State) => unknown>>
-  /** Runs for each server after the faults have ended, repeatedly until it passes. It must not write. */
+  /** Runs for each server or client after the faults have ended, repeatedly until it passes. It must not write. */
   readonly check?: (context: ScenarioContext, state: State) => unknown
 }
 
@@ -131,6 +140,8 @@ type ServerList<Count extends number, List extends TestServer[] = []> = number e
 export interface TestCluster<Servers extends number = number> extends Outgoing {
   readonly nodes: readonly string[]
   readonly servers: ServerList<Servers>
+  /** Starts a client of all nodes on a new host, named `c0`, `c1` and so on. It remains valid after a restart. */
+  connect(): Promise<RiakKv>
   /**
    * Blocks traffic between the groups, in addition to earlier partitions. Hosts in no group still reach everybody. A
    * single group is separated from all other hosts.

@@ -18,6 +18,7 @@ import type { Fixture, WorkloadRun } from '../simulator/workloads/workload.ts'
 import { blogUrl, ServerDown, type Server } from '../simulator/world/system.ts'
 import type { World } from '../simulator/world/world.ts'
 import { exposeOutgoing } from './outgoing.ts'
+import { createRiakProxy } from './process-proxy.ts'
 import { createTestServer } from './server.ts'
 import type { CallDriver } from './time-driver.ts'
 import type { ScenarioContext, StepContext } from './types.ts'
@@ -25,14 +26,24 @@ import { WriteRecorder } from './write-recorder.ts'
 
 const functionMsMax = 120_000
 /** The calls that the summary and the report count as writes. */
-const writePattern = /^(?:POST|PUT|PATCH|DELETE) |\.(?:create|save|add|edit|moderate|change|erase)/
+const writePattern =
+  /^(?:POST|PUT|PATCH|DELETE) |\.(?:create|save|add|edit|moderate|change|erase)|\.riak\.(?:put|delete|updateCounter)/
 
 const directDriver: CallDriver = { isStopped: false, call: (_describe, work) => work() }
 
 const isFailedRequest = (error: unknown): boolean =>
   error instanceof ServerDown || error instanceof StoreError
 
-function describeResult(value: unknown): Delivery<never> {
+/** Stands in for `context.server` when there are no blog servers. */
+const missingServer = new Proxy({} as ScenarioContext['server'], {
+  get() {
+    throw new TypeError('this run has no blog server: use "riak", or set "servers" above 0')
+  },
+})
+
+function describeResult(call: string, value: unknown): Delivery<never> {
+  if (/^\w+\.riak\./.test(call) && !/\.(?:get|fetchCounter)\(/.test(call))
+    return { result: 'acknowledged', detail: 'ok' }
   if (value instanceof Response) {
     const isMerged = (value.headers.get('ringpost-merge') ?? 'none') !== 'none'
     return { result: classifyStatus(value.status, isMerged), detail: String(value.status) }
@@ -51,7 +62,10 @@ function createRecordingDriver(actor: Actor, server: Server): CallDriver {
     async call(describe, work) {
       const startMs = actor.world.scheduler.nowMs
       const pending = work()
-      const { result, detail } = await pending.then(describeResult, toFailedDelivery)
+      const { result, detail } = await pending.then(
+        (value) => describeResult(describe(), value),
+        toFailedDelivery,
+      )
       const line = `${describe()} → ${detail}`
       actor.trace(line)
       if (writePattern.test(describe()))
@@ -70,9 +84,17 @@ function createContext(
   const servers = world.servers.map((each) =>
     createTestServer(each, createDriver(each), secret, blogUrl),
   )
-  const server = servers.find(({ name }) => name === client.server.name)
-  assert(server !== undefined, 'the client uses a server of this world')
-  return { ...exposeOutgoing(world), server, servers, sleep: (ms) => world.scheduler.sleep(ms) }
+  const host = world.clientHosts.find((each) => each === client.server)
+  assert(host !== undefined, 'the client uses a host of this world')
+  const server = servers.find(({ name }) => name === host.name) ?? missingServer
+  const riak = createRiakProxy(host, createDriver(host))
+  return {
+    ...exposeOutgoing(world),
+    riak,
+    server,
+    servers,
+    sleep: (ms) => world.scheduler.sleep(ms),
+  }
 }
 
 function createStepContext(fixture: Fixture<World>, actor: Actor): StepContext {
@@ -102,7 +124,7 @@ function describeError(error: unknown, file: string): string {
 }
 
 export async function loadUserScenario(file: string): Promise<CustomWorkload> {
-  const { setUp, operations, check } = await loadScenario(file)
+  const { setUp, operations, check, bucketTypes } = await loadScenario(file)
 
   async function start(fixture: Fixture<World>, recorder: WriteRecorder): Promise<WorkloadRun> {
     const { world, client } = fixture
@@ -134,6 +156,7 @@ export async function loadUserScenario(file: string): Promise<CustomWorkload> {
         await call('check', observer, observer.server.name, () =>
           check?.(createContext(fixture, observer), state),
         )
+        if (world.servers.length === 0) return
         for (const builtIn of [...recorder.checks(), checkHomePage, verifyIndexes])
           await builtIn(observer)
       },
@@ -147,6 +170,7 @@ export async function loadUserScenario(file: string): Promise<CustomWorkload> {
       onCreate: ({ id, slug }) => names.add(id, slug),
     })
     return {
+      bucketTypes,
       onOpen: (blog, server) => recorder.attach(blog, server),
       setUp: (fixture) => start(fixture, recorder),
     }

@@ -6,7 +6,7 @@ import { z } from 'zod'
 
 import { CommandError } from '../../terminal/command-error.ts'
 import { generatePlan, optionalWorkloads, type PlanOptions } from '../generate-plan.ts'
-import { planSchema, selectSteps, type Plan } from '../model/plan.ts'
+import { countClientHosts, planSchema, selectSteps, type Plan } from '../model/plan.ts'
 import { loadScenario } from '../scenario-file.ts'
 import { faultGroups } from '../workloads/faults.ts'
 import { workloads } from '../workloads/registry.ts'
@@ -39,11 +39,25 @@ function requireKnown<T>(
   )
 }
 
-async function listScenarioOperations(
-  file: string | undefined,
-): Promise<readonly string[] | undefined> {
-  if (file === undefined) return undefined
-  return Object.keys((await loadScenario(file)).operations).map((name) => `scenario.${name}`)
+/** @returns the operations of the scenario, if there is one, and the number of servers. */
+async function resolveScenario({
+  scenario,
+  servers,
+}: Pick<PlanOptions, 'scenario' | 'servers'>): Promise<
+  Pick<PlanOptions, 'operations' | 'servers'>
+> {
+  if (scenario === undefined) {
+    if (servers !== 0) return { servers }
+    throw new CommandError(
+      '--servers 0 needs --scenario FILE: the built-in workloads use blog servers',
+      2,
+    )
+  }
+  const module = await loadScenario(scenario)
+  return {
+    operations: Object.keys(module.operations).map((name) => `scenario.${name}`),
+    servers: servers ?? module.servers,
+  }
 }
 
 async function readPlan(file: string): Promise<Plan> {
@@ -57,7 +71,7 @@ async function readPlan(file: string): Promise<Plan> {
   const operations = plan.workloads.flatMap((name) =>
     Object.keys(workloads.get(name)?.weights ?? {}).map((operation) => `${name}.${operation}`),
   )
-  operations.push(...((await listScenarioOperations(plan.scenario)) ?? []))
+  operations.push(...((await resolveScenario(plan)).operations ?? []))
   const servers = plan.steps.flatMap(({ server, repeat }) => [server, repeat?.server ?? server])
   requireKnown(`${file}, workloads`, plan.workloads, [...workloads.keys(), 'scenario'])
   requireKnown(
@@ -65,7 +79,7 @@ async function readPlan(file: string): Promise<Plan> {
     plan.steps.map(({ operation }) => operation),
     operations,
   )
-  requireKnown(`${file}, server`, servers, [...Array(plan.servers).keys()])
+  requireKnown(`${file}, server`, servers, [...Array(countClientHosts(plan.servers)).keys()])
   return plan
 }
 
@@ -124,10 +138,10 @@ export async function selectRuns(selection: Selection): Promise<readonly (() => 
     })
     return Promise.all(runs)
   }
-  const operations = await listScenarioOperations(selection.scenario)
+  const scenario = await resolveScenario(selection)
   const first = seeds === undefined ? (seed ?? randomInt(1_000_000)) : (from ?? 1)
   return Array.from({ length: seeds ?? 1 }, (_, offset) => () => {
-    const plan = generatePlan(first + offset, { ...selection, operations })
+    const plan = generatePlan(first + offset, { ...selection, ...scenario })
     return restrictRun(
       { name: `seed ${plan.seed}`, plan, args: formatArguments(plan.seed, selection) },
       selection,

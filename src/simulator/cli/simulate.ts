@@ -123,18 +123,19 @@ function printResults(
   print: Terminal['print'],
 ): void {
   if (flags.trace === true || flags.logs !== undefined) print(featured.result.trace.join('\n'))
+  const hasBlog = featured.plan.servers > 0
   if (summaries.length === 1) {
     print(`${featured.name}: ${formatTopology(featured.plan)}`)
     print(`trace ${featured.result.hash}`)
-    print(formatSummary(featured.result.summary))
+    print(formatSummary(featured.result.summary, hasBlog))
     return
   }
   const failures = summaries.filter(({ ok }) => !ok)
-  for (const failure of failures) print(`${failure.name}: ${formatSummary(failure)}\n`)
+  for (const failure of failures) print(`${failure.name}: ${formatSummary(failure, hasBlog)}\n`)
   print(
     `${summaries.length} runs: ${summaries.length - failures.length} passed, ${failures.length} failed`,
   )
-  print(formatCounts(sumCounts(summaries)))
+  print(formatCounts(sumCounts(summaries), hasBlog))
 }
 
 export async function runSimulate(terminal: Terminal, flags: SimulateFlags): Promise<void> {
@@ -178,7 +179,9 @@ export async function runSimulate(terminal: Terminal, flags: SimulateFlags): Pro
       )
       // The replay reports these violations, which name other steps than the original ones.
       if (shrunk !== featured)
-        print(`trace ${shrunk.result.hash}\n${formatSummary(shrunk.result.summary)}`)
+        print(
+          `trace ${shrunk.result.hash}\n${formatSummary(shrunk.result.summary, shrunk.plan.servers > 0)}`,
+        )
     }
     const { subject, history } = analyseFailure(shrunk.plan, shrunk.result)
     if (flags.json === true) {

@@ -61,7 +61,7 @@ export class Actor extends Client {
   readonly #repeats: Promise<unknown>[] = []
 
   constructor({ world, step, report, timeline, trace }: ActorOptions) {
-    super(world.server(step.server), report)
+    super(world.clientHost(step.server), report)
     this.label = `#${step.id}`
     this.word = markerWord(step.id)
     this.choose = new Choices(step.seed)

@@ -38,6 +38,9 @@ export interface Plan extends Omit<Topology, 'servesAdditionalSites'> {
   readonly steps: readonly Step[]
 }
 
+/** Without blog servers, the steps run on two Riak clients. */
+export const countClientHosts = (servers: number): number => (servers === 0 ? 2 : servers)
+
 export const getWorkload = ({ operation }: Step): string => operation.replace(/\..*/, '')
 
 /** The workloads whose checks compare views of the store with each other, and so still apply after `restore` has lost writes. */
@@ -57,7 +60,7 @@ const quorum = z.int().min(0).max(3).exactOptional()
 export const planSchema: z.ZodType<Plan> = z.object({
   seed: count,
   nodes: z.int().min(1).max(32),
-  servers: z.int().min(1).max(8),
+  servers: z.int().min(0).max(8),
   ringSize: z.literal([8, 16, 32, 64]),
   lastWriteWins: z.boolean().optional(),
   quorums: z.object({ r: quorum, w: quorum, pr: quorum, pw: quorum }).optional(),

@@ -2,7 +2,7 @@
 
 import { pluralise } from '../../kernel/text.ts'
 import type { Counts, Summary } from '../model/outcome.ts'
-import type { Plan } from '../model/plan.ts'
+import { countClientHosts, type Plan } from '../model/plan.ts'
 import type { Violation } from '../model/report.ts'
 
 /** A typo in a scenario fails every step in the same way. */
@@ -11,7 +11,8 @@ const casesMax = 10
 export const formatSeconds = (ms: number): string => `${Number((ms / 1_000).toFixed(1))} s`
 
 export function formatTopology({ nodes, servers, steps, workloads }: Plan): string {
-  return `${pluralise(nodes, 'node')}, ${pluralise(servers, 'server')}, ${pluralise(steps.length, 'step')} (${workloads.join(', ')})`
+  const hosts = pluralise(countClientHosts(servers), servers > 0 ? 'server' : 'client')
+  return `${pluralise(nodes, 'node')}, ${hosts}, ${pluralise(steps.length, 'step')} (${workloads.join(', ')})`
 }
 
 export function sumCounts(runs: readonly Counts[]): Counts {
@@ -27,16 +28,13 @@ export function sumCounts(runs: readonly Counts[]): Counts {
   }
 }
 
-export function formatCounts({
-  acknowledged,
-  rejected,
-  unavailable,
-  merged,
-  lost,
-  undone,
-  faults,
-}: Counts): string {
-  return `acknowledged ${acknowledged}, rejected ${rejected} (${unavailable} unavailable), merged ${merged}, lost ${lost}, retractions undone ${undone}, faults ${faults}`
+/** @param hasBlog - without a blog, nothing counts merges, losses and retractions. */
+export function formatCounts(
+  { acknowledged, rejected, unavailable, merged, lost, undone, faults }: Counts,
+  hasBlog = true,
+): string {
+  const blog = hasBlog ? `merged ${merged}, lost ${lost}, retractions undone ${undone}, ` : ''
+  return `acknowledged ${acknowledged}, rejected ${rejected} (${unavailable} unavailable), ${blog}faults ${faults}`
 }
 
 export function formatInterruption(unmet: readonly Violation[]): readonly string[] {
@@ -46,9 +44,9 @@ export function formatInterruption(unmet: readonly Violation[]): readonly string
   ]
 }
 
-export function formatSummary(summary: Summary): string {
+export function formatSummary(summary: Summary, hasBlog = true): string {
   const { violations, convergedMs, checksPassedMs, interrupted } = summary
-  const lines = [formatCounts(summary)]
+  const lines = [formatCounts(summary, hasBlog)]
   if (convergedMs !== null)
     lines.push(`replicas converged ${formatSeconds(convergedMs)} after the faults ended`)
   if (interrupted) lines.push(...formatInterruption(interrupted.unmet))

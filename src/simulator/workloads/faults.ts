@@ -1,5 +1,6 @@
 /** Faults of the network, of processes, disks and clocks, and changes of membership. */
 
+import { assert } from '../../kernel/errors.ts'
 import type { Actor } from '../clients/actor.ts'
 import type { Step } from '../model/plan.ts'
 import type { Fault } from '../model/timeline.ts'
@@ -76,8 +77,11 @@ const names = (hosts: readonly Host[]): string[] => hosts.map(({ name }) => name
 export const faults: Workload<World> = defineWorkload(weights, ({ world }) => {
   const { network, cluster, scheduler } = world
   const nodes = (): string[] => cluster.members.map(({ host }) => host.name)
-  const findServer = ({ server }: Actor) =>
-    world.server(world.servers.findIndex((each) => each === server))
+  const findServer = ({ server }: Actor) => {
+    const found = world.clientHosts.find((each) => each === server)
+    assert(found !== undefined, 'the step runs on a host of this world')
+    return found
+  }
   let hasNodeLeft = false
 
   const heal = (): void => {

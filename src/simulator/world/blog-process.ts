@@ -13,6 +13,7 @@ import { getClusterRequirements } from '../../commands/store/open-store.ts'
 import { createApp, type AppWithParts } from '../../http/app.tsx'
 import type { PeerNetwork, AtomicFile } from '../../kernel/ports.ts'
 import { connectRiak } from '../../riak/client/connect-riak.ts'
+import type { RiakKv } from '../../riak/riak-kv.ts'
 import { openSearch } from '../../search/search.ts'
 import type { Blog } from '../../store/blog/blog.ts'
 import { openBlog } from '../../store/open-blog.ts'
@@ -28,6 +29,7 @@ import { blogUrl, sessionSecret } from './system.ts'
 const site = 'blog'
 
 export interface BlogProcess {
+  readonly riak: RiakKv
   readonly blog: Blog
   readonly app: AppWithParts
   /** Handles a request for any site. */
@@ -99,7 +101,7 @@ export async function startBlogProcess(ports: BlogPorts): Promise<BlogProcess> {
     search.start()
     await Promise.all([app.start(), sites?.start()])
   }
-  return { blog, app, fetch: sites?.fetch ?? ((request) => app.fetch(request)) }
+  return { riak, blog, app, fetch: sites?.fetch ?? ((request) => app.fetch(request)) }
 }
 
 function openWorkers(

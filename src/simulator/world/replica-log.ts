@@ -10,6 +10,8 @@ import type { ObjectRef } from './system.ts'
 /** The bucket types that users edit. Revisions and media are immutable, and the rest is derived. */
 const observedTypes = new Set(['posts', 'comments', 'drafts', 'authors', 'tokens', 'sites'])
 
+const decodeName = (bytes: string): string => Buffer.from(bytes, 'latin1').toString()
+
 export interface Replica {
   readonly node: string
   /** One counter for each vnode that has coordinated a write, in order of their first write. */
@@ -18,7 +20,7 @@ export interface Replica {
 }
 
 export interface ObjectHistory {
-  /** Bucket type and key. */
+  /** Bucket type and key, with the bucket between them for a custom type. */
   readonly name: string
   /** The node of the vnode at each position of the clocks. */
   readonly coordinators: readonly string[]
@@ -33,6 +35,8 @@ interface TrackedObject extends Omit<ObjectHistory, 'coordinators'> {
 }
 
 export class ReplicaLog {
+  /** The bucket types of the user's own Riak code. */
+  customTypes: ReadonlySet<string> = new Set()
   readonly #scheduler: Scheduler
   readonly #objects = new Map<string, TrackedObject>()
   readonly #keys = new Map<string, Set<string>>()
@@ -71,14 +75,18 @@ export class ReplicaLog {
     if (latin1(change.key.subarray(0, 1)) !== 'o') return
     const key = new KeyReader(change.key)
     const [type, bucket, name] = [latin1(key.part()), latin1(key.part()), latin1(key.rest())]
+    const isCustom = this.customTypes.has(decodeName(type)) && !bucket.startsWith('~')
     // Buckets such as `~doctor` belong to no site.
-    if (!bucket.startsWith('~')) this.#keys.set(type, (this.#keys.get(type) ?? new Set()).add(name))
+    if (!isCustom && !bucket.startsWith('~'))
+      this.#keys.set(type, (this.#keys.get(type) ?? new Set()).add(name))
     const vnode = `${node} ${latin1(change.key)}`
     const holders = this.#holders.get(`${type}/${name}`) ?? new Map<string, string>()
     if (change.kind === 'del') holders.delete(vnode)
     else this.#holders.set(`${type}/${name}`, holders.set(vnode, node))
-    if (!observedTypes.has(type)) return
-    const { actors, replicas, states } = this.#track(`${type}/${name}`)
+    if (!isCustom && !observedTypes.has(type)) return
+    const { actors, replicas, states } = this.#track(
+      isCustom ? decodeName(`${type}/${bucket}/${name}`) : `${type}/${name}`,
+    )
     if (change.kind === 'del') replicas.delete(vnode)
     else {
       const { vclock, values } = decodeObject(change.value)

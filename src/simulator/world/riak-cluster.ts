@@ -6,6 +6,7 @@ import { copyDisk } from '../../embedded/node/checkpoint.ts'
 import { openRiakNode, type EmbeddedRiakNode } from '../../embedded/node/node.ts'
 import { wipeDisk } from '../../embedded/node/wipe-disk.ts'
 import { openPeers } from '../../embedded/peers/peers.ts'
+import type { BucketPropsMap } from '../../embedded/ring/bucket-props.ts'
 import { ensureBucketTypes } from '../../embedded/ring/bucket-types.ts'
 import { laboratoryTimers, type ClusterTimers } from '../../embedded/ring/cluster-timers.ts'
 import { ClaimantUnreachableError } from '../../embedded/ring/membership.ts'
@@ -48,17 +49,8 @@ export interface ClusterOptions {
   readonly scheduler: Scheduler
   readonly network: Network
   readonly ringSize: number
-  readonly allowMult: boolean
   readonly createHost: (name: string) => Host
 }
-
-/** The blog's bucket types with `allow_mult=false`, except for data types, which require siblings. */
-const lastWriteWinsTypes = new Map(
-  [...blogTenant.bucketTypes].map(([type, props]) => [
-    type,
-    new Map(props).set('allow_mult', props.has('datatype')),
-  ]),
-)
 
 export class RiakCluster {
   readonly replicaLog: ReplicaLog
@@ -82,11 +74,10 @@ export class RiakCluster {
     return this.#nodes.filter((node) => !node.hasLeft)
   }
 
-  async form(size: number): Promise<void> {
+  async form(size: number, types: ReadonlyMap<string, BucketPropsMap>): Promise<void> {
     await this.#addNode()
     for (let count = 1; count < size; count++) await this.stageJoin()
     await this.finishTransfers()
-    const types = this.#options.allowMult ? blogTenant.bucketTypes : lastWriteWinsTypes
     await ensureBucketTypes(this.#claimant().bucketTypes, types)
     await this.#options.scheduler.sleep(2_000)
   }

@@ -49,6 +49,17 @@ export abstract class System<S extends Server = Server> {
   /** Ends every fault. */
   abstract recover(): Promise<void>
 
+  /** The hosts that send requests to Riak, and on which steps and checks run. */
+  get clientHosts(): readonly Server[] {
+    return this.servers
+  }
+
+  clientHost(index: number): Server {
+    const host = this.clientHosts[index]
+    assert(host !== undefined, 'the plan names an existing host')
+    return host
+  }
+
   server(index: number): S {
     const server = this.servers[index]
     assert(server !== undefined, 'the plan names an existing server')

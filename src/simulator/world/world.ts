@@ -7,6 +7,8 @@
 import type { Log, Random } from '../../kernel/ports.ts'
 import { AbsenceOracle } from './absence-oracle.ts'
 import { BlogServer, type ServerOptions } from './blog-server.ts'
+import { collectBucketTypes, type CustomTypes } from './bucket-types.ts'
+import { StandaloneClient, type ClientHost, type ClientHostOptions } from './client-host.ts'
 import { ExternalServices } from './external-services.ts'
 import { Host } from './host.ts'
 import { Network } from './network.ts'
@@ -14,7 +16,7 @@ import type { Quorums } from './quorums.ts'
 import { RiakCluster } from './riak-cluster.ts'
 import { Scheduler } from './scheduler.ts'
 import { seededRandom } from './seeded-random.ts'
-import { System, type ObjectRef } from './system.ts'
+import { System, type ObjectRef, type Server } from './system.ts'
 
 export interface Topology {
   readonly seed: number
@@ -35,6 +37,7 @@ export class World extends System<BlogServer> {
   readonly network: Network
   readonly cluster: RiakCluster
   readonly #absence = new AbsenceOracle(this)
+  readonly #clients: StandaloneClient[] = []
   readonly #topology: Topology
   readonly #random: Random
   readonly #createLog: (host: string) => Log
@@ -49,23 +52,41 @@ export class World extends System<BlogServer> {
       scheduler: this.scheduler,
       network: this.network,
       ringSize: topology.ringSize,
-      allowMult: topology.lastWriteWins !== true,
       createHost: (name) => this.#createHost(name),
     })
   }
 
+  override get clientHosts(): readonly (ClientHost & Server)[] {
+    return [...this.servers, ...this.#clients]
+  }
+
   get hosts(): readonly Host[] {
-    return [...this.cluster.members, ...this.servers].map(({ host }) => host)
+    return [...this.cluster.members, ...this.clientHosts].map(({ host }) => host)
   }
 
   /** @param onOpen - receives each server's store, again after every restart. */
-  async start(onOpen: ServerOptions['onOpen'] = () => undefined): Promise<void> {
-    await this.cluster.form(this.#topology.nodes)
+  async start(
+    onOpen: ServerOptions['onOpen'] = () => undefined,
+    customTypes?: CustomTypes,
+  ): Promise<void> {
+    if (customTypes)
+      this.cluster.replicaLog.customTypes = new Set(['default', ...Object.keys(customTypes)])
+    await this.cluster.form(this.#topology.nodes, collectBucketTypes(this.#topology, customTypes))
     for (let index = 0; index < this.#topology.servers; index++) {
       const server = this.#createServer(`s${index}`, { index, onOpen, runsWorkers: true })
       this.servers.push(server)
       await server.start()
     }
+  }
+
+  async startClient(): Promise<StandaloneClient> {
+    const client = new StandaloneClient({
+      ...this.#createHostOptions(`c${this.#clients.length}`),
+      index: this.clientHosts.length,
+    })
+    this.#clients.push(client)
+    await client.start()
+    return client
   }
 
   /** Starts a server with an empty data folder, for reading only. It has no workers, which could repair what a check looks for. */
@@ -106,7 +127,7 @@ export class World extends System<BlogServer> {
     this.network.heal()
     for (const host of this.hosts) host.skewMs = 0
     for (const node of this.cluster.members) await this.cluster.start(node)
-    for (const server of this.servers) await server.start()
+    for (const client of this.clientHosts) await client.start()
     await this.cluster.finishTransfers()
   }
 
@@ -116,13 +137,19 @@ export class World extends System<BlogServer> {
   ): BlogServer {
     return new BlogServer({
       ...options,
+      ...this.#createHostOptions(name),
+      services: this.services,
+      servesAdditionalSites: this.#topology.servesAdditionalSites === true,
+    })
+  }
+
+  #createHostOptions(name: string): Omit<ClientHostOptions, 'index'> {
+    return {
       host: this.#createHost(name),
       network: this.network,
       nodes: this.cluster.members.map(({ host }) => host.name),
-      services: this.services,
       quorums: this.#topology.quorums,
-      servesAdditionalSites: this.#topology.servesAdditionalSites === true,
-    })
+    }
   }
 
   #createHost(name: string): Host {

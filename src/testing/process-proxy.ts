@@ -1,6 +1,8 @@
-/** A `Blog` that forwards to a server's current process, and advances virtual time while a call is pending. */
+/** A `Blog` or `RiakKv` that forwards to a host's current process, and advances virtual time while a call is pending. */
 
+import type { RiakKv } from '../riak/riak-kv.ts'
 import type { BlogServer } from '../simulator/world/blog-server.ts'
+import type { ClientHost } from '../simulator/world/client-host.ts'
 import type { Blog } from '../store/blog/blog.ts'
 import type { CallDriver } from './time-driver.ts'
 
@@ -8,7 +10,27 @@ const isObject = (value: unknown): value is object => typeof value === 'object' 
 const isId = (value: unknown): value is string =>
   typeof value === 'string' && /^[\dA-Z]{26}$/.test(value)
 
+/** Names a call, with its post id or Riak location if it has one. */
+function describeCall(name: string, target: unknown): string {
+  if (isId(target)) return `${name}(${target})`
+  if (!isObject(target) || !('type' in target && 'bucket' in target && 'key' in target)) return name
+  return `${name}(${[target.type, target.bucket, target.key].map(String).join('/')})`
+}
+
 export function createBlogProxy(server: BlogServer, time: CallDriver): Blog {
+  return createProxy(server, time, 'blog', () => server.blog)
+}
+
+export function createRiakProxy(host: ClientHost, time: CallDriver): RiakKv {
+  return createProxy(host, time, 'riak', () => host.process.riak)
+}
+
+function createProxy<Root extends object>(
+  server: ClientHost,
+  time: CallDriver,
+  rootName: string,
+  getRoot: () => Root,
+): Root {
   function invoke(path: string, call: () => unknown): unknown {
     const drive = (work: () => Promise<unknown>) =>
       time.call(
@@ -38,12 +60,12 @@ export function createBlogProxy(server: BlogServer, time: CallDriver): Blog {
         if (isObject(value)) return wrap(name, read as () => object)
         if (typeof value !== 'function' || key in Object.prototype) return value
         return (...args: unknown[]) =>
-          invoke(isId(args[0]) ? `${name}(${args[0]})` : name, () =>
+          invoke(describeCall(name, args[0]), () =>
             Reflect.apply(read() as typeof value, current(), args),
           )
       },
     })
   }
 
-  return wrap(`${server.name}.blog`, () => server.blog)
+  return wrap(`${server.name}.${rootName}`, getRoot)
 }
