@@ -18,7 +18,7 @@ import { History } from './model/history.ts'
 import { countWrites, type Outcome } from './model/outcome.ts'
 import { checkedAfterRestore, type Step } from './model/plan.ts'
 import { measureConvergence } from './model/replicas.ts'
-import { Report } from './model/report.ts'
+import { Report, type Violation } from './model/report.ts'
 import { Timeline } from './model/timeline.ts'
 import {
   administrator,
@@ -59,6 +59,7 @@ export class Scenario<W extends System> {
   readonly #trace: (line: string) => void
   readonly #runs = new Map<string, WorkloadRun>()
   readonly #unfinished = new Set<Step>()
+  readonly #stepTimesMs = new Map<Step, number>()
   #startMs: number | undefined
   #recoveredAtMs: number | undefined
   #convergence: Convergence = { violations: [], checksPassedMs: null }
@@ -66,6 +67,10 @@ export class Scenario<W extends System> {
   constructor(world: W, trace: (line: string) => void) {
     this.#world = world
     this.#trace = (line) => trace(this.report.names.replaceIds(line))
+  }
+
+  get violations(): readonly Violation[] {
+    return [...this.report.violations, ...this.#convergence.violations]
   }
 
   async setUp(
@@ -94,6 +99,7 @@ export class Scenario<W extends System> {
     for (const step of steps) {
       await scheduler.sleep(this.#startMs + step.atMs - scheduler.nowMs)
       this.#unfinished.add(step)
+      this.#stepTimesMs.set(step, scheduler.nowMs)
       void this.#performStep(step)
         .catch((error: unknown) => this.report.addCrash(error))
         .finally(() => this.#unfinished.delete(step))
@@ -143,9 +149,7 @@ export class Scenario<W extends System> {
   /** @param objects - the history of the replicas, if it could be observed. */
   summarise(nodes: readonly string[], objects?: readonly ObjectHistory[]): Outcome {
     const rename = (text: string): string => this.report.names.replaceIds(text)
-    const violations = [...this.report.violations, ...this.#convergence.violations].map((each) =>
-      this.report.withNames(each),
-    )
+    const violations = this.violations.map((each) => this.report.withNames(each))
     const recoveredAtMs = this.#recoveredAtMs ?? this.#world.scheduler.nowMs
     this.timeline.setFaults([], recoveredAtMs)
     return {
@@ -160,6 +164,7 @@ export class Scenario<W extends System> {
         hosts: [...this.#world.clientHosts.map(({ name }) => name), ...nodes],
         startMs: this.#startMs ?? recoveredAtMs,
         recoveredAtMs,
+        steps: [...this.#stepTimesMs].map(([{ id }, atMs]) => ({ label: `#${id}`, atMs })),
         attempts: this.timeline.attempts.map((each) => ({ ...each, detail: rename(each.detail) })),
         faults: this.timeline.faults,
         objects: objects?.map((each) => ({ ...each, name: rename(each.name) })) ?? [],
@@ -183,6 +188,7 @@ export class Scenario<W extends System> {
     const trace = (line: string): void => {
       if (isUncountedFault) this.timeline.faultCount++
       isUncountedFault = false
+      this.#stepTimesMs.set(step, this.#world.scheduler.nowMs)
       this.#trace(`#${step.id} ${step.operation}: ${line}`)
     }
     const actor = new Actor({

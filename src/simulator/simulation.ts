@@ -80,6 +80,7 @@ class Simulation {
 
   async run(custom?: CustomWorkload): Promise<SimulationOutcome> {
     const { scheduler, network, cluster } = this.#world
+    cluster.replicaLog.recordsValues = true
     const onCrash = (error: unknown): void => this.#scenario.report.addCrash(error)
     process.on('uncaughtException', onCrash)
     // A process runs one plan at a time.
@@ -93,7 +94,7 @@ class Simulation {
     checkStoredKeys(cluster.replicaLog.keys, this.#scenario.report)
     const { summary, recording } = this.#scenario.summarise(
       cluster.names,
-      cluster.replicaLog.objects,
+      cluster.replicaLog.listObjects(this.#scenario.violations.length > 0),
     )
     return {
       summary,

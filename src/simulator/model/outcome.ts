@@ -37,6 +37,8 @@ export interface Recording {
   /** When the first step could start, and when the faults ended. */
   readonly startMs: number
   readonly recoveredAtMs: number
+  /** The time of each step's last line in the trace, or else of its start. */
+  readonly steps: readonly { readonly label: string; readonly atMs: number }[]
   readonly attempts: readonly WriteAttempt[]
   readonly faults: readonly FaultPeriod[]
   readonly objects: readonly ObjectHistory[]

@@ -1,10 +1,21 @@
-/** Compares recorded replicas by their vector clocks. */
+/** Names and compares recorded replicas by their vector clocks. */
 
 import type { ObjectHistory, Replica } from '../world/replica-log.ts'
 
 export type ReplicaState = 'current' | 'stale' | 'diverged' | 'siblings'
 
-const descends = (replica: Replica, other: Replica): boolean =>
+/** A, B, … Z, AA, BB, … */
+export const nameActor = (index: number): string =>
+  String.fromCharCode(65 + (index % 26)).repeat(1 + index / 26)
+
+export function formatReplica({ clock, siblings }: Replica): string {
+  const counters = clock.flatMap((counter, actor) =>
+    counter > 0 ? `${nameActor(actor)}${counter}` : [],
+  )
+  return counters.join(' ') + (siblings > 1 ? ` ×${siblings}` : '')
+}
+
+export const descends = (replica: Replica, other: Replica): boolean =>
   other.clock.every((counter, actor) => (replica.clock[actor] ?? 0) >= counter)
 
 export function classifyReplica(replica: Replica, all: readonly Replica[]): ReplicaState {
@@ -22,7 +33,7 @@ export function countPeakSiblings({ states }: ObjectHistory): number {
 
 /** @returns how long after `sinceMs` the replicas of the slowest object first agreed, or null if they never did. */
 export function measureConvergence(
-  objects: readonly Omit<ObjectHistory, 'coordinators'>[],
+  objects: readonly Pick<ObjectHistory, 'name' | 'states'>[],
   sinceMs: number,
 ): number | null {
   let convergedAtMs = sinceMs

@@ -11,6 +11,10 @@ export const initialBody: string = Array.from(
 
 export const markerWord = (step: number): string => `w${step}x`
 
+/** Like `findMarkers` for JSON, in which a word can follow an escaped line break. */
+export const findMarkersInJson = (json: string): readonly string[] =>
+  findMarkers(json.replace(/\\[nrt]/g, ' '))
+
 export function findMarkers(text: string): readonly string[] {
   return text.match(/\bw\d+x\b/g) ?? []
 }

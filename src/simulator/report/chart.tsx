@@ -3,13 +3,14 @@
 import type { Child, FC } from 'hono/jsx'
 
 import type { Outcome } from '../model/outcome.ts'
-import { formatSeconds } from './text-report.ts'
+import type { Finding } from './findings.ts'
+import { formatSeconds, formatTime } from './text-report.ts'
 
 const width = 1_120
 const labelWidth = 84
 const marginRight = 20
 const marginTop = 20
-const axisHeight = 22
+const axisHeight = 34
 /** An upper estimate for the font of a band's label. */
 const characterWidth = 6.3
 
@@ -29,16 +30,13 @@ export class TimeScale {
     return Math.round(labelWidth + share * (width - labelWidth - marginRight))
   }
 
-  format(atMs: number): string {
-    return formatSeconds(atMs - this.startMs)
-  }
-
   ticks(): readonly number[] {
     const spanMs = this.endMs - this.startMs
     const stepMs = [2_000, 5_000, 10_000, 30_000, 60_000].find((ms) => spanMs / ms <= 15) ?? 300_000
+    const first = Math.ceil(this.startMs / stepMs)
     return Array.from(
-      { length: Math.ceil(spanMs / stepMs) },
-      (_, index) => this.startMs + index * stepMs,
+      { length: Math.ceil(this.endMs / stepMs) - first },
+      (_, index) => (first + index) * stepMs,
     )
   }
 }
@@ -49,11 +47,43 @@ export interface Lane {
   readonly content: Child
 }
 
-export const Chart: FC<{ label: string; scale: TimeScale; lanes: readonly Lane[] }> = ({
-  label,
+/** A line through the chart at each violation. Its label is omitted where it would overlap the previous one. */
+const ViolationLines: FC<{ scale: TimeScale; findings: readonly Finding[]; bottom: number }> = ({
   scale,
-  lanes,
+  findings,
+  bottom,
 }) => {
+  const byX = new Map(findings.map((each) => [scale.x(each.step?.atMs ?? Infinity), each]))
+  let freeX = 0
+  const lines = [...byX]
+    .sort(([a], [b]) => a - b)
+    .map(([x, { step, detail }]) => {
+      const label = `✖ ${step?.label ?? 'final checks'}`
+      const length = label.length * characterWidth + 8
+      const left = Math.min(x - 4, width - length)
+      const fits = left >= freeX
+      if (fits) freeX = left + length
+      return (
+        <g class="violation line">
+          <title>{detail}</title>
+          <path d={`M${x} ${marginTop - 4}V${bottom}`} />
+          {fits && (
+            <text x={left} y="12">
+              {label}
+            </text>
+          )}
+        </g>
+      )
+    })
+  return <>{lines}</>
+}
+
+export const Chart: FC<{
+  label: string
+  findings: readonly Finding[]
+  scale: TimeScale
+  lanes: readonly Lane[]
+}> = ({ label, scale, lanes, findings }) => {
   const top = (index: number): number =>
     lanes.slice(0, index).reduce((sum, { height }) => sum + height + 4, marginTop)
   const bottom = top(lanes.length)
@@ -78,13 +108,14 @@ export const Chart: FC<{ label: string; scale: TimeScale; lanes: readonly Lane[]
         ))}
         {scale.ticks().map((atMs) => (
           <text class="tick" x={scale.x(atMs)} y={bottom + 14}>
-            {scale.format(atMs)}
+            {formatSeconds(atMs)}
           </text>
         ))}
         <path class="recovery" d={`M${recoveryX} ${marginTop - 4}V${bottom}`} />
-        <text class="tick" x={recoveryX} y="11">
+        <text class="tick" x={recoveryX} y={bottom + 28}>
           faults end
         </text>
+        <ViolationLines scale={scale} findings={findings} bottom={bottom} />
       </svg>
     </div>
   )
@@ -105,7 +136,7 @@ export const Band: FC<BandProps> = ({ scale, period, kind, label, y = 0, height 
   const length = Math.max(1, scale.x(period.endMs) - x - 1)
   return (
     <g class={kind}>
-      <title>{`${scale.format(Math.max(period.startMs, scale.startMs))}: ${label}`}</title>
+      <title>{`${formatTime(Math.max(period.startMs, scale.startMs))}: ${label}`}</title>
       <rect x={x} y={y} width={length} height={height} rx="2" />
       {height >= 18 && label.length * characterWidth + 8 < length && (
         <text x={x + 5} y={y + 13}>
@@ -125,32 +156,39 @@ export const Legend: FC<{ entries: Readonly<Record<string, string>> }> = ({ entr
   </ul>
 )
 
-export const DataTable: FC<{
-  title: string
-  head: readonly string[]
-  rows: readonly (readonly string[])[]
-}> = ({ title, head, rows }) => (
-  <details>
-    <summary>{title}</summary>
-    <div class="scroll" tabindex={0} role="group" aria-label={title}>
-      <table>
-        <thead>
+interface TableProps {
+  readonly title: string
+  readonly head: readonly string[]
+  readonly rows: readonly (readonly Child[])[]
+}
+
+export const Table: FC<TableProps> = ({ title, head, rows }) => (
+  <div class="scroll" tabindex={0} role="group" aria-label={title}>
+    <table>
+      <thead>
+        <tr>
+          {head.map((cell) => (
+            <th scope="col">{cell}</th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map((row) => (
           <tr>
-            {head.map((cell) => (
-              <th scope="col">{cell}</th>
+            {row.map((cell) => (
+              <td>{cell}</td>
             ))}
           </tr>
-        </thead>
-        <tbody>
-          {rows.map((row) => (
-            <tr>
-              {row.map((cell) => (
-                <td>{cell}</td>
-              ))}
-            </tr>
-          ))}
-        </tbody>
-      </table>
-    </div>
+        ))}
+      </tbody>
+    </table>
+  </div>
+)
+
+/** A table that starts collapsed. */
+export const DataTable: FC<TableProps> = (props) => (
+  <details>
+    <summary>{props.title}</summary>
+    <Table {...props} />
   </details>
 )

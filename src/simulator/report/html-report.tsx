@@ -5,11 +5,11 @@ import type { FC } from 'hono/jsx'
 import { renderToString } from 'hono/jsx/dom/server'
 
 import type { Outcome } from '../model/outcome.ts'
-import type { Violation } from '../model/report.ts'
 import { TimeScale } from './chart.tsx'
+import { listFindings, type Finding } from './findings.ts'
 import { ReplicaCharts } from './replica-charts.tsx'
 import { styles } from './styles.ts'
-import { formatInterruption, formatSeconds } from './text-report.ts'
+import { casesMax, formatInterruption, formatSeconds, formatTime } from './text-report.ts'
 import { TimelineChart } from './timeline-chart.tsx'
 
 export interface ReportInput extends Outcome {
@@ -19,17 +19,17 @@ export interface ReportInput extends Outcome {
   readonly command?: string
 }
 
-const Figures: FC<Outcome> = ({ summary }) => {
+const Figures: FC<Outcome> = ({ summary, recording }) => {
   const { acknowledged, rejected, unavailable, merged, lost, undone, convergedMs, checksPassedMs } =
     summary
   const upperBound = checksPassedMs === null ? 'unknown' : `≤ ${formatSeconds(checksPassedMs)}`
+  const hasBlog = recording.hosts.some((name) => name.startsWith('s'))
   const figures = {
     Faults: summary.faults,
     Acknowledged: acknowledged,
-    Merged: merged,
+    ...(hasBlog && { Merged: merged }),
     Rejected: rejected,
-    Lost: lost,
-    'Retractions undone': undone,
+    ...(hasBlog && { Lost: lost, 'Retractions undone': undone }),
     Availability: `${Math.floor(100 - (100 * unavailable) / Math.max(1, acknowledged + rejected))} %`,
     'Time to converge': convergedMs === null ? upperBound : formatSeconds(convergedMs),
   }
@@ -45,27 +45,43 @@ const Figures: FC<Outcome> = ({ summary }) => {
   )
 }
 
-const Violations: FC<{ violations: readonly Violation[] }> = ({ violations }) => (
-  <section>
-    <h2>Violations</h2>
-    {violations.map(({ invariant, rule, cases }) => (
-      <>
-        <h3>
-          {invariant}: expected that {rule}
-        </h3>
-        <ul>
-          {cases.map((detail) => (
-            <li>{detail}</li>
-          ))}
-        </ul>
-      </>
+const Cases: FC<{ findings: readonly Finding[] }> = ({ findings }) => (
+  <ul class="cases">
+    {findings.map(({ step, detail }) => (
+      <li>
+        <b>✖ {step ? `${step.label} at ${formatTime(step.atMs)}` : 'final checks'}</b> {detail}
+      </li>
     ))}
+  </ul>
+)
+
+const Violations: FC<{ findings: readonly Finding[] }> = ({ findings }) => (
+  <section class="violation">
+    <h2>Violations</h2>
+    {[...new Set(findings.map(({ violation }) => violation))].map((violation) => {
+      const cases = findings.filter((finding) => finding.violation === violation)
+      return (
+        <>
+          <h3>
+            {violation.invariant}: expected that {violation.rule}
+          </h3>
+          <Cases findings={cases.slice(0, casesMax)} />
+          {cases.length > casesMax && (
+            <details>
+              <summary>{cases.length - casesMax} more</summary>
+              <Cases findings={cases.slice(casesMax)} />
+            </details>
+          )}
+        </>
+      )
+    })}
   </section>
 )
 
 export function renderReport({ title, description, command, ...outcome }: ReportInput): string {
   const scale = new TimeScale(outcome)
   const { violations, interrupted } = outcome.summary
+  const findings = listFindings(outcome)
   const hasPassed = violations.length === 0 && !interrupted
   const page = (
     <html lang="en">
@@ -88,9 +104,9 @@ export function renderReport({ title, description, command, ...outcome }: Report
           </p>
           <Figures {...outcome} />
           {interrupted && formatInterruption(interrupted.unmet).map((line) => <p>{line}</p>)}
-          {violations.length > 0 && <Violations violations={violations} />}
-          <TimelineChart {...outcome} scale={scale} />
-          <ReplicaCharts {...outcome.recording} scale={scale} />
+          {violations.length > 0 && <Violations findings={findings} />}
+          <TimelineChart {...outcome} findings={findings} scale={scale} />
+          <ReplicaCharts {...outcome.recording} findings={findings} scale={scale} />
         </main>
       </body>
     </html>

@@ -1,26 +1,18 @@
-/** The vector clocks and siblings of the most contested objects, on each node over time. */
+/** The vector clocks and siblings of the objects in violations and the most contested ones, on each node over time. */
 
 import type { FC } from 'hono/jsx'
 
-import { classifyReplica, countPeakSiblings } from '../model/replicas.ts'
+import { classifyReplica, countPeakSiblings, formatReplica, nameActor } from '../model/replicas.ts'
 import type { ObjectHistory, Replica } from '../world/replica-log.ts'
 import { Band, Chart, DataTable, Legend, type Lane, type TimeScale } from './chart.tsx'
+import type { Finding } from './findings.ts'
+import { formatTime } from './text-report.ts'
+import { ValueTables } from './value-tables.tsx'
 
 const objectsMax = 4
 const laneHeight = 19
 /** Shorter states are only writes that are still replicating. */
 const stateMsMin = 20
-
-/** A, B, … Z, AA, BB, … */
-const nameActor = (index: number): string =>
-  String.fromCharCode(65 + (index % 26)).repeat(1 + index / 26)
-
-function formatReplica({ clock, siblings }: Replica): string {
-  const counters = clock.flatMap((counter, actor) =>
-    counter > 0 ? `${nameActor(actor)}${counter}` : [],
-  )
-  return counters.join(' ') + (siblings > 1 ? ` ×${siblings}` : '')
-}
 
 /** A node can hold several replicas of an object. @returns the one that has seen the most writes. */
 function findNewest(replicas: readonly Replica[], node: string): Replica | undefined {
@@ -70,21 +62,43 @@ function buildLane(node: string, periods: ReturnType<typeof listPeriods>, scale:
   return { name: `node ${node}`, height: laneHeight, content }
 }
 
-export const ReplicaCharts: FC<{
-  objects: readonly ObjectHistory[]
-  hosts: readonly string[]
-  scale: TimeScale
-}> = ({ objects, hosts, scale }) => {
-  const contested = objects
+function selectObjects(
+  objects: readonly ObjectHistory[],
+  findings: readonly Finding[],
+  scale: TimeScale,
+) {
+  const isContested = ({ replicas }: { replicas: readonly Replica[] }): boolean =>
+    replicas.some((each) => each.siblings > 1 || classifyReplica(each, replicas) === 'diverged')
+  return objects
     .map((object) => ({
-      name: object.name,
+      ...object,
+      related: findings.filter((finding) => finding.objects.includes(object)),
       vnodes: object.coordinators.map((node, index) => `${nameActor(index)} on ${node}`),
       siblings: countPeakSiblings(object),
       periods: listPeriods(object, scale),
     }))
-    .filter(({ periods }) => periods.length > 1)
-    .sort((a, b) => b.siblings * b.periods.length - a.siblings * a.periods.length)
+    .filter(
+      ({ related, periods, isInternal }) =>
+        related.length > 0 || (periods.length > 1 && (!isInternal || periods.some(isContested))),
+    )
+    .sort(
+      (a, b) =>
+        b.related.length - a.related.length ||
+        Number(a.isInternal) - Number(b.isInternal) ||
+        b.siblings * b.periods.length - a.siblings * a.periods.length,
+    )
     .slice(0, objectsMax)
+}
+
+export const ReplicaCharts: FC<{
+  objects: readonly ObjectHistory[]
+  hosts: readonly string[]
+  scale: TimeScale
+  findings: readonly Finding[]
+}> = ({ objects, hosts, scale, findings }) => {
+  const contested = selectObjects(objects, findings, scale)
+  // If no violation identifies its object, any of them may be the cause.
+  const showsAllValues = findings.every((finding) => finding.objects.length === 0)
   if (contested.length === 0) return null
   return (
     <section>
@@ -98,15 +112,15 @@ export const ReplicaCharts: FC<{
           current: 'current',
           stale: 'stale',
           diverged: 'diverged from another replica',
-          siblings: 'siblings, merged on read',
+          siblings: 'siblings',
         }}
       />
-      {contested.map(({ name, vnodes, periods }) => {
+      {contested.map(({ name, vnodes, periods, related, versions }) => {
         const nodes = hosts.filter((host) =>
           periods.some(({ replicas }) => findNewest(replicas, host)),
         )
         const rows = periods.map(({ startMs, replicas }) => [
-          scale.format(startMs),
+          formatTime(startMs),
           ...nodes.map((host) =>
             replicas
               .filter(({ node }) => node === host)
@@ -121,8 +135,12 @@ export const ReplicaCharts: FC<{
             <Chart
               label={`Replicas of ${name}`}
               scale={scale}
+              findings={related}
               lanes={nodes.map((node) => buildLane(node, periods, scale))}
             />
+            {versions.length > 0 && (showsAllValues || related.length > 0) && (
+              <ValueTables name={name} versions={versions} findings={related} />
+            )}
             <DataTable title="All vector clocks" head={['Time', ...nodes]} rows={rows} />
           </>
         )

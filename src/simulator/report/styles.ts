@@ -38,7 +38,13 @@ dt, summary, .legend, .symbols { color: var(--muted); font-size: .82rem }
 dd { margin: 0; font-size: 1.6rem; font-weight: 650 }
 summary { padding: 3px 0; cursor: pointer }
 table { border-collapse: collapse; font-size: .82rem; white-space: nowrap }
-th, td { padding: 3px 18px 3px 0; border-bottom: 1px solid var(--line); text-align: left }
+th, td { padding: 3px 18px 3px 0; border-bottom: 1px solid var(--line); text-align: left; vertical-align: baseline }
+td:has(pre) { width: 100%; min-width: 20rem; padding-right: 0 }
+pre { margin: 3px 0; padding: 4px 8px; border-radius: 6px; background: var(--page); font: .75rem/1.5 ui-monospace, monospace; white-space: pre-wrap }
+mark { padding: 0 3px; border-radius: 3px; background: light-dark(#c1122f, #ff7b8c); color: var(--card); font-weight: bold }
+section.violation { border-color: var(--mark) }
+.cases { margin: 4px 0 0; padding: 0; font-size: .9rem; list-style: none; white-space: pre-wrap }
+.cases b { margin-right: 6px; color: var(--mark) }
 .legend, .symbols { display: inline-flex; flex-wrap: wrap; gap: 0 16px; margin: 0 16px 0 0; padding: 0; list-style: none }
 .legend li::before { content: ''; display: inline-block; width: 16px; height: 10px; margin-right: 6px; border-radius: 2px;
   background: var(--mark) }
@@ -52,6 +58,8 @@ svg .lane { fill: var(--page) }
 svg .name { font: 12px system-ui, sans-serif }
 svg .tick { fill: var(--muted); font: 11px system-ui, sans-serif; text-anchor: middle }
 svg .recovery { stroke: var(--muted); stroke-dasharray: 3 3 }
+.line path { stroke: var(--mark); stroke-width: 1.5 }
+.line text { fill: var(--mark); font-weight: bold }
 .request path { stroke: var(--mark); opacity: .5 }
 .request text { fill: var(--mark); font: 11px system-ui, sans-serif; text-anchor: middle; cursor: default }
 `

@@ -6,9 +6,12 @@ import { countClientHosts, type Plan } from '../model/plan.ts'
 import type { Violation } from '../model/report.ts'
 
 /** A typo in a scenario fails every step in the same way. */
-const casesMax = 10
+export const casesMax = 10
 
 export const formatSeconds = (ms: number): string => `${Number((ms / 1_000).toFixed(1))} s`
+
+/** A point in time, as the trace prints it. */
+export const formatTime = (atMs: number): string => `${(atMs / 1_000).toFixed(3)} s`
 
 export function formatTopology({ nodes, servers, steps, workloads }: Plan): string {
   const hosts = pluralise(countClientHosts(servers), servers > 0 ? 'server' : 'client')

@@ -5,6 +5,8 @@ import type { FC } from 'hono/jsx'
 import type { Outcome } from '../model/outcome.ts'
 import type { WriteAttempt } from '../model/timeline.ts'
 import { Band, Chart, DataTable, Legend, type Lane, type TimeScale } from './chart.tsx'
+import type { Finding } from './findings.ts'
+import { formatTime } from './text-report.ts'
 
 const availabilityIntervals = 60
 const requestRows = 3
@@ -21,7 +23,7 @@ const Request: FC<{
   <g class={`request ${kind}`}>
     <title>{`${attempt.label} ${attempt.operation}: ${attempt.detail}`}</title>
     <path d={`M${scale.x(attempt.startMs)} ${y}H${scale.x(attempt.endMs)}`} />
-    <text x={scale.x(attempt.startMs)} y={y + 4}>
+    <text x={scale.x(attempt.endMs)} y={y + 4}>
       {symbols[kind]}
     </text>
   </g>
@@ -56,19 +58,17 @@ function buildAvailabilityLane(scale: TimeScale, attempts: readonly WriteAttempt
   return { name: 'availability', height, content }
 }
 
-export const TimelineChart: FC<Outcome & { scale: TimeScale }> = ({
+export const TimelineChart: FC<Outcome & { scale: TimeScale; findings: readonly Finding[] }> = ({
   scale,
   recording,
-  summary,
+  findings,
 }) => {
-  const attempts = recording.attempts.toSorted((a, b) => a.startMs - b.startMs)
+  const attempts = recording.attempts.toSorted((a, b) => a.endMs - b.endMs)
   const faults = recording.faults.toSorted((a, b) => a.startMs - b.startMs)
-  const violating = new Set(
-    summary.violations.flatMap(({ cases }) => cases.join().match(/#\d+/g) ?? []),
-  )
+  const violating = new Set(findings.map(({ attempt }) => attempt))
   const lanes = recording.hosts.map((name): Lane => {
-    const isServer = name.startsWith('s')
-    const height = isServer ? 54 : 22
+    const role = name.startsWith('s') ? 'server' : name.startsWith('c') ? 'client' : 'node'
+    const height = role === 'node' ? 22 : 54
     const bands = faults
       .filter(({ host }) => host === name)
       .map((fault) => (
@@ -87,12 +87,12 @@ export const TimelineChart: FC<Outcome & { scale: TimeScale }> = ({
         <Request
           scale={scale}
           attempt={attempt}
-          kind={violating.has(attempt.label) ? 'violation' : attempt.result}
+          kind={violating.has(attempt) ? 'violation' : attempt.result}
           y={23 + 10 * (index % requestRows)}
         />
       ))
     return {
-      name: `${isServer ? 'server' : 'node'} ${name}`,
+      name: `${role} ${name}`,
       height,
       content: [...bands, ...requests],
     }
@@ -111,13 +111,14 @@ export const TimelineChart: FC<Outcome & { scale: TimeScale }> = ({
       <Chart
         label="Timeline of requests and faults"
         scale={scale}
+        findings={findings}
         lanes={[...lanes, buildAvailabilityLane(scale, attempts)]}
       />
       <DataTable
         title="All write requests"
-        head={['Time', 'Step', 'Server', 'Duration', 'Result', 'Response']}
+        head={['Time', 'Step', 'Host', 'Duration', 'Result', 'Response']}
         rows={attempts.map(({ startMs, endMs, label, operation, server, result, detail }) => [
-          scale.format(startMs),
+          formatTime(endMs),
           `${label} ${operation}`,
           server,
           `${endMs - startMs} ms`,
@@ -129,8 +130,8 @@ export const TimelineChart: FC<Outcome & { scale: TimeScale }> = ({
         title="All faults"
         head={['From', 'Until', 'Host', 'Fault']}
         rows={faults.map(({ startMs, endMs, host, detail }) => [
-          scale.format(startMs),
-          scale.format(endMs),
+          formatTime(startMs),
+          formatTime(endMs),
           host,
           detail,
         ])}

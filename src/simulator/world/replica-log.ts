@@ -1,10 +1,14 @@
 /** Records how the replicas of each object diverge and merge, by observing writes to the nodes' disks. */
 
+import { crc32 } from 'node:zlib'
+
 import { KeyReader } from '../../embedded/objects/disk-keys.ts'
 import { decodeObject } from '../../embedded/objects/object-codec.ts'
+import type { RiakObject } from '../../embedded/objects/riak-object.ts'
 import { latin1 } from '../../kernel/bytes.ts'
 import type { DiskChange } from '../../kernel/ports.ts'
 import type { Scheduler } from './scheduler.ts'
+import { formatValue } from './stored-values.ts'
 import type { ObjectRef } from './system.ts'
 
 /** The bucket types that users edit. Revisions and media are immutable, and the rest is derived. */
@@ -19,15 +23,27 @@ export interface Replica {
   readonly siblings: number
 }
 
+/** A state of an object, with the time and node at which it was first stored. */
+export interface ObjectVersion<Value = string> extends Replica {
+  readonly atMs: number
+  readonly values: readonly Value[]
+}
+
 export interface ObjectHistory {
   /** Bucket type and key, with the bucket between them for a custom type. */
   readonly name: string
+  /** Neither a post, a comment nor an object of a custom type. */
+  readonly isInternal: boolean
+  /** Empty unless the run has failed. */
+  readonly versions: readonly ObjectVersion[]
   /** The node of the vnode at each position of the clocks. */
   readonly coordinators: readonly string[]
   readonly states: { readonly atMs: number; readonly replicas: readonly Replica[] }[]
 }
 
-interface TrackedObject extends Omit<ObjectHistory, 'coordinators'> {
+interface TrackedObject extends Omit<ObjectHistory, 'coordinators' | 'versions'> {
+  /** By vector clock and checksums. With `last_write_wins`, different values can have the same clock. */
+  readonly versions: Map<string, ObjectVersion<RiakObject['values'][number]>>
   /** The node of each actor. A coordinator stores its write before any other replica does. */
   readonly actors: Map<string, string>
   /** By node and partition. */
@@ -37,6 +53,8 @@ interface TrackedObject extends Omit<ObjectHistory, 'coordinators'> {
 export class ReplicaLog {
   /** The bucket types of the user's own Riak code. */
   customTypes: ReadonlySet<string> = new Set()
+  /** Off by default, because only a simulation has a bounded number of writes. */
+  recordsValues = false
   readonly #scheduler: Scheduler
   readonly #objects = new Map<string, TrackedObject>()
   readonly #keys = new Map<string, Set<string>>()
@@ -48,10 +66,14 @@ export class ReplicaLog {
     this.#scheduler = scheduler
   }
 
-  get objects(): readonly ObjectHistory[] {
-    return [...this.#objects.values()].map(({ name, states, actors }) => ({
+  listObjects(withValues: boolean): readonly ObjectHistory[] {
+    return [...this.#objects.values()].map(({ name, isInternal, states, actors, versions }) => ({
       name,
+      isInternal,
       states,
+      versions: withValues
+        ? [...versions.values()].map((each) => ({ ...each, values: each.values.map(formatValue) }))
+        : [],
       coordinators: [...actors.values()],
     }))
   }
@@ -84,8 +106,9 @@ export class ReplicaLog {
     if (change.kind === 'del') holders.delete(vnode)
     else this.#holders.set(`${type}/${name}`, holders.set(vnode, node))
     if (!isCustom && !observedTypes.has(type)) return
-    const { actors, replicas, states } = this.#track(
+    const { actors, replicas, states, versions } = this.#track(
       isCustom ? decodeName(`${type}/${bucket}/${name}`) : `${type}/${name}`,
+      !isCustom && type !== 'posts' && type !== 'comments',
     )
     if (change.kind === 'del') replicas.delete(vnode)
     else {
@@ -93,14 +116,21 @@ export class ReplicaLog {
       const counters = new Map(vclock.map(({ actor, counter }) => [latin1(actor), counter]))
       for (const actor of counters.keys()) if (!actors.has(actor)) actors.set(actor, node)
       const clock = [...actors.keys()].map((actor) => counters.get(actor) ?? 0)
-      replicas.set(vnode, { node, clock, siblings: values.length })
+      const replica = { node, clock, siblings: values.length }
+      replicas.set(vnode, replica)
+      const checksums = values.map(({ value }) => crc32(value)).sort((a, b) => a - b)
+      const id = `${clock.join().replace(/(,0)+$/, '')} ${checksums.join()}`
+      if (this.recordsValues && !versions.has(id))
+        versions.set(id, { ...replica, atMs: this.#scheduler.nowMs, values })
     }
     states.push({ atMs: this.#scheduler.nowMs, replicas: [...replicas.values()] })
   }
 
-  #track(name: string): TrackedObject {
+  #track(name: string, isInternal: boolean): TrackedObject {
     const object = this.#objects.get(name) ?? {
       name,
+      isInternal,
+      versions: new Map(),
       states: [],
       actors: new Map(),
       replicas: new Map(),

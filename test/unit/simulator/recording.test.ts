@@ -80,6 +80,7 @@ describe("the simulator's recording", () => {
         recoveredAtMs: 9,
         faults: [],
         objects: [],
+        steps: [],
         attempts: [{ ...attempt, result: 'rejected', detail: '<script>' }],
       },
     })
