@@ -77,6 +77,7 @@ describe('ringpost simulate', () => {
     ['--seed 9-1', 'must be a number'],
     ['--seed 1 --seeds 2', 'cannot be used with'],
     ['--from 3', '--from needs --seeds'],
+    ['--servers 0', '--servers 0 needs --scenario'],
     ['--nodes 33', 'from 1 to 32'],
     ['--quorums w=4', 'has 3 replicas'],
     ['--faults fire', '"fire" is unknown; choose from partition'],
