@@ -14,13 +14,17 @@ import {
 } from './chromium.ts'
 import { openBrowser, measureOverflow, measureZoomedOverflow } from './chromium.ts'
 import { readBody } from './editor-body.ts'
+import { partition, press, saveEdit, waitForText } from './lab-page.ts'
 
 const pollOptions = { timeout: 120_000 }
 
-/** Returns the distinct entries in the last column of the replica table. */
-const readReplicaValues = async (page: Page): Promise<readonly string[]> => [
-  ...new Set(await page.locator('#replicas td:last-child').allTextContents()),
-]
+const readTexts = (page: Page, selector: string) => page.locator(selector).allTextContents()
+
+async function expectOneScreen(page: Page): Promise<void> {
+  const overflows =
+    "[...document.querySelectorAll('html, #nodes')].map((each) => each.scrollHeight - each.clientHeight)"
+  expect(await page.evaluate(overflows)).toEqual([0, 0])
+}
 
 describe.skipIf(!hasBrowser)('Lab page', { timeout: 600_000 }, () => {
   const folder = freshFolder('lab-page')
@@ -42,66 +46,74 @@ describe.skipIf(!hasBrowser)('Lab page', { timeout: 600_000 }, () => {
     folder.remove()
   })
 
-  const withLabPage = (width: number, action: (page: Page) => Promise<void>): Promise<void> =>
-    withNewPage(browser, { width, colorScheme: width < 400 ? 'dark' : 'light' }, async (page) => {
-      const problems = collectPageProblems(page, laboratory.url)
-      await page.goto(laboratory.url)
-      await expect.poll(() => readReplicaValues(page), pollOptions).toEqual(['one'])
-      await action(page)
-      expect(problems).toEqual({ errors: [], foreign: [] })
-    })
+  const withLabPage = (
+    width: number,
+    action: (page: Page) => Promise<void>,
+    allowedError?: RegExp,
+  ): Promise<void> =>
+    withNewPage(
+      browser,
+      { width, viewport: { width, height: 800 }, colorScheme: width < 400 ? 'dark' : 'light' },
+      async (page) => {
+        const problems = collectPageProblems(page, laboratory.url)
+        await page.goto(laboratory.url)
+        await expect.poll(() => page.locator('.value').count(), pollOptions).toBe(3)
+        await page.locator('#ben:not([readonly])').waitFor()
+        await action(page)
+        expect(problems.errors.filter((error) => !allowedError?.test(error))).toEqual([])
+        expect(problems.foreign).toEqual([])
+      },
+    )
 
-  test('starts without siblings, accepts edits on both sides of a partition and merges them', async () => {
+  test('shows a partition, diverged replicas, handoff and the merge on one screen, and steps back to the siblings', async () => {
     await withLabPage(1280, async (page) => {
       const [ana, ben] = [page.locator('#ana'), page.locator('#ben')]
-      await expect.poll(() => ben.inputValue(), pollOptions).toContain('Ben writes here.')
       expect(await page.locator('#log').textContent()).not.toContain('siblings')
       // These steps follow docs/merge.md.
-      const type = async (area: typeof ana, above: string, line: string): Promise<void> => {
-        await area.fill((await area.inputValue()).replace(above, `${above}\n${line}`))
-        await page.locator('form', { has: area }).getByRole('button').click()
-      }
-      await page.getByRole('button', { name: 'Partition the network' }).click()
-      await expect
-        .poll(() => page.locator('#nodes').textContent(), pollOptions)
-        .toContain('partitioned from')
-      await type(ana, 'Ana writes here.', 'Ana was on this side.')
-      await type(ben, 'Ben writes here.', 'Ben was on the other.')
-      const log = page.locator('#log')
-      await expect.poll(() => log.textContent(), pollOptions).toMatch(/Ana through dev1: saved/)
-      await expect.poll(() => log.textContent(), pollOptions).toMatch(/Ben through dev3: saved/)
+      await partition(page)
+      expect(await page.locator('.ring:has(.unreachable)').count()).toBe(2)
+      expect(await page.locator('.link.broken').count()).toBe(2)
+      expect(await saveEdit(page, 'Ana', 'Ana writes here.', '$&\nAna was on this side.')).toBe(
+        'Saved through dev1',
+      )
+      expect(await saveEdit(page, 'Ben', 'Ben writes here.', '$&\nBen was on the other.')).toBe(
+        'Saved through dev3',
+      )
+      await waitForText(page, '#node-dev1', /fallback for dev2.*dev1: \d.*diverged.*Ana was on/)
+      await waitForText(page, '#node-dev3', /primary.*diverged.*Ben was on/)
+      await expectOneScreen(page)
       await saveScreenshot(page, 'lab-cut')
 
-      await page.getByRole('button', { name: 'Heal the network' }).click()
-      for (const area of [ana, ben]) {
-        await expect.poll(() => area.inputValue(), pollOptions).toMatch(/Ana was on[^]*Ben was on/)
-      }
-      await expect.poll(() => readReplicaValues(page), pollOptions).toEqual(['one'])
+      await press(page, 'Heal the network')
+      await waitForText(page, '#node-dev3', 'handoff from dev1')
+      await waitForText(page, '#summary', 'merged into one text')
+      const merged = /Ana was on[^]*Ben was on/
+      expect(await readTexts(page, '.value figure')).toEqual(
+        Array(3).fill(expect.stringMatching(merged)),
+      )
+      for (const area of [ana, ben])
+        await expect.poll(() => area.inputValue(), pollOptions).toMatch(merged)
       await saveScreenshot(page, 'lab-healed')
+
+      await ana.fill('Unsaved')
+      await page.getByRole('button', { name: '2 siblings' }).first().click()
+      await waitForText(page, '.replica', /2 siblings.*Saved by Ana.*Saved by Ben/)
+      expect(await ana.isEditable()).toBe(false)
+      expect(await axeViolations(page)).toEqual([])
+      await press(page, 'Back')
+      expect(await page.locator('#nodes').textContent()).not.toContain('siblings')
+      await press(page, 'Live')
+      expect(await ana.inputValue()).toBe('Unsaved')
     })
   })
 
   test('shows both versions of a conflicting line and resolves the conflict with one click', async () => {
     await withLabPage(1280, async (page) => {
       const [ana, ben] = [page.locator('#ana'), page.locator('#ben')]
-      await expect.poll(() => ben.inputValue(), pollOptions).toContain('A text that both')
-      await page.getByRole('button', { name: 'Partition the network' }).click()
-      await expect
-        .poll(() => page.locator('#nodes').textContent(), pollOptions)
-        .toContain('partitioned from')
-      const log = page.locator('#log')
-      for (const [area, who] of [
-        [ana, 'Ana'],
-        [ben, 'Ben'],
-      ] as const) {
-        const text = await area.inputValue()
-        await area.fill(text.replace(/^A text that both.*$/m, `${who} wrote the first line.`))
-        await page.locator('form', { has: area }).getByRole('button').click()
-        await expect
-          .poll(() => log.textContent(), pollOptions)
-          .toMatch(new RegExp(`${who} through dev\\d: saved`))
-      }
-      await page.getByRole('button', { name: 'Heal the network' }).click()
+      await partition(page)
+      for (const author of ['Ana', 'Ben'] as const)
+        await saveEdit(page, author, /^A text that both.*$/m, `${author} wrote the first line.`)
+      await press(page, 'Heal the network')
       const conflict = page.locator('.clash')
       await expect.poll(() => conflict.count(), pollOptions).toBe(1)
       const texts = await conflict.locator('blockquote').allTextContents()
@@ -153,5 +165,33 @@ describe.skipIf(!hasBrowser)('Lab page', { timeout: 600_000 }, () => {
       expect(await measureZoomedOverflow(page)).toBe(0)
       await saveScreenshot(page, 'lab-narrow')
     })
+  })
+
+  // Last, because it leaves a node down.
+  test('rejects a strict write on the minority side, and fails over only within a side', async () => {
+    await withLabPage(
+      1280,
+      async (page) => {
+        await partition(page)
+        await page.selectOption('[name=pw]', '2')
+        expect(await saveEdit(page, 'Ana', /$/, 'Strict.')).toBe(
+          'Write with pw=2 failed: quorum not met (1 of 2 replicas)',
+        )
+        expect(await saveEdit(page, 'Ben', /^/, 'Majority.\n')).toBe('Saved through dev3 with pw=2')
+        await page.selectOption('[name=pw]', '')
+
+        await press(page, 'kill dev1')
+        await waitForText(page, '.failover', 'dev1 is down. No other node on this side is up.')
+        expect(await saveEdit(page, 'Ana', '', '')).toBe('Write failed: no node is reachable')
+        await press(page, 'Heal the network')
+        await waitForText(page, '.failover', 'dev1 is down. Failed over to dev2.')
+        expect(await saveEdit(page, 'Ana', '', '')).toContain('Saved through dev2')
+        await waitForText(page, '#node-dev3', /Majority.*Strict/)
+
+        await page.goto(`${laboratory.url}/together`)
+        await waitForText(page, 'output', 'Saved through dev2. dev1 is down')
+      },
+      /status of 503/,
+    )
   })
 })

@@ -3,7 +3,7 @@
  * `post.png`, `moderation.png`, `editor.png` and `themes.webp` (five blogs, one per theme).
  *
  * `npm run pictures themes` generates only `themes.webp`. `npm run pictures together` generates only the Lab animation,
- * which needs a build.
+ * and `npm run pictures lab` only `lab.png` and `simulation.png`. Both need a build.
  */
 
 import type { AddressInfo } from 'node:net'
@@ -19,6 +19,7 @@ import { scriptedCheck } from '../support/spam-checks.ts'
 import { openTestApp, type TestApp } from '../support/test-app.ts'
 import { withNewPage, hasBrowser, openBrowser } from './chromium.ts'
 import { recordLabAnimation } from './lab-animation.ts'
+import { captureLab, captureSimulationReport } from './lab-screenshots.ts'
 
 const folder = fileURLToPath(new URL('../../.github/', import.meta.url))
 const width = 1200
@@ -152,8 +153,13 @@ const { url, close } = await serveApp(app)
 try {
   const only = process.argv[2]
   if (only === undefined) await capturePages(browser, url, cookie)
-  if (only !== 'together') await captureThemes(browser, themeBlogs)
-  if (only !== 'themes') await recordLabAnimation(browser, `${folder}together.webp`)
+  const includes = (name: string): boolean => only === undefined || only === name
+  if (includes('themes')) await captureThemes(browser, themeBlogs)
+  if (includes('together')) await recordLabAnimation(browser, `${folder}together.webp`)
+  if (includes('lab')) {
+    await captureLab(browser, `${folder}lab.png`)
+    await captureSimulationReport(browser, `${folder}simulation.png`)
+  }
 } finally {
   await browser.close()
   close()

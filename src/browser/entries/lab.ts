@@ -53,7 +53,9 @@ function handleAction(action: Action, nodes: readonly string[]): void {
 
 async function resolveConflict(conflict: Conflict, resolution: Resolution): Promise<void> {
   // Use a node that has the conflict, because the other one may be in another network partition.
-  const editor = editors.find(({ state }) => state.conflicts.some(({ id }) => id === conflict.id))
+  const editor = editors.find(
+    ({ state }) => state.node !== undefined && state.conflicts.some(({ id }) => id === conflict.id),
+  )
   const text = `Conflict resolved: ${describeResolution(conflict, resolution)}`
   await editor
     ?.resolve(conflict, resolution)
@@ -70,7 +72,10 @@ function renderSummary({ tone, text, detail }: Summary): void {
 function render(): void {
   const past = history.selected
   const snapshot = past?.snapshot ?? live
-  if (snapshot === undefined) return renderSummary(disconnected)
+  if (snapshot === undefined) {
+    renderSummary(disconnected)
+    return
+  }
   const { cluster, authors } = snapshot
   const conflicts = new Map(
     authors.flatMap((author) => author.conflicts).map((each) => [each.id, each]),

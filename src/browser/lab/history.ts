@@ -43,7 +43,10 @@ export class History {
   /** Adds an entry if anything has happened. @param events - what the user has done since the previous call. */
   record(snapshot: Snapshot, events: readonly Message[]): void {
     const last = this.#entries.at(-1)
-    if (last === undefined) return this.#add(snapshot, [{ tone: 'neutral', text: 'Page opened' }])
+    if (last === undefined) {
+      this.#add(snapshot, [{ tone: 'neutral', text: 'Page opened' }])
+      return
+    }
     const [before, after] = [last.snapshot.cluster, snapshot.cluster]
     const messages = [
       ...events,

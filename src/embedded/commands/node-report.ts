@@ -74,12 +74,12 @@ export async function fetchNodeReport(
   return result?.exitCode === 0 ? (JSON.parse(result.stdout) as NodeReport) : undefined
 }
 
-/** @returns an empty list if the node does not respond. */
+/** @returns undefined if the node does not respond. */
 export async function fetchNodeReplicas(
   dataFolder: string,
   name: string,
   ...location: readonly [type: string, bucket: string, key: string]
-): Promise<readonly NodeReplica[]> {
+): Promise<readonly NodeReplica[] | undefined> {
   const result = await sendNodeCommand(
     dataFolder,
     ['laboratory', 'replicas', ...location],
@@ -87,7 +87,7 @@ export async function fetchNodeReplicas(
     name,
   )
   // The JSON comes from `readReplicas` below.
-  return result?.exitCode === 0 ? (JSON.parse(result.stdout) as readonly NodeReplica[]) : []
+  return result?.exitCode === 0 ? (JSON.parse(result.stdout) as readonly NodeReplica[]) : undefined
 }
 
 export function createLabCommand(node: EmbeddedRiakNode, peers: Peers): ControlCommand {

@@ -52,8 +52,11 @@ export function createLabNodes(
   }
   return {
     inspect: async () => {
-      const nodes = await inspectNodes(environment.dataFolder)
-      const view = buildView(nodes, await fetchReplicas(environment.dataFolder, nodes, texts))
+      const discovered = await inspectNodes(environment.dataFolder)
+      const nodes = await Promise.all(
+        discovered.map((node) => withReplicas(environment.dataFolder, node, texts.at)),
+      )
+      const view = buildView(nodes, listReplicas(nodes, texts))
       mergeLater(view)
       return view
     },
@@ -118,28 +121,34 @@ function toLabNode({ name, state, report }: DiscoveredNode): LabNode {
   }
 }
 
-async function fetchReplicas(
+interface InspectedNode extends DiscoveredNode {
+  readonly replicas: readonly NodeReplica[]
+}
+
+/** A node that stops after its report must not appear to be up and empty. */
+async function withReplicas(
   dataFolder: string,
-  nodes: readonly DiscoveredNode[],
-  texts: LabTexts,
-): Promise<readonly LabReplica[]> {
-  const { type, bucket, key } = texts.at
+  node: DiscoveredNode,
+  { type, bucket, key }: LabTexts['at'],
+): Promise<InspectedNode> {
+  const replicas = node.report
+    ? await fetchNodeReplicas(dataFolder, node.name, type, bucket, key)
+    : []
+  return { ...node, state: replicas ? node.state : 'silent', replicas: replicas ?? [] }
+}
+
+function listReplicas(nodes: readonly InspectedNode[], texts: LabTexts): readonly LabReplica[] {
   const hashes = new Map(
     nodes.map(({ name }) => [createHash('sha1').update(name).digest('hex').slice(0, 8), name]),
   )
-  const found = await Promise.all(
-    nodes.map(async ({ name, report }) => {
-      if (report === undefined) return []
-      const replicas = await fetchNodeReplicas(dataFolder, name, type, bucket, key)
-      return replicas.map((replica) => ({
+  return nodes
+    .flatMap(({ name, report, replicas }) =>
+      replicas.map((replica) => ({
         ...replica,
         node: name,
-        isPrimary: report.owners[replica.partition] === name,
-      }))
-    }),
-  )
-  return found
-    .flat()
+        isPrimary: report?.owners[replica.partition] === name,
+      })),
+    )
     .toSorted((a, b) => a.partition - b.partition)
     .map((replica, _index, all) => ({
       ...replica,

@@ -1,0 +1,52 @@
+import { describe, expect, test } from 'vitest'
+
+import type { ClusterNode, ClusterState, Replica } from '../../src/browser/lab/api.ts'
+import { listChanges } from '../../src/browser/lab/messages.ts'
+import { chooseNode, formatSides } from '../../src/browser/lab/topology.ts'
+
+const up = (name: string, ...cut: string[]): ClusterNode => ({ name, state: 'up', cut })
+const down = (name: string): ClusterNode => ({ name, state: 'down', cut: [] })
+
+describe("the Lab's sides and failover", () => {
+  test.each([
+    ['a, b, c', 'a', 'b', [down('a'), up('b'), up('c')]],
+    ['a | b, c', 'a', undefined, [down('a'), up('b', 'a'), up('c', 'a')]],
+    ['a | b, c', 'b', 'c', [up('a', 'b', 'c'), down('b'), up('c', 'a')]],
+    // c was down before the partition.
+    ['a | b, c', 'c', 'b', [up('a', 'b'), up('b', 'a'), down('c')]],
+    // a has restarted during the partition.
+    ['a | b, c', 'a', 'a', [up('a'), up('b', 'a'), up('c', 'a')]],
+    ['a | b | c', 'b', undefined, [up('a', 'b', 'c'), down('b'), up('c', 'a', 'b')]],
+  ])('with the sides "%s", an author on %s uses %s', (sides, preferred, chosen, nodes) => {
+    expect([formatSides(nodes), chooseNode(nodes, preferred)]).toEqual([sides, chosen])
+  })
+})
+
+describe("the Lab's history", () => {
+  const primary: Replica = {
+    node: 'a',
+    partition: 0,
+    isPrimary: true,
+    clock: {},
+    state: 'current',
+    values: [[]],
+  }
+  const before: ClusterState = {
+    nodes: [up('a'), up('b')],
+    owners: ['a'],
+    isReady: true,
+    replicas: [primary, { ...primary, node: 'b', isPrimary: false, values: [[], []] }],
+  }
+  const listEvents = (b: ClusterNode) =>
+    listChanges(before, { ...before, nodes: [up('a'), b], replicas: [primary] }).map(
+      ({ text }) => text,
+    )
+
+  test('reports a handoff when a fallback deletes its replica', () => {
+    expect(listEvents(up('b'))).toEqual(['Handoff to a'])
+  })
+
+  test('reports neither a handoff nor a merge when a fallback with siblings goes down', () => {
+    expect(listEvents(down('b'))).toEqual(['b is down'])
+  })
+})
