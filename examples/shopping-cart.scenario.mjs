@@ -9,7 +9,7 @@ async function readCart(riak) {
   return { context, items }
 }
 
-/** @type {import('ringpost/testing').Scenario<string[]>} */
+/** @type {import('ringpost/testing').RiakScenario<string[]>} */
 export default {
   servers: 0,
   bucketTypes: { carts: { allow_mult: true } },

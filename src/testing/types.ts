@@ -99,9 +99,7 @@ export interface Outgoing {
 }
 
 export interface ScenarioContext extends Outgoing {
-  /** The Riak client of the host on which this step or check runs. */
-  readonly riak: RiakKv
-  /** The server of this step or check. With `servers: 0`, using it throws. */
+  /** The server of this step or check. */
   readonly server: Omit<TestServer, 'url'>
   readonly servers: readonly Omit<TestServer, 'url'>[]
   /** Waits in virtual time. */
@@ -116,15 +114,27 @@ export interface StepContext extends ScenarioContext {
 }
 
 /** The default export of a module for `ringpost simulate --scenario`. */
-export interface Scenario<State = undefined> extends Pick<ClusterOptions, 'bucketTypes'> {
-  /** The default for `--servers`. With 0, the steps run on two Riak clients, `c0` and `c1`. */
-  readonly servers?: number
+export interface Scenario<State = undefined> {
   /** Runs before the first fault. */
   readonly setUp?: (context: ScenarioContext) => State | Promise<State>
   /** Each step runs one of these. Steps overlap each other and the faults. */
   readonly operations: Readonly<Record<string, (context: StepContext, state: State) => unknown>>
-  /** Runs for each server or client after the faults have ended, repeatedly until it passes. It must not write. */
+  /** Runs for each server after the faults have ended, repeatedly until it passes. It must not write. */
   readonly check?: (context: ScenarioContext, state: State) => unknown
+}
+
+/** Adds the Riak client of the host on which the step or check runs. */
+type WithClient<Context> = Context & { readonly riak: RiakKv }
+
+/** A `Scenario` that uses Riak directly. */
+export interface RiakScenario<State = undefined> extends Pick<ClusterOptions, 'bucketTypes'> {
+  /** The default for `--servers`. With 0, steps and checks run on the clients `c0` and `c1`, and using `server` throws. */
+  readonly servers?: number
+  readonly setUp?: (context: WithClient<ScenarioContext>) => State | Promise<State>
+  readonly operations: Readonly<
+    Record<string, (context: WithClient<StepContext>, state: State) => unknown>
+  >
+  readonly check?: (context: WithClient<ScenarioContext>, state: State) => unknown
 }
 
 type ServerList<Count extends number, List extends TestServer[] = []> = number extends Count

@@ -3,6 +3,7 @@
 import { pathToFileURL } from 'node:url'
 
 import { assert, StoreError } from '../kernel/errors.ts'
+import type { RiakKv } from '../riak/riak-kv.ts'
 import {
   classifyStatus,
   toFailedDelivery,
@@ -79,7 +80,7 @@ function createContext(
   { world, token }: Fixture<World>,
   client: Client,
   createDriver: (server: Server) => CallDriver = () => directDriver,
-): ScenarioContext {
+): ScenarioContext & { readonly riak: RiakKv } {
   const secret = token['authorization']?.replace('Bearer ', '') ?? ''
   const servers = world.servers.map((each) =>
     createTestServer(each, createDriver(each), secret, blogUrl),

@@ -75,7 +75,8 @@ test('the testing package replaces no globals, and leaves no timer or listener a
 
 test('the testing package’s types compile without @types packages', () => {
   const source = `
-    import { startCluster } from 'ringpost/testing'
+    import { startCluster, type RiakScenario } from 'ringpost/testing'
+    export const scenario: RiakScenario = { servers: 0, operations: { ping: ({ riak }) => riak.ping() } }
     const [, b] = (await startCluster()).servers
     // @ts-expect-error A title is a string.
     await b.blog.posts.create({ title: 1 }, { by: 'ana' })
