@@ -47,7 +47,7 @@ export interface Lane {
   readonly content: Child
 }
 
-/** A line through the chart at each violation. Its label is omitted where it would overlap the previous one. */
+/** A line through the chart at each violation. Where labels would overlap, it is only a short tick. */
 const ViolationLines: FC<{ scale: TimeScale; findings: readonly Finding[]; bottom: number }> = ({
   scale,
   findings,
@@ -66,7 +66,7 @@ const ViolationLines: FC<{ scale: TimeScale; findings: readonly Finding[]; botto
       return (
         <g class="violation line">
           <title>{detail}</title>
-          <path d={`M${x} ${marginTop - 4}V${bottom}`} />
+          <path d={`M${x} ${marginTop - 4}V${fits ? bottom : marginTop + 4}`} />
           {fits && (
             <text x={left} y="12">
               {label}

@@ -9,7 +9,7 @@ import { TimeScale } from './chart.tsx'
 import { listFindings, type Finding } from './findings.ts'
 import { ReplicaCharts } from './replica-charts.tsx'
 import { styles } from './styles.ts'
-import { casesMax, formatInterruption, formatSeconds, formatTime } from './text-report.ts'
+import { formatInterruption, formatSeconds, formatTime } from './text-report.ts'
 import { TimelineChart } from './timeline-chart.tsx'
 
 export interface ReportInput extends Outcome {
@@ -44,6 +44,9 @@ const Figures: FC<Outcome> = ({ summary, recording }) => {
     </dl>
   )
 }
+
+/** Further cases are collapsed, so that the timeline stays near the top. */
+const casesMax = 3
 
 const Cases: FC<{ findings: readonly Finding[] }> = ({ findings }) => (
   <ul class="cases">

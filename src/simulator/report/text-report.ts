@@ -6,7 +6,7 @@ import { countClientHosts, type Plan } from '../model/plan.ts'
 import type { Violation } from '../model/report.ts'
 
 /** A typo in a scenario fails every step in the same way. */
-export const casesMax = 10
+const casesMax = 10
 
 export const formatSeconds = (ms: number): string => `${Number((ms / 1_000).toFixed(1))} s`
 
