@@ -11,7 +11,7 @@ import { freshFolder, until } from '../support/program.ts'
 import { withNewPage } from './chromium.ts'
 import { placeCaretAfter, readBody } from './editor-body.ts'
 
-const viewport = { width: 800, height: 440 }
+const viewport = { width: 800, height: 460 }
 const keyMs = 110
 const pauseMs = 1_300
 

@@ -23,7 +23,7 @@ const readTexts = (page: Page, selector: string) => page.locator(selector).allTe
 async function expectOneScreen(page: Page): Promise<void> {
   const overflows =
     "[...document.querySelectorAll('html, #nodes')].map((each) => each.scrollHeight - each.clientHeight)"
-  expect(await page.evaluate(overflows)).toEqual([0, 0])
+  await expect.poll(() => page.evaluate(overflows), pollOptions).toEqual([0, 0])
 }
 
 describe.skipIf(!hasBrowser)('Lab page', { timeout: 600_000 }, () => {
