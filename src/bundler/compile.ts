@@ -48,6 +48,7 @@ const bundles: Readonly<Record<string, Bundle>> = {
     'post-list',
     'editor',
     'editor-text',
+    'editor-dialogs',
     'tag-field',
     'merging',
     'media',

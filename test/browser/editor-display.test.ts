@@ -11,8 +11,8 @@ import { evaluateInEditor, placeCaretAfter, readBody } from './editor-body.ts'
 const link = '[the map](https://example.org/map)'
 const body = `Start.\n\n## Route\n\nTake **two** boats and ${link}\n\n> Quote\n\n$a*b*c$ and [](/empty)\n\nEnd.`
 
-const readHidden = async (page: Page): Promise<string> =>
-  (await page.locator('.md-hidden').allTextContents()).join('')
+const readShown = async (page: Page): Promise<string> =>
+  (await page.locator('.cm-line').allTextContents()).join('\n')
 const readSelection = (page: Page): Promise<string> =>
   evaluateInEditor(page, 'text.slice(view.state.selection.main.from, view.state.selection.main.to)')
 const readChips = (page: Page): Promise<string[]> => page.locator('.chips bdi').allTextContents()
@@ -41,20 +41,32 @@ describe.skipIf(!hasBrowser)('the editor', { timeout: 60_000 }, () => {
     return { page, id }
   }
 
-  test('hides marks and URLs away from the caret, but not from screen readers or the clipboard', async () => {
+  test('hides delimiters and URLs, but not from the clipboard', async () => {
     const { page } = await edit({ body })
-    expect(await readHidden(page)).toBe('## ****[](https://example.org/map)> ')
-    expect((await page.locator('.md-hidden').first().boundingBox())?.width).toBe(0)
-    const devtools = await page.context().newCDPSession(page)
-    const { nodes } = await devtools.send('Accessibility.getFullAXTree')
-    expect(nodes.map(({ value }) => String(value?.value)).join()).toContain(
-      `**two** boats and ${link}`,
-    )
     await placeCaretAfter(page, 'the m')
-    expect(await readHidden(page)).toBe('## ****> ')
+    expect(await readShown(page)).toBe(
+      'Start.\n\nRoute\n\nTake two boats and the map\n\nQuote\n\n$a*b*c$ and [](/empty)\n\nEnd.',
+    )
     await page.keyboard.press('Control+a')
     await page.keyboard.press('Control+c')
     expect(await page.evaluate('navigator.clipboard.readText()')).toBe(body)
+  })
+
+  test('shows the complete source in Markdown mode, and remembers that mode', async () => {
+    const { page } = await edit({ body })
+    await page.getByRole('button', { name: 'Markdown' }).click()
+    await page.reload()
+    await page.getByRole('button', { name: 'Markdown', pressed: true }).waitFor()
+    expect(await readShown(page)).toBe(body)
+  })
+
+  test('moves the caret by one displayed character for each arrow key', async () => {
+    const { page } = await edit({ body: 'a***b***c\n- [d](/x)e' })
+    for (let step = 0; step < 6; step++) await page.keyboard.press('ArrowRight')
+    await page.keyboard.type('2')
+    for (let step = 0; step < 6; step++) await page.keyboard.press('ArrowLeft')
+    await page.keyboard.type('1')
+    expect(await readBody(page)).toBe('a1***b***c\n- [d](/x)e2')
   })
 
   test('moves the caret through lines with hidden marks, and to their ends', async () => {
@@ -95,21 +107,18 @@ describe.skipIf(!hasBrowser)('the editor', { timeout: 60_000 }, () => {
     await page.mouse.move(to.left, to.top + 8, { steps: 8 })
     await page.mouse.up()
     expect(await readSelection(page)).toBe('ake **two** boats')
-    await expect.poll(() => readHidden(page)).not.toContain('**')
   })
 
-  test('selects the double-clicked word, although the first click shows its marks', async () => {
+  test('selects the double-clicked word in formatted text', async () => {
     const { page } = await edit({ body: 'Start.\n\nWe ***go on a*** trip.' })
     const { left, top } = await evaluateInEditor<{ left: number; top: number }>(
       page,
       "JSON.parse(JSON.stringify(view.coordsAtPos(text.indexOf('n a'))))",
     )
     await page.mouse.click(left, top + 8)
-    await expect.poll(() => readHidden(page)).toBe('')
     await page.mouse.down({ clickCount: 2 })
     await page.mouse.up({ clickCount: 2 })
     expect(await readSelection(page)).toBe('on')
-    await expect.poll(() => readHidden(page)).toBe('')
   })
 
   test('adds a tag for each pasted line or spreadsheet cell', async () => {
@@ -117,18 +126,6 @@ describe.skipIf(!hasBrowser)('the editor', { timeout: 60_000 }, () => {
     await page.evaluate(`navigator.clipboard.writeText('sea\\r\\nrow boats\\tsalt, sand\\n')`)
     await page.getByRole('combobox', { name: 'Tags' }).press('Control+v')
     await expect.poll(() => readChips(page)).toEqual(['sea', 'row boats', 'salt', 'sand'])
-  })
-
-  test('composes text with an input method beside a mark', async () => {
-    const { page } = await edit({ body })
-    await placeCaretAfter(page, '**two**')
-    const devtools = await page.context().newCDPSession(page)
-    for (const text of ['n', 'に', 'にほ', 'にほん']) {
-      const caret = { selectionStart: text.length, selectionEnd: text.length }
-      await devtools.send('Input.imeSetComposition', { text, ...caret })
-    }
-    await devtools.send('Input.insertText', { text: '日本' })
-    await expect.poll(() => readBody(page)).toBe(body.replace('**two**', '**two**日本'))
   })
 
   test('adds, suggests and removes tags by keyboard, and saves a tag that is still being typed', async () => {

@@ -9,7 +9,7 @@ import type { EditorView } from '@codemirror/view'
 
 import { formatMessage } from '../admin/format.ts'
 import { ignoreRequestError, postForm, RequestError, type Fields } from '../admin/post-form.ts'
-import { removeEmptyItem } from '../markdown/lists.ts'
+import { removeEmptyItem } from '../markdown/line-breaks.ts'
 import { isComposing, requireElement } from '../shared/dom.ts'
 import { messages } from '../shared/messages.ts'
 import { sleep } from '../shared/sleep.ts'
@@ -42,6 +42,8 @@ async function submit(session: Session, content: Fields): Promise<Outcome> {
   const fields = { ...content, writer: session.writer }
   try {
     const { parts, confirm, next } = await postForm<SaveResponse>(form.action, fields, true)
+    // The next sync removes the notice. A reload would lose the scroll position and the undo history.
+    if (content['dismiss'] !== undefined) return { status: text.saved }
     if (confirm || next) {
       pending.clear()
       isNavigating = true
@@ -52,7 +54,9 @@ async function submit(session: Session, content: Fields): Promise<Outcome> {
     showFieldErrors([])
     showParts(parts)
     history.replaceState(null, '', form.action)
-    return { status: text.saved }
+    const isLive = content['do'] === 'keep' && form.querySelector('#standing .published') !== null
+    const hasConflict = form.querySelector('#said .bad') !== null
+    return { status: isLive && !hasConflict ? text.live : text.saved }
   } catch (error) {
     if (!(error instanceof RequestError) || error.isTransient) throw error
     if (error.problem.code === 'BLOG_OTHER_WRITER') throw error
@@ -136,6 +140,7 @@ export function bindActions(view: EditorView, session: Session): void {
     removeEmptyItem(view)
     if (button.name === 'menu') void toggleMenuEntry(button)
     else void pressButton(session, button)
+    if (button.name === 'dismiss') view.focus()
   })
   addEventListener('keydown', (event) => {
     if (event.key === 'Escape') closeMoreMenu()

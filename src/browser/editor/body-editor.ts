@@ -4,9 +4,12 @@ import { openSearchPanel, searchKeymap } from '@codemirror/search'
 import { EditorState } from '@codemirror/state'
 import { dropCursor, EditorView, keymap, placeholder } from '@codemirror/view'
 
-import { listEditing, removeEmptyItem } from '../markdown/lists.ts'
+import { selectCell } from '../markdown/commands.ts'
+import { insertLineBreak, insertParagraph, removeEmptyItem } from '../markdown/line-breaks.ts'
+import { copySelection, richInput } from '../markdown/rich-input.ts'
 import { markdownStyling } from '../markdown/styling.ts'
 import { replaceTextarea } from '../markdown/view.ts'
+import { imageEditor } from '../markdown/widgets.ts'
 import { createElement, isComposing, requireElement } from '../shared/dom.ts'
 import { messages } from '../shared/messages.ts'
 import { anchorTracking } from './anchors.ts'
@@ -17,6 +20,8 @@ import {
   isApple,
   wordCounter,
 } from './formatting-toolbar.ts'
+import { editImage } from './image-dialog.ts'
+import { linkTooltip } from './link-dialog.ts'
 import { pasteHandler } from './paste.ts'
 import { coverPicker } from './sidebar.ts'
 import { hintElement } from './status.ts'
@@ -38,8 +43,17 @@ export function createBodyEditor(): EditorView {
   const toolbar = createElement('div', { className: 'formatting' }, hintElement, uploadList)
   textarea.before(toolbar)
   const view = replaceTextarea(textarea, [
+    richInput,
     markdownStyling,
-    listEditing,
+    keymap.of([
+      { key: 'Enter', run: editImage },
+      { key: 'Enter', run: insertParagraph, shift: insertLineBreak },
+      // Outside a table, Tab leaves the editor.
+      { key: 'Tab', run: selectCell(1), shift: selectCell(-1) },
+    ]),
+    EditorView.clipboardOutputFilter.of(copySelection),
+    imageEditor.of(editImage),
+    linkTooltip,
     formattingShortcuts,
     findInPost,
     wordCounter,
@@ -61,7 +75,7 @@ export function createBodyEditor(): EditorView {
   )
 
   addEventListener('focusin', ({ target }) => {
-    if (!toolbar.parentNode?.contains(target as Node)) removeEmptyItem(view)
+    if (!(target as Element).closest('.body-field, dialog')) removeEmptyItem(view)
   })
   addEventListener('keydown', (event) => {
     if (event.key !== 'f' || !(isApple ? event.metaKey : event.ctrlKey) || event.altKey) return

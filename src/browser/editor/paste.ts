@@ -3,9 +3,12 @@
 import { EditorView } from '@codemirror/view'
 
 import { ignoreRequestError, postForm } from '../admin/post-form.ts'
-import { applyFormat, selectedText, surround } from '../markdown/commands.ts'
+import { applyFormat, isEditingSource } from '../markdown/editing-state.ts'
+import { findSpans } from '../markdown/inline-model.ts'
 import { isInCodeBlock } from '../markdown/language.ts'
-import { blockSeparator, isUrl } from '../markdown/syntax.ts'
+import { readLink, setLink } from '../markdown/links.ts'
+import { convertPlainText, insertMarkdown } from '../markdown/rich-input.ts'
+import { blockSeparator, completeUrl, isUrl } from '../markdown/syntax.ts'
 import { normaliseLineBreaks } from '../markdown/view.ts'
 import { messages } from '../shared/messages.ts'
 import { createAnchor } from './anchors.ts'
@@ -15,11 +18,16 @@ import { showHint } from './status.ts'
 import { importImage, uploadFiles } from './uploads.ts'
 
 function linkSelection(view: EditorView, url: string): boolean {
-  const label = selectedText(view.state)
-  if (!/^\S[^\n]*$/.test(label) || isUrl(label.trim())) return false
-  const suffix = `](${url.replaceAll('(', '%28').replaceAll(')', '%29')})`
-  const end = 1 + label.length + suffix.length
-  return surround(view, '[', suffix, [end, end])
+  const { state } = view
+  const { main } = state.selection
+  const link = readLink(state, main)
+  const href = completeUrl(url)
+  // In visible source, the selection may be the URL that is to be replaced.
+  const isInSource =
+    isEditingSource(state) && (link.url !== '' || state.sliceDoc(main.from - 2, main.from) === '](')
+  const isLabel = link.text.trim() !== '' && !/^https?:|^www\./.test(link.text.trim())
+  if (main.empty || !href || isInSource || !isLabel) return false
+  return applyFormat(view, setLink(state, link, href))
 }
 
 /** Moves a leading heading to the title, unless the post has a different one. @returns the remaining Markdown. */
@@ -45,7 +53,11 @@ function replacePlainText(
   const before = isBlock ? blockSeparator(state.sliceDoc(0, from)) : ''
   const after = isBlock && to < state.doc.lineAt(to).to ? '\n\n' : ''
   const insert = before + markdown + after
-  if (insert !== plain) applyFormat(view, { changes: { from, to, insert }, scrollIntoView: false })
+  const { changes = [] } =
+    findSpans(state, { from, to }).length > 0
+      ? insertMarkdown(state, { from, to }, insert)
+      : { changes: { from, to, insert } }
+  if (insert !== plain) applyFormat(view, { changes, scrollIntoView: false })
   return from + before.length
 }
 
@@ -56,13 +68,15 @@ async function pasteRichText(
   html: string,
   rtf: string,
 ): Promise<void> {
-  const anchor = createAnchor(view.state.selection.main.from)
-  applyFormat(view, view.state.replaceSelection(plain))
+  const { main } = view.state.selection
+  const inserted = convertPlainText(view.state, main.from, plain)
+  applyFormat(view, insertMarkdown(view.state, main, inserted))
+  const anchor = createAnchor(Math.max(0, view.state.selection.main.head - inserted.length))
   const { markdown } = await postForm<{ markdown?: string }>('/admin/pasted', { html })
   if (!markdown) return
   const isAtStart = view.state.sliceDoc(0, anchor.position).trim() === ''
   const { text, images } = extractPlaceholders(isAtStart ? extractTitle(markdown) : markdown)
-  const start = replacePlainText(view, anchor.position, plain, text)
+  const start = replacePlainText(view, anchor.position, inserted, text)
   const files = images.length > 0 ? readImageFiles(html, rtf) : []
   for (const image of images) {
     const file = files[image.index]

@@ -6,6 +6,8 @@ import { formatMessage } from '../admin/format.ts'
 import { postForm, RequestError } from '../admin/post-form.ts'
 import { describeUploadError, isRetryable, isUploaded, upload } from '../admin/upload.ts'
 import { findBlockStart } from '../markdown/commands.ts'
+import { replaceCharacters } from '../markdown/inline-edits.ts'
+import { replaceWithStructure } from '../markdown/replace-range.ts'
 import { escapeLabel } from '../markdown/syntax.ts'
 import { createButton, createElement, isComposing } from '../shared/dom.ts'
 import { messages } from '../shared/messages.ts'
@@ -92,9 +94,12 @@ function insertFile(
   const block = findBlockStart(view.state, to)
   const from = pasted?.isInline ? to : block.from
   const insert = pasted?.isInline ? markdown : `${block.separator}${markdown}\n\n`
+  const { changes, selection } = replaceCharacters(view.state, [
+    replaceWithStructure(from, to, insert),
+  ])
   view.dispatch({
-    changes: { from, to, insert },
-    selection: isAtCaret ? { anchor: from + insert.length } : undefined,
+    changes,
+    selection: isAtCaret ? selection : undefined,
     userEvent: insertFileEvent,
   })
   if (!markdown.startsWith('![]')) return

@@ -1,44 +1,26 @@
-/** Formatting commands. They change only the markers, so that a co-author can keep typing in the formatted text. */
+/** Commands for inline formats, code blocks and tables. */
 
-import type { EditorState, TransactionSpec } from '@codemirror/state'
-import type { Command, EditorView } from '@codemirror/view'
+import type { EditorState, StateCommand } from '@codemirror/state'
 
-import { findChange } from '../shared/text-change.ts'
 import {
-  blockSeparator,
-  isUrl,
-  toggleLineFormat,
-  trailingEmptyItem,
-  type LineFormat,
-} from './syntax.ts'
+  applyFormat,
+  pendingFormats,
+  revealed,
+  setPendingFormats,
+  type CommandTarget,
+} from './editing-state.ts'
+import { formatRange } from './inline-edits.ts'
+import {
+  formats,
+  includesFormat,
+  inheritFormats,
+  readSelected,
+  type Format,
+} from './inline-model.ts'
+import { isInCodeBlock } from './language.ts'
+import { blockSeparator, nextCell, trailingEmptyItem } from './syntax.ts'
 
-/** The user event of a change that is a separate undo step. */
-export const formatEvent = 'input.format'
-
-export function applyFormat(view: EditorView, spec: TransactionSpec): true {
-  view.dispatch({ scrollIntoView: true, userEvent: formatEvent, ...spec })
-  return true
-}
-
-/** Surrounds the selection. @param select - the new selection, relative to the start of the old one. */
-export function surround(
-  view: EditorView,
-  before: string,
-  after: string,
-  select?: readonly [anchor: number, head: number],
-): true {
-  const { from, to } = view.state.selection.main
-  const [anchor, head] = select ?? [before.length, before.length + to - from]
-  return applyFormat(view, {
-    changes: [
-      { from, insert: before },
-      { from: to, insert: after },
-    ],
-    selection: { anchor: from + anchor, head: from + head },
-  })
-}
-
-export function selectedText(state: EditorState): string {
+function selectedText(state: EditorState): string {
   return state.sliceDoc(state.selection.main.from, state.selection.main.to)
 }
 
@@ -51,75 +33,72 @@ export function findBlockStart(
   return { from: before.length, separator: blockSeparator(before) }
 }
 
-export function toggleInline(marker: string): Command {
-  return (view) => {
-    const { state } = view
-    const { from, to, empty } = state.selection.main
-    const [start, end] = [Math.max(0, from - marker.length), to + marker.length]
-    const isBeforeMarker = state.sliceDoc(to, end) === marker
-    if (isBeforeMarker && state.sliceDoc(start, from) === marker) {
-      return applyFormat(view, {
-        changes: [
-          { from: start, to: from },
-          { from: to, to: end },
-        ],
-      })
-    }
-    // At the end of formatted text, step over the closing marker.
-    if (isBeforeMarker && empty && state.sliceDoc(end, end + 1) !== '*') {
-      return applyFormat(view, { selection: { anchor: end } })
-    }
-    return surround(view, marker, marker)
+/** The formats that all of the selection has, or that text typed at the caret would get. */
+export function readActiveFormats(state: EditorState): readonly Format[] {
+  const { main } = state.selection
+  if (main.empty) {
+    const isAfterDelimiter = state.field(revealed)?.to === main.head
+    return state.field(pendingFormats) ?? (isAfterDelimiter ? [] : inheritFormats(state, main))
   }
+  const selected = readSelected(state, main).filter(({ role }) => role === 'text')
+  return (selected[0]?.formats ?? []).filter((format) =>
+    selected.every((each) => includesFormat(each.formats, format)),
+  )
 }
 
-export function toggleLines(format: LineFormat): Command {
-  return (view) => {
-    const { state } = view
-    const range = state.selection.main
-    const first = state.doc.lineAt(range.from)
-    const { to } = state.doc.lineAt(range.to)
-    const lines = toggleLineFormat(state.sliceDoc(first.from, to), format).split('\n')
-    const changes = state.changes(
-      lines.map((text, index) => {
-        const line = state.doc.line(first.number + index)
-        const change = findChange(line.text, text)
-        return { ...change, from: line.from + change.from, to: line.from + change.to }
-      }),
-    )
-    const head = changes.mapPos(to, 1)
-    return applyFormat(view, {
-      changes,
-      selection: { anchor: range.empty ? head : first.from, head },
-    })
+export function toggleInline(format: Format): StateCommand {
+  return (target) => {
+    const { state } = target
+    const { main } = state.selection
+    const active = readActiveFormats(state)
+    const isSet = includesFormat(active, format)
+    if (main.empty) {
+      const pending = isSet
+        ? active.filter(({ type }) => type !== format.type)
+        : [...active, format]
+      return isInCodeBlock(state) || applyFormat(target, { effects: setPendingFormats.of(pending) })
+    }
+    const { changes, selection } = formatRange(state, main, format.type, isSet ? undefined : format)
+    const [from, to] = [changes.mapPos(main.from, -1), selection.main.head]
+    const [anchor, head] = main.anchor < main.head ? [from, to] : [to, from]
+    return applyFormat(target, { changes, selection: { anchor, head } })
   }
-}
-
-/** Selects the part that is still missing: the label or the URL. */
-export const insertLink: Command = (view) => {
-  const text = selectedText(view.state)
-  if (isUrl(text)) return surround(view, '[](', ')', [1, 1])
-  const urlStart = text.length + '[]('.length
-  return surround(view, '[', '](https://)', [urlStart, urlStart + 'https://'.length])
 }
 
 /** Creates a fenced block on an empty line or around several lines, and inline code otherwise. */
-export const toggleCode: Command = (view) => {
-  const { state } = view
-  const { from } = state.selection.main
+export const toggleCode: StateCommand = (target) => {
+  const { state } = target
+  const { from, to } = state.selection.main
   const text = selectedText(state)
-  if (state.doc.lineAt(from).length > 0 && !text.includes('\n')) return toggleInline('`')(view)
-  const separator = text === '' ? '' : blockSeparator(state.sliceDoc(0, from))
-  return surround(view, separator + '```\n', text.endsWith('\n') ? '```\n' : '\n```\n')
+  if (state.doc.lineAt(from).length > 0 && !text.includes('\n'))
+    return toggleInline(formats.code)(target)
+  const before = (text === '' ? '' : blockSeparator(state.sliceDoc(0, from))) + '```\n'
+  return applyFormat(target, {
+    changes: [
+      { from, insert: before },
+      { from: to, insert: text.endsWith('\n') ? '```\n' : '\n```\n' },
+    ],
+    selection: { anchor: from + before.length, head: to + before.length },
+  })
 }
 
-export function insertTable(view: EditorView, heading: string): true {
-  const { to } = view.state.selection.main
-  const { from, separator } = findBlockStart(view.state, to)
+export function insertTable(target: CommandTarget, heading: string): true {
+  const { to } = target.state.selection.main
+  const { from, separator } = findBlockStart(target.state, to)
   const insert = `${separator}| ${heading} | ${heading} |\n| --- | --- |\n|  |  |\n`
   const anchor = from + separator.length + '| '.length
-  return applyFormat(view, {
+  return applyFormat(target, {
     changes: { from, to, insert },
     selection: { anchor, head: anchor + heading.length },
   })
+}
+
+/** Selects the next (1) or previous (-1) table cell. */
+export function selectCell(step: number): StateCommand {
+  return (target) => {
+    const cell = nextCell(target.state.sliceDoc(), target.state.selection.main.from, step)
+    return (
+      cell !== undefined && applyFormat(target, { selection: { anchor: cell[0], head: cell[1] } })
+    )
+  }
 }

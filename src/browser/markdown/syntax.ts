@@ -1,17 +1,41 @@
 /** Pure functions on Markdown source. */
 
-export const isUrl = (text: string): boolean => /^(?:https?:\/\/|mailto:)\S+$/.test(text)
+export const isUrl = (text: string): boolean => /^(?:https?:\/\/|mailto:|www\.)\S+$/.test(text)
 
 /** Whether the editor can display an image. A relative URL would resolve against the editor's page. */
 export const hasPreview = (url: string): boolean => /^(?:https?:\/)?\//.test(url)
 
 export const escapeLabel = (text: string): string => text.replace(/[[\]\\]/g, '\\$&')
 
-/** Each Chinese or Japanese character counts as a word. */
+export const unescapeText = (text: string): string => text.replace(/\\([!-/:-@[-`{-~])/g, '$1')
+
+export const parseDestination = (source: string): string =>
+  unescapeText(source.replace(/^<(.*)>$/, '$1'))
+
+export const formatDestination = (url: string): string =>
+  url
+    .replace(/[\s<>\\"`|]/g, encodeURIComponent)
+    .replaceAll('(', '%28')
+    .replaceAll(')', '%29')
+
+/** Completes what a user enters as a link, such as `www.example.org`. @returns undefined if it is not a URL. */
+export function completeUrl(input: string): string | undefined {
+  const text = input.trim().replace(/^https?:\/\/(?=https?:\/\/)/i, '')
+  if (/^(?:https?:\/\/[^\s/]+(?:\/|$)|(?:mailto|tel):\S|\.{0,2}\/|#\S)/i.test(text)) return text
+  if (/^[^\s@/:]+@[^\s@/]+\.\p{L}{2,}$/u.test(text)) return `mailto:${text}`
+  const isHost = /^(?:[\p{L}\p{N}-]+\.)+\p{L}{2,}(?::\d+)?(?:[/?#]\S*)?$/u.test(text)
+  return isHost ? `https://${text}` : undefined
+}
+
+/** Each Chinese or Japanese character counts as a word. Images and the URLs of links do not count. */
 export function countWords(text: string): number {
   const words =
     /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}]|[\p{L}\p{N}]+(?:['’\-.][\p{L}\p{N}]+)*/gu
-  return text.match(words)?.length ?? 0
+  return (
+    text
+      .replace(/!\[[^\]\n]{0,500}(?=\]\()|\]\([^)\n]{0,2000}\)|<\/?(?:strong|em|del)>/g, '')
+      .match(words)?.length ?? 0
+  )
 }
 
 /** An empty list item at the end of the text. An inserted block replaces it. */
@@ -23,31 +47,30 @@ export function blockSeparator(text: string): string {
   return text.endsWith('\n') ? '\n' : '\n\n'
 }
 
-const markers = { list: /^[-*+] +/, numbers: /^\d+[.)] +/, quote: /^> ?/ }
-export type LineFormat = keyof typeof markers | 'heading'
+/** Block syntax that plain text is unlikely to have, or inline formatting. Lists are common in both. */
+const markdownSyntax =
+  /^(?: {0,3}(?:#{1,6} |>|```|~~~|<[a-z!/]|: |\[[^\]\n]+\]:|[-=]{3,}\s*$|[ :|-]*-[ :]*\|)|\\(?:\[|begin\{))|\$\$|\]\(|\*\*\S|`[^`\n]+`|(?:^|\s)([*_])[^\s*_][^\n*_]*\1(?!\w)/m
+const listItem = /^\s*(?:[-*+]|\d+[.)]) /
 
-/** Adds a marker to each line, or removes it if all lines have it. Headings cycle through levels 2 and 3. */
-export function toggleLineFormat(text: string, format: LineFormat): string {
-  const lines = text.split('\n')
-  const isSeparator = (line: string): boolean => line === '' && lines.length > 1
-  if (format === 'heading') {
-    const [, level = ''] = /^(#*) /.exec(text) ?? []
-    const marker = level === '##' ? '### ' : level.length > 2 ? '' : '## '
-    return lines
-      .map((line) => (isSeparator(line) ? '' : marker + line.replace(/^#+ +/, '')))
-      .join('\n')
-  }
-  const isSet = text !== '' && lines.every((line) => line === '' || markers[format].test(line))
-  let number = 0
-  return lines
-    .map((line) => {
-      if (isSet) return line.replace(markers[format], '')
-      if (format === 'quote') return `> ${line}`
-      if (isSeparator(line)) return ''
-      const content = line.replace(markers.list, '').replace(markers.numbers, '')
-      return format === 'list' ? `- ${content}` : `${++number}. ${content}`
-    })
-    .join('\n')
+/** Adds hard breaks to plain text, so that its lines stay lines. Markdown is returned unchanged. */
+export function preserveLines(text: string): string {
+  if (markdownSyntax.test(text)) return text
+  let block: 'prose' | 'list' | 'code' | undefined
+  const lines = text.split('\n').map((line, at, all) => {
+    const next = all[at + 1] ?? ''
+    if (line.trim() === '') block = undefined
+    else if (listItem.test(line) && (block !== 'prose' || /^\s*(?:[-*+]|1[.)])/.test(line)))
+      block = 'list'
+    else block ??= /^(?: {4}|\t)/.test(line) ? 'code' : 'prose'
+    if (block === undefined || block === 'code' || next.trim() === '') return line
+    if (block === 'prose')
+      return /^(?:[-*+]|1[.)]) /.test(next) || line.endsWith('\\') ? line : `${line.trimEnd()}  `
+    if (listItem.test(next) || /^\s/.test(next)) return line
+    // The next line would become part of the last item.
+    block = undefined
+    return `${line}\n`
+  })
+  return lines.join('\n')
 }
 
 export const isTableRow = (line: string): boolean => /^\s*\|.*\|\s*$/.test(line)

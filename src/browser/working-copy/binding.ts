@@ -5,7 +5,7 @@ import { keymap, ViewPlugin, type EditorView, type ViewUpdate } from '@codemirro
 import { yCollab, yUndoManagerKeymap } from 'y-codemirror.next'
 import type * as Y from 'yjs'
 
-import { formatEvent } from '../markdown/commands.ts'
+import { formatEvent } from '../markdown/editing-state.ts'
 import { findChange } from '../shared/text-change.ts'
 import { encodeCaret, remoteCarets, showCarets, type RemoteCaret } from './carets.ts'
 import { DeduplicatingUndoManager } from './undo.ts'

@@ -41,6 +41,7 @@ import { startIndexJob } from './cluster/index-jobs.tsx'
 import * as editor from './editor/editor.tsx'
 import * as inMenu from './editor/in-menu.tsx'
 import * as others from './editor/presence.tsx'
+import { findLinkTargets } from './editor/link-targets.ts'
 import * as pasted from './editor/pasted.ts'
 import * as postList from './editor/post-list.tsx'
 import * as preview from './editor/preview.tsx'
@@ -106,6 +107,7 @@ export const adminRoutes: readonly AdminRoute[] = [
   { path: `${postPage}/changes`, ...anyRole, get: showChanges },
   { path: `${postPage}/typing`, ...writer, post: autosave },
   { path: `${postPage}/together`, ...writer, post: syncLegacyEditor },
+  { path: '/admin/link-targets', ...anyRole, post: findLinkTargets },
   { path: '/admin/pasted', ...writer, post: pasted.convert },
   { path: '/admin/pasted/picture', ...anyRole, post: pasted.copyImage },
   { path: `${postPage}/others`, ...anyRole, get: others.show },

@@ -55,7 +55,10 @@ const toListEntry = (post: PostView): AdminPostEntry => ({
 /**
  * @returns undefined if the index is unavailable or has no full match. The fallback scan also matches partial words.
  */
-async function fromSearch({ search, layoutCache }: AppContext, { find, cursor = '0' }: ListView) {
+export async function fromSearch(
+  { search, layoutCache }: AppContext,
+  { find, cursor = '0' }: ListView,
+): Promise<AdminPostPage | undefined> {
   if (search === undefined || !/^\d+$/.test(cursor)) return undefined
   const offset = Number(cursor)
   const query = find.slice(0, limits.searchQueryCharsMax)
@@ -142,6 +145,15 @@ function parseCursor(view: ListView): {
   return { left: all.slice(from), at: rest.join(':') || undefined }
 }
 
+export function sortTitleMatchesFirst(
+  posts: readonly AdminPostEntry[],
+  find: string,
+): AdminPostEntry[] {
+  const terms = parseSearchTerms(find)
+  const rank = ({ title }: AdminPostEntry): number => (containsAll([title], terms) ? 0 : 1)
+  return posts.toSorted((a, b) => rank(a) - rank(b))
+}
+
 /** Returns fewer than twice `adminPagePosts` posts, title matches first. A slow search returns partial results. */
 export async function findPosts(context: AdminContext, view: ListView): Promise<AdminPostPage> {
   const { clock } = context.web
@@ -161,14 +173,12 @@ export async function findPosts(context: AdminContext, view: ListView): Promise<
     const isLong = searched >= limits.queueSearchedMax || clock.monotonicMs() >= untilMs
     if (posts.size >= limit || (isLong && at !== undefined)) break
   }
-  const terms = parseSearchTerms(view.find)
-  const rank = ({ title }: AdminPostEntry): number => (containsAll([title], terms) ? 0 : 1)
   const [status] = left
   const next =
     status !== undefined && statusesToQuery(view).length > 1
       ? `${status}:${at ?? ''}`
       : (at ?? null)
-  return { posts: [...posts.values()].sort((a, b) => rank(a) - rank(b)), next, searched, unread }
+  return { posts: sortTitleMatchesFirst([...posts.values()], view.find), next, searched, unread }
 }
 
 export const statusFilters = [

@@ -5,11 +5,9 @@ import { describe, expect, test } from 'vitest'
 
 import {
   countWords,
-  toggleLineFormat,
   trailingEmptyItem,
   nextMarker,
   nextCell,
-  type LineFormat,
 } from '../../../../../src/browser/markdown/syntax.ts'
 import { findChange } from '../../../../../src/browser/shared/text-change.ts'
 import { computePatches, type Patch } from '../../../../../src/http/admin/editor/text-patches.ts'
@@ -63,18 +61,8 @@ test('findChange turns one text into another without splitting a surrogate pair'
 test('countWords handles punctuation, numbers and CJK text', () => {
   expect(countWords('It’s a *well-known* fact: 3.14 is π.\n\n')).toBe(7)
   expect(countWords('日本語 text')).toBe(4)
+  expect(countWords('![A loaf](/a.jpg) [the mill](https://example.org/a)')).toBe(2)
   expect(countWords('  \n')).toBe(0)
-})
-
-test.each<[LineFormat, string[]]>([
-  ['heading', ['Way', '## Way', '### Way', 'Way']],
-  ['list', ['a\n\nb', '- a\n\n- b', 'a\n\nb']],
-  ['numbers', ['- a\n- b', '1. a\n2. b', 'a\nb']],
-  ['quote', ['a\n\nb', '> a\n> \n> b', 'a\n\nb']],
-])('the "%s" button cycles through its formats', (kind, [first = '', ...steps]) => {
-  const seen: string[] = []
-  for (let now = first; seen.length < steps.length;) seen.push((now = toggleLineFormat(now, kind)))
-  expect(seen).toEqual(steps)
 })
 
 test.each([

@@ -1,0 +1,253 @@
+/** Writing without Markdown: the editor, the published page and the email show the same post. */
+
+import type { Browser, Locator, Page } from 'playwright-core'
+import sharp from 'sharp'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+
+import {
+  closeContext,
+  password,
+  startBlogFixture,
+  waitForSaveStatus,
+  type BlogFixture,
+} from './blog-fixture.ts'
+import {
+  axeViolations,
+  collectPageProblems,
+  hasBrowser,
+  measureOverflow,
+  openBrowser,
+  saveScreenshot,
+} from './chromium.ts'
+import { placeCaretAfter, readBody, selectText } from './editor-body.ts'
+
+const loaf = `<svg xmlns="http://www.w3.org/2000/svg" width="900" height="300">
+  <path fill="#e3d3b8" d="M0 0h900v300H0z"/><ellipse cx="450" cy="155" rx="230" ry="95" fill="#96562a"/></svg>`
+
+const recipe = {
+  lines: [
+    'A dense loaf.',
+    'It keeps a week.',
+    'Fresh from the oven',
+    'Ingredients',
+    'Flour from the mill',
+    'Water',
+    'Sourdough starter',
+    'Mix',
+    'Bake',
+    'Tip: wait a day.',
+    'Serves four',
+    'Freezes well',
+  ],
+  bold: ['Tip:'],
+  italic: ['a day'],
+  links: ['the mill', 'Sourdough starter'],
+  headings: ['Ingredients'],
+  items: 5,
+}
+
+async function expectRecipe(root: Locator): Promise<void> {
+  const read = (selector: string) => root.locator(selector).allTextContents()
+  const lines = (await root.innerText()).split('\n').map((line) => line.trim())
+  expect(lines.filter((line) => !/^(?:|•|\d\.|Edit)$/.test(line)).join('\n')).toContain(
+    recipe.lines.join('\n'),
+  )
+  expect(await read('strong')).toEqual(recipe.bold)
+  expect(await read('em')).toEqual(recipe.italic)
+  expect(await read('li a, .md-link')).toEqual(recipe.links)
+  expect(await read('h2, .md-h2')).toEqual(recipe.headings)
+  expect(await read('li, .md-bullet')).toHaveLength(recipe.items)
+  expect(await read('img[alt="A round loaf"]')).toHaveLength(1)
+}
+
+/** Types the text, and presses the keys that are written as `⟨Control+b⟩`. */
+async function type({ keyboard }: Page, keys: string): Promise<void> {
+  for (const [text, key] of keys.matchAll(/⟨(.+?)⟩|[^⟨]+/g))
+    await (key ? keyboard.press(key) : keyboard.type(text))
+}
+
+async function paste(page: Page, text: string): Promise<void> {
+  await page.evaluate((each) => navigator.clipboard.writeText(each), text)
+  await page.keyboard.press('Control+v')
+}
+
+async function tabTo(page: Page, target: Locator, key: string): Promise<void> {
+  const focused = target.and(page.locator(':focus'))
+  for (let stops = 0; stops < 40 && (await focused.count()) === 0; stops++)
+    await page.keyboard.press(key)
+  expect(await focused.count()).toBe(1)
+}
+
+describe.skipIf(!hasBrowser)('rich-text editing', { timeout: 120_000 }, () => {
+  let browser: Browser
+  let fixture: BlogFixture
+  let buffer: Buffer
+
+  beforeAll(async () => {
+    buffer = await sharp(Buffer.from(loaf)).png().toBuffer()
+    ;[browser, fixture] = await Promise.all([
+      openBrowser(),
+      startBlogFixture({ sendLetter: () => Promise.resolve() }),
+    ])
+    const { authors, newsletter, subscribers } = fixture.blog
+    await authors.add({ name: 'dora', role: 'admin', password }, 'tests')
+    await fixture.post({ title: 'Sourdough starter', status: 'published' })
+    await newsletter.setEnabled(true, 'dora')
+    await subscribers.importOne({ email: 'r@example.org', state: 'each', createdMs: undefined })
+  })
+  afterAll(async () => {
+    await browser.close()
+    await fixture.stop()
+  })
+
+  async function open(path: string, view = {}): Promise<Page> {
+    const permissions = ['clipboard-read', 'clipboard-write']
+    const context = await fixture.signedInContext(browser, 'dora', { permissions, ...view })
+    onTestFinished(() => closeContext(context))
+    const page = await context.newPage()
+    await page.goto(fixture.url + path)
+    return page
+  }
+
+  const edit = async (body: string): Promise<Page> =>
+    open(`/admin/posts/${(await fixture.post({ title: 'Loaf', body })).id}`)
+
+  test.each([
+    { width: 1280, colorScheme: 'light', input: 'keyboard' },
+    { width: 390, colorScheme: 'dark', input: 'toolbar' },
+  ])(
+    'publishes and emails a recipe as shown, written by $input at $width px',
+    async ({ input, ...view }) => {
+      const page = await open('/admin/posts/new', view)
+      const problems = collectPageProblems(page, fixture.url)
+      const press = async (name: string, shortcut?: string): Promise<void> => {
+        const button = page.getByRole('button', { name, exact: true }).first()
+        if (input === 'toolbar') return button.click()
+        if (shortcut === undefined) await tabTo(page, button, 'Shift+Tab')
+        await page.keyboard.press(shortcut ?? 'Enter')
+      }
+      const inspect = async (name: string): Promise<void> => {
+        expect(await measureOverflow(page), name).toBe(0)
+        await saveScreenshot(page, `recipe-${name}-${view.width}-${view.colorScheme}`)
+      }
+      await page.locator('.tools').waitFor()
+      await type(page, 'Rye bread\nA dense loaf.\nIt keeps a week.\n')
+      const [chooser] = await Promise.all([page.waitForEvent('filechooser'), press('Image')])
+      await chooser.setFiles({ name: 'loaf.png', mimeType: 'image/png', buffer })
+      await page.locator('.asked input:focus').waitFor()
+      await type(page, 'A round loaf\n⟨ArrowLeft⟩⟨ArrowLeft⟩⟨ArrowLeft⟩')
+      await press('Edit', 'Enter')
+      await type(page, '⟨Tab⟩Fresh from the oven')
+      await inspect('image')
+      await type(page, '\n⟨Control+End⟩')
+      await press('Heading')
+      await type(page, 'Ingredients\n')
+      await press('List', 'Control+Shift+8')
+      await type(page, 'Flour from the mill⟨Control+Shift+ArrowLeft⟩⟨Control+Shift+ArrowLeft⟩')
+      await press('Link', 'Control+k')
+      await paste(page, 'www.example.org/mill')
+      await type(page, '\n\nWater\n')
+      await press('Link', 'Control+k')
+      await type(page, 'sourd')
+      await page.locator('.link-targets button').first().waitFor()
+      await inspect('link')
+      expect(await axeViolations(page)).toEqual([])
+      await type(page, '⟨ArrowDown⟩\n\n\n')
+      await press('Numbered list', 'Control+Shift+7')
+      await type(page, 'Mix\nBake\n\n')
+      for (const [name, text] of [
+        ['Bold', 'Tip: '],
+        ['Bold', 'wait '],
+        ['Italic', 'a day'],
+        ['Italic', '.\n'],
+      ] as const) {
+        await press(name, `Control+${name[0]!.toLowerCase()}`)
+        await type(page, text)
+      }
+      await paste(page, 'Serves four\nFreezes well')
+      await expectRecipe(page.locator('#body'))
+      await page.locator('.cover-picker img').waitFor()
+      await type(page, '⟨Control+Home⟩')
+      await inspect('editor')
+
+      await press('Publish', 'Control+Enter')
+      const email = page.frameLocator('.email-preview iframe').locator('body')
+      await email.getByText('Freezes well').waitFor()
+      await expectRecipe(email)
+      const hrefs = await email
+        .locator('li a')
+        .evaluateAll((links) => links.map((link) => link.getAttribute('href')))
+      expect(hrefs).toEqual([
+        'https://www.example.org/mill',
+        'http://127.0.0.1/posts/sourdough-starter',
+      ])
+      await inspect('email')
+      await tabTo(page, page.locator('#confirm'), 'Tab')
+      await page.keyboard.press('Enter')
+      await page.locator('#standing a').press('Enter')
+      await expectRecipe(page.locator('article .prose'))
+      await inspect('page')
+      expect(problems.errors.filter((error) => !/image|resource|sandbox/.test(error))).toEqual([])
+    },
+  )
+
+  test('edits a link while a co-author changes the text, rejects an invalid URL, and removes the link', async () => {
+    const post = await fixture.post({ title: 'Link', body: 'Start.\n\nSee [the mill](/old).' })
+    const page = await open(`/admin/posts/${post.id}`)
+    await page.locator('.md-link').click()
+    await saveScreenshot(page, 'link-tooltip')
+    await page.locator('.link-tooltip', { hasText: '/old' }).getByText('Edit').click()
+    await type(page, 'no such\n')
+    await page.getByText('Must be a URL').waitFor()
+    await fixture.change(post, { body: `A new ${post.body}` }, 'ben')
+    await page.locator('#body').getByText('A new').waitFor()
+    await type(page, '⟨Control+a⟩example.org\n')
+    expect(await readBody(page)).toBe('A new Start.\n\nSee [the mill](https://example.org).')
+    await selectText(page, 'mill')
+    await paste(page, 'https://example.org/b')
+    expect(await readBody(page)).toContain('See [the mill](https://example.org/b).')
+    await type(page, '⟨Control+k⟩⟨Escape⟩⟨Control+k⟩')
+    await page.getByRole('dialog').getByText('Remove').click()
+    expect(await readBody(page)).toContain('See the mill.')
+  })
+
+  test('deletes an image as one object, and restores it with Undo', async () => {
+    const body = '![Loaf](/media/a.png "Fresh")\n\nText'
+    const page = await edit(body)
+    await placeCaretAfter(page, '\n\n')
+    await type(page, '⟨Backspace⟩⟨Backspace⟩')
+    expect((await readBody(page)).trim()).toBe('Text')
+    await type(page, '⟨Control+z⟩')
+    expect(await readBody(page)).toBe(body)
+  })
+
+  test.each([
+    ['after Ctrl+B', 'a ', '⟨Control+b⟩', 'a **日本**b\n\n**c**'],
+    ['between paragraphs', 'b\n', '', 'a b\n\n日本\n\n**c**'],
+    ['after bold text', 'c**', '', 'a b\n\n**c日本**'],
+    ['before bold text', '\n\n', '', 'a b\n\n**日本c**'],
+  ])('composes text with an input method %s', async (_, before, keys, expected) => {
+    const page = await edit('a b\n\n**c**')
+    await placeCaretAfter(page, before)
+    await type(page, keys)
+    const devtools = await page.context().newCDPSession(page)
+    for (const text of ['n', 'に', 'にほ', 'にほん'])
+      await devtools.send('Input.imeSetComposition', {
+        text,
+        selectionStart: text.length,
+        selectionEnd: text.length,
+      })
+    await devtools.send('Input.insertText', { text: '日本' })
+    await expect.poll(() => readBody(page)).toBe(expected)
+  })
+
+  test('changes no byte of a post that is opened and updated, and says that it is live', async () => {
+    const body = "__a__ <em>b</em>\nc\\\nd  \n\n\n* e\n\n7) f\n7) g\n\n>h\n\n![i](<j k.png> 'l')\n"
+    const { id } = await fixture.post({ title: 'Old', body, status: 'published', webOnly: true })
+    const page = await open(`/admin/posts/${id}`)
+    await placeCaretAfter(page, '')
+    await type(page, `${'⟨ArrowRight⟩'.repeat(25)}⟨Control+Enter⟩`)
+    await waitForSaveStatus(page, 'Your changes are live')
+    expect((await fixture.readPost(id)).body).toBe(body)
+  })
+})
