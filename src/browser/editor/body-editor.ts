@@ -5,6 +5,7 @@ import { EditorState } from '@codemirror/state'
 import { dropCursor, EditorView, keymap, placeholder } from '@codemirror/view'
 
 import { selectCell } from '../markdown/commands.ts'
+import { composition, replayComposition } from '../markdown/composition.ts'
 import { insertLineBreak, insertParagraph, removeEmptyItem } from '../markdown/line-breaks.ts'
 import { copySelection, richInput } from '../markdown/rich-input.ts'
 import { markdownStyling } from '../markdown/styling.ts'
@@ -37,6 +38,18 @@ const findInPost = [
   EditorState.phrases.of({ Find: find, next, previous, close: done }),
 ]
 
+const compositionPollMs = 60
+
+/** Polls, because `compositionend` can precede the last change, and Chrome on Android sends it to an EditContext. */
+const compositionEnd = EditorView.updateListener.of(({ view, state, startState }) => {
+  if (!state.field(composition) || startState.field(composition)) return
+  const timer = setInterval(() => {
+    if (view.compositionStarted) return
+    clearInterval(timer)
+    view.dispatch(replayComposition(view.state))
+  }, compositionPollMs)
+})
+
 export function createBodyEditor(): EditorView {
   const textarea = requireElement('#body', HTMLTextAreaElement)
   const bar = requireElement('.writing-bar', HTMLElement)
@@ -44,6 +57,7 @@ export function createBodyEditor(): EditorView {
   textarea.before(toolbar)
   const view = replaceTextarea(textarea, [
     richInput,
+    compositionEnd,
     markdownStyling,
     keymap.of([
       { key: 'Enter', run: editImage },

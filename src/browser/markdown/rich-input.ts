@@ -9,6 +9,7 @@ import {
 } from '@codemirror/state'
 
 import type { TextChange } from '../shared/text-change.ts'
+import { composition, isComposed } from './composition.ts'
 import { deleteAtCaret, deleteRange } from './deletion.ts'
 import {
   editingState,
@@ -219,10 +220,17 @@ const inputFilter = EditorState.transactionFilter.of((transaction) => {
     return transaction.isUserEvent('select')
       ? [transaction, adjustSelection(transaction)]
       : transaction
+  if (isComposed(transaction)) return transaction
   const spec =
     /^(?:input\.(?:type|paste|drop)|delete|move\.drop)/.test(userEvent) && reinterpret(transaction)
   return spec ? { ...spec, userEvent, scrollIntoView: true } : transaction
 })
 
 /** Needs no DOM. */
-export const richInput: Extension = [markdownLanguage, editingState, addedItem, inputFilter]
+export const richInput: Extension = [
+  markdownLanguage,
+  editingState,
+  addedItem,
+  composition,
+  inputFilter,
+]
