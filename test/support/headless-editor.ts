@@ -12,6 +12,7 @@ import { toggleBlockFormat } from '../../src/browser/markdown/block-formats.ts'
 import { toggleInline } from '../../src/browser/markdown/commands.ts'
 import { formats } from '../../src/browser/markdown/inline-model.ts'
 import { insertLineBreak, insertParagraph } from '../../src/browser/markdown/line-breaks.ts'
+import { changeNesting } from '../../src/browser/markdown/list-nesting.ts'
 import { richInput } from '../../src/browser/markdown/rich-input.ts'
 
 const commands = {
@@ -20,6 +21,7 @@ const commands = {
   // These two use a view only if they are given one.
   Backspace: deleteCharBackward as StateCommand,
   Delete: deleteCharForward as StateCommand,
+  indent: changeNesting(1),
   strong: toggleInline(formats.strong),
   em: toggleInline(formats.em),
   code: toggleInline(formats.code),

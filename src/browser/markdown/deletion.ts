@@ -8,6 +8,7 @@ import { isImageLine } from './images.ts'
 import { inheritFormats, isEmphasis, readSelected } from './inline-model.ts'
 import { isInSourceBlock, type TextRange } from './language.ts'
 import { isBlankLine, readAdjacent, readLine, readNeighbour, type Line } from './lines.ts'
+import { nestItem } from './list-nesting.ts'
 import { replaceRange } from './replace-range.ts'
 
 /** Text that is typed next is bold or italic if the deleted text was. */
@@ -20,7 +21,7 @@ function joinLines(state: EditorState, line: Line, step: -1 | 1): TransactionSpe
   if (step < 0 && line.marker !== '' && !line.isContinuation) {
     const isInsideQuote =
       line.format === 'quote' && readAdjacent(state, line, -1)?.format === 'quote'
-    if (!isInsideQuote) return setBlockFormat(state, 'paragraph')
+    if (!isInsideQuote) return nestItem(state, -1) ?? setBlockFormat(state, 'paragraph')
   }
   const other = readNeighbour(state, line, step)
   if (other === undefined) return {}

@@ -29,6 +29,7 @@ import {
   toIndent,
   type Line,
 } from './lines.ts'
+import { nestItem } from './list-nesting.ts'
 import {
   clampToContent,
   hasText,
@@ -104,7 +105,8 @@ function startBlock(state: EditorState, line: Line): TransactionSpec | undefined
   const { text } = state.doc.lineAt(head)
   if (!line.isContinuation && (line.isEmpty || nextMarker(text) === '')) {
     if (!line.isEmpty) return { changes: { from: line.from, to: line.to, insert: '\n' } }
-    if (line.format !== 'paragraph') return setBlockFormat(state, 'paragraph')
+    if (line.format !== 'paragraph')
+      return nestItem(state, -1) ?? setBlockFormat(state, 'paragraph')
     return undefined
   }
   if (isList(line) || line.format === 'quote') {

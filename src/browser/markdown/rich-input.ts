@@ -38,6 +38,7 @@ import {
 } from './language.ts'
 import { addedItem } from './line-breaks.ts'
 import { hardBreak, isList, readLine, toIndent } from './lines.ts'
+import { nestItem } from './list-nesting.ts'
 import { clampToContent, findPadding, replaceRange, trimSelection } from './replace-range.ts'
 import { preserveLines } from './syntax.ts'
 
@@ -92,6 +93,10 @@ function typeText(transaction: Transaction, change: TextChange): TransactionSpec
   if (attached) return attached
   const pending = state.field(pendingFormats)
   const isSource = isEditingSource(state) || isInSourceBlock(state, from)
+  const line = insert === ' ' && !isSource && from === change.to ? readLine(state, from) : undefined
+  // The caret cannot get in front of a list marker, where Markdown's indentation goes.
+  if (line && isList(line) && !line.isEmpty && !line.isContinuation && from === line.content.from)
+    return (line.marker.startsWith(' ') ? undefined : nestItem(state, 1)) ?? {}
   const mayBeMarkdown =
     isSource || /[!-/:-@[-`{-~]/.test(insert) || state.sliceDoc(from - 1, from) === '('
   if (!pending?.length && from === change.to && mayBeMarkdown) {

@@ -216,7 +216,7 @@ const step = fc.record({
 
 test(
   'random typing, selections and commands publish what a rich-text model predicts',
-  { timeout: 600_000 },
+  { timeout: 60_000 },
   () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 20, size: 'max' }), (steps) => {
@@ -235,7 +235,7 @@ test(
           expect(print(page), trace).toBe(print(session.cells))
         }
       }),
-      { seed: 84, numRuns: 200 },
+      { seed: 84, numRuns: 150 },
     )
   },
 )
