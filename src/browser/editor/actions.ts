@@ -24,6 +24,8 @@ interface SaveResponse {
   /** Nothing was saved, because publishing needs confirmation. */
   readonly confirm?: boolean
   readonly next?: string
+  /** A co-author saved the draft at the same time. Saving the working copy again resolves the conflict. */
+  readonly repeat?: boolean
 }
 
 const text = messages.editorScript
@@ -38,10 +40,20 @@ const pending = new Set<string>()
 /** The editor itself is opening another page, such as the publish step. */
 let isNavigating = false
 
-async function submit(session: Session, content: Fields): Promise<Outcome> {
+async function captureDraft(session: Session): Promise<Fields> {
+  const content = { ...session.client.capture(), do: 'draft', ifDraft: 'yes' }
+  if (session.client.isPending) await session.sync()
+  return content
+}
+
+async function submit(session: Session, content: Fields, repeatsLeft = 2): Promise<Outcome> {
   const fields = { ...content, writer: session.writer }
   try {
-    const { parts, confirm, next } = await postForm<SaveResponse>(form.action, fields, true)
+    const { parts, confirm, next, repeat } = await postForm<SaveResponse>(form.action, fields, true)
+    if (repeat && repeatsLeft > 0) {
+      await session.sync()
+      return await submit(session, await captureDraft(session), repeatsLeft - 1)
+    }
     // The next sync removes the notice. A reload would lose the scroll position and the undo history.
     if (content['dismiss'] !== undefined) return { status: text.saved }
     if (confirm || next) {
@@ -76,8 +88,7 @@ async function saveWithoutPublishing(session: Session): Promise<void> {
   let content: Fields | undefined
   session.enqueue(async () => {
     // Captured after any earlier save has finished, so that it is based on that revision.
-    content ??= { ...session.client.capture(), do: 'draft', ifDraft: 'yes' }
-    if (session.client.isPending) await session.sync()
+    content ??= await captureDraft(session)
     const isRevision =
       form.querySelector(saveDraftButton) !== null && content['title']?.trim() !== ''
     return isRevision ? submit(session, content) : { status: text.saved }

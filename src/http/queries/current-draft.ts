@@ -2,6 +2,7 @@
 
 import { defaultFields, pickPostFields, type PostFields } from '../../../buckets/post-fields.ts'
 import type { PostView, WorkingCopyView } from '../../store/blog/blog.ts'
+import { withWorkingCopy } from '../../store/blog/current-draft.ts'
 import { applyFormValues, type PostFormValues } from '../../store/blog/form-values.ts'
 import type { AppContext } from '../context/app-context.ts'
 
@@ -16,15 +17,29 @@ export function previewFields(
   return applyFormValues(values, pickPostFields(post), web.layoutCache.cached().settings.kinds)
 }
 
-/** @returns undefined unless the post is a draft with unsaved changes. */
-export async function readDraftChanges(
+/** Whether a post or revision is still the empty one that a draft starts with. */
+export const hasNoSavedText = ({ title, body }: PostFields): boolean => title === '' && body === ''
+
+export interface CurrentContent {
+  /** The post as its authors know it. `revision` is still that of the saved post. */
+  readonly current: PostView
+  /** The working copy, if `current` has unsaved changes from it. */
+  readonly copy: WorkingCopyView | undefined
+}
+
+/** Use this wherever the admin shows or changes a post's content: a draft's saved revision can be old, or empty. */
+export async function readCurrentContent(
   web: AppContext,
-  { id, status }: PostView,
+  post: PostView,
   options?: { readonly isStrict: boolean },
-): Promise<WorkingCopyView | undefined> {
-  return status === 'draft'
-    ? web.blog.workingCopies.readChanged(id, getTimeZone(web), options)
+): Promise<CurrentContent> {
+  const isDraft = post.status === 'draft' || (post.status === 'deleted' && hasNoSavedText(post))
+  const copy = isDraft
+    ? await web.blog.workingCopies.readChanged(post.id, getTimeZone(web), options)
     : undefined
+  if (copy === undefined) return { current: post, copy }
+  const current = withWorkingCopy(post, copy, web.layoutCache.cached().settings.kinds)
+  return { current: { ...current, savedAt: new Date(copy.changedAtMs).toISOString() }, copy }
 }
 
 /** Renders a post for a preview. `fields` is `post` itself unless it is a draft with unsaved changes. */

@@ -17,13 +17,14 @@ export async function readFileUsage(
   blog: Blog,
   fileId: string,
   cursor: string | undefined,
+  readTitle: (post: PostView) => string | Promise<string> = ({ title }) => title,
 ): Promise<FileUsage> {
   const { postIds, ...page } = await blog.media.usage(fileId, cursor)
   const posts = await mapConcurrent(postIds, limits.storeConcurrency, async (id) => {
     const post = await blog.posts.read(id)
     return post === undefined
       ? []
-      : [{ id, title: post.title, slug: post.slug, status: post.status }]
+      : [{ id, title: await readTitle(post), slug: post.slug, status: post.status }]
   })
   const inSettings = findMediaUrls(JSON.stringify(await blog.settings())).some(
     ({ mark }) => toShortHash(mark) === toShortHash(fileId),

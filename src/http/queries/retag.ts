@@ -1,11 +1,13 @@
-/** Changes the tags of many posts. Each post gets an ordinary save of its tags, which merges with concurrent edits. */
+/** Changes the tags of many posts. Each gets an ordinary save or autosave of its tags, which merges with other edits. */
 
 import { tagDisplayNames, tagKey } from '../../../buckets/names.ts'
 import { mapConcurrent } from '../../kernel/async.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
+import { formatTagList } from '../../kernel/tag-list.ts'
 import type { Blog, PostInput, PostView } from '../../store/blog/blog.ts'
 import type { AppContext } from '../context/app-context.ts'
+import { readCurrentContent } from './current-draft.ts'
 
 /** Proxies time out after a minute, so a longer job continues in another request. */
 const requestMsMax = 20_000
@@ -26,7 +28,7 @@ export type TaggedPost = Pick<PostView, 'tags' | 'tagNames' | 'updatedAt'>
 /** The index of a source, and the position within it. */
 export const retagCursorPattern: RegExp = new RegExp(`^([0-${sources.length - 1}]):(.*)$`)
 
-interface TagChange {
+export interface TagChange {
   readonly add: readonly string[]
   readonly remove: readonly string[]
 }
@@ -36,6 +38,8 @@ interface RetagRequest {
   readonly tag: string
   readonly by: string
   readonly cursor?: string | undefined
+  /** Receives the inverse of each change to a working copy, which the post's history does not record. */
+  readonly onAutosave?: (id: string, inverse: TagChange) => void
 }
 
 export interface RetagResult {
@@ -62,10 +66,28 @@ export function planRetag(
   return { input: { tags, tagNames: tags, revisedAt: post.updatedAt }, added, removed }
 }
 
+/**
+ * Changes a draft's working copy if its tags are unsaved. Otherwise it follows the save of the post.
+ *
+ * @returns the inverse change, or undefined if nothing was written.
+ */
+export async function retagWorkingCopy(
+  blog: Pick<Blog, 'workingCopies'>,
+  { post, current }: Record<'post' | 'current', PostView>,
+  change: TagChange,
+  by: string,
+): Promise<TagChange | undefined> {
+  const planned = planRetag(current, change)
+  const isSaved = tagDisplayNames(current).join('\n') === tagDisplayNames(post).join('\n')
+  if (planned === undefined || isSaved) return undefined
+  await blog.workingCopies.setTags(post.id, by, formatTagList(planned.input.tags ?? []))
+  return { add: planned.removed, remove: planned.added }
+}
+
 async function readCandidates(
   blog: Blog,
   source: (typeof sources)[number],
-  tag: string,
+  { tag, by }: RetagRequest,
   cursor: string | undefined,
 ): Promise<{ ids: readonly string[]; next: string | null }> {
   const paging = { limit: limits.adminPagePosts, cursor }
@@ -73,26 +95,31 @@ async function readCandidates(
     const { entries, next } = await blog.listings.page({ kind: 'tag', tag }, paging)
     return { ids: entries.map(({ id }) => id), next }
   }
-  const { posts, next, unread } = await blog.adminPosts.page({ ...source, ...paging })
+  const { posts, next, unread } = await blog.adminPosts.page({ ...source, ...paging, viewer: by })
   const tagged = posts.filter(({ tags }) => tags.includes(tag))
   return { ids: [...tagged.map(({ id }) => id), ...unread], next }
 }
 
 /** Changes the posts that have a tag, except deleted ones, until the time limit. */
 export async function retagPosts(
-  { blog, clock }: AppContext,
-  { tag, by, cursor = '' }: RetagRequest,
+  web: AppContext,
+  { tag, by, cursor = '', onAutosave }: RetagRequest,
   changeOf: (id: string) => Promise<TagChange | undefined>,
 ): Promise<RetagResult> {
+  const { blog, clock } = web
   async function retag(id: string): Promise<'changed' | 'failed' | 'skipped'> {
     const post = await blog.posts.read(id)
-    if (post === undefined || post.status === 'deleted' || !post.tags.includes(tag))
-      return 'skipped'
+    if (post === undefined || post.status === 'deleted') return 'skipped'
+    const { current } = await readCurrentContent(web, post)
+    if (!current.tags.includes(tag)) return 'skipped'
     // Crossposts are managed on their own page.
     if (post.carries !== undefined) return 'failed'
     const change = await changeOf(id)
-    const planned = change && planRetag(post, change)
-    if (planned === undefined) return 'skipped'
+    if (change === undefined) return 'skipped'
+    const inverse = await retagWorkingCopy(blog, { post, current }, change, by)
+    if (inverse !== undefined) onAutosave?.(id, inverse)
+    const planned = post.tags.includes(tag) ? planRetag(post, change) : undefined
+    if (planned === undefined) return inverse === undefined ? 'skipped' : 'changed'
     const ifMatch = post.revision.split('.')
     const saved = await blog.posts.save(id, planned.input, {
       ifMatch,
@@ -109,7 +136,7 @@ export async function retagPosts(
   const [, first = '0', firstPosition = ''] = retagCursorPattern.exec(cursor) ?? []
   let [index, position] = [Number(first), firstPosition]
   for (let source = sources[index]; source !== undefined; source = sources[index]) {
-    const { ids, next } = await readCandidates(blog, source, tag, position || undefined)
+    const { ids, next } = await readCandidates(blog, source, { tag, by }, position || undefined)
     await mapConcurrent(ids, limits.storeConcurrency, async (id) => {
       if (visited.has(id)) return
       visited.add(id)

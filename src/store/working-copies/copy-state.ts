@@ -4,6 +4,7 @@ import type { StoredDocument } from '../../../buckets/collaboration/copies.ts'
 import { isEmptyDraft } from '../../../buckets/posts/schema.ts'
 import { wordPatches } from '../../../buckets/text/patches.ts'
 import { InvalidInputError } from '../../kernel/errors.ts'
+import { reason } from '../../kernel/faults.ts'
 import { limits } from '../../kernel/limits.ts'
 import { zoneName } from '../../kernel/time-zone.ts'
 import { isFieldEntry } from '../../sync/document.ts'
@@ -43,7 +44,8 @@ const measure = (changes: FieldValues): number =>
 function requireFits(bytes: number): void {
   if (bytes <= contentBytesMax) return
   const message = `is larger than ${contentBytesMax} bytes and was not autosaved; shorten it`
-  throw new InvalidInputError([{ field: 'body', message }])
+  const { fault } = reason('bytes', { count: limits.postBodyBytesMax })
+  throw new InvalidInputError([{ field: 'body', message, fault }])
 }
 
 /** @param deletions - an upper bound on the deleted characters, which spares ordinary typing the diff. */
@@ -139,6 +141,11 @@ export class CopyState {
     if (hasOverlap) this.#reportOverlap(document.content)
     else this.snapshots.take('restore', document.content)
     document.edit(account, { ...Object.fromEntries(changed), ...texts })
+  }
+
+  setTags(account: string, tags: string): void {
+    requireFieldsFit([['tags', tags]], [])
+    this.#ensureDocument(account).edit(account, { tags })
   }
 
   restore(account: string, changes: FieldValues): void {

@@ -186,6 +186,7 @@ export function openWorkingCopies(options: Options): InternalWorkingCopies {
     },
 
     merge: (postId, account, edit) => update(postId, (state) => state.merge(account, edit)),
+    setTags: (postId, account, tags) => update(postId, (state) => state.setTags(account, tags)),
     restore: (postId, account, changes) =>
       update(postId, (state) => state.restore(account, changes)),
     discard: (postId, version) => update(postId, (state) => state.discard(version)),

@@ -14,7 +14,7 @@ import { ignoreStoreError } from '../../../kernel/errors.ts'
 import { limits } from '../../../kernel/limits.ts'
 import { isId } from '../../../kernel/ids.ts'
 import type { PostInput, PostView, SaveOptions } from '../../../store/blog/blog.ts'
-import { formatPlural, useAdminMessages, useLocale } from '../../i18n/locale.ts'
+import { formatPlural } from '../../i18n/locale.ts'
 import type { AdminFormContext, AdminContext } from '../common/admin-page.tsx'
 import { Button } from '../common/field.tsx'
 import { hasRole, requireRole } from '../common/signed-in.ts'
@@ -24,16 +24,19 @@ import { readPlan } from '../publishing/plan.ts'
 import { saveOrPublish } from '../publishing/publish.ts'
 import { findPosts, listPath, readListView, type ListView } from './find-posts.ts'
 import { parseTagList, formatTagList } from './post-form.ts'
-import { readDraftChanges } from '../../queries/current-draft.ts'
+import { readCurrentContent } from '../../queries/current-draft.ts'
 import {
   planRetag,
   renameTag,
   retagPosts,
+  retagWorkingCopy,
   type RetagResult,
+  type TagChange,
   type TaggedPost,
 } from '../../queries/retag.ts'
 import { checkPostInput } from '../../../store/blog/post-input.ts'
 import { readSeen, reversesUnseenStatus, toPostsVersion } from '../common/seen.ts'
+import { readPostName } from './listed-copies.tsx'
 import { buildInput } from './build-input.ts'
 import { lacksListedRevision, readBase, readChangeable } from './bulk-access.tsx'
 
@@ -76,6 +79,8 @@ interface Renamed {
   /** The period in which the rename ran, in epoch ms. */
   readonly sinceMs: number
   readonly untilMs: number
+  /** The inverse changes for drafts whose tags were only autosaved. The URL has room for `selectedMax`. */
+  readonly autosaved?: readonly (readonly [id: string, inverse: TagChange])[]
   /** The position at which an unfinished undo resumes. */
   readonly cursor?: string | undefined
 }
@@ -97,11 +102,34 @@ function plan(post: PostView, change: Change): { input: PostInput; back: Change 
   return planTags(post, change)
 }
 
-function planTags(post: TaggedPost, { tag = '', untag = '' }: Change): ReturnType<typeof plan> {
+function parseTagChange(post: TaggedPost, { tag = '', untag = '' }: Change): TagChange {
   // The field suggests existing tags without quotes, even if they contain a comma.
   const parse = (text: string): readonly string[] =>
     tagDisplayNames(post).includes(text) ? [text] : parseTagList(text).slice(0, limits.tagsMax + 1)
-  const planned = planRetag(post, { add: parse(tag), remove: parse(untag) })
+  return { add: parse(tag), remove: parse(untag) }
+}
+
+/** Changes the tags that a draft has only autosaved. @returns the inverse change, if it changed any. */
+async function retagDraft(
+  { web, signedIn }: AdminContext,
+  post: PostView,
+  change: Change,
+): Promise<{ back?: Change }> {
+  if (change.status !== undefined) return {}
+  const { current } = await readCurrentContent(web, post)
+  const inverse = await retagWorkingCopy(
+    web.blog,
+    { post, current },
+    parseTagChange(current, change),
+    signedIn.name,
+  )
+  return inverse
+    ? { back: { tag: formatTagList(inverse.add), untag: formatTagList(inverse.remove) } }
+    : {}
+}
+
+function planTags(post: TaggedPost, change: Change): ReturnType<typeof plan> {
+  const planned = planRetag(post, parseTagChange(post, change))
   if (planned === undefined) return undefined
   const { input, added, removed } = planned
   return { input, back: { tag: formatTagList(removed), untag: formatTagList(added) } }
@@ -166,8 +194,8 @@ async function readForPublishing(
   // Without a version, only the list of deleted posts is known to have displayed a deletion.
   if (seen === undefined && post.status === 'deleted' && context.c.req.query('shelf') !== 'deleted')
     return { post, isSkipped: true }
-  const copy = await readDraftChanges(context.web, post, { isStrict: true })
-  if ((copy?.values ?? post).title.trim() === '') return { ...target, isUntitled: true }
+  const { current, copy } = await readCurrentContent(context.web, post, { isStrict: true })
+  if (current.title.trim() === '') return { ...target, isUntitled: true }
   if (copy === undefined) return target
   if (copy.basedOn.join('.') !== post.revision) return undefined
   const content = await buildInput(context, id, copy.values, post)
@@ -188,6 +216,7 @@ async function changeEach(
 ): Promise<Outcome | Response> {
   const targets = await mapConcurrent(changes, limits.storeConcurrency, read)
   const saves: (IntendedSave & { readonly back?: Change | undefined })[] = []
+  const autosaved: Outcome['undo'][number][] = []
   let failed = 0
   const skipped: string[] = []
   let scheduled = 0
@@ -210,7 +239,12 @@ async function changeEach(
     // The post may be public on replicas that this server has not read.
     const { status = 'published' } = change
     const input = planned?.input ?? (status === 'published' ? undefined : { status })
-    if (input === undefined) continue
+    const draft = await retagDraft(context, post, change).catch(ignoreStoreError)
+    if (input === undefined) {
+      if (draft === undefined) failed++
+      else if (draft.back) autosaved.push([id, draft.back])
+      continue
+    }
     saves.push({
       id,
       post,
@@ -219,7 +253,7 @@ async function changeEach(
       writers: together?.writers,
       isFromStore: true,
       wasPublished: context.form.has('undo') && toPostsVersion([post]) === seen,
-      back: planned?.back,
+      back: draft?.back ?? planned?.back,
     })
   }
   const untitled = targets.filter((target) => target?.isUntitled === true).length
@@ -233,6 +267,7 @@ async function changeEach(
     if (saved === undefined || back === undefined) return []
     return [back.status === undefined ? [id, back] : [id, back, toVersion(saved.own)]]
   })
+  undo.push(...autosaved)
   failed += results.filter((saved) => saved === undefined).length
   // The response to a repeated confirmation also counts the posts that the first one published.
   const repeated = (readPlan(context) ?? []).filter(({ id }) =>
@@ -270,12 +305,16 @@ async function rename(context: AdminFormContext, from: string, name: string): Pr
   const to = tagKey(name)
   // A rename that took several requests is undone as a whole.
   const previous = verifyOutcome(context, context.form.get('begun') ?? '')?.renamed
-  const sinceMs = previous?.from === from && previous.to === to ? previous.sinceMs : clock.nowMs()
-  const outcome = toOutcome(
-    await renameTag(context.web, { tag: from, by: context.signedIn.name }, name),
-  )
+  const begun = previous?.from === from && previous.to === to ? previous : undefined
+  const sinceMs = begun?.sinceMs ?? clock.nowMs()
+  const autosaved = [...(begun?.autosaved ?? [])]
+  const onAutosave = (id: string, inverse: TagChange): void => {
+    if (autosaved.length < selectedMax) autosaved.push([id, inverse])
+  }
+  const request = { tag: from, by: context.signedIn.name, onAutosave }
+  const outcome = toOutcome(await renameTag(context.web, request, name))
   if (outcome.changed === 0) return outcome
-  return { ...outcome, renamed: { from, to, sinceMs, untilMs: clock.nowMs() } }
+  return { ...outcome, renamed: { from, to, sinceMs, untilMs: clock.nowMs(), autosaved } }
 }
 
 async function undoRename(context: AdminContext, renamed: Renamed): Promise<Outcome> {
@@ -286,6 +325,8 @@ async function undoRename(context: AdminContext, renamed: Renamed): Promise<Outc
     context.web,
     { tag: to, by: context.signedIn.name, cursor: renamed.cursor },
     async (id) => {
+      const inverse = renamed.autosaved?.find(([draft]) => draft === id)?.[1]
+      if (inverse !== undefined) return inverse
       const { revisions = [] } = (await posts.revisions(id, { limit: revisionsSearched })) ?? {}
       const [parent] =
         revisions.findLast(({ by, savedAt, changed }) => {
@@ -419,82 +460,9 @@ export function BulkActionNotice({
 
 export async function readSkippedTitles(context: AdminContext): Promise<readonly string[]> {
   const ids = verifyOutcome(context, context.c.req.query('done'))?.skipped ?? []
-  const posts = await mapConcurrent(ids, limits.storeConcurrency, (id) =>
-    readChangeable(context, id),
-  )
-  return posts.flatMap((post) =>
-    typeof post === 'object' ? post.title || context.locale.admin.autosaves.untitled : [],
-  )
-}
-
-/** The bulk action buttons. @param props.ids - the ids of all selectable posts on the page. */
-export function BulkActionBar(props: {
-  view: ListView
-  ids: readonly string[]
-  mayPublish: boolean
-}): Child {
-  const { view, ids, mayPublish } = props
-  const locale = useLocale()
-  const { posts: messages, editorBar, moderation } = useAdminMessages()
-  const isDeleted = view.shelf === 'deleted'
-  return (
-    <fieldset class="bar">
-      <legend class="unseen">{moderation.bulkActions}</legend>
-      <input type="checkbox" id="every" name="every" value={ids.join(' ')} />
-      <label for="every">{formatPlural(locale, messages.selectAll, ids.length)}</label>
-      <div class="for-ticked">
-        <span class="acts">
-          {/* This comes first, because Enter in the field activates the form's first button. */}
-          <input
-            name="tag"
-            type="text"
-            list="known-tags"
-            maxlength={limits.tagCharsMax}
-            aria-label={messages.tag}
-            placeholder={messages.tag}
-          />
-          <Button name="do" value="tag" label={messages.addTag} />
-          <Button name="do" value="untag" label={messages.removeTag} />
-        </span>
-        <span class="acts">
-          {mayPublish ? (
-            <Button name="do" value="published" label={editorBar.actions.publish} />
-          ) : null}
-          <Button
-            name="do"
-            value="draft"
-            label={isDeleted ? editorBar.actions.restore : editorBar.actions.unpublish}
-          />
-          {isDeleted ? null : (
-            <Button name="do" value="deleted" class="danger" label={editorBar.actions.delete} />
-          )}
-        </span>
-      </div>
-    </fieldset>
-  )
-}
-
-export function RenameTag(props: { context: AdminContext; view: ListView; name: string }): Child {
-  const { context, view, name } = props
-  const messages = useAdminMessages().posts
-  return (
-    <form method="post" action={listPath(view)} class="find rename">
-      <input type="hidden" name="begun" value={context.c.req.query('done')} />
-      <label for="rename">{messages.renameTo}</label>
-      <input
-        id="rename"
-        name="rename"
-        type="text"
-        value={name}
-        list="known-tags"
-        maxlength={limits.tagCharsMax}
-        aria-describedby="rename-hint"
-        required
-      />
-      <Button label={messages.rename} />
-      <p class="hint" id="rename-hint">
-        {messages.renameHint}
-      </p>
-    </form>
-  )
+  const names = await mapConcurrent(ids, limits.storeConcurrency, async (id) => {
+    const post = await readChangeable(context, id)
+    return typeof post === 'object' ? readPostName(context, post) : []
+  })
+  return names.flat()
 }

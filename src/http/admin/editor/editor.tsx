@@ -54,9 +54,9 @@ import {
 import { readVersions } from './store-autosave.ts'
 import { draftName, readUnfinished, UnfinishedPosts } from './autosave-notices.tsx'
 import { Notice, linkTo } from '../common/components.tsx'
-import { getTimeZone, previewFields, readDraftChanges } from '../../queries/current-draft.ts'
+import { getTimeZone, readCurrentContent } from '../../queries/current-draft.ts'
 import { PresenceNotice, readOtherEditors } from './presence.tsx'
-import { savePost } from './save-post.ts'
+import { isMergedInCopy, savePost } from './save-post.ts'
 import { applyCopyAction, isCopyAction } from './working-copy-actions.ts'
 import { readCopyNotices, readUnpublishedChanges } from './working-copy-notices.tsx'
 
@@ -122,8 +122,7 @@ async function readDuplicatedFields({ web, c, signedIn }: AdminContext): Promise
   if (id === undefined) return {}
   const post = requireFound(await web.blog.posts.read(id, { seen: [] }))
   requirePostAccess(signedIn, post)
-  const copy = await readDraftChanges(web, post)
-  const fields = copy === undefined ? pickPostFields(post) : previewFields(web, copy.values, post)
+  const fields = pickPostFields((await readCurrentContent(web, post)).current)
   return { ...fields, slug: '', aliases: [], publishedAt: null, relations: [], pinned: false }
 }
 
@@ -206,7 +205,11 @@ export async function save(context: AdminFormContext): Promise<Response> {
     const action = readPlan(context)?.[0]?.action === 'publish' ? 'publish' : readSaveAction(form)
     const sent = readFormValues(form)
     if (wantsJson(c)) {
-      return c.json(await buildSaveResponse(context, saved, sent, action))
+      const repeat = form.has('ifDraft') && (await isMergedInCopy(context, saved.post))
+      return c.json({
+        ...(await buildSaveResponse(context, saved, sent, action)),
+        ...(repeat && { repeat }),
+      })
     }
     const done = sealSave(await buildSaveOutcome(context, saved, sent, action), web.config.secret)
     return c.redirect(`${editorPath(id)}?done=${done}`, 303)

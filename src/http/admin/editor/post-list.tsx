@@ -57,7 +57,8 @@ import {
 import { EmailStatus, readEmailStatuses, type EmailStatuses } from './email-status.tsx'
 import { KnownTags } from './editor-page.tsx'
 import { BaseRevisions } from './bulk-access.tsx'
-import { readSkippedTitles, BulkActionNotice, BulkActionBar, RenameTag } from './bulk-actions.tsx'
+import { BulkActionNotice, readSkippedTitles } from './bulk-actions.tsx'
+import { BulkActionBar, RenameTag } from './bulk-controls.tsx'
 import { mapCheckboxes, getDisplayStatus } from './post-form.ts'
 import { draftName } from './autosave-notices.tsx'
 import { readChangedCopies, withDraftChanges } from './listed-copies.tsx'
@@ -198,7 +199,12 @@ function PostDate({ post, ...props }: EntryProps): Child {
   const dates = useDates()
   const time = dates.exactDate(post.publishedAt ?? '')
   const saved = dates.exactDate(post.savedAt)
-  const showsEditor = !['', systemActors.merge, props.context.signedIn.name].includes(post.savedBy)
+  const showsEditor = ![
+    '',
+    systemActors.merge,
+    systemActors.slugs,
+    props.context.signedIn.name,
+  ].includes(post.savedBy)
   return (
     <>
       {status === 'published'

@@ -1,4 +1,4 @@
-/** Lists, above a preview, what the renderer rejected and which local links are broken. */
+/** Lists, above a preview and on the publish step, what the renderer rejected and which local links are broken. */
 
 import type { Child } from 'hono/jsx'
 

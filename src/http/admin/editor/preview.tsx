@@ -17,7 +17,7 @@ import { wantsJson, type AdminFormContext, type AdminContext } from '../common/a
 import { requireEditablePost, getPostId } from '../common/post-access.ts'
 import { toPostInput, parseFormDate, readFormValues } from './post-form.ts'
 import { previewWarnings } from './preview-warnings.tsx'
-import { getTimeZone, readDraftChanges, renderCurrentDraft } from '../../queries/current-draft.ts'
+import { getTimeZone, readCurrentContent, renderCurrentDraft } from '../../queries/current-draft.ts'
 
 /** Marks the notice with the user's language, because the surrounding page uses the blog's. */
 function previewNotice({ web, locale }: AdminContext, message: string): Child {
@@ -38,7 +38,7 @@ export async function showSaved(context: AdminContext): Promise<Response> {
     .readConfirmed(post.id, getTimeZone(web))
     .catch(ignoreUnsettled)
   const isConfirmed = confirmed?.post.revision === post.revision
-  const copy = isConfirmed ? confirmed.copy : await readDraftChanges(web, post)
+  const copy = isConfirmed ? confirmed.copy : (await readCurrentContent(web, post)).copy
   const { fields, rendered } = await renderCurrentDraft(web, post, copy)
   const message = copy === undefined ? editor.previewSaved : editor.previewUnsaved
   const notice = previewNotice(

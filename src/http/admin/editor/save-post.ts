@@ -85,6 +85,18 @@ async function prepare(context: AdminFormContext): Promise<PreparedSave> {
   return prepared ?? { ...unprepared, version: unsynced === undefined ? shown : undefined }
 }
 
+/** Whether the post's conflicts are only between simultaneous saves of its working copy. Another save resolves those. */
+export async function isMergedInCopy(context: AdminFormContext, post: PostView): Promise<boolean> {
+  if (post.conflicts.length === 0) return false
+  const { web, signedIn } = context
+  const { workingCopies } = web.blog
+  const copy = await attempt(context, workingCopies.read(post.id, getTimeZone(web)))
+  const prepared =
+    copy &&
+    (await attempt(context, workingCopies.prepareSave(post.id, signedIn.name, copy.version)))
+  return post.conflicts.every(({ id }) => prepared?.resolves.includes(id))
+}
+
 /** The path that leads back to the editor. It has the selected audience, unless that is the default. */
 export function formatEditorPath(
   context: AdminFormContext,

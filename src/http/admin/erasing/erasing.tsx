@@ -29,6 +29,8 @@ import {
 import { english, fill, fillWith } from '../../i18n/messages.ts'
 import { erasingPath } from '../common/paths.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
+import { readPostName } from '../editor/listed-copies.tsx'
+import { ignoreStoreError } from '../../../kernel/errors.ts'
 import { Button, Field, Submit, Hidden } from '../common/field.tsx'
 import { Notice, UnreadableRecords } from '../common/components.tsx'
 
@@ -292,5 +294,8 @@ async function find(
   if (found === undefined) return show(context, { formError: messages.notFound, submitted })
   if (found.accounts.includes(context.signedIn.name))
     return show(context, { formError: messages.ownAccount })
-  return show(context, { found, isUnconfirmed })
+  const isUntitled = target?.kind === 'post' && found.title === ''
+  const draft = isUntitled && (await context.web.blog.posts.read(target.id).catch(ignoreStoreError))
+  const title = draft ? await readPostName(context, draft) : found.title
+  return show(context, { found: { ...found, title }, isUnconfirmed })
 }

@@ -11,6 +11,7 @@ import { adminPage, type AdminContext, type AdminFormContext } from '../common/a
 import { Notice } from '../common/components.tsx'
 import { Button, Hidden } from '../common/field.tsx'
 import { editorPath, withQuery } from '../common/paths.ts'
+import { readPostName } from '../editor/listed-copies.tsx'
 import { deletePath, path as libraryPath } from './media.tsx'
 
 const unknownUsage: FileUsage = { posts: [], inSettings: false, isReliable: false, next: null }
@@ -23,7 +24,9 @@ export async function confirmFileDeletion(context: AdminContext): Promise<Respon
   if (file === undefined) return c.redirect(libraryPath, 303)
   const cursor = c.req.query('cursor')
   // Index queries can fail during a partition, which must not prevent a deletion.
-  const usage = await readFileUsage(web.blog, file.hash, cursor).catch((error: unknown) => {
+  const usage = await readFileUsage(web.blog, file.hash, cursor, (post) =>
+    readPostName(context, post),
+  ).catch((error: unknown) => {
     if (isStoreOutage(error)) return unknownUsage
     throw error
   })
@@ -70,9 +73,9 @@ function Usage({
         <>
           <h2>{messages.usedBy}</h2>
           <ul>
-            {posts.map(({ id, title, slug }) => (
+            {posts.map(({ id, title }) => (
               <li>
-                <a href={editorPath(id)}>{title || slug || id}</a>
+                <a href={editorPath(id)}>{title}</a>
               </li>
             ))}
           </ul>

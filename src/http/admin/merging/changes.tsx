@@ -8,7 +8,7 @@ import type { Child } from 'hono/jsx'
 import { defaultFields, type PostFields } from '../../../../buckets/post-fields.ts'
 import type { WorkingCopyView } from '../../../store/blog/blog.ts'
 import { useAdminMessages } from '../../i18n/locale.ts'
-import { previewFields } from '../../queries/current-draft.ts'
+import { hasNoSavedText, previewFields } from '../../queries/current-draft.ts'
 import { requireFound } from '../../request/problem.ts'
 import { adminPage, type AdminContext } from '../common/admin-page.tsx'
 import { SavedAt } from '../common/components.tsx'
@@ -29,20 +29,22 @@ function Comparison(props: {
   readonly copy: WorkingCopyView
   readonly before: PostFields
   readonly after: PostFields
-  readonly button: Record<'name' | 'value' | 'label', string>
+  readonly button: Record<'name' | 'value' | 'label', string> | undefined
   readonly hint: string
 }): Child {
   const { copy, before, after } = props
   const { sameContent, from, to } = useAdminMessages().compare
   return (
     <>
-      <form method="post" action={editorPath(copy.postId)} class="bring-back">
-        <Hidden copy={copy.version} />
-        <p>
-          <Button {...props.button} />
-        </p>
-        <p class="hint">{props.hint}</p>
-      </form>
+      {props.button && (
+        <form method="post" action={editorPath(copy.postId)} class="bring-back">
+          <Hidden copy={copy.version} />
+          <p>
+            <Button {...props.button} />
+          </p>
+          <p class="hint">{props.hint}</p>
+        </form>
+      )}
       <FieldDifferences before={before} after={after} />
       {before.body === after.body ? (
         <p class="empty">{sameContent}</p>
@@ -88,7 +90,8 @@ export async function showChanges(context: AdminContext): Promise<Response> {
         copy={copy}
         before={saved}
         after={current}
-        button={button}
+        // Discarding would leave an empty draft.
+        button={post && hasNoSavedText(post) ? undefined : button}
         hint={messages.discardHint}
       />,
     )

@@ -135,6 +135,8 @@ function GraphRail({
 export interface HistoryPageProps {
   readonly post: PostView
   readonly revisions: readonly RevisionSummary[]
+  /** The ids of the revisions that make up the current content. */
+  readonly heads: readonly string[]
   /** Cursor of the next page; null: this is the last one. */
   readonly next: string | null
   /** Whether this is not the first page. */
@@ -237,7 +239,7 @@ function Choices({ revision, displayNameOf, at }: RowProps): Child {
 
 function Row(props: RowProps): Child {
   const { post, revision, revisions, graph, displayNameOf } = props
-  const isHead = post.revision.split('.').includes(revision.id)
+  const isHead = props.heads.includes(revision.id)
   const row = graph.rows[props.at]
   const save = revisionLabel(revision, displayNameOf)
   const { id, by, savedAt, parents } = revision

@@ -11,8 +11,9 @@
 import type { Child } from 'hono/jsx'
 import { isDeepStrictEqual } from 'node:util'
 
-import type { PostFields } from '../../../../buckets/posts/schema.ts'
-import type { PostView } from '../../../store/blog/blog.ts'
+import { postFieldNames } from '../../../../buckets/post-fields.ts'
+import { isEmptyDraft, type PostFields } from '../../../../buckets/posts/schema.ts'
+import type { PostView, RevisionSummary } from '../../../store/blog/blog.ts'
 import type { RevisionView } from '../../../store/blog/revision-views.ts'
 import type { AppContext } from '../../context/app-context.ts'
 import { requireFound, WebError } from '../../request/problem.ts'
@@ -30,13 +31,20 @@ import {
 import { Tabs, SavedAt } from '../common/components.tsx'
 import { loadDisplayNames } from '../common/display-names.ts'
 import { TextDifferences, FieldDifferences } from '../diff/diff-view.tsx'
-import { getTimeZone, previewFields } from '../../queries/current-draft.ts'
+import {
+  getTimeZone,
+  hasNoSavedText,
+  previewFields,
+  readCurrentContent,
+  type CurrentContent,
+} from '../../queries/current-draft.ts'
 import { saveOrPublish } from '../publishing/publish.ts'
 import { readBaseRevisions, toFormValues } from '../editor/post-form.ts'
 import { readArchivedAutosaves, readAutosaves, AutosaveDiff } from '../editor/autosave-notices.tsx'
 import { HistoryPage } from './history-page.tsx'
 import { Button, Hidden } from '../common/field.tsx'
 import { ignoreStoreError } from '../../../kernel/errors.ts'
+import { systemActors } from '../../../kernel/reserved-names.ts'
 import { readEditableCopy } from '../editor/working-copy-actions.ts'
 import { readSnapshotHistory } from './changes.tsx'
 
@@ -159,6 +167,39 @@ async function showAutosavesOnly(context: AdminContext): Promise<Response> {
   })
 }
 
+/** Omits revisions without content, and starts with a draft's autosaved changes as the revision `now`. */
+function listVersions(
+  revisions: readonly RevisionSummary[],
+  post: PostView,
+  content: CurrentContent | undefined,
+): readonly RevisionSummary[] {
+  const all = [...revisions]
+  if (content?.copy !== undefined) {
+    const { current, copy } = content
+    const [by = '', ...others] = copy.writers
+    const { savedAt, title, slug } = current
+    const changed = postFieldNames.filter((name) => !isDeepStrictEqual(current[name], post[name]))
+    all.unshift({
+      id: 'now',
+      parents: post.revision.split('.'),
+      by,
+      with: others,
+      savedAt,
+      title,
+      slug,
+      changed,
+      opened: 0,
+      settled: 0,
+      ...(!isDeepStrictEqual(current.relations, post.relations) && { isRelated: true }),
+      ...(!isDeepStrictEqual(current.data, post.data) && { hasNewData: true }),
+    })
+  }
+  const empty = new Set(revisions.filter(isEmptyDraft).map(({ id }) => id))
+  return all
+    .filter(({ id }) => !empty.has(id))
+    .map((each) => ({ ...each, parents: each.parents.filter((id) => !empty.has(id)) }))
+}
+
 export async function showHistory(context: AdminContext): Promise<Response> {
   const { web, c, locale } = context
   const post = await readEditablePost(context)
@@ -172,17 +213,25 @@ export async function showHistory(context: AdminContext): Promise<Response> {
   const page = requireFound(found)
   const copy =
     cursor === undefined ? await readEditableCopy(context, post).catch(ignoreStoreError) : undefined
-  const snapshots = await readSnapshotHistory(context, copy)
-  const current = (post.status === 'draft' ? copy?.values : undefined) ?? post
+  const content = await readCurrentContent(web, post).catch(ignoreStoreError)
+  const { current = post } = content ?? {}
+  const revisions = listVersions(page.revisions, post, cursor === undefined ? content : undefined)
+  // Without a saved text, there is nothing to compare the changes with or to go back to.
+  const snapshots = await readSnapshotHistory(
+    context,
+    copy && hasNoSavedText(post) ? { ...copy, isChanged: false } : copy,
+  )
   return adminPage(context, {
     title: fill(locale.admin.history.title, { post: quoteTitle(current, locale.admin) }),
     children: (
       <>
         <HistoryPage
           post={post}
-          {...page}
+          revisions={revisions}
+          next={page.next}
+          heads={content?.copy ? ['now'] : post.revision.split('.')}
           isContinued={cursor !== undefined}
-          displayNameOf={await loadDisplayNames(context, page.revisions)}
+          displayNameOf={await loadDisplayNames(context, revisions)}
         />
         {snapshots?.section}
         {cursor === undefined ? (
@@ -203,29 +252,33 @@ const requireRevision = async (
 /** @param requested - a revision id, or `now`. */
 async function readVersion(
   context: AdminContext,
-  post: PostView,
+  { current: post, copy }: CurrentContent,
   requested: string,
 ): Promise<PostVersion> {
-  if (requested === 'now' || requested === post.revision) {
+  if (requested === 'now' || (requested === post.revision && copy === undefined)) {
     return { id: 'now', who: '', savedAt: post.savedAt, fields: post }
   }
   const found = await requireRevision(context.web, post, requested)
+  if (found.by === systemActors.merge) return { ...found, who: context.locale.admin.history.merge }
   return { ...found, who: (await loadDisplayNames(context, [found]))(found.by) }
 }
 
 export async function compare(context: AdminContext): Promise<Response> {
   const { c, locale } = context
-  const post = await requireEditablePost(context)
+  const saved = await requireEditablePost(context)
+  const content = await readCurrentContent(context.web, saved)
+  const post = content.current
   const [before, after] = await Promise.all([
-    readVersion(context, post, c.req.query('a') ?? 'now'),
-    readVersion(context, post, c.req.query('b') ?? 'now'),
+    readVersion(context, content, c.req.query('a') ?? 'now'),
+    readVersion(context, content, c.req.query('b') ?? 'now'),
   ])
   const view = c.req.query('view') === 'two' ? 'two' : 'one'
   const buildPath = (layout: 'one' | 'two'): string =>
     comparePath(post.id, before.id, after.id, layout === 'two' ? layout : undefined)
   const isTextSame = before.fields.body === after.fields.body
   const isSame = isDeepStrictEqual(before.fields, after.fields)
-  const isRestorable = before.id === 'now' && after.id !== 'now' && !isSame
+  const isRestorable =
+    before.id === 'now' && after.id !== 'now' && !isSame && !hasNoSavedText(after.fields)
   const messages = locale.admin.compare
   return adminPage(context, {
     title: fill(messages.title, { post: quoteTitle(post, locale.admin) }),

@@ -11,6 +11,7 @@ import { useAdminMessages } from '../../i18n/locale.ts'
 import { fill } from '../../i18n/messages.ts'
 import { relatedPostsPath, editorPath } from '../common/paths.ts'
 import { adminPage, type AdminContext } from '../common/admin-page.tsx'
+import { readPostName } from '../editor/listed-copies.tsx'
 import { getPostId } from '../common/post-access.ts'
 import { requirePostAccess, mayWrite } from '../common/signed-in.ts'
 import { Svg } from '../common/components.tsx'
@@ -141,7 +142,7 @@ export async function showRelatedPosts(context: AdminContext): Promise<Response>
   const graph = requireFound(await walkGraph(web, query, post))
   const centre = requireFound(graph.nodes[0])
   return adminPage(context, {
-    title: fill(messages.title, { post: post.title || context.locale.admin.autosaves.untitled }),
+    title: fill(messages.title, { post: await readPostName(context, post) }),
     children: (
       <>
         <p>

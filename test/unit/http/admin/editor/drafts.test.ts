@@ -3,7 +3,9 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { afterAll, beforeEach, describe, expect, test, vi } from 'vitest'
 
+import { mediaPath } from '../../../../../buckets/media/urls.ts'
 import { defaultFields } from '../../../../../buckets/post-fields.ts'
+import { storeUpload } from '../../../../../src/http/files/uploads.ts'
 import type { PostInput } from '../../../../../src/store/blog/blog.ts'
 import { SyncClient } from '../../../../../src/sync/client.ts'
 import type { SyncResponse, SyncState } from '../../../../../src/sync/protocol.ts'
@@ -405,3 +407,50 @@ test.each<Fields>([{ title: 'Tides' }, { title: 'Other', slug: 'tides' }])(
     expect(await show(`/admin/posts/${id}/history`)).toContain('“tides” was available')
   },
 )
+
+describe('an autosaved draft', () => {
+  const readTags = async () => (await openTab()).capture()['tags']
+  async function submitList(fields: Fields, query = ''): Promise<Fields> {
+    app.clock.advance(2_000)
+    const response = await app.form(`/admin/posts${query}`, fields, editor)
+    return { undo: new URLSearchParams(response.headers.get('location')!).get('done')! }
+  }
+
+  test('is the current entry in History, which offers no way to empty it', async () => {
+    await type({ title: 'Tides', body: 'High' })
+    const empty = (await readPost()).revision
+    expect(await show(`/admin/posts/${id}/history`)).toMatch(/id="r-now".*>current</)
+    expect(await show(`/admin/posts/${id}/changes`)).not.toContain('name="discard"')
+    await press('draft')
+    await type({ body: 'High water' })
+    const history = await show(`/admin/posts/${id}/history`)
+    expect(history).not.toContain(empty)
+    expect(history.match(/>current<|Restore…/g)).toEqual(['>current<', 'Restore…'])
+    const compare = (revision: string) => show(`/admin/posts/${id}/compare?a=now&b=${revision}`)
+    expect(await compare((await readPost()).revision)).toMatch(/Restore this revision.*water/s)
+    expect(await compare(empty)).not.toContain('Restore this revision')
+  })
+
+  test.each(['', 'sea', 'salt'])(
+    'is retagged, with Undo, if its saved tags are "%s"',
+    async (tags) => {
+      if (tags !== '') await press('draft', { title: 'Tides', tags })
+      await type({ body: 'High', tags: 'salt, sea' })
+      const renamed = await submitList({ rename: 'tide' }, '?tag=sea')
+      expect(await readTags()).toBe('salt, tide')
+      await submitList(renamed)
+      expect(await readTags()).toBe('salt, sea')
+      const removed = await submitList({ do: 'untag', tag: 'salt, sea', 'post[]': id })
+      expect(await readTags()).toBe('')
+      await submitList(removed)
+      expect((await openTab()).capture()).toMatchObject({ body: 'High', tags: 'salt, sea' })
+    },
+  )
+
+  test('is named by its title before one of its files is deleted', async () => {
+    const upload = { name: 'a.pdf', bytes: Buffer.from('%PDF-1.4\n%%EOF') }
+    const { file } = await storeUpload(app.blog.media, upload, 'ann')
+    await type({ title: 'Tides', body: `[Table](${mediaPath(file)})` })
+    expect(await show(`/admin/media/delete?file=${file.hash}`, editor)).toContain('>Tides</a>')
+  })
+})
