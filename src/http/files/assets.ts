@@ -48,6 +48,8 @@ export interface Assets {
   readonly setupScript: Asset
   /** For the publish step: makes the browser's Back button work. */
   readonly publishStepScript: Asset
+  /** @internal Warns before a typed reply is discarded. */
+  readonly replyScript: Asset
   /** Adds uploading to image URL fields. */
   readonly imageUploadScript: Asset
   /** For signing in with a passkey, and adding one. */
@@ -150,6 +152,7 @@ function readAssets(): Assets {
     setupScript: script('setup'),
     passkeyScript: script('passkey'),
     appearanceScript: script('appearance'),
+    replyScript: script('reply'),
     imageUploadScript: script('picture'),
 
     listingScript: script('listing'),

@@ -95,6 +95,7 @@ async function showQueue(
   const decisions = page.comments.map(({ decision }) => decision)
   return adminPage(context, {
     title: locale.admin.menu.comments.label,
+    script: context.c.req.query('reply') ? context.web.assets.replyScript.path : undefined,
     children: (
       <ModerationPage
         {...{ context, view, page, counts, isSteady, outcome }}

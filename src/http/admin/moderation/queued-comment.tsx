@@ -55,6 +55,8 @@ export function QueueEntry(props: EntryProps): Child {
   const messages = useAdminMessages().moderation
   const replyLabel = fill(useMessages().comments.replyTo, { name })
   const anchor = commentAnchor(comment.id)
+  // The reply form has its own button for approving. This one would discard the reply.
+  const offered = actions[status].filter(({ to }) => !isReplying || to !== 'approved')
   return (
     <li>
       <article id={anchor} class="queued" aria-labelledby={`${anchor}-head`}>
@@ -93,7 +95,7 @@ export function QueueEntry(props: EntryProps): Child {
         <Sender comment={comment} findPath={findPath} />
         <ModerationNotes {...props} />
         <p class="acts">
-          {actions[status].map(({ to, act, variant }) => (
+          {offered.map(({ to, act, variant }) => (
             <Button
               name="one"
               value={`${to} ${encodeSelection(comment)}`}
@@ -118,7 +120,7 @@ export function QueueEntry(props: EntryProps): Child {
             </a>
           ) : null}
         </p>
-        {isReplying ? <ReplyControls label={replyLabel} status={status} /> : null}
+        {isReplying ? <ReplyControls label={replyLabel} view={view} anchor={anchor} /> : null}
       </article>
     </li>
   )

@@ -38,12 +38,16 @@ function ReplyButton({ status, form }: { status: CommentStatus; form?: string })
 }
 
 /** The controls below a comment. They belong to the {@link ReplyForm}, which cannot be nested in the queue's form. */
-export function ReplyControls({ label, status }: { label: string; status: CommentStatus }): Child {
+export function ReplyControls(props: { label: string; view: QueueView; anchor: string }): Child {
+  const { label, view, anchor } = props
   return (
     <div class="field reply">
       <label for="body">{label}</label>
       <textarea id="body" name="body" form={formId} required autofocus></textarea>
-      <ReplyButton status={status} form={formId} />
+      <p class="acts">
+        <ReplyButton status={view.status} form={formId} />
+        <a href={`${viewPath(view)}#${anchor}`}>{useAdminMessages().erasing.cancel}</a>
+      </p>
     </div>
   )
 }

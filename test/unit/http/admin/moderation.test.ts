@@ -389,6 +389,12 @@ describe('replying from the queue', () => {
     expect(await readReplies()).toMatchObject([{ parent: id, body: 'Yes.' }])
   })
 
+  test('offers no Approve button that would discard the reply', async () => {
+    const id = await add('question')
+    expect(await show('')).toContain(`value="approved ${id}`)
+    expect(await show(`?reply=${id}`)).not.toContain(`value="approved ${id}`)
+  })
+
   test('stores the same text as a reply to each of two comments', async () => {
     const ids = [await add('one', 'approved'), await add('two', 'approved')]
     for (const id of ids) await reply(await show(`?status=approved&reply=${id}`), 'Thanks!')
