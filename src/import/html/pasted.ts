@@ -51,7 +51,7 @@ export function pastedToMarkdown(html: string): string | undefined {
 /** Whether the element is a tracked deletion, a comment or a comment's marker in a Word document. */
 function isReviewMarkup(node: HtmlElement): boolean {
   return (
-    isTrackedChange(node, 'del') ||
+    isTrackedDeletion(node) ||
     /\b(?:msoDel|MsoCommentReference|MsoCommentText|msocom(?:anchor|off|txt))\b/i.test(
       attribute(node, 'class'),
     ) ||
@@ -60,8 +60,8 @@ function isReviewMarkup(node: HtmlElement): boolean {
 }
 
 /** Word names the reviewer in `cite`. On a web page, `<del>` is visible strikethrough text. */
-function isTrackedChange(node: HtmlElement, name: 'del' | 'ins'): boolean {
-  return node.name === name && attribute(node, 'cite').startsWith('mailto:')
+function isTrackedDeletion(node: HtmlElement): boolean {
+  return node.name === 'del' && attribute(node, 'cite').startsWith('mailto:')
 }
 
 interface Ancestors {
@@ -117,7 +117,7 @@ function normalizeElement(node: HtmlElement, style: string, ancestors: Ancestors
   const heading = isHeading ? attribute(node, 'id') : ancestors.heading
   const inner = normalizeNodes(getChildren(node), { ...ancestors, isBold, heading })
   if (name === 'img') return [node]
-  if (isTrackedChange(node, 'ins')) return inner
+  if (name === 'ins') return inner
   if (isHeading) return [createElement(name === 'p' ? 'h1' : name, inner)]
   if (/^(?:td|tr|thead|tbody|table)$/.test(name)) return [normalizeTable(node, inner)]
   // Drop links within the source document, and a heading's link to itself.

@@ -83,6 +83,11 @@ test.each([
     'It was fine.',
   ],
   [
+    'a tracked insertion without a reviewer',
+    '<p><b>It</b> was <span class=msoIns><ins>fine</ins></span>.</p>',
+    '**It** was fine.',
+  ],
+  [
     'a deleted list item',
     `<p style='mso-list:l0 level1'>Stays</p><p style='mso-list:l0 level1'><del cite="mailto:Eva">Goes</del></p>`,
     '- Stays',
