@@ -189,16 +189,21 @@ function printAddresses(
   url: string,
   setup: SetupLink | undefined,
 ): void {
-  const { print } = terminal
-  const riak = `Riak    ${nodeAddresses(environment, node).join(', ')}`
-  print(node === undefined ? riak : `${riak} (Protocol Buffers, embedded node ${node.name})`)
-  if (node?.http !== undefined) print(`        http://${node.http.host}:${node.http.port} (HTTP)`)
-  if (node !== undefined) print(`Data    ${environment.dataFolder}${node.isNew ? ' (new)' : ''}`)
-  print(`Pages   ${url}`)
-  if (setup === undefined) return
+  const lines = [`Pages   ${url}`]
   // The link is secret, so it is printed on the terminal and never logged.
-  print(`Set up  ${url}${setup.path}`)
-  print('        creates the first account (single use, valid for one hour)')
+  if (setup !== undefined)
+    lines.push(
+      `Set up  ${url}${setup.path}`,
+      '        creates the first account (single use, valid for one hour)',
+    )
+  const riak = `Riak    ${nodeAddresses(environment, node).join(', ')}`
+  lines.push(node === undefined ? riak : `${riak} (Protocol Buffers, embedded node ${node.name})`)
+  if (node?.http !== undefined)
+    lines.push(`        http://${node.http.host}:${node.http.port} (HTTP)`)
+  if (node !== undefined)
+    lines.push(`Data    ${environment.dataFolder}${node.isNew ? ' (new)' : ''}`)
+  // One write, so that a script that waits for the first line finds the others too.
+  terminal.print(lines.join('\n'))
 }
 
 function startEmbeddedNode(options: ServeOptions): Promise<RunningNode> {

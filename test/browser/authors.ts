@@ -91,7 +91,7 @@ export async function save(page: Page): Promise<void> {
 /** Waits for the outcome of Publish or Update, and accepts the confirmation page if there is one. */
 export async function finishPublishing(page: Page): Promise<void> {
   const confirm = page.locator('#confirm')
-  const saved = page.locator('#kept:text-is("Saved"), textarea#body')
+  const saved = page.locator('#kept:text-matches("^(Saved|Your changes are live)$"), textarea#body')
   await confirm.or(saved).waitFor({ timeout: 120_000 })
   if (await confirm.isVisible()) await Promise.all([page.waitForURL(/done=/), confirm.click()])
 }

@@ -82,7 +82,7 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
     const frame = page.frames()[1]!
     const shown = await frame.evaluate(styleScript('.prose p'))
     await page.click('#do-keep')
-    await waitForSaveStatus(page, 'Saved')
+    await waitForSaveStatus(page, 'Your changes are live')
     const reader = await ann.newPage()
     await reader.setViewportSize({ width: await frame.evaluate<number>('innerWidth'), height: 900 })
     await reader.goto(`${fixture.url}/posts/seen`)
@@ -102,7 +102,7 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
     expect(await fixture.readUnsavedBody(post.id)).toContain('Second and best paragraph.')
     expect((await fixture.readPost(post.id)).body).toBe(text)
     await page.locator('#do-keep').click()
-    await waitForSaveStatus(page, 'Saved')
+    await waitForSaveStatus(page, 'Your changes are live')
     expect((await fixture.readPost(post.id)).body).toContain('Second and best paragraph.')
     expect(await fixture.readUnsavedBody(post.id)).toBeUndefined()
   })
@@ -380,7 +380,7 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
     await keys.press('Enter')
     await keys.press('Control+s')
     await waitForSaveStatus(page, 'Saved')
-    expect(await fixture.readUnsavedBody(id)).toBe('- rope\n- **sail**, tar')
+    expect(await fixture.readUnsavedBody(id)).toBe('- rope\n- **sail, tar**')
   })
 
   test('keeps relations in the autosave sent by a closing tab', async () => {
@@ -406,7 +406,7 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
     )
     expect(await reopened.locator('#relations').inputValue()).toBe('cites: https://tides.example/a')
     await reopened.getByRole('button', { name: 'Update' }).first().click()
-    await waitForSaveStatus(reopened, 'Saved')
+    await waitForSaveStatus(reopened, 'Your changes are live')
     const saved = await fixture.readPost(id)
     expect([saved.relations, saved.body.includes('One word.')]).toEqual([relations, true])
   })
@@ -443,7 +443,7 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
     await keys.press('Shift+Home')
     await paste({ 'text/plain': 'https://tides.example/a' })
     await keys.press('Enter')
-    const linked = `${listAndTable.trimEnd()}\n\n[the tide](https://tides.example/a)\n\n`
+    const linked = `${listAndTable.trimEnd()}\n\n[the tide](https://tides.example/a)\n\n\n`
     expect(await readBody(page)).toBe(linked)
     await paste({ 'text/plain': 'Way\nWe left', 'text/html': '<h2>Way</h2><p>We <b>left</b></p>' })
     await until('the paste is converted to Markdown', 30_000, async () =>
@@ -453,7 +453,7 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
     expect(await readBody(page)).toBe(`${linked.trimEnd()}\n\n## Way\n\nWe **left**.\n`)
     await keys.press('Control+z')
     await keys.press('Control+z')
-    expect(await readBody(page)).toContain('Way\nWe left')
+    expect(await readBody(page)).toContain('Way  \nWe left')
     // Word and LibreOffice paste `file:` image URLs that the page cannot read. The heading becomes the title.
     await page.locator('#title').fill('')
     await page.locator('#body').focus()

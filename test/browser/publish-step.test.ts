@@ -147,7 +147,7 @@ describe.skipIf(!hasBrowser)('the publish step', { timeout: 120_000 }, () => {
     await waitForErrorBanner(page, 'Publishing failed')
     expect((await fixture.readPost(post.id)).revision).toBe(post.revision)
     await button(page, 'Update').click()
-    await waitForSaveStatus(page, 'Saved')
+    await waitForSaveStatus(page, 'Your changes are live')
     expect((await fixture.readPost(post.id)).body).toBe('Calmer text.')
     await closeContext(page.context())
   })

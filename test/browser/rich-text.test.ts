@@ -1,6 +1,6 @@
 /** Writing without Markdown: the editor, the published page and the email show the same post. */
 
-import type { Browser, Locator, Page } from 'playwright-core'
+import type { Browser, Locator, Page, Route } from 'playwright-core'
 import sharp from 'sharp'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 
@@ -48,10 +48,10 @@ const recipe = {
 
 async function expectRecipe(root: Locator): Promise<void> {
   const read = (selector: string) => root.locator(selector).allTextContents()
-  const lines = (await root.innerText()).split('\n').map((line) => line.trim())
-  expect(lines.filter((line) => !/^(?:|•|\d\.|Edit)$/.test(line)).join('\n')).toContain(
-    recipe.lines.join('\n'),
-  )
+  const lines = (await root.innerText())
+    .split('\n')
+    .map((line) => line.replace(/^(?:•|\d\.|Edit$)/, '').trim())
+  expect(lines.filter((line) => line !== '').join('\n')).toContain(recipe.lines.join('\n'))
   expect(await read('strong')).toEqual(recipe.bold)
   expect(await read('em')).toEqual(recipe.italic)
   expect(await read('li a, .md-link')).toEqual(recipe.links)
@@ -172,7 +172,7 @@ describe.skipIf(!hasBrowser)('rich-text editing', { timeout: 120_000 }, () => {
 
       await press('Publish', 'Control+Enter')
       const email = page.frameLocator('.email-preview iframe').locator('body')
-      await email.getByText('Freezes well').waitFor()
+      await email.getByText('Ingredients').waitFor()
       await expectRecipe(email)
       const hrefs = await email
         .locator('li a')
@@ -239,6 +239,60 @@ describe.skipIf(!hasBrowser)('rich-text editing', { timeout: 120_000 }, () => {
       })
     await devtools.send('Input.insertText', { text: '日本' })
     await expect.poll(() => readBody(page)).toBe(expected)
+  })
+
+  test('reports no conflict when two co-authors save a draft at the same time', async () => {
+    const first = await edit('Start')
+    const path = new URL(first.url()).pathname
+    const second = await open(path)
+    const held = new Promise<Route>(
+      (resolve) => void first.route(`**${path}`, resolve, { times: 1 }),
+    )
+    await placeCaretAfter(first, 'Start')
+    await type(first, 'ed⟨Control+s⟩')
+    const save = await held
+    await second.locator('#body').getByText('Started').waitFor()
+    await placeCaretAfter(second, 'Started')
+    await type(second, '⟨Backspace⟩r⟨Control+s⟩')
+    await waitForSaveStatus(second, 'Saved')
+    await save.continue()
+    await waitForSaveStatus(first, 'Saved')
+    expect(await fixture.readPost(path.slice(-26))).toMatchObject({
+      body: 'Starter',
+      conflicts: [],
+    })
+    expect(await first.locator('.notice.bad').count()).toBe(0)
+  })
+
+  test('dismisses a notice without reloading the editor', async () => {
+    const post = await fixture.post({ title: 'Overlap', body: 'One word' })
+    const page = await open(`/admin/posts/${post.id}`)
+    await selectText(page, 'word')
+    await type(page, 'loaf')
+    await waitForSaveStatus(page, 'Saved')
+    await fixture.change(post, { body: 'One cake' }, 'ben')
+    const loadedAt = await page.evaluate('performance.timeOrigin')
+    await page.getByText('Dismiss').click()
+    await page.getByText('Dismiss').waitFor({ state: 'detached' })
+    expect(await page.evaluate('performance.timeOrigin')).toBe(loadedAt)
+  })
+
+  test('prompts before leaving Settings with typed text, but not when saving it', async () => {
+    const page = await open('/admin/settings')
+    const prompts: string[] = []
+    page.on('dialog', (dialog) => {
+      prompts.push(dialog.type())
+      void dialog.dismiss()
+    })
+    await page.locator('#tagline').fill('Bread')
+    await page.getByRole('link', { name: 'Dashboard' }).click({ noWaitAfter: true })
+    await expect.poll(() => prompts).toHaveLength(1)
+    await Promise.all([page.waitForEvent('load'), page.locator('#tagline').press('Enter')])
+    await Promise.all([
+      page.waitForURL('**/admin'),
+      page.getByRole('link', { name: 'Dashboard' }).click(),
+    ])
+    expect([prompts, (await fixture.blog.settings()).tagline]).toEqual([['beforeunload'], 'Bread'])
   })
 
   test('changes no byte of a post that is opened and updated, and says that it is live', async () => {

@@ -74,7 +74,7 @@ const tasks: Readonly<Record<string, (context: TaskContext) => Promise<void>>> =
     await page.keyboard.press('Control+a')
     await page.keyboard.type('Weather')
     await press(button(page, 'Update').first())
-    await waitForSaveStatus(page, 'Saved')
+    await waitForSaveStatus(page, 'Your changes are live')
   },
   async 'Schedule a post'({ page, press }) {
     await press('New post')

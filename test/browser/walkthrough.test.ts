@@ -62,6 +62,7 @@ async function auditPage(page: Page, width: number, name: string): Promise<void>
 async function setUp(page: Page, { server, width }: Walkthrough): Promise<void> {
   const link = /^Set up {2}(\S+)$/m.exec(server.stdout())?.[1]
   expect(link, 'the link is printed').toBeDefined()
+  expect(server.stdout(), 'the links come first').toMatch(/^Pages .*\nSet up [^]*^Riak /m)
   await page.goto(link!)
   await auditPage(page, width, '01-set-up')
   const borders = await page.evaluate<string[]>(

@@ -11,6 +11,7 @@ const exemptions: Readonly<Record<string, readonly string[]>> = {
   'it stores nothing': [
     'POST /admin/forgotten',
     'POST /admin/pasted',
+    'POST /admin/link-targets',
     'POST /admin/preview/:id',
     'POST /admin/appearance/preview',
     'POST /admin/export',

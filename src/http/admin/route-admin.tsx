@@ -172,21 +172,20 @@ function localizeProblem(
   locale: AdminLocale,
   error: unknown,
 ): Parameters<typeof problemResponse>[1] {
-  if (locale.isEnglish) return {}
+  const errors = error instanceof InvalidInputError && {
+    errors: error.issues.map((issue) => ({
+      field: issue.field,
+      message: localiseReason(locale, issue),
+    })),
+  }
+  if (locale.isEnglish) return { ...errors }
   const { code, title } = describeError(error).problem
   const titles: Readonly<Record<string, string>> = locale.admin.problems
   const isCoded = error instanceof WebError || error instanceof OperationError
   return {
     title: titles[code] ?? title,
     ...(isCoded && error.fault !== undefined ? { detail: localiseReason(locale, error) } : {}),
-    ...(error instanceof InvalidInputError
-      ? {
-          errors: error.issues.map((issue) => ({
-            field: issue.field,
-            message: localiseReason(locale, issue),
-          })),
-        }
-      : {}),
+    ...errors,
   }
 }
 

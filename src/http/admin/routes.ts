@@ -42,6 +42,7 @@ import * as editor from './editor/editor.tsx'
 import * as inMenu from './editor/in-menu.tsx'
 import * as others from './editor/presence.tsx'
 import { findLinkTargets } from './editor/link-targets.ts'
+import { emailSetupPath, showEmailSetup } from './subscribers/email-setup.tsx'
 import * as pasted from './editor/pasted.ts'
 import * as postList from './editor/post-list.tsx'
 import * as preview from './editor/preview.tsx'
@@ -145,6 +146,7 @@ export const adminRoutes: readonly AdminRoute[] = [
     get: subscribers.show,
     post: subscribers.submit,
   },
+  { path: emailSetupPath, ...admin, get: showEmailSetup },
   { path: settings.path, ...designer, menu: 'settings', get: settings.show, post: settings.save },
   {
     path: appearancePath,

@@ -158,8 +158,13 @@ export function formatPlural(
   return fill(pluralForm(forms, count), { count: number(count), ...placeholders })
 }
 
-/** Translates an error reason. Returns the original message for English or if there is no code. */
+/** Translates an error reason, and gives large sizes in kB. Otherwise, English keeps the original message. */
 export function localiseReason(locale: Locale, { message, fault }: Reason): string {
+  const kilobytes = fault?.code === 'bytes' ? Math.floor(Number(fault.values['count']) / 1024) : 0
+  if (kilobytes >= 100) {
+    const count = kilobytes.toLocaleString(locale.language, { style: 'unit', unit: 'kilobyte' })
+    return formatPlural(locale, locale.admin.faults.most, kilobytes, { count })
+  }
   if (locale.isEnglish || fault === undefined) return message
   const faults: Readonly<Record<FaultCode, string | PluralForms>> = locale.admin.faults
   const roles: PlaceholderValues = locale.admin.roles

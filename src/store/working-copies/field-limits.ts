@@ -2,6 +2,7 @@
 
 import { textFields } from '../../../buckets/post-fields.ts'
 import { InvalidInputError } from '../../kernel/errors.ts'
+import { reason, type Reason } from '../../kernel/faults.ts'
 import { groupBy } from '../../kernel/group-by.ts'
 import { limits } from '../../kernel/limits.ts'
 import { parseTagList } from '../../kernel/tag-list.ts'
@@ -32,16 +33,18 @@ const charLimits = new Map<string, number>([
 
 export const isListField = (name: string): boolean => itemLimits.has(name)
 
-/** @returns a description of the post's limit, if the value is too large even for a working copy. */
-export function findExceededLimit(name: string, value: string): string | undefined {
+/** @returns the post's limit, if the value is too large even for a working copy. */
+export function findExceededLimit(name: string, value: string): Reason | undefined {
   const [itemsMax, charsMax = Infinity] = [itemLimits.get(name), charLimits.get(name)]
   const isTooLong = (text: string): boolean => text.length > headroom * charsMax
-  if (itemsMax === undefined) return isTooLong(value) ? `${charsMax} characters` : undefined
+  if (itemsMax === undefined)
+    return isTooLong(value) ? reason('tooLong', { count: charsMax }) : undefined
   const items = name === 'tags' ? parseTagList(value) : trimmedParts(value, /\n/)
-  if (items.length > headroom * itemsMax) return `${itemsMax} items`
-  return items.some(isTooLong) ? `${charsMax} characters in one item` : undefined
+  if (items.length > headroom * itemsMax) return reason('most', { count: itemsMax })
+  return items.some(isTooLong) ? reason('tooLong', { count: charsMax }) : undefined
 }
 
+/** For limits that only a modified client can reach, so the message is not translated. */
 function reject(field: string, message: string): never {
   throw new InvalidInputError([{ field, message }])
 }
@@ -62,7 +65,9 @@ export function requireFieldsFit(added: readonly FieldEntry[], current: readonly
     for (const [, value] of entries) {
       const limit = findExceededLimit(name, value)
       if (limit !== undefined)
-        reject(name, `has more than ${limit} and was not autosaved; shorten it`)
+        throw new InvalidInputError([
+          { field: name, ...limit, message: `${limit.message}; shorten it to resume autosave` },
+        ])
     }
   }
 }

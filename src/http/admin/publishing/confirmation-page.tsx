@@ -2,16 +2,20 @@
 
 import type { Child } from 'hono/jsx'
 
+import { mapConcurrent } from '../../../kernel/async.ts'
+import { limits } from '../../../kernel/limits.ts'
 import type { EmailMessage } from '../../../mail/email-message.ts'
 import { postPath } from '../../urls/links.ts'
 import { contentSecurityPolicy } from '../../request/security.ts'
 import { formatPlural } from '../../i18n/locale.ts'
 import { fill, fillWith } from '../../i18n/messages.ts'
 import { adminPage, contentLanguage, type AdminFormContext } from '../common/admin-page.tsx'
+import { attempt } from '../common/best-effort.ts'
 import { Notice, SavedAt } from '../common/components.tsx'
 import { Button, Hidden } from '../common/field.tsx'
 import { accountPath } from '../common/paths.ts'
 import { PostDifferences } from '../diff/diff-view.tsx'
+import { previewWarnings } from '../editor/preview-warnings.tsx'
 import { maySendEmail, type Consequences } from './consequences.ts'
 import type { StepNotice } from './email-preview.ts'
 
@@ -199,7 +203,7 @@ function EmailPreview(props: Props): Child {
   )
 }
 
-export function confirmationPage(
+export async function confirmationPage(
   context: AdminFormContext,
   confirmation: Confirmation,
 ): Promise<Response> {
@@ -209,6 +213,12 @@ export function confirmationPage(
   const { pathname, search } = new URL(context.c.req.url)
   const [first = 'publish', ...different] = new Set(posts.map(({ action }) => action))
   const action = different.length === 0 ? first : 'publish'
+  const warnings = await mapConcurrent(posts, limits.storeConcurrency, ({ next }) =>
+    attempt(
+      context,
+      context.web.rendered.preview(next).then((rendered) => previewWarnings(context, rendered)),
+    ),
+  )
   return adminPage(context, {
     title: messages.titles[action],
     script: context.web.assets.publishStepScript.path,
@@ -230,8 +240,11 @@ export function confirmationPage(
           )}
           <Hidden confirmed={version} plan={plan} />
           <div>
-            {posts.map((post) => (
-              <Summary context={context} post={post} />
+            {posts.map((post, at) => (
+              <>
+                <Summary context={context} post={post} />
+                {warnings[at]}
+              </>
             ))}
             {posts.length === 1 && posts.map((post) => <Changes context={context} post={post} />)}
             {context.form.has('at') && <DatePicker context={context} />}

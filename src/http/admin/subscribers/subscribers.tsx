@@ -19,6 +19,7 @@ import {
   linkTo,
   UnreadableRecords,
 } from '../common/components.tsx'
+import { emailSetupPath } from './email-setup.tsx'
 import { subscriberColumns, subscriberLine } from '../../../import/csv/subscriber-csv.ts'
 import { readSeen } from '../common/seen.ts'
 import { Deliveries, describePause, readDeliveries, restoreOrResend } from './delivery.tsx'
@@ -84,7 +85,9 @@ export async function show(
         {web.config.sendsMail === true ? (
           <Switch isOn={newsletter.isOn} seen={newsletter.version} />
         ) : (
-          <Notice isNeutral>{messages.emailNotConfigured}</Notice>
+          <Notice isNeutral>
+            {messages.emailNotConfigured} <a href={emailSetupPath}>{messages.emailSetup}</a>
+          </Notice>
         )}
         <Deliveries posts={deliveries} action={path} />
         <form class="find" method="get" action={path} role="search">
