@@ -211,6 +211,15 @@ describe.skipIf(!hasBrowser)('rich-text editing', { timeout: 120_000 }, () => {
     expect(await readBody(page)).toContain('See the mill.')
   })
 
+  test('types over a selection that includes hidden delimiters', async () => {
+    const page = await edit('a **bold** [link](/x) b')
+    await page.locator('.md-strong').dblclick()
+    await type(page, '⟨Control+i⟩new')
+    await selectText(page, 'w*** [l')
+    await type(page, 't')
+    expect(await readBody(page)).toBe('a ***net***[ink](/x) b')
+  })
+
   test('deletes an image as one object, and restores it with Undo', async () => {
     const body = '![Loaf](/media/a.png "Fresh")\n\nText'
     const page = await edit(body)
@@ -285,7 +294,8 @@ describe.skipIf(!hasBrowser)('rich-text editing', { timeout: 120_000 }, () => {
       void dialog.dismiss()
     })
     await page.locator('#tagline').fill('Bread')
-    await page.getByRole('link', { name: 'Dashboard' }).click({ noWaitAfter: true })
+    await page.getByRole('link', { name: 'Dashboard' }).focus()
+    await page.keyboard.press('Enter')
     await expect.poll(() => prompts).toHaveLength(1)
     await Promise.all([page.waitForEvent('load'), page.locator('#tagline').press('Enter')])
     await Promise.all([

@@ -11,8 +11,16 @@ import { createAnchor } from './anchors.ts'
 import { revealField } from './panels.ts'
 import { createFileInput, uploadFiles } from './uploads.ts'
 
-/** Finding the cover reads the whole post, so it waits for a pause in typing. */
-const updateDelayMs = 200
+/** Finding the cover reads the whole post, which is too slow for every keystroke. */
+function mayChangeCover({ changes, startState, state }: ViewUpdate): boolean {
+  const hasSyntax = ({ doc }: typeof state, from: number, to: number): boolean =>
+    /!\[|```|~~~/.test(doc.sliceString(doc.lineAt(from).from, doc.lineAt(to).to))
+  let result = false
+  changes.iterChangedRanges((fromA, toA, fromB, toB) => {
+    result ||= hasSyntax(startState, fromA, toA) || hasSyntax(state, fromB, toB)
+  })
+  return result
+}
 
 export const coverPicker = ViewPlugin.define((view) => {
   const { featuredImage, featuredImageHint, remove: removeLabel } = messages.editorScript
@@ -27,7 +35,6 @@ export const coverPicker = ViewPlugin.define((view) => {
   const remove = createButton(removeLabel, () => {
     const cover = findCover(view.state)
     if (cover) applyFormat(view, { ...removeImage(view.state, cover), scrollIntoView: false })
-    showCover()
     add.focus()
   })
   remove.className = 'compact'
@@ -44,12 +51,9 @@ export const coverPicker = ViewPlugin.define((view) => {
     picker.replaceChildren(...(cover ? [image] : []), cover?.from === 0 ? remove : add)
   }
   showCover()
-  let timer: number | undefined
   return {
-    update({ docChanged }: ViewUpdate) {
-      if (!docChanged) return
-      clearTimeout(timer)
-      timer = window.setTimeout(showCover, updateDelayMs)
+    update(update: ViewUpdate) {
+      if (mayChangeCover(update)) showCover()
     },
   }
 })

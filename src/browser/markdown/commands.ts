@@ -59,7 +59,9 @@ export function toggleInline(format: Format): StateCommand {
       return isInCodeBlock(state) || applyFormat(target, { effects: setPendingFormats.of(pending) })
     }
     const { changes, selection } = formatRange(state, main, format.type, isSet ? undefined : format)
-    const [from, to] = [changes.mapPos(main.from, -1), selection.main.head]
+    const range = { from: changes.mapPos(main.from, -1), to: selection.main.head }
+    const [first] = readSelected(state.update({ changes }).state, range)
+    const [from, to] = [first?.source.from ?? range.from, range.to]
     const [anchor, head] = main.anchor < main.head ? [from, to] : [to, from]
     return applyFormat(target, { changes, selection: { anchor, head } })
   }

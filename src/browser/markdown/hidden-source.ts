@@ -24,6 +24,8 @@ import { ImageWidget, ListMarkerWidget } from './widgets.ts'
 const hidden = Decoration.replace({})
 /** `editor-text.css` has a class for each level. */
 const listDepthMax = 4
+/** Other lines have no marker and no hard break, so the syntax tree need not be read. */
+const hasLineSyntax = /^[-\s\d#>*+]|(?: {2}|\\)$/
 
 /** The page counts up from a list's first number, whatever the others are. */
 function findListLabel(state: EditorState, line: Line): string {
@@ -64,19 +66,22 @@ function decorate({ state, viewport }: EditorView): DecorationSet {
   const ranges: Range<Decoration>[] = []
   const shown = state.field(revealed)
   const selection = state.selection.main
-  const proseLines = new Set<number>()
   for (let position = viewport.from; position <= viewport.to;) {
-    const { from, to, length } = state.doc.lineAt(position)
+    const { from, to, text } = state.doc.lineAt(position)
     position = to + 1
-    if (length === 0 || isInSourceBlock(state, from)) continue
-    proseLines.add(from)
+    if (!hasLineSyntax.test(text) || isInSourceBlock(state, from)) continue
     ranges.push(...decorateLine(state, readLine(state, from)))
   }
   const isRevealed = ({ from, to }: TextRange): boolean =>
     shown !== undefined && shown.from <= from && to <= shown.to
+  const proseLines = new Map<number, boolean>()
+  const isProse = (from: number): boolean => {
+    if (!proseLines.has(from)) proseLines.set(from, !isInSourceBlock(state, from))
+    return proseLines.get(from) === true
+  }
   const hide = (from: number, to: number, decoration = hidden): void => {
     const line = state.doc.lineAt(from)
-    if (proseLines.has(line.from) && to <= line.to && !isRevealed({ from, to }))
+    if (to <= line.to && !isRevealed({ from, to }) && isProse(line.from))
       ranges.push(decoration.range(from, to))
   }
   for (const { from, to, content } of findSpans(state, viewport)) {

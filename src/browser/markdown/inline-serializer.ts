@@ -113,7 +113,9 @@ export function isUnambiguous(tokens: readonly Token[]): boolean {
     const before = Array.from(tokens[start - 1]?.text ?? '').at(-1) ?? ' '
     const [after = ' '] = tokens[end]?.text ?? ''
     const [outer, inner] = isOpening ? [before, after] : [after, before]
-    const isSeparate = outer.length === 1 && /[\s\p{P}\p{S}]/u.test(outer)
+    const isShared =
+      /\S/.test(outer) && isEmphasisDelimiter(tokens[isOpening ? start - 2 : end + 1])
+    const isSeparate = outer.length === 1 && !isShared && /[\s\p{P}\p{S}]/u.test(outer)
     if (/[\p{P}\p{S}]/u.test(inner) && !isSeparate) return false
     // Such a run could both open and close a span.
     isTwoSided ||= /\S/.test(outer) && !(isSeparate && /[\p{Lu}\p{Ll}\d]/u.test(inner))

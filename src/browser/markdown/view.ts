@@ -42,15 +42,14 @@ const lineDirections = ViewPlugin.define(
 )
 
 /**
- * Handles typing over several lines itself. Chromium would turn a widget on the last line, such as a co-author's caret,
- * into a line break, and CodeMirror corrects that only if the edit takes less than 50 ms.
+ * Handles typing over a selection itself. Chromium mishandles the widgets in one: hidden delimiters come back as typed
+ * text, and a co-author's caret on the last line becomes a line break.
  */
-const typingOverLines = EditorView.domEventHandlers({
+const typingOverSelection = EditorView.domEventHandlers({
   beforeinput({ inputType, data, cancelable }, view) {
     const { state } = view
-    const { from, to } = state.selection.main
-    const isOverLines = to > state.doc.lineAt(from).to
-    if (inputType !== 'insertText' || data === null || !cancelable || !isOverLines) return false
+    const { empty } = state.selection.main
+    if (inputType !== 'insertText' || data === null || !cancelable || empty) return false
     const replacement = state.replaceSelection(normaliseLineBreaks(data))
     view.dispatch(replacement, { userEvent: 'input.type', scrollIntoView: true })
     return true
@@ -74,7 +73,7 @@ export function replaceTextarea(textarea: HTMLTextAreaElement, extensions: Exten
       EditorView.lineWrapping,
       EditorView.perLineTextDirection.of(true),
       lineDirections,
-      typingOverLines,
+      typingOverSelection,
       EditorView.contentAttributes.of({
         'aria-labelledby': label?.id ?? '',
         tabindex: '0',
