@@ -278,8 +278,10 @@ describe.skipIf(!hasBrowser)('autosave', { timeout: 120_000 }, () => {
     await page.locator('#confirm').waitFor()
   })
 
-  test('can be restored from the history after the changes to a new draft are discarded', async () => {
+  test('can be restored from the history after the changes to a saved draft are discarded', async () => {
     const id = await startNewPost('Thrown')
+    await page.keyboard.press('Control+s')
+    await waitForSaveStatus(page, 'Saved')
     await page.keyboard.type('Dear me')
     await waitForSaveStatus(page, 'Saved')
     await page.goto(`${fixture.url}/admin/posts/${id}/changes`)

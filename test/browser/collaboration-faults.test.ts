@@ -127,6 +127,8 @@ describe.runIf(hasBrowser && isFullRun)(
       )
       const pages = await Promise.all(contexts.map((author) => openEditor(author, id)))
       for (const page of pages) await page.locator('#others', { hasText: 'also editing' }).waitFor()
+      // These tests count every character, and typing between two paragraphs would otherwise add line breaks.
+      for (const page of pages) await page.getByRole('button', { name: 'Markdown' }).click()
       onTestFinished(async () => {
         for (const { context } of contexts) await context.close()
       })

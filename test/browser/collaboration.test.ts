@@ -202,7 +202,7 @@ describe.skipIf(!hasBrowser)('live collaboration', { timeout: 120_000 }, () => {
     })
     const marked = restored
       .replace('The sky is blue', '- The **sky is blue**')
-      .replace('Grass', '- Grass')
+      .replace('\nGrass', '- Grass')
     for (const page of pages) await expectBody(page, marked)
   })
 
@@ -220,9 +220,10 @@ describe.skipIf(!hasBrowser)('live collaboration', { timeout: 120_000 }, () => {
   test('shows a co-author’s caret inside a hidden URL', async () => {
     const [ann, ben] = await openBothEditors('First.\n\nSee [the sky](https://sky.example/blue).')
     await placeCaretAfter(ann, 'First')
+    await ben.getByRole('button', { name: 'Markdown' }).click()
     await typeAfter(ben, 'https://sky', 's')
     await expectBody(ann, 'First.\n\nSee [the sky](https://skys.example/blue).')
-    const caret = ann.locator('.cm-line:has(.md-hidden) .remote-caret')
+    const caret = ann.locator('.cm-line:has(.md-link) .remote-caret')
     expect((await caret.boundingBox())?.height).toBeGreaterThan(10)
   })
 
@@ -256,7 +257,7 @@ describe.skipIf(!hasBrowser)('live collaboration', { timeout: 120_000 }, () => {
         (await annPage.locator('#body').getByText('Line 70.').boundingBox())!.y
       const before = await readTop()
       await typeAfter(benPage, 'Line 3.', '\nand\nmore')
-      await expectBody(annPage, long.replace('Line 3.', 'Line 3.\nand\nmore'))
+      await expectBody(annPage, long.replace('Line 3.', 'Line 3.\n\nand\n\nmore'))
       await expect
         .poll(async () => Math.abs((await readTop()) - before), pollOptions)
         .toBeLessThan(2)

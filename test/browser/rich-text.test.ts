@@ -104,6 +104,8 @@ describe.skipIf(!hasBrowser)('rich-text editing', { timeout: 120_000 }, () => {
     const permissions = ['clipboard-read', 'clipboard-write']
     const context = await fixture.signedInContext(browser, 'dora', { permissions, ...view })
     onTestFinished(() => closeContext(context))
+    // The email's image has the fixture's public URL, which lacks its port.
+    await context.route('http://127.0.0.1/**', (route) => route.fulfill({ body: buffer }))
     const page = await context.newPage()
     await page.goto(fixture.url + path)
     return page

@@ -90,11 +90,24 @@ function decodeCaret(doc: Y.Doc, caret: string): number | undefined {
   }
 }
 
+/** A caret inside hidden source, such as a link's URL, is drawn after it. */
+function skipHidden(view: EditorView, index: number): number {
+  let position = index
+  for (const readRanges of view.state.facet(EditorView.atomicRanges)) {
+    readRanges(view).between(index, index, (from, to) => {
+      if (from < index) position = Math.max(position, to)
+    })
+  }
+  return position
+}
+
 export function showCarets(view: EditorView, doc: Y.Doc, carets: readonly RemoteCaret[]): void {
   const widgets = carets.flatMap(({ name, caret }) => {
     const index = decodeCaret(doc, caret)
     if (index === undefined || index > view.state.doc.length) return []
-    return Decoration.widget({ widget: new CaretWidget(name), side: 1 }).range(index)
+    return Decoration.widget({ widget: new CaretWidget(name), side: 1 }).range(
+      skipHidden(view, index),
+    )
   })
   const decorations = Decoration.set(widgets, true)
   if (view.composing || RangeSet.eq([decorations], [view.state.field(caretField)])) return
