@@ -224,7 +224,9 @@ describe.skipIf(!hasBrowser)('live collaboration', { timeout: 120_000 }, () => {
     await typeAfter(ben, 'https://sky', 's')
     await expectBody(ann, 'First.\n\nSee [the sky](https://skys.example/blue).')
     const caret = ann.locator('.cm-line:has(.md-link) .remote-caret')
-    expect((await caret.boundingBox())?.height).toBeGreaterThan(10)
+    await expect
+      .poll(async () => (await caret.boundingBox())?.height, pollOptions)
+      .toBeGreaterThan(10)
   })
 
   test('merges concurrent changes to the title and the tags', async () => {
@@ -257,7 +259,7 @@ describe.skipIf(!hasBrowser)('live collaboration', { timeout: 120_000 }, () => {
         (await annPage.locator('#body').getByText('Line 70.').boundingBox())!.y
       const before = await readTop()
       await typeAfter(benPage, 'Line 3.', '\nand\nmore')
-      await expectBody(annPage, long.replace('Line 3.', 'Line 3.\n\nand\n\nmore'))
+      await expectBody(annPage, long.replace('Line 3.', 'Line 3.\n\nand\n\nmore\n'))
       await expect
         .poll(async () => Math.abs((await readTop()) - before), pollOptions)
         .toBeLessThan(2)

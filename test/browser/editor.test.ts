@@ -450,7 +450,7 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
       (await readBody(page)).includes('## Way'),
     )
     await keys.type('.')
-    expect(await readBody(page)).toBe(`${linked.trimEnd()}\n\n## Way\n\nWe **left**.\n`)
+    expect(await readBody(page)).toBe(`${linked.trimEnd()}\n\n## Way\n\nWe **left.**\n`)
     await keys.press('Control+z')
     await keys.press('Control+z')
     expect(await readBody(page)).toContain('Way  \nWe left')

@@ -20,10 +20,11 @@ import {
   countOpenConflicts,
   countPendingComments,
 } from './common/admin-page.tsx'
+import { draftName } from './common/post-name.ts'
 import { type Stat, Stats, formatCount } from './common/components.tsx'
 import { hasRole } from './common/signed-in.ts'
 import { activitySection } from './recent-activity.tsx'
-import { draftName, readOwnChanges } from './editor/autosave-notices.tsx'
+import { readOwnChanges } from './editor/autosave-notices.tsx'
 import { describePause } from './subscribers/delivery.tsx'
 import { path as subscribersPath } from './subscribers/subscribers.tsx'
 import { viewsSection } from './views/views.tsx'

@@ -9,8 +9,9 @@ import { defaultFields, type PostFields } from '../../../../buckets/post-fields.
 import type { DraftVersion, PostView, WorkingCopyView } from '../../../store/blog/blog.ts'
 import { ignoreStoreError } from '../../../kernel/errors.ts'
 import { useAdminMessages } from '../../i18n/locale.ts'
-import { fillWith, type AdminMessages } from '../../i18n/messages.ts'
+import { fillWith } from '../../i18n/messages.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
+import { draftName } from '../common/post-name.ts'
 import { historyPath, editorPath, postsPath } from '../common/paths.ts'
 import { PostDifferences } from '../diff/diff-view.tsx'
 import { SavedAt, linkTo } from '../common/components.tsx'
@@ -18,7 +19,6 @@ import { getPostId } from '../common/post-access.ts'
 import { toFormValues } from './post-form.ts'
 import { matchesStoredPost } from './store-autosave.ts'
 import { Button } from '../common/field.tsx'
-import { oneLine } from '../../../kernel/text.ts'
 import { mayWrite } from '../common/signed-in.ts'
 
 /** Reads the autosaves that differ from the saved post, newest first. */
@@ -137,15 +137,6 @@ export interface Unfinished {
   readonly title: string
   /** ISO 8601 UTC. */
   readonly at: string
-}
-
-/** Labels an autosave with its title or its first words. */
-export function draftName(
-  { title, body }: Pick<PostFields, 'title' | 'body'>,
-  { autosaves }: AdminMessages,
-): string {
-  const excerpt = oneLine(body.slice(0, 300).replace(/[#*_`>|~]+/g, ' '))
-  return oneLine(title) || Array.from(excerpt).slice(0, 60).join('') || autosaves.untitled
 }
 
 /** The working copies that this user changed last and may still edit. Unreadable ones are omitted. */

@@ -36,7 +36,7 @@ import {
 } from '../../queries/retag.ts'
 import { checkPostInput } from '../../../store/blog/post-input.ts'
 import { readSeen, reversesUnseenStatus, toPostsVersion } from '../common/seen.ts'
-import { readPostName } from './listed-copies.tsx'
+import { readPostName } from '../common/post-name.ts'
 import { buildInput } from './build-input.ts'
 import { lacksListedRevision, readBase, readChangeable } from './bulk-access.tsx'
 

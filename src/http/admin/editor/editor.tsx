@@ -29,6 +29,7 @@ import {
   type AdminFormContext,
   type AdminContext,
 } from '../common/admin-page.tsx'
+import { draftName } from '../common/post-name.ts'
 import { toFieldErrors } from '../common/field.tsx'
 import {
   recordSeenRevision,
@@ -52,7 +53,7 @@ import {
   sealSave,
 } from './save-notice.tsx'
 import { readVersions } from './store-autosave.ts'
-import { draftName, readUnfinished, UnfinishedPosts } from './autosave-notices.tsx'
+import { readUnfinished, UnfinishedPosts } from './autosave-notices.tsx'
 import { Notice, linkTo } from '../common/components.tsx'
 import { getTimeZone, readCurrentContent } from '../../queries/current-draft.ts'
 import { PresenceNotice, readOtherEditors } from './presence.tsx'

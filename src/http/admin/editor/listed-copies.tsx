@@ -3,10 +3,10 @@
 import { mapConcurrent } from '../../../kernel/async.ts'
 import { ignoreStoreError } from '../../../kernel/errors.ts'
 import { limits } from '../../../kernel/limits.ts'
-import type { AdminPostEntry, PostView, WorkingCopyView } from '../../../store/blog/blog.ts'
-import { getTimeZone, readCurrentContent } from '../../queries/current-draft.ts'
+import type { AdminPostEntry, WorkingCopyView } from '../../../store/blog/blog.ts'
+import { getTimeZone } from '../../queries/current-draft.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
-import { draftName } from './autosave-notices.tsx'
+import { draftName } from '../common/post-name.ts'
 
 /** The working copies that have unsaved changes, by post id. Unreadable ones are omitted. */
 export async function readChangedCopies(
@@ -17,12 +17,6 @@ export async function readChangedCopies(
     web.blog.workingCopies.readChanged(id, getTimeZone(web)).catch(ignoreStoreError),
   )
   return new Map(found.filter((copy) => copy !== undefined).map((copy) => [copy.postId, copy]))
-}
-
-/** What the admin calls a post: its current title, or else its first words. */
-export async function readPostName({ web, locale }: AdminContext, post: PostView): Promise<string> {
-  const content = await readCurrentContent(web, post).catch(ignoreStoreError)
-  return draftName(content?.current ?? post, locale.admin)
 }
 
 /** Labels a draft that has no title, and gives it the time and author of its last autosave. */

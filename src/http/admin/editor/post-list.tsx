@@ -27,6 +27,7 @@ import {
 } from '../common/paths.ts'
 import { showActionResult } from '../common/action-result.tsx'
 import { adminPage, contentLanguage, type AdminContext } from '../common/admin-page.tsx'
+import { draftName } from '../common/post-name.ts'
 import { Field, Select } from '../common/field.tsx'
 import {
   Pagination,
@@ -60,7 +61,6 @@ import { BaseRevisions } from './bulk-access.tsx'
 import { BulkActionNotice, readSkippedTitles } from './bulk-actions.tsx'
 import { BulkActionBar, RenameTag } from './bulk-controls.tsx'
 import { mapCheckboxes, getDisplayStatus } from './post-form.ts'
-import { draftName } from './autosave-notices.tsx'
 import { readChangedCopies, withDraftChanges } from './listed-copies.tsx'
 import { describeUnpublished } from './working-copy-notices.tsx'
 

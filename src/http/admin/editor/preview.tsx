@@ -16,7 +16,7 @@ import { previewPage } from '../../pages/preview.tsx'
 import { wantsJson, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import { requireEditablePost, getPostId } from '../common/post-access.ts'
 import { toPostInput, parseFormDate, readFormValues } from './post-form.ts'
-import { previewWarnings } from './preview-warnings.tsx'
+import { previewWarnings } from '../common/preview-warnings.tsx'
 import { getTimeZone, readCurrentContent, renderCurrentDraft } from '../../queries/current-draft.ts'
 
 /** Marks the notice with the user's language, because the surrounding page uses the blog's. */

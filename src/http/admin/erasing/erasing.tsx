@@ -29,7 +29,7 @@ import {
 import { english, fill, fillWith } from '../../i18n/messages.ts'
 import { erasingPath } from '../common/paths.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
-import { readPostName } from '../editor/listed-copies.tsx'
+import { readPostName } from '../common/post-name.ts'
 import { ignoreStoreError } from '../../../kernel/errors.ts'
 import { Button, Field, Submit, Hidden } from '../common/field.tsx'
 import { Notice, UnreadableRecords } from '../common/components.tsx'

@@ -11,7 +11,7 @@ import { adminPage, type AdminContext, type AdminFormContext } from '../common/a
 import { Notice } from '../common/components.tsx'
 import { Button, Hidden } from '../common/field.tsx'
 import { editorPath, withQuery } from '../common/paths.ts'
-import { readPostName } from '../editor/listed-copies.tsx'
+import { readPostName } from '../common/post-name.ts'
 import { deletePath, path as libraryPath } from './media.tsx'
 
 const unknownUsage: FileUsage = { posts: [], inSettings: false, isReliable: false, next: null }

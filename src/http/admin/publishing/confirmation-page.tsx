@@ -15,7 +15,7 @@ import { Notice, SavedAt } from '../common/components.tsx'
 import { Button, Hidden } from '../common/field.tsx'
 import { accountPath } from '../common/paths.ts'
 import { PostDifferences } from '../diff/diff-view.tsx'
-import { previewWarnings } from '../editor/preview-warnings.tsx'
+import { previewWarnings } from '../common/preview-warnings.tsx'
 import { maySendEmail, type Consequences } from './consequences.ts'
 import type { StepNotice } from './email-preview.ts'
 

@@ -8,7 +8,7 @@ import { unescapeHtml, unique } from '../../../kernel/text.ts'
 import type { RenderedPost } from '../../markdown/rendered-posts.ts'
 import { documentLanguage } from '../../pages/layout.tsx'
 import { isServed } from '../../urls/local-links.ts'
-import type { AdminContext } from '../common/admin-page.tsx'
+import type { AdminContext } from './admin-page.tsx'
 
 /** The live preview repeats these reads after each pause in typing. */
 const checkedLinksMax = 30
