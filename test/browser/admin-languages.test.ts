@@ -43,7 +43,7 @@ test.skipIf(!hasBrowser)(
     await page.goto(fixture.url + path)
     await page.locator('#body').fill('Mehl und Wasser.')
     await page.getByRole('button', { name: 'Aktualisieren' }).first().click()
-    await page.getByText('Gespeichert', { exact: true }).waitFor()
+    await page.getByText('Deine Änderungen sind online', { exact: true }).waitFor()
     await page.getByText('3 Wörter').waitFor()
     expect(errors).toEqual([])
     await closeContext(ann)
