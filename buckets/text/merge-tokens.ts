@@ -17,7 +17,6 @@ import {
   sideNames,
   spend,
   type Both,
-  type SideName,
   type Three,
 } from './regions.ts'
 import { countShared, subtract } from './similarity.ts'
@@ -29,6 +28,7 @@ import { findWords, isBlank, mayBeOneValue, parseTokens, splitTokens, unwrap } f
  */
 export function alignTokens(texts: Three<string>, budgets: Both<Budget>): readonly Three<string>[] {
   if (!spend(budgets, texts.base.length + texts.earlier.length + texts.later.length)) return [texts]
+  if (sideNames.some((side) => mayBeReplaced(texts.base, texts[side]))) return [texts]
   const split = mapThree((name) => parseTokens(texts[name]))
   const tokens = mapThree((name) => split[name].units.map(unwrap))
   const hunks = mapBoth((side) => findHunks(tokens.base, tokens[side], budgets[side]))
@@ -51,14 +51,6 @@ export function alignTokens(texts: Three<string>, budgets: Both<Budget>): readon
 }
 
 export function mergeTokens(texts: Three<string>, budgets: Both<Budget>): string | Conflict {
-  const before = findWords(texts.base)
-  // A sentence that keeps only half of its words may be a new one, to which the other side's edit does not apply.
-  const isReplaced = (side: SideName): boolean => {
-    const after = findWords(texts[side])
-    const kept = countShared(before, after)
-    return kept < before.length && 2 * kept <= Math.min(before.length, after.length)
-  }
-  if (sideNames.some(isReplaced)) return mergePart(texts) ?? laterWins
   const parts = alignTokens(texts, budgets).map(mergePart)
   return parts.includes(undefined) ? laterWins : parts.join('')
 }
@@ -72,6 +64,13 @@ export function mergePart(part: Three<string>): string | undefined {
   const candidates = sideNames.filter((side) => contents[side] === merged)
   // Sorting makes the choice independent of the order of the saves.
   return candidates.map((side) => part[side]).sort()[0]
+}
+
+/** A sentence that keeps only half of its words may be a new one, to which the other side's edit does not apply. */
+function mayBeReplaced(base: string, side: string): boolean {
+  const [before, after] = [findWords(base), findWords(side)]
+  const kept = countShared(before, after)
+  return kept < before.length && 2 * kept <= Math.min(before.length, after.length)
 }
 
 const listWords = (text: string): readonly string[] =>

@@ -46,8 +46,8 @@ const token = new RegExp(
 )
 const softBreak = /(?<![ \n\\]) ?\n[ \t>]*(?=[^ \t>\n])/g
 const cjkBreak = new RegExp(`\\n(?<=${cjk}\\n)[ \\t>]*(?=${cjk})`, 'gu')
-/** Before a full stop, such a word may be an abbreviation or an ordinal: "Dr.", "e.g.", "3. März". */
-const abbreviation = `(?:^|[${spaces}(])(?:[${capitals}][${lowercase}]{0,2}|\\d{1,2})|\\.[${letters}]`
+/** Before a full stop, such a word may be an abbreviation or an ordinal: "Prof.", "e.g.", "3. März". */
+const abbreviation = `(?:^|[${spaces}(])(?:[${capitals}][${lowercase}]{0,3}|\\d{1,2})|\\.[${letters}]`
 const sentenceEnd = new RegExp(
   `[.!?؟।](?<!(?:${abbreviation})\\.)["'’”»)\\]*_]{0,4}(?=[ \\t\\n][ \\t\\n>]*[^ \\t\\n>\\d${lowercase}]|\\n\\n)|[。！？]+[」』）”]*`,
   'g',

@@ -3,6 +3,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 
+import { mergeKeepingBoth } from '../../../../buckets/text/merge-both.ts'
 import { mergeText, sliceLines } from '../../../../buckets/text/merge-text.ts'
 import { unwrap, wrap } from '../../../../src/simulator/model/merge-oracle/documents.ts'
 import { generatePair } from '../../../../src/simulator/model/merge-oracle/edits.ts'
@@ -50,6 +51,14 @@ test('a conflict across a line break shows one whole sentence', () => {
   const [one, other] = ['it is not\nwise to swim', 'it is\npleasant to swim']
   expect(mergeText('it is\nsafe to swim', one, other).text).toBe(other)
   expect(mergeText('it is\nsafe to swim', other, one).text).toBe(one)
+})
+
+test.each([
+  ['We asked Prof. Smith today.', 'We asked Capt. Smith today.', 'We asked Prof. Jones today.'],
+  ['insure the old piano', 'insure the damp lantern', 'clean the old piano'],
+])('neither a save nor the editor silently combines two rewordings of "%s"', (...texts) => {
+  expect(mergeText(...texts).conflicts).toHaveLength(1)
+  expect(mergeKeepingBoth(...texts).hasOverlap).toBe(true)
 })
 
 test('a conflict shows each sentence once, as one side wrote it', () => {
