@@ -21,6 +21,8 @@ const unavailableStatuses: ReadonlySet<number | null> = new Set([null, 429, 502,
 /** Outcomes are stored after sending for this long. A crash repeats the unrecorded events. */
 const batchMs = 1_000
 const pageSize = 100
+/** An idle worker still reads the feed this often, for entries that other servers have added. */
+const idleMs = 10_000
 
 export interface SenderOptions extends PublicUrlOptions {
   readonly clock: Clock
@@ -45,6 +47,8 @@ export function createSender(
   const audience = webhook.includePrivate ? 'all' : 'public'
   const isOnce = deadlineMs < Infinity
   const breaker = { failures: 0, openUntilMs: -Infinity }
+  /** Set by a round that left nothing to send. */
+  let idle: { readonly token: unknown; readonly untilMs: number } | undefined
 
   const exists = async (): Promise<boolean> =>
     (await dispatch.targets()).some(({ id }) => id === webhook.id)
@@ -104,6 +108,9 @@ export function createSender(
   }
 
   async function deliver(round: JobRun): Promise<void> {
+    const [token, startedMs] = [blog.changeLog.readToken(audience), clock.monotonicMs()]
+    if (token !== undefined && idle?.token === token && startedMs < idle.untilMs) return
+    idle = undefined
     let hasWork = true
     while (hasWork && mayContinue(round) && (await exists())) {
       const outbox = await dispatch.openOutbox(webhook.id)
@@ -117,6 +124,7 @@ export function createSender(
       }
       // Rethrows the feed's error, so that the worker backs off.
       if (!hasWork) await feedRead
+      if (!hasWork && next.pending.length === 0) idle = { token, untilMs: startedMs + idleMs }
     }
   }
 

@@ -46,6 +46,11 @@ export interface ChangeLog {
    * @throws OperationError `BLOG_CURSOR_EXPIRED` after a restore, or `BLOG_BAD_REQUEST` for a malformed cursor.
    */
   read(request: ChangeRequest): Promise<ChangePage>
+  /**
+   * @internal An opaque value that stays the same until this server has a reason to expect new entries, or undefined if
+   * it has one. It needs no request.
+   */
+  readToken(audience: ChangeAudience): unknown
   /** How long this server has been trying to bring a feed up to date. It is 0 if the feeds are current or unused. */
   lagMs(): number
 }

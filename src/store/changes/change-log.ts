@@ -80,6 +80,7 @@ export function openChangeLog(options: ChangeLogOptions): ChangeLog & { stop(): 
       const { context, reconciler } = feeds.get(request.audience) ?? openFeed(request.audience)
       return readPage(context, reconciler, request)
     },
+    readToken: (audience) => feeds.get(audience)?.reconciler.findReusableScan(),
     lagMs: () => Math.max(0, ...Array.from(feeds.values(), ({ reconciler }) => reconciler.lagMs())),
     stop() {
       isStopped = true

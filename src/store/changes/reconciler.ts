@@ -70,7 +70,7 @@ export class Reconciler {
     this.#requestedMs = clock.monotonicMs()
     const started = [
       this.#scanDeepIfDue(),
-      acceptsDelay ? this.#scanRecentIfChanged() : this.scanRecent(),
+      acceptsDelay ? (this.findReusableScan() ?? this.#scanRecentForReuse()) : this.scanRecent(),
     ]
     const scans = Promise.all(started).then(([deep, recent]) => {
       const error = deep ?? recent
@@ -92,15 +92,24 @@ export class Reconciler {
     return this.#recentScan
   }
 
-  #scanRecentIfChanged(): Scan {
-    const { clock, store } = this.#context
+  /** The last recent scan, unless a change may have happened or become due since. */
+  findReusableScan(): Scan | undefined {
+    const [last, version] = [this.#reusable, this.#readReliableVersion()]
+    if (last === undefined || last.version !== version) return undefined
+    return this.#context.clock.nowMs() < last.dueMs ? last.scan : undefined
+  }
+
+  #readReliableVersion(): number | undefined {
     const version = this.#readVersion()
-    if (version === undefined || !['healthy', 'one-down'].includes(store.phase())) {
+    return ['healthy', 'one-down'].includes(this.#context.store.phase()) ? version : undefined
+  }
+
+  #scanRecentForReuse(): Scan {
+    const version = this.#readReliableVersion()
+    if (version === undefined) {
       this.#reusable = undefined
       return this.scanRecent()
     }
-    const last = this.#reusable
-    if (last?.version === version && clock.nowMs() < last.dueMs) return last.scan
     const readDueMs = async (): Promise<void> => {
       reusable.dueMs = await this.#scanner.findNextDueMs()
     }

@@ -70,6 +70,29 @@ test('a new webhook receives later public changes, but no history or drafts', as
   expect(await deliver()).toEqual([`post.deleted ${old}`])
 })
 
+test('an idle webhook rarely reads the feed, but sends new and scheduled posts at once', async () => {
+  await addWebhook()
+  const dueMs = group.clock.nowMs() + 95_000
+  const publishedAt = new Date(dueMs).toISOString()
+  await group.run(
+    blog.posts.create({ title: 'Later', status: 'published', publishedAt }, { by: 'ann' }),
+  )
+  start()
+  const wait = async (ms: number): Promise<void> => {
+    for (let left = ms; left > 0; left -= 250) await group.advance(250)
+  }
+  await wait(15_000)
+  const read = vi.spyOn(blog.changeLog, 'read')
+  await wait(60_000)
+  expect(read.mock.calls.length).toBeLessThan(15)
+
+  await group.publish(await group.openBlog(), 'From another server')
+  await wait(3_000)
+  expect(receiver.received).toHaveLength(1)
+  await wait(dueMs + 2_000 - group.clock.nowMs())
+  expect(receiver.received.filter(({ type }) => type === 'post.created')).toHaveLength(2)
+})
+
 test('a webhook can select event types and include private content', async () => {
   await addWebhook({ events: ['comment.created'], includePrivate: true })
   const added = await group.run(
