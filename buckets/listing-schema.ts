@@ -34,7 +34,7 @@ export interface SegmentRef {
   readonly from: string
   /** The number of live entries that the last writer saw. The count with the later `clock` wins. */
   readonly count: number
-  /** In a listing of posts, writers also keep it at or above the clocks of the segment's entries. */
+  /** In a listing of posts, it also dates changes of the segment (`findClockToRecord`). */
   readonly clock: number
 }
 

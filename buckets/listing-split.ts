@@ -26,9 +26,11 @@ import {
   covers,
   emptySegment,
   entryKey,
+  latestClock,
   mergeDirectories,
   segmentFor,
   segmentId,
+  sortKey,
   findMisplacedEntries,
 } from './listing.ts'
 import { groupBy } from '../src/kernel/group-by.ts'
@@ -48,14 +50,16 @@ export interface Relocation<D> {
  * @param directory - freshly read.
  * @param part - a segment, or the directory itself.
  * @param bytesMax - the size limit for its entries.
+ * @param firstPage - if given, the directory keeps little more than this many entries, because every save rewrites it.
  * @returns undefined if there is nothing to do, which is the usual case.
  */
 export function planRelocation<D>(
   directory: Directory<D>,
   part: Listing<D>,
   bytesMax: number = limits.segmentBytesMax,
+  firstPage?: number,
 ): Relocation<D> | undefined {
-  const layout = planSplit(directory, part, bytesMax)
+  const layout = planSplit(directory, part, bytesMax, firstPage)
   const moved = findMisplacedEntries(layout, part)
   if (moved.length === 0) return undefined
   const bySegment = groupBy(moved, ({ sort }) => segmentFor(layout, sort)?.from ?? '')
@@ -107,11 +111,18 @@ export function segmentSizeLimit(directory: Directory<unknown>, bytesMax: number
 }
 
 /** Returns the directory layout after splitting `part`, without entries. */
-function planSplit<D>(directory: Directory<D>, part: Listing<D>, bytesMax: number): Directory<D> {
+function planSplit<D>(
+  directory: Directory<D>,
+  part: Listing<D>,
+  bytesMax: number,
+  firstPage: number | undefined,
+): Directory<D> {
   const layout: Directory<D> = { ...directory, entries: [] }
   const covered = part.entries.filter((entry) => covers(directory, part, entry.sort))
   const isSegment = part.kind === 'segment'
-  const chunks = chunkEntries(covered, isSegment ? segmentSizeLimit(directory, bytesMax) : bytesMax)
+  const chunks = isSegment
+    ? chunkEntries(covered, segmentSizeLimit(directory, bytesMax))
+    : chunkDirectory(covered, bytesMax, firstPage)
   if (chunks.length < 2) return layout
   const starts = chunks.map(([first]) => first.sort)
   // A segment keeps its oldest entries, the directory the newest, which most readers want.
@@ -122,7 +133,7 @@ function planSplit<D>(directory: Directory<D>, part: Listing<D>, bytesMax: numbe
         .map((chunk, index) =>
           createSegmentRef(index === 0 ? directory.floor : (starts[index] ?? ''), chunk),
         )
-        .slice(hasRoom(directory, chunks[0] ?? [], bytesMax) ? 1 : 0)
+        .slice(hasRoom(directory, chunks[0] ?? [], bytesMax, firstPage) ? 1 : 0)
   const segments = unionBy(
     layout.segments,
     added,
@@ -133,26 +144,57 @@ function planSplit<D>(directory: Directory<D>, part: Listing<D>, bytesMax: numbe
   return { ...layout, segments, floor }
 }
 
-/** Whether the last segment of a long listing has room for a chunk moved out of the directory. */
+/** Whether a chunk that leaves the directory joins the last segment. */
 function hasRoom(
   directory: Directory<unknown>,
   chunk: readonly Entry<unknown>[],
   bytesMax: number,
+  firstPage: number | undefined,
 ): boolean {
   const last = directory.segments.at(-1)
+  if (last === undefined) return false
+  // Three segments must cover the longest page, wherever it starts.
+  if (firstPage !== undefined && last.count < limits.apiLimitMax / 2) return true
   const sizeMax = segmentSizeLimit(directory, bytesMax)
-  if (last === undefined || sizeMax === bytesMax) return false
-  return storedBytes(chunk) * (1 + last.count / chunk.length) <= sizeMax
+  return sizeMax > bytesMax && storedBytes(chunk) * (1 + last.count / chunk.length) <= sizeMax
+}
+
+/**
+ * Counts the oldest entries of a directory that its first page does not need. They are moved in batches, so the result is
+ * 0 until the directory has a third more than a page.
+ */
+export function countSurplus(
+  entries: readonly Entry<unknown>[],
+  firstPage: number = Infinity,
+): number {
+  // The latest save stands in for the current time, so that all servers agree on which entries are scheduled.
+  const scheduled = sortKey(latestClock(entries) + 1, '')
+  const visible = entries.filter(({ present, sort }) => present && sort < scheduled)
+  // One more entry shows that there is a second page, and another replaces a post that is unpublished.
+  const oldestKept = visible.at(-(firstPage + 2))
+  if (oldestKept === undefined || visible.length <= (4 * firstPage) / 3) return 0
+  return entries.findIndex(({ sort }) => sort === oldestKept.sort)
 }
 
 type Chunk<D> = readonly [Entry<D>, ...Entry<D>[]]
 
-/** Splits entries into equal parts that can still grow. @returns an empty list where everything fits. */
+/** The last chunk stays in the directory. */
+function chunkDirectory<D>(
+  entries: readonly Entry<D>[],
+  bytesMax: number,
+  firstPage: number | undefined,
+): readonly Chunk<D>[] {
+  const surplus = countSurplus(entries, firstPage)
+  return [entries.slice(0, surplus), entries.slice(surplus)].flatMap((each) =>
+    chunkEntries(each, bytesMax),
+  )
+}
+
+/** Splits entries into equal parts that can still grow, unless they fit in one. */
 function chunkEntries<D>(entries: readonly Entry<D>[], bytesMax: number): readonly Chunk<D>[] {
   const sized = entries.map((entry) => ({ entry, bytes: storedBytes(entry) + 1 }))
   const total = sized.reduce((sum, { bytes }) => sum + bytes, 0)
-  if (total <= bytesMax) return []
-  const share = total / Math.max(2, Math.ceil(total / (bytesMax * 0.75)))
+  const share = total <= bytesMax ? total : total / Math.ceil(total / (bytesMax * 0.75))
   const chunks: [Entry<D>, ...Entry<D>[]][] = []
   let before = 0
   for (const { entry, bytes } of sized) {

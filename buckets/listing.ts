@@ -179,6 +179,23 @@ export function withSegmentCount<D>(
   }
 }
 
+/** Each costs a page of the API two more reads, but spares a save the put of the directory. */
+const unrecordedEditsMax = 3
+
+/**
+ * The clock that a segment's reference must have, or 0. Paging takes the directory's latest clock as its snapshot, and
+ * checks whether later saves have moved their posts. A move, which leaves a tombstone, must therefore advance it.
+ */
+export function findClockToRecord(
+  directory: Directory<unknown>,
+  segment: Segment<unknown>,
+): number {
+  const snapshot = Math.max(latestClock(directory.entries), latestClock(directory.segments))
+  const newer = segment.entries.filter(({ clock }) => clock > snapshot)
+  const isDue = newer.length > unrecordedEditsMax || newer.some(({ present }) => !present)
+  return isDue ? latestClock(newer) : 0
+}
+
 /** The latest clock of these entries or segment references, or 0. */
 export function latestClock(items: readonly { readonly clock: number }[]): number {
   return items.reduce((latest, { clock }) => Math.max(latest, clock), 0)

@@ -85,6 +85,7 @@ export function varyPlan(plan: Plan, choose: Choices): Plan {
   if (!choose.oneIn(4)) return { ...plan, steps }
   const limits = {
     segmentBytesMax: choose.one([1_024, 4_096]),
+    listingPosts: 1,
     postAncestorsMax: choose.one([2, 8]),
     mergeBaseReadsMax: choose.one([4, 2_000]),
     sweepPageKeys: choose.one([8, 1_000]),

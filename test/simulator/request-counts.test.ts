@@ -49,8 +49,8 @@ const json = (method: string, body: object, headers: Record<string, string> = {}
 })
 
 const kinds: Readonly<Record<string, RequestKind>> = {
-  'a post': get(200, ({ post }) => `/posts/${post.slug}`, { gets: 11 }),
-  'a tag page': get(200, ({ n }) => `/tags/t${n % 10}`, { gets: 4 }),
+  'a post': get(200, ({ post }) => `/posts/${post.slug}`, { gets: 7 }),
+  'a tag page': get(200, ({ n }) => `/tags/t${n % 10}`, { gets: 1 }),
   'an unknown slug': get(404, ({ n }) => `/posts/unknown-${n}`, { gets: 4, preflists: 4 }),
   'an unknown path': get(404, ({ n }) => `/2001/unknown-${n}.html`, { gets: 4, preflists: 4 }),
   'an unknown tag': get(404, ({ n }) => `/tags/unknown-${n}`, { gets: 3, preflists: 2 }),
@@ -58,7 +58,7 @@ const kinds: Readonly<Record<string, RequestKind>> = {
     gets: 2,
     preflists: 2,
   }),
-  'a search': get(200, ({ n }) => `/search?q=body+${n}`, { gets: 3 }),
+  'a search': get(200, ({ n }) => `/search?q=body+${n}`, { gets: 1 }),
   'a post in the API': get(200, ({ post }) => `/api/posts/${post.id}`, { gets: 1 }),
   'an unknown id in the API': get(404, ({ n }) => `/api/posts/01HZ${String(n).padStart(22, '0')}`, {
     gets: 2,
@@ -66,7 +66,7 @@ const kinds: Readonly<Record<string, RequestKind>> = {
     coverage: 1,
   }),
   'a list in the API': get(200, ({ n }) => `/api/posts?limit=${10 + (n % samples)}`, {
-    gets: 16,
+    gets: 11,
   }),
   'a comment': {
     status: 201,
@@ -74,7 +74,19 @@ const kinds: Readonly<Record<string, RequestKind>> = {
       `/api/posts/${post.id}/comments`,
       json('POST', { author: 'Bob', body: `Comment ${n}` }, bearer(token)),
     ],
-    max: { gets: 5, puts: 2 },
+    max: { gets: 5, puts: 2, bytes: 2_000 },
+  },
+  'a comment with an idempotency key': {
+    status: 201,
+    send: ({ n, post, token }) => [
+      `/api/posts/${post.id}/comments`,
+      json(
+        'POST',
+        { author: 'Bob', email: 'bob@example.org', body: `Comment ${n}` },
+        { ...bearer(token), 'idempotency-key': `key-${n}` },
+      ),
+    ],
+    max: { gets: 3, puts: 2, bytes: 2_000, preflists: 1 },
   },
   'a save': {
     status: 200,
@@ -82,7 +94,7 @@ const kinds: Readonly<Record<string, RequestKind>> = {
       `/api/posts/${post.id}`,
       json('PATCH', { body: `Edit ${n}` }, { ...bearer(token), 'if-match': '*' }),
     ],
-    max: { gets: 12, puts: 8 },
+    max: { gets: 9, puts: 7, bytes: 130_000 },
   },
   'a new post': {
     status: 201,
@@ -90,7 +102,7 @@ const kinds: Readonly<Record<string, RequestKind>> = {
       '/api/posts',
       json('POST', { title: `New ${n}`, status: 'published', tags: ['all'] }, bearer(token)),
     ],
-    max: { gets: 4, puts: 11, preflists: 2 },
+    max: { gets: 2, puts: 11, bytes: 55_000, preflists: 2 },
   },
 }
 
@@ -133,6 +145,7 @@ function measure(nodes: number): Promise<ReadonlyMap<string, RequestCounts>[]> {
     return {
       gets: lowest('gets'),
       puts: lowest('puts'),
+      bytes: lowest('bytes'),
       preflists: lowest('preflists'),
       coverage: lowest('coverage'),
     }
@@ -163,7 +176,7 @@ test.each(variants(1, [12, 3]))(
   async (nodes) => {
     for (const counts of await measure(nodes)) {
       for (const [name, { max }] of Object.entries(kinds)) {
-        for (const counter of ['gets', 'puts', 'preflists', 'coverage'] as const) {
+        for (const counter of ['gets', 'puts', 'bytes', 'preflists', 'coverage'] as const) {
           const count = counts.get(name)?.[counter]
           expect.soft(count, `${counter} for ${name}`).toBeLessThanOrEqual(max[counter] ?? 0)
         }

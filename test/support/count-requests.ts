@@ -8,13 +8,17 @@ export interface RequestCounts {
   coverage: number
   gets: number
   puts: number
+  /** The size of the puts. */
+  bytes: number
   /** Without the membership check that shares a packet with each write. */
   preflists: number
 }
 
+type Counter = Exclude<keyof RequestCounts, 'bytes'>
+
 const pbPort = 8087
 /** By Protocol Buffers message code, which follows the four bytes of the length. */
-const counters: Readonly<Record<number, keyof RequestCounts>> = {
+const counters: Readonly<Record<number, Counter>> = {
   9: 'gets',
   11: 'puts',
   17: 'coverage',
@@ -22,7 +26,7 @@ const counters: Readonly<Record<number, keyof RequestCounts>> = {
   25: 'coverage',
   33: 'preflists',
 }
-const noRequests: RequestCounts = { coverage: 0, gets: 0, puts: 0, preflists: 0 }
+const noRequests: RequestCounts = { coverage: 0, gets: 0, puts: 0, bytes: 0, preflists: 0 }
 
 /**
  * Call it before the world starts.
@@ -46,7 +50,10 @@ export function countRequests(
         const write = socket.write.bind(socket)
         socket.write = (bytes) => {
           const counter = counters[bytes[4] ?? 0]
-          if (counter && isCounted(describeRequest(counter, bytes))) counts[counter]++
+          if (counter && isCounted(describeRequest(counter, bytes))) {
+            counts[counter]++
+            if (counter === 'puts') counts.bytes += bytes.length
+          }
           return write(bytes)
         }
         return socket
@@ -60,7 +67,7 @@ export function countRequests(
   }
 }
 
-function describeRequest(counter: keyof RequestCounts, packet: Uint8Array): string {
+function describeRequest(counter: Counter, packet: Uint8Array): string {
   if (counter !== 'gets' && counter !== 'puts') return counter
   const body = packet.subarray(5, 4 + Buffer.from(packet).readUInt32BE())
   const { type, key } = decodeRequest(counter === 'gets' ? 'RpbGetReq' : 'RpbPutReq', body)

@@ -20,6 +20,7 @@ export interface Step {
 
 const limitNames = [
   'segmentBytesMax',
+  'listingPosts',
   'postAncestorsMax',
   'mergeBaseReadsMax',
   'sweepPageKeys',

@@ -3,6 +3,7 @@
 import { catalogs as catalogBucket, postListings } from '../../../buckets/indexes/bucket.ts'
 import type { CatalogRow, PostRow } from '../../../buckets/indexes/bucket.ts'
 import { threads as threadBucket, type ThreadRow } from '../../../buckets/threads/bucket.ts'
+import { limits } from '../../kernel/limits.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { CatalogCounts } from './catalog-counts.ts'
 import { ListingReader } from './listing-reader.ts'
@@ -34,6 +35,11 @@ export function openLists(core: StoreCore): Lists {
     bucket: postListings,
     lost,
     tracksSegmentClocks: true,
+    // Months and relations are read whole. During a fault, the segment that would take the entries may be unreachable.
+    getFirstPage: (name) =>
+      /^(?:all$|tag\/|author\/)/.test(name) && core.cluster.isSteady()
+        ? limits.listingPosts
+        : undefined,
     onFlush: (name, directory, mode) => counts.update(name, directory, mode),
   })
   const threads = {

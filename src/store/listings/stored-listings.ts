@@ -24,7 +24,7 @@ import {
   emptyDirectory,
   emptySegment,
   entryKey,
-  latestClock,
+  findClockToRecord,
   mergeDirectories,
   withSegmentCount,
   segmentFor,
@@ -34,6 +34,7 @@ import {
   findMisplacedEntries,
 } from '../../../buckets/listing.ts'
 import {
+  countSurplus,
   partsToRecheck,
   planRelocation,
   applyRelocation,
@@ -99,8 +100,10 @@ export interface StoredListingsOptions<D> extends Pick<StoreCore, 'objects' | 'c
   readonly bucket: Bucket<Listing<D>>
   /** Collects the names of damaged listings for the sweeper to rebuild. */
   readonly lost: Set<string>
-  /** Whether every change to a segment advances a clock in the directory, from which paging takes its snapshot. */
+  /** See `findClockToRecord`. */
   readonly tracksSegmentClocks?: boolean
+  /** See `planRelocation`. */
+  readonly getFirstPage?: (name: string) => number | undefined
 }
 
 export class StoredListings<D> {
@@ -109,6 +112,7 @@ export class StoredListings<D> {
   readonly #clock: Clock
   readonly #damaged: Set<string>
   readonly #tracksSegmentClocks: boolean
+  readonly #getFirstPage: StoredListingsOptions<D>['getFirstPage']
   readonly #cache = createLruCache<CachedObject<D>>(cacheSize)
   /** Object key → the monotonic time until which it counts as shared with another server. */
   readonly #sharedUntilMs = createLruCache<number>(cacheSize)
@@ -119,6 +123,7 @@ export class StoredListings<D> {
     this.#clock = options.clock
     this.#damaged = options.lost
     this.#tracksSegmentClocks = options.tracksSegmentClocks ?? false
+    this.#getFirstPage = options.getFirstPage
   }
 
   /** Marks a listing as new, so that its first write skips the read. */
@@ -218,11 +223,14 @@ export class StoredListings<D> {
     touched: readonly ListingObject<D, Segment<D>>[],
   ): Promise<{ readonly directory: Directory<D>; readonly isWritten: boolean }> {
     let directory = start.value
+    const firstPage = this.#getFirstPage?.(name)
     const known: readonly ListingObject<D, Listing<D>>[] = [start, ...touched]
     // Only oversized objects and those with misplaced entries need work.
     const next = known
       .filter(({ value, byteLength }) => {
-        const isLarge = byteLength > limits.segmentBytesMax
+        const isLarge =
+          byteLength > limits.segmentBytesMax ||
+          (value.kind === 'directory' && countSurplus(value.entries, firstPage) > 0)
         return isLarge || findMisplacedEntries(directory, value).length > 0
       })
       .map(({ value }) => segmentStart(value))
@@ -231,8 +239,13 @@ export class StoredListings<D> {
       const from = next.shift()
       const object: Listing<D> =
         from === undefined ? directory : (await this.#readSegment(name, from)).value
-      const plan = planRelocation(directory, object)
-      if (plan === undefined) continue
+      const plan = planRelocation(directory, object, limits.segmentBytesMax, firstPage)
+      if (plan === undefined) {
+        // A concurrent split at another key changes which entries belong to the segment.
+        if (object.kind === 'segment' && this.#withCounts(directory, [object]) !== directory)
+          directory = await this.#recount(name, object)
+        continue
+      }
       directory = await this.#applyRelocation(name, directory, object, plan)
       isWritten = true
       next.push(...partsToRecheck(directory, object, plan))
@@ -254,6 +267,7 @@ export class StoredListings<D> {
       const exists = directory.segments.some((ref) => ref.from === move.from)
       const delta = markPartial(move, exists || source.isPartial === true)
       const { value } = await this.#objects.mergeInto<Listing<D>>(this.#bucket, key, delta)
+      this.#cache.delete(key)
       if (value.kind === 'segment') targets.push(value)
     }
     const fresh = await this.#readDirectory(name)
@@ -271,9 +285,12 @@ export class StoredListings<D> {
       object,
       applyRelocation<Segment<D>, D>(object.value, plan),
     )
-    if (trimmed.value.isPartial === true) return value
-    const last = await this.#readDirectory(name)
-    return (await this.#putObject(last, this.#withCounts(last.value, [trimmed.value], value))).value
+    return trimmed.value.isPartial === true ? value : this.#recount(name, trimmed.value)
+  }
+
+  async #recount(name: string, segment: Segment<D>): Promise<Directory<D>> {
+    const directory = await this.#readDirectory(name)
+    return (await this.#putObject(directory, this.#withCounts(directory.value, [segment]))).value
   }
 
   #addToCache(object: ListingObject<D, Listing<D>>): void {
@@ -289,7 +306,7 @@ export class StoredListings<D> {
     let updated = directory
     for (const segment of segments.filter(({ isPartial }) => isPartial !== true)) {
       const count = countPresent(layout, segment)
-      const clockMin = this.#tracksSegmentClocks ? latestClock(segment.entries) : 0
+      const clockMin = this.#tracksSegmentClocks ? findClockToRecord(updated, segment) : 0
       updated = withSegmentCount(updated, segment.from, count, this.#clock.nowMs(), clockMin)
     }
     return updated

@@ -110,7 +110,7 @@ export class History {
     // Without the context of a read, every put would leave one more equal sibling.
     const before = options.isNew
       ? undefined
-      : await this.#objects.read(revisionBucket, key, 'edit').catch(ignoreStoreError)
+      : await this.#objects.read(revisionBucket, key, 'merge').catch(ignoreStoreError)
     await this.#objects.putWithoutReturn(revisionBucket, key, revision, before, options.tuning)
     this.#acknowledged.set(key, true)
     this.#cache(key, revision)

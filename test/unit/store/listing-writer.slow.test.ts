@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { postListings, type PostRow } from '../../../buckets/indexes/bucket.ts'
 import { sortKey } from '../../../buckets/listing.ts'
+import type { PageRequest } from '../../../buckets/listing-pages.ts'
 import type { Directory, Entry } from '../../../buckets/listing-schema.ts'
 import { limits } from '../../../src/kernel/limits.ts'
 import type { Clock } from '../../../src/kernel/ports.ts'
@@ -11,7 +12,7 @@ import { ListingReader } from '../../../src/store/listings/listing-reader.ts'
 import { ListingWriter } from '../../../src/store/listings/listing-writer.ts'
 import { Objects } from '../../../src/store/objects/read-merge-write.ts'
 import { ClusterState } from '../../../src/store/objects/cluster-state.ts'
-import { interceptRiak, lost } from '../../support/intercept-riak.ts'
+import { interceptRiak, lost, type Hooks } from '../../support/intercept-riak.ts'
 import { memoryRiak, recordingLog } from '../../support/open-blog.ts'
 import { realClock } from '../../support/real-clock.ts'
 
@@ -33,7 +34,16 @@ function openServer(riak: RiakKv, clock: Clock = realClock()): Server {
     return Promise.resolve()
   }
   return {
-    writer: new ListingWriter({ bucket: postListings, objects, clock, log, lost, onFlush }),
+    writer: new ListingWriter({
+      bucket: postListings,
+      objects,
+      clock,
+      log,
+      lost,
+      onFlush,
+      tracksSegmentClocks: true,
+      getFirstPage: () => limits.listingPosts,
+    }),
     reader: new ListingReader({ bucket: postListings, objects, cluster, lost }),
     flushed,
     lost,
@@ -247,6 +257,69 @@ describe('ListingWriter', () => {
     const [quarantinedKey] = await riak.listKeys({ type: 'quarantine', bucket: 'blog' })
     const copy = await riak.get({ type: 'quarantine', bucket: 'blog', key: quarantinedKey! })
     expect(new TextDecoder().decode(copy?.siblings[0]?.value)).toContain('"schema":99,"kind"')
+  })
+})
+
+describe('the directory of a listing', () => {
+  const limit = limits.listingPosts
+  /** An entry that was saved at the time of entry `savedAt`. */
+  const publish = (server: Server, n: number, savedAt = n) =>
+    server.writer.put('all', buildEntry(n, start + savedAt * 3_600_000), 'cached')
+  const readPage = (server: Server, request: Partial<PageRequest> = {}) =>
+    server.reader.page('all', { order: 'descending', limit, ...request })
+
+  test('holds the first page and at most a third more, and longer pages stay full', async () => {
+    const server = openServer(memoryRiak())
+    for (let n = 1; n <= 230; n++) {
+      await publish(server, n)
+      await server.writer.idle()
+      const { page, directory, segments } = await readPage(server)
+      expect([page.total, page.entries.length, segments]).toEqual([n, Math.min(n, limit), []])
+      expect(directory.entries.length).toBeLessThanOrEqual(40)
+    }
+    for (let n = 101; n <= 230; n++) {
+      const { page } = await readPage(server, { limit: 100, cursor: buildEntry(n).sort })
+      expect(page.entries).toHaveLength(100)
+    }
+  })
+
+  test('does not count scheduled posts towards the first page', async () => {
+    const server = openServer(memoryRiak())
+    await Promise.all(Array.from({ length: 90 }, (_, n) => publish(server, n, 59)))
+    const { page, directory, segments } = await readPage(server, { below: buildEntry(60).sort })
+    expect([page.entries.length, segments, directory.segments.length]).toEqual([limit, [], 1])
+  })
+
+  test('is rewritten for a move within a segment, and for every fourth edited post', async () => {
+    const server = openServer(memoryRiak())
+    await Promise.all(Array.from({ length: 50 }, (_, n) => publish(server, n)))
+    const readClock = async () => (await readPage(server)).directory.segments[0]!.clock
+    const first = start + 50 * 3_600_000
+    const clocks = []
+    for (let n = 1; n <= 5; n++) {
+      await server.writer.put('all', buildEntry(n, first + n), 'cached')
+      clocks.push(await readClock())
+    }
+    expect(clocks.map((clock) => clock > first)).toEqual([false, false, false, true, true])
+    const clock = (await readClock()) + 1
+    const moved = { ...buildEntry(9, clock), sort: sortKey(start, buildEntry(9).id) }
+    await Promise.all(
+      [moved, buildEntry(9, clock, false)].map((entry) =>
+        server.writer.put('all', entry, 'cached'),
+      ),
+    )
+    expect(await readClock()).toBeGreaterThanOrEqual(clock)
+  })
+
+  test('has the right total after two servers split it at different entries', async () => {
+    const [riak, hooks] = [memoryRiak(), {} as Hooks]
+    const [slow, fast] = [openServer(interceptRiak(riak, hooks)), openServer(riak)]
+    hooks.afterPut = async ({ key }) => {
+      if (key !== 'all') await publish(fast, 41)
+    }
+    await Promise.all(Array.from({ length: 41 }, (_, n) => publish(slow, n)))
+    expect((await readPage(fast)).page.total).toBe(42)
+    expect(await idsIn(fast)).toHaveLength(42)
   })
 })
 
