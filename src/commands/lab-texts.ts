@@ -90,17 +90,22 @@ export function openLabTexts({ environment, machine }: CommandRuntime): LabTexts
       merging = (await blogAt(name)).sweeper.sweepOnce(0)
       await merging
     },
-    read: async (name, quorums) => {
+    read: async (name, quorums, mayCreate) => {
       const blog = await blogAt(name)
       const text = await readText(blog.posts, quorums).catch(explainUnmetQuorum)
       if (text !== undefined) return text
+      if (!mayCreate) throw new CommandError('no reachable node has a replica')
       return serialise(() => readOrCreate(blog))
     },
     write: async (name, body, revision, by, quorums) => {
-      const { posts } = await blogAt(name)
+      const blog = await blogAt(name)
+      const { posts } = blog
       const ifMatch = revision === '' ? '*' : revision.split('.')
       const options = { ...quorums, ifMatch, mode: 'change', by } as const
-      const saved = await posts.save(textId, { body }, options).catch(explainUnmetQuorum)
+      const save = () => posts.save(textId, { body }, options).catch(explainUnmetQuorum)
+      const saved =
+        (await save().catch(ignoreUnsettled)) ??
+        (await serialise(() => readOrCreate(blog)).then(save))
       return toSavedText(posts, requireText(saved))
     },
     settle: async (name, conflictId, resolution) => {

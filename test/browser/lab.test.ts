@@ -167,6 +167,48 @@ describe.skipIf(!hasBrowser)('Lab page', { timeout: 600_000 }, () => {
     })
   })
 
+  test('applies a slow fault before the save that follows it, and fails over', async () => {
+    await withLabPage(
+      1280,
+      async (page) => {
+        await page.route(
+          '**/act',
+          async (route) => {
+            await waitForText(page, 'output', /^Sav/)
+            await route.continue()
+          },
+          { times: 1 },
+        )
+        await press(page, 'pause dev1')
+        const status = await saveEdit(page, 'Ana', /^/, 'Failover.\n')
+        await press(page, 'resume dev1')
+        await waitForText(page, '#summary', 'All replicas agree')
+        expect(status).toBe('Saved through dev2')
+      },
+      /status of 503/,
+    )
+  })
+
+  test("keeps an author's text and accepts a save while no replica is reachable", async () => {
+    await withLabPage(
+      1280,
+      async (page) => {
+        await saveEdit(page, 'Ana', /^/, 'Before the wipe.\n')
+        await partition(page)
+        await press(page, 'wipe dev1')
+        await waitForText(page, '.failover', 'Read failed: no reachable node has a replica.')
+        expect(await page.inputValue('#ana')).toContain('Before the wipe.')
+        expect(await saveEdit(page, 'Ana', /^/, 'After the wipe.\n')).toContain(
+          'Saved through dev1',
+        )
+        await press(page, 'Heal the network')
+        await waitForText(page, '#summary', /All replicas agree|merged into one text/)
+        await waitForText(page, '#node-dev3', 'After the wipe.Before the wipe.')
+      },
+      /status of 503/,
+    )
+  })
+
   // Last, because it leaves a node down.
   test('rejects a strict write on the minority side, and fails over only within a side', async () => {
     await withLabPage(
@@ -179,6 +221,11 @@ describe.skipIf(!hasBrowser)('Lab page', { timeout: 600_000 }, () => {
         )
         expect(await saveEdit(page, 'Ben', /^/, 'Majority.\n')).toBe('Saved through dev3 with pw=2')
         await page.selectOption('[name=pw]', '')
+        await page.selectOption('[name=pr]', '2')
+        await waitForText(page, '[data-by=Ana] .failover', 'Read with pr=2 failed')
+        await page.selectOption('[name=pr]', '')
+        await page.locator('#ana').press('Space')
+        await waitForText(page, '[data-by=Ana] output', 'Unsaved changes')
 
         await press(page, 'kill dev1')
         await waitForText(page, '.failover', 'dev1 is down. No other node on this side is up.')

@@ -1,7 +1,12 @@
 import { describe, expect, test } from 'vitest'
 
-import type { ClusterNode, ClusterState, Replica } from '../../src/browser/lab/api.ts'
-import { listChanges } from '../../src/browser/lab/messages.ts'
+import {
+  runAction,
+  type ClusterNode,
+  type ClusterState,
+  type Replica,
+} from '../../src/browser/lab/api.ts'
+import { listChanges, summarise } from '../../src/browser/lab/messages.ts'
 import { chooseNode, formatSides } from '../../src/browser/lab/topology.ts'
 
 const up = (name: string, ...cut: string[]): ClusterNode => ({ name, state: 'up', cut })
@@ -19,6 +24,25 @@ describe("the Lab's sides and failover", () => {
     ['a | b | c', 'b', undefined, [up('a', 'b', 'c'), down('b'), up('c', 'a', 'b')]],
   ])('with the sides "%s", an author on %s uses %s', (sides, preferred, chosen, nodes) => {
     expect([formatSides(nodes), chooseNode(nodes, preferred)]).toEqual([sides, chosen])
+  })
+})
+
+describe("the Lab's guidance", () => {
+  const state = { nodes: [up('a', 'b'), up('b', 'a')], owners: [], isReady: true, replicas: [] }
+
+  test('says when both authors are on the same side of a partition', () => {
+    expect(summarise(state, false, ['a', 'a']).detail).toContain('on the same side')
+    expect(summarise(state, false, ['a', 'b']).detail).toContain('Save an edit on each side')
+  })
+
+  test('does not say that replicas agree when there are none', () => {
+    expect(summarise({ ...state, nodes: [up('a')] }, false, ['a']).text).toBe(
+      'No node has a replica',
+    )
+  })
+
+  test('explains that a partition needs two running nodes', async () => {
+    await expect(runAction('cut', [])).rejects.toThrow('Start a node first')
   })
 })
 

@@ -80,7 +80,11 @@ function render(): void {
   const conflicts = new Map(
     authors.flatMap((author) => author.conflicts).map((each) => [each.id, each]),
   )
-  const summary = summarise(cluster, conflicts.size > 0)
+  const summary = summarise(
+    cluster,
+    conflicts.size > 0,
+    authors.map(({ preferredNode }) => preferredNode),
+  )
   if (past)
     renderSummary({
       ...summary,

@@ -65,9 +65,22 @@ export async function request<T>(path: string, body?: object): Promise<T> {
 
 export const fetchState = () => request<ClusterState>('/state')
 
+let queue: Promise<unknown> = Promise.resolve()
+
+/** Runs faults and saves in the order of the user's clicks, so that a save cannot overtake a partition. */
+export function enqueue<T>(work: () => Promise<T>): Promise<T> {
+  const result = queue.then(work)
+  queue = result.catch(() => undefined)
+  return result
+}
+
 /** @returns a description of what was done. */
 export async function runAction(action: Action, nodes: readonly string[]): Promise<string> {
-  return (await request<{ said: string }>('/act', { verb: action, nodes })).said
+  if (action === 'cut' && nodes.length === 0)
+    throw new Error('A partition needs two running nodes. Start a node first.')
+  const send = () => request<{ said: string }>('/act', { verb: action, nodes })
+  // A node takes seconds to start, and the others stay available meanwhile.
+  return (await (action === 'start' ? queue.then(send) : enqueue(send))).said
 }
 
 export const errorMessage = (error: unknown) =>

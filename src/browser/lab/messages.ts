@@ -24,7 +24,25 @@ export interface Summary extends Message {
 const countSiblings = ({ replicas }: ClusterState): number =>
   Math.max(0, ...replicas.map(({ values }) => values.length))
 
-export function summarise(state: ClusterState, hasConflict: boolean): Summary {
+function suggestPartitionStep(
+  { nodes, replicas }: ClusterState,
+  authorNodes: readonly string[],
+): string {
+  if (replicas.some((replica) => replica.state === 'diverged'))
+    return 'The replicas have diverged: each vector clock counts a write that the other lacks. Now heal the network.'
+  const usedSides = findSides(nodes).filter((side) =>
+    side.some(({ name }) => authorNodes.includes(name)),
+  )
+  return usedSides.length === 1
+    ? 'Both authors are on the same side. Connect one of them to a node on the other side.'
+    : 'Fallbacks replace unreachable primaries. Save an edit on each side, or set pw to 3 to see a strict write fail.'
+}
+
+export function summarise(
+  state: ClusterState,
+  hasConflict: boolean,
+  authorNodes: readonly string[],
+): Summary {
   const { nodes, replicas } = state
   const summary = (tone: Tone, text: string, detail: string) => ({ tone, text, detail })
   const offline = nodes.filter((node) => !isUp(node))
@@ -34,9 +52,7 @@ export function summarise(state: ClusterState, hasConflict: boolean): Summary {
     return summary(
       'bad',
       `The network is partitioned: ${formatSides(nodes)}`,
-      replicas.some((replica) => replica.state === 'diverged')
-        ? 'The replicas have diverged: each vector clock counts a write that the other lacks. Now heal the network.'
-        : 'Fallbacks replace unreachable primaries. Save an edit on each side, or set pw to 3 to see a strict write fail.',
+      suggestPartitionStep(state, authorNodes),
     )
   }
   if (countSiblings(state) > 1)
@@ -51,6 +67,8 @@ export function summarise(state: ClusterState, hasConflict: boolean): Summary {
       offline.map((node) => `${shortName(node.name)} is ${describeNodeState(node)}`).join(', '),
       'Save an edit. A fallback stores it for each missing primary, and hands it off when that node returns.',
     )
+  if (replicas.length === 0)
+    return summary('warning', 'No node has a replica', 'Save the post to store it.')
   if (hasConflict)
     return summary(
       'warning',
@@ -72,7 +90,7 @@ export function summarise(state: ClusterState, hasConflict: boolean): Summary {
   if (replicas[0]?.values[0]?.[0]?.by === 'merge')
     return summary(
       'good',
-      'The siblings are merged into one text',
+      'The edits are merged into one text',
       'Every replica has both edits. Step back through the history to see how.',
     )
   return summary(

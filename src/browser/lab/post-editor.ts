@@ -1,6 +1,8 @@
 import { requireElement, setText } from '../shared/dom.ts'
 import {
+  enqueue,
   errorMessage,
+  fetchState,
   request,
   shortName,
   type ClusterNode,
@@ -23,6 +25,7 @@ export interface AuthorState {
   /** The node in use. Undefined if none is up on the author's side. */
   readonly node: string | undefined
   readonly failover: string
+  readonly readError: string
   readonly body: string
   readonly status: Message | undefined
   readonly conflicts: readonly Conflict[]
@@ -54,7 +57,7 @@ export class PostEditor {
   #revision = ''
   #conflicts: readonly Conflict[] = []
   #saveStatus: Message | undefined
-  #readError: Message | undefined
+  #readError = ''
   /** The read in flight. A write or a failover discards it, because its response may be stale. */
   #read: { readonly node: string } | undefined
 
@@ -72,7 +75,11 @@ export class PostEditor {
       event.preventDefault()
       if (!this.isSaving) void this.#save().then(onEvent)
     }
-    this.#textarea.oninput = () => (this.#draft = this.#textarea.value)
+    this.#textarea.oninput = () => {
+      this.#draft = this.#textarea.value
+      if (!this.isSaving) this.#saveStatus = undefined
+      this.render()
+    }
     this.#nodeSelect.onchange = () => (this.#preferredNode = this.#nodeSelect.value)
   }
 
@@ -83,8 +90,8 @@ export class PostEditor {
       node: chooseNode(this.#nodes, this.#preferredNode),
       failover: describeFailover(this.#nodes, this.#preferredNode),
       body: this.#savedBody,
-      status:
-        this.#saveStatus?.tone === 'bad' ? this.#saveStatus : (this.#readError ?? this.#saveStatus),
+      readError: this.#readError,
+      status: this.#saveStatus,
       conflicts: this.#conflicts,
     }
   }
@@ -100,7 +107,7 @@ export class PostEditor {
 
   /** @param past - shown read-only in place of the live state. Unsaved text is kept. */
   render(past?: AuthorState): void {
-    const { preferredNode, failover, status } = past ?? this.state
+    const { preferredNode, failover, readError, status } = past ?? this.state
     const body = past?.body ?? this.#draft
     const isReadOnly = past !== undefined || this.#revision === ''
     if (this.#textarea.value !== body) this.#textarea.value = body
@@ -108,7 +115,7 @@ export class PostEditor {
     this.#textarea.readOnly = isReadOnly
     this.#nodeSelect.disabled = past !== undefined
     requireElement('button', HTMLButtonElement, this.#form).disabled = isReadOnly
-    setText(requireElement('.failover', Element, this.#form), failover)
+    setText(requireElement('.failover', Element, this.#form), `${failover} ${readError}`.trim())
     const output = requireElement('output', HTMLElement, this.#form)
     const isUnsaved = !past && status?.tone !== 'bad' && !this.isSaving && body !== this.#savedBody
     setText(output, isUnsaved ? 'Unsaved changes' : (status?.text ?? ''))
@@ -117,31 +124,40 @@ export class PostEditor {
 
   async refresh(): Promise<void> {
     const { node } = this.state
+    if (node === undefined) this.#readError = ''
     if (node === undefined || node === this.#read?.node || this.isSaving) return
     const read = (this.#read = { node })
     const quorums = readQuorums('r', 'pr')
-    const result = await request<Post>(
-      `/text?${[`node=${encodeURIComponent(node)}`, ...quorums].join('&')}`,
-    ).catch(errorMessage)
+    const query = [
+      `node=${encodeURIComponent(node)}`,
+      `create=${this.#revision === ''}`,
+      ...quorums,
+    ]
+    const result = await request<Post>(`/text?${query.join('&')}`).catch(errorMessage)
     if (this.#read !== read) return
-    this.#read = this.#readError = undefined
+    this.#read = undefined
     if (typeof result === 'string')
-      this.#readError = { tone: 'bad', text: `Read${formatQuorums(quorums)} failed: ${result}` }
+      this.#readError = `Read${formatQuorums(quorums)} failed: ${result}.`
     else this.#receive(result)
   }
 
   async resolve({ id }: Conflict, choice: Resolution): Promise<void> {
-    this.#receive(await request('/settle', { node: this.#requireNode(), clash: id, choice }))
+    this.#receive((await this.#write('/settle', { clash: id, choice })).post)
   }
 
-  #requireNode(): string {
-    const { node } = this.state
-    if (node === undefined) throw new Error('no node is reachable')
-    return node
+  #write(path: string, fields: object): Promise<{ node: string; post: Post }> {
+    return enqueue(async () => {
+      // The node may have stopped since the last poll.
+      this.setNodes((await fetchState()).nodes)
+      const { node } = this.state
+      if (node === undefined) throw new Error('no node is reachable')
+      return { node, post: await request<Post>(path, { ...fields, node }) }
+    })
   }
 
   #receive(post: Post): void {
     this.#read = undefined
+    this.#readError = ''
     this.#conflicts = post.clashes
     // Preserve unsaved changes. Saving merges them with the stored post.
     if (this.#draft !== this.#savedBody) return
@@ -156,9 +172,7 @@ export class PostEditor {
     this.#saveStatus = { tone: 'neutral', text: 'Saving…' }
     this.render()
     try {
-      const node = this.#requireNode()
-      const post = await request<Post>(`/text?${quorums.join('&')}`, {
-        node,
+      const { node, post } = await this.#write(`/text?${quorums.join('&')}`, {
         body,
         revision: this.#revision,
         by,

@@ -104,7 +104,8 @@ export interface LabTexts {
   readonly at: { readonly type: string; readonly bucket: string; readonly key: string }
   /** Returns the revisions in a stored value. */
   decode(value: Uint8Array): readonly LabSide[]
-  read(node: string, quorums: LabQuorums): Promise<LabText>
+  /** @param mayCreate - whether to create the document if no reachable node has it. */
+  read(node: string, quorums: LabQuorums, mayCreate: boolean): Promise<LabText>
   /** @param revision - the base revision of the edit. */
   write(
     node: string,
@@ -180,7 +181,13 @@ export function createLab(
       case 'GET /state':
         return json(await nodes.inspect())
       case 'GET /text':
-        return json(await texts.read(url.searchParams.get('node') ?? '', quorums))
+        return json(
+          await texts.read(
+            url.searchParams.get('node') ?? '',
+            quorums,
+            url.searchParams.get('create') !== 'false',
+          ),
+        )
       case 'POST /text': {
         const form = parseBody(request, { node: text, body: text, revision: text, by: text })
         if (form === undefined) return json({ said: 'a field is missing' }, 400)
