@@ -244,6 +244,7 @@ function throwBadRequest(message: string): never {
 }
 
 function checkName(label: string, name: string): void {
+  if (typeof name !== 'string') throwBadRequest(`${label} must be a string, not ${typeof name}`)
   if (name === '') throwBadRequest(`${label} is empty`)
   if (loneSurrogate.test(name)) throwBadRequest(`${label} is not well-formed Unicode`)
 
@@ -312,6 +313,11 @@ function checkIndexEntry(entry: kv.IndexEntry): void {
 
 /** @throws OperationError `BLOG_TOO_LARGE` over `limits.objectBytesMax`. */
 function checkContent(content: kv.Content): void {
+  // The encoder would decode a string as base64, and store the result.
+  if (!ArrayBuffer.isView(content.value))
+    throwBadRequest(
+      'the value must be a Uint8Array, as in { value: Buffer.from(text), contentType }',
+    )
   if (content.value.length > limits.objectBytesMax) {
     throw new OperationError(
       'BLOG_TOO_LARGE',
