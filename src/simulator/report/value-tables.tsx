@@ -41,7 +41,18 @@ function selectVersions(
     const overwrite = versions.find(
       (each) => each.atMs >= first.atMs && descends(each, first) && !hasWord(each),
     )
-    return { [`First with ${word}`]: first, [`Replaced without ${word}`]: overwrite, ...last }
+    // This shows the siblings of a writer that did not merge them.
+    const replaced =
+      overwrite &&
+      versions.findLast(
+        (each) => each.atMs <= overwrite.atMs && descends(overwrite, each) && hasWord(each),
+      )
+    return {
+      [`First with ${word}`]: first,
+      [`Last with ${word}`]: replaced === first ? undefined : replaced,
+      [`Replaced without ${word}`]: overwrite,
+      ...last,
+    }
   }
   if (step === undefined) return last
   return { [`At step ${step.label}`]: versions.findLast(({ atMs }) => atMs <= step.atMs), ...last }

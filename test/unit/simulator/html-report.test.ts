@@ -46,7 +46,7 @@ const render = (detail: string): string =>
       objects: [
         createObject('sites/uncontested', ['1'], ['2']),
         createObject('sites/contested', ['1'], ['2', '3']),
-        createObject('posts/list', ['"Milk\\nw1x"'], ['<script>'], ['Tea']),
+        createObject('posts/list', ['"Milk\\nw1x"'], ['w1x', 'Bread'], ['<script>'], ['Tea']),
       ],
     },
   })
@@ -66,7 +66,7 @@ describe('the simulation report', () => {
 
   test('shows the value that had a lost word and the one that replaced it, as text', () => {
     expect(render('w1x is lost')).toMatch(
-      /First with w1x.*<mark>w1x<\/mark>.*Replaced without w1x.*&lt;script&gt;.*Last version.*Tea.*All values/,
+      /First with w1x.*<mark>w1x<\/mark>.*Last with w1x.*Bread.*Replaced without w1x.*&lt;script&gt;.*Last version.*Tea.*All values/,
     )
   })
 
