@@ -31,6 +31,10 @@ export function createFaults(world: World, time: TimeDriver): Faults {
 
   function findHost(ref: HostRef | undefined): Host {
     const name = typeof ref === 'object' ? ref.name : ref
+    if (typeof ref === 'object' && name === undefined)
+      throw new TypeError(
+        `expected a server or a host name (${listNames().join(', ')}). Refer to a client by its name: the first is "c0"`,
+      )
     const host = world.hosts.find((each) => each.name === name)
     if (host !== undefined) return host
     throw new RangeError(

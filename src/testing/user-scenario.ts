@@ -32,8 +32,13 @@ const writePattern =
 
 const directDriver: CallDriver = { isStopped: false, call: (_describe, work) => work() }
 
+const isUnknownType = (error: unknown): boolean =>
+  error instanceof StoreError && error.code === 'BLOG_NO_BUCKET_TYPE'
+
+/** Excludes requests that can never succeed: a scenario that stores nothing would pass its checks. */
 const isFailedRequest = (error: unknown): boolean =>
-  error instanceof ServerDown || error instanceof StoreError
+  error instanceof ServerDown ||
+  (error instanceof StoreError && error.code !== 'BLOG_BAD_REQUEST' && !isUnknownType(error))
 
 /** Stands in for `context.server` when there are no blog servers. */
 const missingServer = new Proxy({} as ScenarioContext['server'], {
@@ -116,6 +121,8 @@ function runWithTimeout({ scheduler }: World, work: () => unknown): Promise<unkn
 
 /** The rest of the stack is omitted, because its paths would make the trace hash depend on the machine. */
 function describeError(error: unknown, file: string): string {
+  if (isUnknownType(error))
+    return `the bucket type does not exist: check its name, or add it to the scenario's "bucketTypes"`
   const frames =
     error instanceof Error ? error.stack?.split(pathToFileURL(file).href)[1] : undefined
   const line = /^\?\d+:(\d+)/.exec(frames ?? '')?.[1]

@@ -63,7 +63,21 @@ describe('startCluster with Riak clients', () => {
     expect(await riak.get(cart)).toBeUndefined()
   })
 
+  test('explains a string value, a missing bucket type and a client passed as a host', async () => {
+    const cluster = await start({ nodes: 1 })
+    const riak = await cluster.connect()
+    await expect(riak.put(cart, { ...content(''), value: 'milk' as never })).rejects.toThrow(
+      'Buffer.from(text)',
+    )
+    expect(await riak.get(cart)).toBeUndefined()
+    await expect(riak.get({ bucket: 'shop', key: 'ana' } as never)).rejects.toThrow(
+      'the bucket type must be a string',
+    )
+    await expect(cluster.kill(riak as never)).rejects.toThrow('Refer to a client by its name')
+  })
+
   test.each([
+    [{ bucketTypes: { carts: { allowMult: false } } }, 'Riak calls this property "allow_mult"'],
     [{ servers: 1, bucketTypes: { posts: {} } }, 'the blog uses the bucket type "posts"'],
     [{ bucketTypes: { carts: { n_val: 'many' } } }, /bucket type carts.*n_val/],
   ])('rejects the options %j', async (options, message) => {
@@ -119,6 +133,22 @@ describe('ringpost simulate --scenario with servers: 0', () => {
       expect(html).toContain(part)
     const { failure } = await simulate('--plan', `${file}.json`, '--shrink-runs', '0')
     expect(stdout).toContain(`trace ${failure.trace}`)
+  })
+
+  test('fails a scenario whose requests can never succeed', async () => {
+    const file = `${createTemporaryFolder()}/scenario.mjs`
+    writeFileSync(
+      file,
+      `export default { servers: 0, operations: {
+        quorum: ({ riak }) => riak.get({ type: 'default', bucket: 'b', key: 'k' }, { r: 5 }),
+        type: ({ riak }) => riak.get({ type: 'typo', bucket: 'b', key: 'k' }),
+      } }`,
+    )
+    const { code, failure } = await simulate('--scenario', file, ...options)
+    expect(code).toBe(1)
+    const cases = failure.violations.flatMap((violation) => violation.cases).join()
+    expect(cases).toContain('the quorum exceeds the number of replicas')
+    expect(cases).toContain(`add it to the scenario's "bucketTypes"`)
   })
 
   test('explains that there is no blog server to use', async () => {

@@ -3,15 +3,32 @@
 import { z } from 'zod'
 
 import { blogTenant } from '../../commands/store/tenant.ts'
-import type { BucketPropsMap } from '../../embedded/ring/bucket-props.ts'
+import { defaultTypeProps, type BucketPropsMap } from '../../embedded/ring/bucket-props.ts'
 
 export type CustomTypes = Readonly<
   Record<string, Readonly<Record<string, number | boolean | string>>>
 >
 
+const normaliseName = (name: string): string => name.toLowerCase().replace(/[_-]/g, '')
+
+/** Riak accepts any property name, so `allowMult` would silently have no effect. */
+function checkSpelling(props: object, context: z.RefinementCtx): void {
+  for (const name of Object.keys(props)) {
+    const known = [...defaultTypeProps.keys(), 'datatype'].find(
+      (each) => normaliseName(each) === normaliseName(name),
+    )
+    if (known !== undefined && known !== name)
+      context.addIssue({
+        code: 'custom',
+        path: [name],
+        message: `Riak calls this property "${known}"`,
+      })
+  }
+}
+
 export const customTypesSchema: z.ZodType<CustomTypes> = z.record(
   z.string().min(1),
-  z.record(z.string(), z.union([z.number(), z.boolean(), z.string()])),
+  z.record(z.string(), z.union([z.number(), z.boolean(), z.string()])).superRefine(checkSpelling),
 )
 
 /** @throws TypeError if a custom type would replace one that the blog servers need. */
