@@ -12,7 +12,7 @@ import { asEdit, EditorTab, editorRequest } from '../clients/editor-tab.ts'
 import type { Observer } from '../clients/observer.ts'
 import { Write } from '../model/history.ts'
 import { findMarkers, paragraphCount } from '../model/text.ts'
-import { defineWorkload, type Fixture, type Workload } from './workload.ts'
+import { administrator, defineWorkload, type Fixture, type Workload } from './workload.ts'
 
 const weights = {
   type: 8,
@@ -22,6 +22,7 @@ const weights = {
   reload: 1,
   discard: 2,
   restore: 1,
+  setTags: 2,
 }
 const tabCount = 2
 const reconnectRounds = 3
@@ -49,6 +50,8 @@ class SharedPost {
   readonly discarded = new Set<string>()
   readonly restored = new Set<string>()
   readonly discardedEpochs = new Set<string>()
+  /** Each write replaces the tags with its marker word. */
+  readonly tagWrites = new Map<string, Write>()
   readonly #fixture: Fixture
   #opened = 0
 
@@ -71,9 +74,34 @@ class SharedPost {
     const copy = await workingCopies.read(this.id, 'UTC')
     const snapshots = (copy?.snapshots ?? []).map(async ({ id, reason }) => {
       const snapshot = await workingCopies.readSnapshot(this.id, id).catch(ignoreStoreError)
-      return { id, reason, body: snapshot?.changes['body'] ?? '' }
+      return {
+        id,
+        reason,
+        body: snapshot?.changes['body'] ?? '',
+        tags: snapshot?.changes['tags'] ?? '',
+      }
     })
     return { copy, snapshots: await Promise.all(snapshots) }
+  }
+
+  #checkTags(
+    observer: Observer,
+    slug: string,
+    tags: string,
+    snapshots: readonly { tags: string }[],
+  ): void {
+    observer.requireSameEverywhere('working copy tags', slug, tags)
+    const recoverable = [tags, ...snapshots.map((snapshot) => snapshot.tags)].join()
+    const writes = [...this.tagWrites.values()]
+    for (const [word, write] of this.tagWrites) {
+      const mayBeReplaced = writes.some((other) => other !== write && other.mayHaveSeen(write))
+      observer.report.require(
+        !write.isAcknowledged || mayBeReplaced || recoverable.includes(word),
+        'durability',
+        'a tag that nobody replaced is in the working copy or a snapshot',
+        `${word} in ${slug}: ${JSON.stringify(tags)}`,
+      )
+    }
   }
 
   async check(observer: Observer): Promise<void> {
@@ -85,6 +113,7 @@ class SharedPost {
     const body = copy?.values.body ?? ''
     const describe = (word: string): string => `${word} in ${post.slug}: ${JSON.stringify(body)}`
     observer.requireSameEverywhere('working copy', post.slug, body)
+    this.#checkTags(observer, post.slug, copy?.values.tags ?? '', snapshots)
     observer.requireEqual(
       'a working copy includes every save',
       post.slug,
@@ -219,6 +248,13 @@ export const workingCopies: Workload = defineWorkload(weights, async (fixture) =
           await actor.send(new Write(actor.label), savePostRequest('PATCH', token, base, { body }))
         )
           post.savedByApi.add(actor.word)
+      },
+      async setTags(actor) {
+        const write = new Write(actor.label)
+        post.tagWrites.set(actor.word, write)
+        await actor.execute(write, (blog) =>
+          blog.workingCopies.setTags(post.id, administrator, actor.word),
+        )
       },
       async reload(actor) {
         const index = actor.choose.below(tabCount)
