@@ -9,6 +9,7 @@
  * would inflate the result.
  */
 
+import { cpSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { corpusPath } from '../support/corpus.ts'
 import { makePosts, writePosts } from './blog-data.ts'
@@ -76,17 +77,32 @@ export const loadSuite: Suite = {
 /**
  * Imports the real corpus if it is available and `--posts` is not set, otherwise generated posts. @returns the data
  * folder.
+ *
+ * @param step - imports only every nth post, unless `--posts` is set.
  */
-export async function importBlog({ logProgress, posts }: Context, folder: string): Promise<string> {
+export async function importBlog(
+  { logProgress, posts }: Context,
+  folder: string,
+  step = 1,
+): Promise<string> {
   const isReal = posts === undefined && realPosts !== undefined
-  const blog = isReal ? realPosts : join(folder, 'blog')
-  const count = posts ?? generatedPosts
+  const blog = join(folder, 'blog')
+  const count = posts ?? Math.ceil(generatedPosts / step)
   logProgress(`${isReal ? "the Node.js project's blog" : `a blog of ${count} posts`} is imported`)
-  if (!isReal) writePosts(blog, makePosts(count))
+  if (isReal) copyPosts(realPosts, blog, step)
+  else writePosts(blog, makePosts(count))
   const data = join(folder, 'data')
   const args = ['import', blog, '--storage-sync', 'off']
   await startProgram({ args, env: { RINGPOST_DATA: data } }).done()
   return data
+}
+
+function copyPosts(from: string, to: string, step: number): void {
+  const posts = readdirSync(from, { recursive: true, encoding: 'utf8' })
+    .filter((file) => /\.mdx?$/.test(file))
+    .toSorted()
+  const skipped = new Set(posts.filter((_, n) => n % step !== 0).map((file) => join(from, file)))
+  cpSync(from, to, { recursive: true, dereference: true, filter: (path) => !skipped.has(path) })
 }
 
 /** The baseline server replays the blog's responses for the home page, newest post and most used tag. */

@@ -29,7 +29,7 @@ export async function measureWithBaseline(context: Context, benchmark: Benchmark
   const { seconds, timedRounds, turn, logProgress, addResult } = context
   logProgress(benchmark.name)
   const { restMs = 0 } = benchmark
-  await untilIdle(benchmark.pid)
+  await untilIdle(() => cpuMs(benchmark.pid))
   await turn()
   await benchmark.program(warmUpSeconds(context))
   await benchmark.floor(warmUpSeconds(context))
@@ -63,11 +63,11 @@ export async function measureWithBaseline(context: Context, benchmark: Benchmark
 }
 
 /** Waits until the process is nearly idle or `settleMsMax` has passed. */
-async function untilIdle(pid: number): Promise<void> {
+export async function untilIdle(readCpuMs: () => number | undefined): Promise<void> {
   for (let waitedMs = 0; waitedMs < settleMsMax; waitedMs += pollMs) {
-    const before = cpuMs(pid)
+    const before = readCpuMs()
     await rest(pollMs)
-    const after = cpuMs(pid)
+    const after = readCpuMs()
     if (before === undefined || after === undefined || after - before < pollMs * idleShare) return
   }
 }

@@ -1,94 +1,91 @@
 /**
  * `peer.*`: compares Ringpost with WordPress on the same posts and traffic, in alternating rounds. The baseline is
- * stock WordPress without a page cache.
+ * stock WordPress without a page cache. `peer.ghost.*` compares it with Ghost in the same way.
  *
  *     posts ─▶ ringpost import ─▶ serve ◀─ traffic, cached and uncached
  *                                   │
  *                                   └ as HTML ─▶ WordPress ◀─ traffic, with and without an nginx cache
  */
 
-import { setTimeout as rest } from 'node:timers/promises'
 import { importBlog } from './load-suite.ts'
 import { cpuMs } from './machine.ts'
 import { type RequestKind, kinds } from './request-kinds.ts'
 import type { MixLoad, Site } from './mix-load.ts'
 import type { Context, Suite } from './suite.ts'
-import { type Peer, type PeerPost, assertInstalled, startPeer } from './peer.ts'
+import { type Peer, assertInstalled, startPeer } from './peer.ts'
+import { compareWithGhost, ghostBenchmarks } from './peer-ghost-workload.ts'
+import { findGhost, isGhostConfigured } from './peer-ghost.ts'
+import { type Contender, compareInRounds, roundSeconds } from './peer-rounds.ts'
 import { freshFolder, startServe } from './program.ts'
-import { readSite } from './read-site.ts'
-import { type Round, median, summarise, pairRounds, throughput } from './statistics.ts'
+import { readListing, readSite } from './read-site.ts'
 import { type Worker, startWorker } from './worker.ts'
 
 const connections = 16
 /** Fewer connections, as in `search.query`, because searches are rejected when the queue is long. */
 const searchers = 4
-const restMs = 300
 
-/** A system under test, such as `wordpress` in `peer.home@wordpress`. */
-interface Contender {
-  readonly name: string
+interface MixContender extends Contender {
   readonly load: Worker<MixLoad>
-  readonly cpuMs: () => number
   readonly kinds: readonly RequestKind[]
 }
 
+const wordpressBenchmarks = kinds.map((kind) => `peer.${kind}`)
+
 export const peerSuite: Suite = {
-  names: kinds.map((kind) => `peer.${kind}`),
+  names: [...wordpressBenchmarks, ...ghostBenchmarks],
   isExtra: true,
 
   async run(context) {
-    assertInstalled()
-    const { cleanUp, logProgress } = context
-    const folder = freshFolder('peer')
-    cleanUp(folder.remove)
-    const data = await importBlog(context, folder.path)
-    const server = await startServe(data, { ...context, sync: true, env: { TRUST_PROXY: '1' } })
-    cleanUp(server.stop)
-    const site = await readSite(server.url)
-    logProgress('peer: loading the same posts into WordPress')
-    const peer = await startPeer(folder.path, await fetchPosts(site), cleanUp)
-    const ownCpu = (): number => cpuMs(server.pid) ?? 0
-    const other = describePeerSite(peer, site)
-    const pages = kinds.filter((kind) => kind !== 'comment')
-    const contenders = [
-      await createContender(context, 'wordpress', other, peer.cpuMs, kinds),
-      await createContender(
-        context,
-        'wordpress+nginx',
-        { ...other, url: peer.cachedUrl },
-        peer.cpuMs,
-        pages,
-      ),
-      await createContender(context, 'ringpost', site, ownCpu, kinds),
-      await createContender(
-        context,
-        'uncached',
-        { ...site, cookie: 'ringpost_fresh=1' },
-        ownCpu,
-        pages,
-      ),
-    ]
-    for (const kind of kinds.filter((each) => context.wants(`peer.${each}`))) {
-      await measureKind(
-        context,
-        kind,
-        contenders.filter((each) => each.kinds.includes(kind)),
-      )
+    const wantsWordPress = wordpressBenchmarks.some(context.wants)
+    if (wantsWordPress) assertInstalled()
+    if (ghostBenchmarks.some(context.wants)) {
+      if (wantsWordPress && !isGhostConfigured)
+        context.logProgress('peer.ghost: skipped, because BENCH_GHOST_DIR is not set')
+      else await compareWithGhost(context, findGhost())
     }
+    if (wantsWordPress) await compareWithWordPress(context)
   },
 }
 
-/** Fetches the rendered posts, because WordPress stores HTML. */
-async function fetchPosts({ url, posts }: Site): Promise<readonly PeerPost[]> {
-  const all: PeerPost[] = []
-  let cursor = ''
-  do {
-    const response = await fetch(`${url}/api/posts?limit=100${cursor}`)
-    const page = (await response.json()) as { posts: readonly PeerPost[]; next: string | null }
-    all.push(...page.posts)
-    cursor = page.next === null ? '' : `&cursor=${encodeURIComponent(page.next)}`
-  } while (cursor !== '' && all.length < posts.length)
-  return all.slice(0, posts.length).toReversed()
+async function compareWithWordPress(context: Context): Promise<void> {
+  const { cleanUp, logProgress } = context
+  const folder = freshFolder('peer')
+  cleanUp(folder.remove)
+  const data = await importBlog(context, folder.path)
+  const server = await startServe(data, { ...context, sync: true, env: { TRUST_PROXY: '1' } })
+  cleanUp(server.stop)
+  const site = await readSite(server.url)
+  logProgress('peer: loading the same posts into WordPress')
+  const posts = await readListing(server.url, site.posts.length)
+  const peer = await startPeer(folder.path, posts.toReversed(), cleanUp)
+  const ownCpu = (): number => cpuMs(server.pid) ?? 0
+  const other = describePeerSite(peer, site)
+  const pages = kinds.filter((kind) => kind !== 'comment')
+  const contenders = [
+    await createContender(context, 'wordpress', other, peer.cpuMs, kinds),
+    await createContender(
+      context,
+      'wordpress+nginx',
+      { ...other, url: peer.cachedUrl },
+      peer.cpuMs,
+      pages,
+    ),
+    await createContender(context, 'ringpost', site, ownCpu, kinds),
+    await createContender(
+      context,
+      'uncached',
+      { ...site, cookie: 'ringpost_fresh=1' },
+      ownCpu,
+      pages,
+    ),
+  ]
+  for (const kind of kinds.filter((each) => context.wants(`peer.${each}`))) {
+    await measureKind(
+      context,
+      kind,
+      contenders.filter((each) => each.kinds.includes(kind)),
+    )
+  }
 }
 
 function describePeerSite({ url, posts, tags }: Peer, { words }: Site): Site {
@@ -110,7 +107,7 @@ async function createContender(
   site: Site,
   cpu: () => number,
   supportedKinds: readonly RequestKind[],
-): Promise<Contender> {
+): Promise<MixContender> {
   const load = startWorker<MixLoad>('mix-load.ts')
   cleanUp(load.end)
   await load.call('setSite', site)
@@ -120,36 +117,17 @@ async function createContender(
 async function measureKind(
   context: Context,
   kind: RequestKind,
-  contenders: readonly Contender[],
+  contenders: readonly MixContender[],
 ): Promise<void> {
-  const { logProgress, addResult, rounds, seconds } = context
-  logProgress(`peer.${kind}`)
   const options = {
     weights: { [kind]: 100 },
     connections: kind === 'search' ? searchers : connections,
-    // WordPress completes too few requests in a short round.
-    seconds: Math.max(seconds, 1.5),
+    seconds: roundSeconds(context),
   }
-  const measured = contenders.map(() => ({ rounds: [] as Round[], micros: [] as number[] }))
-  for (let round = 0; round <= rounds; round++) {
-    for (const [at, { name, load, cpuMs: cpu }] of contenders.entries()) {
-      const before = cpu()
-      const { all, statuses } = await load.call('round', { ...options, seed: 1 + round })
-      const rejected = Object.keys(statuses).filter((each) => !/ (?:200|302|303|304)$/.test(each))
-      if (rejected.length > 0) throw new Error(`${name} responded with ${rejected.join(', ')}`)
-      // The first round is a warm-up.
-      if (round > 0) {
-        measured[at]?.rounds.push(all)
-        measured[at]?.micros.push(((cpu() - before) * 1_000) / all.operations)
-      }
-      await rest(restMs)
-    }
-  }
-  const floors = measured[0]!.rounds.map(throughput)
-  for (const [at, each] of measured.entries()) {
-    const name = `peer.${kind}@${contenders[at]?.name ?? ''}`
-    const { p50, p99 } = summarise(each.rounds)
-    const rates = pairRounds(each.rounds.map(throughput), floors)
-    addResult({ name, ...rates, unit: 'requests/s', p50, p99, cpuMicros: median(each.micros) })
-  }
+  await compareInRounds(context, `peer.${kind}`, contenders, async ({ name, load }, round) => {
+    const { all, statuses } = await load.call('round', { ...options, seed: 1 + round })
+    const rejected = Object.keys(statuses).filter((each) => !/ (?:200|302|303|304)$/.test(each))
+    if (rejected.length > 0) throw new Error(`${name} responded with ${rejected.join(', ')}`)
+    return all
+  })
 }

@@ -6,15 +6,14 @@
  *            └ cached port ─▶ 5 s page cache ────▶ php-fpm ─▶ mariadbd
  */
 
-import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
-import { once } from 'node:events'
+import { type ChildProcess, spawn } from 'node:child_process'
 import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs'
-import { createServer, type AddressInfo } from 'node:net'
 import { userInfo } from 'node:os'
 import { join } from 'node:path'
-import { setTimeout as rest } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { cpuMs } from './machine.ts'
+import { freePort, run, stopProcess, untilStarted } from './peer-process.ts'
+import type { ListedPost } from './read-site.ts'
 
 const packages = 'wordpress wordpress-theme-twentytwentythree mariadb-server php-fpm nginx-light'
 const sources = '/usr/share/wordpress'
@@ -25,15 +24,6 @@ const programs = {
   database: '/usr/sbin/mariadbd',
   php: '/usr/sbin/php-fpm8.2',
   web: '/usr/sbin/nginx',
-}
-const startMsMax = 30_000
-
-export interface PeerPost {
-  readonly title: string
-  readonly slug: string
-  readonly html: string
-  readonly publishedAt: string
-  readonly tags: readonly string[]
 }
 
 /** A running WordPress site, with its posts newest first. */
@@ -56,7 +46,7 @@ export function assertInstalled(): void {
 /** @param cleanUp - receives a stop function for each process. */
 export async function startPeer(
   folder: string,
-  posts: readonly PeerPost[],
+  posts: readonly ListedPost[],
   cleanUp: (step: () => Promise<void>) => void,
 ): Promise<Peer> {
   const [port, cachedPort] = [await freePort(), await freePort()]
@@ -71,14 +61,17 @@ export async function startPeer(
     cleanUp(() => stopProcess(child))
   }
   startDatabase(folder, start)
-  await until(() => existsSync(join(folder, 'database.sock')))
+  await untilStarted('MariaDB', () => existsSync(join(folder, 'database.sock')))
   query(folder, 'CREATE DATABASE wordpress')
   const stored = fill(site, posts)
   writeFileSync(join(folder, 'php.conf'), phpConfiguration(folder))
   start(programs.php, ['-R', '-F', '-y', join(folder, 'php.conf')])
   writeFileSync(join(folder, 'nginx.conf'), webConfiguration(folder, port, cachedPort))
   start(programs.web, ['-p', folder, '-c', join(folder, 'nginx.conf')])
-  await until(async () => (await fetch(url).catch(() => undefined))?.status === 200)
+  await untilStarted(
+    'WordPress',
+    async () => (await fetch(url).catch(() => undefined))?.status === 200,
+  )
   return {
     ...{ url, cachedUrl: `http://127.0.0.1:${cachedPort}` },
     posts: stored.posts.toReversed(),
@@ -120,22 +113,12 @@ function query(folder: string, sql: string): void {
   ])
 }
 
-function fill(site: string, posts: readonly PeerPost[]): Pick<Peer, 'posts' | 'tags'> {
+function fill(site: string, posts: readonly ListedPost[]): Pick<Peer, 'posts' | 'tags'> {
   const script = fileURLToPath(new URL('peer-fill.php', import.meta.url))
   return JSON.parse(run('php', [script, site], JSON.stringify(posts))) as Pick<
     Peer,
     'posts' | 'tags'
   >
-}
-
-function run(command: string, args: readonly string[], input = ''): string {
-  const { status, stdout, stderr, error } = spawnSync(command, args, {
-    input,
-    encoding: 'utf8',
-    maxBuffer: 64 * 1_048_576,
-  })
-  if (status === 0) return stdout
-  throw new Error(`${command} exited with ${status}: ${error?.message ?? ''}${stderr}${stdout}`)
 }
 
 /** Blocks outgoing requests and disables WP-Cron, which would delay visitors. */
@@ -225,22 +208,6 @@ ${server(
 `
 }
 
-async function freePort(): Promise<number> {
-  const server = createServer().listen(0, '127.0.0.1')
-  await once(server, 'listening')
-  const { port } = server.address() as AddressInfo
-  await new Promise((closed) => server.close(closed))
-  return port
-}
-
-async function until(condition: () => boolean | Promise<boolean>): Promise<void> {
-  const endMs = performance.now() + startMsMax
-  while (!(await condition())) {
-    if (performance.now() > endMs) throw new Error('WordPress did not start')
-    await rest(100)
-  }
-}
-
 function listChildPids(pid: number): readonly number[] {
   try {
     const list = readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8')
@@ -248,12 +215,4 @@ function listChildPids(pid: number): readonly number[] {
   } catch {
     return []
   }
-}
-
-/** Each server stops its own child processes. */
-async function stopProcess(child: ChildProcess): Promise<void> {
-  if (child.exitCode !== null || child.signalCode !== null) return
-  const ended = once(child, 'exit')
-  child.kill('SIGTERM')
-  await ended
 }

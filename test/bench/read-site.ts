@@ -5,10 +5,15 @@ import type { Site } from './mix-load.ts'
 const postsMax = 1_000
 const wordsMax = 5_000
 
-interface ListedPost {
+export interface ListedPost {
+  readonly id: string
+  readonly revision: string
   readonly slug: string
   readonly title: string
   readonly body: string
+  readonly html: string
+  readonly publishedAt: string
+  readonly tags: readonly string[]
 }
 
 /** @throws if a page fails or has no comment form. */
@@ -27,15 +32,15 @@ export async function readWords(url: string): Promise<readonly string[]> {
   return sampleWords(await readListing(url, postsMax))
 }
 
-async function fetchText(url: string): Promise<string> {
-  const response = await fetch(url)
+export async function fetchText(url: string, init?: RequestInit): Promise<string> {
+  const response = await fetch(url, init)
   const text = await response.text()
   if (response.status !== 200) throw new Error(`${url} responded with ${response.status}: ${text}`)
   return text
 }
 
 /** The newest posts, which are also the most read. */
-async function readListing(url: string, count: number): Promise<readonly ListedPost[]> {
+export async function readListing(url: string, count: number): Promise<readonly ListedPost[]> {
   const all: ListedPost[] = []
   let cursor = ''
   do {
