@@ -6,7 +6,7 @@
 
 import { mkdirSync } from 'node:fs'
 import { resolve } from 'node:path'
-import { parseArgs } from 'node:util'
+import { inspect, parseArgs } from 'node:util'
 import { isComparisonChild, measureInTurn, takeTurn, sendResults } from './against.ts'
 import { apiSuite } from './api-suite.ts'
 import { changesSuite } from './changes-suite.ts'
@@ -138,14 +138,17 @@ async function runSuite(
     try {
       await work()
     } catch (error) {
-      const text = error instanceof Error ? (error.stack ?? error.message) : String(error)
+      const text = error instanceof Error ? inspect(error) : String(error)
       reason ??= text.split('\n', 1)[0]
       context.logProgress(`FAILED: ${text}`)
     }
   }
-  const clear = async (): Promise<void> => {
+  // A signal also fails the suite. Two concurrent cleanups would delete a database's files before it has stopped.
+  let clearing: Promise<void> | undefined
+  const runSteps = async (): Promise<void> => {
     for (let step = steps.pop(); step !== undefined; step = steps.pop()) await attempt(step)
   }
+  const clear = (): Promise<void> => (clearing ??= runSteps())
   const stopEarly = (): void => {
     void clear().then(() => process.exit(1))
   }
