@@ -4,7 +4,7 @@ import { tagDisplayNames, tagKey } from '../../../buckets/names.ts'
 import { mapConcurrent } from '../../kernel/async.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
-import { formatTagList } from '../../kernel/tag-list.ts'
+import { formatTagList, parseTagList } from '../../kernel/tag-list.ts'
 import type { Blog, PostInput, PostView } from '../../store/blog/blog.ts'
 import type { AppContext } from '../context/app-context.ts'
 import { readCurrentContent } from './current-draft.ts'
@@ -80,7 +80,12 @@ export async function retagWorkingCopy(
   const planned = planRetag(current, change)
   const isSaved = tagDisplayNames(current).join('\n') === tagDisplayNames(post).join('\n')
   if (planned === undefined || isSaved) return undefined
-  await blog.workingCopies.setTags(post.id, by, formatTagList(planned.input.tags ?? []))
+  await blog.workingCopies.setTags(post.id, by, (unsaved) => {
+    // Somebody may have typed a tag since `current` was read.
+    const tagNames = unsaved === undefined ? tagDisplayNames(post) : parseTagList(unsaved)
+    const latest = { ...current, tags: tagNames.map(tagKey), tagNames }
+    return formatTagList(planRetag(latest, change)?.input.tags ?? tagNames)
+  })
   return { add: planned.removed, remove: planned.added }
 }
 

@@ -253,7 +253,7 @@ export const workingCopies: Workload = defineWorkload(weights, async (fixture) =
         const write = new Write(actor.label)
         post.tagWrites.set(actor.word, write)
         await actor.execute(write, (blog) =>
-          blog.workingCopies.setTags(post.id, administrator, actor.word),
+          blog.workingCopies.setTags(post.id, administrator, () => actor.word),
         )
       },
       async reload(actor) {

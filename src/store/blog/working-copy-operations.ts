@@ -97,8 +97,12 @@ export interface WorkingCopies {
   ): Promise<SyncResponse & { post: PostView | undefined; copy: WorkingCopyView | undefined }>
   /** Merges changes that were made elsewhere into the working copy, by text. */
   merge(postId: string, account: string, edit: WorkingCopyEdit): Promise<void>
-  /** @internal Sets the tags, as typing them would. */
-  setTags(postId: string, account: string, tags: string): Promise<void>
+  /** @internal Sets the tags, as typing them would. @param update - receives the tags field, if it has unsaved changes. */
+  setTags(
+    postId: string,
+    account: string,
+    update: (unsaved: string | undefined) => string,
+  ): Promise<void>
   /** Replaces the content, after taking a snapshot of it. */
   restore(postId: string, account: string, changes: FieldValues): Promise<void>
   /** Reverts to the saved post. Changes that `version` lacks can be recovered by their authors. Idempotent. */

@@ -143,7 +143,8 @@ export class CopyState {
     document.edit(account, { ...Object.fromEntries(changed), ...texts })
   }
 
-  setTags(account: string, tags: string): void {
+  setTags(account: string, update: (unsaved: string | undefined) => string): void {
+    const tags = update(this.document?.content.changes['tags'])
     requireFieldsFit([['tags', tags]], [])
     this.#ensureDocument(account).edit(account, { tags })
   }

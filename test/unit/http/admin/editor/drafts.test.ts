@@ -5,6 +5,7 @@ import { afterAll, beforeEach, describe, expect, test, vi } from 'vitest'
 
 import { mediaPath } from '../../../../../buckets/media/urls.ts'
 import { defaultFields } from '../../../../../buckets/post-fields.ts'
+import { retagWorkingCopy } from '../../../../../src/http/queries/retag.ts'
 import { storeUpload } from '../../../../../src/http/files/uploads.ts'
 import type { PostInput } from '../../../../../src/store/blog/blog.ts'
 import { SyncClient } from '../../../../../src/sync/client.ts'
@@ -446,6 +447,15 @@ describe('an autosaved draft', () => {
       expect((await openTab()).capture()).toMatchObject({ body: 'High', tags: 'salt, sea' })
     },
   )
+
+  test('keeps a tag that is typed while it is being retagged', async () => {
+    await type({ body: 'High', tags: 'sea' })
+    const post = await readPost()
+    await type({ tags: 'sea, Salt' })
+    const read = { post, current: { ...post, tags: ['sea'] } }
+    await retagWorkingCopy(app.blog, read, { add: ['tide'], remove: ['sea'] }, 'ann')
+    expect(await readTags()).toBe('Salt, tide')
+  })
 
   test('is named by its title before one of its files is deleted', async () => {
     const upload = { name: 'a.pdf', bytes: Buffer.from('%PDF-1.4\n%%EOF') }
