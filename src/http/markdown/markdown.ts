@@ -18,6 +18,7 @@ import { abbreviations, definitionLists, createFootnotes } from './markdown-extr
 import {
   attributeLists,
   commentRules,
+  ifUsed,
   postRules,
   applyAttributeIds,
   getExplicitId,
@@ -63,14 +64,15 @@ export function renderPost(
   const formulas = new MathPlaceholders(source)
   const footnotes = createFootnotes()
   const legacyIds = new LegacyIds()
+  const markdown = escapeFormulas(formulas.extract(math))
   const marked = new Marked(
-    ...postRules,
+    ...postRules(markdown),
     ...eastAsian(source),
     embedLines,
-    attributeLists,
-    definitionLists,
-    abbreviations(),
-    footnotes.extension,
+    ...ifUsed(markdown, /\{/, attributeLists),
+    ...ifUsed(markdown, /[\s>]:[ \t]/, definitionLists),
+    ...ifUsed(markdown, /\*\[/, abbreviations()),
+    ...ifUsed(markdown, /\[\^/, footnotes.extension),
     {
       extensions: [
         {
@@ -107,7 +109,7 @@ export function renderPost(
       },
     },
   )
-  const tokens = marked.lexer(escapeFormulas(formulas.extract(math)))
+  const tokens = marked.lexer(markdown)
   applyAttributeIds(tokens)
   const html = marked.parser(tokens)
   const notes = footnotes.list(new marked.Parser(marked.defaults))
@@ -318,10 +320,6 @@ const autolinks: MarkedExtension = {
   },
 }
 
-/** Returns only the extensions that the text needs, because they slow down parsing. */
 function eastAsian(text: string): readonly MarkedExtension[] {
-  return [
-    ...(easternAtMark.test(text) ? [emphasis] : []),
-    ...(punctuation.test(text) ? [autolinks] : []),
-  ]
+  return [...ifUsed(text, easternAtMark, emphasis), ...ifUsed(text, punctuation, autolinks)]
 }

@@ -74,16 +74,19 @@ const componentTags: MarkedExtension = {
 /** The marker of a GitHub alert, such as `> [!NOTE]`. */
 const alertMark = /^\[!(NOTE|TIP|IMPORTANT|WARNING|CAUTION)\][ \t]*\n?/i
 
-const rules: MarkedExtension = {
-  gfm: true,
+/** A single tilde is literal, as in `5~10 minutes`. Two start a strikethrough after any character. */
+const strikethrough: MarkedExtension = {
   tokenizer: {
-    // A single tilde is literal, as in `5~10 minutes`. Two start a strikethrough after any character.
     del(source, masked) {
       return source.startsWith('~~')
         ? Tokenizer.prototype.del.call(this, source, masked)
         : undefined
     },
   },
+}
+
+const rules: MarkedExtension = {
+  gfm: true,
   renderer: {
     code: renderPostCode,
     table(token) {
@@ -170,13 +173,36 @@ const nestedPre: MarkedExtension = {
   },
 }
 
-export const postRules: readonly MarkedExtension[] = [nestedPre, rules, componentTags, phpCode]
+/**
+ * marked tries every extension at every token, so a text gets only those that it may need.
+ *
+ * @param marker - matches every text that the extension affects. It must not depend on what precedes the syntax on its
+ *   line, because lists, quotes and footnotes remove their prefixes.
+ */
+export function ifUsed(
+  source: string,
+  marker: RegExp,
+  extension: MarkedExtension,
+): readonly MarkedExtension[] {
+  return marker.test(source) ? [extension] : []
+}
+
+export function postRules(source: string): readonly MarkedExtension[] {
+  return [
+    ...ifUsed(source, /<pre/i, nestedPre),
+    rules,
+    ...ifUsed(source, /~/, strikethrough),
+    ...ifUsed(source, /<\/?[A-Z]|import\s/, componentTags),
+    ...ifUsed(source, /<\?/, phpCode),
+  ]
+}
 
 /** Creates the rules for one comment: no tables, images, headings or HTML, and a highlighting budget. */
 export function commentRules(): readonly MarkedExtension[] {
   let charsLeft: number = commentHighlightCharsMax
   return [
     { ...rules, breaks: true },
+    strikethrough,
     {
       extensions: [
         {
