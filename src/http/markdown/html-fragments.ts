@@ -90,17 +90,19 @@ function escapeAttribute(value: string): string {
 const footnotePattern =
   /<sup\b[^>]*>\s*<a href="#[^"]*"[^>]*>[^<]{0,20}<\/a>\s*<\/sup>|<div class="footnotes">[\s\S]*$/g
 
+/** Any whitespace except a single space, which needs no replacement. */
+const irregularSpace = /\s{2,}|[^\S ]/g
+
 /** The text without markup, on one line. */
 export function plainText(html: string): string {
   return unescapeHtml(
     withPlainTextMath(html)
       .replace(footnotePattern, '')
       .replace(/<pre[\s\S]*?<\/pre>/g, ' ')
-      .replace(/<[^>]*>/g, (tag) =>
-        /^<\/?(?:p|li|h\d|div|td|th|dt|dd|br|blockquote)/.test(tag) ? ' ' : '',
-      ),
+      .replace(/<\/?(?:p|li|h\d|div|td|th|dt|dd|br|blockquote)[^>]*>/g, ' ')
+      .replace(/<[^>]*>/g, ''),
   )
-    .replace(/\s+/g, ' ')
+    .replace(irregularSpace, ' ')
     .trim()
 }
 

@@ -190,7 +190,7 @@ export function withPunctuation(
     const scope = scopes.at(-1)
     const next = scope ? html.indexOf('<', at) : findMatchEnd(contentStart, html, at)
     if (next === -1) return output + html.slice(doneUpTo)
-    const start = html.lastIndexOf('<', scope ? next : next - 1)
+    const start = scope ? next : html.lastIndexOf('<', next - 1)
     if (scope && start > at) {
       const text = html.slice(at, start)
       if (scope.language === undefined) paragraph.last = 'x'

@@ -4,8 +4,7 @@
  * To avoid blocking other requests, long posts are rendered in a worker, and short ones at one per event loop turn.
  */
 
-import { promisify } from 'node:util'
-import { gzip } from 'node:zlib'
+import { gzipSync } from 'node:zlib'
 import { LRUCache } from 'lru-cache'
 
 import { limitConcurrency, nextTurn } from '../../kernel/async.ts'
@@ -24,8 +23,6 @@ import { createRenderWorker } from './render-worker-pool.ts'
 /** A failed render is retried after this delay, because the machine may just have been busy. */
 const retryDelayMs = 600_000
 const conversionsWaitingMax = 8
-
-const compress = promisify(gzip)
 
 export interface RenderedPost extends PostOverview {
   /** Sanitised HTML, with headings from h2. */
@@ -65,6 +62,17 @@ function textBytes(text: string): number {
   return /[^\u0000-\u00ff]/.test(text) ? 2 * text.length : text.length
 }
 
+/** Compresses on first use, because only a home page with complete posts needs the size. */
+function withGzipBytes(post: Omit<RenderedPost, 'gzipBytes'>): RenderedPost {
+  let bytes: number | undefined
+  return {
+    ...post,
+    get gzipBytes() {
+      return (bytes ??= gzipSync(post.html, { level: 1 }).length)
+    },
+  }
+}
+
 export function createRenderedPosts(
   deps: {
     readonly clock: Clock
@@ -101,11 +109,10 @@ export function createRenderedPosts(
       html,
       description: excerpt(summary.replace(/\s+/g, ' ').trim(), 200),
       ...buildOverview(html, post.summary),
-      gzipBytes: (await compress(html, { level: 1 })).length,
       ...(output !== undefined && output.warnings.length > 0 && { warnings: output.warnings }),
       ...((output === undefined || !isComplete) && { isProvisional: true as const }),
     }
-    return { rendered, isComplete, isRawSource: output === undefined }
+    return { rendered: withGzipBytes(rendered), isComplete, isRawSource: output === undefined }
   }
 
   /** @returns undefined if rendering fails. */
