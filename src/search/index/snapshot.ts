@@ -66,8 +66,7 @@ export function decodeSnapshot(
   site: string,
   bytesMax: number,
 ): Snapshot | string {
-  // Copy the bytes, because the index mutates them.
-  const bytes = Buffer.from(saved)
+  const bytes = Buffer.from(saved.buffer, saved.byteOffset, saved.byteLength)
   const body = bytes.subarray(snapshotHeaderBytes)
   if (body.length === 0 || bytes.toString('latin1', 0, 8) !== magic) return 'not a search index'
   const found = bytes.readUInt32LE(8)
@@ -77,6 +76,10 @@ export function decodeSnapshot(
     return 'it was full, and the limit is higher now'
   try {
     const snapshot = deserialize(body) as Snapshot
+    // The blocks are views of `saved`. The index mutates them, and they would keep the whole file in memory.
+    for (const { blocks } of [snapshot.postings.documents, snapshot.postings.places]) {
+      for (const [at, block] of blocks.entries()) blocks[at] = new Uint8Array(block)
+    }
     return snapshot.facts.site === site ? snapshot : `it belongs to the site ${snapshot.facts.site}`
   } catch {
     return 'it was written by a newer Node.js'

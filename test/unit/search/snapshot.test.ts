@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 
 import { SearchEngine } from '../../../src/search/engine.ts'
+import { decodeSnapshot } from '../../../src/search/index/snapshot.ts'
 import { wrapEngine, createTestEngine, searchable } from '../../support/search-posts.ts'
 import { rounds } from '../../support/rounds.ts'
 
@@ -41,6 +42,14 @@ describe('a search snapshot', () => {
     expect(ask('unknown', { changes: [{ ...first, changedMs: first.changedMs + 1 }] })).toEqual([
       first.id,
     ])
+  })
+
+  test('does not stay in memory through the posting lists', () => {
+    const snapshot = decodeSnapshot(saved(), 'blog', Infinity)
+    if (typeof snapshot === 'string') throw new Error(snapshot)
+    const { documents, places } = snapshot.postings
+    const blocks = [...documents.blocks, ...places.blocks]
+    expect(blocks.map((block) => block.buffer.byteLength - block.length)).toEqual([0, 0])
   })
 
   test('can be empty', () => {
