@@ -11,6 +11,9 @@ export function tuneV8(kind: 'server' | 'command', memory: MemoryBudget): void {
   // After a burst, V8 assumes that request objects are long-lived and allocates them in the old generation. That
   // triples a busy server's full collections and doubles the time of minor ones (`load.peak`).
   setFlagsFromString('--no-allocation-site-pretenuring')
+  // Posts that leave the caches leave gaps in the old generation. By default V8 compacts only nearly empty pages, so
+  // the heap grows to twice its live size. With this flag it compacts pages that are a fifth empty.
+  if (kind === 'server' && memory.compactsHeap) setFlagsFromString('--optimize-for-size')
   // The optimising compiler takes a quarter of an import's CPU time: with less inlining the import needs 8 % less.
   if (kind === 'command') setFlagsFromString('--max-inlined-bytecode-size-cumulative=200')
 }

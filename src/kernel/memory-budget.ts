@@ -28,7 +28,7 @@ export interface MemoryBudget {
   readonly parsedValues: number
   /** Not a cache: beyond this limit, the oldest posts are indexed without their text. */
   readonly searchIndex: number
-  /** The texts for search excerpts. A character takes two to four bytes. */
+  /** The texts for search excerpts. A character takes about four bytes, with the forms that searches derive from it. */
   readonly searchTextChars: number
   /** The embedded node's cache of objects. */
   readonly replicas: number
@@ -40,6 +40,8 @@ export interface MemoryBudget {
   readonly threadYoungHeapMb: number
   /** How much the heap may grow before the next full collection. */
   readonly heapGrowthPercent: number
+  /** @internal Whether to spend CPU time on compacting the heap. */
+  readonly compactsHeap: boolean
 }
 
 export function planMemory(totalMb: number): MemoryBudget {
@@ -55,12 +57,13 @@ export function planMemory(totalMb: number): MemoryBudget {
     renderedComments: share(1 / 64, 32),
     parsedValues: share(1 / 16, 128),
     searchIndex: share(3 / 4, 384),
-    searchTextChars: share(3 / 64, 24),
+    searchTextChars: share(isSmall ? 3 / 128 : 3 / 64, 24),
     replicas: share(3 / 64, 256),
     diskCache: share(1 / 16, 512),
     diskWriteBuffer: share(1 / 16, 48),
     threadYoungHeapMb: isSmall ? 12 : 48,
     heapGrowthPercent: isSmall ? 30 : 70,
+    compactsHeap: isSmall,
   }
 }
 

@@ -11,10 +11,11 @@ import { systemPorts } from '../../../src/runtime/system-ports.ts'
 const mebibyte = 1_048_576
 
 test.each([memoryMbMin, 384, 768, 4_096, 999_999])('the caches fit in %i MiB', (totalMb) => {
-  const budget = planMemory(totalMb)
+  const { compactsHeap, ...budget } = planMemory(totalMb)
+  expect(compactsHeap).toBe(totalMb < 768)
   const { pages, renderMemo, renderedPosts, renderedComments, replicas, diskCache } = budget
   const counted = pages + renderMemo + renderedPosts + renderedComments + replicas + diskCache
-  const doubled = budget.parsedValues + budget.searchTextChars + budget.diskWriteBuffer
+  const doubled = budget.parsedValues + 2 * budget.searchTextChars + budget.diskWriteBuffer
   expect((counted + 2 * doubled) / mebibyte).toBeLessThan(totalMb - 256)
   for (const size of Object.values(budget)) expect(Number.isInteger(size) && size > 0).toBe(true)
 })
