@@ -1,7 +1,7 @@
 /**
  * Form buttons that change the working copy and save no revision.
  *
- *     discard            reverts to the saved post
+ *     discard            reverts to the saved post, unless that is an empty draft
  *     restore, dismiss   merges or hides an offered snapshot
  *     revert             replaces the content with a snapshot
  *     take, drop         merges or archives one of the user's private drafts
@@ -14,7 +14,7 @@ import type {
   WorkingCopyEdit,
   WorkingCopyView,
 } from '../../../store/blog/blog.ts'
-import { getTimeZone } from '../../queries/current-draft.ts'
+import { getTimeZone, hasNoSavedText } from '../../queries/current-draft.ts'
 import { requireFound } from '../../request/problem.ts'
 import { wantsJson, type AdminContext, type AdminFormContext } from '../common/admin-page.tsx'
 import { postsPath } from '../common/paths.ts'
@@ -121,7 +121,8 @@ export async function applyCopyAction(context: AdminFormContext): Promise<Respon
       ? await readForSave(context)
       : await readEditableOrNewPost(context, isNew).then((post) => ({ post, isAbsent: !post }))
   const copy = await readEditableCopy(context, post)
-  if (form.has('discard')) await workingCopies.discard(id, field('copy'))
+  const wouldEmptyDraft = post !== undefined && post.status !== 'published' && hasNoSavedText(post)
+  if (form.has('discard') && !wouldEmptyDraft) await workingCopies.discard(id, field('copy'))
   else await storeForm(context, post)
 
   if (form.has('restore')) {

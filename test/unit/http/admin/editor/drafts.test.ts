@@ -432,6 +432,13 @@ describe('an autosaved draft', () => {
     expect(await compare(empty)).not.toContain('Restore this revision')
   })
 
+  test('keeps its text when a stale form discards changes', async () => {
+    const { copy } = (await type({ title: 'Tides', body: 'High' })).capture()
+    const response = await app.form(`/admin/posts/${id}`, { discard: 'yes', copy }, author)
+    expect(response.status).toBe(303)
+    expect((await openTab()).capture()).toMatchObject({ title: 'Tides', body: 'High' })
+  })
+
   test.each(['', 'sea', 'salt'])(
     'is retagged, with Undo, if its saved tags are "%s"',
     async (tags) => {

@@ -224,6 +224,7 @@ describe('a new post', () => {
   })
 
   test('can be restored from the history after it was discarded', async () => {
+    await submit({ title: 'Greeting', author: 'Cho', kind: 'post', do: 'draft' }, cho)
     await submit({ discard: 'yes', copy: (await append(cho, 'Hello')).capture().copy }, cho)
     const revert = /snapshot=(\w+)">Discarded/.exec(await show(`${path}/history`, cho))![1]!
     const html = await show(`${path}/changes?snapshot=${revert}`, cho)
