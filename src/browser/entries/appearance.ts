@@ -1,6 +1,7 @@
 /** The appearance page: updates the preview after every change. */
 
 import { addImagePickers } from '../admin/image-picker.ts'
+import { warnAboutUnsavedChanges } from '../admin/unsaved-form.ts'
 import { requireElement } from '../shared/dom.ts'
 
 const form = requireElement('#look', HTMLFormElement)
@@ -43,6 +44,7 @@ form.addEventListener('submit', ({ submitter }) => {
 })
 
 addImagePickers()
+warnAboutUnsavedChanges(form, ['scheme', 'post'])
 previewButton.hidden = true
 scheme.value = matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light'
 schedulePreview()

@@ -2,4 +2,5 @@
 
 import { warnAboutUnsavedChanges } from '../admin/unsaved-form.ts'
 
-document.querySelectorAll<HTMLFormElement>('#reply-form').forEach(warnAboutUnsavedChanges)
+const form = document.querySelector<HTMLFormElement>('#reply-form')
+if (form) warnAboutUnsavedChanges(form)

@@ -173,8 +173,6 @@ function ModerationPage(props: ModerationPageProps): Child {
   const { context, view, page, names, counts, outcome, isSteady } = props
   const accountError = context.web.spam.refusal()
   const failed = new Set(outcome?.failed)
-  // A single comment needs no checkbox, unless its update failed and should be retried.
-  const isAlone = page.comments.length === 1 && failed.size === 0
   const isComplete = view.find === '' && view.cursor === undefined && page.next === null
   const isShort = isComplete && page.comments.length <= shortListMax
   // Show the outcome above the next comment, so that the moderator keeps their position.
@@ -182,6 +180,8 @@ function ModerationPage(props: ModerationPageProps): Child {
   const replying = page.comments.find(
     (comment) => comment.id === context.c.req.query('reply') && isRepliable(comment, view.status),
   )
+  // A single comment needs no checkbox, unless its update should be retried. A bulk action would discard an open reply.
+  const hasBulkActions = (page.comments.length > 1 || failed.size > 0) && replying === undefined
   const isInline = page.comments.some(({ id }) => id === next)
   const { moderation: messages, lists } = useAdminMessages()
   const findPath = (find: string): string => viewPath({ ...view, find, cursor: undefined })
@@ -208,7 +208,7 @@ function ModerationPage(props: ModerationPageProps): Child {
         <form method="post" action={queuePath} class="queue">
           <ViewFields view={view} />
           <input type="hidden" name="shown" value={page.comments.map(encodeSelection).join(' ')} />
-          {isAlone ? null : <BulkActionBar {...props} position="above" />}
+          {hasBulkActions ? <BulkActionBar {...props} position="above" /> : null}
           <ol>
             {page.comments.map((comment) => (
               <>
@@ -221,15 +221,15 @@ function ModerationPage(props: ModerationPageProps): Child {
                   context={context}
                   comment={comment}
                   names={names}
-                  checkbox={isAlone ? 'none' : failed.has(comment.id) ? 'set' : 'open'}
+                  checkbox={!hasBulkActions ? 'none' : failed.has(comment.id) ? 'set' : 'open'}
                   findPath={findPath}
                   view={view}
-                  isReplying={comment === replying}
+                  replyingTo={replying?.id}
                 />
               </>
             ))}
           </ol>
-          {isAlone ? null : <BulkActionBar {...props} position="below" />}
+          {hasBulkActions ? <BulkActionBar {...props} position="below" /> : null}
         </form>
       )}
       {replying === undefined ? null : <ReplyForm parent={encodeSelection(replying)} view={view} />}

@@ -37,9 +37,9 @@ interface EntryProps {
   /** The display names of the moderators. */
   readonly names: DisplayNames
   readonly view: QueueView
-  /** Whether the reply form is open below this comment. */
-  readonly isReplying: boolean
-  /** The checkbox state: `none` (omitted for a single comment), `open` (unchecked) or `set` (checked). */
+  /** The id of the comment whose reply form is open. */
+  readonly replyingTo: string | undefined
+  /** The checkbox state: `none` (omitted), `open` (unchecked) or `set` (checked). */
   readonly checkbox: 'none' | 'open' | 'set'
   /** Builds the URL of a search within this list. */
   readonly findPath: (find: string) => string
@@ -49,14 +49,17 @@ export const isRepliable = ({ post }: QueuedComment, status: CommentStatus): boo
   post?.status === 'published' && acceptsReplies(status)
 
 export function QueueEntry(props: EntryProps): Child {
-  const { context, comment, view, checkbox, findPath, isReplying } = props
+  const { context, comment, view, checkbox, findPath, replyingTo } = props
+  const isReplying = comment.id === replyingTo
   const { status } = view
   const name = commenterName(comment, useMessages())
   const messages = useAdminMessages().moderation
   const replyLabel = fill(useMessages().comments.replyTo, { name })
   const anchor = commentAnchor(comment.id)
-  // The reply form has its own button for approving. This one would discard the reply.
-  const offered = actions[status].filter(({ to }) => !isReplying || to !== 'approved')
+  // These buttons discard an open reply, which is intended only when its parent is rejected.
+  const offered = actions[status].filter(
+    ({ to }) => replyingTo === undefined || (isReplying && to !== 'approved'),
+  )
   return (
     <li>
       <article id={anchor} class="queued" aria-labelledby={`${anchor}-head`}>
@@ -104,7 +107,7 @@ export function QueueEntry(props: EntryProps): Child {
               label={messages.actions[act]}
             />
           ))}
-          {isRepliable(comment, status) && !isReplying ? (
+          {isRepliable(comment, status) && replyingTo === undefined ? (
             <a class="button" href={viewPath(view, { reply: comment.id })} aria-label={replyLabel}>
               {messages.reply}
             </a>

@@ -395,6 +395,15 @@ describe('replying from the queue', () => {
     expect(await show(`?reply=${id}`)).not.toContain(`value="approved ${id}`)
   })
 
+  test('offers no bulk action, and none for other comments, while a reply is open', async () => {
+    const [id, other] = [await add('one'), await add('two')]
+    const [closed, open] = [await show(''), await show(`?reply=${id}`)]
+    for (const control of ['name="all"', `value="approved ${other}`, `reply=${other}`]) {
+      expect(closed).toContain(control)
+      expect(open).not.toContain(control)
+    }
+  })
+
   test('stores the same text as a reply to each of two comments', async () => {
     const ids = [await add('one', 'approved'), await add('two', 'approved')]
     for (const id of ids) await reply(await show(`?status=approved&reply=${id}`), 'Thanks!')
