@@ -336,7 +336,7 @@ describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
     await waitForSaveStatus(page, 'Saved')
     expect((await fixture.readPost(post.id)).body.split('/media/')).toHaveLength(4)
     await paste('image/png', pixelPng, "new ClipboardEvent('paste', how)")
-    const altPrompts = page.locator('.asked input')
+    const altPrompts = page.getByLabel('Alt text for')
     await altPrompts.nth(1).waitFor({ state: 'attached' })
     expect(
       await page.locator('.asked:visible').count(),

@@ -1,4 +1,4 @@
-/** Uploads files one at a time, inserts them into the body and prompts for alt text. */
+/** Uploads files one at a time, inserts them into the body and prompts for alt text and a caption. */
 
 import { EditorView } from '@codemirror/view'
 
@@ -6,6 +6,7 @@ import { formatMessage } from '../admin/format.ts'
 import { postForm, RequestError } from '../admin/post-form.ts'
 import { describeUploadError, isRetryable, isUploaded, upload } from '../admin/upload.ts'
 import { findBlockStart } from '../markdown/commands.ts'
+import { formatImage } from '../markdown/images.ts'
 import { replaceCharacters } from '../markdown/inline-edits.ts'
 import { replaceWithStructure } from '../markdown/replace-range.ts'
 import { escapeLabel } from '../markdown/syntax.ts'
@@ -54,31 +55,39 @@ function focusNextPrompt(view: EditorView): void {
 }
 
 function promptForAltText(view: EditorView, { name, url }: StoredFile): void {
-  const { altText, altTextHint, done } = messages.editorScript
-  const input = createElement('input', { type: 'text', autocomplete: 'off' })
+  const { altText, altTextHint, caption, done } = messages.editorScript
+  const altInput = createElement('input', { type: 'text', autocomplete: 'off' })
+  const captionInput = createElement('input', { type: 'text', autocomplete: 'off' })
   const close = (): void => {
     row.remove()
     focusNextPrompt(view)
   }
   const row = addRow(
     createElement('img', { src: url.replace(/[^/]+$/, '240/$&'), alt: '' }),
-    createElement('label', {}, formatMessage(altText, { name }), ' ', input),
+    createElement('label', {}, formatMessage(altText, { name }), ' ', altInput),
+    createElement('label', {}, caption, ' ', captionInput),
     createButton(done, close),
     createElement('small', {}, altTextHint),
   )
   row.className = 'asked'
   let markdown = `![](${url})`
-  // Apply every keystroke, because the next click may be on Publish.
-  input.addEventListener('input', () => {
-    const previous = markdown
-    markdown = `![${escapeLabel(input.value.trim())}](${url})`
-    replaceAll(view, previous, markdown)
-  })
-  input.addEventListener('keydown', (event) => {
-    if (event.key !== 'Enter' || isComposing(event)) return
-    event.preventDefault()
-    close()
-  })
+  for (const input of [altInput, captionInput]) {
+    // Apply every keystroke, because the next click may be on Publish.
+    input.addEventListener('input', () => {
+      const previous = markdown
+      markdown = formatImage({
+        url,
+        alt: altInput.value.trim(),
+        caption: captionInput.value.trim(),
+      })
+      replaceAll(view, previous, markdown)
+    })
+    input.addEventListener('keydown', (event) => {
+      if (event.key !== 'Enter' || isComposing(event)) return
+      event.preventDefault()
+      close()
+    })
+  }
 }
 
 function insertFile(
