@@ -137,7 +137,10 @@ describe.skipIf(!hasBrowser)('rich-text editing', { timeout: 120_000 }, () => {
       const [chooser] = await Promise.all([page.waitForEvent('filechooser'), press('Image')])
       await chooser.setFiles({ name: 'loaf.png', mimeType: 'image/png', buffer })
       await page.locator('.asked input:focus').waitFor()
-      await type(page, 'A round loaf\n⟨ArrowLeft⟩⟨ArrowLeft⟩⟨ArrowLeft⟩')
+      await type(page, 'A round loaf⟨Tab⟩Warm')
+      await inspect('upload')
+      expect(await readBody(page)).toContain('.png "Warm")')
+      await type(page, '\n⟨ArrowLeft⟩⟨ArrowLeft⟩⟨ArrowLeft⟩')
       await press('Edit', 'Enter')
       await type(page, '⟨Tab⟩Fresh from the oven')
       await inspect('image')
@@ -220,6 +223,22 @@ describe.skipIf(!hasBrowser)('rich-text editing', { timeout: 120_000 }, () => {
     await selectText(page, 'w*** [l')
     await type(page, 't')
     expect(await readBody(page)).toBe('a ***net***[ink](/x) b')
+  })
+
+  test('pastes formatted paragraphs into a list as items, shows no source, and nests one with Tab', async () => {
+    const page = await edit('- a')
+    await placeCaretAfter(page, 'a')
+    await type(page, '\n')
+    await page.evaluate(`navigator.clipboard.write([new ClipboardItem({
+      'text/plain': 'b [1]\\n\\nm2',
+      'text/html': '<p><b>b</b> [1]</p><p>m<sup>2</sup></p>',
+    })])`)
+    await type(page, '⟨Control+v⟩')
+    await page.locator('#body sup').waitFor()
+    expect(await page.locator('.cm-line').allTextContents()).toEqual(['•a', '•b [1]', '•m2'])
+    await type(page, '\n⟨Tab⟩c⟨Tab⟩')
+    expect(await readBody(page)).toBe('- a\n- **b** \\[1\\]\n- m<sup>2</sup>\n  - c')
+    expect(await page.locator('#body:focus').count()).toBe(0)
   })
 
   test('deletes an image as one object, and restores it with Undo', async () => {
@@ -305,6 +324,16 @@ describe.skipIf(!hasBrowser)('rich-text editing', { timeout: 120_000 }, () => {
       page.getByRole('link', { name: 'Dashboard' }).click(),
     ])
     expect([prompts, (await fixture.blog.settings()).tagline]).toEqual([['beforeunload'], 'Bread'])
+  })
+
+  test('prompts before leaving Appearance with a changed setting, but not a changed preview', async () => {
+    const page = await open('/admin/appearance')
+    const wouldPrompt = () =>
+      page.evaluate("!dispatchEvent(new Event('beforeunload', { cancelable: true }))")
+    await page.locator('[name=scheme][value=dark]').check()
+    expect(await wouldPrompt()).toBe(false)
+    await Promise.all([page.waitForEvent('framenavigated'), page.locator('#has-accent').check()])
+    expect(await wouldPrompt()).toBe(true)
   })
 
   test('changes no byte of a post that is opened and updated, and says that it is live', async () => {

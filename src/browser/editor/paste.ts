@@ -3,12 +3,14 @@
 import { EditorView } from '@codemirror/view'
 
 import { ignoreRequestError, postForm } from '../admin/post-form.ts'
+import { findBlockStart } from '../markdown/commands.ts'
 import { applyFormat, isEditingSource } from '../markdown/editing-state.ts'
 import { findSpans } from '../markdown/inline-model.ts'
 import { isInCodeBlock } from '../markdown/language.ts'
 import { readLink, setLink } from '../markdown/links.ts'
-import { convertPlainText, insertMarkdown } from '../markdown/rich-input.ts'
-import { blockSeparator, completeUrl, isUrl } from '../markdown/syntax.ts'
+import { continueBlock, convertPlainText } from '../markdown/pasted-text.ts'
+import { insertMarkdown } from '../markdown/rich-input.ts'
+import { completeUrl, isUrl } from '../markdown/syntax.ts'
 import { normaliseLineBreaks } from '../markdown/view.ts'
 import { messages } from '../shared/messages.ts'
 import { createAnchor } from './anchors.ts'
@@ -42,15 +44,18 @@ function extractTitle(markdown: string): string {
 /** @returns where the Markdown starts, or undefined if the plain text has been edited since it was pasted. */
 function replacePlainText(
   view: EditorView,
-  from: number,
+  start: number,
   plain: string,
   markdown: string,
+  continuesBlock: boolean,
 ): number | undefined {
   const { state } = view
-  const to = from + plain.length
-  if (state.sliceDoc(from, to) !== plain) return undefined
-  const isBlock = /\n|^(?:#{1,6} |[-*>|] |\d+\. |```)/.test(markdown)
-  const before = isBlock ? blockSeparator(state.sliceDoc(0, from)) : ''
+  const to = start + plain.length
+  if (state.sliceDoc(start, to) !== plain) return undefined
+  const isBlock = !continuesBlock && /\n|^(?:#{1,6} |[-*>|] |\d+\. |```)/.test(markdown)
+  const { from, separator: before } = isBlock
+    ? findBlockStart(state, start)
+    : { from: start, separator: '' }
   const after = isBlock && to < state.doc.lineAt(to).to ? '\n\n' : ''
   const insert = before + markdown + after
   const { changes = [] } =
@@ -68,15 +73,19 @@ async function pasteRichText(
   html: string,
   rtf: string,
 ): Promise<void> {
-  const { main } = view.state.selection
-  const inserted = convertPlainText(view.state, main.from, plain)
-  applyFormat(view, insertMarkdown(view.state, main, inserted))
+  const { state } = view
+  const { main } = state.selection
+  const inserted = convertPlainText(state, main.from, plain)
+  applyFormat(view, insertMarkdown(state, main, inserted))
   const anchor = createAnchor(Math.max(0, view.state.selection.main.head - inserted.length))
   const { markdown } = await postForm<{ markdown?: string }>('/admin/pasted', { html })
   if (!markdown) return
   const isAtStart = view.state.sliceDoc(0, anchor.position).trim() === ''
-  const { text, images } = extractPlaceholders(isAtStart ? extractTitle(markdown) : markdown)
-  const start = replacePlainText(view, anchor.position, inserted, text)
+  const continued = continueBlock(state, main.from, markdown)
+  const { text, images } = extractPlaceholders(
+    continued ?? (isAtStart ? extractTitle(markdown) : markdown),
+  )
+  const start = replacePlainText(view, anchor.position, inserted, text, continued !== undefined)
   const files = images.length > 0 ? readImageFiles(html, rtf) : []
   for (const image of images) {
     const file = files[image.index]

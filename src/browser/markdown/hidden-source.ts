@@ -61,6 +61,15 @@ function decorateLine(state: EditorState, line: Line): Range<Decoration>[] {
   return ranges
 }
 
+/** An escaped bracket may, unless it is in a link or encloses a number or words, as in `\[1\]`. */
+function mayDelimitFormula(state: EditorState, { from, to, parent }: SyntaxNode): boolean {
+  const escaped = state.sliceDoc(from + 1, to)
+  if (parent?.name === 'Link' || !'()[]'.includes(escaped)) return false
+  const line = state.doc.lineAt(from)
+  const start = escaped === ']' ? line.text.lastIndexOf('\\[', from - line.from) : from - line.from
+  return !/^\\\[(?:[\d.…]|\p{L}{2})[\p{L}\d ,.]*\\\]/u.test(line.text.slice(start))
+}
+
 function decorate({ state, viewport }: EditorView): DecorationSet {
   if (state.field(sourceMode)) return Decoration.none
   const ranges: Range<Decoration>[] = []
@@ -91,12 +100,7 @@ function decorate({ state, viewport }: EditorView): DecorationSet {
   syntaxTree(state).iterate({
     ...viewport,
     enter({ name, from, to, node }) {
-      // `\[` and `\(` may delimit a formula.
-      if (
-        name === 'Escape' &&
-        (node.parent?.name === 'Link' || /\\[^()[\]]/.test(state.sliceDoc(from, to)))
-      )
-        hide(from, from + 1)
+      if (name === 'Escape' && !mayDelimitFormula(state, node)) hide(from, from + 1)
       const image = name === 'Image' ? readImage(state, node) : undefined
       if (image === undefined) return true
       const url = hasPreview(image.url) ? image.url : ''

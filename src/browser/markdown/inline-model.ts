@@ -5,7 +5,7 @@ import type { EditorState } from '@codemirror/state'
 import { findNode, parseUpTo, textBlock, type SyntaxNode, type TextRange } from './language.ts'
 
 export interface Format {
-  readonly type: 'link' | 'strong' | 'em' | 'del' | 'code'
+  readonly type: 'link' | 'strong' | 'em' | 'del' | 'code' | 'u' | 'sub' | 'sup'
   readonly open: string
   /** For a link, this includes the URL. */
   readonly close: string
@@ -17,6 +17,18 @@ export const formats = {
   del: { type: 'del', open: '~~', close: '~~' },
   code: { type: 'code', open: '`', close: '`' },
 } as const
+
+/** The formats that may be written as HTML. Markdown has no syntax for the last three. */
+const htmlFormats: readonly Format[] = [
+  formats.strong,
+  formats.em,
+  formats.del,
+  ...(['u', 'sub', 'sup'] as const).map((type) => ({
+    type,
+    open: `<${type}>`,
+    close: `</${type}>`,
+  })),
+]
 
 /** Formatted text, including its delimiters. */
 export interface Span extends TextRange {
@@ -61,7 +73,7 @@ export function splitLink(node: SyntaxNode) {
 
 function readHtmlSpan(state: EditorState, node: SyntaxNode): Span | undefined {
   const tag = state.sliceDoc(node.from, node.to)
-  const format = [formats.strong, formats.em, formats.del].find(({ type }) => tag === `<${type}>`)
+  const format = htmlFormats.find(({ type }) => tag === `<${type}>`)
   for (let end = node.nextSibling; format && end; end = end.nextSibling) {
     if (state.sliceDoc(end.from, end.to) === `</${format.type}>`)
       return { from: node.from, to: end.to, format, content: { from: node.to, to: end.from } }

@@ -70,7 +70,11 @@ function isInDisplayFormula(state: EditorState, position: number): boolean {
   const before = state.sliceDoc(Math.max(0, position - formulaCharsMax), position)
   const paragraph = before.slice(before.lastIndexOf('\n\n') + 1).replace(/`[^`]*`/g, '')
   const count = (pattern: RegExp): number => paragraph.match(pattern)?.length ?? 0
-  return count(/\$\$/g) % 2 === 1 || count(/\\begin\{|^\\\[/gm) > count(/\\end\{|\\\]/g)
+  if (count(/\\begin\{|^\\\[/gm) > count(/\\end\{|\\\]/g)) return true
+  if (count(/\$\$/g) % 2 === 0) return false
+  // Other dollar signs are text, as in "Price: $$".
+  const opening = /^[ \t>]*\$\$ *$|\$\$.*[\\^_{=+]/m
+  return opening.test(paragraph) || findNode(state, position, /^Formula$/) !== undefined
 }
 
 const sourceBlock = /^(?:FencedCode|\w+Block|Table|LinkReference|HorizontalRule)$/

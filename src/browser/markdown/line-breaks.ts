@@ -12,13 +12,15 @@ import { setBlockFormat } from './block-formats.ts'
 import {
   applyFormat,
   newParagraph,
+  pendingFormats,
   setNewParagraph,
+  setPendingFormats,
   sourceMode,
   type CommandTarget,
 } from './editing-state.ts'
 import { isImageLine } from './images.ts'
 import { replaceCharacters, type Edit } from './inline-edits.ts'
-import { readAround } from './inline-model.ts'
+import { isEmphasis, readAround } from './inline-model.ts'
 import { isInCodeBlock, isInSourceBlock } from './language.ts'
 import {
   endsWithBreak,
@@ -39,7 +41,7 @@ import {
 } from './replace-range.ts'
 import { blockSeparator, isTableRow, nextMarker } from './syntax.ts'
 
-const setAddedItem = StateEffect.define<number | null>()
+export const setAddedItem = StateEffect.define<number | null>()
 
 /** The position of the item that Enter added last. */
 export const addedItem = StateField.define<number | null>({
@@ -143,10 +145,13 @@ function createCommand(inProse: typeof startBlock): StateCommand {
     const spec = inProse(state, readLine(state, state.selection.main.head))
     if (spec === undefined) return false
     const result = state.update(spec)
+    // Bold and italic stay on until the author turns them off.
+    const pending = target.state.field(pendingFormats)?.filter(isEmphasis) ?? []
     return applyFormat(target, {
       ...spec,
       changes: changes.compose(result.changes),
       selection: result.newSelection,
+      effects: result.effects.concat(pending.length > 0 ? setPendingFormats.of(pending) : []),
     })
   }
 }

@@ -14,10 +14,8 @@ import { deleteAtCaret, deleteRange } from './deletion.ts'
 import {
   editingState,
   isEditingSource,
-  newParagraph,
   pendingFormats,
   reveal,
-  setNewParagraph,
   setPendingFormats,
 } from './editing-state.ts'
 import { findImage } from './images.ts'
@@ -29,6 +27,7 @@ import {
   inheritFormats,
   readSelected,
 } from './inline-model.ts'
+import { applyInputRules } from './input-rules.ts'
 import {
   findNode,
   isInCodeBlock,
@@ -37,10 +36,9 @@ import {
   type TextRange,
 } from './language.ts'
 import { addedItem } from './line-breaks.ts'
-import { hardBreak, isList, readLine, toIndent } from './lines.ts'
-import { nestItem } from './list-nesting.ts'
+import { readLine } from './lines.ts'
+import { convertPlainText } from './pasted-text.ts'
 import { clampToContent, findPadding, replaceRange, trimSelection } from './replace-range.ts'
-import { preserveLines } from './syntax.ts'
 
 /** The element whose hidden source overlaps the range. For an empty range, it must contain it. */
 function findSourceElement(state: EditorState, { from, to }: TextRange): TextRange | undefined {
@@ -54,30 +52,6 @@ function findSourceElement(state: EditorState, { from, to }: TextRange): TextRan
     : undefined
 }
 
-/** Markdown that must directly follow the line above: an underline, a table's delimiter row, a definition, attributes. */
-const attachedLine = /^(?:===|---|\|? ?:?-+:? ?\||: |\{[:.#])$/
-
-/** Takes back the blank line that a single Enter added, once the next line turns out to be such Markdown. */
-function attachLine({
-  startState,
-  newDoc,
-  newSelection,
-  changes,
-}: Transaction): TransactionSpec | undefined {
-  const start = startState.field(newParagraph)
-  if (start === null || start < 2 || newDoc.sliceString(start - 2, start) !== '\n\n')
-    return undefined
-  const { head } = newSelection.main
-  const [typed, above] = [newDoc.sliceString(start, head), newDoc.lineAt(start - 2).text]
-  const isGallery = /^\[?!\[$/.test(typed) && /^\[?!\[/.test(above)
-  if (!attachedLine.test(typed) && !isGallery) return undefined
-  return {
-    changes: [changes, { from: start - 1, to: start }],
-    selection: { anchor: head - 1 },
-    effects: setNewParagraph.of(null),
-  }
-}
-
 /** Whether the source can be changed as it is, because no delimiter, marker or other block is involved. */
 function isPlainChange(state: EditorState, { from, to }: TextRange): boolean {
   const { content } = readLine(state, from)
@@ -89,14 +63,10 @@ function isPlainChange(state: EditorState, { from, to }: TextRange): boolean {
 function typeText(transaction: Transaction, change: TextChange): TransactionSpec | undefined {
   const { startState: state, changes, newSelection: selection } = transaction
   const { from, insert } = change
-  const attached = attachLine(transaction)
-  if (attached) return attached
+  const corrected = applyInputRules(transaction, change)
+  if (corrected) return corrected
   const pending = state.field(pendingFormats)
   const isSource = isEditingSource(state) || isInSourceBlock(state, from)
-  const line = insert === ' ' && !isSource && from === change.to ? readLine(state, from) : undefined
-  // The caret cannot get in front of a list marker, where Markdown's indentation goes.
-  if (line && isList(line) && !line.isEmpty && !line.isContinuation && from === line.content.from)
-    return (line.marker.startsWith(' ') ? undefined : nestItem(state, 1)) ?? {}
   const mayBeMarkdown =
     isSource || /[!-/:-@[-`{-~]/.test(insert) || state.sliceDoc(from - 1, from) === '('
   if (!pending?.length && from === change.to && mayBeMarkdown) {
@@ -136,16 +106,6 @@ export function insertMarkdown(
   if (isLiteral) return replaceRange(state, range, createText(markdown, applied))
   const isBesideFormats = findSpans(state, range).length > 0
   return replaceRange(state, range, isBesideFormats ? characters : createStructure(markdown))
-}
-
-/** The Markdown for pasted text. In a list, each plain line becomes an item. */
-export function convertPlainText(state: EditorState, position: number, text: string): string {
-  if (isEditingSource(state) || isInSourceBlock(state, position)) return text
-  const markdown = preserveLines(text)
-  const line = readLine(state, position)
-  if (markdown === text) return text
-  if (line.format === 'quote') return markdown.replaceAll('\n', `\n${toIndent(line.marker)}`)
-  return isList(line) ? markdown.replaceAll(hardBreak, `\n${line.marker}`) : markdown
 }
 
 /** Completes the delimiters of spans that are only partly selected. */

@@ -22,6 +22,9 @@ const formatStyles: Readonly<Record<Format['type'], Decoration>> = {
   em: Decoration.mark({ tagName: 'em' }),
   strong: Decoration.mark({ tagName: 'strong', class: 'md-strong' }),
   del: Decoration.mark({ tagName: 'del' }),
+  u: Decoration.mark({ tagName: 'u' }),
+  sub: Decoration.mark({ tagName: 'sub' }),
+  sup: Decoration.mark({ tagName: 'sup' }),
   code: Decoration.mark({ class: 'md-code', attributes: noSpellcheck }),
   link: Decoration.mark({ class: 'md-link' }),
 }

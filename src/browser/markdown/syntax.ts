@@ -33,7 +33,10 @@ export function countWords(text: string): number {
     /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}]|[\p{L}\p{N}]+(?:['’\-.][\p{L}\p{N}]+)*/gu
   return (
     text
-      .replace(/!\[[^\]\n]{0,500}(?=\]\()|\]\([^)\n]{0,2000}\)|<\/?(?:strong|em|del)>/g, '')
+      .replace(
+        /!\[[^\]\n]{0,500}(?=\]\()|\]\([^)\n]{0,2000}\)|<\/?(?:strong|em|del|u|su[bp])>/g,
+        '',
+      )
       .match(words)?.length ?? 0
   )
 }
@@ -47,30 +50,10 @@ export function blockSeparator(text: string): string {
   return text.endsWith('\n') ? '\n' : '\n\n'
 }
 
-/** Block syntax that plain text is unlikely to have, or inline formatting. Lists are common in both. */
-const markdownSyntax =
-  /^(?: {0,3}(?:#{1,6} |>|```|~~~|<[a-z!/]|: |\[[^\]\n]+\]:|[-=]{3,}\s*$|[ :|-]*-[ :]*\|)|\\(?:\[|begin\{))|\$\$|\]\(|\*\*\S|`[^`\n]+`|(?:^|\s)([*_])[^\s*_][^\n*_]*\1(?!\w)/m
-const listItem = /^\s*(?:[-*+]|\d+[.)]) /
-
-/** Adds hard breaks to plain text, so that its lines stay lines. Markdown is returned unchanged. */
-export function preserveLines(text: string): string {
-  if (markdownSyntax.test(text)) return text
-  let block: 'prose' | 'list' | 'code' | undefined
-  const lines = text.split('\n').map((line, at, all) => {
-    const next = all[at + 1] ?? ''
-    if (line.trim() === '') block = undefined
-    else if (listItem.test(line) && (block !== 'prose' || /^\s*(?:[-*+]|1[.)])/.test(line)))
-      block = 'list'
-    else block ??= /^(?: {4}|\t)/.test(line) ? 'code' : 'prose'
-    if (block === undefined || block === 'code' || next.trim() === '') return line
-    if (block === 'prose')
-      return /^(?:[-*+]|1[.)]) /.test(next) || line.endsWith('\\') ? line : `${line.trimEnd()}  `
-    if (listItem.test(next) || /^\s/.test(next)) return line
-    // The next line would become part of the last item.
-    block = undefined
-    return `${line}\n`
-  })
-  return lines.join('\n')
+/** Whether the text ends in a URL, or in unclosed code, math or HTML, where a backslash would not be an escape. */
+export function endsInLiteral(text: string): boolean {
+  const open = text.replace(/\\[`$]|(`+)[^`]+\1|\$[\d.,]+(?=\*?\s+\p{L}{2})/gu, '')
+  return /[`$]|\\[([]|\\begin|<\w[^>]*$|(?:\]\(|:\/\/|www\.)\S*$/.test(open)
 }
 
 export const isTableRow = (line: string): boolean => /^\s*\|.*\|\s*$/.test(line)

@@ -59,12 +59,38 @@ test.each([
   ['Backspace moves a nested item out', '- a\n  - ‸b\n    c', '⟨Backspace⟩', '- a\n- b\n  c'],
   ['removing a list leaves paragraphs', '‸- a\n- b‸', '⟨list⟩', 'a\n\nb'],
   ['a wrapped paragraph becomes one heading', 'a\nb', '⟨heading⟩', '## a b'],
+  ['a typed number replaces the added one', '', '⟨numbers⟩a\n2. b', '1. a\n2. b'],
+  ['a typed quote marker replaces the added one', '', '> a\n> b', '> a\n>\n> b'],
+  ['indenting a new paragraph starts no code block', '', '    a\n    b', 'a\n\nb'],
+  ['indenting an existing paragraph starts no code block', 'a\n\n‸b', '    ', 'a\n\nb'],
+  [
+    'Enter after a price rating starts a paragraph',
+    '',
+    'Price: $$\na\n$$$\nb',
+    'Price: $$\n\na\n\n$$$\n\nb',
+  ],
+  ['bold continues after Enter', '', '⟨strong⟩a\nb⟨strong⟩ c', '**a**\n\n**b** c'],
+  ['italic continues after Shift+Enter', '', '⟨em⟩a⟨ShiftEnter⟩b', '*a*  \n*b*'],
+  ['Backspace removes a superscript with its tags', 'm<sup>2</sup>', '⟨Backspace⟩', 'm'],
+  ['Enter splits underlined text', '<u>a‸b</u>', '\n', '<u>a</u>\n\n<u>b</u>'],
   ['headings cycle through two levels', 'a', '⟨heading⟩⟨heading⟩', '### a'],
 ])('%s', (_, source, keys, expected) => {
   expect(new HeadlessEditor(source).type(keys).text).toBe(expected)
 })
 
+test.each(['2*3*4*5', '$5 for 2*3 or 4*5', 'd**n it, d**n it, d**n', 'don`t, won`t, can`t'])(
+  'delimiters inside words are published as typed: %j',
+  (text) => {
+    expect(render(new HeadlessEditor().type(text).text)).toBe(`<p>${text}</p>\n`)
+  },
+)
+
 const markdown = [
+  '| a | b |\n|---|---|\n| 1 | 2 |\n| | 4 |\n\nafter',
+  '- a\n- b\n  - c\n  - d\n- e\n\n1. f\n2. g\n\nafter',
+  '- [ ] a\n- [x] b\n\n* * *',
+  'un*believ*able `2*3*4` [a](/2*3*4) m<sup>2</sup> 是**第 1 名** $2*3*4$',
+  '$$ a = b\nc $$',
   '# A\ntext\n\n**b** *c* ***d*** `e` ~~f~~ **g *h* i** _j_, [k](/l "m") \\* <kbd>n</kbd>',
   '``a ` b`` and [**c**](/d_(e)) and **f**g and *a* *b*',
   '```js\nlet a\n\nlet b\n```\nafter',
@@ -104,6 +130,25 @@ describe('the clipboard', () => {
     ['> ', 'a\nb', '> a  \n> b'],
     ['```\n', 'a\nb', '```\na\nb'],
   ])('keeps plain lines apart after %j: %j', (source, text, expected) => {
+    expect(new HeadlessEditor(source).paste(text).text).toBe(expected)
+  })
+
+  test.each([
+    [
+      'indented prose as paragraphs',
+      '',
+      '\tIt rained.\n\n    We left\nearly',
+      'It rained.\n\nWe left  \nearly',
+    ],
+    ['indented code as code', '', 'Run\n\n    npm ci', 'Run\n\n    npm ci'],
+    ['a product with its asterisks', '', '2*3*4', '2\\*3\\*4'],
+    ['a product into code unchanged', '`a‸b`', '2*3', '`a2*3b`'],
+    ['a URL with asterisks unchanged', '', 'https://a.example/2*3', 'https://a.example/2*3'],
+    ['paragraphs into a list as items', '- ', '• a\n\n• b\n', '- a\n- b'],
+    ['a list into a list', '1. ', '- **a**\n  - b\n- c', '1. **a**\n   - b\n1. c'],
+    ['words into a list item with their spaces', '- a‸c', ' - b ', '- a - b c'],
+    ['over a whole list without its markers', '‸- x‸', 'a\nb', 'a  \nb'],
+  ])('pastes %s', (_, source, text, expected) => {
     expect(new HeadlessEditor(source).paste(text).text).toBe(expected)
   })
 
