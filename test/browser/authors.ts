@@ -88,12 +88,17 @@ export async function save(page: Page): Promise<void> {
   await finishPublishing(page)
 }
 
-/** Waits for the outcome of Publish or Update, and accepts the confirmation page if there is one. */
-export async function finishPublishing(page: Page): Promise<void> {
+/** Waits for the outcome of Publish or Update. @returns whether it is the confirmation page. */
+export async function needsConfirmation(page: Page): Promise<boolean> {
   const confirm = page.locator('#confirm')
   const saved = page.locator('#kept:text-matches("^(Saved|Your changes are live)$"), textarea#body')
   await confirm.or(saved).waitFor({ timeout: 120_000 })
-  if (await confirm.isVisible()) await Promise.all([page.waitForURL(/done=/), confirm.click()])
+  return confirm.isVisible()
+}
+
+/** Accepts the confirmation page if there is one. */
+export async function finishPublishing(page: Page): Promise<void> {
+  if (await needsConfirmation(page)) await confirmPublication(page)
 }
 
 /** Accepts the publish step, and waits for the editor. */

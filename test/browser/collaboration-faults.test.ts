@@ -15,7 +15,7 @@ import { createToken, freshFolder, until } from '../support/program.ts'
 import { isFullRun } from '../support/rounds.ts'
 import {
   discardChanges,
-  finishPublishing,
+  needsConfirmation,
   restoreSnapshot,
   openEditor,
   publish,
@@ -147,13 +147,21 @@ describe.runIf(hasBrowser && isFullRun)(
 
     /** Presses Update, and runs `meanwhile` before confirming. @returns the body that the publisher was shown. */
     async function pressUpdate(page: Page, meanwhile: () => Promise<unknown>): Promise<string> {
-      const shown = await evaluateInEditor<string>(
+      let shown = await evaluateInEditor<string>(
         page,
         "document.getElementById('do-keep').click(), text",
       )
       await meanwhile()
-      await finishPublishing(page)
-      return shown
+      if (!(await needsConfirmation(page))) return shown
+      for (;;) {
+        await page.waitForLoadState()
+        await Promise.all([page.waitForEvent('load'), page.locator('#confirm').click()])
+        if (page.url().includes('done=')) return shown
+        // A co-author has changed or removed a word, so the step asks again with the new body.
+        const updated = (await page.locator('[name=body]').inputValue()).replaceAll('\r', '')
+        expect(updated).not.toBe(shown)
+        shown = updated
+      }
     }
 
     async function readRevisionBodies(id: string): Promise<string[]> {
