@@ -225,7 +225,7 @@ describe.skipIf(!hasBrowser)('rich-text editing', { timeout: 120_000 }, () => {
     expect(await readBody(page)).toBe('a ***net***[ink](/x) b')
   })
 
-  test('pastes formatted paragraphs into a list as items, shows no source, and nests one with Tab', async () => {
+  test('pastes formatted paragraphs into a list as items, and shows no source', async () => {
     const page = await edit('- a')
     await placeCaretAfter(page, 'a')
     await type(page, '\n')
@@ -236,9 +236,7 @@ describe.skipIf(!hasBrowser)('rich-text editing', { timeout: 120_000 }, () => {
     await type(page, '⟨Control+v⟩')
     await page.locator('#body sup').waitFor()
     expect(await page.locator('.cm-line').allTextContents()).toEqual(['•a', '•b [1]', '•m2'])
-    await type(page, '\n⟨Tab⟩c⟨Tab⟩')
-    expect(await readBody(page)).toBe('- a\n- **b** \\[1\\]\n- m<sup>2</sup>\n  - c')
-    expect(await page.locator('#body:focus').count()).toBe(0)
+    expect(await readBody(page)).toBe('- a\n- **b** \\[1\\]\n- m<sup>2</sup>')
   })
 
   test('deletes an image as one object, and restores it with Undo', async () => {

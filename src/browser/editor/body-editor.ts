@@ -7,7 +7,7 @@ import { dropCursor, EditorView, keymap, placeholder } from '@codemirror/view'
 import { selectCell } from '../markdown/commands.ts'
 import { composition, replayComposition } from '../markdown/composition.ts'
 import { insertLineBreak, insertParagraph, removeEmptyItem } from '../markdown/line-breaks.ts'
-import { changeNesting, changeNestingAtStart } from '../markdown/list-nesting.ts'
+import { changeNesting } from '../markdown/list-nesting.ts'
 import { copySelection, richInput } from '../markdown/rich-input.ts'
 import { markdownStyling } from '../markdown/styling.ts'
 import { replaceTextarea } from '../markdown/view.ts'
@@ -65,8 +65,7 @@ export function createBodyEditor(): EditorView {
       { key: 'Enter', run: insertParagraph, shift: insertLineBreak },
       { key: 'Mod-]', run: changeNesting(1) },
       { key: 'Mod-[', run: changeNesting(-1) },
-      // Where neither applies, Tab leaves the editor.
-      { key: 'Tab', run: changeNestingAtStart(1), shift: changeNestingAtStart(-1) },
+      // Outside a table, Tab leaves the editor.
       { key: 'Tab', run: selectCell(1), shift: selectCell(-1) },
     ]),
     EditorView.clipboardOutputFilter.of(copySelection),

@@ -32,13 +32,3 @@ export function changeNesting(step: -1 | 1): StateCommand {
     return spec !== undefined && applyFormat(target, spec)
   }
 }
-
-/** For Tab, which must still move the focus from anywhere else. */
-export function changeNestingAtStart(step: -1 | 1): StateCommand {
-  return (target) => {
-    const { empty, head } = target.state.selection.main
-    return (
-      empty && head === readLine(target.state, head).content.from && changeNesting(step)(target)
-    )
-  }
-}
