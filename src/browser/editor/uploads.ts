@@ -65,9 +65,9 @@ function promptForAltText(view: EditorView, { name, url }: StoredFile): void {
   const row = addRow(
     createElement('img', { src: url.replace(/[^/]+$/, '240/$&'), alt: '' }),
     createElement('label', {}, formatMessage(altText, { name }), ' ', altInput),
+    createElement('small', {}, altTextHint),
     createElement('label', {}, caption, ' ', captionInput),
     createButton(done, close),
-    createElement('small', {}, altTextHint),
   )
   row.className = 'asked'
   let markdown = `![](${url})`
