@@ -50,6 +50,17 @@ export function parseLines(texts: Three<string>): Three<SplitText> {
   })
 }
 
+/** Like `parseLines`, but joins no lines. */
+export function parseSourceLines(texts: Three<string>): Three<SplitText> {
+  return mapThree((name) => {
+    const lines = [...texts[name].matchAll(/[^\n]+/g)].filter(([line]) => !isBlank(line))
+    return sliceUnits(
+      texts[name],
+      lines.map(({ index, 0: line }) => [index, index + line.length]),
+    )
+  })
+}
+
 /** The text around each line break, or `withinSentence`. */
 function listSentenceBreaks({ lines }: Paragraph): readonly string[] {
   return lines.slice(1).map((next, at) => {

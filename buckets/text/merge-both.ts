@@ -2,7 +2,7 @@
 
 import { align, type Alignment, type Unit } from './alignment.ts'
 import { rangeSize, trimCommonEnds } from './hunks.ts'
-import { parseLines } from './lines.ts'
+import { parseLines, parseSourceLines } from './lines.ts'
 import { mergeLine } from './merge-text.ts'
 import { alignTokens, mergePart, mergeTokens } from './merge-tokens.ts'
 import { mergeUnit, mergeUnits } from './merge-units.ts'
@@ -30,6 +30,19 @@ export interface CombinedText {
 type Combine = (texts: Three<string>) => string
 
 export function mergeKeepingBoth(base: string, ours: string, theirs: string): CombinedText {
+  const texts = { base, earlier: ours, later: theirs }
+  const combined = combineTexts(texts, parseLines)
+  const repeatsText = ({ text }: CombinedText): boolean =>
+    countVisible(text) > countVisible(ours) + countVisible(theirs) - countVisible(base)
+  if (!combined.hasOverlap || !repeatsText(combined)) return combined
+  // Edits of different lines of a wrapped sentence need review, but both fit without repeating the sentence.
+  const byLine = combineTexts(texts, parseSourceLines)
+  return repeatsText(byLine) ? combined : { ...byLine, hasOverlap: true }
+}
+
+const countVisible = (text: string): number => text.replace(/[ \t\n]+/g, '').length
+
+function combineTexts(versions: Three<string>, parseText: typeof parseLines): CombinedText {
   const budgets = createBudgets()
   let hasOverlap = false
 
@@ -70,9 +83,8 @@ export function mergeKeepingBoth(base: string, ours: string, theirs: string): Co
     }
 
   const combineSentences = combineUnits(parseSentences, ' ', mergeTokens, combineTokens)
-  const combineLines = combineUnits(parseLines, '\n', mergeLine, combineSentences)
-  const texts = { base, earlier: ours, later: theirs }
-  const text = mergeTrivially(texts) ?? combineLines(texts)
+  const combineLines = combineUnits(parseText, '\n', mergeLine, combineSentences)
+  const text = mergeTrivially(versions) ?? combineLines(versions)
   return { text, hasOverlap }
 }
 

@@ -61,6 +61,13 @@ test.each([
   expect(mergeKeepingBoth(...texts).hasOverlap).toBe(true)
 })
 
+test.each([
+  ['雪是白的\n', '雪也是白的\n', '天很蓝\n'],
+  ['Grass is green.\n\nSnow is white.\n', 'Grass is green.\nso\nSnow is white.\n', 'or grey\n'],
+])('the editor repeats no text if a line is appended while %j is edited', (base, ours, line) => {
+  expect(mergeKeepingBoth(base, ours, base + line).text).toBe(ours + line)
+})
+
 test('a conflict shows each sentence once, as one side wrote it', () => {
   fc.assert(
     fc.property(
