@@ -71,7 +71,10 @@ export interface EditorSession {
   /** Changes a form field. */
   type(field: string, change: (text: string) => string): void
   /** Submits the form. @returns the text of the resulting page. */
-  press(button: 'keep' | 'draft' | 'publish' | 'delete'): Promise<string>
+  press(
+    button: 'keep' | 'draft' | 'publish' | 'delete',
+    options?: { readonly mayAskAgain: boolean },
+  ): Promise<string>
 }
 
 export async function openEditorSession(writer: Writer, postId: string): Promise<EditorSession> {
@@ -84,9 +87,11 @@ export async function openEditorSession(writer: Writer, postId: string): Promise
       if (text === null) throw new Error(`the editor has no ${field}`)
       form.set(field, change(text.replaceAll('\r\n', '\n')))
     },
-    press: async (button) => {
+    press: async (button, options) => {
       form.set('do', button)
-      const response = await submitAndConfirm(writer, path, form)
+      let response = await submitAndConfirm(writer, path, form)
+      if (options?.mayAskAgain)
+        response = await confirmIfAsked(response, (next) => writer.post(path, next))
       const { status } = response
       if (status !== 303) throw new Error(`${writer.name} could not save: ${status}`)
       const next = await writer.get(response.headers.get('location') ?? '')

@@ -278,7 +278,8 @@ describe('an external edit', () => {
     ['A tpyo', 'A tpyo and more', 'A typo', 'A typo and more', false],
     ['a\n', 'a\nThe cat.\n', 'a\nThe dog.\n', 'a\nThe cat.\nThe dog.\n', false],
     ['a b c', 'a  c', 'a X c', 'a X  c', true],
-    ['a dog', 'a cats', 'a cat', 'a cats cat', true],
+    ['I saw a dog', 'I saw a cats', 'I saw a cat', 'I saw a cats cat', true],
+    ['a dog', 'a cats', 'a cat', 'a cats a cat', true],
   ])('of %j merges %j and %j into %j', (base, ours, theirs, text, hasOverlap) => {
     expect(mergeKeepingBoth(base, ours, theirs)).toEqual({ text, hasOverlap })
   })

@@ -154,7 +154,8 @@ test('decaporg/decap-cms#1500: publishing concurrently preserves both edits', as
   ])
   hers.type('body', (body) => body.replace('Two.', 'Two, by her.'))
   his.type('body', (body) => body.replace('Five.', 'Five, by him.'))
-  await Promise.all([hers.press('publish'), his.press('publish')])
+  // The slower author is asked to review the post that has just been published.
+  await Promise.all([hers, his].map((session) => session.press('publish', { mayAskAgain: true })))
   const { body, status } = await readCurrent(post)
   expect(status).toBe('published')
   expect(body).toContain('Two, by her.')
