@@ -94,7 +94,8 @@ const kinds: Readonly<Record<string, RequestKind>> = {
       `/api/posts/${post.id}`,
       json('PATCH', { body: `Edit ${n}` }, { ...bearer(token), 'if-match': '*' }),
     ],
-    max: { gets: 9, puts: 7, bytes: 130_000 },
+    // In the largest blog, every sample is in a segment of three listings.
+    max: { gets: rounds(7, 12), puts: 7, bytes: rounds(60_000, 190_000) },
   },
   'a new post': {
     status: 201,
