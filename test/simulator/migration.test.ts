@@ -8,6 +8,7 @@ import { connectRiak } from '../../src/riak/client/connect-riak.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
 import { Host, type Process } from '../../src/simulator/world/host.ts'
 import { Network } from '../../src/simulator/world/network.ts'
+import { collectBucketTypes } from '../../src/simulator/world/bucket-types.ts'
 import { RiakCluster } from '../../src/simulator/world/riak-cluster.ts'
 import { riakConnections } from '../../src/simulator/world/riak-connection.ts'
 import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
@@ -30,7 +31,7 @@ function createScenario(seed: number) {
   const network = new Network(scheduler, seededRandom(random.uint32()))
   const target = {
     network,
-    cluster: new RiakCluster({ scheduler, network, ringSize: 8, allowMult: true, createHost }),
+    cluster: new RiakCluster({ scheduler, network, ringSize: 8, createHost }),
   }
   const connect = (owner: Process, to: typeof target): Promise<RiakKv> =>
     connectRiak({
@@ -72,7 +73,7 @@ function createScenario(seed: number) {
   }
 
   async function start(): Promise<Blog> {
-    await Promise.all([source.start(), target.cluster.form(3)])
+    await Promise.all([source.start(), target.cluster.form(3, collectBucketTypes({ servers: 1 }))])
     return source.servers[0]!.blog
   }
 
