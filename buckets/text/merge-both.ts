@@ -32,12 +32,10 @@ type Combine = (texts: Three<string>) => string
 export function mergeKeepingBoth(base: string, ours: string, theirs: string): CombinedText {
   const texts = { base, earlier: ours, later: theirs }
   const combined = combineTexts(texts, parseLines)
-  const repeatsText = ({ text }: CombinedText): boolean =>
-    countVisible(text) > countVisible(ours) + countVisible(theirs) - countVisible(base)
-  if (!combined.hasOverlap || !repeatsText(combined)) return combined
-  // Edits of different lines of a wrapped sentence need review, but both fit without repeating the sentence.
-  const byLine = combineTexts(texts, parseSourceLines)
-  return repeatsText(byLine) ? combined : { ...byLine, hasOverlap: true }
+  if (!combined.hasOverlap) return combined
+  // Keeping both versions of a wrapped paragraph also repeats the lines on which the edits do not overlap.
+  const { text } = combineTexts(texts, parseSourceLines)
+  return countVisible(text) < countVisible(combined.text) ? { text, hasOverlap: true } : combined
 }
 
 const countVisible = (text: string): number => text.replace(/[ \t\n]+/g, '').length

@@ -68,6 +68,15 @@ test.each([
   expect(mergeKeepingBoth(base, ours, base + line).text).toBe(ours + line)
 })
 
+test('the editor restores only the deleted line that the other side has edited', () => {
+  const base = 'Snow is white and\nvery cold\nin winter\n'
+  const ours = 'A new opening with many other words that is\nvery cold\n'
+  expect(mergeKeepingBoth(base, ours, base.replace('winter', 'winter months'))).toEqual({
+    text: `${ours}in winter months\n`,
+    hasOverlap: true,
+  })
+})
+
 test('a conflict shows each sentence once, as one side wrote it', () => {
   fc.assert(
     fc.property(
