@@ -121,7 +121,8 @@ export function openApps(options: AppsOptions): Apps {
         scope,
         known,
         accesses: value.accesses?.toReversed() ?? [],
-        mayMissAccesses: !options.cluster.isSteady(),
+        // A node that has long seemed down may be cut off with a server that the app reads from.
+        mayMissAccesses: !options.cluster.isSettled(),
         ...(app && account && { app: { ...app, account } }),
       }
     },
