@@ -7,18 +7,34 @@
  */
 
 import { limitConcurrency } from '../../kernel/async.ts'
-import { ignoreUnsettled } from '../../kernel/errors.ts'
+import { ignoreStoreError, ignoreUnsettled } from '../../kernel/errors.ts'
 import type { AtomicFile } from '../../kernel/ports.ts'
 import type { LocalState, OtherSites } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { startEpoch } from '../objects/epoch.ts'
 import { cacheResetKey, Watermark } from '../objects/watermark.ts'
 import { Objects } from '../objects/read-merge-write.ts'
-import { findLostWrite, seenWritesSchema, type SeenWrites } from './lost-writes.ts'
+import {
+  findLostWrite,
+  isStored,
+  seenWritesSchema,
+  type SeenSave,
+  type SeenWrites,
+} from './lost-writes.ts'
 import type { StoredSite } from './sites.ts'
 
-/** The maximum number of saves awaiting comparison with the store. Beyond this, a new save replaces the latest one. */
+/** The maximum number of saves awaiting comparison with the store. */
 const savesMax = 8
+
+/**
+ * Drops the save that was followed soonest by another, if there are too many. The best evidence of a restore is the
+ * last save before it, which is followed by the downtime.
+ */
+function limitSaves(saves: readonly SeenSave[]): readonly SeenSave[] {
+  if (saves.length <= savesMax) return saves
+  const gaps = saves.map(({ atMs }, index) => (saves[index + 1]?.atMs ?? Infinity) - atMs)
+  return saves.toSpliced(gaps.lastIndexOf(Math.min(...gaps)), 1)
+}
 
 interface LocalStateOptions extends StoreCore {
   readonly settings: StoredSite
@@ -32,7 +48,7 @@ export function openLocalState(options: LocalStateOptions): LocalState {
   const serially = limitConcurrency(1)
   let stateFile: AtomicFile | undefined
   let savedText = ''
-  let saves: SeenWrites['saves'] = []
+  let saves: readonly SeenSave[] = []
   let resetAtMs: number | undefined
 
   const snapshot = (): SeenWrites => ({ settings: settings.lastSeen(), saves, resetAtMs })
@@ -67,10 +83,7 @@ export function openLocalState(options: LocalStateOptions): LocalState {
     const latest = saves.at(-1)
     if (latest !== undefined && (changedMs < latest.atMs || revision === latest.revision)) return
     // A timestamp in the future must not hide later saves.
-    saves = [
-      ...saves.slice(0, savesMax - 1),
-      { id, revision, atMs: Math.min(changedMs, clock.nowMs()) },
-    ]
+    saves = limitSaves([...saves, { id, revision, atMs: Math.min(changedMs, clock.nowMs()) }])
   })
 
   function discardCaches(atMs: number): void {
@@ -82,22 +95,27 @@ export function openLocalState(options: LocalStateOptions): LocalState {
     options.events.emit({ kind: 'many' })
   }
 
+  /** Keeps the latest save. Unlike a missing save, a stored one is conclusive while nodes are down. */
+  async function forgetStoredSaves(): Promise<void> {
+    for (const seen of saves.slice(0, -1)) {
+      if (await isStored(options, seen).catch(ignoreStoreError))
+        saves = saves.filter((each) => each !== seen)
+    }
+  }
+
   async function detectRestore(): Promise<void> {
     const storedAtMs = await resetMark.read('merge')
     resetAtMs ??= storedAtMs
     if (storedAtMs > resetAtMs) discardCaches(storedAtMs)
+    await forgetStoredSaves()
     if (!options.cluster.isSettled()) return
-    const seen = snapshot()
-    const lostWrite = await findLostWrite(options, seen)
-    if (lostWrite === undefined) saves = saves.slice(Math.max(0, seen.saves.length - 1))
-    else {
-      log.write(
-        'warn',
-        'the store seems to be restored from a backup: resetting caches and search',
-        { site, lostWrite },
-      )
-      discardCaches(await startEpoch(options, cacheResetKey, resetAtMs))
-    }
+    const lostWrite = await findLostWrite(options, snapshot())
+    if (lostWrite === undefined) return
+    log.write('warn', 'the store seems to be restored from a backup: resetting caches and search', {
+      site,
+      lostWrite,
+    })
+    discardCaches(await startEpoch(options, cacheResetKey, resetAtMs))
   }
 
   return {

@@ -9,14 +9,17 @@ import type { ReadTuning } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { settingsKey } from './sites.ts'
 
+export interface SeenSave {
+  readonly id: string
+  /** The ids of the heads, joined by dots. */
+  readonly revision: string
+  readonly atMs: number
+}
+
 export interface SeenWrites {
   readonly settings: SiteValue
-  /** Recent saves, oldest first. `revision` holds the ids of the heads, joined by dots. */
-  readonly saves: readonly {
-    readonly id: string
-    readonly revision: string
-    readonly atMs: number
-  }[]
+  /** Recent saves, oldest first. */
+  readonly saves: readonly SeenSave[]
   /** Time of the last cache reset in epoch ms, or 0 if there was none. Absent until it is read. */
   readonly resetAtMs?: number | undefined
 }
@@ -44,27 +47,30 @@ export async function findLostWrite(
 }
 
 async function findMissing(
-  { objects }: StoreCore,
+  core: StoreCore,
   seen: SeenWrites,
   tuning?: ReadTuning,
 ): Promise<string | undefined> {
-  const stored = listClocks((await objects.read(sites, settingsKey, 'merge', tuning))?.value)
+  const stored = listClocks((await core.objects.read(sites, settingsKey, 'merge', tuning))?.value)
   for (const [name, clock] of listClocks(seen.settings)) {
     if (clock > (stored.get(name) ?? 0)) return `a change of ${name}`
   }
-  for (const { id, revision } of seen.saves) {
-    const post = (await objects.read(posts, id, 'merge', tuning))?.value
-    if (post === undefined) return `post ${id}`
-    const hasFullHistory =
-      post.erased === undefined && post.ancestors.length < limits.postAncestorsMax
-    if (
-      hasFullHistory &&
-      revision.split('.').some((head) => classifyRevision(post, head) === undefined)
-    ) {
-      return `a revision of post ${id}`
-    }
+  for (const save of seen.saves) {
+    if (!(await isStored(core, save, tuning))) return `a revision of post ${save.id}`
   }
   return undefined
+}
+
+/** Also true if the post's history is no longer complete enough to tell. */
+export async function isStored(
+  { objects }: StoreCore,
+  { id, revision }: SeenSave,
+  tuning?: ReadTuning,
+): Promise<boolean> {
+  const post = (await objects.read(posts, id, 'merge', tuning))?.value
+  if (post === undefined) return false
+  if (post.erased !== undefined || post.ancestors.length >= limits.postAncestorsMax) return true
+  return revision.split('.').every((head) => classifyRevision(post, head) !== undefined)
 }
 
 function listClocks(value: SiteValue | undefined): ReadonlyMap<string, number> {

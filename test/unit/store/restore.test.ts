@@ -67,6 +67,31 @@ test.each(['running', 'stopped'])(
   },
 )
 
+test.each([
+  { saves: 'spread out', pauseMs: 15_000, downtimeMs: 0 },
+  { saves: 'in a burst', pauseMs: 10, downtimeMs: 1_000 },
+])(
+  'a restore is detected among many saves $saves while a node is down',
+  async ({ pauseMs, downtimeMs }) => {
+    const publishMany = async (title: string): Promise<void> => {
+      for (let index = 0; index < 10; index++) {
+        await group.publish(server.blog, `${title} ${index}`)
+        await group.advance(pauseMs)
+      }
+    }
+    group.riak.setHealth(2, 3)
+    await publishMany('Before the backup')
+    backup.copyFrom(group.riak)
+    await group.publish(server.blog, 'Lost')
+    await group.advance(downtimeMs)
+    expect(await server.blog.localState.resetAtMs()).toBe(0)
+    group.riak = backup
+    await publishMany('After the restore')
+    await group.runWorkers(settlingMs)
+    expect(await server.blog.localState.resetAtMs()).toBeGreaterThan(0)
+  },
+)
+
 test('a running server neither writes its newer settings back nor continues to show them', async () => {
   await rename(server.blog, 'Tuesday')
   await server.read('/')
