@@ -165,8 +165,9 @@ function hasRoom(
  */
 export function countSurplus(
   entries: readonly Entry<unknown>[],
-  firstPage: number = Infinity,
+  firstPage: number | undefined,
 ): number {
+  if (firstPage === undefined) return 0
   // The latest save stands in for the current time, so that all servers agree on which entries are scheduled.
   const scheduled = sortKey(latestClock(entries) + 1, '')
   const visible = entries.filter(({ present, sort }) => present && sort < scheduled)

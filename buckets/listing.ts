@@ -190,10 +190,15 @@ export function findClockToRecord(
   directory: Directory<unknown>,
   segment: Segment<unknown>,
 ): number {
-  const snapshot = Math.max(latestClock(directory.entries), latestClock(directory.segments))
+  const snapshot = snapshotClock(directory)
   const newer = segment.entries.filter(({ clock }) => clock > snapshot)
   const isDue = newer.length > unrecordedEditsMax || newer.some(({ present }) => !present)
   return isDue ? latestClock(newer) : 0
+}
+
+/** The latest save that the directory records. Paging treats later ones as changes since the first page. */
+export function snapshotClock({ entries, segments }: Directory<unknown>): number {
+  return Math.max(latestClock(entries), latestClock(segments))
 }
 
 /** The latest clock of these entries or segment references, or 0. */

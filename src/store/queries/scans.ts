@@ -3,7 +3,7 @@
 import { newestFirstTerm, oldestFirstTerm } from '../../../buckets/bucket.ts'
 import type { PostRow } from '../../../buckets/indexes/bucket.ts'
 import { isWithin } from '../../../buckets/listing-pages.ts'
-import { latestClock, sortKey, tombstoneRetentionMs } from '../../../buckets/listing.ts'
+import { snapshotClock, sortKey, tombstoneRetentionMs } from '../../../buckets/listing.ts'
 import {
   adminListField,
   posts as postBucket,
@@ -104,7 +104,7 @@ export function scanListing({ reader, clock, query, tuning }: QueryContext): Sca
       const entries = [directory, ...segments].flatMap((part) => part.entries)
       const saves: ListedSaves = {
         // A save's logical clock is 1 ms ahead of its time.
-        latestMs: Math.max(1, latestClock([...directory.entries, ...directory.segments])) - 1,
+        latestMs: Math.max(1, snapshotClock(directory)) - 1,
         after(atMs) {
           // Without its tombstone, a post would not be found at its former position.
           const sinceMs = Math.max(atMs, clock.nowMs() - tombstoneRetentionMs)
