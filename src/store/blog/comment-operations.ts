@@ -67,7 +67,7 @@ export interface Comments {
   setIdSecret(secret: string): void
   /**
    * @param options.verdict - the spam check's result, or `approved` for a request with a write token.
-   * @returns undefined if the post does not exist or is not public.
+   * @returns undefined if the post does not exist or is not public. If that is unknown, the comment is held.
    */
   add(
     postId: string,
@@ -86,6 +86,8 @@ export interface Comments {
        * comment. Older servers ignore it, so a retry is also looked up by its content.
        */
       readonly isFormKey?: boolean
+      /** @internal Adds `seen` to the result. */
+      readonly returnsSeen?: boolean
       /** Skips reading the post, because a signed form proves that it exists. */
       readonly postIsKnown?: boolean
       /**
@@ -94,7 +96,15 @@ export interface Comments {
        */
       readonly listsHeldLater?: boolean
     },
-  ): Promise<{ readonly comment: CommentView; readonly changed: boolean } | undefined>
+  ): Promise<
+    | {
+        readonly comment: CommentView
+        readonly changed: boolean
+        /** @internal See `QueuedComment.seen`. */
+        readonly seen?: string
+      }
+    | undefined
+  >
   /**
    * Applies the commenter's own edit. The comment returns to moderation, unless the spam check approves it and no
    * moderator had removed it.

@@ -21,7 +21,12 @@ import type {
 } from '../../../buckets/comments/schema.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
 import { mapConcurrent, waitAtMost } from '../../kernel/async.ts'
-import { OperationError, ignoreProvisionalAbsence, logStoreError } from '../../kernel/errors.ts'
+import {
+  OperationError,
+  ignoreProvisionalAbsence,
+  ignoreStoreError,
+  logStoreError,
+} from '../../kernel/errors.ts'
 import { Issues } from '../../kernel/input-issues.ts'
 import { limits } from '../../kernel/limits.ts'
 import { systemActors } from '../../kernel/reserved-names.ts'
@@ -71,12 +76,16 @@ export function openComments(options: CommentsOptions): Comments {
   /** Background thread writes for held comments. Each resolves within 300 ms. */
   const backgroundWrites = new Set<Promise<void>>()
 
-  /** @returns undefined if the comment is rejected. */
-  const admit = async (postId: string, add: AddOptions): Promise<AddOptions | undefined> => {
+  const readTarget = async (postId: string) => {
     const found = await posts.read(postId, 'page')
     if (found === undefined) await absence.assertAbsent(postId)
     const isSettled = options.cluster.isSettled()
-    const target = classifyCommentTarget(found?.merged?.post, clock.nowMs(), { isSettled })
+    return classifyCommentTarget(found?.merged?.post, clock.nowMs(), { isSettled })
+  }
+
+  /** Holds a comment whose post is unreadable. @returns undefined if the comment is rejected. */
+  const admit = async (postId: string, add: AddOptions): Promise<AddOptions | undefined> => {
+    const target = await readTarget(postId).catch(ignoreStoreError)
     if (target === 'gone' || target === 'hidden') return undefined
     return { ...add, verdict: holdUnlessOpen(add.verdict, target !== undefined) }
   }
@@ -156,7 +165,11 @@ export function openComments(options: CommentsOptions): Comments {
         backgroundWrites.add(following)
         void following.then(() => backgroundWrites.delete(following))
       }
-      return { comment: toCommentView(result.value), changed: result.isWritten }
+      return {
+        comment: toCommentView(result.value),
+        changed: result.isWritten,
+        ...(add.returnsSeen === true && { seen: seenToken(result.value) }),
+      }
     },
 
     async edit(id, input, checked) {

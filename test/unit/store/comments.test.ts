@@ -86,7 +86,7 @@ describe('adding comments', () => {
     expect((await thread).comments).toMatchObject([{ body: 'hello', status: 'pending' }])
   })
 
-  test('requires a public post, unless a signed form skips the check', async () => {
+  test('requires a public post, and holds the comment if that cannot be checked', async () => {
     const { riak, blog, post } = await setUp()
     const draft = await blog.posts.create({ title: 'Draft' }, { by: 'ann' })
     expect(await blog.comments.add(draft.post.id, guestComment('x'), approved)).toBeUndefined()
@@ -96,9 +96,8 @@ describe('adding comments', () => {
       { call: 'get', type: 'posts', times: Infinity },
       { kind: 'not-found' },
     )
-    await expect(blog.comments.add(post.id, guestComment('x'), approved)).rejects.toMatchObject({
-      code: 'BLOG_UNSETTLED',
-    })
+    const unchecked = await blog.comments.add(post.id, guestComment('held'), approved)
+    expect(unchecked?.comment.status).toBe('pending')
     const signed = { ...approved, postIsKnown: true }
     expect((await blog.comments.add(post.id, guestComment('x'), signed))?.changed).toBe(true)
     clearFault()
