@@ -5,7 +5,7 @@ import { z } from 'zod'
 import { isPublic } from '../../../buckets/post-fields.ts'
 import { OperationError, StoreError } from '../../kernel/errors.ts'
 import type { PostInput, PostView, SaveResult } from '../../store/blog/blog.ts'
-import { validateCustomFields } from '../content-types/validate-fields.ts'
+import { withValidatedData } from '../../store/blog/post-data.ts'
 import type { AppContext } from '../context/app-context.ts'
 import { matchesIfNoneMatch, readIfMatch } from '../request/headers.ts'
 import { requireFound, WebError } from '../request/problem.ts'
@@ -83,7 +83,7 @@ async function save(
       await requireBaseRevisions(web, id, ifMatch)
     throw error
   })
-  const fields = await withValidatedData(web, input, mode === 'change' ? id : undefined)
+  const fields = await validate(web, input, mode === 'change' ? id : undefined)
   const options = { ifMatch, mode, by: caller.name, resolves, ...writeTuning(query) }
   // A key of any length is accepted here, because earlier releases ignored the header.
   const key = c.req.header('idempotency-key') || undefined
@@ -104,17 +104,13 @@ async function requireBaseRevisions(
   throw new OperationError('BLOG_NOT_A_REVISION', 'It may be a revision of another post.')
 }
 
-/** Validates custom fields. @param id - the post being updated, whose content type applies if the input has none. */
-async function withValidatedData(
-  web: AppContext,
+function validate(
+  { blog, layoutCache }: AppContext,
   input: PostInput,
   id?: string,
 ): Promise<PostInput> {
-  const { data } = input
-  if (data === undefined) return input
-  const contentType = input.type ?? (id && (await web.blog.posts.read(id, { seen: [] }))?.type)
-  const { kinds } = (await web.layoutCache.load()).settings
-  return { ...input, data: validateCustomFields(kinds, contentType ?? '', data) }
+  const readSettings = async () => (await layoutCache.load()).settings
+  return withValidatedData({ posts: blog.posts, readSettings }, input, id)
 }
 
 const saveOptions = {
@@ -170,7 +166,7 @@ export const postEndpoints: readonly Endpoint[] = [
     errorCodes: ['BLOG_KEY_REUSED', 'BLOG_TOO_LARGE'],
     async run({ web, c, caller, query, body }) {
       const options = { ...writeTuning(query), ...idempotencyKey(c.req.raw.headers) }
-      const input = await withValidatedData(web, await body())
+      const input = await validate(web, await body())
       const saved = await web.blog.posts.create(
         { author: caller.name, ...input },
         { ...options, by: caller.name },

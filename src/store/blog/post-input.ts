@@ -193,7 +193,7 @@ const field = 'relations'
 function checkRelations(issues: Issues, input: unknown): readonly Relation[] {
   return issues.list(field, input, limits.relationsMax).flatMap((item) => {
     if (isJsonObject(item)) return checkRelation(issues, item)
-    issues.add(field, 'each relation must be an object with "type" and "to')
+    issues.add(field, 'each relation must be an object with "type" and "to"')
     return []
   })
 }

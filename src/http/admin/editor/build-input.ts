@@ -2,7 +2,7 @@
 
 import type { PostInput, PostView } from '../../../store/blog/blog.ts'
 import { chooseSlug } from '../../../store/blog/draft-slug.ts'
-import { validateCustomFields } from '../../content-types/validate-fields.ts'
+import { validateCustomFields } from '../../../store/blog/post-data.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
 import { hasRole } from '../common/signed-in.ts'
 import { toPostInput, type PostFormValues } from './post-form.ts'
