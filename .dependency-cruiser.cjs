@@ -83,6 +83,12 @@ const mayImport = {
     ...['src/mail', 'src/webhooks', 'src/http', 'src/embedded', 'src/bootstrap', 'src/server'],
     ...['src/commands', 'src/terminal', 'src/sync', 'buckets'],
   ],
+  // Only `src/index.ts` imports these two.
+  'src/library': [
+    ...['src/kernel', 'src/riak', 'src/store', 'src/bootstrap', 'src/terminal'],
+    ...['src/commands/store', 'buckets'],
+  ],
+  'src/compat': ['src/kernel', 'src/runtime', 'src/riak', 'src/store', 'src/http'],
   // `ringpost/testing`. No other layer imports it.
   'src/testing': [
     'src/kernel',

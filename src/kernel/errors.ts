@@ -48,6 +48,10 @@ export type StoreErrorCode =
   | 'BLOG_KEY_REUSED'
   /** A change feed cursor was issued before the blog was restored. */
   | 'BLOG_CURSOR_EXPIRED'
+  /** A write names a post or comment that does not exist. */
+  | 'BLOG_NOT_FOUND'
+  /** A decision would make a comment more public, but is not based on its current state. */
+  | 'BLOG_COMMENT_CHANGED'
 
 export interface StoreErrorOptions extends ErrorOptions {
   readonly node?: string | undefined

@@ -8,7 +8,7 @@ export const systemActors = {
   /** A write by `ringpost import`. */
   importer: 'import',
   merge: 'merge',
-  /** A CLI command. */
+  /** A CLI command, or a library call that names no user. */
   operator: 'operator',
   /** The server, when it holds a comment that has no spam verdict. */
   server: 'server',

@@ -397,12 +397,15 @@ export function assembleBlog(options: BlogOptions): Blog {
     jobRunner,
     sweeper: {
       ...sweeper,
-      start() {
+      startRepairs() {
         sweeper.start()
+        clockJob?.start()
+      },
+      start() {
+        blog.sweeper.startRepairs()
         changes.sharing.start()
         backfill.job.start()
         erasures.scheduler.start()
-        clockJob?.start()
       },
       async stop() {
         await Promise.all([

@@ -16,13 +16,13 @@ const examples = (page: string, language: string): readonly string[] =>
   ].map(([, text = '']) => text)
 const { env, path, remember } = stage('api-page')
 
-test('the first example in docs/library.md publishes a post', async () => {
+test('the low-level example in docs/library.md publishes a post', async () => {
   const server = remember(await serve(env()))
   const [, riak = ''] = /^Riak +(\S+)/m.exec(server.output()) ?? []
   mkdirSync(join(path(), 'node_modules'))
   symlinkSync(root, join(path(), 'node_modules/ringpost'))
   const program = join(path(), 'hello.mjs')
-  writeFileSync(program, examples('docs/library.md', 'js')[0]!.replace('127.0.0.1:8087', riak))
+  writeFileSync(program, examples('docs/library.md', 'js')[1]!.replace('127.0.0.1:8087', riak))
   const { status, stderr } = spawnSync('node', [program], { encoding: 'utf8' })
   expect(status, stderr).toBe(0)
   await until('the front page has the post', 30_000, async () =>

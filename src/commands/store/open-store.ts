@@ -39,6 +39,8 @@ export interface StoreRequest {
   /** `storage.sync`, if this command starts a node. */
   readonly sync?: boolean
   readonly terminal: Terminal
+  /** How long to wait for another command to release the data folder. */
+  readonly commandWaitMs?: number
   /** For diagnostics: continues if no node in RIAK_NODES is reachable, and does not wait for a slow embedded node. */
   readonly mayStartDown?: boolean
 }

@@ -25,9 +25,11 @@ export async function whenFolderIsFree<T>(
     machine,
     terminal,
     node = firstNode,
+    commandWaitMs = commandTimeoutMs,
   }: {
     readonly environment: Pick<HostRuntime['environment'], 'dataFolder'>
     readonly machine: Pick<HostRuntime['machine'], 'clock'>
+    readonly commandWaitMs?: number
     readonly terminal: Pick<Terminal, 'printStderr'>
     readonly node?: string
   },
@@ -52,7 +54,7 @@ export async function whenFolderIsFree<T>(
       holder === undefined
         ? unknownHolderTimeoutMs
         : holder.lifetime === 'command'
-          ? commandTimeoutMs
+          ? commandWaitMs
           : serverTimeoutMs
     const nowMs = machine.clock.monotonicMs()
     if (awaited === undefined || awaited.pid !== holder?.pid)

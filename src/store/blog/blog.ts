@@ -34,6 +34,7 @@ import type { Erasures } from './erasure-operations.ts'
 import type { StoreChange, StoreEvents } from './event-operations.ts'
 import type { ChangeFollower } from './follower-operations.ts'
 import type { BackgroundIndexJobs } from './index-job-operations.ts'
+import type { IndexJobs, IndexScheduler, Sweeper } from './maintenance-operations.ts'
 import type { Media } from './media-operations.ts'
 import type { Monitoring, Ring } from './monitoring-operations.ts'
 import type {
@@ -63,6 +64,7 @@ export type * from './authoring-operations.ts'
 export type * from './erasure-operations.ts'
 export type * from './event-operations.ts'
 export type * from './follower-operations.ts'
+export type * from './maintenance-operations.ts'
 export type * from './media-operations.ts'
 export type * from './monitoring-operations.ts'
 export type * from './post-view.ts'
@@ -321,15 +323,6 @@ export interface SettingsOptions extends WriteTuning, SeenVersion {
   readonly seenOrigins?: readonly string[]
 }
 
-/** A derived object that does not match its source. */
-export interface IndexDifference {
-  readonly kind: 'missing' | 'stale' | 'extra' | 'unreadable'
-  /** E.g. `indexes/blog/tag/release`; `id` is that of the post or comment. */
-  readonly object: string
-  readonly id: string
-  readonly detail: string
-}
-
 /** Scans all posts for the search index. A post missing from a scan may still exist. */
 export interface PostScan {
   /** In pages, the oldest change first; a post may appear more than once. */
@@ -347,24 +340,6 @@ export interface PostScan {
   onSeen(listener: (update: PostUpdate) => void): () => void
 }
 
-export interface IndexJobs {
-  /** Rebuilds all derived objects by merging into them, never by overwriting. */
-  rebuild(
-    progress?: (done: number) => void,
-  ): Promise<{ readonly posts: number; readonly written: number }>
-  verify(progress?: (done: number) => void): Promise<readonly IndexDifference[]>
-}
-
-export interface Sweeper {
-  /** Idempotent. */
-  start(): void
-  stop(): Promise<void>
-  /** One pass over what changed since `sinceMs`; for tests and commands. */
-  sweepOnce(sinceMs: number): Promise<{ readonly seen: number; readonly healed: number }>
-  /** Number of posts and comments whose derived objects this server has repaired since startup. */
-  healed(): number
-}
-
 /** Records the start and end of imports to detect interrupted ones. */
 export interface ImportRuns {
   /** Whether an import is running or was interrupted. */
@@ -373,28 +348,6 @@ export interface ImportRuns {
   begin(): Promise<void>
   /** Adds the imported posts to the listings, then records the end of the import, if one is open. */
   end(): Promise<void>
-}
-
-/** The last verification of the listings. */
-export interface IndexSchedulerState {
-  readonly isRunning: boolean
-  /** When any server last completed a verification, in epoch ms, if known. */
-  readonly verifiedAtMs?: number
-  /** Duration, differences found and objects repaired in this server's last run. */
-  readonly tookMs?: number
-  readonly differences?: number
-  readonly healed?: number
-}
-
-/** Verifies and repairs the listings in the background, nightly and after nodes recover. */
-export interface IndexScheduler {
-  /** Idempotent. */
-  start(): void
-  /** Stops immediately, aborting any verification in progress. */
-  stop(): Promise<void>
-  state(): IndexSchedulerState
-  /** As `state().verifiedAtMs`, but read from the store now. */
-  verifiedAtMs(): Promise<number | undefined>
 }
 
 /** Siblings that this server has read since it started. */

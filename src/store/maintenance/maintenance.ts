@@ -16,7 +16,7 @@ import type { LRUCache } from 'lru-cache'
 import { latestJobKey } from '../../../buckets/indexes/jobs.ts'
 import { unpaced, type Pace } from '../../kernel/background-pace.ts'
 import { limits } from '../../kernel/limits.ts'
-import type { ChangeFollower, IndexJobs, IndexScheduler, Sweeper } from '../blog/blog.ts'
+import type { ChangeFollower, IndexJobs, IndexScheduler } from '../blog/blog.ts'
 import type { CommentDeriver } from '../comments/comment-deriver.ts'
 import type { CommentSource } from '../comments/comment-source.ts'
 import type { Lists } from '../listings/lists.ts'
@@ -56,7 +56,7 @@ export interface MaintenanceOptions extends StoreCore, Lists {
 export interface Maintenance {
   readonly jobs: IndexJobs
   readonly backgroundJobs: ReturnType<typeof openBackgroundJobs>
-  readonly sweeper: Sweeper
+  readonly sweeper: ReturnType<typeof openSweeper>
   readonly indexScheduler: IndexScheduler
 }
 

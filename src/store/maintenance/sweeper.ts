@@ -41,7 +41,7 @@ export interface SweeperOptions extends StoreCore {
   readonly jobs: IndexJobs
 }
 
-export function openSweeper(options: SweeperOptions): Sweeper {
+export function openSweeper(options: SweeperOptions): Omit<Sweeper, 'startRepairs'> {
   const { riak, site, clock, log, follower, rederiver, derived } = options
   const failedItems = options.jobRunner.failedItems('repair-changes')
   /** Read once: it can only change while no server runs. */

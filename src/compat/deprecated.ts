@@ -1,8 +1,8 @@
-/** Deprecated aliases for the names of earlier releases. Only the package's entry point imports this module. */
+/** Deprecated aliases for the names of earlier releases. */
 
-import type { BlogApp } from './http/app.tsx'
-import type { Random } from './kernel/ports.ts'
-import type { Blog as CurrentBlog } from './store/blog/blog.ts'
+import type { BlogApp } from '../http/app.tsx'
+import type { Random } from '../kernel/ports.ts'
+import type { Blog as CurrentBlog } from '../store/blog/blog.ts'
 
 /** @deprecated Use `Random`. */
 export type Dice = Random

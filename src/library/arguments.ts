@@ -1,0 +1,47 @@
+/** Checks the shape of arguments, because JavaScript callers can pass anything. The store checks the values of fields. */
+
+import { z } from 'zod'
+
+import { InvalidInputError } from '../kernel/errors.ts'
+import { limits } from '../kernel/limits.ts'
+import { isReservedName } from '../kernel/reserved-names.ts'
+
+/** @param name - the argument's name, for errors. @throws InvalidInputError */
+export function parseArgument<T>(name: string, schema: z.ZodType<T>, value: unknown): T {
+  const parsed = schema.safeParse(value)
+  if (parsed.success) return parsed.data
+  throw new InvalidInputError(
+    parsed.error.issues.map(({ path, message }) => ({ field: path.join('.') || name, message })),
+  )
+}
+
+export const parseId = (name: string, id: unknown): string => parseArgument(name, z.string(), id)
+
+export const pagingShape: {
+  readonly limit: z.ZodType<number>
+  readonly cursor: z.ZodType<string | undefined>
+} = {
+  limit: z.int().min(1).max(limits.apiLimitMax).default(20),
+  cursor: z
+    .string()
+    .nullish()
+    .transform((cursor) => cursor ?? undefined),
+}
+
+const writeOptions = z.strictObject({
+  by: z
+    .string()
+    .trim()
+    .min(1)
+    .max(limits.authorCharsMax)
+    .refine((name) => !isReservedName(name), 'is reserved for automatic changes')
+    .optional(),
+  idempotencyKey: z.string().min(1).optional(),
+})
+
+export function parseWriteOptions(options: unknown = {}): {
+  readonly by?: string | undefined
+  readonly idempotencyKey?: string | undefined
+} {
+  return parseArgument('options', writeOptions, options)
+}

@@ -1,0 +1,90 @@
+/** `Store.comments`. */
+
+import { z } from 'zod'
+
+import { OperationError, ignoreProvisionalAbsence } from '../kernel/errors.ts'
+import { isId } from '../kernel/ids.ts'
+import { systemActors } from '../kernel/reserved-names.ts'
+import type { Blog, CommentView } from '../store/blog/blog.ts'
+import { pagingShape, parseArgument, parseId, parseWriteOptions } from './arguments.ts'
+import type { Comment, Store } from './store.ts'
+
+const statusSchema = z.enum(['approved', 'pending', 'spam', 'deleted'])
+
+const fieldsSchema = z.strictObject({
+  author: z.string(),
+  body: z.string(),
+  email: z.string().default(''),
+  url: z.string().default(''),
+  parent: z.string().nullable().default(null),
+  status: statusSchema.exclude(['deleted']).default('approved'),
+})
+
+const reviewedSchema = z.object(
+  { id: z.string(), postId: z.string(), revision: z.string().optional() },
+  'must be the comment that you reviewed',
+)
+
+const pagingSchema = z.strictObject(pagingShape)
+const queueSchema = pagingSchema.extend({ status: statusSchema.default('pending') })
+
+function toComment(view: CommentView & { readonly seen?: string | undefined }): Comment {
+  const { id, postId, parent, author, email, url, body, status, createdAt, seen } = view
+  const comment = { id, postId, parent, author, email, url, body, status, createdAt }
+  return seen === undefined ? comment : { ...comment, revision: seen }
+}
+
+export function createCommentMethods({ comments, posts, ring }: Blog): Store['comments'] {
+  return {
+    async add(postId, fields, options) {
+      const { status, ...input } = parseArgument('fields', fieldsSchema, fields)
+      // Without a key, the store would treat equal comments as retries.
+      const { idempotencyKey = posts.freshId() } = parseWriteOptions(options)
+      const added = await comments.add(parseId('postId', postId), input, {
+        verdict: status,
+        returnsSeen: true,
+        idempotencyKey,
+      })
+      if (added !== undefined) return toComment({ ...added.comment, seen: added.seen })
+      throw new OperationError('BLOG_NOT_FOUND', `post ${postId} does not exist or is not public`)
+    },
+
+    async get(postId, id) {
+      const found = await comments
+        .readForModerator(parseId('id', id), parseId('postId', postId))
+        .catch(ignoreProvisionalAbsence)
+      return found && toComment(found)
+    },
+
+    async list(postId, paging = {}) {
+      const request = parseArgument('paging', pagingSchema, paging)
+      if (!isId(parseId('postId', postId))) return { comments: [], next: null, incomplete: false }
+      const page = await comments.ofPost(postId, request)
+      return {
+        comments: page.comments.map(toComment),
+        next: page.next,
+        incomplete: !ring.isSteady(),
+      }
+    },
+
+    async queue(query = {}) {
+      const page = await comments.queue(parseArgument('query', queueSchema, query))
+      const incomplete = page.unread.length > 0 || !ring.isSteady()
+      return { comments: page.comments.map(toComment), next: page.next, incomplete }
+    },
+
+    async moderate(comment, status, options) {
+      const { id, postId, revision = '' } = parseArgument('comment', reviewedSchema, comment)
+      const { by = systemActors.operator } = parseWriteOptions(options)
+      parseArgument('status', statusSchema, status)
+      const stored = await comments.moderate(id, status, by, { postId, ifMatch: [revision] })
+      if (stored === undefined)
+        throw new OperationError('BLOG_NOT_FOUND', `there is no comment ${id} on post ${postId}`)
+      if (stored.status === status) return toComment(stored)
+      throw new OperationError(
+        'BLOG_COMMENT_CHANGED',
+        `comment ${id} is ${stored.status}, and its revision is missing or outdated; read it with comments.get and review it`,
+      )
+    },
+  }
+}

@@ -1,0 +1,71 @@
+/** Finds the store as a command does, from options instead of environment variables. */
+
+import { resolve } from 'node:path'
+import { z } from 'zod'
+
+import { readEnvironment, type Environment } from '../bootstrap/environment.ts'
+import { systemMachine } from '../bootstrap/machine.ts'
+import { openStore as openForCommand } from '../commands/store/open-store.ts'
+import { OperationError } from '../kernel/errors.ts'
+import type { Log } from '../kernel/ports.ts'
+import { defaultSiteName, siteNamePattern } from '../kernel/site-names.ts'
+import { CommandError } from '../terminal/command-error.ts'
+import { parseArgument } from './arguments.ts'
+import { createStore } from './create-store.ts'
+import type { Store, StoreOptions } from './store.ts'
+
+const name = z.string().regex(siteNamePattern, 'must be up to 63 letters, digits, dots, _ and -')
+
+const optionsSchema = z
+  .strictObject({
+    data: z.string().min(1),
+    nodes: z.array(z.string()).min(1),
+    login: z.strictObject({
+      user: z.string(),
+      password: z.string(),
+      ca: z.string().exactOptional(),
+      certificate: z.strictObject({ cert: z.string(), key: z.string() }).exactOptional(),
+    }),
+    centre: name,
+    site: name,
+    url: z.url({ protocol: /^https?$/ }),
+    log: z.object({ write: z.function() }),
+  })
+  .partial()
+  .refine(
+    ({ data, nodes }) => (data === undefined) !== (nodes === undefined),
+    "must have either a folder or Riak nodes, such as { data: './data' } or { nodes: ['riak1:8087'] }",
+  )
+
+function toEnvironment(options: unknown = {}): Environment {
+  const { data, nodes, login, centre, site, url } = parseArgument('options', optionsSchema, options)
+  return {
+    ...readEnvironment({}),
+    ...(data !== undefined && { dataFolder: resolve(data) }),
+    riakNodes: nodes,
+    riakLogin: login && { ...login, mayBePlain: false },
+    site: site ?? defaultSiteName,
+    centre,
+    url,
+  }
+}
+
+export async function openStore(options: StoreOptions): Promise<Store> {
+  const environment = toEnvironment(options)
+  const machine = systemMachine('warn')
+  const log: Log = options.log ?? machine.log
+  const print = (text: string): void => log.write('info', text)
+  const opened = await openForCommand({
+    environment,
+    machine: { ...machine, log },
+    terminal: { print, printStderr: print, prompt: print, isInteractive: false },
+    program: 'a program that called openStore',
+    commandWaitMs: 0,
+  }).catch((cause: unknown) => {
+    if (!(cause instanceof CommandError)) throw cause
+    const message = cause.message.replace('RINGPOST_DATA', '`data`')
+    throw new OperationError('BLOG_UNAVAILABLE', message, 'definite', { cause })
+  })
+  opened.blog.sweeper.startRepairs()
+  return createStore(opened.blog, () => opened.close())
+}

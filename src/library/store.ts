@@ -1,0 +1,198 @@
+/** The library's types. Everything here is public, so fields are listed by name and not inherited from the store. */
+
+import type { PostFields } from '../../buckets/post-fields.ts'
+import type { Log } from '../kernel/ports.ts'
+import type { RiakLogin } from '../riak/riak-kv.ts'
+import type { CommentStatus, CommentView, ConflictView, SiblingView } from '../store/blog/blog.ts'
+
+export type StoreOptions = (
+  | {
+      /** A data folder for the embedded node, like `RINGPOST_DATA`. It is created if it is missing. */
+      readonly data: string
+    }
+  | {
+      /** The `host:port` of Riak nodes, like `RIAK_NODES`. */
+      readonly nodes: readonly string[]
+      readonly login?: Pick<RiakLogin, 'user' | 'password' | 'ca' | 'certificate'>
+      /** Like `RINGPOST_CENTRE`. */
+      readonly centre?: string
+    }
+) & {
+  /** Like `RINGPOST_SITE`. Defaults to `blog`. */
+  readonly site?: string
+  /** Like `RINGPOST_URL`. Links to it count as links between posts. */
+  readonly url?: string
+  /** Defaults to warnings and errors on stderr. */
+  readonly log?: Log
+}
+
+/** Every method rejects with a `StoreError`. A read returns undefined only if the replicas confirm the absence. */
+export interface Store {
+  readonly posts: {
+    /** The post is a draft unless `status` is `published`. */
+    create(fields: PostChange & { readonly title: string }, options?: WriteOptions): Promise<Post>
+    /** Reads a post of any status, and merges its siblings. */
+    get(id: string): Promise<Post | undefined>
+    /** Without `status`, lists public posts, newest first. */
+    list(query?: PostQuery): Promise<PostPage>
+    /**
+     * @param base - the version that was edited. Saves since then are merged, not overwritten.
+     * @param change.resolves - the ids of conflicts to resolve in favour of the saved text.
+     * @returns the merged post.
+     */
+    update(
+      base: Pick<Post, 'id' | 'revision'>,
+      change: PostChange & { readonly resolves?: readonly string[] },
+      options?: WriteOptions,
+    ): Promise<Post>
+    /** A post that was edited since `base` becomes a draft with a conflict instead. */
+    delete(base: Pick<Post, 'id' | 'revision'>, options?: WriteOptions): Promise<Post>
+    /** The unresolved conflicts, with the text of both sides. */
+    conflicts(id: string): Promise<readonly Conflict[] | undefined>
+    /** The concurrent values that Riak stores, before they are merged. */
+    siblings(id: string): Promise<Siblings | undefined>
+  }
+  readonly comments: {
+    /** Comments on a public post. If the post is unreachable, the comment is stored as `pending`. */
+    add(
+      postId: string,
+      fields: NewComment,
+      options?: Pick<WriteOptions, 'idempotencyKey'>,
+    ): Promise<Comment>
+    get(postId: string, id: string): Promise<Comment | undefined>
+    /** The approved comments on a post, oldest first. */
+    list(postId: string, paging?: Paging): Promise<CommentPage>
+    /** The comments of one status on all posts, newest first. Defaults to `pending`. */
+    queue(query?: Paging & { readonly status?: CommentStatus }): Promise<CommentPage>
+    /** @throws `BLOG_COMMENT_CHANGED` if it would make the comment more public, and `revision` is not current. */
+    moderate(
+      comment: Pick<Comment, 'id' | 'postId' | 'revision'>,
+      status: CommentStatus,
+      options?: Pick<WriteOptions, 'by'>,
+    ): Promise<Comment>
+  }
+  readonly tags: {
+    /** The tags of public posts. */
+    list(): Promise<readonly Tag[]>
+  }
+  readonly changes: {
+    /** The change feed of all posts and comments, including unpublished ones. */
+    list(query?: ChangeQuery): Promise<ChangePage>
+  }
+  /** Waits for the calls in progress and their index updates, then disconnects. */
+  close(): Promise<void>
+}
+
+export interface WriteOptions {
+  /** Who makes the change, for the history and a new post's byline. */
+  readonly by?: string
+  /** Calls with the same key and arguments take effect once. */
+  readonly idempotencyKey?: string
+}
+
+type SummaryFields = Pick<
+  PostFields,
+  'title' | 'slug' | 'summary' | 'tags' | 'tagNames' | 'status' | 'kind' | 'author' | 'publishedAt'
+>
+type ContentFields = Pick<PostFields, 'body' | 'language' | 'relations' | 'type' | 'data'> &
+  Pick<PostFields, 'commentsClosed' | 'pinned' | 'unlisted' | 'math' | 'webOnly'>
+
+/** Omitted fields are unchanged. */
+export type PostChange = Partial<SummaryFields & ContentFields>
+
+/** A post without its body. */
+export interface PostEntry extends Required<SummaryFields> {
+  readonly id: string
+  readonly revision: string
+  readonly updatedAt: string
+}
+
+export interface Post extends PostEntry, Required<ContentFields> {
+  readonly conflicts: readonly Pick<Conflict, 'id' | 'field'>[]
+}
+
+export type Conflict = Pick<ConflictView, 'id' | 'field' | 'part' | 'base' | 'hidden' | 'shown'>
+
+export interface Siblings {
+  /** The vector clock, in Base64. */
+  readonly vclock: string
+  readonly siblings: readonly SiblingView[]
+  readonly merged: Post | null
+}
+
+export interface Paging {
+  /** From 1 to 100. Defaults to 20. */
+  readonly limit?: number
+  /** The `next` of the previous page. */
+  readonly cursor?: string | null | undefined
+}
+
+/** A post must match every filter. */
+export interface PostQuery extends Paging {
+  readonly status?: 'draft' | 'scheduled' | 'published' | 'deleted' | 'conflict'
+  readonly slug?: string
+  readonly tag?: string
+  readonly author?: string
+  readonly kind?: 'post' | 'page'
+  readonly type?: string
+  /** The inclusive start and exclusive end of the publication date, in ISO 8601. */
+  readonly from?: string
+  readonly before?: string
+  readonly order?: 'newest' | 'oldest'
+}
+
+export interface Page {
+  /** Null at the end. A page may be short or empty before that. */
+  readonly next: string | null
+  /** Items may be missing, usually because nodes are down or recovering. */
+  readonly incomplete: boolean
+}
+
+export interface PostPage extends Page {
+  readonly posts: readonly PostEntry[]
+}
+
+export interface Comment extends Pick<
+  CommentView,
+  'id' | 'postId' | 'parent' | 'author' | 'email' | 'url' | 'body' | 'status' | 'createdAt'
+> {
+  /** Identifies this text and status for `moderate`. Only `add`, `get` and `queue` return it. */
+  readonly revision?: string
+}
+
+export interface NewComment
+  extends Pick<Comment, 'author' | 'body'>, Partial<Pick<Comment, 'parent' | 'email' | 'url'>> {
+  /** Defaults to `approved`. */
+  readonly status?: 'approved' | 'pending' | 'spam'
+}
+
+export interface CommentPage extends Page {
+  readonly comments: readonly Comment[]
+}
+
+export interface Tag {
+  /** The key, as in URLs. */
+  readonly tag: string
+  readonly name: string
+  readonly count: number
+}
+
+export interface ChangeQuery {
+  /** The `next` of the previous page, or `now`. Defaults to the beginning. */
+  readonly since?: string | undefined
+  readonly limit?: number
+}
+
+export interface ChangePage {
+  readonly changes: readonly {
+    readonly type: 'post' | 'comment'
+    readonly id: string
+    /** The id of the post itself, or of the comment's post. */
+    readonly postId: string
+    readonly action: 'created' | 'updated' | 'deleted'
+  }[]
+  readonly next: string
+  readonly hasMore: boolean
+  /** False while nodes are down or recovering, when changes may be late or repeated. */
+  readonly isSettled: boolean
+}

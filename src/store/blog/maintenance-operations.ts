@@ -1,0 +1,52 @@
+/** `Blog` operations that check and repair derived objects. */
+
+/** A derived object that does not match its source. */
+export interface IndexDifference {
+  readonly kind: 'missing' | 'stale' | 'extra' | 'unreadable'
+  /** E.g. `indexes/blog/tag/release`; `id` is that of the post or comment. */
+  readonly object: string
+  readonly id: string
+  readonly detail: string
+}
+
+export interface IndexJobs {
+  /** Rebuilds all derived objects by merging into them, never by overwriting. */
+  rebuild(
+    progress?: (done: number) => void,
+  ): Promise<{ readonly posts: number; readonly written: number }>
+  verify(progress?: (done: number) => void): Promise<readonly IndexDifference[]>
+}
+
+export interface Sweeper {
+  /** Idempotent. */
+  start(): void
+  /** @internal Like `start`, without the other jobs of a server, which need its configuration. */
+  startRepairs(): void
+  stop(): Promise<void>
+  /** One pass over what changed since `sinceMs`; for tests and commands. */
+  sweepOnce(sinceMs: number): Promise<{ readonly seen: number; readonly healed: number }>
+  /** Number of posts and comments whose derived objects this server has repaired since startup. */
+  healed(): number
+}
+
+/** The last verification of the listings. */
+export interface IndexSchedulerState {
+  readonly isRunning: boolean
+  /** When any server last completed a verification, in epoch ms, if known. */
+  readonly verifiedAtMs?: number
+  /** Duration, differences found and objects repaired in this server's last run. */
+  readonly tookMs?: number
+  readonly differences?: number
+  readonly healed?: number
+}
+
+/** Verifies and repairs the listings in the background, nightly and after nodes recover. */
+export interface IndexScheduler {
+  /** Idempotent. */
+  start(): void
+  /** Stops immediately, aborting any verification in progress. */
+  stop(): Promise<void>
+  state(): IndexSchedulerState
+  /** As `state().verifiedAtMs`, but read from the store now. */
+  verifiedAtMs(): Promise<number | undefined>
+}

@@ -1,0 +1,74 @@
+/** `openStore`, in a project that has the package's published files and its dependencies. */
+
+import { execFileSync, spawnSync } from 'node:child_process'
+import { cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+
+import manifest from '../../package.json' with { type: 'json' }
+import { freshFolder, serve, stage, until } from '../support/program.ts'
+
+const root = fileURLToPath(new URL('../..', import.meta.url))
+const [, example = ''] = /```js\n([^]*?)```/.exec(readFileSync(`${root}/docs/library.md`, 'utf8'))!
+const { path: project, remove } = freshFolder('library')
+const { env, remember } = stage('library-server')
+
+beforeAll(() => {
+  // Packs a copy without scripts, because they rebuild the `dist` that other tests are running.
+  const checkout = join(project, 'checkout')
+  for (const name of manifest.files)
+    cpSync(join(root, name), join(checkout, name), { recursive: true })
+  writeFileSync(join(checkout, 'package.json'), JSON.stringify({ ...manifest, scripts: {} }))
+  execFileSync('npm', ['pack', '--silent', '--no-update-notifier'], { cwd: checkout })
+  const installed = join(project, 'node_modules/ringpost')
+  mkdirSync(installed, { recursive: true })
+  const tarball = join(checkout, `ringpost-${manifest.version}.tgz`)
+  execFileSync('tar', ['-xzf', tarball, '--strip-components=1', '-C', installed])
+  for (const name of [...Object.keys(manifest.dependencies), '@types/node']) {
+    const link = join(project, 'node_modules', name)
+    mkdirSync(dirname(link), { recursive: true })
+    symlinkSync(join(root, 'node_modules', name), link)
+  }
+}, 300_000)
+afterAll(remove)
+
+function runNode(...args: readonly string[]): string {
+  const { status, stdout, stderr } = spawnSync('node', args, { cwd: project, encoding: 'utf8' })
+  expect(status, stdout + stderr).toBe(0)
+  return stdout
+}
+
+const run = (program: string): string => runNode('--input-type=module', '--eval', program)
+
+test('the example passes a strict type check, merges both edits and exits', () => {
+  writeFileSync(join(project, 'boats.mts'), example)
+  const flags = '--strict --module nodenext --types node --skipLibCheck'.split(' ')
+  runNode(join(root, 'node_modules/typescript-7/bin/tsc'), ...flags, 'boats.mts')
+  expect(runNode('boats.mjs')).toBe('Blue boats sail at noon.\n')
+})
+
+test('a folder cannot be opened twice, and has the listed post after it is closed', () => {
+  const printed = run(`
+    import { openStore } from 'ringpost'
+    const first = await openStore({ data: 'twice' })
+    await openStore({ data: 'twice' }).catch((error) => console.log(error.code))
+    void first.posts.create({ title: 'Late', tags: ['sea'], status: 'published' })
+    await first.close()
+    const second = await openStore({ data: 'twice' })
+    console.log((await second.posts.list({ tag: 'sea' })).posts[0].title)
+    await second.close()`)
+  expect(printed).toBe('BLOG_UNAVAILABLE\nLate\n')
+})
+
+test('the example writes to a running server, through its folder or its node', async () => {
+  const server = remember(await serve(env()))
+  const [, node] = /^Riak +(\S+)/m.exec(server.output()) ?? []
+  for (const options of [{ data: server.env['RINGPOST_DATA'] }, { nodes: [node] }])
+    run(example.replace("{ data: './data' }", JSON.stringify(options)))
+  await until('the server has the second post', 30_000, async () =>
+    (await (await fetch(`${server.url}/posts/boats-2`)).text()).includes(
+      'Blue boats sail at noon.',
+    ),
+  )
+})

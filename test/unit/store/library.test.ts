@@ -1,0 +1,102 @@
+/** The methods of `Store`, on an in-memory node. */
+
+import { afterEach, beforeEach, expect, test } from 'vitest'
+
+import { createStore } from '../../../src/library/create-store.ts'
+import type { Post, Store } from '../../../src/library/store.ts'
+import { blogOn, memoryRiak } from '../../support/open-blog.ts'
+
+const hello = { author: 'Ana', body: 'Hello' }
+const unknownId = '01ARZ3NDEKTSV4RRFFQ69G5FAV'
+
+let store: Store
+let post: Post
+
+beforeEach(async () => {
+  const blog = await blogOn(memoryRiak(), { isSingleNode: true })
+  store = createStore(blog, () => blog.stop())
+  post = await store.posts.create(
+    { title: 'Boats', body: 'Red boats.', tags: ['The Sea'], status: 'published' },
+    { by: 'ann' },
+  )
+})
+afterEach(() => store.close())
+
+test('a post is read, listed, counted and announced', async () => {
+  const draft = await store.posts.create({ title: 'Trains' })
+  expect(await store.posts.get(post.id)).toEqual({ ...post, author: 'ann' })
+  expect(await store.posts.siblings(post.id)).toMatchObject({ siblings: [{}], merged: post })
+  const { posts, next } = await store.posts.list({ tag: 'the sea', cursor: null })
+  expect([[post], null]).toMatchObject([posts, next])
+  expect([draft]).toMatchObject((await store.posts.list({ status: 'draft' })).posts)
+  expect((await store.posts.list({ before: '2001-01-01' })).posts).toEqual([])
+  expect(await store.tags.list()).toEqual([{ tag: 'the-sea', name: 'The Sea', count: 1 }])
+  expect((await store.changes.list()).changes.map(({ id }) => id)).toContain(draft.id)
+})
+
+test('passing a post back as it was read changes nothing', async () => {
+  expect(await store.posts.update(post, post)).toEqual(post)
+})
+
+test('modifying a result does not affect later reads', async () => {
+  Object.assign((await store.posts.get(post.id))!.tags, ['modified'])
+  expect((await store.posts.get(post.id))!.tags).toEqual(['the-sea'])
+})
+
+test('overlapping edits are a conflict until a save resolves it', async () => {
+  await store.posts.update(post, { body: 'Blue boats.' })
+  const merged = await store.posts.update(post, { body: 'Green boats.' })
+  expect(await store.posts.conflicts(post.id)).toMatchObject([
+    { ...merged.conflicts[0], hidden: { text: 'Blue boats.' }, shown: { text: 'Green boats.' } },
+  ])
+  const resolves = merged.conflicts.map(({ id }) => id)
+  const resolved = await store.posts.update(merged, { body: 'Teal boats.', resolves })
+  expect(await store.posts.delete(resolved)).toMatchObject({ status: 'deleted', conflicts: [] })
+})
+
+test('only an idempotency key makes equal comments one', async () => {
+  for (const options of [{}, {}, { idempotencyKey: 'k' }, { idempotencyKey: 'k' }])
+    await store.comments.add(post.id, hello, options)
+  expect((await store.comments.list(post.id)).comments).toHaveLength(3)
+})
+
+test('approving a comment needs its current revision', async () => {
+  const comment = await store.comments.add(post.id, { ...hello, status: 'pending' })
+  await store.comments.moderate({ id: comment.id, postId: post.id }, 'spam')
+  await expect(store.comments.moderate(comment, 'approved')).rejects.toMatchObject({
+    code: 'BLOG_COMMENT_CHANGED',
+  })
+  const [current] = (await store.comments.queue({ status: 'spam' })).comments
+  expect(await store.comments.moderate(current!, 'approved')).toMatchObject({ status: 'approved' })
+})
+
+test('a read of an unknown id is undefined, and a write is rejected', async () => {
+  expect(await store.posts.get(unknownId)).toBeUndefined()
+  expect(await store.comments.get(post.id, unknownId)).toBeUndefined()
+  for (const write of [
+    () => store.posts.delete({ ...post, id: unknownId }),
+    () => store.comments.add(unknownId, hello),
+    () => store.comments.moderate({ id: unknownId, postId: post.id }, 'spam'),
+  ])
+    await expect(write()).rejects.toMatchObject({ code: 'BLOG_NOT_FOUND' })
+})
+
+test.each([
+  ['content', () => store.posts.create({ title: 'T', content: 'Text' } as never)],
+  ['unlisted', () => store.posts.update(post, { unlisted: 'true' } as never)],
+  ['base', () => store.posts.update(post.id as never, { title: 'T' })],
+  ['by', () => store.posts.delete(post, { by: 'merge' })],
+  ['type', () => store.posts.update(post, { data: { a: 'b' } })],
+  ['id', () => store.posts.conflicts(post as never)],
+  ['limit', () => store.posts.list({ limit: 0 })],
+])('an invalid argument is rejected with its name: %s', async (name, call) => {
+  await expect(call()).rejects.toMatchObject({
+    code: 'BLOG_INVALID_INPUT',
+    message: expect.stringContaining(name),
+  })
+})
+
+test('a closed store rejects calls', async () => {
+  await store.close()
+  await expect(store.tags.list()).rejects.toThrow('the store is closed')
+})
