@@ -10,36 +10,28 @@
  * `buckets/media` for types and names, and `media-library.ts` for listing.
  */
 
-import { toShortHash, isMediaId, buildShortName } from '../../../buckets/media/urls.ts'
 import {
   isDeletedFile,
   media as mediaBucket,
   shortHashForPath,
-  shortNameKey,
-  shortNames,
   type MediaValue,
 } from '../../../buckets/media/bucket.ts'
 import { hashId } from '../../../buckets/canonical-json.ts'
 import { writeRetractable } from '../../../buckets/retractable.ts'
-import { mapConcurrent, nextTurn } from '../../kernel/async.ts'
 import { OperationError } from '../../kernel/errors.ts'
 import { Issues } from '../../kernel/input-issues.ts'
 import { createLruCache } from '../../kernel/promise-cache.ts'
 import { limits } from '../../kernel/limits.ts'
-import type { Clock } from '../../kernel/ports.ts'
 import { systemActors } from '../../kernel/reserved-names.ts'
 import type { Media, MediaFile, MediaInput } from '../blog/blog.ts'
-import { unsettled } from '../objects/cluster-state.ts'
 import type { StoreCore } from '../objects/core.ts'
-import { readCurrent } from '../objects/current-value.ts'
-import type { Objects } from '../objects/read-merge-write.ts'
 import { removeObjects } from '../objects/remove.ts'
-import { isSiblingLimit } from '../objects/sibling-stats.ts'
 import { findUsage } from './file-usage.ts'
 import { readLibrary } from './media-library.ts'
 import { stripThumbnailSuffix } from '../../../buckets/media/file-types.ts'
-import { equalBytes } from '../../kernel/bytes.ts'
-import { Sha256, isHash } from '../../kernel/ids.ts'
+import { putBytes, readChunk, streamRange, streamVerified } from './chunks.ts'
+import { claimShortName, resolveFileHash } from './short-names.ts'
+import { addRedirects, storeFile, type FileMetadata, type Stored } from './store-file.ts'
 
 /** Size of the cache of files whose hash has been verified and need not be checked again. */
 const verifiedCacheSize = 10_000
@@ -47,17 +39,6 @@ const verifiedCacheSize = 10_000
 const shortIdCacheSize = 10_000
 
 const contentTypePattern = /^[\w.+-]+\/[\w.+-]+(?:\s*;\s*[\w-]+=[\w.+-]+)*$/
-
-type FileMetadata = Pick<
-  MediaValue,
-  'contentType' | 'names' | 'added' | 'pixels' | 'uploadKeys' | 'deleted'
->
-
-interface Stored {
-  readonly value: MediaValue
-  readonly isNew: boolean
-  readonly isWritten: boolean
-}
 
 /** Extends `Media` for export and restore. */
 export interface StoredMedia extends Media {
@@ -76,17 +57,6 @@ export function openMedia(options: StoreCore): StoredMedia {
     const hash = hashes.get(fileId) ?? (await resolveFileHash(options, fileId, 'page'))
     if (hash !== undefined && hash !== fileId) hashes.set(fileId, hash)
     return hash
-  }
-
-  const readChunk = async (value: MediaValue, chunk: number): Promise<Uint8Array> => {
-    const key = `${value.hash}/${chunk}`
-    const found = await objects.fetch(objects.at(mediaBucket.type, key), 'page')
-    const last = value.byteLength - value.chunkBytes * (value.chunkCount - 1)
-    const byteLength = chunk === value.chunkCount - 1 ? last : value.chunkBytes
-    const sibling = found?.siblings.find((candidate) => candidate.value.length === byteLength)
-    // The manifest was found, so the chunk exists.
-    if (sibling === undefined) throw unsettled(`chunk ${key}`)
-    return sibling.value
   }
 
   /** Includes deleted files. */
@@ -112,90 +82,6 @@ export function openMedia(options: StoreCore): StoredMedia {
       random.uint32().toString(36),
     )
 
-  /** @param shorten - called if the file has no short name yet. */
-  const store = async (
-    bytes: Uint8Array,
-    describe: (known: MediaValue | undefined, mayBeDeleted: boolean) => FileMetadata,
-    shorten: (hash: string) => Promise<string | undefined>,
-  ): Promise<Stored> => {
-    const hash = await hashIncrementally(bytes, clock)
-    const { found, mayBeStale } = await readCurrent(options, mediaBucket, hash)
-    const known = found?.value
-    // A file that has left no trace counts as new, so that a first upload stays available.
-    const mayBeDeleted =
-      mayBeStale && (known !== undefined || (await readShortNameHolder(options, hash)) === hash)
-    const { contentType, names, added, pixels, uploadKeys, deleted } = describe(known, mayBeDeleted)
-    const defaultChunkBytes = limits.mediaChunkBytesMax
-    const byteLength = bytes.length
-    const { chunkCount, chunkBytes } = known ?? {
-      chunkCount: Math.max(1, Math.ceil(byteLength / defaultChunkBytes)),
-      chunkBytes: defaultChunkBytes,
-    }
-    if (known === undefined) {
-      const chunks = Array.from({ length: chunkCount }, (_, chunk) => chunk)
-      await mapConcurrent(chunks, limits.storeConcurrency, (chunk) => {
-        const part = bytes.subarray(chunk * chunkBytes, (chunk + 1) * chunkBytes)
-        return putChunk(objects, `${hash}/${chunk}`, part)
-      })
-    }
-    const shortName = known?.shortName ?? (await shorten(hash))
-    const { value, isWritten } = await objects.mergeInto(mediaBucket, hash, {
-      schema: 1,
-      hash,
-      byteLength,
-      chunkCount,
-      chunkBytes,
-      contentType,
-      names,
-      ...(shortName === undefined ? {} : { shortName }),
-      ...(added === undefined ? {} : { added }),
-      ...(pixels === undefined ? {} : { pixels }),
-      ...(uploadKeys === undefined ? {} : { uploadKeys }),
-      ...(deleted === undefined ? {} : { deleted }),
-    })
-    const isRestored = isDeletedFile(known) && !isDeletedFile(value)
-    return { value, isNew: known === undefined || isRestored, isWritten }
-  }
-
-  /** Adds redirects from a file's former paths. Idempotent. */
-  const addRedirects = async (hash: string, paths: readonly string[]): Promise<void> => {
-    const value = (await objects.read(mediaBucket, hash, 'edit'))?.value
-    const newPaths = paths.filter((path) => value?.formerly?.includes(path) !== true)
-    if (value === undefined || newPaths.length === 0) return
-    await mapConcurrent(newPaths, limits.storeConcurrency, (path) =>
-      objects.mergeInto(shortNames, shortNameKey(shortHashForPath(path)), {
-        schema: 1,
-        hashes: [hash],
-      }),
-    )
-    await objects.mergeInto(mediaBucket, hash, { ...value, formerly: newPaths })
-  }
-
-  async function* streamVerified(value: MediaValue): AsyncGenerator<Uint8Array> {
-    const hasher = verified.get(value.hash) === undefined ? new Sha256() : undefined
-    for (let chunk = 0; chunk < value.chunkCount; chunk++) {
-      const bytes = await readChunk(value, chunk)
-      hasher?.update(bytes)
-      if (hasher !== undefined && chunk === value.chunkCount - 1) {
-        if (hasher.digest() !== value.hash) {
-          const message = `media ${value.hash}: the content does not match its hash`
-          throw new OperationError('BLOG_UNREADABLE_VALUE', message)
-        }
-        verified.set(value.hash, true)
-      }
-      yield bytes
-    }
-  }
-
-  async function* part(value: MediaValue, start: number, end: number): AsyncGenerator<Uint8Array> {
-    for (let at = start; at < end;) {
-      const chunk = Math.floor(at / value.chunkBytes)
-      const from = chunk * value.chunkBytes
-      yield (await readChunk(value, chunk)).subarray(at - from, end - from)
-      at = from + value.chunkBytes
-    }
-  }
-
   return {
     async put(input) {
       checkMedia(input)
@@ -220,7 +106,7 @@ export function openMedia(options: StoreCore): StoredMedia {
           deleted: restores ? writeDeleted(known, false, by) : undefined,
         }
       }
-      const { value, isNew } = await store(input.bytes, describe, (hash) =>
+      const { value, isNew } = await storeFile(options, input.bytes, describe, (hash) =>
         claimShortName(options, { hash, name }),
       )
       return { file: toMediaFile(value), isNew }
@@ -243,7 +129,8 @@ export function openMedia(options: StoreCore): StoredMedia {
     usage: (fileId, cursor) => findUsage(options, fileId, cursor),
 
     async restore(bytes, value) {
-      const stored = await store(
+      const stored = await storeFile(
+        options,
         bytes,
         () => value,
         async (hash) => {
@@ -253,11 +140,11 @@ export function openMedia(options: StoreCore): StoredMedia {
           return claimedName && shortName
         },
       )
-      await addRedirects(value.hash, value.formerly ?? [])
+      await addRedirects(objects, value.hash, value.formerly ?? [])
       return stored
     },
 
-    addRedirects,
+    addRedirects: (hash, paths) => addRedirects(objects, hash, paths),
 
     async findByFormerPath(path) {
       for (const candidate of new Set([path, stripThumbnailSuffix(path)])) {
@@ -268,12 +155,13 @@ export function openMedia(options: StoreCore): StoredMedia {
     },
 
     async *chunks(value) {
-      for (let chunk = 0; chunk < value.chunkCount; chunk++) yield await readChunk(value, chunk)
+      for (let chunk = 0; chunk < value.chunkCount; chunk++)
+        yield await readChunk(objects, value, chunk)
     },
 
     async beginning(fileId) {
       const value = await readValue(fileId)
-      return value && readChunk(value, 0)
+      return value && readChunk(objects, value, 0)
     },
 
     async open(fileId) {
@@ -283,7 +171,9 @@ export function openMedia(options: StoreCore): StoredMedia {
       return {
         ...toMediaFile(value),
         bytes: (start = 0, end = byteLength) =>
-          start === 0 && end === byteLength ? streamVerified(value) : part(value, start, end),
+          start === 0 && end === byteLength
+            ? streamVerified(objects, value, verified)
+            : streamRange(objects, value, start, end),
       }
     },
 
@@ -317,39 +207,6 @@ export function openMedia(options: StoreCore): StoredMedia {
 const resizedKey = (hash: string, width: number, format?: 'jpeg'): string =>
   `${hash}/w${width}${format === undefined ? '' : `.${format}`}`
 
-async function putBytes(objects: Objects, key: string, bytes: Uint8Array): Promise<void> {
-  const at = objects.at(mediaBucket.type, key)
-  const found = await objects.fetch(at, 'edit')
-  // The same bytes are stored: another put would only add a sibling.
-  if (found?.siblings.some((sibling) => equalBytes(sibling.value, bytes)) === true) return
-  await objects.send(
-    at,
-    { value: bytes, contentType: 'application/octet-stream' },
-    found === undefined ? {} : { context: found.context },
-  )
-}
-
-async function putChunk(objects: Objects, key: string, bytes: Uint8Array): Promise<void> {
-  try {
-    await putBytes(objects, key, bytes)
-  } catch (error) {
-    // The key contains the hash of the bytes: every sibling holds these very bytes.
-    if (!isSiblingLimit(error)) throw error
-  }
-}
-
-/** Hashes one chunk per event loop turn, because the largest file would block requests for half a second. */
-async function hashIncrementally(bytes: Uint8Array, clock: Clock): Promise<string> {
-  const hasher = new Sha256()
-  for (let at = 0; at < bytes.length; at += limits.mediaChunkBytesMax) {
-    if (at > 0) {
-      await nextTurn(clock)
-    }
-    hasher.update(bytes.subarray(at, at + limits.mediaChunkBytesMax))
-  }
-  return hasher.digest()
-}
-
 function toMediaFile(value: MediaValue): MediaFile {
   const { hash, names, shortName, byteLength, contentType, added, pixels } = value
   return {
@@ -374,46 +231,4 @@ function checkMedia(input: MediaInput): void {
     'BLOG_TOO_LARGE',
     `the file is ${input.bytes.length} bytes; the limit is ${limits.mediaBytesMax}`,
   )
-}
-
-// Short URLs, which identify a file by a prefix of its hash.
-
-/**
- * @param fileId - a hash prefix from a URL, or a full hash, which is returned unchanged.
- * @returns undefined if no file has the prefix.
- * @throws OperationError `BLOG_UNSETTLED`
- */
-export async function resolveFileHash(
-  { objects }: Pick<StoreCore, 'objects'>,
-  fileId: string,
-  use: 'page' | 'edit',
-): Promise<string | undefined> {
-  if (isHash(fileId)) return fileId
-  if (!isMediaId(fileId)) return undefined
-  const found = await objects.find(shortNames, shortNameKey(fileId), use, `media ${fileId}`)
-  // On a prefix collision, every server picks the same file.
-  return found?.value?.hashes[0]
-}
-
-/** @returns the hash of the file that owns this hash's prefix. */
-async function readShortNameHolder(
-  { objects }: Pick<StoreCore, 'objects'>,
-  hash: string,
-): Promise<string | undefined> {
-  const key = shortNameKey(toShortHash(hash))
-  return (await objects.readSource(shortNames, key, 'edit'))?.value?.hashes[0]
-}
-
-/** @returns the file's short name, or undefined if another file owns the prefix. */
-async function claimShortName(
-  { objects }: Pick<StoreCore, 'objects'>,
-  file: { readonly hash: string; readonly name: string },
-): Promise<string | undefined> {
-  const key = shortNameKey(toShortHash(file.hash))
-  const holder = await readShortNameHolder({ objects }, file.hash)
-  if (holder !== undefined && holder !== file.hash) return undefined
-  if (holder === undefined) {
-    await objects.mergeInto(shortNames, key, { schema: 1, hashes: [file.hash] })
-  }
-  return buildShortName(file)
 }
