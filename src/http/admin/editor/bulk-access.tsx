@@ -7,7 +7,7 @@ import type { Child } from 'hono/jsx'
 
 import { ignoreStoreError, StoreError } from '../../../kernel/errors.ts'
 import type { AdminPostEntry, PostView } from '../../../store/blog/blog.ts'
-import type { TaggedPost } from '../../queries/retag.ts'
+import type { TaggedPost } from '../../../store/blog/retag.ts'
 import type { AdminContext, AdminFormContext } from '../common/admin-page.tsx'
 import { Hidden } from '../common/field.tsx'
 import { openSealed, seal } from '../common/sealed.ts'

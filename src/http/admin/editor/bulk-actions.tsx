@@ -6,7 +6,7 @@
 
 import type { Child } from 'hono/jsx'
 
-import { tagDisplayNames, tagKey, tagName } from '../../../../buckets/names.ts'
+import { tagDisplayNames, tagKey } from '../../../../buckets/names.ts'
 import { isPublic } from '../../../../buckets/post-fields.ts'
 import { toVersion } from '../../../../buckets/seen.ts'
 import { mapConcurrent } from '../../../kernel/async.ts'
@@ -22,18 +22,19 @@ import { openSealed, seal } from '../common/sealed.ts'
 import type { IntendedSave } from '../publishing/consequences.ts'
 import { readPlan } from '../publishing/plan.ts'
 import { saveOrPublish } from '../publishing/publish.ts'
-import { findPosts, listPath, readListView, type ListView } from './find-posts.ts'
+import { listPath, readListView, type ListView } from './find-posts.ts'
 import { parseTagList, formatTagList } from './post-form.ts'
 import { readCurrentContent } from '../../queries/current-draft.ts'
 import {
   planRetag,
   renameTag,
-  retagPosts,
   retagWorkingCopy,
+  undoTagRename,
+  type Renamed,
   type RetagResult,
   type TagChange,
   type TaggedPost,
-} from '../../queries/retag.ts'
+} from '../../../store/blog/retag.ts'
 import { checkPostInput } from '../../../store/blog/post-input.ts'
 import { readSeen, reversesUnseenStatus, toPostsVersion } from '../common/seen.ts'
 import { readPostName } from '../common/post-name.ts'
@@ -42,8 +43,6 @@ import { lacksListedRevision, readBase, readChangeable } from './bulk-access.tsx
 
 /** The maximum number of posts on a page of the list. */
 const selectedMax = 2 * limits.adminPagePosts
-/** The number of recent revisions that are searched for the tag rename. */
-const revisionsSearched = 5
 
 /** A change of one post. `tag` and `untag` are comma-separated lists, as in the editor; other tags stay as they are. */
 type Change = Pick<PostInput, 'status' | 'publishedAt'> & {
@@ -70,19 +69,6 @@ interface Outcome {
   readonly isMore?: boolean
   /** Undo data for a rename. It may affect thousands of posts, so they are identified from their histories. */
   readonly renamed?: Renamed
-}
-
-interface Renamed {
-  /** Keys of the tags. */
-  readonly from: string
-  readonly to: string
-  /** The period in which the rename ran, in epoch ms. */
-  readonly sinceMs: number
-  readonly untilMs: number
-  /** The inverse changes for drafts whose tags were only autosaved. The URL has room for `selectedMax`. */
-  readonly autosaved?: readonly (readonly [id: string, inverse: TagChange])[]
-  /** The position at which an unfinished undo resumes. */
-  readonly cursor?: string | undefined
 }
 
 const purpose = 'many posts 1'
@@ -309,6 +295,7 @@ async function rename(context: AdminFormContext, from: string, name: string): Pr
   const sinceMs = begun?.sinceMs ?? clock.nowMs()
   const autosaved = [...(begun?.autosaved ?? [])]
   const onAutosave = (id: string, inverse: TagChange): void => {
+    // The outcome must fit in a URL.
     if (autosaved.length < selectedMax) autosaved.push([id, inverse])
   }
   const request = { tag: from, by: context.signedIn.name, onAutosave }
@@ -319,42 +306,9 @@ async function rename(context: AdminFormContext, from: string, name: string): Pr
 
 async function undoRename(context: AdminContext, renamed: Renamed): Promise<Outcome> {
   await requireRole(context.web, context.c, 'editor')
-  const { posts } = context.web.blog
-  const { from, to, sinceMs, untilMs } = renamed
-  const result = await retagPosts(
-    context.web,
-    { tag: to, by: context.signedIn.name, cursor: renamed.cursor },
-    async (id) => {
-      const inverse = renamed.autosaved?.find(([draft]) => draft === id)?.[1]
-      if (inverse !== undefined) return inverse
-      const { revisions = [] } = (await posts.revisions(id, { limit: revisionsSearched })) ?? {}
-      const [parent] =
-        revisions.findLast(({ by, savedAt, changed }) => {
-          const isDuringRename = Date.parse(savedAt) >= sinceMs && Date.parse(savedAt) <= untilMs
-          return isDuringRename && by === context.signedIn.name && changed.includes('tags')
-        })?.parents ?? []
-      const before = parent === undefined ? undefined : await posts.revision(id, parent)
-      if (before?.tags.includes(from) !== true) return undefined
-      const hadBoth = from !== to && before.tags.includes(to)
-      return { add: [tagName(before, from)], remove: hadBoth ? [] : [to] }
-    },
-  )
+  const result = await undoTagRename(context.web, renamed, context.signedIn.name)
   const { cursor } = result
-  const outcome = toOutcome(result)
-  if (cursor !== undefined) return { ...outcome, renamed: { ...renamed, cursor } }
-  if (from !== to && outcome.changed > 0)
-    await reverseRedirect(context, renamed).catch(ignoreStoreError)
-  return outcome
-}
-
-/**
- * Redirecting `from` to itself cancels the rename's redirect. `to` is redirected only if no post still has that tag.
- */
-async function reverseRedirect(context: AdminContext, { from, to }: Renamed): Promise<void> {
-  const { posts } = await findPosts(context, { ...readListView(() => undefined), tag: to })
-  const redirects = new Map([[from, from]])
-  if (posts.length === 0) redirects.set(to, from)
-  await context.web.blog.addTagRedirects(redirects, { replace: true })
+  return { ...toOutcome(result), ...(cursor !== undefined && { renamed: { ...renamed, cursor } }) }
 }
 
 function readChange(form: URLSearchParams): Change {

@@ -5,7 +5,7 @@ import { afterAll, beforeEach, describe, expect, test, vi } from 'vitest'
 
 import { mediaPath } from '../../../../../buckets/media/urls.ts'
 import { defaultFields } from '../../../../../buckets/post-fields.ts'
-import { retagWorkingCopy } from '../../../../../src/http/queries/retag.ts'
+import { retagWorkingCopy } from '../../../../../src/store/blog/retag.ts'
 import { storeUpload } from '../../../../../src/http/files/uploads.ts'
 import type { PostInput } from '../../../../../src/store/blog/blog.ts'
 import { SyncClient } from '../../../../../src/sync/client.ts'

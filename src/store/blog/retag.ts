@@ -1,16 +1,18 @@
 /** Changes the tags of many posts. Each gets an ordinary save or autosave of its tags, which merges with other edits. */
 
-import { tagDisplayNames, tagKey } from '../../../buckets/names.ts'
+import { tagDisplayNames, tagKey, tagName } from '../../../buckets/names.ts'
 import { mapConcurrent } from '../../kernel/async.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
+import type { Clock } from '../../kernel/ports.ts'
 import { formatTagList, parseTagList } from '../../kernel/tag-list.ts'
-import type { Blog, PostInput, PostView } from '../../store/blog/blog.ts'
-import type { AppContext } from '../context/app-context.ts'
-import { readCurrentContent } from './current-draft.ts'
+import type { Blog, PostInput, PostView } from './blog.ts'
+import { withWorkingCopy } from './current-draft.ts'
 
 /** Proxies time out after a minute, so a longer job continues in another request. */
 const requestMsMax = 20_000
+/** The number of recent revisions that are searched for the tag rename. */
+const revisionsSearched = 5
 
 /** A tag's listing has only public posts, so the others are found through the admin post index. */
 const adminSources = [
@@ -31,6 +33,11 @@ export const retagCursorPattern: RegExp = new RegExp(`^([0-${sources.length - 1}
 export interface TagChange {
   readonly add: readonly string[]
   readonly remove: readonly string[]
+}
+
+interface RetagContext {
+  readonly blog: Blog
+  readonly clock: Clock
 }
 
 interface RetagRequest {
@@ -106,16 +113,18 @@ async function readCandidates(
 }
 
 /** Changes the posts that have a tag, except deleted ones, until the time limit. */
-export async function retagPosts(
-  web: AppContext,
+async function retagPosts(
+  { blog, clock }: RetagContext,
   { tag, by, cursor = '', onAutosave }: RetagRequest,
   changeOf: (id: string) => Promise<TagChange | undefined>,
 ): Promise<RetagResult> {
-  const { blog, clock } = web
   async function retag(id: string): Promise<'changed' | 'failed' | 'skipped'> {
     const post = await blog.posts.read(id)
     if (post === undefined || post.status === 'deleted') return 'skipped'
-    const { current } = await readCurrentContent(web, post)
+    // Only the tags are used, so the time zone does not matter.
+    const copy =
+      post.status === 'draft' ? await blog.workingCopies.readChanged(id, 'UTC') : undefined
+    const current = copy === undefined ? post : withWorkingCopy(post, copy)
     if (!current.tags.includes(tag)) return 'skipped'
     // Crossposts are managed on their own page.
     if (post.carries !== undefined) return 'failed'
@@ -157,16 +166,76 @@ export async function retagPosts(
 
 /** Renames a tag and redirects its old URL. Renaming to an existing tag merges the two. */
 export async function renameTag(
-  web: AppContext,
+  context: RetagContext,
   request: RetagRequest,
   name: string,
 ): Promise<RetagResult> {
   const [from, to] = [request.tag, tagKey(name)]
   // The redirect is stored before the first save, because a retry may find no post left to rename.
   let redirect: Promise<unknown> | undefined
-  return retagPosts(web, request, async () => {
+  return retagPosts(context, request, async () => {
     if (to !== from)
-      await (redirect ??= web.blog.addTagRedirects(new Map([[from, to]]), { replace: true }))
+      await (redirect ??= context.blog.addTagRedirects(new Map([[from, to]]), { replace: true }))
     return { remove: [from], add: [name] }
   })
+}
+
+export interface Renamed {
+  /** Keys of the tags. */
+  readonly from: string
+  readonly to: string
+  /** The period in which the rename ran, in epoch ms. */
+  readonly sinceMs: number
+  readonly untilMs: number
+  /** The inverse changes for drafts whose tags were only autosaved. */
+  readonly autosaved?: readonly (readonly [id: string, inverse: TagChange])[]
+  /** The position at which an unfinished undo resumes. */
+  readonly cursor?: string | undefined
+}
+
+/** Finds what the user's rename did to a post, from its history. @returns the change that reverses it. */
+async function findInverse(
+  { posts }: Blog,
+  id: string,
+  renamed: Renamed,
+  user: string,
+): Promise<TagChange | undefined> {
+  const { from, to, sinceMs, untilMs } = renamed
+  const inverse = renamed.autosaved?.find(([draft]) => draft === id)?.[1]
+  if (inverse !== undefined) return inverse
+  const { revisions = [] } = (await posts.revisions(id, { limit: revisionsSearched })) ?? {}
+  const [parent] =
+    revisions.findLast(({ by, savedAt, changed }) => {
+      const isDuringRename = Date.parse(savedAt) >= sinceMs && Date.parse(savedAt) <= untilMs
+      return isDuringRename && by === user && changed.includes('tags')
+    })?.parents ?? []
+  const before = parent === undefined ? undefined : await posts.revision(id, parent)
+  if (before?.tags.includes(from) !== true) return undefined
+  const hadBoth = from !== to && before.tags.includes(to)
+  return { add: [tagName(before, from)], remove: hadBoth ? [] : [to] }
+}
+
+/** @param by - the user who renamed the tag. */
+export async function undoTagRename(
+  context: RetagContext,
+  renamed: Renamed,
+  by: string,
+): Promise<RetagResult> {
+  const { from, to, cursor } = renamed
+  const result = await retagPosts(context, { tag: to, by, cursor }, (id) =>
+    findInverse(context.blog, id, renamed, by),
+  )
+  if (result.cursor === undefined && from !== to && result.changed > 0)
+    await reverseRedirect(context.blog, renamed, by).catch(ignoreStoreError)
+  return result
+}
+
+/** Redirecting `from` to itself cancels the rename's redirect. `to` is redirected only if it no longer seems used. */
+async function reverseRedirect(blog: Blog, { from, to }: Renamed, by: string): Promise<void> {
+  const firstPages = await Promise.all(
+    [...new Set(sources)].map((source) => readCandidates(blog, source, { tag: to, by }, undefined)),
+  )
+  const redirects = new Map([[from, from]])
+  if (firstPages.every(({ ids }) => ids.length === 0)) redirects.set(to, from)
+  await blog.addTagRedirects(redirects, { replace: true })
 }
