@@ -25,15 +25,20 @@ import { CachedPage, type MemoEntry, type Page } from './cached-page.ts'
 import { createChangeLog, createRenderings } from './renderings.ts'
 import type { PageHit, Rendered, RenderPage } from './renderings.ts'
 import { PageEntries, type PageCacheEntry } from './segmented-lru.ts'
+import {
+  createEntry,
+  fromSnapshot,
+  measure,
+  toSnapshot,
+  toStaleHit,
+  type PageSnapshot,
+  type RenderStart,
+} from './cache-entries.ts'
 
 /** No background revalidation starts while this many renders are in progress. */
 export const backgroundRendersMax = 32
 /** The stale-while-revalidate limit: older pages are rendered before the response is sent. */
 export const pageStaleMs = 60_000
-/** The lifetime of a page that was rendered within `limits.listingLagMs` of a write. */
-export const pageFreshAfterWriteMs = 250
-/** The lifetime of an API response. It must end before the `site.changed` webhook starts a build. */
-export const freshOnlyMs = 30_000
 /** The delay before a failed render is retried. */
 export const pageRetryMs = 1_000
 
@@ -44,19 +49,6 @@ export interface CacheCounts {
   readonly hits: number
   readonly misses: number
   readonly stale: number
-}
-
-/** A page as it is persisted across restarts. */
-export interface PageSnapshot {
-  /** The page cache key. */
-  readonly key: string
-  readonly headers: Readonly<Record<string, string>>
-  readonly dependsOn: readonly string[]
-  /** Epoch ms. */
-  readonly madeAtMs: number
-  /** Entity tag of its text, without quotes. */
-  readonly tag: string
-  readonly gzip: Buffer
 }
 
 export interface PageCache {
@@ -111,10 +103,6 @@ const refreshBurst = 20
 /** Whether a cached page must be re-rendered before the response, after it, or not at all. */
 type Due = 'first' | 'afterwards' | false
 
-type RenderStart = Pick<PageCacheEntry, 'edition' | 'changeNumber'>
-
-const measure = (key: string, page: CachedPage): number => page.bytes + 2 * key.length
-
 export interface PageCacheDeps {
   readonly clock: Clock
   readonly log: Log
@@ -138,32 +126,9 @@ export function createPageCache(deps: PageCacheDeps, bytesMax: number): PageCach
   function store(key: string, page: CachedPage, result: Page, start: RenderStart): void {
     const now = clock.monotonicMs()
     const wasJustChanged = now - changes.lastOf(result.dependsOn).atMs < limits.listingLagMs
-    const { isFreshOnly = false } = result
-    if (isFreshOnly && wasJustChanged) return entries.delete(key)
-    const defaultFreshMs = result.isMissing
-      ? limits.missingPageFreshMs
-      : Math.min(result.freshMs ?? limits.pageFreshMs, limits.pageFreshMs)
-    const freshMs = wasJustChanged
-      ? Math.min(defaultFreshMs, pageFreshAfterWriteMs)
-      : defaultFreshMs
-    const before = entries.peek(key)
-    const isBrief = result.isMissing === true || result.freshMs !== undefined || wasJustChanged
-    const entry: PageCacheEntry = {
-      page,
-      dependsOn: result.dependsOn,
-      // defence: cache-size-limit
-      bytes: measure(key, page),
-      sinceMs: before?.sinceMs ?? now,
-      madeAtMs: clock.nowMs(),
-      isComplete: !isBrief,
-      cachedAtMs: now,
-      ...start,
-      memo: result.memo,
-      outdatedBy: result.outdatedBy,
-      ...(isBrief || isFreshOnly ? { briefMs: isBrief ? freshMs : freshOnlyMs } : {}),
-      isFreshOnly,
-      expiresAtMs: result.expiresAtMs ?? Infinity,
-    }
+    if (result.isFreshOnly === true && wasJustChanged) return entries.delete(key)
+    const sinceMs = entries.peek(key)?.sinceMs ?? now
+    const entry = createEntry(clock, { key, page, result, start, sinceMs, wasJustChanged })
     // defence: not-found-cache
     const isMissing = result.isMissing === true
     entries.put(key, entry, isMissing)
@@ -173,30 +138,6 @@ export function createPageCache(deps: PageCacheDeps, bytesMax: number): PageCach
     changes.record(dependencies)
     renderings.change(dependencies)
     for (const dependency of dependencies) entries.supersede(dependency, options.keepAsFallback)
-  }
-
-  const restore: PageCache['restore'] = async ({ key, headers, dependsOn, madeAtMs }, body) => {
-    const page = new CachedPage({ status: 200, headers, body })
-    await page.compressed()
-    const entry: PageCacheEntry = {
-      page,
-      dependsOn,
-      bytes: measure(key, page),
-      sinceMs: clock.monotonicMs(),
-      madeAtMs,
-      isRestored: true,
-      isFreshOnly: false,
-      isComplete: true,
-      cachedAtMs: -Infinity,
-      edition,
-      changeNumber: 0,
-      expiresAtMs: Infinity,
-    }
-    entries.put(key, entry, false)
-  }
-
-  function toStaleHit({ page, isRestored, madeAtMs }: PageCacheEntry): PageHit {
-    return { page, isStale: true, ...(isRestored ? { restoredFromMs: madeAtMs } : {}) }
   }
 
   function getFallback(key: string): PageHit | undefined {
@@ -343,14 +284,10 @@ export function createPageCache(deps: PageCacheDeps, bytesMax: number): PageCach
       const entry = entries.peek(key)
       return entry?.page.status === 200 && entry.isSuperseded !== true
     },
-    getSnapshot(key) {
-      const entry = entries.peekFallback(key)
-      const packed = entry?.page.packed()
-      if (entry?.isComplete !== true || entry.isSuperseded || packed === undefined) return undefined
-      if (entry.page.status !== 200 || 'set-cookie' in packed.headers) return undefined
-      return { key, ...packed, dependsOn: entry.dependsOn, madeAtMs: entry.madeAtMs }
-    },
+    getSnapshot: (key) => toSnapshot(key, entries.peekFallback(key)),
     protectedKeys: () => entries.protectedKeys(),
-    restore,
+    async restore(snapshot, body) {
+      entries.put(snapshot.key, await fromSnapshot(clock, snapshot, body, edition), false)
+    },
   }
 }

@@ -17,7 +17,8 @@ import { z } from 'zod'
 import { limitConcurrency } from '../../kernel/async.ts'
 import type { Clock, Log, AtomicFile } from '../../kernel/ports.ts'
 import type { Job, JobRunner } from '../../kernel/job-runner.ts'
-import type { PageCache, PageSnapshot } from './page-cache.ts'
+import type { PageSnapshot } from './cache-entries.ts'
+import type { PageCache } from './page-cache.ts'
 
 const snapshotsMax = 100
 /** The maximum total size, compressed. */

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest'
 
-import { freshOnlyMs } from '../../../../src/http/cache/page-cache.ts'
+import { freshOnlyMs } from '../../../../src/http/cache/cache-entries.ts'
 import { OperationError } from '../../../../src/kernel/errors.ts'
 import { limits } from '../../../../src/kernel/limits.ts'
 import { lost } from '../../../support/intercept-riak.ts'
