@@ -180,9 +180,16 @@ export class SearchIndexer {
         this.#enqueue(update)
         wake()
       }),
-      events.on('many', () => {
-        this.#isBehind = true
-        wake()
+      events.subscribe({
+        many: () => {
+          this.#isBehind = true
+          wake()
+        },
+        post: null,
+        comment: null,
+        settings: null,
+        erased: null,
+        crosspost: null,
       }),
     ]
     return () => unsubscribers.forEach((unsubscribe) => unsubscribe())

@@ -125,7 +125,14 @@ export function createRelated(deps: {
   /** The layout data keeps its tag list until something changes. */
   const tagIndexes = new WeakMap<LayoutData['tags'], TagIndex>()
   // An erasure or a bulk change on another server is announced without post ids.
-  blog.events.on('many', () => cache.clear())
+  blog.events.subscribe({
+    many: () => cache.clear(),
+    post: null,
+    comment: null,
+    settings: null,
+    erased: null,
+    crosspost: null,
+  })
 
   /** For a rare tag, reads all its posts. For a frequent tag, reads those published before this post. */
   function readTagCandidates(

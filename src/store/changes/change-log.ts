@@ -40,13 +40,21 @@ export function openChangeLog(options: ChangeLogOptions): ChangeLog & { stop(): 
     if (isListed(post, clock.nowMs())) seenListed.set(`posts/${post.id}`, true)
   })
 
-  options.events.on('post', ({ id }) => {
+  function scanSoon(id: string): void {
     if (feeds.size === 0 || isStopped) return
     for (const { reconciler } of feeds.values()) reconciler.hint(id)
     timer ??= clock.after(debounceMs, () => {
       timer = undefined
       for (const { reconciler } of feeds.values()) void reconciler.scanRecent()
     })
+  }
+  options.events.subscribe({
+    post: ({ id }) => scanSoon(id),
+    comment: null,
+    settings: null,
+    erased: null,
+    many: null,
+    crosspost: null,
   })
 
   async function wasPublic(source: string): Promise<boolean> {

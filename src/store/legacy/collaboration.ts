@@ -47,7 +47,14 @@ export function openCollaboration(options: CollaborationOptions): InternalCollab
     for (const key of Array.from(documents.keys()))
       if (key.startsWith(postId)) documents.delete(key)
   }
-  options.events.on('erased', ({ postId }) => forget(postId))
+  options.events.subscribe({
+    erased: ({ postId }) => forget(postId),
+    post: null,
+    comment: null,
+    settings: null,
+    many: null,
+    crosspost: null,
+  })
 
   function enter(postId: string): Promise<Room> {
     cleanupTask.start()

@@ -26,7 +26,17 @@ export class ErasedPosts {
     this.#core = core
     this.#history = history
     // Only one server cleans up after an erasure, but each caches revisions.
-    core.events.on('erased', ({ postId }) => history.forget(postId))
+    core.events.subscribe({
+      erased: ({ postId }) => history.forget(postId),
+      many: ({ missingPostId }) => {
+        // A bulk erasure or a restore removes revisions without naming their posts.
+        if (missingPostId === undefined) history.forgetAll()
+      },
+      post: null,
+      comment: null,
+      settings: null,
+      crosspost: null,
+    })
   }
 
   /** Whether this server has seen the post's tombstone. */

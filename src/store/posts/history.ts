@@ -221,6 +221,11 @@ export class History {
     }
   }
 
+  forgetAll(): void {
+    this.#acknowledged.clear()
+    this.#snapshots.clear()
+  }
+
   #cache(key: string, revision: Revision): void {
     // Keep the earlier clock, as the store does: the clocks of replayed saves depend on it.
     if ((this.#snapshots.get(key)?.clock ?? Infinity) < revision.clock) return

@@ -69,10 +69,16 @@ function withoutAccounts(value: PresenceValue, isErasedAccount: IsErasedAccount)
 export function openRooms(options: RoomOptions): Rooms {
   const { clock, objects, source } = options
   const rooms = createLruCache<Room>(openPostsMax)
-  options.events.on('erased', ({ postId }) => rooms.delete(postId))
-  options.events.on('post', ({ id }) => {
-    const room = rooms.peek(id)
-    if (room !== undefined) room.polledAtMs = -Infinity
+  options.events.subscribe({
+    post: ({ id }) => {
+      const room = rooms.peek(id)
+      if (room !== undefined) room.polledAtMs = -Infinity
+    },
+    erased: ({ postId }) => rooms.delete(postId),
+    comment: null,
+    settings: null,
+    many: null,
+    crosspost: null,
   })
 
   /** Recently active windows, newest first, including closed ones. */

@@ -76,7 +76,14 @@ export function openLocalState(options: LocalStateOptions): LocalState {
       }
     })
 
-  options.events.on('settings', () => void save())
+  options.events.subscribe({
+    settings: () => void save(),
+    post: null,
+    comment: null,
+    erased: null,
+    many: null,
+    crosspost: null,
+  })
 
   options.events.on('seen', ({ update: { post, changedMs } }) => {
     const { id, revision } = post

@@ -47,7 +47,14 @@ export function openWorkingCopies(options: Options): InternalWorkingCopies {
   const { riak, site, clock, objects, source } = options
   const rooms = openRooms(options)
   const replicas = createLruCache<Replica>(replicasMax)
-  options.events.on('erased', ({ postId }) => replicas.delete(postId))
+  options.events.subscribe({
+    erased: ({ postId }) => replicas.delete(postId),
+    post: null,
+    comment: null,
+    settings: null,
+    many: null,
+    crosspost: null,
+  })
 
   async function getReplica(postId: string): Promise<Replica> {
     const { Replica } = await import('./replica.ts')

@@ -92,6 +92,19 @@ test.each([
   },
 )
 
+test('a revision whose copy the restore removed is stored again when it is replaced', async () => {
+  const { posts } = server.blog
+  const { post } = await posts.create({ title: 'Imported' }, { by: 'ann', isOneOfMany: true })
+  await posts.flushListings()
+  backup.copyFrom(group.riak)
+  await group.save(server.blog, post.id, { title: 'Lost' })
+  group.riak = backup
+  await group.runWorkers(settlingMs)
+  await group.save(server.blog, post.id, { title: 'Edited' })
+  const stored = await (await group.openBlog()).posts.revision(post.id, post.revision)
+  expect(stored?.title).toBe('Imported')
+})
+
 test('a running server neither writes its newer settings back nor continues to show them', async () => {
   await rename(server.blog, 'Tuesday')
   await server.read('/')
