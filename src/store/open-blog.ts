@@ -1,19 +1,14 @@
-/** The store's composition root: assembles a `Blog` from its modules. */
+/** The store's composition root: assembles a `Blog` from its modules, in groups that each use only earlier ones. */
 
 import { InvalidInputError, ignoreStoreError, ignoreUnsettled } from '../kernel/errors.ts'
 import { createLruCache } from '../kernel/promise-cache.ts'
 import { limits } from '../kernel/limits.ts'
-import { KeyedQueue } from '../kernel/async.ts'
-import type { Clock, Random, CheckPasswordStrength, Log, Passwords } from '../kernel/ports.ts'
 import { siteNamePattern } from '../kernel/site-names.ts'
 import { parseUrl } from '../kernel/text.ts'
-import { createJobRunner } from '../kernel/job-runner.ts'
-import { freshId } from '../kernel/ids.ts'
-import type { RiakKv } from '../riak/riak-kv.ts'
 import { AccountSource } from './accounts/account-source.ts'
 import { openApps } from './accounts/apps.ts'
 import { openAuthors } from './accounts/authors.ts'
-import type { Blog } from './blog/blog.ts'
+import type { Blog, BlogHealth, Sweeper } from './blog/blog.ts'
 import { openModeratorEmails } from './comments/moderator-emails.ts'
 import { openReplyNotifications } from './comments/reply-notifications.ts'
 import { CommentDeriver } from './comments/comment-deriver.ts'
@@ -44,11 +39,6 @@ import { PostSource } from './posts/post-source.ts'
 import { PostWriter } from './posts/post-writer.ts'
 import { openPostScan } from './posts/post-scan.ts'
 import { openPosts } from './posts/posts.ts'
-import { EventStream } from './objects/event-stream.ts'
-import { Lease } from './objects/lease.ts'
-import { Objects } from './objects/read-merge-write.ts'
-import { ClockMonitor } from './ring/clock-monitor.ts'
-import { ClusterState } from './objects/cluster-state.ts'
 import { openPasskeys } from './accounts/passkeys.ts'
 import { Revocations } from './accounts/revocations.ts'
 import { openSessions } from './accounts/sessions.ts'
@@ -63,7 +53,6 @@ import { openDeliveryRecords } from './subscribers/delivery-records.ts'
 import { openNewsletter } from './subscribers/newsletter.ts'
 import { openSubscribers } from './subscribers/subscribers.ts'
 import { openTokens } from './accounts/tokens.ts'
-import { sharedRing, openRing, type OpenedRing } from './ring/ring-monitor.ts'
 import { openCollaboration } from './legacy/collaboration.ts'
 import { ContentBackfill } from './legacy/content-backfill.ts'
 import { includeUnsavedDrafts } from './legacy/unsaved-drafts.ts'
@@ -73,39 +62,12 @@ import { openMaintenance } from './maintenance/maintenance.ts'
 import { openMonitoring } from './maintenance/monitoring.ts'
 import { openViews } from './views/views.ts'
 import { openWebhooks } from './webhooks/webhooks.ts'
-import type { EraseFromSearch } from './blog/erasure-operations.ts'
 import type { StoreCore } from './objects/core.ts'
+import { openCore, type BlogOptions, type ClusterMonitors, type OpenedCore } from './open-core.ts'
 
-export interface BlogOptions {
-  readonly riak: RiakKv
-  readonly clock: Clock
-  readonly random: Random
-  readonly log: Log
-  readonly passwords: Passwords
-  /** Rejects weak passwords. If omitted, only the length is checked. */
-  readonly judgePassword?: CheckPasswordStrength
-  /** Name of the blog, used as the Riak bucket of every object: several blogs can share a cluster. */
-  readonly site: string
-  /** The unique name of this data centre, if its cluster replicates with others. */
-  readonly centre?: string | undefined
-  /** The embedded store, whose only node has all replicas: see `objects/cluster-state.ts`. */
-  readonly isSingleNode?: boolean
-  /** The blog's URL, used to recognise internal links. If omitted, only relative links count. */
-  readonly url?: string | undefined
-  /** No other process can write to this store at the same time. */
-  readonly isAlone?: boolean
-  /** A longer-lived blog on the same `riak` client. This blog then shares its ring monitor and uses a smaller cache. */
-  readonly firstBlog?: Blog | undefined
-  /** The size of the cache of parsed objects, by their stored size. Defaults to 32 MiB. */
-  readonly cacheBytes?: number | undefined
-  readonly eraseFromSearch?: EraseFromSearch | undefined
-}
+export type { BlogOptions }
 
-/** Cluster state shared by the blogs in one process. */
-const sharedClusterState = new WeakMap<
-  Blog,
-  OpenedRing & { readonly cluster: ClusterState; readonly clockCheck: ClockMonitor }
->()
+const clusterMonitors = new WeakMap<Blog, ClusterMonitors>()
 
 /** Reads and writes nothing: the store may be unreachable when the program starts. */
 export function openBlog(options: BlogOptions): Promise<Blog> {
@@ -122,62 +84,70 @@ function parseHost(url: string | undefined): string | undefined {
 
 /** Like {@link openBlog}, for a site name that is already validated. */
 export function assembleBlog(options: BlogOptions): Blog {
-  const { riak, random, log, site, centre, isSingleNode = false, isAlone = false } = options
   const { firstBlog } = options
-  const shared = firstBlog && sharedClusterState.get(firstBlog)
-  const clockCheck = shared?.clockCheck ?? new ClockMonitor({ riak, clock: options.clock, log })
-  const { clock } = clockCheck
-  const cluster = shared?.cluster ?? new ClusterState({ riak, clock, isSingleNode })
-  const parsedBytes = isAlone || firstBlog ? limits.smallParseCacheBytesMax : options.cacheBytes
-  const objects = new Objects({ riak, site, clock, log, cluster, parsedBytes })
-  const queue = new KeyedQueue(() => clockCheck.verify())
-  const holder = freshId(clock, random)
-  const jobRunner = createJobRunner({
-    clock,
-    clockCheck,
-    random,
-    log,
-    openLease: ({ key, per, takeoverMs }): Lease =>
-      new Lease({
-        objects,
-        clock,
-        random,
-        holder,
-        takeoverMs,
-        key: per === 'site' ? key : centres.localKey(key),
-      }),
-  })
-  const events = new EventStream()
-  const core: StoreCore = {
-    riak,
-    site,
-    clock,
-    clockCheck,
-    random,
-    log,
-    cluster,
-    objects,
-    queue,
-    jobRunner,
-    events,
+  const opened = openCore(options, firstBlog && clusterMonitors.get(firstBlog))
+  const { core, ring, monitors } = opened
+  const parts = openSharedParts(options, opened)
+  const changes = assembleChanges(parts)
+  const { backfill, ...publishing } = assemblePublishing(parts)
+  const editing = assembleEditing(parts)
+  const erasures = assembleErasures(parts, editing)
+  const serverJobs = [changes.changes.sharing, backfill.job, erasures.scheduler]
+  const maintenance = assembleMaintenance(parts, erasures, serverJobs)
+  const site = assembleSite(parts)
+  const blog: Blog = {
+    ...site,
+    ...changes,
+    ...publishing,
+    ...editing,
+    ...maintenance,
+    ...assembleComments(parts, changes.changes),
+    ...assembleAccounts(parts),
+    ...assembleImports(parts, publishing, erasures),
+    erasures,
+    ring,
+    monitoring: openMonitoring(core, ring, monitors.clockCheck),
+    siblings: () => core.objects.siblings(),
+    health: () => checkHealth(core),
+    settle: parts.settle,
+    async stop() {
+      ring.stop()
+      changes.changeLog.stop()
+      const { sweeper, indexScheduler, backgroundJobs } = maintenance
+      const running = [changes.changes, sweeper, indexScheduler, backgroundJobs, site.views]
+      await Promise.all(running.map((each) => each.stop()))
+      await editing.collaboration.stop()
+      await editing.workingCopies.stop()
+      await parts.settle()
+    },
   }
+  clusterMonitors.set(blog, monitors)
+  return blog
+}
 
-  const monitoring = shared ?? openRing(core, { centre, isSingleNode })
-  const { centres, noteChange } = monitoring
-  // An embedded node has the same clock, and additional sites share the first site's result.
-  const clockJob = isSingleNode || shared ? undefined : clockCheck.schedule(jobRunner)
-  const ring = shared === undefined ? monitoring.ring : sharedRing(shared.ring)
-  for (const kind of ['post', 'comment', 'settings'] as const) events.on(kind, noteChange)
+async function checkHealth({ riak, cluster }: StoreCore): Promise<BlogHealth> {
+  const ping = riak.ping().then(() => true)
+  const answers = (await ping.catch(ignoreStoreError)) === true
+  const { refusal } = riak.health()
+  return { answers, isSettled: answers && cluster.isSettled(), refusal }
+}
+
+/** The internal modules that several groups use. */
+function openSharedParts(
+  options: BlogOptions,
+  { core, clockJob, monitors: { centres } }: OpenedCore,
+) {
+  const { objects, log, cluster, queue, clock, events } = core
+  const { isSingleNode = false } = options
   const derived = createLruCache<number>(limits.sweepRemembered)
-
   const follower = openFollower({ ...core, centres })
   const lists = openLists(core)
   const { catalogs, listings, threads } = lists
 
   const history = new History(objects, log, cluster)
-  const source = new PostSource({ objects, history, log, ownHost: parseHost(options.url) })
+  const source = new PostSource({ objects, history, ownHost: parseHost(options.url) })
   const erased = new ErasedPosts(core, history)
-  const writer = new PostWriter({ source, history, queue, clock, erased, events })
+  const writer = new PostWriter({ ...core, source, history, erased })
   const slugs = new Slugs(objects, queue, clock)
   const absence = new PostAbsence(core)
   const emptyThreads = new EmptyThreads(objects)
@@ -201,16 +171,8 @@ export function assembleBlog(options: BlogOptions): Blog {
     derived,
     erasedPosts: erased,
   })
-  const commentQueue = openCommentQueue({ ...core, source: commentSource, posts: source })
   const counter = new SpamCounter(core)
-  const reports = openSpamReports(core, commentSource, () => changes.peekVersion())
-
   const revocations = new Revocations(core)
-  const accounts = new AccountSource({ ...core, revocations })
-  const media = openMedia(core)
-  const subscribers = openSubscribers(core)
-  const settings = openSite({ ...core, isSingleNode })
-  const views = openViews(core, settings.settings)
 
   const flushListings = async (): Promise<void> => {
     await deriver.flush()
@@ -219,76 +181,84 @@ export function assembleBlog(options: BlogOptions): Blog {
   const settle = async (): Promise<void> => {
     await queue.idle()
     await deriver.idle()
-    await source.idle()
+    await writer.idle()
     await Promise.all([listings.writer.idle(), threads.writer.idle()])
     await catalogs.writer.idle()
     await counter.idle()
   }
 
-  const erasures = openErasures({
-    ...core,
-    ...lists,
-    source,
-    writer,
-    commentSource,
-    erasedPosts: erased,
-    accountSource: accounts,
-    revocations,
-    settle,
-    settingsText: async () => JSON.stringify(await settings.settings()),
-    async eraseWriters(isErased) {
-      await together.eraseWriters(isErased)
-      await workingCopies.eraseWriters(isErased)
-    },
-    eraseFromSearch: options.eraseFromSearch,
-    isReplicationBehind: () =>
-      centres.lateSinceMs() !== undefined || centres.others().some(({ isSilent }) => isSilent),
-  })
+  return {
+    ...{ options, core, centres, clockJob, isSingleNode, follower, lists, derived },
+    ...{ history, source, erased, writer, slugs, absence, emptyThreads, deriver },
+    ...{ commentSource, commentDeriver, counter, revocations, flushListings, settle },
+    accounts: new AccountSource({ ...core, revocations }),
+    media: openMedia(core),
+    subscribers: openSubscribers(core),
+    settings: openSite({ ...core, isSingleNode }),
+  }
+}
 
-  const { jobs, backgroundJobs, sweeper, indexScheduler } = openMaintenance({
-    ...core,
-    ...lists,
-    source,
-    commentSource,
-    slugs,
-    derivers: { posts: deriver, comments: commentDeriver },
-    derived,
-    centres,
-    follower,
-    isSingleNode,
-    settle,
-    backfill: (rederiver, pace, shouldStop) =>
-      backfillIndexes({ ...core, ...lists, source, rederiver }, pace, shouldStop),
-    eraseAgain: (pace) => erasures.reapply(pace),
-    reconcileSubscribers: (pace) => subscribers.reconcile(pace),
-  })
+type SharedParts = ReturnType<typeof openSharedParts>
 
+function assembleSite({ core, settings, revocations, media }: SharedParts) {
+  const others = openOtherSites(core)
+  return {
+    site: core.site,
+    media,
+    views: openViews(core, settings.settings),
+    otherSites: others,
+    localState: openLocalState({ ...core, settings, others, revocations }),
+    settings: settings.settings,
+    settingsVersion: settings.settingsVersion,
+    changeSettings: settings.changeSettings,
+    hasConfiguredOrigins: settings.hasConfiguredOrigins,
+    tagRedirects: settings.tagRedirects,
+    addTagRedirects: settings.addTagRedirects,
+  }
+}
+
+function assembleChanges(parts: SharedParts) {
+  const { core, centres, isSingleNode, source, history, follower } = parts
+  const { events } = core
   const changes = new Watcher({
     ...core,
     centres,
     isSingleNode,
     source,
-    readRevocations: () => revocations.refresh(),
-    readSettings: () => settings.settings().catch(ignoreUnsettled),
+    readRevocations: () => parts.revocations.refresh(),
+    readSettings: () => parts.settings.settings().catch(ignoreUnsettled),
   })
 
   const changeLog = openChangeLog({
     ...core,
     posts: source,
     history,
-    comments: commentSource,
+    comments: parts.commentSource,
     centres,
     follower,
     readVersion: () => changes.readVersion(),
   })
 
-  const answers = openReplyNotifications({
-    ...core,
-    posts: source,
-    source: commentSource,
-    absence,
-    work: jobRunner.lease('email-replies'),
-  })
+  const onChange: Blog['onChange'] = (listener, { poll = true } = {}) =>
+    poll
+      ? changes.watch(listener)
+      : events.subscribe({
+          post: listener,
+          comment: listener,
+          settings: listener,
+          erased: null,
+          many: null,
+          crosspost: null,
+        })
+  const webhooks = openWebhooks(core, centres, changeLog)
+  return { events, changes, changeLog, follower, webhooks, onChange }
+}
+
+function assemblePublishing(parts: SharedParts) {
+  const { core, source, writer, history, slugs, deriver, absence, flushListings } = parts
+  const { follower, settings, subscribers } = parts
+  const { listings, catalogs } = parts.lists
+  const { clock } = core
   const posts = openPosts({
     ...core,
     source,
@@ -320,32 +290,58 @@ export function assembleBlog(options: BlogOptions): Blog {
     history,
     subscribers,
   })
+  return {
+    posts,
+    listings: { ...pages, ...queries },
+    relations: openRelations({ reader: listings.reader, clock, posts }),
+    postScan: openPostScan({ ...core, source }),
+    subscribers,
+    newsletter,
+    deliveries: openDeliveryRecords(core, newsletter, subscribers),
+    mentions: openSentMentions(core, source),
+    backfill,
+  }
+}
+
+function assembleEditing({ core, source, history, absence }: SharedParts) {
   const drafts = openDrafts({ ...core, source })
   const editing = { ...core, source, history }
-  const together = openCollaboration({ ...editing, drafts, absence })
+  const collaboration = openCollaboration({ ...editing, drafts, absence })
   const workingCopies = openWorkingCopies({
     ...editing,
-    recoverLegacyText: together.recoverLegacyText,
+    recoverLegacyText: collaboration.recoverLegacyText,
   })
   const adminPosts = openAdminPostList({
     ...core,
     source,
     readChangedCopy: (postId) => workingCopies.readChanged(postId, 'UTC'),
   })
-  const mentions = openSentMentions(core, source)
-  const others = openOtherSites(core)
-  const blog: Blog = {
-    site,
-    posts,
-    adminPosts: includeUnsavedDrafts(adminPosts, workingCopies),
+  return {
     drafts,
-    listings: { ...pages, ...queries },
-    relations: openRelations({ reader: listings.reader, clock, posts }),
+    collaboration,
+    workingCopies,
+    adminPosts: includeUnsavedDrafts(adminPosts, workingCopies),
+  }
+}
+
+function assembleComments(parts: SharedParts, changes: Watcher) {
+  const { core, source, commentSource, commentDeriver, emptyThreads, absence, counter } = parts
+  const { jobRunner } = core
+  const commentQueue = openCommentQueue({ ...core, source: commentSource, posts: source })
+  const reports = openSpamReports(core, commentSource, () => changes.peekVersion())
+  const answers = openReplyNotifications({
+    ...core,
+    posts: source,
+    source: commentSource,
+    absence,
+    work: jobRunner.lease('email-replies'),
+  })
+  return {
     comments: openComments({
       ...core,
       posts: source,
       source: commentSource,
-      threads: openThreads(threads.reader),
+      threads: openThreads(parts.lists.threads.reader),
       moderation: commentQueue,
       deriver: commentDeriver,
       newThreads: emptyThreads,
@@ -355,6 +351,21 @@ export function assembleBlog(options: BlogOptions): Blog {
       onPublished: () => answers.announce(),
     }),
     reports,
+    moderationEmailJob: jobRunner.lease('email-moderators'),
+    moderatorEmails: openModeratorEmails({
+      ...core,
+      follower: parts.follower,
+      posts: source,
+      source: commentSource,
+    }),
+    replyNotifications: answers,
+    spamReport: () => counter.read(),
+  }
+}
+
+function assembleAccounts({ core, options, accounts, revocations, settings }: SharedParts) {
+  const { site, clock } = core
+  return {
     tokens: openTokens({ ...core, accounts, revocations }),
     apps: openApps({ ...core, accounts, revocations }),
     authors: openAuthors({
@@ -367,119 +378,89 @@ export function assembleBlog(options: BlogOptions): Blog {
     }),
     sessions: openSessions({ ...core, accounts, revocations }),
     passkeys: openPasskeys(accounts, clock),
-    workingCopies,
-    collaboration: together,
-    views,
-    media,
-    postScan: openPostScan({ ...core, source }),
+  }
+}
+
+function assembleErasures(parts: SharedParts, editing: ReturnType<typeof assembleEditing>) {
+  const { core, options, centres, lists, source, writer, commentSource, erased } = parts
+  const { accounts, revocations, settle, settings } = parts
+  return openErasures({
+    ...core,
+    ...lists,
+    source,
+    writer,
+    commentSource,
+    erasedPosts: erased,
+    accountSource: accounts,
+    revocations,
+    settle,
+    settingsText: async () => JSON.stringify(await settings.settings()),
+    async eraseWriters(isErased) {
+      await editing.collaboration.eraseWriters(isErased)
+      await editing.workingCopies.eraseWriters(isErased)
+    },
+    eraseFromSearch: options.eraseFromSearch,
+    isReplicationBehind: () =>
+      centres.lateSinceMs() !== undefined || centres.others().some(({ isSilent }) => isSilent),
+  })
+}
+
+function assembleImports(
+  parts: SharedParts,
+  { newsletter, mentions }: Pick<ReturnType<typeof assemblePublishing>, 'newsletter' | 'mentions'>,
+  erasures: ReturnType<typeof openErasures>,
+) {
+  const { core, deriver, flushListings } = parts
+  const { isAlone = false } = parts.options
+  return {
     backups: openBackups({
       ...core,
-      history,
-      source,
-      writer,
-      deriver,
-      commentSource,
-      commentDeriver,
-      media,
-      settings,
-      counter,
+      ...parts,
       erasures,
       async skipAnnouncement(post) {
         await newsletter.skipAnnouncement(post)
         await mentions.skipAnnouncement(post)
       },
     }),
-    erasures,
-    importLog: openImportLog(core, catalogs),
+    importLog: openImportLog(core, parts.lists.catalogs),
     importRuns: openImportRuns({ ...core, deriver, flushListings, isAlone }),
-    jobs,
-    backgroundJobs,
-    jobRunner,
+  }
+}
+
+/** @param serverJobs - other jobs that start and stop with the sweeper. */
+function assembleMaintenance(
+  parts: SharedParts,
+  erasures: ReturnType<typeof openErasures>,
+  serverJobs: readonly Pick<Sweeper, 'start' | 'stop'>[],
+) {
+  const { core, lists, source, deriver, commentDeriver, subscribers, clockJob } = parts
+  const { sweeper, ...maintenance } = openMaintenance({
+    ...core,
+    ...lists,
+    ...parts,
+    derivers: { posts: deriver, comments: commentDeriver },
+    backfill: (rederiver, pace, shouldStop) =>
+      backfillIndexes({ ...core, ...lists, source, rederiver }, pace, shouldStop),
+    eraseAgain: (pace) => erasures.reapply(pace),
+    reconcileSubscribers: (pace) => subscribers.reconcile(pace),
+  })
+
+  const repairJobs = clockJob === undefined ? [sweeper] : [sweeper, clockJob]
+  const allJobs = [...repairJobs, ...serverJobs]
+  return {
+    ...maintenance,
+    jobRunner: core.jobRunner,
     sweeper: {
       ...sweeper,
       startRepairs() {
-        sweeper.start()
-        clockJob?.start()
+        for (const job of repairJobs) job.start()
       },
       start() {
-        blog.sweeper.startRepairs()
-        changes.sharing.start()
-        backfill.job.start()
-        erasures.scheduler.start()
+        for (const job of allJobs) job.start()
       },
       async stop() {
-        await Promise.all([
-          sweeper.stop(),
-          changes.sharing.stop(),
-          backfill.job.stop(),
-          erasures.scheduler.stop(),
-          clockJob?.stop(),
-        ])
+        await Promise.all(allJobs.map((job) => job.stop()))
       },
     },
-    indexScheduler,
-    moderationEmailJob: jobRunner.lease('email-moderators'),
-    moderatorEmails: openModeratorEmails({
-      ...core,
-      follower,
-      posts: source,
-      source: commentSource,
-    }),
-    replyNotifications: answers,
-    subscribers,
-    newsletter,
-    deliveries: openDeliveryRecords(core, newsletter, subscribers),
-    ring,
-    monitoring: openMonitoring(core, ring, clockCheck),
-    mentions,
-    otherSites: others,
-    events,
-    changes,
-    changeLog,
-    follower,
-    webhooks: openWebhooks(core, centres, changeLog),
-    localState: openLocalState({ ...core, settings, others, revocations }),
-    siblings: () => objects.siblings(),
-    spamReport: () => counter.read(),
-    settings: settings.settings,
-    settingsVersion: settings.settingsVersion,
-    changeSettings: settings.changeSettings,
-    hasConfiguredOrigins: settings.hasConfiguredOrigins,
-    tagRedirects: settings.tagRedirects,
-    addTagRedirects: settings.addTagRedirects,
-    onChange: (listener, { poll = true } = {}) =>
-      poll
-        ? changes.watch(listener)
-        : events.subscribe({
-            post: listener,
-            comment: listener,
-            settings: listener,
-            erased: null,
-            many: null,
-            crosspost: null,
-          }),
-    async health() {
-      const ping = riak.ping().then(() => true)
-      const answers = (await ping.catch(ignoreStoreError)) === true
-      const { refusal } = riak.health()
-      return { answers, isSettled: answers && cluster.isSettled(), refusal }
-    },
-    settle,
-    async stop() {
-      ring.stop()
-      changeLog.stop()
-      await Promise.all([
-        changes.stop(),
-        blog.sweeper.stop(),
-        indexScheduler.stop(),
-        backgroundJobs.stop(),
-        views.stop(),
-      ])
-      await together.stop()
-      await workingCopies.stop()
-      await settle()
-    },
   }
-  sharedClusterState.set(blog, { ...monitoring, cluster, clockCheck })
-  return blog
 }

@@ -71,7 +71,7 @@ function createPostBuilder(nowMs: number): (post: SourcePost) => Promise<MergedP
   const riak = new MemoryRiakKv({ clock, random: seededRandom(2) })
   const cluster = new ClusterState({ riak, clock, isSingleNode: true })
   const objects = new Objects({ riak, site: 'blog', clock, log, cluster })
-  const source = new PostSource({ objects, history: new History(objects, log, cluster), log })
+  const source = new PostSource({ objects, history: new History(objects, log, cluster) })
   return async (post) => {
     const revision = makeRevision({
       parents: [],

@@ -10,7 +10,7 @@
  * Invariants: unparsable values are stored in `quarantine` before a put replaces them. Retries send identical bytes and
  * context, except that a put rejected for too many siblings is merged with them first.
  *
- * See `quorums.ts` for quorums and `../posts/ordered-puts.ts` for the write order of posts.
+ * See `quorums.ts` for quorums and `../posts/post-commit.ts` for the write order of posts.
  */
 
 import { resolveSiblings, type Bucket } from '../../../buckets/bucket.ts'

@@ -1,5 +1,5 @@
 /**
- * Reads post objects and merges their heads, and writes them back with any concurrent write merged in.
+ * Reads post objects and merges their heads. `post-writer.ts` changes them.
  *
  * Invariant: a post records its slugs and listing memberships (`places`) before they are derived, so a later save knows
  * every listing to remove it from.
@@ -15,18 +15,16 @@ import {
 import type { Revision, PostValue } from '../../../buckets/posts/schema.ts'
 import { findSupersededHeads, view } from '../../../buckets/posts/view.ts'
 import { assert } from '../../kernel/errors.ts'
-import type { Log } from '../../kernel/ports.ts'
 import type { ReadTuning } from '../blog/blog.ts'
 import { currentMemberships, relationsByListing } from '../listings/relations.ts'
 import { unsettled } from '../objects/cluster-state.ts'
-import { isSame, type MergedObject } from '../objects/merged-object.ts'
+import type { MergedObject } from '../objects/merged-object.ts'
 import type { PrimaryQuorum } from '../objects/partial-values.ts'
 import type { ReadPurpose } from '../objects/quorums.ts'
 import type { Objects } from '../objects/read-merge-write.ts'
 import { foundObject, isConfirmed } from '../objects/replica-reader.ts'
 import type { History } from './history.ts'
 import { MergedPost } from './merged-post.ts'
-import { OrderedPuts, type PutOptions } from './ordered-puts.ts'
 import { replayDeferred } from './replay.ts'
 import { storeMerge } from './stored-merge.ts'
 
@@ -43,22 +41,15 @@ export function isErased(read: Pick<ReadPost, 'found'> | undefined): boolean {
 export class PostSource {
   readonly #objects: Objects
   readonly #history: History
-  readonly #puts: OrderedPuts
   /** Keyed by the value, which is the same object as long as the post does not change (`objects/parsed-value-cache.ts`). */
   readonly #merged = new WeakMap<PostValue, MergedPost>()
   readonly #ownHost: string | undefined
 
   /** @param options.ownHost - the host of the blog, to recognise links to it. */
-  constructor(options: {
-    objects: Objects
-    history: History
-    log: Log
-    ownHost?: string | undefined
-  }) {
+  constructor(options: { objects: Objects; history: History; ownHost?: string | undefined }) {
     this.#ownHost = options.ownHost
     this.#objects = options.objects
     this.#history = options.history
-    this.#puts = new OrderedPuts(options)
   }
 
   /**
@@ -166,42 +157,4 @@ export class PostSource {
       places.length === value.places.length && JSON.stringify(slugs) === JSON.stringify(value.slugs)
     )
   }
-
-  /**
-   * Replaces the value that was read with a completed one. Any siblings returned are merged, completed and written once
-   * more.
-   *
-   * @returns the stored post, and whether a concurrent write was merged in.
-   */
-  async put(
-    id: string,
-    next: PostValue,
-    before: MergedObject<PostValue> | undefined,
-    options: PutOptions,
-  ): Promise<{ readonly merged: MergedPost; readonly hadConcurrentWrite: boolean }> {
-    const stored = await this.#puts.put(id, next, before, options)
-    const merged = await this.merged(stored.value ?? next)
-    if (stored.isUniform && isSame(postBucket, merged.value, stored.value ?? next)) {
-      return { merged, hadConcurrentWrite: joinHeadIds(merged.value) !== joinHeadIds(next) }
-    }
-    const union = this.complete(merged)
-    const rewritten = await this.#puts.put(id, union.value, stored, {
-      fresh: [],
-      tuning: options.tuning,
-    })
-    const last = rewritten.value === undefined ? union : await this.merged(rewritten.value)
-    return { merged: last, hadConcurrentWrite: true }
-  }
-
-  /** Waits for pending writes to the revision history. */
-  idle(): Promise<void> {
-    return this.#puts.idle()
-  }
-}
-
-function joinHeadIds(value: PostValue): string {
-  return value.heads
-    .map((head) => head.id)
-    .sort()
-    .join('.')
 }

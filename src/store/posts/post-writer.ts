@@ -24,7 +24,7 @@ import { isReference, makeRevision } from '../../../buckets/posts/schema.ts'
 import type { Head, Revision, PostValue } from '../../../buckets/posts/schema.ts'
 import type { View } from '../../../buckets/posts/view.ts'
 import { systemActors } from '../../kernel/reserved-names.ts'
-import type { Clock } from '../../kernel/ports.ts'
+import type { Clock, Log } from '../../kernel/ports.ts'
 import { isHash } from '../../kernel/ids.ts'
 import type { MergeOutcome, RecordImportSteps, WriteTuning } from '../blog/blog.ts'
 import { hasWriteQuorum } from '../objects/quorums.ts'
@@ -40,6 +40,8 @@ import type { PrimaryQuorum } from '../objects/partial-values.ts'
 import { findCleanMerge } from './stored-merge.ts'
 import type { History } from './history.ts'
 import type { SavePlan } from './post-save.ts'
+import { PostCommitter } from './post-commit.ts'
+import type { Objects } from '../objects/read-merge-write.ts'
 
 export interface PostWriteResult {
   readonly merged: MergedPost
@@ -64,6 +66,7 @@ export interface UpdateOptions {
 
 export class PostWriter {
   readonly #source: PostSource
+  readonly #committer: PostCommitter
   readonly #history: History
   readonly #queue: KeyedQueue
   readonly #clock: Clock
@@ -77,7 +80,10 @@ export class PostWriter {
     clock: Clock
     erased: ErasedPosts
     events: EventStream
+    objects: Objects
+    log: Log
   }) {
+    this.#committer = new PostCommitter(options)
     this.#events = options.events
     this.#erased = options.erased
     this.#source = options.source
@@ -248,6 +254,11 @@ export class PostWriter {
     })
   }
 
+  /** Waits for pending writes to the revision history. */
+  idle(): Promise<void> {
+    return this.#committer.idle()
+  }
+
   /** Handles a save that changes nothing. The post is written again only to meet an explicit quorum. */
   async #confirm(
     current: MergedPost,
@@ -272,7 +283,7 @@ export class PostWriter {
       ? found.value?.isPartial === true
       : pr !== 'new' && (await this.#source.mayExist(id, pr))
     const value = markPartial(next.value, isPartial)
-    const { merged, hadConcurrentWrite } = await this.#source.put(id, value, found, {
+    const { merged, hadConcurrentWrite } = await this.#committer.commit(id, value, found, {
       fresh,
       tuning,
     })

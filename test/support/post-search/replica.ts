@@ -65,7 +65,7 @@ export function openServer(replica: Replica, nowMs: number, seed: number): Posts
   const parts = {
     clock: { ...realClock(), nowMs: () => nowMs },
     random: seededRandom(seed),
-    source: new PostSource({ objects, history, log }),
+    source: new PostSource({ objects, history }),
     queue: new KeyedQueue(),
     deriver: { derive: (merged: MergedPost) => Promise.resolve({ merged }) },
     absence: { assertAbsent: reject },

@@ -13,23 +13,27 @@ import type { Revision, PostValue } from '../../../buckets/posts/schema.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Log } from '../../kernel/ports.ts'
 import type { WriteTuning } from '../blog/blog.ts'
-import type { MergedObject } from '../objects/merged-object.ts'
+import { isSame, type MergedObject } from '../objects/merged-object.ts'
 import type { Objects } from '../objects/read-merge-write.ts'
 import type { History } from './history.ts'
+import type { MergedPost } from './merged-post.ts'
+import type { PostSource } from './post-source.ts'
 
-export interface PutOptions {
+interface PutOptions {
   /** This save's new revisions, which are also stored in `revisions`. */
   readonly fresh: readonly Revision[]
   readonly tuning?: WriteTuning | undefined
 }
 
-export class OrderedPuts {
+export class PostCommitter {
+  readonly #source: PostSource
   readonly #objects: Objects
   readonly #history: History
   readonly #log: Log
   readonly #pendingCopies = new Set<Promise<void>>()
 
-  constructor(options: { objects: Objects; history: History; log: Log }) {
+  constructor(options: { objects: Objects; history: History; source: PostSource; log: Log }) {
+    this.#source = options.source
     this.#objects = options.objects
     this.#history = options.history
     this.#log = options.log
@@ -40,7 +44,33 @@ export class OrderedPuts {
     await Promise.all(this.#pendingCopies)
   }
 
-  async put(
+  /**
+   * Replaces the value that was read with a completed one. Any siblings returned are merged, completed and written once
+   * more.
+   *
+   * @returns the stored post, and whether a concurrent write was merged in.
+   */
+  async commit(
+    id: string,
+    next: PostValue,
+    before: MergedObject<PostValue> | undefined,
+    options: PutOptions,
+  ): Promise<{ readonly merged: MergedPost; readonly hadConcurrentWrite: boolean }> {
+    const stored = await this.#putInOrder(id, next, before, options)
+    const merged = await this.#source.merged(stored.value ?? next)
+    if (stored.isUniform && isSame(postBucket, merged.value, stored.value ?? next)) {
+      return { merged, hadConcurrentWrite: joinHeadIds(merged.value) !== joinHeadIds(next) }
+    }
+    const union = this.#source.complete(merged)
+    const rewritten = await this.#putInOrder(id, union.value, stored, {
+      fresh: [],
+      tuning: options.tuning,
+    })
+    const last = rewritten.value === undefined ? union : await this.#source.merged(rewritten.value)
+    return { merged: last, hadConcurrentWrite: true }
+  }
+
+  async #putInOrder(
     id: string,
     next: PostValue,
     before: MergedObject<PostValue> | undefined,
@@ -98,4 +128,11 @@ function isSmall(value: PostValue): boolean {
     .flatMap((head) => (isReference(head) ? [] : listPostTexts(head.fields)))
     .reduce((sum, text) => sum + text.length, 0)
   return chars * 6 < limits.postBytesMax / 4 && value.heads.length < 10
+}
+
+function joinHeadIds(value: PostValue): string {
+  return value.heads
+    .map((head) => head.id)
+    .sort()
+    .join('.')
 }
