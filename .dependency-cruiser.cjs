@@ -321,7 +321,7 @@ const packageOwners = {
   '@fastify/busboy': '^src/http/files/',
   isbot: '^src/http/views/',
   '@simplewebauthn/server': '^src/http/admin/passkeys/',
-  marked: '^src/http/',
+  marked: '^src/(http/|import/front-matter/summary)',
   'sanitize-html': '^src/http/',
   'image-size': '^src/http/',
   commander: '^src/(commands/|terminal/|embedded/(commands/|main))',
