@@ -7,6 +7,7 @@
  */
 
 import { readdirSync, readFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
 import { brotliCompressSync, constants, gzipSync } from 'node:zlib'
 
 import { presetNames, type PresetName } from '../../../buckets/sites/theme.ts'
@@ -93,8 +94,14 @@ function script(name: string): Asset {
   return asset(name, 'js', 'text/javascript; charset=utf-8', loadBundle(`${name}.js`))
 }
 
-function css(name: string): Asset {
-  return asset(name, 'css', 'text/css; charset=utf-8', loadBundle(`${name}.css`))
+function css(name: string, extraRules = ''): Asset {
+  return asset(name, 'css', 'text/css; charset=utf-8', loadBundle(`${name}.css`) + extraRules)
+}
+
+/** Script capitals and primes. A browser downloads it only for a page that shows one (`math.css`). */
+function loadMathFont(): Asset {
+  const file = createRequire(import.meta.url).resolve('temml/dist/Temml.woff2')
+  return asset('temml', 'woff2', 'font/woff2', readFileSync(file))
 }
 
 let loadedFonts: ReadonlyMap<string, Asset> | undefined
@@ -140,8 +147,12 @@ export function loadAssets(): Assets {
 function readAssets(): Assets {
   const read = (name: string): string =>
     readFileSync(new URL(`../assets/${name}`, import.meta.url), 'utf8')
+  const mathFont = loadMathFont()
   const files = {
-    stylesheet: css('style'),
+    stylesheet: css(
+      'style',
+      `@font-face{font-family:Temml;src:url(${mathFont.path});font-display:swap}`,
+    ),
     adminStylesheet: css('admin'),
     codeScript: script('code'),
     commentScript: script('comments'),
@@ -166,7 +177,7 @@ function readAssets(): Assets {
       name === 'quiet' ? '' : loadBundle(`theme-${name}.css`),
     ]),
   ) as Assets['themeStyles']
-  const byPath = new Map(Object.values(files).map((file) => [file.path, file]))
+  const byPath = new Map([...Object.values(files), mathFont].map((file) => [file.path, file]))
   return {
     ...files,
     inlineStyle: { element: `<style>${style}</style>`, hash: contentHash(style) },

@@ -100,6 +100,13 @@ describe('every page', () => {
     expect(await read('/')).toContain(`<style>${await file.text()}</style>`)
   })
 
+  test('serves the math font that the stylesheet declares', async () => {
+    const [, path = ''] = /font-family:Temml;src:url\(([^)]+)\)/.exec(await read('/')) ?? []
+    const font = await app.get(path)
+    expect(font.headers.get('content-type')).toBe('font/woff2')
+    expect(await font.text()).toMatch(/^wOF2/)
+  })
+
   test('theme-color matches the page background', async () => {
     const css = loadAssets().stylesheet.bytes.toString()
     const papers = [...css.matchAll(/--paper: (#[0-9a-f]+)/g)].map((match) => match[1])
