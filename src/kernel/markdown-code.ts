@@ -55,7 +55,7 @@ export function codeRanges(
     for (let from = between.indexOf('`'); from >= 0;) {
       const blankLine = between.indexOf('\n\n', from)
       const to = blankLine < 0 ? between.length : blankLine
-      for (const span of codeSpans(between.slice(from, to), at + from)) ranges.push(span)
+      for (const span of codeSpans(text, at + from, at + to)) ranges.push(span)
       from = between.indexOf('`', to)
     }
     at = end
@@ -63,19 +63,29 @@ export function codeRanges(
   return ranges.sort((a, b) => a[0] - b[0])
 }
 
-/** A run of backticks opens a span, and the next run of the same length closes it. */
-function codeSpans(paragraph: string, offset: number): readonly Range[] {
-  const runs = [...paragraph.matchAll(/`+/g)]
+/** Within one paragraph, a run of backticks opens a span, and the next run of the same length closes it. */
+export function codeSpans(text: string, offset: number, end: number): readonly Range[] {
+  const paragraph = text.slice(offset, end)
+  const runs: { readonly index: number; readonly length: number }[] = []
+  for (let index = paragraph.indexOf('`'); index >= 0;) {
+    let length = 1
+    while (paragraph[index + length] === '`') length++
+    runs.push({ index, length })
+    index = paragraph.indexOf('`', index + length)
+  }
+  if (runs.length < 2) return []
   /** The remaining runs of each length, in reverse order. */
-  const later = groupBy(runs.toReversed(), ([run]) => run.length)
+  const later = groupBy(runs.toReversed(), ({ length }) => length)
   const spans: Range[] = []
   let reached = 0
-  for (const { 0: run, index } of runs) {
-    const same = later.get(run.length) ?? []
+  for (const { length, index } of runs) {
+    const same = later.get(length) ?? []
     same.pop()
     const closing = same.at(-1)
     if (index < reached || closing === undefined) continue
-    reached = closing.index + run.length
+    const isEscaped = text[offset + index - 1] === '\\' && text[offset + index - 2] !== '\\'
+    if (isEscaped && length === 1) continue
+    reached = closing.index + length
     spans.push([offset + index, offset + reached])
   }
   return spans

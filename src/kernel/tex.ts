@@ -16,6 +16,8 @@ const environments =
   '(?:equation|align|alignat|aligned|eqnarray|gather|gathered|multline|displaymath|split|cases|array|[pbBvV]?matrix|CD)'
 /** Content ends before the next opening delimiter, so that unclosed formulas are scanned only once. */
 const contentWithout = (opening: string): string => `(?:(?!${opening})[^\`]){1,${formulaCharsMax}}?`
+/** As in MathJax, the dollar signs in `\text{if $x$ is odd}` do not end the formula. */
+const textWithMath = String.raw`\\(?:text[a-z]{0,6}|[hm]box)\{(?:[^{}$\x60]{0,200}\$[^$\x60]{1,200}\$){1,9}[^{}$\x60]{0,200}\}`
 
 /**
  * Backslashes may be doubled; see `unescapeTex`. The last alternatives skip escapes, URLs, HTML attributes and regexes
@@ -24,7 +26,7 @@ const contentWithout = (opening: string): string => `(?:(?!${opening})[^\`]){1,$
 const candidatePattern = [
   String.raw`(?<!\$)\$\$(?!\$)(?<dollars>${contentWithout('\\$\\$')})\$\$(?!\$)`,
   '\\$`(?<quoted>[^`\\n]+)`\\$',
-  String.raw`(?<!\$)\$(?<dollar>(?:[^$\x60\\]|\\[^]){1,1000})\$(?!\$)`,
+  String.raw`(?<!\$)\$(?<dollar>(?:${textWithMath}|[^$\x60\\]|\\[^]){1,1000})\$(?!\$)`,
   String.raw`(?<p>\\{1,2})\((?<parens>${contentWithout('\\\\\\(')})\k<p>\)`,
   String.raw`(?<b>\\{1,3})\[(?![-\d.]+[a-z]{2}\])(?<brackets>${contentWithout('\\k<b>\\[(?![-\\d.]+[a-z]{2}\\])')})\k<b>\]`,
   String.raw`(?<environment>\\{1,2}begin\{(?<name>${environments}(?:\\?\*)?)\}${contentWithout('begin\\{\\k<name>\\}')}\\end\{\k<name>\})`,
@@ -75,6 +77,15 @@ function isSentence(content: string): boolean {
   )
 }
 
+/** Formulas that touch text but resemble no price or variable: `$|$S$|$`, `$p<$0.05`, `$k$NN` and `$2^{k}$x`. */
+function isFormulaFragment(before: string, content: string, after: string): boolean {
+  if (/^(?:[|<>=]|\\[{}|])$/.test(content)) return /\w/.test(before + after.charAt(0))
+  if (/\w/.test(before)) return false
+  if (/^[a-zA-Z] ?[<>=]$/.test(content)) return /^\d/.test(after)
+  if (/^[a-z\d]$/.test(content)) return /^[A-Z]{1,2}s?\b/.test(after)
+  return /^\w{1,3}(?:\^\w|[\^_]\{[^{}]+\})$/.test(content)
+}
+
 /**
  * Whether either of two dollar signs belongs to a price, a variable or a regex. Otherwise they delimit a formula.
  *
@@ -82,6 +93,7 @@ function isSentence(content: string): boolean {
  */
 function isLiteralDollar(before: string, content: string, after: string): boolean {
   if (isSentence(content)) return true
+  if (isFormulaFragment(before, content, after)) return false
   const isPadded = /^\s|\s$/.test(content)
   // `US$7` and `8$`, but not `CO$_2$`, `5$\mu$m` or `n$)$`.
   if (/\w/.test(before))
@@ -142,6 +154,12 @@ function matchAt(pattern: RegExp, text: string, at: number): RegExpExecArray | n
   return pattern.exec(text)
 }
 
+/** kramdown allows them in a `$$` block, but an unclosed delimiter must not turn paragraphs into a formula. */
+function allowsBlankLines(tex: string, isBlock: boolean): boolean {
+  if (/^\s*\\/.test(tex)) return true
+  return isBlock && isClearlyMath(tex) && !hasWords.test(tex.replace(/\{[^{}]*\}/g, ''))
+}
+
 function toFormula(match: RegExpExecArray, hasMath: boolean): Formula | undefined {
   const { index: start, input: text, groups = {} } = match
   const { dollars, quoted, dollar, parens, brackets, environment, reference, p, b } = groups
@@ -152,7 +170,8 @@ function toFormula(match: RegExpExecArray, hasMath: boolean): Formula | undefine
   const isInQuote = prefix?.includes('>') ?? !/\n(?! *>)/.test(raw)
   const hasEscapedDelimiters = (p ?? b ?? '').length > 1
   const tex = unescapeTex(isInQuote ? raw.replace(/\n[ >]*/g, '\n') : raw, hasEscapedDelimiters)
-  const leavesParagraph = /\n[ \t]*\n/.test(tex) && !/^\s*\\/.test(tex)
+  const leavesParagraph =
+    /\n[ \t]*\n/.test(tex) && !allowsBlankLines(tex, isOnOwnLines && dollars !== undefined)
   if (tex.trim() === '' || leavesParagraph || /<\/[a-z]|\]\((?:https?:|[/#])/.test(raw))
     return undefined
 
@@ -199,14 +218,25 @@ function indentedCodeRanges(text: string): readonly Range[] {
   return ranges
 }
 
-/** @param hasMath - the post's `math` setting. Without it, only `$$…$$` is a formula. */
-export function findFormulas(text: string, hasMath: boolean): readonly Formula[] {
-  if (!(hasMath ? /[$\\]/ : /\$\$/).test(text)) return []
+function findCode(text: string): readonly (readonly Range[])[] {
   // Blank out list and quote markers, so that the fences after them are found.
   const unnested = text.replace(/^[ \t>]*(?:[-*+] |\d+[.)] )?/gm, ({ length }) =>
     ' '.repeat(length),
   )
-  const code = [codeRanges(text, fencedRanges(unnested, 'indented')), indentedCodeRanges(text)]
+  return [codeRanges(text, fencedRanges(unnested, 'indented')), indentedCodeRanges(text)]
+}
+
+/**
+ * @param hasMath - the post's `math` setting. Without it, only `$$…$$` is a formula.
+ * @param knownCode - the ranges of code, if the text is in another dialect.
+ */
+export function findFormulas(
+  text: string,
+  hasMath: boolean,
+  knownCode?: readonly Range[],
+): readonly Formula[] {
+  if (!(hasMath ? /\$|\\[([ber]/ : /\$\$/).test(text)) return []
+  const code = knownCode === undefined ? findCode(text) : [knownCode]
   const candidates = new RegExp(candidatePattern, 'g')
   const formulas: Formula[] = []
   for (let match = candidates.exec(text); match !== null; match = candidates.exec(text)) {
@@ -223,8 +253,8 @@ export function findFormulas(text: string, hasMath: boolean): readonly Formula[]
 }
 
 /** Whether to enable a post's `math` setting. Ambiguous text such as `$Id$` or `file\(s\)` is not enough. */
-export function containsTex(text: string): boolean {
-  return findFormulas(text, true).some(({ tex, start, end }) => {
+export function containsTex(text: string, knownCode?: readonly Range[]): boolean {
+  return findFormulas(text, true, knownCode).some(({ tex, start, end }) => {
     const isLoose = /^\$\s|\s\$$/.test(text.slice(start, end))
     if (isLoose) return texSyntax.test(tex)
     return isClearlyMath(tex) || (/^[a-zA-Z]$/.test(tex) && !/\w/.test(text.charAt(start - 1)))

@@ -22,6 +22,7 @@ test.each([
   ['```math\na < b\n```', 'a < b', true],
   ['- ```sh\n  ls\n  ```\n\n$$k$$', 'k', true],
   [r`$$\begin{alignat}{2}10&x\end{alignat}$$`, r`\begin{alignat}{2}10&x\end{alignat}`, true],
+  ['$$\n\na = 1\n\n+ b\n$$', 'a = 1\n\n+ b', true],
   ['Let $$n$$ be odd', 'n', false],
 ])('renders %j without the math setting', (source, tex, isDisplay) => {
   const html = renderPostMarkdown(source)
@@ -62,6 +63,9 @@ test.each([
     r`$t \in [$0, 1$]$, $m \to $5, $ax, by, cz$ and $Pr(A or B)$`,
     [r`t \in [`, ']', r`m \to`, 'ax, by, cz', 'Pr(A or B)'],
   ],
+  [r`Take $y = 1 \text{ if $x_{1}$ is odd}$ or $z$`, [r`y = 1 \text{ if $x_{1}$ is odd}`, 'z']],
+  [r`$P($wet$|$rain$)$ on $\{$u, v$\}$`, ['P(', '|', ')', r`\{`, r`\}`]],
+  ['A $d$D grid is $3^{d}$x larger if $d>$1, for $4 or $6', ['d', '3^{d}', 'd>']],
   ['设$x$为$latex y^2&s=2$', ['x', 'y^2']],
 ])('detects %j, and renders it only with the math setting', (source, formulas) => {
   expect(containsTex(source)).toBe(true)
@@ -73,6 +77,7 @@ test.each([
   'From $5 to $10, $5-$10, US$7 or 8$.',
   '$BIGCMS and $OTHER_CMS, $HOME/$USER, $a_1$b, $? and $!',
   'Either 5 $ or 8 $ here',
+  '$$\n\nThe room has 9 m^2.\n\n$$',
   'Either $ 5 or $ 8, and "$" or "$"',
   'Use $PATH or $(pwd), $_GET or $_POST, and Outer$Inner$Class',
   'Print $SHELL and anchor the pattern as bash$ there',
