@@ -69,12 +69,11 @@ function resolved(base: string, value: string): string {
 }
 
 function mapUrls(html: string, resolve: (value: string) => string): string {
+  const mapAttribute = (_match: string, open: string, value: string): string =>
+    `${open}${escapeAttribute(resolve(unescapeHtml(value)))}"`
   return html
-    .replace(
-      /(<[a-z][^>]*? (?:href|src|cite)=")([^"]*)"/g,
-      (_match, open: string, value: string) =>
-        `${open}${escapeAttribute(resolve(unescapeHtml(value)))}"`,
-    )
+    .replace(/(<[a-z][^>]*? (?:href|src|cite)=")([^"]*)"/g, mapAttribute)
+    .replace(/(<video [^>]*? poster=")([^"]*)"/g, mapAttribute)
     .replace(/(<(?:img|source) [^>]*?srcset=")([^"]*)"/g, (_match, open: string, set: string) => {
       const candidates = unescapeHtml(set).split(/,\s+/)
       const resolved = candidates.map((candidate) => candidate.trim().replace(/^\S+/, resolve))

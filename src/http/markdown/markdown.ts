@@ -113,8 +113,8 @@ export function renderPost(
   applyAttributeIds(tokens)
   const html = marked.parser(tokens)
   const notes = footnotes.list(new marked.Parser(marked.defaults))
-  const safe = sanitize(withReadableMath(html + notes), 'post', (element) =>
-    warn({ kind: 'element', source: element }),
+  const safe = sanitize(withReadableMath(html + notes), 'post', (element, reason) =>
+    warn({ kind: 'element', source: element, ...(reason !== undefined && { reason }) }),
   )
   const complete = formulas.render(repairFragmentLinks(legacyIds.addTo(safe)))
   for (const error of formulas.errors)

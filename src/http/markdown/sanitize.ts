@@ -111,6 +111,21 @@ function imageAttributes(attributes: Attributes, isFirst: boolean): Attributes {
   return allowed
 }
 
+const playerFlags = ['loop', 'muted', 'playsinline']
+
+/** A poster loads with the page, so it must not be on another host. */
+const isLocalPoster = (url: string): boolean => /^\/(?![/\\])\S+$/.test(url)
+
+function playerOptions(attributes: Attributes): Attributes {
+  const options: Attributes = {}
+  for (const [name, value] of Object.entries(attributes)) {
+    const isSize = (name === 'width' || name === 'height') && /^\d{1,5}$/.test(value)
+    if (playerFlags.includes(name)) options[name] = ''
+    else if (isSize || (name === 'poster' && isLocalPoster(value))) options[name] = value
+  }
+  return options
+}
+
 /** @returns undefined unless the element is an audio or video player with a source that it can play. */
 function playerAttributes(tagName: string, attributes: Attributes): Attributes | undefined {
   if (tagName !== 'audio' && tagName !== 'video') return undefined
@@ -149,7 +164,7 @@ function transforms(flavour: Flavour): Record<string, string | sanitizeHtml.Tran
   const embed: sanitizeHtml.Transformer = (tagName, attribs) => {
     const href = attribs['src'] ?? attribs['data'] ?? ''
     const player = flavour === 'post' ? playerAttributes(tagName, attribs) : undefined
-    if (player !== undefined) return { tagName, attribs: player }
+    if (player !== undefined) return { tagName, attribs: { ...player, ...playerOptions(attribs) } }
     if (href === '') return { tagName: 'span', attribs: {} }
     const text = findEmbedCard(href)?.name ?? href
     // Providers' embed snippets use either the video's title or a generic player name.
@@ -194,8 +209,8 @@ const postAttributes: sanitizeHtml.IOptions['allowedAttributes'] = {
   '*': ['id', 'lang', 'dir', 'title'],
   a: ['href', 'rel', 'hreflang', 'class', 'aria-label', 'data-card', 'data-frame'],
   img: ['src', 'srcset', 'sizes', 'alt', 'width', 'height', 'loading', 'decoding'],
-  audio: ['src', 'controls', 'preload', 'data-bytes', 'data-type'],
-  video: ['src', 'controls', 'preload'],
+  audio: ['src', 'controls', 'preload', 'data-bytes', 'data-type', 'loop', 'muted'],
+  video: ['src', 'controls', 'preload', 'poster', 'width', 'height', ...playerFlags],
   blockquote: ['cite'],
   q: ['cite'],
   del: ['datetime', 'cite'],
@@ -243,28 +258,51 @@ function withoutFallbacks(html: string): string {
     embedElement,
     (match, name: string, attributes: string | undefined, content: string) => {
       const source = /\ssrc=/i.test(attributes ?? '') ? '' : sourceAttribute.exec(content)?.[1]
-      return source === undefined ? match : `<${name}${attributes ?? ''}${source}></${name}>`
+      // Tracks are removed later, with a warning.
+      const tracks = content.match(/<track\s[^<>=]*=[^<>]*>/gi)?.join('') ?? ''
+      return source === undefined
+        ? match
+        : `<${name}${attributes ?? ''}${source}>${tracks}</${name}>`
     },
   )
 }
 
 /** Elements that only format, wrap or describe other content, so readers lose nothing when their tags are removed. */
 const wrapperTag =
-  /^(?:html|head|body|title|meta|link|base|font|nobr|acronym|blink|marquee|hgroup|label|data|picture|source|track|param|rb|menu|noscript|\w+:\w+)$/
+  /^(?:html|head|body|title|meta|link|base|font|nobr|acronym|blink|marquee|hgroup|label|data|picture|source|param|rb|menu|noscript|\w+:\w+)$/
+
+type RemovalListener = (element: string, reason?: string) => void
+
+function reportPlayerOptions(
+  name: string,
+  { poster = '', autoplay }: Attributes,
+  onRemove: RemovalListener,
+): void {
+  if (poster !== '' && !isLocalPoster(poster))
+    onRemove(`<${name} poster="${poster}">`, 'upload the poster to this site')
+  if (autoplay !== undefined)
+    onRemove(`<${name} autoplay>`, 'playback starts when the reader presses play')
+}
 
 /** Reports each removed element that may have shown something, but not the elements inside it. */
-function watchRemovals(onRemove: (element: string) => void): sanitizeHtml.IOptions {
+function watchRemovals(onRemove: RemovalListener): sanitizeHtml.IOptions {
   const open: string[] = []
   let removedDepth = Number.POSITIVE_INFINITY
   return {
-    onOpenTag(name, { src, type = '', class: classes = '', 'aria-hidden': hidden }) {
+    onOpenTag(name, attributes) {
+      const { src, type = '', class: classes = '', 'aria-hidden': hidden } = attributes
       const parent = open.at(-1)
       open.push(name)
-      if (open.length > removedDepth || knownTags.has(name) || wrapperTag.test(name)) return
+      if (open.length > removedDepth) return
+      if (name === 'video' || name === 'audio') reportPlayerOptions(name, attributes, onRemove)
+      if (knownTags.has(name) || wrapperTag.test(name)) return
       removedDepth = open.length
       const isIcon = name === 'svg' && (parent === 'a' || classes.includes('icon'))
       if (isIcon || hidden === 'true' || type.endsWith('json')) return
-      onRemove(describeElement(name, src))
+      onRemove(
+        describeElement(name, src),
+        name === 'track' ? 'caption files are not supported' : undefined,
+      )
     },
     onCloseTag() {
       if (open.length === removedDepth) removedDepth = Number.POSITIVE_INFINITY
@@ -274,14 +312,10 @@ function watchRemovals(onRemove: (element: string) => void): sanitizeHtml.IOptio
 }
 
 /**
- * @param onRemove - receives the opening tag of each element that is removed from a post.
+ * @param onRemove - receives the opening tag of each element or player option that is removed from a post.
  * @returns HTML that is well formed and safe to put into a page; elements are closed, text escaped.
  */
-export function sanitize(
-  html: string,
-  flavour: Flavour,
-  onRemove?: (element: string) => void,
-): string {
+export function sanitize(html: string, flavour: Flavour, onRemove?: RemovalListener): string {
   const isPost = flavour === 'post'
   return sanitizeHtml(escapeProseTags(withoutFallbacks(html)), {
     ...(onRemove && watchRemovals(onRemove)),

@@ -74,12 +74,14 @@ function isIcon({ attribs, parent }: HtmlElement): boolean {
 
 function readAttributes({ name, attribs, children }: HtmlElement, content: Content): void {
   if (/^(?:source|track|link|meta|template)$/.test(name)) return
-  const { href, url, alt = '', title = '', caption = '', width = '' } = attribs
+  const { href, url, alt = '', title = '', caption = '', width = '', poster = '' } = attribs
   const alternative = children.filter(isElement).find((child) => child.name === 'source')
   const source = attribs['src'] ?? attribs['data'] ?? alternative?.attribs['src']
   const isDecoration = /^[01]$/.test(width) || decoratingScript.test(source ?? '')
   if (isDecoration) return
   if (source !== undefined) content.media.push(source)
+  // An external poster is reported as a removed element.
+  if (/^\/(?!\/)/.test(poster)) content.media.push(poster)
   const link = href ?? url
   if (link !== undefined && (name !== 'a' || children.length > 0)) content.links.push(link)
   const labels = name === 'iframe' ? '' : `${alt}\n${title}\n${caption}`.trim()

@@ -33,8 +33,8 @@ const nonEmptyElement = (name: string, html: string): string =>
 const caption = (html: string): string => paragraph(nonEmptyElement('em', html.trim()))
 const captioned = (mediaHtml: string, content: string): string =>
   mediaHtml && paragraph(mediaHtml) + caption(content)
-const player = (name: string, source: string): string =>
-  `<${name} src="${escapeAttribute(source)}" controls></${name}>`
+const player = (name: string, source: string, options = ''): string =>
+  `<${name} src="${escapeAttribute(source)}" controls${options}></${name}>`
 
 function renderImage(image: unknown): string {
   const text = stringFields(image)
@@ -80,7 +80,12 @@ const cards = new Map(
     signup: header,
     audio: (text) =>
       text('src') && paragraph(escapeText(text('title'))) + player('audio', text('src')),
-    video: (text) => text('src') && player('video', text('src')) + caption(text('caption')),
+    video(text, { loop }) {
+      const poster = text('customThumbnailSrc') || text('thumbnailSrc')
+      const options =
+        (poster && ` poster="${escapeAttribute(poster)}"`) + (loop === true ? ' loop muted' : '')
+      return text('src') && player('video', text('src'), options) + caption(text('caption'))
+    },
     gallery(text, { images }) {
       const figures = asArray(images).map((image) => {
         const content = nonEmptyElement('figcaption', stringFields(image)('caption').trim())

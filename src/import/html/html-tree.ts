@@ -151,12 +151,27 @@ function spacedText(node: HtmlNode): string {
 /** Classes and styles of the old theme mean nothing here. */
 const allowedAttributes = new Set([
   ...['href', 'src', 'alt', 'title', 'width', 'height', 'cite', 'datetime', 'id', 'lang', 'dir'],
-  ...['colspan', 'rowspan', 'scope', 'start', 'reversed', 'type', 'value', 'open', 'span', 'data'],
+  ...[
+    'colspan',
+    'rowspan',
+    'scope',
+    'start',
+    'reversed',
+    'type',
+    'value',
+    'poster',
+    'span',
+    'data',
+  ],
 ])
+const booleanAttributes = new Set(['open', 'loop', 'muted', 'playsinline', 'autoplay'])
 
 export function openTag(element: HtmlElement): string {
   const attributes = Object.entries(element.attribs)
-    .filter(([name, value]) => allowedAttributes.has(name) && (value !== '' || name === 'open'))
+    .filter(
+      ([name, value]) =>
+        booleanAttributes.has(name) || (allowedAttributes.has(name) && value !== ''),
+    )
     .map(([name, value]) => ` ${name}="${escapeAttribute(value.replace(/\s*\n\s*/g, ' '))}"`)
   return `<${element.name}${attributes.join('')}>`
 }

@@ -138,9 +138,17 @@ function playerHtml(fullMatch: string, name: string, attributes = ''): string {
     .map((item) => options.get(item))
     .find((item) => item !== undefined)
   const url = source ?? /\shttps?:\/\/[^\s|"']+/.exec(attributes)?.[0].trim()
+  const poster = options.get('poster')
+  const settings = [
+    'controls',
+    ...['loop', 'muted', 'autoplay'].filter((flag) =>
+      /^(?:1|on|true|yes)$/i.test(options.get(flag) ?? ''),
+    ),
+    ...(poster ? [`poster="${escapeMinimal(poster)}"`] : []),
+  ]
   return url === undefined
     ? fullMatch
-    : `\n\n<${name} src="${escapeMinimal(url)}" controls></${name}>\n\n`
+    : `\n\n<${name} src="${escapeMinimal(url)}" ${settings.join(' ')}></${name}>\n\n`
 }
 
 export function imageTag({ url, alt }: Pick<OldImage, 'url' | 'alt'>): string {

@@ -222,6 +222,11 @@ describe('readLexical', () => {
       /<video src="\/content\/media\/a\.mp4"[\s\S]*\*See\*/,
     ],
     [
+      'a looping video card with a thumbnail',
+      { type: 'video', src: '/a.mp4', thumbnailSrc: '/a.png', loop: true },
+      /<video src="\/a\.mp4" poster="\/a\.png" loop/,
+    ],
+    [
       'a file',
       { type: 'file', src: '/content/files/a.pdf', fileTitle: 'Paper', fileCaption: 'All of it' },
       /^\[Paper\]\(\/content\/files\/a\.pdf\)\\\nAll of it$/,

@@ -302,6 +302,11 @@ describe('WordPress blocks', () => {
       '<video src="https://o.e/v.mp4"></video>\n',
     ],
     [
+      'shortcode',
+      '[video mp4="https://o.e/v.mp4" poster="https://o.e/v.png" loop="on" muted="false"]',
+      '<video src="https://o.e/v.mp4" loop="" poster="https://o.e/v.png"></video>\n',
+    ],
+    [
       'file',
       '<div class="wp-block-file"><a href="https://o.e/f.pdf">Paper</a>' +
         '<a href="https://o.e/f.pdf" class="wp-block-file__button" download>Download</a></div>',
