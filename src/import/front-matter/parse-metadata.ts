@@ -85,11 +85,27 @@ function parseYaml(source: string): ParsedMetadata {
   const plain = source
     .replace(nonBreaking, (blanks) => blanks.replaceAll('\u00A0', ' '))
     .replace(/^\t+/gm, (tabs) => '  '.repeat(tabs.length))
-  const value = parseStrictYaml(plain)
+  const strict = parseStrictYaml(plain)
+  const value = strict === undefined ? parseStrictYaml(indentWrappedValues(plain)) : strict
   if (Array.isArray(value)) return broken('the YAML front matter is a list, not a mapping', false)
   if (value === '' || typeof value === 'object')
     return { kind: 'metadata', metadata: toMetadataTable(value || {}) }
   return parseLenientYaml(plain)
+}
+
+/** A key or list marker, and a quoted string or flow collection that ends a line. */
+const delimitedValue =
+  /^( *(?:- +){0,9}(?:-|[\p{L}\p{N}_.-]{1,100}:))\s+(?:"(?:[^"\\]|\\[^])*"|'(?:[^']|'')*'|\[[^[\]]*\]|\{[^{}]*\})(?=[ \t]*(?:#.*)?$)/gmu
+/** After a stray quote, a setting such as `draft: true` must not become part of a string. */
+const settingLine = /\n[\w-]+: *[^\s"']+ *\n/
+
+/** YAML requires the further lines of such a value to be indented, but libyaml, which Jekyll uses, does not. */
+function indentWrappedValues(source: string): string {
+  return source.replace(delimitedValue, (entry, key: string) =>
+    settingLine.test(entry)
+      ? entry
+      : entry.replaceAll('\n', `\n${' '.repeat(Math.min(key.length, 100))}`),
+  )
 }
 
 /** Keys are case-insensitive, and the first occurrence wins. */

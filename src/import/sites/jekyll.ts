@@ -93,6 +93,7 @@ export async function openJekyll(
         (found?.problem ?? ' without _config.yml: default permalinks are assumed'),
     },
     zone: getString(config, 'timezone'),
+    author: readNames(withAuthorNames(config, authors).get('author')).join(', '),
     isLiquid: !isHexo,
     hasTags: true,
     isRubyLiquid: !isHexo,

@@ -120,7 +120,6 @@ Text`
     ['a word in quotes', 'title: "Yes" he said', '"Yes" he said'],
     ['two words in quotes', 'title: "A" and "B"', '"A" and "B"'],
     ['an unclosed quote', 'title: "Hello', 'Hello'],
-    ['an unindented continuation line', 'title: "It goes\non here."', 'It goes on here.'],
   ])('reads an invalid YAML value with %s literally and reports it', (_what, line, title) => {
     const read = readFrontMatter(`---\n${line}\ndate: 2020-01-01\ntags:\n  - a\n  - b\n---\nText`)
     expect(read).toMatchObject({ kind: 'metadata', body: 'Text' })

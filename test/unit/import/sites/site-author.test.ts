@@ -34,3 +34,15 @@ test('does not add the default author to a post that was already imported', asyn
   write('hugo.toml', 'baseURL = "/"\n[params]\nauthor = "Ann Bee"\n')
   expect(await importInto(blog, root)).toContain('updated 0, unchanged 2,')
 })
+
+test.each(['Ann Bee', '{name: Ann Bee, email: a@b.example}', 'ann'])(
+  'reads the default author of a Jekyll site from "author: %s"',
+  async (author) => {
+    write('_config.yml', `author: ${author}\n`)
+    write('_data/authors.yml', 'ann:\n  name: Ann Bee\n')
+    write('_posts/2024-01-01-rye.md', '---\ntitle: Rye\n---\nText')
+    write('_posts/2024-01-02-oat.md', '---\ntitle: Oat\nauthor: Mia\n---\nText')
+    await importInto(blog, root)
+    expect([await readAuthor('rye'), await readAuthor('oat')]).toEqual(['Ann Bee', 'Mia'])
+  },
+)
