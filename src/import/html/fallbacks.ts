@@ -5,17 +5,10 @@
  *     <img class="emoji" alt="😀" src="…/1f600.svg">       ──▶  😀
  */
 
-import { replaceEnclosed, type Range } from '../text/fences.ts'
+import { replaceEnclosed } from '../text/fences.ts'
 
-/** @param code - Markdown code ranges, which are left unchanged. */
-export function applyFallbacks(text: string, code: readonly Range[] = []): string {
-  if (!/<noscript|<img\b[^<>]{0,4000}(?:emoji|smil)/i.test(text)) return text
-  const bounds = [0, ...code.flat(), text.length]
-  const parts = bounds.slice(1).map((end, at) => text.slice(bounds[at], end))
-  return parts.map((part, at) => (at % 2 === 0 ? convertSegment(part) : part)).join('')
-}
-
-function convertSegment(html: string): string {
+/** @param html - HTML, or masked Markdown (`literals.ts`). */
+export function applyFallbacks(html: string): string {
   const withEmoji = /emoji|smil/i.test(html)
     ? html.replace(/<img\b[^<>]{1,4000}>/gi, (tag) => emojiFromImage(tag) ?? tag)
     : html

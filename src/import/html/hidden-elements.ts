@@ -4,7 +4,8 @@
  */
 
 import { oneLine } from '../../kernel/text.ts'
-import { applyEdits, codeRanges, fencedRanges, isInside, type Edit } from '../text/fences.ts'
+import { applyEdits, isInside, type Edit } from '../text/fences.ts'
+import { literalRanges } from '../text/literals.ts'
 import { findings, type Note } from '../text/notes.ts'
 import { truncate } from '../text/plain-text.ts'
 import { blockNames, flattenElements, htmlToLine } from './html-tree.ts'
@@ -55,8 +56,8 @@ function findImpliedEnd(text: string, name: string, start: number): number {
 
 /** The elements outside code, comments and scripts, in order. */
 function findElements(text: string, isMarkdown: boolean): readonly ElementRange[] {
-  const code = isMarkdown ? codeRanges(text, fencedRanges(text, 'indented')) : []
-  const isIndented = isMarkdown ? createIndentTest(text) : () => false
+  const code = isMarkdown ? literalRanges(text, ['fenced', 'code']) : []
+  const indented = isMarkdown ? literalRanges(text, ['indented']) : []
   const elements: ElementRange[] = []
   const open = new Map<string, ElementRange[]>()
   let openBlocks = 0
@@ -64,7 +65,7 @@ function findElements(text: string, isMarkdown: boolean): readonly ElementRange[
   for (let found = tags.exec(text); found !== null; found = tags.exec(text)) {
     const { 0: tag, 1: slash, index: start } = found
     // Indentation within a block element is only layout.
-    if (isInside(code, start) || (openBlocks === 0 && isIndented(start))) continue
+    if (isInside(code, start) || (openBlocks === 0 && isInside(indented, start))) continue
     const name = found[2]?.toLowerCase()
     if (name === undefined || (slash === '' && /^(?:script|style)$/.test(name))) {
       const terminator = name === undefined ? /-->|$/g : new RegExp(`</${name}|$`, 'gi')
@@ -90,20 +91,4 @@ function findElements(text: string, isMarkdown: boolean): readonly ElementRange[
     openBlocks += weight
   }
   return elements
-}
-
-/** @returns whether an offset is in indented code: indented lines after a blank line, outside a list. */
-function createIndentTest(text: string): (at: number) => boolean {
-  const ranges: (readonly [number, number])[] = []
-  let isInList = false
-  let mayBeCode = true
-  for (const { 0: line, index } of text.matchAll(/^.*$/gm)) {
-    if (line.trim() === '') mayBeCode = true
-    else if (!/^(?: {4}|\t)/.test(line)) {
-      const continuesList: boolean = isInList && (!mayBeCode || line.startsWith(' '))
-      isInList = continuesList || /^ *(?:[-*+]|\d+[.)]|\[\^.*?\]:|!!!|\?\?\?\+?)\s/.test(line)
-      mayBeCode = line.startsWith('#')
-    } else if (mayBeCode && !isInList) ranges.push([index, index + line.length])
-  }
-  return (at) => isInside(ranges, at)
 }

@@ -11,11 +11,11 @@
  *     > [!hint] Mind the gap        Obsidian
  *
  * Collapsible callouts (`::: details`, `???`) become `<details>`. Layout containers (`::: code-group`) are replaced by
- * their content. Runs in linear time.
+ * their content. Runs in linear time, on masked text (`literals.ts`).
  */
 
 import { escapeText } from '../html/escape-html.ts'
-import { fencedRanges, isInside } from '../text/fences.ts'
+import { type Literals } from '../text/literals.ts'
 
 const alerts: readonly (readonly [names: RegExp, alert: string])[] = [
   [/^(?:tip|hint|success|check|done|idea)$/, 'TIP'],
@@ -60,11 +60,13 @@ interface OpenCallout extends Callout {
   readonly lines: string[]
 }
 
-export function convertCallouts(text: string): string {
+export function convertCallouts(text: string, literals: Literals): string {
   const converted = text.includes('[!')
     ? text.replace(obsidianCallout, convertObsidianCallout)
     : text
-  return /^ *(?::::|!!!|\?\?\?|===)/m.test(converted) ? convertContainers(converted) : converted
+  return /^ *(?::::|!!!|\?\?\?|===)/m.test(converted)
+    ? convertContainers(converted, literals)
+    : converted
 }
 
 function convertObsidianCallout(
@@ -80,8 +82,7 @@ function convertObsidianCallout(
   return `${quotePrefix}[!${alert}]${label === '' ? '' : `\n${quotePrefix}**${label}**\n${quotePrefix.trimEnd()}`}`
 }
 
-function convertContainers(text: string): string {
-  const code = fencedRanges(text, 'indented')
+function convertContainers(text: string, literals: Literals): string {
   const output: string[] = []
   const open: OpenCallout[] = []
   /** Returns the lines of the innermost open callout. */
@@ -89,35 +90,31 @@ function convertContainers(text: string): string {
   const end = (): void => {
     const box = open.pop()
     if (box === undefined) return
-    const rendered = renderCallout(box, box.lines).map((line) =>
+    const rendered = renderCallout(box, box.lines, literals).map((line) =>
       line === '' ? '' : box.indent + line,
     )
     for (const line of rendered) currentLines().push(line)
   }
   const lines = text.split('\n')
-  let at = 0
   for (const [index, line] of lines.entries()) {
-    const isCode = isInside(code, at)
-    at += line.length + 1
-    if (!isCode && line.trim() !== '') {
+    if (line.trim() !== '') {
       while (measureIndent(line) < (open.findLast(({ isIndented }) => isIndented)?.column ?? 0))
         end()
     }
     const last = open.at(-1)
     const column = last?.column ?? 0
     const dedented = line.slice(Math.min(measureIndent(line), column))
-    const isEnd = !isCode && boxEnd.test(dedented)
+    const isEnd = boxEnd.test(dedented)
     if (isEnd && last?.isIndented === false) {
       end()
       continue
     }
-    const mayBegin = !isCode && !isEnd && open.length < openMax
+    const mayBegin = !isEnd && open.length < openMax
     const opened = mayBegin
       ? parseOpening(dedented, column, isIndentedBelow(lines, index))
       : undefined
     // VuePress uses `@tab` inside `::: tabs`.
-    const [, tab] =
-      isCode || open.length === 0 ? [] : (/^ *@tab(?::active)? +([^#]+)/.exec(dedented) ?? [])
+    const [, tab] = open.length === 0 ? [] : (/^ *@tab(?::active)? +([^#]+)/.exec(dedented) ?? [])
     if (tab !== undefined) currentLines().push('', `**${tab.trim()}**`, '')
     else if (opened === undefined) currentLines().push(dedented)
     else open.push(opened)
@@ -177,6 +174,7 @@ function findAlertType(name: string): string | undefined {
 function renderCallout(
   { name, title: raw, isFolded }: Callout,
   all: readonly string[],
+  literals: Literals,
 ): readonly string[] {
   if (name === hidden) return []
   // Quarto writes the title as a heading.
@@ -188,7 +186,7 @@ function renderCallout(
   if (isFolded) {
     // Markdown does not work in a summary, so a link is reduced to its words.
     const label = title.replace(/\[([^[\]]*)\]\([^()]*\)/g, '$1')
-    const summary = `<summary>${escapeText(label || 'Details')}</summary>`
+    const summary = `<summary>${literals.edit(label || 'Details', escapeText)}</summary>`
     return [`<details>${summary}`, '', ...lines, '', '</details>', '']
   }
   const alert = findAlertType(name)

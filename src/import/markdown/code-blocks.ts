@@ -8,16 +8,24 @@
  * The same applies to `#!python` without a path.
  */
 
+import { isInside } from '../text/fences.ts'
+import { literalRanges } from '../text/literals.ts'
+
 const languageLine = /^((?: {4}|\t)+)(?::::+|#!)([\w+#.-]+)([ \t]+hl_lines=\S[^\n]*)?[ \t]*$/
 
 export function withCodeLanguages(text: string): string {
   if (!/^[ \t]+(?::::|#!)\w/m.test(text)) return text
   const lines = text.split('\n')
+  const literals = literalRanges(text)
+  const lineEnds = Array.from(text.matchAll(/\n/g), ({ index }) => index)
   const output: string[] = []
   for (let at = 0; at < lines.length; at += 1) {
     const line = lines[at] ?? ''
     const [, indent = '', language = '', highlighted = ''] = languageLine.exec(line) ?? []
-    const isFirst = indent !== '' && (lines[at - 1] ?? '').trim() === ''
+    const isFirst =
+      indent !== '' &&
+      (lines[at - 1] ?? '').trim() === '' &&
+      !isInside(literals, lineEnds[at - 1] ?? -1)
     const end = isFirst ? findBlockEnd(lines, at + 1, indent) : at
     const code = lines.slice(at + 1, end).map((item) => item.slice(indent.length))
     // A closing `:::` means that this is a callout inside a list, not code.

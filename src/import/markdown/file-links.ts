@@ -12,7 +12,8 @@ import type { Note } from '../text/notes.ts'
 import { replaceDestinations, playerTag, findLinkTargets, isImagePath } from '../text/links.ts'
 import { resolveInFolder } from './images.ts'
 import { isMarkdownName, mentionsMarkdown, stripExtension } from '../source/file-names.ts'
-import { codeRanges, replaceOutside, matchesOutsideCode } from '../text/fences.ts'
+import { replaceMatches } from '../text/fences.ts'
+import { Literals, rewriteProse } from '../text/literals.ts'
 
 /** New URLs of posts, by their files. */
 export interface PostUrlIndex {
@@ -103,10 +104,10 @@ export function rewriteFileLinks(
   notes: Note[],
 ): string {
   // Any generator may have a wiki link plugin. Convert only known names, because `[[ -f a ]]` is not a link.
-  const body = convertWikiLinks(
-    text,
-    (name) => typeof urls.byName.get(toLinkName(name)) === 'string',
-  )
+  const isPost = (name: string): boolean => typeof urls.byName.get(toLinkName(name)) === 'string'
+  const body = text.includes('[[')
+    ? rewriteProse(text, (masked) => convertWikiLinks(masked, isPost))
+    : text
   if (!mentionsMarkdown(body)) return body
   const replacements = new Map<string, string>()
   for (const target of findLinkTargets(body)) {
@@ -169,7 +170,7 @@ export function convertWikiLinks(
   isLink: (name: string) => boolean = () => true,
 ): string {
   if (!text.includes('[[')) return text
-  return replaceOutside(text, codeRanges(text), wikiLink, (found) =>
+  return replaceMatches(text, wikiLink, (found) =>
     isLink(found[1]?.trim() ?? '') ? convertWikiLink(found) : found[0],
   )
 }
@@ -208,7 +209,7 @@ const paragraphId = /(?:^|[ \t]+)\^[a-zA-Z\d-]+[ \t]*$/gm
 /** Removes Obsidian syntax that is invisible to readers. */
 export function stripObsidianSyntax(text: string): string {
   const sized = text.replace(sizedImage, '$1').replace(obsidianUrl, '](/$1.md)')
-  return replaceOutside(sized, codeRanges(sized), paragraphId, () => '')
+  return replaceMatches(sized, paragraphId, () => '')
 }
 
 const tag =
@@ -216,5 +217,8 @@ const tag =
 
 /** Finds inline tags: `#garden`, and Logseq's `#[[two words]]`. */
 export function findInlineTags(text: string): readonly string[] {
-  return matchesOutsideCode(text, tag).map(([, alias, word = '']) => alias ?? word)
+  return Array.from(
+    new Literals('markdown').mask(text).matchAll(tag),
+    ([, alias, word = '']) => alias ?? word,
+  )
 }

@@ -19,7 +19,8 @@ import {
 
 import { limits } from '../../kernel/limits.ts'
 import { isTable, type MetadataTable, type MetadataValue } from '../front-matter/parse-metadata.ts'
-import { codeRanges, isInside } from '../text/fences.ts'
+import { isInside } from '../text/fences.ts'
+import { codeKinds, literalRanges, mathKinds } from '../text/literals.ts'
 import { quoteFloats, useRubyArithmetic, YamlKeyword } from './ruby-liquid.ts'
 
 export interface LiquidValues {
@@ -216,7 +217,8 @@ function attempt<T>(run: () => T): T | undefined {
 
 /** Alternates text and tags, so that every loop body has a fragment and counts against the limit. */
 function splitFragments(text: string): readonly Fragment[] {
-  const code = codeRanges(text)
+  const code = literalRanges(text, codeKinds, 'template')
+  const math = literalRanges(text, mathKinds, 'template')
   const fragments: Fragment[] = []
   const opening = /\{%|\{\{(?![<%{])/g
   let end = 0
@@ -235,6 +237,8 @@ function splitFragments(text: string): readonly Fragment[] {
       continue
     }
     const source = token.getText()
+    // `10^{{-3}}` is TeX, but a formula may also insert a variable.
+    if (/^\{\{(?!-?\s*[a-z_])/i.test(source) && isInside(math, start)) continue
     const isControl = controlTag.test(name ?? '') && !unsupported.test(source)
     const before = text.slice(end, start)
     fragments.push(

@@ -28,7 +28,7 @@ import {
   importTags,
 } from '../text/plain-text.ts'
 import { slugify } from '../../../buckets/names.ts'
-import { mapTextFields, textFields, type TextFieldName } from '../../../buckets/post-fields.ts'
+import { mapTextFields } from '../../../buckets/post-fields.ts'
 import {
   derivePostPaths,
   isOpaqueName,
@@ -37,10 +37,11 @@ import {
 } from '../front-matter/post-paths.ts'
 import { readFrontMatter } from '../front-matter/front-matter.ts'
 import type { FrontMatter, MetadataTable } from '../front-matter/parse-metadata.ts'
+import { readTextField } from '../front-matter/summary.ts'
 import { convertCodeCells } from './notebook.ts'
 import { withCodeLanguages } from './code-blocks.ts'
 import { pickLanguage } from '../text/translations.ts'
-import { convertDialect } from '../text/dialects.ts'
+import { convertMaskedDialect } from '../text/dialects.ts'
 import { convertCallouts } from './callouts.ts'
 import { withMarkdownInHtml } from '../text/html-blocks.ts'
 import { readLeadImage, type LeadImage } from './images.ts'
@@ -67,7 +68,8 @@ import {
 import { isHtmlName, isMarkdownName } from '../source/file-names.ts'
 import { findInlineTags, stripObsidianSyntax, convertWikiLinks } from './file-links.ts'
 import { derivedId } from '../../kernel/ids.ts'
-import { replaceBlocks, codeRanges, fencedRanges, isInside } from '../text/fences.ts'
+import { replaceBlocks, isInside, type Range } from '../text/fences.ts'
+import { literalRanges, rewriteProse, type Literals } from '../text/literals.ts'
 import { stripTemplateComments } from './template-comments.ts'
 import { htmlToMarkdown } from '../html/html-to-markdown.ts'
 import { escapeText } from '../html/escape-html.ts'
@@ -178,7 +180,7 @@ function buildPost(
       origin: source.path,
       title,
       body: withExternalLink(withEnclosure(titled.body, findEnclosure(fields)), fields),
-      ...mapTextFields((field) => readTextField(field, metadata, notes)),
+      ...mapTextFields((field) => readTextField(field, metadata, notes, site?.isRubyLiquid)),
       ...importTags([...readTags(metadata), ...inlineTags, language ?? ''], notes),
       slug: urls.slug || slugify(title) || id.toLowerCase(),
       isSlugExplicit: urls.isExplicit,
@@ -275,23 +277,33 @@ function convertBody(
     hasTags: isLiquid || site?.hasTags === true,
     values: toLiquidValues(metadata, site),
   }
-  const visible = applyFallbacks(body, isHtmlName(path) ? [] : codeRanges(body))
-  const isHtml = isHtmlName(path) || (!isMarkdownName(path) && isAllTags(visible))
-  const content = convertLeftoverShortcodes(visible, isHtml)
-  if (isHtml) return convertHtmlFile(content, notes, tags)
+  const isHtml = isHtmlName(path) || (!isMarkdownName(path) && isAllTags(body))
+  const convertEmbeds = (masked: string): string =>
+    convertLeftoverShortcodes(applyFallbacks(masked), isHtml)
+  if (isHtml) return convertHtmlFile(rewriteProse(body, convertEmbeds, 'template'), notes, tags)
   const isPandoc = isPandocFile(path, site)
-  const normalized = isPandoc ? fromPandoc(content) : content
-  const isMdx = /\.mdx$/i.test(path) || hasJsx(normalized)
-  const bare = isMdx ? convertMdx(normalized, notes) : normalized
-  const plain = isMdx || isPandoc ? withMarkdownInHtml(bare) : bare
-  // For other sites, `file-links.ts` later converts the wiki links that match a post.
-  const linked = convertWikiLinks(
-    isVault ? stripObsidianSyntax(plain) : plain,
-    hasWikiLinks ? undefined : isImagePath,
-  )
+  const isMdx = /\.mdx$/i.test(path) || hasJsx(body)
+  const convertSyntax = (masked: string, literals: Literals): string => {
+    const content = convertEmbeds(masked)
+    const normalized = isPandoc ? fromPandoc(content, literals) : content
+    const bare = isMdx ? convertMdx(normalized, notes) : normalized
+    const plain = isMdx || isPandoc ? withMarkdownInHtml(bare) : bare
+    // For other sites, `file-links.ts` later converts the wiki links that match a post.
+    return convertWikiLinks(
+      isVault ? stripObsidianSyntax(plain) : plain,
+      hasWikiLinks ? undefined : isImagePath,
+    )
+  }
+  const linked = rewriteProse(body, convertSyntax, isMdx ? 'mdx' : 'markdown')
+  // These steps create code blocks, so they run on the unmasked text.
   const tagless = convertTemplateTags(linked, notes, { ...tags, hasCallouts: true })
   const shown = removeHiddenElements(withCodeLanguages(tagless), 'markdown', notes)
-  return convertDialect(convertCallouts(shown), site?.dialect)
+  return rewriteProse(
+    shown,
+    (masked, literals) =>
+      convertMaskedDialect(convertCallouts(masked, literals), literals, site?.dialect),
+    isMdx ? 'template' : 'markdown',
+  )
 }
 
 /** Whether every paragraph starts with a tag, as in the output of an HTML editor. */
@@ -329,44 +341,6 @@ function deriveTitle(path: string, body: string, notes: Note[]): Titled {
   return { title, body }
 }
 
-interface TextFieldKeys {
-  /** Front matter keys, in order of preference. */
-  readonly keys: readonly string[]
-  /** The field's name in the import report. */
-  readonly plural: string
-}
-
-const textFieldKeys: Readonly<Record<TextFieldName, TextFieldKeys>> = {
-  summary: {
-    keys: [
-      'summary',
-      'description',
-      'excerpt',
-      'abstract',
-      'lead',
-      'teaser',
-      'subtitle',
-      'subhead',
-    ],
-    plural: 'summaries',
-  },
-}
-
-function readTextField(field: TextFieldName, metadata: MetadataTable, notes: Note[]): string {
-  const { charsMax } = textFields[field]
-  const { keys, plural } = textFieldKeys[field]
-  for (const key of keys) {
-    const value = metadata.get(key)
-    if (typeof value !== 'string') continue
-    const text = stripInlineHtml(value)
-    if (Array.from(text).length > charsMax) {
-      notes.push({ kind: `${plural} shortened`, text: `the ${key} was shortened` })
-    }
-    return truncate(text, charsMax)
-  }
-  return ''
-}
-
 function isPage(metadata: MetadataTable): boolean {
   // Bear has `is_page: true`.
   return (
@@ -386,11 +360,17 @@ export function idFromPath(path: string): string {
  * takes precedence.
  */
 function firstHeading(text: string): Titled | undefined {
-  const fences = fencedRanges(text)
+  let literals: readonly Range[] | undefined
   const heading =
     /^ {0,3}#[ \t]+(\S.*?)(?:[ \t]+#+)?[ \t]*$|^ {0,3}(\S[^\n]*)\n {0,3}=+[ \t]*$|<h1\b[^>\n]{0,300}>([^\n]{0,500}?)<\/h1>/gim
   for (const found of text.matchAll(heading)) {
-    if (isInside(fences, found.index)) continue
+    if (
+      isInside(
+        (literals ??= literalRanges(text, ['fenced', 'indented', 'display', 'raw'])),
+        found.index,
+      )
+    )
+      continue
     const title = openingHeading(text) ?? titleAt(found, text)
     if (title !== undefined) return title
   }

@@ -15,15 +15,8 @@
  */
 
 import type { Note } from '../text/notes.ts'
-import {
-  fencedRanges,
-  isInside,
-  replaceOutside,
-  codeRanges,
-  matchesOutsideCode,
-  toEdit,
-  applyEdits,
-} from '../text/fences.ts'
+import { replaceMatches, toEdit, applyEdits } from '../text/fences.ts'
+import { Literals } from '../text/literals.ts'
 import type { Edit } from '../text/fences.ts'
 import { playerTag, markdownLink } from '../text/links.ts'
 
@@ -46,15 +39,17 @@ interface OpenComponent {
   readonly isCallout: boolean
 }
 
+const jsxAttribute = /<[a-z][\w.]*(?:\s[^<>{}]{0,1000})?\s[\w:-]+=\{/i
+
 /** React sites also allow JSX in `.md` files: `<span style={{ color: 'red' }}>`. */
 export function hasJsx(text: string): boolean {
-  return matchesOutsideCode(text, /<[a-z][\w.]*(?:\s[^<>{}]{0,1000})?\s[\w:-]+=\{/gi).length > 0
+  return jsxAttribute.test(text) && jsxAttribute.test(new Literals('markdown').mask(text))
 }
 
-/** @param notes - receives the components that were skipped. */
+/** @param text - masked (`literals.ts`). @param notes - receives the components that were skipped. */
 export function convertMdx(text: string, notes: Note[]): string {
   const files = new Map<string, string>()
-  const plain = replaceOutside(text, fencedRanges(text), moduleLine, ([line]) => {
+  const plain = replaceMatches(text, moduleLine, ([line]) => {
     const [, name, file] = importedFile.exec(line) ?? []
     if (name !== undefined && file !== undefined) files.set(name, file)
     return ''
@@ -62,16 +57,17 @@ export function convertMdx(text: string, notes: Note[]): string {
   return collapseBlankLines(withoutTags(withoutExpressions(plain), files, notes))
 }
 
-/** Reduces several blank lines to one, outside code. */
+/** Reduces several blank lines to one. */
 function collapseBlankLines(text: string): string {
-  const joined = replaceOutside(text, fencedRanges(text), /\n(?:[ \t]*\n){2,}/g, () => '\n\n')
+  const joined = replaceMatches(text, /\n(?:[ \t]*\n){2,}/g, () => '\n\n')
   return joined.replace(/^(?:[ \t]*\n)+|(?<=\n)(?:[ \t]*\n)+$/g, '')
 }
 
 /** Removes comments, and replaces `{'text'}` by the text. Other braces stay. */
 function withoutExpressions(text: string): string {
   let commentEnd = 0
-  const edits = matchesOutsideCode(text, /\{\/\*|\{(["'`])([^"'`{}\n]{0,2000})\1\}/g).map(
+  const edits = Array.from(
+    text.matchAll(/\{\/\*|\{(["'`])([^"'`{}\n]{0,2000})\1\}/g),
     (found): Edit => {
       if (found[0] !== '{/*') return toEdit(found, found[2])
       // Reuse the last search result, even a failed one, to stay linear.
@@ -84,14 +80,13 @@ function withoutExpressions(text: string): string {
 }
 
 function withoutTags(text: string, files: ReadonlyMap<string, string>, notes: Note[]): string {
-  const code = codeRanges(text, fencedRanges(text, 'indented'))
   const open: OpenComponent[] = []
   const output: string[] = []
   const parts = (): string[] => open.at(-1)?.parts ?? output
   let at = 0
   let broken = 0
   for (const { index } of text.matchAll(/<\/?[A-Za-z]/g)) {
-    if (index < at || isInside(code, index)) continue
+    if (index < at) continue
     const tag = readTag(text, index)
     if (tag === undefined) broken += 1
     // Each broken tag costs a search of up to 10,000 characters.

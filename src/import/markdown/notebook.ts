@@ -19,7 +19,7 @@ import { asArray, asNumber, asObject, asString } from '../text/json-values.ts'
 import { pluralise } from '../../kernel/text.ts'
 
 const options = /^(?:#|\/\/|--|%%)\|.*\n?/gm
-const cell = /^([ \t]*)[`~]{3,}\s*\{(=?)\s*(\.?)([\w+#-]+)([^{}\n]*)\}[^\n]*\n/
+const cell = /^([ \t]*)[`~]{3,}[ \t]*\{(=?)\s*(\.?)([\w+#-]+)([^{}\n]*)\}[^\n]*\n/
 const diagram = /^(?:mermaid|dot)$/
 
 /**

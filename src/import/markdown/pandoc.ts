@@ -12,31 +12,36 @@
  */
 
 import { parseTextTable, type TextTable } from '../rest/rest-tables.ts'
-import { fencedRanges, isInside, replaceOutside, codeRanges, type Range } from '../text/fences.ts'
+import { replaceMatches } from '../text/fences.ts'
+import { placeholderSource, type Literals } from '../text/literals.ts'
 
-/** Formulas are matched first, because they use the same characters. */
+const equationId = new RegExp(
+  String.raw`(${placeholderSource('display')}|${placeholderSource('math')}(?=[ \t]*\{#eq))[ \t]*\{#[^{}\n]*\}`,
+  'g',
+)
 const inlineSyntax =
-  /(\$\$[^$]*\$\$)(?:[ \t]*\{#[^{}\n]*\})?|\$(?=\S)[^$\n]*\$|(?<![!\]\\])\[([^[\]\n]{1,500})\]\{([^{}\n]{1,200})\}|(?<=[^\s^\\[])\^([^\s^[\]]{1,100})\^|(?<=[^\s~\\])~([^\s~]{1,100})~(?!~)/g
+  /(?<![!\]\\])\[([^[\]\n]{1,500})\]\{([^{}\n]{1,200})\}|(?<=[^\s^\\[])\^([^\s^[\]]{1,100})\^|(?<=[^\s~\\])~([^\s~]{1,100})~(?!~)/g
 const image =
   /^( {0,3})!\[([^[\]\n]+)\]\(([^\s()]+)\)(?:\{([^{}\n]*)\})?[ \t]*(?=\n[ \t]*(?:\n|$)|$(?![^]))/gm
-export function fromPandoc(text: string): string {
-  const tabled = withTables(text.split('\n'), fencedRanges(text))
-  const fences = fencedRanges(tabled)
-  const rendered = replaceOutside(
+
+/** @param text - masked (`literals.ts`). */
+export function fromPandoc(text: string, literals: Literals): string {
+  const tabled = withTables(text.split('\n'), literals)
+  const rendered = replaceMatches(
     tabled,
-    fences,
     image,
     ([, indent = '', label = '', to = '', info = '']) => {
       const [, alt = label] = /\bfig-alt="([^"]*)"/.exec(info) ?? []
-      return `${indent}![${alt}](${to} "${label.replace(/["\\]/g, '\\$&')}")`
+      const title = literals.edit(label.replaceAll('\\', '\\\\'), (source) =>
+        source.replaceAll('"', '\\"'),
+      )
+      return `${indent}![${alt}](${to} "${title}")`
     },
   )
-  return replaceOutside(
-    rendered,
-    codeRanges(rendered),
+  return replaceMatches(
+    rendered.replace(equationId, '$1'),
     inlineSyntax,
-    ([, formula, label, info = '', superscript, below]) => {
-      if (formula !== undefined) return formula
+    ([, label, info = '', superscript, below]) => {
       if (superscript !== undefined) return `<sup>${superscript.replace(/\\ /g, ' ')}</sup>`
       if (below !== undefined) return `<sub>${below.replace(/\\ /g, ' ')}</sub>`
       const [, name] = /\.(mark|underline)\b/.exec(info) ?? []
@@ -54,20 +59,19 @@ const autoNumber = /^( *)(?:\(@[\w-]*\)|#\.)(?=[ \t])/
 /** The maximum number of lines in a table. */
 const linesMax = 1_000
 
-function withTables(lines: readonly string[], code: readonly Range[]): string {
+function withTables(lines: readonly string[], literals: Literals): string {
   const output: string[] = []
   let isBelowTable = false
-  let offset = 0
+  // Columns are aligned with the source, not with the placeholders.
+  const source = lines.map((line) => literals.restore(line))
   for (let at = 0; at < lines.length;) {
     const line = lines[at] ?? ''
-    const isCode = isInside(code, offset)
-    const table = isCode ? undefined : parseTable(lines, at)
+    const table = /^ *[-+]/.test(line) ? parseTable(source, at) : undefined
     if (table !== undefined && dashes.test(line)) output.pop()
-    const isLine = isCode || line.trim() === ''
     const next = lines[at + 1] ?? ''
-    output.push(table?.text ?? (isLine ? line : convertLine(line, next, isBelowTable)))
+    output.push(table ? literals.mask(table.text) : convertLine(line, next, isBelowTable))
     if (line.trim() !== '') isBelowTable = table !== undefined || /^\|.*\|\s*$/.test(line)
-    for (const end = table?.end ?? at + 1; at < end; at += 1) offset += (lines[at]?.length ?? 0) + 1
+    at = table?.end ?? at + 1
   }
   return output.join('\n')
 }

@@ -19,7 +19,8 @@
 import { findings, templateNotes, type Note } from '../text/notes.ts'
 import { oneLine } from '../../kernel/text.ts'
 import { truncate } from '../text/plain-text.ts'
-import { fencedRanges, isInside, codeRanges, type Range } from '../text/fences.ts'
+import { isInside, type Range } from '../text/fences.ts'
+import { codeKinds, literalRanges, mathKinds, rewriteProse } from '../text/literals.ts'
 import { codeBlock } from '../html/escape-markdown.ts'
 import { blockNames } from '../html/html-tree.ts'
 import { findDestinations } from '../text/links.ts'
@@ -100,8 +101,9 @@ export function convertTemplateTags(
   options: TemplateOptions = {},
 ): string {
   if (!/\{[{%]/.test(text)) return text
-  return replaceTags(text, notes, options)
-    .replace(tab, (_, title = '') => (title === '' ? '' : `**${title}**\n`))
+  const convertTabs = (masked: string): string =>
+    masked.replace(tab, (_, title = '') => (title === '' ? '' : `**${title}**\n`))
+  return rewriteProse(replaceTags(text, notes, options), convertTabs, 'template')
     .replace(escapedTag, '$1 $2 $3')
     .replace(/\{(\{\{<[^{}\n]{1,500}>\}\})\}/g, '$1')
 }
@@ -310,8 +312,9 @@ function convertCalloutTag(
 }
 
 function parseTags(text: string): readonly Tag[] {
-  const fences = fencedRanges(text)
-  const code = codeRanges(text)
+  const fences = literalRanges(text, ['fenced'], 'template')
+  const code = literalRanges(text, codeKinds, 'template')
+  const math = literalRanges(text, mathKinds, 'template')
   /** Zola's open blocks: `{% end %}` closes the last one. */
   const open: string[] = []
   return [...text.matchAll(anyTag)].map((found) => {
@@ -328,7 +331,10 @@ function parseTags(text: string): readonly Tag[] {
       ? `end${(isInside(code, found.index) ? undefined : open.pop()) ?? ''}`
       : explicit
     const isBlock = /^(?:\/|end)?(?:highlight|codeblock)$/.test(name)
-    const isInCode = isInside(isBlock ? fences : code, found.index)
+    // In a formula, double braces are TeX groups.
+    const isInCode =
+      isInside(isBlock ? fences : code, found.index) ||
+      (output !== undefined && isInside(math, found.index))
     const rest = output === undefined ? inner.slice(named.length).trim() : inner
     const canBeBlock = liquid !== undefined || /^(?:highlight|mermaid|plantuml)$/.test(name)
     if (liquid !== undefined && isCall.test(inner) && !isInside(code, found.index)) open.push(name)

@@ -13,7 +13,7 @@
 
 import { markdownLink, videoUrlPrefixes } from '../text/links.ts'
 import { isAlertName } from './callouts.ts'
-import { replaceOutside, codeRanges } from '../text/fences.ts'
+import { replaceMatches } from '../text/fences.ts'
 
 const imageExtension = /\.(?:png|jpe?g|gif|webp|avif|svg|bmp|ico|tiff?)(?:[?#]\S*)?$/i
 
@@ -212,13 +212,13 @@ const captionShortcode = /\[caption\s([^[\]]{1,4000})\]|\[\/caption\]/g
 
 export function convertLeftoverShortcodes(text: string, isHtml: boolean): string {
   if (!/\[(?:youtube|\/caption)/.test(text)) return text
-  const withVideos = replaceOutside(text, codeRanges(text), youtubeShortcode, ([, id]) => {
+  const withVideos = replaceMatches(text, youtubeShortcode, ([, id]) => {
     const url = `https://www.youtube.com/watch?v=${id}`
     return isHtml ? `<p>${url}</p>` : url
   })
   if (!withVideos.includes('[/caption]')) return withVideos
   let caption: string | undefined
-  return replaceOutside(withVideos, codeRanges(withVideos), captionShortcode, ([, attributes]) => {
+  return replaceMatches(withVideos, captionShortcode, ([, attributes]) => {
     if (attributes === undefined) {
       const rendered = caption
       caption = undefined

@@ -4,7 +4,8 @@ import { limits } from '../../kernel/limits.ts'
 import type { Note } from '../text/notes.ts'
 import { htmlToLine, extractJsonText } from '../html/html-tree.ts'
 import { escapeCode, escapeMinimal } from '../html/escape-html.ts'
-import { convertDialect } from '../text/dialects.ts'
+import { convertMaskedDialect } from '../text/dialects.ts'
+import { rewriteProse } from '../text/literals.ts'
 import { truncate, sanitizeText } from '../text/plain-text.ts'
 import { autop } from '../html/autop.ts'
 import { tryParseJson, type JsonObject } from '../../kernel/json.ts'
@@ -39,7 +40,9 @@ export function convertWordPressBody(
 ): Record<'body' | 'teaser', string> {
   if (options.isMarkdown) {
     const shown = removeHiddenElements(sanitizeText(content, notes), 'markdown', notes)
-    const body = convertDialect(shown.replace(moreMark, ''))
+    const body = rewriteProse(shown, (masked, literals) =>
+      convertMaskedDialect(masked.replace(moreMark, ''), literals),
+    )
     return { body: `${body.trim()}\n`, teaser: '' }
   }
   const text = escapeCode(expandPatterns(sanitizeText(content, notes), options.shared, notes))

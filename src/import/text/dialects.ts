@@ -11,11 +11,13 @@
  *     Done :tada:                ──▶  Done 🎉
  *     **Note:**bring salt        ──▶  <strong>Note:</strong>bring salt
  *
- * Runs in linear time. Code is left unchanged.
+ * Runs in linear time. The rewrites never see code or formulas (`literals.ts`).
  */
 
 import { nameToEmoji } from 'gemoji'
-import { fencedRanges, isInside, replaceOutside, codeRanges } from './fences.ts'
+import { replaceMatches } from './fences.ts'
+import { placeholderSource, rewriteProse, type Literals } from './literals.ts'
+import { fromKramdown, unwrapAttributeLists } from './kramdown.ts'
 import { convertGists } from './links.ts'
 import { separateFromHtml, convertHtmlBlocks } from './html-blocks.ts'
 
@@ -53,10 +55,22 @@ const embed = /^([ \t]*)(!?)\[([^[\]\n]*)\]\((https?:\/\/[^\s()]+)\)[ \t]*$/gm
 const video = /^https?:\/\/(?:(?:www\.|m\.)?youtube\.com\/watch|youtu\.be\/|vimeo\.com\/\d)/
 
 export function convertDialect(text: string, dialect: Dialect = {}): string {
-  const code = /<script/i.test(text) ? codeRanges(text) : []
-  const plain = dialect.isKramdown === true ? fromKramdown(text) : text
-  const noted = convertInlineFootnotes(convertGists(plain, code))
-  const blocks = convertHtmlBlocks(separateFromHtml(noted), dialect.hasBalancedHtmlBlocks === true)
+  return rewriteProse(text, (masked, literals) => convertMaskedDialect(masked, literals, dialect))
+}
+
+export function convertMaskedDialect(
+  text: string,
+  literals: Literals,
+  dialect: Dialect = {},
+): string {
+  const unwrapped = unwrapAttributeLists(text)
+  const plain = dialect.isKramdown === true ? fromKramdown(unwrapped, literals) : unwrapped
+  const noted = convertInlineFootnotes(convertGists(plain))
+  const blocks = convertHtmlBlocks(
+    separateFromHtml(noted),
+    dialect.hasBalancedHtmlBlocks === true,
+    literals,
+  )
   const headed = withHeadings(convertCards(blocks), dialect.hasShortHeadings === true)
   const linked = convertEmbeds(withLooseTargets(removeTocMarkers(withEmoji(headed))))
   const marked = dialect.hasHighlights === true ? withHighlights(linked) : linked
@@ -70,7 +84,7 @@ const cardOrSize =
 
 function convertCards(text: string): string {
   if (!/[%@]\[| align="| =\d*x/.test(text)) return text
-  return replaceOutside(text, fencedRanges(text), cardOrSize, ([, service = '', card, image]) => {
+  return replaceMatches(text, cardOrSize, ([, service = '', card, image]) => {
     if (card === undefined) return image
     const start = /^https?:/.test(card) ? '' : embedPrefixes[service]
     return start === undefined ? undefined : start + card
@@ -89,8 +103,7 @@ const embedPrefixes: Readonly<Record<string, string>> = {
 const emoji = /(?<![\w:/]):([a-z\d_+-]{1,40}):(?![\w:/])/g
 
 function withEmoji(text: string): string {
-  if (text.search(emoji) < 0) return text
-  return replaceOutside(text, codeRanges(text), emoji, ([, name = '']) =>
+  return replaceMatches(text, emoji, ([, name = '']) =>
     Object.hasOwn(nameToEmoji, name) ? nameToEmoji[name] : undefined,
   )
 }
@@ -101,7 +114,7 @@ const inlineFootnote =
 function convertInlineFootnotes(text: string): string {
   if (!text.includes('^[')) return text
   const notes: string[] = []
-  const noted = replaceOutside(text, codeRanges(text), inlineFootnote, ([, label = '']) => {
+  const noted = replaceMatches(text, inlineFootnote, ([, label = '']) => {
     // `^[1]` and `^[a-z]` are not footnotes.
     if (!/\p{L}{2}/u.test(label)) return undefined
     const name = `[^note-${notes.length + 1}]`
@@ -113,7 +126,7 @@ function convertInlineFootnotes(text: string): string {
 
 function withHeadings(text: string, areAllShort: boolean): string {
   if (!areAllShort && !tightHeading.test(text)) return text
-  return replaceOutside(text, fencedRanges(text), heading, (found) => {
+  return replaceMatches(text, heading, (found) => {
     const [line, indent = '', marks = '', blank, label = '', close = ''] = found
     if (blank === '' && !areAllShort && tagsOnly.test(line)) return undefined
     return `${indent}${marks} ${label}${close === marks ? '' : close}`.trimEnd()
@@ -122,12 +135,12 @@ function withHeadings(text: string, areAllShort: boolean): string {
 
 function removeTocMarkers(text: string): string {
   if (!/\btoc\b|_toc_/i.test(text)) return text
-  return replaceOutside(text, fencedRanges(text), tocMarker, () => '')
+  return replaceMatches(text, tocMarker, () => '')
 }
 
 function convertEmbeds(text: string): string {
   if (!text.includes('](http')) return text
-  return replaceOutside(text, fencedRanges(text), embed, (found) => {
+  return replaceMatches(text, embed, (found) => {
     const [, indent = '', char, label = '', url = ''] = found
     const isEmbed = char === '!' ? video.test(url) : label === url
     if (!isEmbed) return undefined
@@ -139,8 +152,7 @@ function convertEmbeds(text: string): string {
 
 function withHighlights(text: string): string {
   if (!text.includes('==')) return text
-  const code = codeRanges(text)
-  return replaceOutside(text, code, highlight, ([, label = '']) => `<mark>${label}</mark>`)
+  return replaceMatches(text, highlight, ([, label = '']) => `<mark>${label}</mark>`)
 }
 
 const strong = /(?<![*\\])\*\*(?=[^\s*])([^*\n]*[^\s*])([ \t\u00a0]*)\*\*(?!\*)/g
@@ -154,7 +166,7 @@ const strong = /(?<![*\\])\*\*(?=[^\s*])([^*\n]*[^\s*])([ \t\u00a0]*)\*\*(?!\*)/
  */
 function withBold(text: string, isLoose: boolean): string {
   if (!text.includes(isLoose ? '**' : '\u00a0**')) return text
-  return replaceOutside(text, codeRanges(text), strong, (found) => {
+  return replaceMatches(text, strong, (found) => {
     const { 0: fullMatch, 1: label = '', 2: blank = '', index } = found
     if (!isLoose && !(blank.endsWith('\u00a0') && isLetter(label.charAt(0)))) return undefined
     const isIgnored =
@@ -172,7 +184,7 @@ const isLetter = (char: string): boolean => /[\p{L}\p{N}]/u.test(char)
  */
 function withLooseTargets(text: string): string {
   if (!/\]\([^()<>\n]* /.test(text)) return text
-  return replaceOutside(text, codeRanges(text), looseTarget, (found) => {
+  return replaceMatches(text, looseTarget, (found) => {
     const [, open = '', target = '', close = ''] = found
     const isTarget = /\S[ \t]+\S/.test(target) && /^#|\/|\.[a-z]\w{1,4}$/i.test(target)
     return isTarget ? `${open}<${target.trim()}>${close}` : undefined
@@ -181,7 +193,8 @@ function withLooseTargets(text: string): string {
 
 const paragraph = /(?:^[^\n]*\S[^\n]*(?:\n|$))+/gm
 /** Blocks that are not plain paragraphs. */
-const otherBlock = /^\s*<|^(?: {4}|\t)|\$\$|^[ \t>]*\|?[ \t]*:?-+:?[ \t]*\||^[ \t]*\{[%{]/m
+const otherBlock = /^\s*<|^(?: {4}|\t)|^[ \t>]*\|?[ \t]*:?-+:?[ \t]*\||^[ \t]*\{[%{]/m
+const literalBlock = new RegExp(placeholderSource('fenced', 'indented', 'display'))
 const quoteMarks = /^(?: {0,3}> ?)*/
 const endsBlock =
   /^\s*(?:#{1,6}\s|\[[^\]\n]*\]:|(?:[-*_=]\s*){3,}$|\[!)|(?: {2}|\\|<br\s*\/?>)\s*$|^\s*$/i
@@ -194,75 +207,24 @@ const beginsBlock = /^\s*(?:[-*+]\s|\d{1,9}[.)]\s|#{1,6}\s|>|<|\[[^\]\n]*\]:|(?:
  * Tables, lists, HTML, formulas and code are left unchanged.
  */
 function withHardBreaks(text: string): string {
-  const code = fencedRanges(text, 'indented')
-  return text.replace(paragraph, (block: string, at: number) => {
+  return text.replace(paragraph, (block) => {
     if (otherBlock.test(block)) return block
-    let from = at
     const lines = block.split('\n')
     return lines
       .map((line, index) => {
-        const isCode = isInside(code, from) || isInside(code, from + line.length + 1)
-        from += line.length + 1
         const next = lines[index + 1]
-        return isCode || next === undefined || !needsBreak(line, next)
-          ? line
-          : `${line.trimEnd()}  `
+        return next === undefined || !needsBreak(line, next) ? line : `${line.trimEnd()}  `
       })
       .join('\n')
   })
 }
 
 function needsBreak(line: string, next: string): boolean {
+  if (literalBlock.test(line) || literalBlock.test(next)) return false
   const [marks = ''] = quoteMarks.exec(line) ?? []
   const [nextMarks = ''] = quoteMarks.exec(next) ?? []
   if (marks.replace(/ /g, '') !== nextMarks.replace(/ /g, '')) return false
   return (
     !endsBlock.test(line.slice(marks.length)) && !beginsBlock.test(next.slice(nextMarks.length))
   )
-}
-
-const kramdownTable = /(?:^ {0,3}\|[^\n]*\|[^\n]*(?:\n|$))+/gm
-const tableBorder = /^ *\|?(?=[^\n]*[-=]{2})[-=:+| ]+$/
-/** Formulas are matched first, because they use the same characters. */
-const kramdownMarks =
-  /(\$\$[^$]*\$\$|\\begin\{[^]{0,2000}?\\end\{)|\\\\[ \t]*(?=\n[ \t]*\S)|\{::(?:options|nomarkdown)\b[^{}\n]*\}|\{:\/(?:nomarkdown)?\}|^\^[ \t]*$|<<(?=[^\s<])([^<>\n]{1,500})>>/gm
-
-/**
- * Converts the extensions of kramdown, Jekyll's Markdown:
- *
- *     | a | b |                   a table without a header, or with extra separator rows
- *     One\\                       a line break
- *     <<Yes>>                     «Yes»
- *     {::options …/}, ^           invisible markers
- *
- * Source: kramdown.gettalong.org/syntax.html
- */
-function fromKramdown(text: string): string {
-  const tabled = /^ {0,3}\|/m.test(text)
-    ? replaceOutside(text, fencedRanges(text), kramdownTable, ([lines]) => addTableHeader(lines))
-    : text
-  if (tabled.search(kramdownMarks) < 0) return tabled
-  return replaceOutside(tabled, codeRanges(tabled), kramdownMarks, ([mark, formula, quoted]) => {
-    if (quoted !== undefined) return `«${quoted}»`
-    return formula ?? (mark.startsWith('\\') ? '\\' : '')
-  })
-}
-
-/** A GFM table needs exactly one header row and one separator row. */
-function addTableHeader(table: string): string {
-  const lines = table.trimEnd().split('\n')
-  const rows = lines.filter((line) => !tableBorder.test(line))
-  const first = lines.findIndex((line) => !tableBorder.test(line))
-  const [head = ''] = rows
-  const below = lines[first + 1] ?? ''
-  const columns = head
-    .trim()
-    .replace(/^\||\|$/g, '')
-    .split(/(?<!\\)\|/).length
-  const plain = `|${' --- |'.repeat(columns)}`
-  const isHeaded = rows.length > 1 && tableBorder.test(below)
-  const output = isHeaded
-    ? [head, /[:]/.test(below) ? below.replace(/\+/g, '|') : plain, ...rows.slice(1)]
-    : [`|${'  |'.repeat(columns)}`, plain, ...rows]
-  return rows.length === 0 ? table : `${output.join('\n')}\n`
 }

@@ -37,6 +37,15 @@ export function replaceOutside(
   return applyEdits(text, Array.from(text.matchAll(pattern), edit))
 }
 
+/** As `replaceOutside`, for HTML or for text whose code is masked (`literals.ts`). */
+export function replaceMatches(
+  text: string,
+  pattern: RegExp,
+  replace: (found: RegExpExecArray) => string | undefined,
+): string {
+  return replaceOutside(text, [], pattern, replace)
+}
+
 /** Returns the matches of a global pattern that are outside code. */
 export function matchesOutsideCode(text: string, pattern: RegExp): readonly RegExpExecArray[] {
   const matches = [...text.matchAll(pattern)]

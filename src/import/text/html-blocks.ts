@@ -9,18 +9,11 @@
  *
  *     <div markdown="1">*A*     ──▶        <div>, a blank line, *A*
  *
- * Runs in linear time. Code is left unchanged.
+ * Runs in linear time, on masked text (`literals.ts`).
  */
 
-import {
-  fencedRanges,
-  isInside,
-  replaceOutside,
-  replaceBlocks,
-  applyEdits,
-  type Edit,
-  type Range,
-} from './fences.ts'
+import { replaceMatches } from './fences.ts'
+import { placeholderSource, type Literals } from './literals.ts'
 
 const opening =
   /^ {0,3}<(table|div|ul|ol|dl|details|figure|section|article|aside|center)\b([^<>\n]*)>/gim
@@ -30,43 +23,21 @@ const blockEnd =
 /** A line of inline tags, such as `</br>` or `<img …>`, which starts an HTML block only in CommonMark. */
 const inlineTagLine =
   /^(?<![^\s>][ \t]{0,9}\n) {0,3}(?:<\/?(?:br|img|a|span|font|b|i|em|strong|small|input|iframe|video|audio|source|embed)\b[^<>\n]*>[ \t]*){1,20}\n(?= {0,3}[^\s<])/gim
-const rawText = {
-  opens: /<(?:pre|script|style|textarea)\b/gi,
-  closes: /<\/(?:pre|script|style|textarea)>/gi,
-}
-
-function separateFromInlineTags(text: string): string {
-  if (text.search(inlineTagLine) < 0) return text
-  const code = fencedRanges(text)
-  const raw: Range[] = []
-  replaceBlocks(text, rawText, code, ({ index, 0: tag }, inner) => {
-    raw.push([index, index + tag.length + inner.length])
-    return ''
-  })
-  return replaceOutside(text, code, inlineTagLine, ({ index, 0: line }) =>
-    isInside(raw, index) ? undefined : `${line}\n`,
-  )
-}
 
 /** The attribute that marks an element's content as Markdown. */
 const markdownAttribute = /\smarkdown(?:=["']?(?:1|block|span)["']?)?(?=[\s/]|$)/i
 
 /** @param convertsAll - if false, only elements with a `markdown` attribute are converted. */
-export function convertHtmlBlocks(text: string, convertsAll: boolean): string {
+export function convertHtmlBlocks(text: string, convertsAll: boolean, literals: Literals): string {
   if (!convertsAll && text.search(opening) < 0) return text
-  const code = fencedRanges(text)
   const outside = (start: number, end?: number): string =>
-    text
-      .slice(start, end)
-      .replace(blockEnd, (line, at: number) =>
-        convertsAll && !isInside(code, start + at) ? `${line}\n` : line,
-      )
+    convertsAll ? text.slice(start, end).replace(blockEnd, '$&\n') : text.slice(start, end)
   const unclosed = new Set<string>()
   let output = ''
   let from = 0
   for (const found of text.matchAll(opening)) {
     const [tag, name = '', attributes = ''] = found
-    if (found.index < from || unclosed.has(name) || isInside(code, found.index)) continue
+    if (found.index < from || unclosed.has(name)) continue
     const isMarkdown = markdownAttribute.test(attributes)
     if (!isMarkdown && !convertsAll) continue
     const start = found.index + tag.length
@@ -79,44 +50,36 @@ export function convertHtmlBlocks(text: string, convertsAll: boolean): string {
     output += outside(from, found.index)
     output += isMarkdown
       ? `${tag.replace(markdownAttribute, '')}\n\n${asMarkdown(inner)}\n\n`
-      : tag + asHtml(inner)
+      : tag + asHtml(inner, literals)
     from = end
   }
   const converted = output + outside(from)
-  return convertsAll ? separateFromInlineTags(converted) : converted
+  return convertsAll ? converted.replace(inlineTagLine, '$&\n') : converted
 }
 
-const markdownBelowTag =
-  /^([ \t]*(?:<(?!\/?(?:pre|script|style|textarea)\b)\/?[a-z][^<>\n]*>[ \t]*\n|<(?:figcaption|div|section|aside|center)\b[^<>\n]*>))[ \t]*(?=(?:[-*+]|#+|\d+\.)[ \t]|[^\s<][^\n]{0,2000}?(?:\]\(|[*_`]\S))/gim
+const markdownBelowTag = new RegExp(
+  String.raw`^([ \t]*(?:<(?!/?(?:pre|script|style|textarea)\b)/?[a-z][^<>\n]*>[ \t]*\n|<(?:figcaption|div|section|aside|center)\b[^<>\n]*>))[ \t]*` +
+    String.raw`(?=(?:[-*+]|#+|\d+\.)[ \t]|[^\s<][^\n]{0,2000}?(?:\]\(|[*_]\S)|(?![\s<])[^\n]{0,2000}?${placeholderSource('code', 'fenced')})`,
+  'gim',
+)
 
 /** pandoc and MDX read Markdown within HTML where it has lines of its own. */
 export function withMarkdownInHtml(text: string): string {
-  return replaceOutside(
-    text,
-    fencedRanges(text),
-    markdownBelowTag,
-    ([, tag = '']) => `${tag.trimEnd()}\n\n`,
-  )
+  return replaceMatches(text, markdownBelowTag, ([, tag = '']) => `${tag.trimEnd()}\n\n`)
 }
 
-/** An image or a video alone on its line. */
-const mediaLine = /^[ \t]*(?:!\[[^\n]*\)|\[!\[[^\n]*\)|<https?:[^\s<>]+>)[ \t]*$/gm
+/** An image, a video or fenced code alone on its line. */
+const standaloneLine = new RegExp(
+  String.raw`^(?:[ \t]*(\[?!\[[^\n]*\)|<https?:[^\s<>]+>)| {0,3}${placeholderSource('fenced')})(?=[ \t]*$)`,
+  'gm',
+)
 
 /** Inserts a blank line before code, images and videos that directly follow HTML, which would otherwise absorb them. */
 export function separateFromHtml(text: string): string {
-  const code = fencedRanges(text)
-  const images = Array.from(text.matchAll(mediaLine), ({ index }) => index).filter(
-    (at) => !isInside(code, at),
-  )
-  const starts = [...code.map(([at]) => at), ...images].sort((a, b) => a - b)
-  const edits = starts.map((start): Edit => {
-    const followsTag = /<\/?[a-z][^<>\n]{0,200}>[ \t]{0,20}\n$/i.test(
-      text.slice(Math.max(0, start - 300), start),
-    )
-    const [indent = ''] = /^[ \t]*(?=[!<[])/.exec(text.slice(start, start + 100)) ?? []
-    return [start, start + indent.length, followsTag ? '\n' : undefined]
+  return replaceMatches(text, standaloneLine, ({ 0: line, 1: media, index }) => {
+    const above = text.slice(Math.max(0, index - 300), index)
+    return /<\/?[a-z][^<>\n]{0,200}>[ \t]{0,20}\n$/i.test(above) ? `\n${media ?? line}` : undefined
   })
-  return applyEdits(text, edits)
 }
 
 /** @returns the offset of the closing tag, or undefined if there is none. */
@@ -144,16 +107,11 @@ function asMarkdown(inner: string): string {
   )
 }
 
-/** Removes all indentation, which means nothing in HTML. */
-function asHtml(inner: string): string {
-  let isCode = false
-  return inner
-    .split('\n')
-    .map((line) => {
-      const wasCode = isCode
-      if (/^\s*(?:`{3}|~{3})/.test(line)) isCode = !isCode
-      if (/<\/?pre\b/i.test(line)) isCode = !/<\/pre>/i.test(line)
-      return wasCode ? line : line.trimStart()
-    })
-    .join('\n')
+const rawContent = new RegExp(placeholderSource('raw'))
+
+/** Removes all indentation, which means nothing in HTML. The lines within `<pre>` do not move with their tag. */
+function asHtml(inner: string, literals: Literals): string {
+  return inner.replace(/^[ \t].*/gm, (line) =>
+    rawContent.test(line) ? literals.edit(line, (html) => html.trimStart()) : line.trimStart(),
+  )
 }

@@ -1,10 +1,11 @@
 /**
- * Finds the destinations of links, images, definitions and HTML tags in a Markdown text, outside code, in linear
- * time. Long `data:` URIs have already been extracted (`InlineFiles`).
+ * Finds the destinations of links, images, definitions and HTML tags in a Markdown text, outside code and
+ * formulas, in linear time. Long `data:` URIs have already been extracted (`InlineFiles`).
  */
 
 import { contentTypeFromName } from '../../../buckets/media/file-types.ts'
-import { isInside, replaceOutside, codeRanges, applyEdits, type Range } from './fences.ts'
+import { isInside, replaceMatches, applyEdits } from './fences.ts'
+import { codeKinds, literalRanges, mathKinds } from './literals.ts'
 
 export interface Destination {
   /** Offsets of the destination itself, without `<>` or quotes around it. */
@@ -16,8 +17,8 @@ export interface Destination {
 const inlineLink =
   /\]\([ \t]*(?:<([^<>\n]+)>|((?:[^\s()<>\\]|\\.)+(?:\([^\s()]*\)[^\s()<>]*)*))(?=[\s)])/g
 const definition = /^ {0,3}\[[^\]\n]{1,200}\]:[ \t]*(?:<([^<>\n]+)>|([^\s<>]+))/gm
-const htmlTag =
-  /<(?:img|source|video|audio|a|embed|iframe)\b[^<>]{0,4000}?\b(?:src|href|poster)\s*=\s*/gi
+const htmlTag = /<(?:img|source|video|audio|a|embed|iframe)\b[^<>]{0,4000}?\b(?:src|href)\s*=\s*/gi
+const videoPoster = /<video\b[^<>]{0,4000}?\sposter\s*=\s*/gi
 
 /** All destinations, in order, none overlapping. */
 export function findDestinations(text: string): readonly Destination[] {
@@ -32,7 +33,7 @@ export function findDestinations(text: string): readonly Destination[] {
       add(match.index + match[0].length - target.length - bracket, target)
     }
   }
-  for (const match of text.matchAll(htmlTag)) {
+  for (const match of [...text.matchAll(htmlTag), ...text.matchAll(videoPoster)]) {
     const start = match.index + match[0].length
     const quote = text[start]
     if (quote !== '"' && quote !== "'") continue
@@ -41,7 +42,8 @@ export function findDestinations(text: string): readonly Destination[] {
   }
   if (destinations.length === 0) return []
   destinations.sort((a, b) => a.start - b.start)
-  const code = codeRanges(text)
+  // A link within `<pre>` is still a link.
+  const code = literalRanges(text, [...codeKinds, ...mathKinds])
   let reached = 0
   return destinations.filter(({ start, end }) => {
     if (start < reached || isInside(code, start)) return false
@@ -88,9 +90,8 @@ export function playerTag(url: string): string | undefined {
 const gistScript =
   /<script\b[^<>]{0,200}\bsrc=["']?((?:https?:)?\/\/gist\.github\.com\/[\w/-]{1,200})[^<>]{0,500}>\s{0,99}<\/script>/gi
 
-/** @param code - code ranges, which are left unchanged. */
-export function convertGists(text: string, code: readonly Range[] = []): string {
-  return replaceOutside(text, code, gistScript, ([, url = '']) => {
+export function convertGists(text: string): string {
+  return replaceMatches(text, gistScript, ([, url = '']) => {
     const href = url.replace(/^(?:https?:)?/, 'https:')
     return `<a href="${href}">${href}</a>`
   })

@@ -4,7 +4,8 @@ import { decodeUri } from '../../kernel/text.ts'
 import { slugify, slugFromImportedName } from '../../../buckets/names.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Note } from './notes.ts'
-import { replaceOutside, codeRanges } from './fences.ts'
+import { replaceOutside } from './fences.ts'
+import { literalRanges } from './literals.ts'
 import { replaceDestinations } from './links.ts'
 import type { PostKind } from '../../../buckets/post-fields.ts'
 
@@ -108,7 +109,7 @@ export function rewritePostLinks(
   }
   const text = replaceDestinations(body, rewrite)
   if (urls.hosts.size === 0 || !text.includes('://')) return text
-  return replaceOutside(text, codeRanges(text), autolink, ([, marked, alone]) => {
+  return replaceOutside(text, literalRanges(text), autolink, ([, marked, alone]) => {
     const target = marked ?? alone ?? ''
     const path = newPath(target, urls) === selfPath ? undefined : rewrite(target)
     return path === undefined ? undefined : `[${target.replace(/[\\`*_~[\]]/g, '\\$&')}](${path})`

@@ -5,6 +5,7 @@ import { cpuMs } from '../../support/cpu-ms.ts'
 import { convertMdx } from '../../../src/import/markdown/mdx.ts'
 import { convertCallouts } from '../../../src/import/markdown/callouts.ts'
 import { convertDialect } from '../../../src/import/text/dialects.ts'
+import { rewriteProse } from '../../../src/import/text/literals.ts'
 import { convertPluginShortcodes } from '../../../src/import/old-blog/plugin-shortcodes.ts'
 import { restToMarkdown } from '../../../src/import/rest/rest-to-markdown.ts'
 
@@ -19,8 +20,8 @@ test.each(['<A {', '<A "', "<A '", '<A>', '</A>', '<A x={', '{/*', '{"', '<A b="
 
 test('converts thousands of unclosed admonitions', () => {
   const startMs = cpuMs()
-  convertCallouts('::: tip\n'.repeat(20_000))
-  convertCallouts('!!! tip\n    a\n'.repeat(10_000))
+  rewriteProse('::: tip\n'.repeat(20_000), convertCallouts)
+  rewriteProse('!!! tip\n    a\n'.repeat(10_000), convertCallouts)
   expect(cpuMs() - startMs).toBeLessThan(5_000)
 })
 

@@ -3,6 +3,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 
 import { renderPost } from '../../../src/http/markdown/markdown.ts'
+import { rebase } from '../../../src/http/markdown/html-fragments.ts'
 import { isServed } from '../../../src/http/urls/local-links.ts'
 import { splitPlainLines } from '../../../src/import/check/plain-lines.ts'
 import { readContent } from '../../../src/import/check/html-content.ts'
@@ -14,7 +15,7 @@ import { openImport } from '../../../src/import/open-import.ts'
 import { missingFiles } from '../../../src/import/source/import-source.ts'
 import { isFinding } from '../../../src/import/text/notes.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
-import { emptyForEach, recordingListener, writeInto } from '../../support/import-into.ts'
+import { emptyForEach, postAt, recordingListener, writeInto } from '../../support/import-into.ts'
 import { realClock } from '../../support/real-clock.ts'
 
 let root: string
@@ -294,3 +295,41 @@ test.each(['markdown', 'html', 'rest'] as const)(
     for (const part of markup) expectStart(part.repeat(20_000))
   },
 )
+
+test.each(['md', 'html'])('reports the video options that a .%s post loses', async (extension) => {
+  const found = await check('', {
+    [`dough.${extension}`]: `---\ntitle: Dough\n---\n<video autoplay loop muted playsinline poster="//v.example/d.png">
+<source src="https://v.example/d.webm"><track src="https://v.example/d.vtt" default></video>`,
+  })
+  for (const part of ['<video autoplay>', 'poster="//v.example/d.png"', 'v.example/d.vtt'])
+    expect(found).toContain(part)
+  expect(renderPost((await postAt(blog, 'dough')).body).html).toContain(
+    '<video src="https://v.example/d.webm" controls preload="none" loop muted playsinline></video>',
+  )
+})
+
+test.each(['src="d.mp4" poster="d.svg"', 'poster="d.svg" src="d.mp4"'])(
+  'imports both files of <video %s>',
+  async (attributes) => {
+    const found = await check('', {
+      'dough.md': `# Dough\n\n<video ${attributes}></video>`,
+      'd.mp4': '\0\0\0\x10ftypmp42\0\0\0\0',
+      'd.svg': '<svg xmlns="http://www.w3.org/2000/svg"/>',
+    })
+    expect(found).toBe('')
+    const { html } = renderPost((await postAt(blog, 'dough')).body)
+    expect(
+      rebase(html, 'https://b.example/').match(/\w+(?=="https:\/\/b\.example\/media\/)/g),
+    ).toEqual(['src', 'poster'])
+  },
+)
+
+test('reports nothing for a Jekyll post with wrapped attributes, YAML and math', async () => {
+  const found = await check('', {
+    '_config.yml': 'title: Bread',
+    '_posts/2020-01-02-rye.md':
+      '---\ntitle: Rye\ndescription: "A _dark_\nloaf"\n---\n[Buy](https://b.example/){:.big\n.round\nrel="me"}\n\n$$\n|a| < |b|\n$$\n',
+  })
+  expect(found).toBe('')
+  expect((await postAt(blog, 'rye')).summary).toBe('A dark loaf')
+})

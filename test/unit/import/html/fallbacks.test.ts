@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { htmlToMarkdown } from '../../../../src/import/html/html-to-markdown.ts'
 import { applyFallbacks } from '../../../../src/import/html/fallbacks.ts'
-import { codeRanges } from '../../../../src/import/text/fences.ts'
+import { rewriteProse } from '../../../../src/import/text/literals.ts'
 
 test.each([
   [
@@ -93,7 +93,7 @@ test.each([
 test('applyFallbacks leaves Markdown code blocks unchanged', () => {
   const tag = '<noscript><img src="/a.png"></noscript>'
   const text = `${tag}\n\n\`\`\`html\n${tag}\n\`\`\`\n`
-  expect(applyFallbacks(text, codeRanges(text))).toBe(
+  expect(rewriteProse(text, applyFallbacks)).toBe(
     `<img src="/a.png">\n\n\`\`\`html\n${tag}\n\`\`\`\n`,
   )
 })

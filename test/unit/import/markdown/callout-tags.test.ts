@@ -2,12 +2,16 @@
 
 import { expect, test } from 'vitest'
 import { convertCallouts } from '../../../../src/import/markdown/callouts.ts'
+import { rewriteProse } from '../../../../src/import/text/literals.ts'
 import { convertTemplateTags } from '../../../../src/import/markdown/template-tags.ts'
 import type { Note } from '../../../../src/import/text/notes.ts'
 
 const convert = (text: string): string => {
   const notes: Note[] = []
-  const markdown = convertCallouts(convertTemplateTags(text, notes, { hasCallouts: true })).trim()
+  const markdown = rewriteProse(
+    convertTemplateTags(text, notes, { hasCallouts: true }),
+    convertCallouts,
+  ).trim()
   expect(notes).toEqual([])
   return markdown
 }

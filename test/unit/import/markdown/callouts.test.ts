@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest'
 import { convertCallouts } from '../../../../src/import/markdown/callouts.ts'
+import { rewriteProse } from '../../../../src/import/text/literals.ts'
+
+const convert = (text: string): string => rewriteProse(text, convertCallouts)
 
 const tip = '> [!TIP]\n> **Mind the gap**\n>\n> Two words.\n>\n> - a'
 
@@ -11,7 +14,7 @@ test.each([
   ['MkDocs', '!!! tip "Mind the gap"\n\n    Two words.\n\n    - a\n'],
   ['Obsidian', '> [!hint]+ Mind the gap\n> Two words.\n>\n> - a'],
 ])('converts a %s callout to an alert', (_program, text) => {
-  expect(convertCallouts(text).trim()).toBe(tip)
+  expect(convert(text).trim()).toBe(tip)
 })
 
 test.each([
@@ -21,41 +24,41 @@ test.each([
   [':::note warn', 'WARNING'],
   [':::note alert', 'CAUTION'],
 ])('maps the Zenn or Qiita callout %s to its alert type', (box, alert) => {
-  expect(convertCallouts(`${box}\nMind.\n:::`).trim()).toBe(`> [!${alert}]\n> Mind.`)
+  expect(convert(`${box}\nMind.\n:::`).trim()).toBe(`> [!${alert}]\n> Mind.`)
 })
 
 test.each([
   ['::: details The answer\n42\n:::', '<details><summary>The answer</summary>\n\n42\n\n</details>'],
   ['??? note "A < B"\n    42', '<details><summary>A &lt; B</summary>\n\n42\n\n</details>'],
 ])('converts a collapsible callout to a details element: %s', (text, rendered) => {
-  expect(convertCallouts(text).trim()).toBe(rendered)
+  expect(convert(text).trim()).toBe(rendered)
 })
 
 test("puts each tab's name above its content", () => {
-  expect(
-    convertCallouts('::: code-tabs#shell\n@tab Rye\nOne\n@tab:active Oat#b\nTwo\n:::').trim(),
-  ).toBe('**Rye**\n\nOne\n\n**Oat**\n\nTwo')
+  expect(convert('::: code-tabs#shell\n@tab Rye\nOne\n@tab:active Oat#b\nTwo\n:::').trim()).toBe(
+    '**Rye**\n\nOne\n\n**Oat**\n\nTwo',
+  )
 })
 
 test('keeps code inside a callout, and following text outside it', () => {
   const text = '!!! warning\n    ```sh\n    ls\n      -a\n    ```\nAfter.'
-  expect(convertCallouts(text)).toBe('\n> [!WARNING]\n> ```sh\n> ls\n>   -a\n> ```\n\nAfter.')
+  expect(convert(text)).toBe('\n> [!WARNING]\n> ```sh\n> ls\n>   -a\n> ```\n\nAfter.')
 })
 
 test('converts callouts nested in callouts and lists', () => {
   const text = '- a\n\n  ::: tip\n  b\n\n  :::: danger\n  c\n  ::::\n  :::\n- d'
-  const rendered = convertCallouts(text).replace(/\n{2,}/g, '\n')
+  const rendered = convert(text).replace(/\n{2,}/g, '\n')
   expect(rendered).toBe('- a\n  > [!TIP]\n  > b\n  >\n  >\n  > > [!CAUTION]\n  > > c\n- d')
 })
 
 test('unwraps tabs and columns', () => {
   const tabs = '=== "C"\n\n    ```c\n    a\n    ```\n\n=== "Go"\n\n    b\n\nEnd'
   expect(
-    convertCallouts(tabs)
+    convert(tabs)
       .replace(/\n{2,}/g, '\n')
       .trim(),
   ).toBe('**C**\n```c\na\n```\n**Go**\nb\nEnd')
-  expect(convertCallouts('::: {.column width=50%}\na\n:::').trim()).toBe('a')
+  expect(convert('::: {.column width=50%}\na\n:::').trim()).toBe('a')
 })
 
 test.each([
@@ -67,5 +70,5 @@ test.each([
   '> [!NOTE]\n> As GitHub writes it.',
   ':::',
 ])('leaves text that is not a callout unchanged: %j', (text) => {
-  expect(convertCallouts(text)).toBe(text)
+  expect(convert(text)).toBe(text)
 })

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { convertLeftoverShortcodes } from '../../../../src/import/markdown/theme-tags.ts'
+import { rewriteProse } from '../../../../src/import/text/literals.ts'
 
 test.each([
   [
@@ -19,5 +20,7 @@ test.each([
   ['`[caption]a[/caption]` [caption] [youtube me]', undefined],
   ['```\n[youtube 3IcwG0jUFxU]\n```', undefined],
 ])('converts leftover caption and YouTube shortcodes outside code: %s', (text, expected) => {
-  expect(convertLeftoverShortcodes(text, false)).toBe(expected ?? text)
+  expect(rewriteProse(text, (masked) => convertLeftoverShortcodes(masked, false))).toBe(
+    expected ?? text,
+  )
 })

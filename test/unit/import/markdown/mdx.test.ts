@@ -2,9 +2,11 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Note } from '../../../../src/import/text/notes.ts'
 import { convertMdx } from '../../../../src/import/markdown/mdx.ts'
+import { rewriteProse } from '../../../../src/import/text/literals.ts'
 
 let notes: Note[]
-const convert = (text: string): string => convertMdx(text, (notes = []))
+const convert = (text: string): string =>
+  rewriteProse(text, (masked) => convertMdx(masked, (notes = [])), 'mdx')
 
 describe('convertMdx', () => {
   test.each([

@@ -34,3 +34,32 @@ test('leaves double backslashes in formulas unchanged', () => {
   const text = '$$\na \\\\\nb\n$$\n\n\\begin{align}\na \\\\\nb\n\\end{align}\n'
   expect(convertDialect(text, { isKramdown: true })).toBe(text)
 })
+
+test.each([
+  'So:\n\n$$\n|u| + |v| \\ge |u + v|\n$$\n',
+  '$$\n|u| = 1\n\n|v| = 2\n$$\n',
+  'The length of the vector is written\n|v| in most books.\n',
+  '|v| is the length,\nin most books.\n',
+])('does not turn %j into a table', (text) => {
+  expect(convertDialect(text, { isKramdown: true })).toBe(text)
+})
+
+test('does not end a table cell at a vertical bar in code or math', () => {
+  const html = render('| `ls | wc` | $$|z|^2$$ |\n| a | b |\n')
+  expect(html).toContain('<td><code>ls | wc</code></td><td><math')
+  expect(html.match(/<td>/g)).toHaveLength(4)
+})
+
+test.each([
+  ['[Rye](/rye){:target="_blank"\n  rel="me"} sells', '[Rye](/rye) sells'],
+  ['> *Rye*{:\n> .grain title="a\n> b"}', '> *Rye*'],
+  ['## Rye\n{: .wide\n#grain}', '## Rye {#grain}'],
+  ['{:lead: .big\n.grey}\n\nRye', 'Rye'],
+  ['{::options a="1"\nb="2" /}\n\n<<Bake\nit>>', '«Bake\nit»'],
+])('reads the wrapped syntax in %j', (text, equivalent) => {
+  expect(render(text)).toBe(render(equivalent))
+})
+
+test('keeps one table across a separator with a single vertical bar', () => {
+  expect(render('| a | b\n|----\n| c | d\n|====\n| e | f\n').match(/<tr>/g)).toHaveLength(3)
+})
