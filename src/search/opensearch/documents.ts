@@ -38,7 +38,8 @@ const number = { type: 'long' }
 export const indexDefinition: object = {
   settings: {
     number_of_shards: 1,
-    auto_expand_replicas: '0-1',
+    // A cluster that enforces balance across three zones rejects a maximum of two copies.
+    auto_expand_replicas: '0-2',
     analysis: {
       filter: {
         split: { type: 'pattern_capture', patterns: ['([^|]+)'], preserve_original: false },
