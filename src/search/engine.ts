@@ -272,9 +272,11 @@ function suggestUnquoted(
 
 function collectHighlightTerms(index: SearchIndex, { queryWords, phrases }: Plan): HighlightTerms {
   const words = new Map<string, number>()
+  const sequences: [string[], number][] = []
   for (const [number, { alternatives }] of queryWords.entries()) {
-    for (const { term } of alternatives.flat(2)) {
-      words.set(index.vocabulary.word(term), number)
+    for (const { term, leading = [] } of alternatives.flat(2)) {
+      if (leading.length === 0) words.set(index.vocabulary.word(term), number)
+      else sequences.push([[...leading, term].map((each) => index.vocabulary.word(each)), number])
     }
   }
   // Repeated query words share one index.
@@ -284,6 +286,7 @@ function collectHighlightTerms(index: SearchIndex, { queryWords, phrases }: Plan
   }
   return {
     words: [...words],
+    sequences,
     phrases: phrases.map((phrase) => phrase.map(({ queryWord }) => canonicalIndex(queryWord))),
   }
 }

@@ -95,6 +95,27 @@ export function describeSearchContract(start: StartSearch): void {
       })
     })
 
+    test('finds and highlights forms that begin differently from their stem', async () => {
+      const forms = [
+        ['id', 'dengar', 'mendengarkan'],
+        ['id', 'sapu', 'menyapu'],
+        ['id', 'dipukul', 'memukul'],
+        ['ga', 'bád', 'mbád'],
+        ['ga', 'cat', 'chat'],
+        ['ar', 'مدرسة', 'بمدرسة'],
+        ['sr', 'књига', 'књигама'],
+        ['sr', 'reka', 'rijekama'],
+      ] as const
+      const { find } = await open(forms.map(([language, , title]) => ({ title, language })))
+      for (const [, query, form] of forms) {
+        const { results, meant } = await find(query)
+        expect([results.map(({ title }) => marked(title)), meant]).toEqual([
+          [`[${form}]`],
+          undefined,
+        ])
+      }
+    })
+
     test('indexes and finds words on which the stemmer throws', async () => {
       const { expectTitles } = await open([
         { title: 'A', body: 'Три въпроси за книгите', language: 'bg' },
@@ -232,6 +253,69 @@ export function describeSearchContract(start: StartSearch): void {
         .slice(0, limits.searchQueryCharsMax)
       for (const query of [longest, `"${longest}"`, 'a.'.repeat(100), '\ud800 \0'])
         expect((await find(query)).state.isWhole).toBe(true)
+    })
+  })
+
+  describe('spaces', () => {
+    const pairs = [
+      ['tide pool', 'tidepool'],
+      ['new york times', 'newyorktimes'],
+      ['Pixel 9', 'Pixel9'],
+      ['e bike', 'ebike'],
+      ['Müll eimer', 'Mülleimer'],
+      ['김치 찌개', '김치찌개'],
+      ['서울 지하철 노선', '서울지하철노선'],
+      ['東京 大学', '東京大学'],
+      ['自転 車', '自転車'],
+    ] as const
+
+    test.each([
+      ['omits', 0, 1],
+      ['adds', 1, 0],
+    ] as const)('finds and highlights a title if the query %s spaces', async (_, title, query) => {
+      const { find } = await open(pairs.map((pair) => ({ title: pair[title] })))
+      for (const pair of pairs) {
+        const response = await find(pair[query])
+        expect(response.results.map((result) => marked(result.title))).toEqual([`[${pair[title]}]`])
+        expect(response).toMatchObject({ isLoose: false, meant: undefined })
+      }
+    })
+
+    test('matches adjacent words in any form, below the spelling of the query', async () => {
+      const { expectTitles, find } = await open([
+        { title: 'A', body: 'A tidepool, 요리책을' },
+        { title: 'B', body: `${'Filler. '.repeat(400)}\n\nAt low tide, two tide pools.` },
+        { title: 'C', body: 'The pool and the tide', tags: ['tide', 'pool'] },
+        { title: 'D', body: '된장 찌개를 12 vitamins' },
+      ])
+      await expectTitles({
+        tidepool: ['A', 'B'],
+        '"tidepool"': ['A'],
+        '"tide pools"': ['B'],
+        된장찌개: ['D'],
+        '요리 책': ['A'],
+        '1 2': [],
+      })
+      expect((await find('tide pools')).total).toBe(3)
+      expect((await find('vitamin e')).isLoose).toBe(true)
+      expect(marked((await find('tidepool')).results[1]?.text)).toContain(
+        'low tide, two [tide pools].',
+      )
+    })
+
+    test('accepts a query in which every split of every word matches', async () => {
+      const words = Array.from('bcdfghjklmnp', (letter) => `${letter}aeiouaeiouaeiou`)
+      const splits = words.flatMap((word) =>
+        Array.from(word, (_, at) => `${word.slice(0, at)} ${word.slice(at)}`),
+      )
+      const { find } = await open(
+        ['de', 'en', 'es', 'fi', 'fr', 'it'].map((language) => ({
+          title: language,
+          language,
+          body: splits.join(' '),
+        })),
+      )
+      expect((await find(words.join(' '))).total).toBe(6)
     })
   })
 

@@ -18,6 +18,9 @@ export const inTitle = 1
 export const inTags = 2
 export const inText = 4
 
+/** The position before a title. It exceeds any text's word count. */
+export const titleStart = 16_000_000
+
 /** One term in one document. */
 export interface Posting {
   readonly fields: number
@@ -106,4 +109,55 @@ export class Cursor {
       if ((head & 1) === 0) return found
     }
   }
+}
+
+type MatchCursor = Pick<Cursor, 'document' | 'fields' | 'times' | 'next'>
+
+/** Iterates over the documents in which terms directly follow each other, as if they were one term. */
+class SequenceCursor implements MatchCursor {
+  document = -1
+  fields = 0
+  times = 0
+  readonly #leading: readonly Cursor[]
+  readonly #last: Cursor
+
+  constructor(leading: readonly Cursor[], last: Cursor) {
+    this.#leading = leading
+    this.#last = last
+  }
+
+  next(): boolean {
+    while (this.#last.next()) {
+      const { document } = this.#last
+      if (!this.#leading.every((cursor) => cursor.seek(document))) continue
+      let { fields } = this.#last
+      let ends = this.#last.places()
+      for (const [at, cursor] of this.#leading.entries()) {
+        const positions = new Set(cursor.places())
+        ends = ends.filter((end) => positions.has(end - this.#leading.length + at))
+        fields &= cursor.fields
+      }
+      if (ends.length === 0) continue
+      this.document = document
+      this.times = ends.filter((end) => end < titleStart).length
+      this.fields =
+        (this.times > 0 ? inText : 0) | (this.times < ends.length ? fields & ~inText : 0)
+      return true
+    }
+    return false
+  }
+}
+
+/** @param leading - the terms that must directly precede `term`. */
+export function openCursor(
+  postings: Postings,
+  term: number,
+  leading: readonly number[] = [],
+): MatchCursor {
+  const last = new Cursor(postings, term)
+  if (leading.length === 0) return last
+  return new SequenceCursor(
+    leading.map((each) => new Cursor(postings, each)),
+    last,
+  )
 }

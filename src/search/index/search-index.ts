@@ -12,7 +12,15 @@
  * version read from a stale replica is ignored.
  */
 
-import { inTags, inText, inTitle, addPosting, Cursor, type Postings } from './postings.ts'
+import {
+  inTags,
+  inText,
+  inTitle,
+  titleStart,
+  addPosting,
+  Cursor,
+  type Postings,
+} from './postings.ts'
 import { readableText, prepareMarkdown } from '../text/readable-text.ts'
 import { defaultMemory } from '../../kernel/memory-budget.ts'
 import { compareText } from '../../kernel/text.ts'
@@ -231,9 +239,6 @@ export class SearchIndex {
     else this.languages.set(document.language, posts)
   }
 }
-
-/** The position before a title. It exceeds any text's word count. */
-const titleStart = 16_000_000
 
 /**
  * Collects the terms of one post, with their fields, frequencies and positions.

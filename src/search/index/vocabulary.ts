@@ -70,6 +70,15 @@ export class Vocabulary {
     return terms.filter((term) => this.word(term).startsWith(start) && this.word(term) !== start)
   }
 
+  /** Scans all words. */
+  findByPattern(pattern: RegExp): readonly number[] {
+    const found: number[] = []
+    for (let term = 0; term < this.words.length; term++) {
+      if (pattern.test(this.word(term))) found.push(term)
+    }
+    return found
+  }
+
   /**
    * Finds other words within an edit distance of `distanceMax`.
    * @param word - without digits.

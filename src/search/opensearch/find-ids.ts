@@ -1,7 +1,7 @@
 /**
  * Runs a query on OpenSearch by the rules of `../query`.
  *
- *     count each word's posts ─▶ find corrections of rare words ─▶ rank, requiring the selective words ─▶ or any word
+ *     count words and spacing variants ─▶ find corrections of rare words ─▶ rank, requiring the selective words ─▶ or any word
  *
  * A reader's text reaches OpenSearch only as terms, never through its query parser.
  */
@@ -12,8 +12,9 @@ import { compareText } from '../../kernel/text.ts'
 import { distanceWithin } from '../index/edit-distance.ts'
 import { correctedQuery, exactTerm, parseQuery, withoutQuotes } from '../query/parse-query.ts'
 import type { ParsedQuery, ParsedWord, Phrase, QueryTerm } from '../query/parse-query.ts'
+import type { SpacingVariant } from '../query/spacing.ts'
 import { fieldWeights, matchWeights, rareMax, rarity, selectRequired } from '../query/weights.ts'
-import { listStems } from '../text/stems.ts'
+import { listStems, stemPrefix } from '../text/stems.ts'
 import { namePartMark } from '../text/tokens.ts'
 import { OpenSearchError } from './connection.ts'
 import { stemTerm, toPositions } from './documents.ts'
@@ -31,6 +32,7 @@ export interface Found {
   readonly total: number
   readonly isLoose: boolean
   readonly meant: string | undefined
+  /** Has only the spacing variants that occur in the index. */
   readonly query: ParsedQuery
   /** By query term, the most likely first. */
   readonly typos: ReadonlyMap<string, readonly Typo[]>
@@ -46,6 +48,7 @@ const fields = ['title', 'tags', 'text'] as const
 const expandedTermsMax = 18
 const scoredStemsMax = 4
 const typosMax = 3
+const matchedVariantsMax = 12
 /** The share of a word that a prefix is assumed to cover. */
 const prefixShare = 0.5
 const constantScores = { title: fieldWeights.title, tags: fieldWeights.tag, text: 0.5 }
@@ -100,20 +103,45 @@ function expandTerm(
   ])
 }
 
+/** Stems have no positions, so another form of the last term is matched by its prefix, in a field that has its stem. */
+function matchVariant({ leading, last }: SpacingVariant, { languages }: IndexStatus): object {
+  const { term, spelling, isPrefix } = last
+  const stems =
+    spelling === undefined
+      ? []
+      : languages.flatMap((language) =>
+          listStems(term, [spelling], language).map((stem) => ({ language, stem })),
+        )
+  const stemTerms = stems.map(({ language, stem }) => stemTerm(language, stem))
+  const prefix = term.slice(0, Math.min(...stems.map(({ stem }) => stemPrefix(stem).length)))
+  const matchIn = (field: string): object => {
+    if (leading.length === 0) return { terms: { [field]: [term, ...stemTerms] } }
+    const exact = { match_phrase: { [field]: [...leading, term].join(' ') } }
+    const byPrefix = { match_phrase_prefix: { [field]: [...leading, prefix].join(' ') } }
+    if (stems.length === 0) return isPrefix ? byPrefix : exact
+    return anyOf([exact, { bool: { filter: [{ terms: { [field]: stemTerms } }, byPrefix] } }])
+  }
+  return matchUnscored(
+    (field, boost) => ({ constant_score: { filter: matchIn(field), boost } }),
+    matchWeights.spacing,
+  )
+}
+
 /** Parts of one word, such as `node` and `js`, get the mean of their scores. */
 function matchWord(
   { alternatives }: ParsedWord,
-  { languages }: IndexStatus,
+  status: IndexStatus,
   typos: Found['typos'],
+  variants: readonly SpacingVariant[],
   boost = 1,
 ): object {
   const queries = alternatives.map((terms) => ({
     bool: {
-      must: terms.map((each) => expandTerm(each, languages, typos.get(each.term))),
+      must: terms.map((each) => expandTerm(each, status.languages, typos.get(each.term))),
       boost: 1 / terms.length,
     },
   }))
-  return anyOf(queries, boost)
+  return anyOf([...queries, ...variants.map((variant) => matchVariant(variant, status))], boost)
 }
 
 /** A name matches by its parts or as one word. Text without spaces has a term for the last character of each run. */
@@ -137,11 +165,11 @@ function matchPhrase(phrase: Phrase, words: readonly ParsedWord[]): object {
 }
 
 /** Only the first terms match inexactly. */
-function limitExpansion({ words, phrases }: ParsedQuery): ParsedQuery {
+function limitExpansion({ words, ...rest }: ParsedQuery): ParsedQuery {
   let left = expandedTermsMax
   const limit = (term: QueryTerm): QueryTerm => (left-- > 0 ? term : exactTerm(term.term))
   return {
-    phrases,
+    ...rest,
     words: words.map((word) => ({
       ...word,
       alternatives: word.alternatives.map((terms) => terms.map(limit)),
@@ -223,12 +251,15 @@ export async function findIds(
   const { indexes, status } = context
   const query = limitExpansion(parseQuery(text))
   const { words } = query
-  const countWords = (typos: Found['typos']) =>
-    countPosts(
-      context,
-      words.map((word) => matchWord(word, status, typos)),
-    )
-  const exactCounts = await countWords(new Map())
+  const exactCounts = await countPosts(context, [
+    ...words.map((word) => matchWord(word, status, new Map(), [])),
+    ...query.spacingVariants.map((variant) => matchVariant(variant, status)),
+  ])
+  const spacingVariants = query.spacingVariants
+    .filter((_, at) => (exactCounts[words.length + at] ?? 0) > 0)
+    .slice(0, matchedVariantsMax)
+  const variantsAt = (at: number): readonly SpacingVariant[] =>
+    spacingVariants.filter(({ queryWords }) => queryWords.includes(at))
   const rare = words
     .filter((_, at) => (exactCounts[at] ?? 0) <= rareMax)
     .flatMap(({ alternatives }) => alternatives.flat())
@@ -237,13 +268,19 @@ export async function findIds(
     rare.filter((term) => term.typosMax > 0),
   )
   const hasTypos = [...typos.values()].some(({ length }) => length > 0)
-  const counts = hasTypos ? await countWords(typos) : exactCounts
+  const counts =
+    hasTypos || spacingVariants.length > 0
+      ? await countPosts(
+          context,
+          words.map((word, at) => matchWord(word, status, typos, variantsAt(at))),
+        )
+      : exactCounts
   const scored = words.map((word, at) => {
     const posts = counts[at] ?? 0
     return {
       posts,
       isStopWord: word.isStopWord,
-      clause: matchWord(word, status, typos, rarity(posts, status.posts)),
+      clause: matchWord(word, status, typos, variantsAt(at), rarity(posts, status.posts)),
     }
   })
   const rank = async (required: typeof scored): Promise<Pick<Found, 'ids' | 'total'>> => {
@@ -273,13 +310,14 @@ export async function findIds(
   const isLoose = strict.total === 0 && words.length > 1
   const found = isLoose ? await rank([]) : strict
   const corrections = words.map(({ token: { at, end, parts } }, index) => {
-    const isUnknown = exactCounts[index] === 0 && parts.length === 1
+    const isUnknown =
+      exactCounts[index] === 0 && parts.length === 1 && variantsAt(index).length === 0
     return { at, end, correction: isUnknown ? typos.get(parts[0] ?? '')?.[0]?.word : undefined }
   })
   const meant =
     correctedQuery(text, corrections) ??
     (found.total === 0 ? await suggestUnquoted(context, text) : undefined)
-  return { ...found, isLoose, meant, query, typos }
+  return { ...found, isLoose, meant, query: { ...query, spacingVariants }, typos }
 }
 
 /** The query without its quotes, if that finds something. */

@@ -28,6 +28,25 @@ interface Match {
 }
 
 function findMatches(text: string, query: PreparedQuery): readonly Match[] {
+  const matches = findWordMatches(text, query)
+  if (query.sequences.length === 0) return matches
+  return [...matches, ...findSequenceMatches(text, query)].sort((a, b) => a.at - b.at)
+}
+
+function findSequenceMatches(text: string, { sequences }: PreparedQuery): readonly Match[] {
+  const all = [...tokens(text)]
+  const terms = all.map(listTerms)
+  const matches: Match[] = []
+  for (const [from, { at }] of all.entries()) {
+    for (const [words, queryWord] of sequences) {
+      if (words.every((word, step) => terms[from + step]?.includes(word) === true))
+        matches.push({ at, end: all[from + words.length - 1]?.end ?? at, queryWord })
+    }
+  }
+  return matches
+}
+
+function findWordMatches(text: string, query: PreparedQuery): readonly Match[] {
   const { words, phrases } = query
   const matches: Match[] = []
   /** One entry per word of the text, undefined if it does not match. Used to find phrases. */

@@ -2,6 +2,7 @@
 
 import { fold } from '../../kernel/text.ts'
 import { tokens, type Token } from '../text/tokens.ts'
+import { listSpacingVariants, type SpacingVariant } from './spacing.ts'
 
 /** Further words of a query are ignored. */
 export const searchWordsMax = 12
@@ -9,6 +10,7 @@ export const searchWordsMax = 12
 export interface ParsedQuery {
   readonly words: readonly ParsedWord[]
   readonly phrases: readonly Phrase[]
+  readonly spacingVariants: readonly SpacingVariant[]
 }
 
 export interface ParsedWord {
@@ -75,7 +77,11 @@ export function parseQuery(query: string): ParsedQuery {
     mayFollowLetter = false
     if (words.length === searchWordsMax) break
   }
-  return { words, phrases: phrases.filter(({ length }) => length > 1) }
+  const inQuotes = new Set(phrases.flat().map(({ queryWord }) => queryWord))
+  const spacingVariants = listSpacingVariants(
+    words.map(({ token }, at) => (inQuotes.has(at) ? undefined : token)),
+  )
+  return { words, phrases: phrases.filter(({ length }) => length > 1), spacingVariants }
 }
 
 export function exactTerm(term: string): QueryTerm {

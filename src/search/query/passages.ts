@@ -17,6 +17,8 @@ import { groupBy } from '../../kernel/group-by.ts'
 export interface HighlightTerms {
   /** The matching terms, each with the index of the query word that it matches. */
   readonly words: readonly (readonly [word: string, queryWord: number])[]
+  /** Terms that match a query word only if they directly follow each other, as `data base` matches `database`. */
+  readonly sequences?: readonly (readonly [words: readonly string[], queryWord: number])[]
   /** The indexes of the query words in each quoted phrase. */
   readonly phrases: readonly (readonly number[])[]
 }
@@ -115,6 +117,7 @@ const punctuationRuns = new RegExp(`${punctuation}+`, 'g')
 export class PreparedQuery {
   readonly words: ReadonlyMap<string, number>
   readonly phrases: HighlightTerms['phrases']
+  readonly sequences: NonNullable<HighlightTerms['sequences']>
   /** The number of query words. */
   readonly queryWords: number
   /** A pattern for each query word or phrase, with its word count. */
@@ -123,13 +126,18 @@ export class PreparedQuery {
   /** Matches any query word with optional punctuation, and any non-ASCII character, which must be folded first. */
   readonly #hint: RegExp
 
-  constructor({ words, phrases }: HighlightTerms) {
+  constructor({ words, phrases, sequences = [] }: HighlightTerms) {
     this.words = new Map(words)
     this.phrases = phrases
+    this.sequences = sequences
     const sources = new Map<number, string>()
     for (const [queryWord, matches] of groupBy(words, ([, number]) => number)) {
       const letters = matches.map(([word]) => word.replace(punctuationRuns, ''))
       sources.set(queryWord, minimalPrefixes(letters).map(escapeRegExp).join('|'))
+    }
+    for (const [sequence, queryWord] of sequences) {
+      const source = sequence.map(escapeRegExp).join(betweenWords)
+      sources.set(queryWord, [sources.get(queryWord) ?? [], source].flat().join('|'))
     }
     this.queryWords = sources.size
     const hints = minimalPrefixes(words.map(([word]) => word.replace(punctuationRuns, ''))).map(
@@ -154,7 +162,7 @@ export class PreparedQuery {
       ]),
       ...Array.from(sources)
         .filter(([queryWord]) => !quoted.has(queryWord))
-        .map(([, source]): [RegExp, number] => [new RegExp(source), 1]),
+        .map(([, source]): [RegExp, number] => [new RegExp(source, 'u'), 1]),
     ]
   }
 

@@ -3,19 +3,21 @@
  *
  *     "recieve posts"  recieve → receive (a typo)       posts → post, posted (stems), postscript (a prefix)
  *     "node.js"        nodejs, or both of node and js
+ *     "database"       also data followed by base (`spacing.ts`)
  *     "“event loop”"   this exact phrase
  *
  * Fuzzy matching is used only if very few posts contain the word. Pure.
  */
 
 import { compareText } from '../../kernel/text.ts'
-import { Cursor } from '../index/postings.ts'
+import { openCursor } from '../index/postings.ts'
 import type { SearchIndex } from '../index/search-index.ts'
 import type { FuzzyMatch } from '../index/vocabulary.ts'
-import { listStems, stemPrefix } from '../text/stems.ts'
+import { buildFormPattern, listStems, stemPrefix } from '../text/stems.ts'
 import { namePartMark } from '../text/tokens.ts'
 import { parseQuery } from './parse-query.ts'
 import type { Correction, ParsedWord, Phrase, QueryTerm } from './parse-query.ts'
+import type { SpacingVariant } from './spacing.ts'
 import { matchWeights, rareMax } from './weights.ts'
 
 /** Limits on the prefix and fuzzy expansions of one query word. */
@@ -28,6 +30,8 @@ export interface Choice {
   readonly weight: number
   /** If set, the term matches only in posts with one of these languages. */
   readonly languages?: readonly string[]
+  /** If set, the term matches only directly after these terms. */
+  readonly leading?: readonly number[]
 }
 
 /** A post matches if it has at least one word of each list. */
@@ -49,20 +53,47 @@ export interface PlanOptions {
 }
 
 export function planQuery(index: SearchIndex, query: string, options: PlanOptions): Plan {
-  const { words, phrases } = parseQuery(query)
-  return { queryWords: words.map((word) => planWord(index, word, options)), phrases }
+  const { words, phrases, spacingVariants } = parseQuery(query)
+  const respaced = words.map((): Choice[] => [])
+  for (const variant of spacingVariants) {
+    const choices = expandVariant(index, variant, options)
+    for (const at of variant.queryWords) respaced[at]?.push(...choices)
+  }
+  const queryWords = words.map((word, at) => planWord(index, word, respaced[at] ?? [], options))
+  return { queryWords, phrases }
 }
 
-function planWord(index: SearchIndex, word: ParsedWord, options: PlanOptions): QueryWord {
+/** The forms of a spacing variant that occur in public posts. */
+function expandVariant(
+  index: SearchIndex,
+  variant: SpacingVariant,
+  { language, nowMs }: PlanOptions,
+): readonly Choice[] {
+  const leading = variant.leading.flatMap((word) => index.vocabulary.find(word) ?? [])
+  if (leading.length < variant.leading.length) return []
+  const isJoined = leading.length === 0
+  return expandTerm(index, variant.last, language, isJoined)
+    .filter(({ term }) => !index.vocabulary.word(term).startsWith(namePartMark))
+    .map((choice) => ({ ...choice, leading, weight: choice.weight * matchWeights.spacing }))
+    .filter((choice) => hasPublicMatch(index, choice, nowMs))
+}
+
+/** @param respaced - the matches of the word's spacing variants. */
+function planWord(
+  index: SearchIndex,
+  word: ParsedWord,
+  respaced: readonly Choice[],
+  options: PlanOptions,
+): QueryWord {
   let correction: string | undefined
-  let isKnown = false
+  let isKnown = respaced.length > 0
   const alternatives = word.alternatives.map((terms) =>
     terms.map((term) => {
       const choices = expandTerm(index, term, options.language)
       const isRare = choices.reduce((sum, each) => sum + index.count(each.term), 0) <= rareMax
       const near = isRare ? findCorrections(index, term, options.nowMs) : []
       if (terms.length === 1) {
-        isKnown ||= choices.some((each) => isPublicTerm(index, each.term, options.nowMs))
+        isKnown ||= choices.some((each) => hasPublicMatch(index, each, options.nowMs))
         correction = isKnown ? undefined : near[0]?.word
       }
       const typos = near.map((each) => ({
@@ -73,18 +104,25 @@ function planWord(index: SearchIndex, word: ParsedWord, options: PlanOptions): Q
     }),
   )
   const { at, end } = word.token
-  const found = alternatives.filter((all) => all.every((choices) => choices.length > 0))
+  const found = [...alternatives, [respaced]].filter((all) =>
+    all.every((choices) => choices.length > 0),
+  )
   return { alternatives: found, isStopWord: word.isStopWord, correction, at, end }
 }
 
 /** The term itself first, then its other forms, the names that contain it, and the most frequent longer words. */
-function expandTerm(index: SearchIndex, query: QueryTerm, siteLanguage: string): readonly Choice[] {
+function expandTerm(
+  index: SearchIndex,
+  query: QueryTerm,
+  siteLanguage: string,
+  mayChangeStart = true,
+): readonly Choice[] {
   const { vocabulary } = index
   const choose = (word: string, weight: number): readonly Choice[] => {
     const term = vocabulary.find(word)
     return term === undefined ? [] : [{ term, weight }]
   }
-  const forms = findForms(index, query, siteLanguage)
+  const forms = findForms(index, query, siteLanguage, mayChangeStart)
   const isCovered = (term: number): boolean => forms.get(term)?.length === index.languages.size
   const longer = query.isPrefix ? vocabulary.findByPrefix(query.term) : []
   return [
@@ -105,15 +143,17 @@ function expandTerm(index: SearchIndex, query: QueryTerm, siteLanguage: string):
 }
 
 /**
- * Stems the words that begin like the query's stem, so that the index need not store stems, and changing the site's
+ * Stems the words that resemble the query's stem, so that the index need not store stems, and changing the site's
  * language needs no rebuild.
  *
+ * @param mayChangeStart - whether to include forms with another beginning, which takes a scan of the vocabulary.
  * @returns the terms that have the query's stem, with the languages of the posts in which they do.
  */
 function findForms(
   { vocabulary, languages }: SearchIndex,
   { term: word, spelling }: QueryTerm,
   siteLanguage: string,
+  mayChangeStart: boolean,
 ): ReadonlyMap<number, readonly string[]> {
   const forms = new Map<number, string[]>()
   if (spelling === undefined) return forms
@@ -124,6 +164,8 @@ function findForms(
       vocabulary.find(prefix) ?? [],
       vocabulary.findByPrefix(prefix),
     ])
+    const pattern = mayChangeStart ? buildFormPattern(stems, language) : undefined
+    if (pattern !== undefined) candidates.push(vocabulary.findByPattern(pattern))
     for (const term of new Set(candidates.flat())) {
       const candidate = vocabulary.word(term)
       if (candidate === word) continue
@@ -144,14 +186,18 @@ function findCorrections(
   if (typosMax === 0) return []
   return index.vocabulary
     .near(word, typosMax)
-    .filter(({ term }) => isPublicTerm(index, term, nowMs))
+    .filter((match) => hasPublicMatch(index, match, nowMs))
     .sort((a, b) => a.distance - b.distance || byFrequency(index, a.term, b.term))
     .slice(0, searchTyposMax)
 }
 
 /** The vocabulary also has the words of scheduled and retracted posts, which a suggestion must not reveal. */
-function isPublicTerm(index: SearchIndex, term: number, nowMs: number): boolean {
-  for (const cursor = new Cursor(index.postings, term); cursor.next();) {
+function hasPublicMatch(
+  index: SearchIndex,
+  { term, leading }: Pick<Choice, 'term' | 'leading'>,
+  nowMs: number,
+): boolean {
+  for (const cursor = openCursor(index.postings, term, leading); cursor.next();) {
     if ((index.documents[cursor.document]?.shownFromMs ?? Infinity) <= nowMs) return true
   }
   return false

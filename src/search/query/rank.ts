@@ -13,7 +13,7 @@ import { limits } from '../../kernel/limits.ts'
 import { compareText } from '../../kernel/text.ts'
 import type { Phrase } from './parse-query.ts'
 import type { Alternative, Choice, Plan, QueryWord } from './plan.ts'
-import { inTags, inTitle, Cursor } from '../index/postings.ts'
+import { inTags, inTitle, Cursor, openCursor } from '../index/postings.ts'
 import type { SearchIndex, Document } from '../index/search-index.ts'
 import { bm25, fieldWeights, rarity, selectRequired } from './weights.ts'
 
@@ -112,8 +112,8 @@ function matchTerms(index: SearchIndex, choices: readonly Choice[], nowMs: numbe
   const scores = new Float32Array(index.documents.length)
   const documents: number[] = []
   const average = Math.max(1, index.textWords / Math.max(1, index.shown))
-  for (const { term, weight, languages } of choices) {
-    for (const cursor = new Cursor(index.postings, term); cursor.next();) {
+  for (const { term, weight, languages, leading } of choices) {
+    for (const cursor = openCursor(index.postings, term, leading); cursor.next();) {
       const { document, fields } = cursor
       const post = index.documents[document]
       if (post?.shownFromMs === undefined || post.shownFromMs > nowMs) continue

@@ -17,6 +17,8 @@ export const matchWeights = {
   stem: 0.8,
   /** Multiplied by the share of the word that the prefix covers. */
   prefix: 0.75,
+  /** The same letters with more or fewer spaces. */
+  spacing: 0.7,
   namePart: 0.6,
   /** By edit distance. */
   typo: [1, 0.5, 0.3],

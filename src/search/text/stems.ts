@@ -105,7 +105,49 @@ export function listStems(
   return [...new Set([term, ...spellings].map(stem))]
 }
 
-/** What the words with this stem begin with. A stemmer may change the last letter, as in `cherry` → `cherri`. */
+/** What the words with this stem begin with. A stemmer may change its end: `cherry` → `cherri`, `pakkausta` → `pakau`. */
 export function stemPrefix(stem: string): string {
-  return stem.replace(/(?<=..)\p{L}\p{M}*$/u, '')
+  return stem.replace(/(?<=..)(?:[aeiouy]+|qu|\p{L}\p{M}*)$/u, '')
+}
+
+/** The folded Cyrillic letters whose Latin spelling contains each letter. */
+const serbianCyrillic: Readonly<Record<string, string>> = {
+  ...{ a: 'а', b: 'б', c: 'цчћ', d: 'дђџ', e: 'е', f: 'ф', g: 'г', h: 'х', i: 'и', j: 'ј', k: 'к' },
+  ...{ l: 'лљ', m: 'м', n: 'нњ', o: 'о', p: 'п', r: 'р', s: 'сш', t: 'т', u: 'у', v: 'в', z: 'зж' },
+}
+
+/** The stemmer transliterates Cyrillic, and shortens `ije` and `je` to `e`, and `dj` to `đ`. */
+function toSerbianPattern(prefix: string): string {
+  const letters = Array.from(prefix.slice(0, 4), (letter) => {
+    const pattern = `[${letter}${serbianCyrillic[letter] ?? ''}]`
+    return 'jz'.includes(letter) ? `(?:${pattern}|(?<=[љњџ]))` : pattern
+  })
+  return `^${letters.join('(?:[iи]?[jј])?')}`
+}
+
+/** For each stemmer that changes the beginning of a word: converts a stem's prefix to a pattern for its forms. */
+const formPatterns: ReadonlyMap<string, (prefix: string) => string> = new Map(
+  Object.entries({
+    // Prefixes are removed, and `يست` becomes `است`.
+    ar: (prefix: string) => prefix.replace(/^ا(?=ست)/, ''),
+    // Initial mutations: `bád`, `bhád`, `mbád`.
+    ga: (prefix: string) => prefix.replace(/^./u, '^.{0,2}$&h?'),
+    // A prefix may replace the first letter: `sapu`, `menyapu`.
+    id: (prefix: string) => prefix.replace(/^s/, '[sy]').replace(/^p/, '[pm]'),
+    sr: toSerbianPattern,
+    // After a demonstrative prefix, the first vowel is written as a sign.
+    ta: (prefix: string) => prefix.replace(/^[உஊஒஓ]/, '(?:$&|வ.)').replace(/\p{M}+$/u, ''),
+  }),
+)
+
+/**
+ * Matches the folded words that may have one of these stems.
+ *
+ * @returns undefined if the language's words begin with their `stemPrefix`, which is faster to look up.
+ */
+export function buildFormPattern(stems: readonly string[], language: string): RegExp | undefined {
+  const toPattern = formPatterns.get(primaryLanguage(language))
+  if (toPattern === undefined) return undefined
+  const prefixes = stems.filter((stem) => !notALetter.test(stem)).map(stemPrefix)
+  return prefixes.length === 0 ? undefined : new RegExp(prefixes.map(toPattern).join('|'), 'u')
 }

@@ -114,7 +114,7 @@ describe('search', () => {
     ['c#', ['sharp']],
     ['node.js', ['node', 'nodejs', 'js']],
     ['nodejs', ['node', 'nodejs']],
-    ['node js', ['node', 'js']],
+    ['node js', ['node', 'js', 'nodejs']],
     ['v20.11', ['version']],
     ['20.11.1', ['version']],
   ])('matches a name with punctuation: %s', (query, ids) => {
