@@ -28,6 +28,14 @@ async function load(): Promise<Sharp> {
   return sharp
 }
 
+const jpegEnd = Buffer.from([0xff, 0xd9])
+
+/** Lets the decoder finish a JPEG that ends early. `failOn: 'none'` would too, but leaves undecoded pixels undefined. */
+function withEndMarker(bytes: Uint8Array): Uint8Array {
+  const isJpeg = bytes[0] === 0xff && bytes[1] === 0xd8
+  return isJpeg && !jpegEnd.equals(bytes.subarray(-2)) ? Buffer.concat([bytes, jpegEnd]) : bytes
+}
+
 /** @param open - how sharp is loaded; for tests. */
 export function sharpImageScaler(log: Log, open: () => Promise<Sharp> = load): ImageScaler {
   let loading: Promise<Sharp | undefined> | undefined
@@ -47,7 +55,9 @@ export function sharpImageScaler(log: Log, open: () => Promise<Sharp> = load): I
     async scale(bytes, width, format) {
       const sharp = await loaded()
       if (sharp === undefined) throw new Error('sharp is not loaded')
-      const image = sharp(bytes, {
+      const image = sharp(withEndMarker(bytes), {
+        // Many cameras write JPEGs that cause decoder warnings, which browsers ignore too.
+        failOn: 'error',
         // defence: image-pixel-limit
         limitInputPixels: scaledPixelsMax,
         sequentialRead: true,

@@ -9,6 +9,7 @@ import { disableTypes, imageSize } from 'image-size'
 import { parseMediaId } from '../../../buckets/media/urls.ts'
 import type { Log, ImageScaler } from '../../kernel/ports.ts'
 import type { Media } from '../../store/blog/blog.ts'
+import { normaliseJpegHeader } from '../metadata/jpeg.ts'
 import { isRotatedSideways } from '../metadata/rotation.ts'
 import { createLruCache } from '../../kernel/promise-cache.ts'
 import { isScalable, withSrcset } from './image-srcset.ts'
@@ -39,7 +40,7 @@ const rotatedOrientations = new Set([5, 6, 7, 8])
 /** @returns undefined if the bytes are not an image with an intrinsic size. */
 export function readImageSize(bytes: Uint8Array): ImageDimensions | undefined {
   try {
-    const { width, height, orientation = 1 } = imageSize(bytes)
+    const { width, height, orientation = 1 } = imageSize(normaliseJpegHeader(bytes))
     if (!(width >= 1 && height >= 1 && width < 100_000 && height < 100_000)) return undefined
     const w = Math.round(width)
     const h = Math.round(height)

@@ -77,3 +77,24 @@ async function nextMarker(file: FileWindow, from: number): Promise<number> {
   }
   return file.byteLength
 }
+
+/** A JPEG's segments up to the first scan, without the stray bytes that decoders skip. Other files are unchanged. */
+export function normaliseJpegHeader(bytes: Uint8Array): Uint8Array {
+  if (bytes[0] !== 0xff || bytes[1] !== 0xd8) return bytes
+  const header = new Uint8Array(bytes.length)
+  let length = 0
+  for (let at = 0; at < bytes.length;) {
+    const marker = bytes[at + 1] ?? 0
+    if (bytes[at] !== 0xff || marker === 0 || marker === 0xff || isStandalone(marker)) {
+      at += 1
+      continue
+    }
+    const size = marker === 0xd8 ? 0 : (bytes[at + 2] ?? 0) * 256 + (bytes[at + 3] ?? 0)
+    const segment = bytes.subarray(at, at + 2 + size)
+    header.set(segment, length)
+    length += segment.length
+    at += segment.length
+    if (marker === 0xda) break
+  }
+  return header.subarray(0, length)
+}

@@ -1,5 +1,6 @@
 import sharp from 'sharp'
 import { describe, expect, test } from 'vitest'
+import { readImageSize } from '../../../src/http/markdown/image-sizes.ts'
 import type { Log } from '../../../src/kernel/ports.ts'
 import { sharpImageScaler, scaledPixelsMax } from '../../../src/runtime/sharp-images.ts'
 
@@ -30,6 +31,35 @@ describe('sharpImageScaler', () => {
     const redAt = (x: number, y: number): number => data[(y * 100 + x) * 3] ?? 0
     expect(redAt(90, 10)).toBeGreaterThan(200)
     expect(redAt(10, 10)).toBeLessThan(50)
+  })
+
+  const defects: Record<string, (jpeg: Buffer) => Buffer> = {
+    'invalid scan parameters': (jpeg) => {
+      const spectralEnd = jpeg.lastIndexOf('ffda', undefined, 'hex') + 12
+      return jpeg.fill(0, spectralEnd, spectralEnd + 1)
+    },
+    'stray bytes between segments': (jpeg) => {
+      const frame = jpeg.lastIndexOf('ffc0', undefined, 'hex')
+      return Buffer.concat([jpeg.subarray(0, frame), Buffer.from([1, 2, 3]), jpeg.subarray(frame)])
+    },
+    'a truncated end': (jpeg) => jpeg.subarray(0, -10),
+  }
+
+  test.each(Object.entries(defects))('measures and resizes a JPEG with %s', async (_, damage) => {
+    const bytes = damage(Buffer.from(await photo(400, 200)))
+    await expect(sharp(bytes).toBuffer()).rejects.toThrow(/jpeg/i)
+    expect(readImageSize(bytes)).toEqual({ width: 200, height: 400 })
+    expect(await sharp(await scaler.scale(bytes, 100)).metadata()).toMatchObject({
+      format: 'webp',
+      width: 100,
+    })
+  })
+
+  test('rejects a truncated PNG', async () => {
+    const png = await sharp(await photo(400, 200))
+      .png()
+      .toBuffer()
+    await expect(scaler.scale(png.subarray(0, png.length / 2), 100)).rejects.toThrow(/png/i)
   })
 
   test('never enlarges an image', async () => {
