@@ -5,6 +5,7 @@
 
 import { parseUrl, unescapeHtml } from '../../kernel/text.ts'
 import { withPlainTextMath } from './math/readable-math.ts'
+import { withPlainTextScripts } from './superscripts.ts'
 
 const voidTags = new Set(['br', 'hr', 'img', 'source', 'wbr', 'col'])
 
@@ -95,8 +96,7 @@ const irregularSpace = /\s{2,}|[^\S ]/g
 /** The text without markup, on one line. */
 export function plainText(html: string): string {
   return unescapeHtml(
-    withPlainTextMath(html)
-      .replace(footnotePattern, '')
+    withPlainTextScripts(withPlainTextMath(html).replace(footnotePattern, ''))
       .replace(/<pre[\s\S]*?<\/pre>/g, ' ')
       .replace(/<\/?(?:p|li|h\d|div|td|th|dt|dd|br|blockquote)[^>]*>/g, ' ')
       .replace(/<[^>]*>/g, ''),
@@ -105,15 +105,36 @@ export function plainText(html: string): string {
     .trim()
 }
 
+/**
+ * Removes what would mislead or spoil without its formatting: struck-out text, ruby annotations, and all but the
+ * summary of a collapsed `<details>`.
+ */
+export function omitFromPreview(html: string): string {
+  let kept = ''
+  let from = 0
+  const open: { readonly isOmitted: boolean; readonly isSummaryOmitted: boolean }[] = []
+  const tags = html.matchAll(/<(\/?)(del|s|rt|rp|details|summary)(?: [^>]*)?>/g)
+  for (const { 0: tag, 1: slash, 2: name, index } of tags) {
+    const { isOmitted = false, isSummaryOmitted = false } = open.at(-1) ?? {}
+    const isBlock = name === 'details' || name === 'summary'
+    if (!isOmitted) kept += html.slice(from, index) + (isBlock ? ' ' : '')
+    from = index + tag.length
+    if (slash === '/') open.pop()
+    else if (name === 'summary') open.push({ isOmitted: isSummaryOmitted, isSummaryOmitted })
+    else if (name === 'details') {
+      const isExpanded = / open\b/.test(tag.replace(/"[^"]*"/g, ''))
+      open.push({ isOmitted: isOmitted || !isExpanded, isSummaryOmitted: isOmitted })
+    } else open.push({ isOmitted: true, isSummaryOmitted: true })
+  }
+  return kept + html.slice(from)
+}
+
 /** The text of the first paragraphs, without headings and code; where there is no paragraph, all text. */
 export function leadText(html: string): string {
-  const paragraphs =
-    html
-      .slice(0, 40_000)
-      .replace(footnotePattern, '')
-      .match(/<p>[\s\S]*?<\/p>/g) ?? []
+  const start = omitFromPreview(html).slice(0, 40_000)
+  const paragraphs = start.replace(footnotePattern, '').match(/<p>(?!\s*<\/p>)[\s\S]*?<\/p>/g) ?? []
   const text = plainText(paragraphs.slice(0, 4).join(' '))
-  return text === '' ? plainText(html.slice(0, 40_000)) : text
+  return text === '' ? plainText(start) : text
 }
 
 /** The first words, at most `charsMax` characters. */

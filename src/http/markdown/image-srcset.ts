@@ -21,7 +21,7 @@ export function resizedImagePath(path: string, width: ImageWidth): string {
 }
 
 /** A 1,200 px JPEG, for clients without WebP, such as Outlook. @param path - the original's path or URL. */
-function portableImagePath(path: string): string {
+export function portableImagePath(path: string): string {
   return `${resizedImagePath(path, 1_200)}?format=jpeg`
 }
 

@@ -178,7 +178,11 @@ interface PostOverview {
   readonly minutes: number
 }
 
-const lettersOnly = (text: string): string => text.toLowerCase().replace(/[^\p{L}\p{N}]+/gu, '')
+const lettersOnly = (text: string): string =>
+  text
+    .normalize('NFKC')
+    .toLowerCase()
+    .replace(/[^\p{L}\p{N}]+/gu, '')
 
 function buildOverview(html: string, summary: string): PostOverview {
   const text = plainText(html)

@@ -8,6 +8,7 @@
 import { DomHandler, Parser } from 'htmlparser2'
 
 import { escapeHtml } from '../../../kernel/text.ts'
+import { toScriptCharacters } from '../superscripts.ts'
 
 type Node = DomHandler['root']['children'][number]
 
@@ -93,6 +94,8 @@ function renderMathNode(node: Node, depth: number): string {
       const script = part(1)
       const accent = accents.get(script.trim())
       const text = part(0)
+      // An extensible arrow has a space above it, which sets its length.
+      if (script.trim() === '') return text.trim()
       if (accent !== undefined)
         return /^\p{L}$/u.test(text) ? text + accent : `(${text})${script.trim()}`
       return decoration.test(script) ? grouped(text) : `${text}<sup>${script}</sup>`
@@ -116,7 +119,8 @@ function renderMathNode(node: Node, depth: number): string {
     case 'mtr':
       return renderRow(parts, depth)
     case 'mspace':
-      return ' '
+      // Temml puts an empty one after each upright letter.
+      return Object.keys(node.attribs).length === 0 ? '' : ' '
     case 'mtext':
       return renderMathNodes(node.children, depth)
     case 'semantics':
@@ -187,13 +191,24 @@ const unrendered = /<code class="tex"[^>]*>[^<]*<\/code>|<math[\s>][^]*/g
 /** The escaped TeX of a rendered formula. */
 const extractTex = (math: string): string => /<annotation [^>]*>([^<]*)/.exec(math)?.[1] ?? ''
 
+/** As `withReadableMath`, but writes chemical formulas and units in their usual form: `H₂O`, `mol⁻¹`. */
+function withChemicalScripts(math: string): string {
+  const html = withReadableMath(math)
+  if (!/\\(?:ce|pu)\b/.test(extractTex(math))) return html
+  return html.replace(
+    /<(su[pb])>([^<]*)<\/\1>/g,
+    (script, name: string, text: string) =>
+      toScriptCharacters(name, text.replaceAll(' ', '')) ?? script,
+  )
+}
+
 /** Converts rendered formulas to text such as `x^2 + y`, or else to an ellipsis, for excerpts and the table of contents. */
 export function withPlainTextMath(html: string): string {
   const converted = html.replace(formula, (math, at: number) => {
     if (unreadableLayout.test(math)) return '…'
     const separator = (neighbour: number): string =>
       math.includes('<mfrac') && /[\p{L}\p{N}]/u.test(html.charAt(neighbour)) ? ' ' : ''
-    return (separator(at - 1) + withReadableMath(math) + separator(at + math.length))
+    return (separator(at - 1) + withChemicalScripts(math) + separator(at + math.length))
       .replace(/<\/su[pb]>(?=[\p{L}\p{N}])/gu, '$& ')
       .replace(/<su([pb])>([^<]*)<\/su\1>/g, (_match, kind: string, text: string) =>
         /^[′″‴]+$/.test(text) ? text : (kind === 'p' ? '^' : '_') + grouped(text),

@@ -71,3 +71,28 @@ describe('headings and excerpts', () => {
     expect(excerpt('short', 9)).toBe('short')
   })
 })
+
+test.each([
+  ['Meet on ~~Monday~~ Friday.', 'Meet on Friday.'],
+  ['<strike>A <s>b</s> c</strike> D', 'D'],
+  [`${'~~Wrong.~~\n\n'.repeat(4)}## Update\n\nRight.`, 'Right.'],
+  [
+    'Guess.\n\n<details><summary>Hint</summary>\n\nThe butler.\n\n</details>\n\nDone.',
+    'Guess. Done.',
+  ],
+  ['<details><summary>A</summary><details open><summary>B</summary>C</details>D</details>', 'A'],
+  ['<details open><summary>Hint</summary>Shown</details>', 'Hint Shown'],
+  ['<ruby>東<rp>(</rp><rt>ひがし</rt><rp>)</rp></ruby>へ', '東へ'],
+  ['2<sup>16</sup> m s<sup>-1</sup> of CO<sub>2</sub>', '2¹⁶ m s⁻¹ of CO₂'],
+  [
+    '2<sup>*n*</sup>, 2<sup>n+1</sup>, 10<sup>0.5</sup>, x<sub>i</sub>y',
+    '2^n, 2^(n+1), 10^(0.5), x_(i)y',
+  ],
+  ['2<sup>2<sup>3</sup></sup>', '2^(2³)'],
+  [
+    'The 4<sup>th</sup> Acme<sup>®</sup> fair <sub>small print</sub>',
+    'The 4th Acme® fair small print',
+  ],
+])('the excerpt of %j is %j', (markdown, text) => {
+  expect(leadText(renderPostMarkdown(markdown))).toBe(text)
+})

@@ -304,6 +304,11 @@ test.each([
 })
 
 test.each([
+  [r`$\ce{C2H5OH}$`, 'C₂H₅OH'],
+  [r`$\ce{H2CO3 -> 2H+ + CO3^2-}$`, 'H₂CO₃ → 2 H⁺ + CO₃²⁻'],
+  [r`$\ce{^{235}U}$`, '²³⁵U'],
+  [r`$\pu{8 mol-1}$`, '8 mol⁻¹'],
+  [r`$\mathrm{d}x$`, 'dx'],
   [r`$x^2y$`, 'x^2 y'],
   [r`$\sqrt{2}x$`, '√2 x'],
   [r`$a \bmod b$`, 'a mod b'],
