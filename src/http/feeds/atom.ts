@@ -26,7 +26,7 @@ export function feedHeaders(contentType: string, isEmpty: boolean = false): Reco
     // Allow browser-based feed readers and widgets.
     'access-control-allow-origin': '*',
     'cache-control': isEmpty
-      ? 'public, max-age=1, must-revalidate'
+      ? 'public, max-age=1, must-revalidate, stale-if-error=0'
       : 'public, max-age=300, stale-while-revalidate=300, stale-if-error=86400',
   }
 }

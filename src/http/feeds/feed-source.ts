@@ -11,6 +11,7 @@ import { rebase } from '../markdown/html-fragments.ts'
 import { sha256, isId } from '../../kernel/ids.ts'
 import type { AnyListing, ListingPage, PostView } from '../../store/blog/blog.ts'
 import type { LayoutData } from '../page-data/layout-data.ts'
+import { getModifiedAt } from '../page-data/modified-at.ts'
 import { getPostLanguage } from '../page-data/related-posts.ts'
 import { withPortableImages } from '../markdown/image-srcset.ts'
 import { postPath } from '../urls/links.ts'
@@ -179,7 +180,7 @@ async function toEntry(
     home: post.home,
     title: post.title,
     publishedAt: post.publishedAt ?? post.updatedAt,
-    updatedAt: post.updatedAt,
+    updatedAt: getModifiedAt(post),
     author: unquoteByline(post.author),
     tags: post.tags.map((key) => ({ key, name: tagName(post, key) })),
     summary: localiseDescription(locale, rendered),
@@ -227,7 +228,7 @@ export async function readFeed(
     url: web.links.absolute(at.path),
     selfUrl: web.links.absolute(at.self),
     cover: cover === undefined ? undefined : web.links.absolute(cover),
-    updatedAt: latestTimestamp(entries.flatMap((entry) => [entry.updatedAt, entry.publishedAt])),
+    updatedAt: latestTimestamp(entries.map((entry) => entry.updatedAt)),
     entries,
     dependsOn: [
       name.kind === 'tag' ? `listing:${label}` : 'listing:all',

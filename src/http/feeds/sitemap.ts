@@ -7,20 +7,21 @@
 
 import { ignoreUnsettled } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
-import type { PostEntry } from '../../store/blog/blog.ts'
+import type { PostEntry, PostView } from '../../store/blog/blog.ts'
 import type { Page } from '../cache/cached-page.ts'
 import { isoSeconds } from '../i18n/locale.ts'
 import { monthPath, pagePath, postPath, tagPath } from '../urls/links.ts'
 import { monthDependencies } from '../pages/archive.tsx'
 import { missingPage } from '../pages/error-pages.tsx'
 import type { LayoutData } from '../page-data/layout-data.ts'
+import { getModifiedAt } from '../page-data/modified-at.ts'
 import { getHomePageSize } from '../themes/themes.ts'
 import type { AppContext } from '../context/app-context.ts'
 import { feedHeaders } from './atom.ts'
 import { xmlText as x } from './feed-source.ts'
 import { compareText } from '../../kernel/text.ts'
 
-type StaticPage = Pick<PostEntry, 'id' | 'slug' | 'kind' | 'updatedAt'>
+type StaticPage = Pick<PostView, 'id' | 'slug' | 'kind' | 'updatedAt' | 'publishedAt'>
 
 interface StaticPages {
   readonly pages: readonly StaticPage[]
@@ -42,8 +43,8 @@ async function listStaticPages({ blog: { listings } }: AppContext): Promise<Stat
     const result = await listings
       .query({ kind: 'page', limit: limits.apiLimitMax, cursor })
       .catch(ignoreUnsettled)
-    for (const { id, slug, kind, updatedAt } of result?.posts ?? [])
-      pages.set(id, { id, slug, kind, updatedAt })
+    for (const { id, slug, kind, updatedAt, publishedAt } of result?.posts ?? [])
+      pages.set(id, { id, slug, kind, updatedAt, publishedAt })
     isIncomplete ||= result?.isIncomplete ?? true
     cursor = result?.next ?? undefined
   } while (cursor !== undefined)
@@ -153,7 +154,7 @@ async function listSiteUrls(web: AppContext) {
   ])
   const nextMs = Math.min(layout.nextPublicationMs ?? Infinity, nextPublicationMs)
   const isEmpty = newest.length === 0
-  const [changed] = newest.map(({ updatedAt }) => updatedAt).toSorted((a, b) => (a > b ? -1 : 1))
+  const [changed] = newest.map(getModifiedAt).toSorted((a, b) => (a > b ? -1 : 1))
   const paths = [
     ...(isEmpty ? [] : ['/archive', '/tags']),
     ...(settings.about === '' && settings.colophon === '' ? [] : ['/about']),
@@ -166,7 +167,7 @@ async function listSiteUrls(web: AppContext) {
   ]
   const addresses: readonly SitemapUrl[] = [
     { path: '/', changed },
-    ...pages.map((page) => ({ path: postPath(page), changed: page.updatedAt })),
+    ...pages.map((page) => ({ path: postPath(page), changed: getModifiedAt(page) })),
     ...paths.map((path) => ({ path })),
   ]
   return {
@@ -257,7 +258,7 @@ export async function yearSitemap(web: AppContext, year: string, file: number): 
   const addresses: SitemapUrl[] = []
   for (const range of ranges) {
     for (const post of await readPageRange(web, timeZone, range)) {
-      addresses.push({ path: postPath(post), changed: post.updatedAt })
+      addresses.push({ path: postPath(post), changed: getModifiedAt(post) })
     }
   }
   return xmlPage(layout, urlSet(web, addresses.slice(0, urlsMax)), [

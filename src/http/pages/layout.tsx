@@ -26,6 +26,7 @@ import {
 import { createEnglishLocale, withLocale, useMessages, type Locale } from '../i18n/locale.ts'
 import { isRightToLeft, english, type Messages } from '../i18n/messages.ts'
 import { Sidebar } from './sidebar.tsx'
+import { toPreviewImage } from './preview-image.ts'
 
 /** The built-in navigation entries. */
 const sections = ['archive', 'tags', 'about', 'subscribe', 'search'] as const
@@ -248,7 +249,7 @@ function renderBody(
 function cacheControl(isShared: boolean, isBrief: boolean, staleSeconds: number): string {
   if (!isShared) return 'private, no-store'
   // Missing content may only be temporarily unreadable.
-  if (isBrief) return 'public, max-age=1, must-revalidate'
+  if (isBrief) return 'public, max-age=1, must-revalidate, stale-if-error=0'
   return `public, max-age=0, stale-while-revalidate=${staleSeconds}, stale-if-error=86400`
 }
 
@@ -430,7 +431,8 @@ function socialMetaTags(
   const { article, canonical, language = layout.settings.language } = head
   const { title: site, look } = layout.settings
   const card = normaliseLocalPath(look.card ?? '')
-  const image = head.image ?? (card === undefined ? undefined : web.links.absolute(card))
+  const image =
+    head.image ?? (card === undefined ? undefined : toPreviewImage(card, web.links.absolute('/')))
   return [
     property('og:site_name', site),
     property('og:title', head.title ?? site),

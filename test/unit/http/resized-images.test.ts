@@ -188,3 +188,35 @@ function openWithoutScaler(app: TestApp): TestApp {
   other.blog.beginWith(app.blog)
   return other
 }
+
+describe('og:image', () => {
+  const findImage = (html: string) => /property="og:image" content="([^"]*)"/.exec(html)?.[1]
+
+  test.each([
+    '![](/chart.SVG?v=2)',
+    '![](https://other.example/a.avif)',
+    '![](https://other.example/uml/svg/abc)',
+    '![](data:image/png;base64,AAAA)',
+    '<details><summary>Solution</summary><img src="/solved.png"></details>',
+  ])('skips %s', async (first) => {
+    const html = await postWith(openTestApp(), `${first}\n\n![](/harbour.jpg)`)
+    expect(findImage(html)).toBe('https://blog.example/harbour.jpg')
+  })
+
+  test.each(['webp', 'avif'])('is a JPEG version of a small %s upload', async (extension) => {
+    const app = openTestApp({ pictures: scaler() })
+    const hash = await upload(app, png)
+    const url = findImage(await postWith(app, `![](/media/${hash}/a.${extension})`))
+    expect((await app.get(url ?? '')).headers.get('content-type')).toBe('image/jpeg')
+  })
+
+  test.each([
+    ['/card.png', 'https://blog.example/card.png'],
+    ['/card.svg', undefined],
+  ])('of a post with only an SVG, on a site with %s, is %s', async (card, expected) => {
+    const app = openTestApp()
+    const { look } = await app.blog.settings()
+    await app.blog.changeSettings({ look: { ...look, card } }, 'ann')
+    expect(findImage(await postWith(app, '![](/chart.svg)'))).toBe(expected)
+  })
+})
