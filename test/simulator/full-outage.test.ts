@@ -91,7 +91,7 @@ test('serves stale pages, returns 503 for writes, preserves form input and recov
     expect([path, response.status]).toEqual([path, 200])
     expect(text).toContain(path === '/archive' || path === '/tags' ? 'story' : 'Seen before')
     if (!path.startsWith('/feed')) expect(text).toContain('a cached copy')
-    expect(response.headers.get('cache-control')).toBe('no-cache')
+    expect(response.headers.get('cache-control')).toBe('private, no-cache')
     const etag = response.headers.get('etag') ?? ''
     const again = await server.fetch(path, { headers: { 'if-none-match': etag } })
     expect([path, again.status]).toEqual([path, 304])

@@ -44,6 +44,7 @@ export function openTestApp(
   options: {
     publicUrl?: string
     trustProxy?: number
+    sharedCacheSeconds?: number
     sendsMail?: boolean
     sendLetter?: NonNullable<AppDeps['sendLetter']>
     setup?: SetupOffer
@@ -79,6 +80,7 @@ export function openTestApp(
     config: {
       publicUrl: options.publicUrl ?? 'https://blog.example',
       trustProxy: options.trustProxy ?? 0,
+      sharedCacheSeconds: options.sharedCacheSeconds ?? 0,
       secret: testSecret,
       sendsMail: options.sendsMail ?? false,
       ...(options.setup === undefined ? {} : { setup: options.setup }),

@@ -236,7 +236,7 @@ async function addComment(
     status: comment.status === 'approved' ? 201 : 202,
     headers: {
       location: web.links.absolute(`/api/comments/${comment.id}`),
-      'cache-control': 'no-store',
+      'cache-control': 'private, no-store',
     },
   }
 }

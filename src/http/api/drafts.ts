@@ -204,7 +204,7 @@ export const draftEndpoints: readonly Endpoint[] = [
       const author = resolveAuthor(caller, query.author)
       const versions = query.versions?.split('.') ?? (await listVersionIds(web, id, author))
       await web.blog.drafts.settle(id, author, versions, writeTuning(query))
-      return new Response(null, { status: 204, headers: { 'cache-control': 'no-store' } })
+      return new Response(null, { status: 204, headers: { 'cache-control': 'private, no-store' } })
     },
   }),
 ]

@@ -239,7 +239,9 @@ function requireValidBody<T>(result: z.ZodSafeParseResult<T>): T {
 /** Anonymous responses are publicly cacheable; authenticated ones are private. */
 export function cacheHeaders(caller: Caller | undefined): Record<string, string> {
   return {
-    'cache-control': caller ? 'private, no-store' : 'public, max-age=0, must-revalidate',
+    'cache-control': caller
+      ? 'private, no-store'
+      : 'public, max-age=0, must-revalidate, stale-if-error=0',
     vary: 'authorization, accept-encoding, prefer',
     // Allowing cross-origin reads is safe: the data is public, and the API ignores cookies.
     ...(caller ? {} : corsHeaders),

@@ -121,7 +121,7 @@ export const tokenEndpoints: readonly Endpoint[] = [
     async run({ web, param, query }) {
       if (!(await web.blog.tokens.revoke(param('id'), writeTuning(query))))
         throw new WebError('BLOG_NOT_FOUND')
-      return new Response(null, { status: 204, headers: { 'cache-control': 'no-store' } })
+      return new Response(null, { status: 204, headers: { 'cache-control': 'private, no-store' } })
     },
   }),
 ]

@@ -116,7 +116,7 @@ export const webhookEndpoints: readonly Endpoint[] = [
     statuses: { 204: 'The webhook was deleted.' },
     async run({ web, id }) {
       if (!(await web.blog.webhooks.delete(id()))) throw new WebError('BLOG_NOT_FOUND')
-      return new Response(null, { status: 204, headers: { 'cache-control': 'no-store' } })
+      return new Response(null, { status: 204, headers: { 'cache-control': 'private, no-store' } })
     },
   }),
   endpoint({

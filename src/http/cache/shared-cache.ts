@@ -21,7 +21,8 @@ function buildCacheControl(header: string | null | undefined, seconds: number): 
       ? `${name}=${Math.min(Number(value), seconds)}`
       : directive
   })
-  return [...bounded, `s-maxage=${seconds}`].join(', ')
+  // Without this directive, CloudFront serves expired responses for as long as the origin is down.
+  return [...bounded, 'stale-if-error=0', `s-maxage=${seconds}`].join(', ')
 }
 
 /** `Vary` stops a cache that has no rule for Ringpost's cookies from serving the public page to a signed-in user. */

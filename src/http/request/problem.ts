@@ -10,6 +10,7 @@ import {
 } from '../../kernel/errors.ts'
 import type { Fault, Reason } from '../../kernel/faults.ts'
 import type { Log } from '../../kernel/ports.ts'
+import { SearchUnavailableError } from '../../search/search-thread.ts'
 import type { Env } from './env.ts'
 
 interface ProblemType {
@@ -123,7 +124,7 @@ export function describeError(error: unknown): {
   const detail = code === 'BLOG_INTERNAL' ? '' : (error as Error).message
   const problem: Problem = {
     type: `urn:ringpost:problem:${code.slice('BLOG_'.length).toLowerCase().replaceAll('_', '-')}`,
-    title: problemType.title,
+    title: error instanceof SearchUnavailableError ? 'Search is unavailable' : problemType.title,
     status: problemType.status,
     code,
     ...(detail === '' ? {} : { detail }),
@@ -167,7 +168,7 @@ export function problemResponse(
     status: problem.status,
     headers: {
       'content-type': 'application/problem+json',
-      'cache-control': 'no-store',
+      'cache-control': 'private, no-store',
       ...headers,
     },
   })

@@ -20,6 +20,8 @@ export function contentHash(text: string): ContentHash {
 const commonHeaders: Readonly<Record<string, string>> = {
   // defence: nosniff
   'x-content-type-options': 'nosniff',
+  // CDNs apply their own default lifetime to a response without this header.
+  'cache-control': 'private, no-cache',
   'referrer-policy': 'strict-origin-when-cross-origin',
   'cross-origin-opener-policy': 'same-origin',
   'permissions-policy': 'camera=(), geolocation=(), microphone=(), interest-cohort=()',

@@ -304,6 +304,6 @@ export function handleStampRequest(web: AppContext, c: Context<Env>): Response {
   const { secret } = web.config
   const postId = requireFound(verifyTicket(c.req.query('ticket') ?? '', secret))
   return new Response(createFormStamp(postId, web.clock.nowMs(), secret), {
-    headers: { 'content-type': 'text/plain; charset=utf-8', 'cache-control': 'no-store' },
+    headers: { 'content-type': 'text/plain; charset=utf-8', 'cache-control': 'private, no-store' },
   })
 }

@@ -10,7 +10,7 @@ import type { AppContext } from '../context/app-context.ts'
 import type { BlogHealth } from '../../store/blog/blog.ts'
 import type { Env } from '../request/env.ts'
 
-const noStore = { 'cache-control': 'no-store' }
+const noStore = { 'cache-control': 'private, no-store' }
 
 function sendAsset(asset: Asset, accept: string, ifNoneMatch: string | undefined): Response {
   const [, tag = ''] = asset.path.split('.')

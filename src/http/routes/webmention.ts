@@ -40,7 +40,7 @@ function textResponse(
   text: string,
   headers: Readonly<Record<string, string>> = {},
 ) {
-  const type = { 'content-type': 'text/plain; charset=utf-8', 'cache-control': 'no-store' }
+  const type = { 'content-type': 'text/plain; charset=utf-8', 'cache-control': 'private, no-store' }
   return new Response(`${text}\n`, { status, headers: { ...type, ...headers } })
 }
 

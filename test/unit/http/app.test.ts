@@ -209,7 +209,9 @@ describe('store failures', () => {
     const missing = await app.get('/posts/later')
     expect(missing.status).toBe(404)
     // Downstream caches must not serve it stale either.
-    expect(missing.headers.get('cache-control')).toBe('public, max-age=1, must-revalidate')
+    expect(missing.headers.get('cache-control')).toBe(
+      'public, max-age=1, must-revalidate, stale-if-error=0',
+    )
     // Simulate a write on another server, which emits no local event.
     const emitChange = app.blog.change.bind(app.blog)
     app.blog.change = () => undefined

@@ -158,7 +158,10 @@ test('an edited comment is checked again and unpublished if it is spam', async (
 describe('the form timestamp', () => {
   test('is served with no-store', async () => {
     const response = await fetchStamp()
-    expect([response.status, response.headers.get('cache-control')]).toEqual([200, 'no-store'])
+    expect([response.status, response.headers.get('cache-control')]).toEqual([
+      200,
+      'private, no-store',
+    ])
     expect(response.headers.get('content-type')).toBe('text/plain; charset=utf-8')
   })
 

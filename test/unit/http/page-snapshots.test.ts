@@ -70,7 +70,7 @@ describe('a server restarted during a store outage', () => {
     const after = await startDuringOutage()
     const response = await after.get('/')
     expect([response.status, response.headers.get('ringpost-stale')]).toEqual([200, '1'])
-    expect(response.headers.get('cache-control')).toBe('no-cache')
+    expect(response.headers.get('cache-control')).toBe('private, no-cache')
     const text = await response.text()
     const notice = /<p class="notice away" role="status">([^<]*)<\/p>/.exec(text)
     expect(notice?.[1]).toMatch(

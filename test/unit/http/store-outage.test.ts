@@ -109,7 +109,7 @@ describe.each([
       expect(response.status).toBe(503)
       expect(response.headers.get('content-type')).toBe('application/problem+json')
       expect(response.headers.get('retry-after')).toBe('5')
-      expect(response.headers.get('cache-control')).toBe('no-store')
+      expect(response.headers.get('cache-control')).toBe('private, no-store')
     },
   )
 
@@ -119,7 +119,7 @@ describe.each([
     app.clock.advance(pageStaleMs)
     const response = await app.get('/feed.atom')
     expect([response.status, response.headers.get('ringpost-stale')]).toEqual([200, '1'])
-    expect(response.headers.get('cache-control')).toBe('no-cache')
+    expect(response.headers.get('cache-control')).toBe('private, no-cache')
     expect(await response.text()).toBe(before)
   })
 
@@ -187,12 +187,14 @@ describe('unreadable layout data', () => {
     app.blog.failing.set('listings.tags', outage)
     const half = await app.get('/posts/short')
     expect(half.status).toBe(200)
-    expect(half.headers.get('cache-control')).toBe('public, max-age=1, must-revalidate')
+    expect(half.headers.get('cache-control')).toBe(
+      'public, max-age=1, must-revalidate, stale-if-error=0',
+    )
     app.blog.failing.delete('listings.tags')
     app.clock.advance(limits.missingPageFreshMs)
     const whole = await app.get('/posts/short')
     expect(await whole.text()).toContain('Ring of Keys')
-    expect(whole.headers.get('cache-control')).toContain('stale-if-error')
+    expect(whole.headers.get('cache-control')).toContain('stale-if-error=86400')
   })
 
   test('causes a 503 while its settings are unknown', async () => {
@@ -206,7 +208,7 @@ describe('unreadable layout data', () => {
     app.clock.advance(pageStaleMs)
     const page = await app.get('/posts/short')
     expect(await page.text()).toContain('Ring of Keys')
-    expect(page.headers.get('cache-control')).toContain('stale-if-error')
+    expect(page.headers.get('cache-control')).toContain('stale-if-error=86400')
   })
 })
 
@@ -233,7 +235,9 @@ describe('an empty blog', () => {
       const empty = openTestApp()
       const before = await empty.get(path)
       expect(before.status).toBe(200)
-      expect(before.headers.get('cache-control')).toBe('public, max-age=1, must-revalidate')
+      expect(before.headers.get('cache-control')).toBe(
+        'public, max-age=1, must-revalidate, stale-if-error=0',
+      )
       // Simulate a write by another process, which emits no local event.
       empty.blog.change = () => undefined
       await fillSampleBlog(empty.blog)

@@ -76,7 +76,7 @@ export function reply(
   status = 200,
   headers: Readonly<Record<string, string>> = {},
 ): Response {
-  const all = { 'cache-control': 'no-store', ...headers }
+  const all = { 'cache-control': 'private, no-store', ...headers }
   if (value === undefined) return new Response(null, { status, headers: all })
   const jsonHeaders = { 'content-type': 'application/json', ...all }
   return new Response(JSON.stringify(value), { status, headers: jsonHeaders })

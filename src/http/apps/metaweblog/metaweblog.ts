@@ -144,7 +144,7 @@ async function dispatch(web: AppContext, body: Buffer): Promise<string> {
 }
 
 function xmlResponse(xml: string, type: string): Response {
-  const headers = { 'content-type': `${type}; charset=utf-8`, 'cache-control': 'no-store' }
+  const headers = { 'content-type': `${type}; charset=utf-8`, 'cache-control': 'private, no-store' }
   return new Response(`<?xml version="1.0" encoding="UTF-8"?>\n${xml}\n`, { headers })
 }
 

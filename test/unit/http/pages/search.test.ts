@@ -256,7 +256,7 @@ describe('/search', () => {
     expect(response.headers.get('cache-control')).toContain('no-store')
     expect(await fixture.api('?q=otter')).toMatchObject({
       status: 503,
-      json: { code: 'BLOG_OVERLOADED' },
+      json: { code: 'BLOG_OVERLOADED', title: 'Search is unavailable' },
     })
   })
 
