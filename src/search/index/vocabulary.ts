@@ -24,6 +24,8 @@ export class Vocabulary {
   readonly #terms = new Map<string, number>()
   readonly #byPrefix = new Map<string, number[]>()
   readonly #byLength: { readonly terms: number[]; readonly letters: number[] }[] = []
+  /** The words for `findByPattern`, one on each line, because one string is much faster to scan than many. */
+  #scanned = { lines: '', terms: 0 }
 
   /** How the terms that have accents are written, for stemming. */
   readonly spellings: Map<number, readonly string[]>
@@ -51,7 +53,7 @@ export class Vocabulary {
     samePrefix.push(term)
     this.#byPrefix.set(prefixKey(word), samePrefix)
     this.#terms.set(word, term)
-    if (word.startsWith(namePartMark) || threeDigits.test(word)) return term
+    if (!isOrdinaryWord(word)) return term
     const sameLength = (this.#byLength[word.length] ??= { terms: [], letters: [] })
     sameLength.terms.push(term)
     sameLength.letters.push(letterMask(word))
@@ -70,13 +72,15 @@ export class Vocabulary {
     return terms.filter((term) => this.word(term).startsWith(start) && this.word(term) !== start)
   }
 
-  /** Scans all words. */
-  findByPattern(pattern: RegExp): readonly number[] {
-    const found: number[] = []
-    for (let term = 0; term < this.words.length; term++) {
-      if (pattern.test(this.word(term))) found.push(term)
-    }
-    return found
+  /** Scans the words, except codes and parts of names. */
+  findByPattern({ source }: RegExp): readonly number[] {
+    const added = this.words.slice(this.#scanned.terms).filter(isOrdinaryWord)
+    const lines = this.#scanned.lines + added.map((word) => `${word}\n`).join('')
+    this.#scanned = { lines, terms: this.words.length }
+    const matches = lines.matchAll(new RegExp(`(?:${source}).*`, 'gmu'))
+    return Array.from(matches, ({ 0: rest, index }) =>
+      this.find(lines.slice(lines.lastIndexOf('\n', index) + 1, index + rest.length)),
+    ).filter((term) => term !== undefined)
   }
 
   /**
@@ -110,6 +114,9 @@ const spellingsMax = 8
  * Words with three digits are over two edits from any fuzzy query. In release notes, most words are such commit ids.
  */
 const threeDigits = /\d\D*\d\D*\d/
+
+const isOrdinaryWord = (word: string): boolean =>
+  !word.startsWith(namePartMark) && !threeDigits.test(word)
 
 const maskBits = 26
 

@@ -101,3 +101,10 @@ test('any text can be stemmed, parsed as a query and stripped of formulas', () =
     ),
   )
 })
+
+test('a prefixed form is found if it is indexed after the first search', () => {
+  const { find, put } = createTestEngine(searchable('a', { text: 'dijual', language: 'id' }))
+  expect(find('jual').ids).toEqual(['a'])
+  put(searchable('b', { text: 'menjual', language: 'id' }))
+  expect(find('jual').ids).toEqual(['a', 'b'])
+})
