@@ -8,7 +8,7 @@ test('feeds, sitemaps and structured data give no time before a scheduled public
   const input = { status: 'published', publishedAt, tags: ['boats'], author: 'Ann' } as const
   await app.blog.posts.create({ ...input, title: 'Regatta' }, { by: 'ann' })
   await app.blog.posts.create({ ...input, title: 'Rules', kind: 'page' }, { by: 'ann' })
-  await app.clock.advance(120_000)
+  app.clock.advance(120_000)
   for (const path of [
     ...['/feed.atom', '/feed.json', '/tags/boats/feed.atom', '/authors/ann/feed.json'],
     ...['/posts/regatta', '/pages/rules', '/posts/regatta/comments.atom'],
