@@ -2,7 +2,7 @@
 
 import { fold } from '../../kernel/text.ts'
 import { escapeRegExp, type HighlightTerms } from '../query/passages.ts'
-import type { QueryTerm } from '../query/parse-query.ts'
+import type { QueryTerm } from '../query/query-term.ts'
 import type { SpacingVariant } from '../query/spacing.ts'
 import { buildFormPattern, listStems, stemPrefix } from '../text/stems.ts'
 import { namePartMark, tokens, type Token } from '../text/tokens.ts'

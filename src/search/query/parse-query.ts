@@ -2,6 +2,7 @@
 
 import { fold } from '../../kernel/text.ts'
 import { tokens, type Token } from '../text/tokens.ts'
+import { exactTerm, type QueryTerm } from './query-term.ts'
 import { listSpacingVariants, type SpacingVariant } from './spacing.ts'
 
 /** Further words of a query are ignored. */
@@ -19,17 +20,6 @@ export interface ParsedWord {
   readonly isStopWord: boolean
   /** A post matches the word if it has all terms of one of these. */
   readonly alternatives: readonly (readonly QueryTerm[])[]
-}
-
-/** A term of the query, and which other terms it matches. */
-export interface QueryTerm {
-  readonly term: string
-  /** The term with its accents. Undefined if other forms and parts of names do not match. */
-  readonly spelling: string | undefined
-  /** Whether longer words match. */
-  readonly isPrefix: boolean
-  /** The edit distance of the corrections to try if the term is rare. */
-  readonly typosMax: 0 | 1 | 2
 }
 
 /** Words in quotes, which must follow each other in the text. */
@@ -82,10 +72,6 @@ export function parseQuery(query: string): ParsedQuery {
     words.map(({ token }, at) => (inQuotes.has(at) ? undefined : token)),
   )
   return { words, phrases: phrases.filter(({ length }) => length > 1), spacingVariants }
-}
-
-export function exactTerm(term: string): QueryTerm {
-  return { term, spelling: undefined, isPrefix: false, typosMax: 0 }
 }
 
 function listAlternatives(token: Token, isQuoted: boolean): ParsedWord['alternatives'] {

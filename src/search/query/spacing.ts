@@ -8,7 +8,7 @@
  */
 
 import type { Token } from '../text/tokens.ts'
-import type { QueryTerm } from './parse-query.ts'
+import { exactTerm, type QueryTerm } from './query-term.ts'
 
 export interface SpacingVariant {
   /** The terms that must directly precede `last`. Empty if query words were joined. */
@@ -33,7 +33,7 @@ const isBoundary = (left: string, right: string): boolean =>
   !(/\p{N}$/u.test(left) && /^\p{N}/u.test(right)) && /^[\p{L}\p{N}]/u.test(right)
 
 function toQueryTerm({ term, spelling }: Word, isStemmed: boolean): QueryTerm {
-  return { term, spelling: isStemmed ? spelling : undefined, isPrefix: false, typosMax: 0 }
+  return { ...exactTerm(term), spelling: isStemmed ? spelling : undefined }
 }
 
 /** @returns undefined unless the token consists of letters and digits, in a script with spaces. */
@@ -93,7 +93,7 @@ function splitBigram(
   if (first === undefined || second === undefined) return []
   const bigram = next !== undefined && next.at < token.end ? next.parts[0] : undefined
   const isPrefix = bigram === undefined
-  const last = { term: bigram ?? second, spelling: undefined, isPrefix, typosMax: 0 } as const
+  const last = { ...exactTerm(bigram ?? second), isPrefix }
   return [{ leading: [first], last, queryWords: [queryWord] }]
 }
 
