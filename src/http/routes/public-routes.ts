@@ -47,6 +47,7 @@ import {
 import { SearchWaiters, handleSearch, openSearchDescription } from './search-routes.tsx'
 import { subscribeHandler, showSubscription, receiveSubscription } from './subscriptions.tsx'
 import { mentionHandler } from './webmention.ts'
+import { withRequestQuery } from '../cache/redirect-query.ts'
 
 type PageHandler<P extends string> = (c: Context<Env, P>, isPrivate: boolean) => Promise<Page>
 
@@ -137,7 +138,8 @@ async function handleHome(web: AppContext, c: Context<Env>): Promise<Response> {
   const old = parseLegacyIdQuery(pathname + search)
   if (old !== undefined) return web.pages.cached(() => aliasPage(web, [old], []))(c)
   if (isLegacyQuery(pathname + search)) {
-    return c.redirect(resolveLegacyQuery(searchParams, await loadTagAliases(web, search)), 301)
+    const target = resolveLegacyQuery(searchParams, await loadTagAliases(web, search))
+    return c.redirect(withRequestQuery(target, c.req.url), 301)
   }
   const number = pageNumber(c.req.url)
   try {

@@ -5,7 +5,8 @@
  *     /2017/12/old.html ─▶ alias? ─▶ /posts/…
  *                             └ none ─▶ legacy path (/rss.xml)? ends in a slug? parent path matches? ─▶ 404
  *
- * Invariant: every redirect leads to a path of this site.
+ * Invariants: every redirect leads to a path of this site. A guess that could mean another post is a 302, because
+ * browsers and search engines remember a 301.
  */
 
 import type { Context } from 'hono'
@@ -19,6 +20,8 @@ import {
   resolveLegacyQuery,
   classifySubresource,
   guessSlug,
+  contradictsPost,
+  listEquivalentPaths,
   resolveLanguagePath,
   resolveLegacyPath,
 } from '../urls/legacy-urls.ts'
@@ -31,6 +34,8 @@ import { WebError } from '../request/problem.ts'
 import type { AppContext } from '../context/app-context.ts'
 import type { Env } from '../request/env.ts'
 import { tryDecodeUri } from '../../kernel/text.ts'
+import { withRequestQuery } from '../cache/redirect-query.ts'
+import { ignoreStoreError } from '../../kernel/errors.ts'
 
 /** A longer path gets a 404 without a read. */
 const pathCharsMax = 1_024
@@ -52,13 +57,14 @@ export async function serveUnknown(
   if (isLegacyQuery(pathname + search)) {
     const isFront = pathname === '/index.php'
     if (isFront) return c.redirect(`/${search}`, 301)
-    return c.redirect(
-      resolveLegacyQuery(new URLSearchParams(search), await loadTagAliases(web, search)),
-      301,
+    const target = resolveLegacyQuery(
+      new URLSearchParams(search),
+      await loadTagAliases(web, search),
     )
+    return c.redirect(withRequestQuery(target, c.req.url), 301)
   }
   const file = await findImportedFile(web, path)
-  if (file !== undefined) return c.redirect(mediaPath(file), 301)
+  if (file !== undefined) return c.redirect(mediaPath(file) + search, 301)
   return web.pages.cached(() => resolveUnmatchedPath(web, path, pageNumber(c.req.url)))(c)
 }
 
@@ -90,7 +96,11 @@ async function resolveUnmatchedPath(web: AppContext, path: string, number: numbe
   if (legacyTarget !== undefined && legacyTarget !== path) {
     return redirectPage(legacyTarget, [...imported.dependsOn, 'settings'])
   }
-  const post = await guessPost(web, bare, imported)
+  const equivalent = await aliasPage(web, listEquivalentPaths(bare), imported.dependsOn)
+  if (equivalent.status !== 404) return equivalent
+  const post = await guessPost(web, bare, equivalent)
+  // The URL of an unpublished post must not lead to a namesake.
+  if (post.status !== 404 && (await web.blog.posts.byAlias(bare)).kind === 'hidden') return imported
   // Most unknown paths need no tags.
   if (post.status !== 404 || resolveLanguagePath(bare, () => true) === undefined) return post
   const { tags } = await web.layoutCache.loadOrThrow()
@@ -109,6 +119,8 @@ async function guessPost(web: AppContext, bare: string, imported: Page): Promise
   const page = parentPage.status === 404 ? await guessedPage(web, parent, parentPage) : parentPage
   if (page.status === 404 && !triesSlugFirst) return await guessedPage(web, bare, page)
   const location = page.headers['location']
+  // The last segment may be an attachment of the parent, or a post that was not imported.
+  if (location !== undefined && part === undefined) return { ...page, status: 302 }
   const isFeed = part === 'feed' && location?.startsWith('/posts/') === true
   return isFeed ? withHeaders(page, { location: `${location}/comments.atom` }) : page
 }
@@ -119,10 +131,14 @@ async function guessedPage(web: AppContext, path: string, missing: Page): Promis
   if (slug === undefined) return missing
   const resolution = await web.blog.posts.bySlug(slug)
   const dependsOn = [...missing.dependsOn, `slug:${slug}`]
-  if (resolution.kind === 'post') return redirectPage(postPath(resolution.post), dependsOn)
-  if (resolution.kind === 'moved') {
-    const target = postPath({ slug: resolution.slug, kind: resolution.kindOfPost })
-    return redirectPage(target, [...dependsOn, `slug:${resolution.slug}`])
-  }
-  return { ...missing, dependsOn }
+  if (resolution.kind !== 'post' && resolution.kind !== 'moved') return { ...missing, dependsOn }
+  const post =
+    resolution.kind === 'post'
+      ? resolution.post
+      : { slug: resolution.slug, kind: resolution.kindOfPost }
+  // A second post that wanted this slug got a number. A failed lookup does not rule one out.
+  const numbered = await web.blog.posts.bySlug(`${slug}-2`).catch(ignoreStoreError)
+  const isAmbiguous = numbered?.kind !== 'none' || contradictsPost(path, post)
+  const page = redirectPage(postPath(post), [...dependsOn, `slug:${post.slug}`, `slug:${slug}-2`])
+  return isAmbiguous ? { ...page, status: 302 } : page
 }

@@ -8,6 +8,8 @@
 import { isSlug } from '../../../buckets/names.ts'
 import { isLanguage } from '../../kernel/languages.ts'
 import { parseTagSegment, tagPath } from './links.ts'
+import { dayMs } from '../../kernel/time-zone.ts'
+import type { PostFields } from '../../../buckets/post-fields.ts'
 
 const legacyPathsByTarget: Readonly<Record<string, readonly string[]>> = {
   // WordPress, Jekyll, Blogger, Movable Type.
@@ -120,6 +122,8 @@ export function resolveLegacyQuery(
  */
 export function getParentPath(path: string): string | undefined {
   const parent = (subresourcePattern.exec(path) ?? /^(.+)\/[^/.]+$/.exec(path))?.[1]
+  // The home page of a language is not the parent of everything in that language.
+  if (/^[a-z]{2}(?:-[a-z]{2,4})?$/.test(parent ?? '') && isLanguage(parent ?? '')) return undefined
   return parent === undefined || reservedPrefixes.test(path.toLowerCase()) ? undefined : parent
 }
 
@@ -149,4 +153,26 @@ export function guessSlug(path: string): string | undefined {
   const last = (parts.at(-1) === 'index.html' ? parts.at(-2) : parts.at(-1)) ?? ''
   const slug = last.replace(pageEnding, '')
   return isSlug(slug) && !fileEnding.test(slug) ? slug : undefined
+}
+
+/** Static hosts serve one page at `name`, `name.html` and `name/index.html`. @returns the other form that may be an alias. */
+export function listEquivalentPaths(path: string): readonly string[] {
+  if (reservedPrefixes.test(path)) return []
+  if (path.endsWith('.html')) return [path.replace(/(?:\/index)?\.html$/, '')]
+  return fileEnding.test(path) ? [] : [`${path}.html`]
+}
+
+/** Whether a path has a date or a language prefix that is not known to be the post's. */
+export function contradictsPost(path: string, post: Partial<PostFields>): boolean {
+  const [, prefix = ''] = /^([a-z]{2})(?:-[a-z]{2,4})?\//.exec(path.toLowerCase()) ?? []
+  if (isLanguage(prefix) && prefix !== (post.language || 'en').split('-')[0]) return true
+  const [date] = /(?<=^|\/)(?:19|20)\d\d(?:[/-]\d\d?){0,2}(?=\/)/.exec(path) ?? []
+  if (date === undefined) return false
+  const start = date.replaceAll('/', '-').replace(/\b\d\b/g, '0$&')
+  const ms = Date.parse(post.publishedAt ?? '')
+  // The old site may have used any time zone.
+  return (
+    Number.isNaN(ms) ||
+    ![ms - dayMs, ms, ms + dayMs].some((at) => new Date(at).toISOString().startsWith(start))
+  )
 }

@@ -6,7 +6,7 @@
 import { contentTypeFromName } from '../../../buckets/media/file-types.ts'
 import { parseMediaId } from '../../../buckets/media/urls.ts'
 import type { Blog, PostLocator } from '../../store/blog/blog.ts'
-import { getParentPath, guessSlug, resolveLegacyPath } from './legacy-urls.ts'
+import { getParentPath, guessSlug, listEquivalentPaths, resolveLegacyPath } from './legacy-urls.ts'
 
 const builtInPath =
   /^(?:|index\.php|about|search|subscribe|robots\.txt|sitemap\.xml|feed\.(?:atom|rss|json)|(?:tags|archive|admin|api)(?:\/.*)?|(?:authors|preview)\/.+)$/i
@@ -16,10 +16,12 @@ function listLocators(path: string): readonly PostLocator[] {
   const [, name] = /^(?:posts|pages)\/([^/]+)$/.exec(path) ?? []
   if (name !== undefined) return [{ slug: name.toLowerCase() }, { alias: path }]
   const parent = getParentPath(path)
-  return [path, ...(parent === undefined ? [] : [parent])].flatMap((alias) => {
-    const slug = guessSlug(alias)
-    return slug === undefined ? [{ alias }] : [{ slug }, { alias }]
-  })
+  return [path, ...listEquivalentPaths(path), ...(parent === undefined ? [] : [parent])].flatMap(
+    (alias) => {
+      const slug = guessSlug(alias)
+      return slug === undefined ? [{ alias }] : [{ slug }, { alias }]
+    },
+  )
 }
 
 /**

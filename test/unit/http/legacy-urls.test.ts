@@ -52,8 +52,8 @@ describe('legacy URLs', () => {
     ['/2017/12/everything/feed', '301 /posts/everything/comments.atom'],
     ['/2017/12/everything/feed/rss2', '301 /posts/everything/comments.atom'],
     ['/posts/everything/amp', '301 /posts/everything'],
-    ['/2017/12/amp', '301 /posts/amp'],
-    ['/2017/12/feed', '301 /posts/feed'],
+    ['/2017/12/amp', '302 /posts/amp'],
+    ['/2017/12/feed', '302 /posts/feed'],
   ])('distinguishes a sub-resource suffix from a post with that slug: %s', async (path, to) => {
     for (const title of ['Feed', 'AMP', 'RSS2']) {
       await app.blog.posts.create({ title, status: 'published' }, { by: 'vilem' })
@@ -97,7 +97,7 @@ describe('legacy URLs', () => {
     ['/2016/3/4', '301 /archive/2016/03'],
     ['/2016', '301 /archive/2016'],
     ['/sitemap_index.xml', '301 /sitemap.xml'],
-    ['/search/label/Riak?m=1', '301 /tags/riak'],
+    ['/search/label/Riak?m=1', '301 /tags/riak?m=1'],
     ['/feeds/posts/default/-/Riak', '301 /tags/riak/feed.atom'],
     ['/feeds/riak.atom.xml', '301 /tags/riak/feed.atom'],
     ['/tagged/riak', '301 /tags/riak'],
@@ -113,7 +113,7 @@ describe('legacy URLs', () => {
     expect(await getRedirect('/?feed=rss2')).toBe('301 /feed.rss')
     expect(await getRedirect('/blog')).toBe('301 /')
     expect(await getRedirect('/blog?format=rss')).toBe('301 /feed.rss')
-    expect(await getRedirect('/?utm_source=a&s=riak')).toBe('301 /search?q=riak')
+    expect(await getRedirect('/?utm_source=a&s=riak')).toBe('301 /search?q=riak&utm_source=a')
     expect(await getRedirect('/?m=201600')).toBe('301 /archive')
     expect(await getRedirect('/?m=1')).toBe('200')
   })
@@ -126,11 +126,36 @@ describe('legacy URLs', () => {
     ['/everything/index.html', '301 /posts/everything'],
     ['/imprint.php', '301 /pages/imprint'],
     ['/2017/12/everything/comment-page-2/', '301 /posts/everything'],
-    ['/2017/12/everything/a-picture/', '301 /posts/everything'],
+    ['/2017/12/everything/a-picture/', '302 /posts/everything'],
     ['/2017/12/everything/feed/', '301 /posts/everything/comments.atom'],
     ['/2016/01/02/short.html/amp/', '301 /posts/moved-here'],
   ])('finds a post by the slug in its old path: %s', async (path, to) => {
     expect(await getRedirect(path)).toBe(to)
+  })
+
+  test.each([
+    ['/2014/06/swarm/', '301 /posts/swarm'],
+    ['/2014/5/31/swarm.html', '301 /posts/swarm'],
+    ['/2013/06/swarm/', '302 /posts/swarm'],
+    ['/de/swarm/', '302 /posts/swarm'],
+    ['/swarm/part-two/', '302 /posts/swarm'],
+    ['/blog/log/', '302 /posts/log'],
+  ])('redirects permanently only if a guess is unambiguous: %s', async (path, to) => {
+    const fields = { status: 'published', publishedAt: '2014-06-01T01:00:00Z' } as const
+    for (const title of ['Swarm', 'Log', 'Log'])
+      await app.blog.posts.create({ title, ...fields }, { by: 'vilem' })
+    expect(await getRedirect(path)).toBe(to)
+  })
+
+  test.each([
+    ['/2016/01/02/short.html?', '/posts/moved-here?'],
+    ['/posts/Everything?', '/posts/everything?'],
+    ['/page/3?page=9&', '/?page=3&'],
+    ['/?feed=rss2&', '/feed.rss?'],
+  ])('keeps each request’s own query in the redirect from %s', async (from, to) => {
+    for (const query of ['utm_source=a%20b', 'ref=c&ref=d'])
+      expect(await getRedirect(from + query)).toBe(`301 ${to}${query}`)
+    expect(await getRedirect(from.slice(0, -1))).toBe(`301 ${to.slice(0, -1)}`)
   })
 
   test('redirects an imported file’s old path', async () => {
