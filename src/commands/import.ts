@@ -31,6 +31,8 @@ import type { Terminal } from '../terminal/terminal.ts'
 import type { ImportUpdate } from '../server/imports.ts'
 import { formatNote, listNotes, summariseNotes } from '../import/import-report.ts'
 import { importRingpostExport, type ImportRun, createStoreFailure } from './restore-export.ts'
+import { CountedNotes } from '../import/text/notes.ts'
+import { limits } from '../kernel/limits.ts'
 
 export interface ImportFlags extends Omit<SourceOptions, 'fetchMedia' | 'format'>, SyncOption {
   readonly format?: ImportFormat | 'json'
@@ -86,6 +88,8 @@ async function importSource(
   const { clock } = machine
   const store = await openStore(request)
   const { listener, end } = showImportProgress(opened, terminal, clock, isVerbose)
+  // The admin page cannot pass `--verbose`, so it always gets every note.
+  const allNotes = terminal.send && new CountedNotes(limits.importNotesMax)
   const worker = createRenderWorker(machine)
   const check: ImportOptions['check'] = {
     render: async (body, math) =>
@@ -101,7 +105,13 @@ async function importSource(
     report = await opened.run({
       blog: store.blog,
       clock,
-      listener,
+      listener: {
+        ...listener,
+        noted: (origin, note) => {
+          allNotes?.add(origin, note)
+          listener.noted(origin, note)
+        },
+      },
       isUpload,
       onCollision,
       ...run,
@@ -117,7 +127,7 @@ async function importSource(
     await worker.close()
     await store.close()
   }
-  printReport(report, terminal, isVerbose)
+  printReport(report, terminal, isVerbose, allNotes)
   if (run.isDryRun) terminal.printStderr('nothing was written: this was a dry run')
   if (opened.itemType === 'comments') terminal.printStderr('these are comments, not posts:')
   // The admin page must not reveal the path of the data folder.
@@ -202,17 +212,21 @@ function showImportProgress(
   }
 }
 
-function printReport(report: ImportReport, terminal: Terminal, isVerbose: boolean): void {
+function printReport(
+  report: ImportReport,
+  terminal: Terminal,
+  isVerbose: boolean,
+  allNotes: CountedNotes | undefined,
+): void {
   const { datesFromPath, datesFromFile, files } = report
   const { commentsCreated, commentsUnchanged, commentsRefused } = report
   const { lines, isComplete } = summariseNotes(report)
   for (const line of lines) terminal.printStderr(line)
   if (!isComplete && !isVerbose) {
-    // The admin page cannot pass options, so it gets the details.
     const details =
-      terminal.send === undefined
+      allNotes === undefined
         ? ['to list every note, repeat the command with --dry-run --verbose']
-        : ['', 'details:', ...listNotes(report), '']
+        : ['', 'details:', ...listNotes({ noted: allNotes.kinds() }), '']
     for (const line of details) terminal.printStderr(line)
   }
   if (datesFromPath + datesFromFile > 0) {

@@ -2,17 +2,18 @@
 
 import type { ImportReport } from './run/import-run.ts'
 import { skipReasons } from './sites/site.ts'
-import { missingFiles } from './source/import-source.ts'
+import { lostUrls, missingFiles } from './source/import-source.ts'
 import { findings, isFinding, templateNotes, type CountedKind, type Note } from './text/notes.ts'
+import { limits } from '../kernel/limits.ts'
 
 /** The command adds up to 7 lines of totals. Only the counts of very many kinds exceed this limit. */
 const summaryLinesMax = 23
 const kindsMax = 30
 const examplesMax = 3
-/** The admin page shows the last 500 lines of output. */
-const detailLinesMax = 400
 
-const losses: readonly string[] = [...Object.values(findings), ...Object.values(missingFiles)]
+const losses: readonly string[] = [findings, missingFiles, lostUrls].flatMap((kinds) =>
+  Object.values(kinds),
+)
 /** Themes and repository files, which a site has by the dozen. */
 const countedOnly = new Set(
   [skipReasons.outside, skipReasons.noFrontMatter].map((reason) => `skipped: ${reason}`),
@@ -72,7 +73,7 @@ export function summariseNotes({ noted, incomplete }: Pick<ImportReport, 'noted'
   return { lines, isComplete }
 }
 
-/** The notes that the run has kept, one on each line as with `--verbose`, losses first. */
+/** The notes, one on each line as with `--verbose`, losses first. */
 export function listNotes({ noted }: Pick<ImportReport, 'noted'>): readonly string[] {
   const lines = noted
     .toSorted((a, b) => rank(a) - rank(b))
@@ -80,8 +81,13 @@ export function listNotes({ noted }: Pick<ImportReport, 'noted'>): readonly stri
       examples.map(({ origin, text }) => formatNote(origin, { kind, text })),
     )
   const more =
-    noted.reduce((sum, { count }) => sum + count, 0) - Math.min(lines.length, detailLinesMax)
-  return [...lines.slice(0, detailLinesMax), ...(more > 0 ? [`… and ${more} more`] : [])]
+    noted.reduce((sum, { count }) => sum + count, 0) - Math.min(lines.length, limits.importNotesMax)
+  return [
+    ...lines.slice(0, limits.importNotesMax),
+    ...(more > 0
+      ? [`… and ${more} more: to list them, run ringpost import --dry-run --verbose`]
+      : []),
+  ]
 }
 
 export const formatNote = (origin: string, { kind, text }: Note): string =>

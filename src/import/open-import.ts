@@ -126,7 +126,8 @@ function normalizeSiteUrl(text: string | undefined): string | undefined {
   throw new SourceError(`"${text.slice(0, 200)}" is not a valid site URL, such as blog.example`)
 }
 
-async function openMarkdown(path: string, { encoding }: FormatOptions): Promise<ImportSource> {
+async function openMarkdown(path: string, options: FormatOptions): Promise<ImportSource> {
+  const { encoding } = options
   const stats = await stat(path)
   if (encoding !== undefined && !isEncoding(encoding)) {
     throw new SourceError(
@@ -137,7 +138,7 @@ async function openMarkdown(path: string, { encoding }: FormatOptions): Promise<
     throw new SourceError(`${path} is not a Markdown file (.md, .mdx), a folder or a .zip`)
   }
   const { markdownSource } = await import('./markdown/markdown-source.ts')
-  return markdownSource(await openFolder(path, encoding))
+  return markdownSource(await openFolder(path, encoding), options)
 }
 
 async function detectFormat(path: string): Promise<ImportFormat> {

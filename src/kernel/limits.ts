@@ -25,6 +25,8 @@ export const limits = {
   /** Applies to the byline and to the name of a revision's author. */
   authorCharsMax: 200,
   /** Redirects from former URLs, per post. */
+  /** The notes that the admin page lists for one import. */
+  importNotesMax: 50_000,
   aliasesMax: 100,
   aliasCharsMax: 1_000,
   /** Explicit relations per post. */

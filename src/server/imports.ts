@@ -25,9 +25,10 @@ import { ignoreMissing, OperationError } from '../kernel/errors.ts'
 import { reason } from '../kernel/faults.ts'
 import { forServerVariable } from '../terminal/terminal.ts'
 import type { Environment } from '../bootstrap/environment.ts'
+import { limits } from '../kernel/limits.ts'
 
-/** Only the last lines that an import prints are shown. */
-const importLinesMax = 500
+/** Only the last lines that an import prints are shown: its failures, summary and notes. */
+const importLinesMax = limits.importNotesMax + 10_000
 const importLineCharsMax = 1_000
 const importNameCharsMax = 80
 

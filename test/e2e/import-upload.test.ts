@@ -49,5 +49,12 @@ describe('multi-file import upload', () => {
     expect(dryRun).toContain('1 post may be incomplete')
     expect(dryRun).toContain('unconverted tags: 1\n    figs.md: chart')
     expect(dryRun).toMatch(/<select[^>]* name="encoding".*windows-1251/s)
+
+    // The full report lists every note.
+    const gallery = new FormData()
+    const images = Array.from({ length: 2_000 }, (_, n) => `![](photo-${n}.gif)`)
+    gallery.append('file', new File([images.join('\n\n')], 'gallery.md'))
+    const full = await send('/admin/import?dry-run', gallery)
+    expect(full.match(/^missing images: gallery\.md/gm)).toHaveLength(images.length)
   })
 })

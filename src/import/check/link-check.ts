@@ -21,6 +21,7 @@ const toKey = (locator: PostLocator): string =>
 
 export class LinkCheck {
   readonly #imported = new Set<string>()
+  readonly #drafts = new Set<string>()
   /** What to report if a path is not served. */
   readonly #pending = new Map<string, [origin: string, note: Note][]>()
 
@@ -28,9 +29,9 @@ export class LinkCheck {
   add(post: SourcePost, { links, media }: CheckedPost['content']): void {
     const { origin, slug, aliases, notes } = post
     // `structuredClone` copies a substring, which would otherwise keep its whole post in memory.
-    if (post.status === 'published')
-      for (const key of [toKey({ slug }), ...aliases.map((alias) => toKey({ alias }))])
-        this.#imported.add(structuredClone(key))
+    const keys = post.status === 'published' ? this.#imported : this.#drafts
+    for (const key of [toKey({ slug }), ...aliases.map((alias) => toKey({ alias }))])
+      keys.add(structuredClone(key))
     const reported = new Set(
       notes.map(({ text }) => decodeUri(text.replace(/ (?:is|matches) .*|: .*/, ''))),
     )
@@ -52,9 +53,11 @@ export class LinkCheck {
   /** Reports the broken links. One that cannot be resolved because the store fails is not reported. */
   async resolve(isServed: IsServed, report: (origin: string, note: Note) => void): Promise<void> {
     const isImported = (locator: PostLocator): boolean => this.#imported.has(toKey(locator))
+    const isDraft = (locator: PostLocator): boolean => this.#drafts.has(toKey(locator))
     for (const [path, uses] of this.#pending) {
       if ((await isServed(path, isImported).catch(ignoreStoreError)) !== false) continue
-      for (const [origin, note] of uses) report(origin, note)
+      const cause = (await isServed(path, isDraft).catch(ignoreStoreError)) ? ' is a draft' : ''
+      for (const [origin, note] of uses) report(origin, { ...note, text: note.text + cause })
     }
   }
 }

@@ -39,15 +39,18 @@ const publishDateColumns = ['published on', 'published date', 'publish date', 'p
 
 export async function openCsv(
   path: string,
-  { encoding }: Partial<FormatOptions>,
+  options: Partial<FormatOptions>,
 ): Promise<ImportSource> {
   const bytes = await readExportBytes(path, 'a CSV file')
-  const text = decodeText(bytes, encoding)?.replace(/^\uFEFF/, '')
+  const text = decodeText(bytes, options.encoding)?.replace(/^\uFEFF/, '')
   if (text === undefined) {
     const fault = describeEncodingError(bytes)
     throw new SourceError(`${path}: ${fault.reason}`, fault)
   }
-  return markdownSource(createMemoryFolder(parsePosts(path, text), (await stat(path)).mtimeMs))
+  return markdownSource(
+    createMemoryFolder(parsePosts(path, text), (await stat(path)).mtimeMs),
+    options,
+  )
 }
 
 /** @throws SourceError if there are no title and body columns. */

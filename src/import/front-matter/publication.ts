@@ -31,6 +31,11 @@ export function markUnpublished(
   return reason === undefined ? metadata : new Map([...metadata, [notPublicName, reason]])
 }
 
+const listingName = 'generated listing'
+
+export const markListing = (metadata: MetadataTable): MetadataTable =>
+  new Map([...metadata, [listingName, 'true']])
+
 /** The closing tag of a shortcode or Liquid block that hides or encrypts its content, such as `{{% /encrypt %}}`. */
 const protectedSection =
   /(?:\{\{[<%]\s*\/\s*|\{%-?\s*end)([\w-]{0,20}?(?:private|secret|encrypt|protect|password|members?[-_]?only|paywall)[\w-]{0,20})/gi
@@ -178,6 +183,8 @@ type Reason = readonly [kind: string, text: string]
 function findDraftReason(normalized: MetadataTable, nowMs: number): Reason | undefined {
   const [hidden] = listEntries(normalized, [notPublicName.replace(' ', '')])
   if (hidden !== undefined) return ['posts not published on the old site', hidden[1]]
+  if (normalized.has(listingName.replace(' ', '')))
+    return ['introductions of listing pages', 'Ringpost generates its own listings']
   if (normalized.has('ignorepublish') && !normalized.has('id')) {
     return ['posts that were never published', 'it has no Qiita id']
   }

@@ -20,7 +20,14 @@ import { getList } from '../front-matter/accessors.ts'
 import { isTable, type MetadataTable } from '../front-matter/parse-metadata.ts'
 
 /** Published at `/` by Hugo and Zola, Astro and Gatsby, Hexo, Docusaurus, Pelican. */
-const rootFolders = ['static/', 'public/', 'source/', 'src/', 'content/', 'assets/']
+export const rootFolders: readonly string[] = [
+  'static/',
+  'public/',
+  'source/',
+  'src/',
+  'content/',
+  'assets/',
+]
 /** Usual import aliases of Astro sites for `src/`. */
 const importAlias = /^(?:[~@]\/|@(?=assets\/|images\/))/
 
@@ -60,7 +67,7 @@ export async function findImage(
 }
 
 /** Tries the locations that site generators use, most likely first. @param inside - the target's path from the root. */
-async function locateFile(
+export async function locateFile(
   folder: SourceFolder,
   path: string,
   target: string,
@@ -173,13 +180,12 @@ function mayBeImage(target: string): boolean {
 
 /** Puts the image above the text, if it exists. Some themes resolve its path from the site's root even without a slash. */
 export async function withLeadImage(
-  folder: SourceFolder,
-  path: string,
   body: string,
   { target, alt }: LeadImage,
+  find: (target: string) => Promise<ImportedFile | undefined>,
 ): Promise<string> {
   for (const item of [target, `/${target}`]) {
-    const exists = /^https?:/i.test(item) || (await findImage(folder, path, item, [])) !== undefined
+    const exists = /^https?:/i.test(item) || (await find(item)) !== undefined
     if (exists) return `!${markdownLink(alt.replace(/\s+/g, ' '), item)}\n\n${body}`
   }
   return body

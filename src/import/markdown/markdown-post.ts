@@ -93,8 +93,9 @@ export interface MarkdownPost {
   readonly isSlugFromTitle: boolean
   /** Inserted above the body if the image file exists. */
   readonly image: LeadImage | undefined
-  /** The URL on the old site. Undefined if it is unknown or already among the aliases. */
+  /** The URL on the old site. Empty if it cannot be derived, and undefined if the source has no URLs. */
   readonly oldUrl: string | undefined
+  readonly otherUrls: readonly string[]
   /** Set if it is not the site's default language. */
   readonly language: string | undefined
   /** Values that the post shares with its translations. */
@@ -166,7 +167,8 @@ function buildPost(
   const byline = readByline(metadata)
   const siteAuthor = byline === '' && kind === 'post' ? stripInlineHtml(site?.author ?? '') : ''
   const explicit = { title, slug: urls.isExplicit ? urls.slug : '', localTime }
-  const url = urls.hasPermalink ? readPermalink(metadata) : (classified.buildUrl?.(explicit) ?? '')
+  const usesPermalink = urls.hasPermalink && site?.readsPermalinks !== true
+  const url = usesPermalink ? readPermalink(metadata) : (classified.buildUrl?.(explicit) ?? '')
   const day = (localTime ?? publishedAt ?? '').slice(0, 10)
   // Blog-to-Markdown converters record the post's feed id as `guid`.
   const guid = metadata.get('guid') ?? (status === 'published' ? site?.buildFeedId?.(url, day) : '')
@@ -202,7 +204,8 @@ function buildPost(
     },
     isSlugFromTitle: urls.slug === '',
     image: readLeadImage(metadata, titled.body),
-    oldUrl: urls.hasPermalink ? undefined : url,
+    oldUrl: usesPermalink || 'buildUrl' in classified ? url : undefined,
+    otherUrls: classified.listOtherUrls?.(explicit) ?? [],
     language,
     translationKeys: [
       ...fields

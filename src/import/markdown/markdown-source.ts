@@ -1,17 +1,15 @@
 /** The import source for a folder of Markdown files: each file is a post, with images beside it. */
 
 import { createHash } from 'node:crypto'
-import { limits } from '../../kernel/limits.ts'
 import { pluralise, compareText } from '../../kernel/text.ts'
 import type {
   ImportSource,
   SourceItem,
   SourceListener,
-  SourcePost,
   TargetBlog,
 } from '../source/import-source.ts'
-import { resolveFiles, InlineFiles } from '../source/resolve-files.ts'
-import { extractPath, slugFromTitle, uniqueSlugs, postPath } from '../text/slugs.ts'
+import { resolveFiles, InlineFiles, type FormatOptions } from '../source/resolve-files.ts'
+import { slugFromTitle, uniqueSlugs, postPath } from '../text/slugs.ts'
 import { Translations } from '../text/translations.ts'
 import { rewriteFileLinks, rewritePageLinks, indexPostUrls } from './file-links.ts'
 import {
@@ -24,16 +22,20 @@ import {
   type SourceFile,
 } from '../source/file-names.ts'
 import { expandIncludes } from './included-files.ts'
-import { withLeadImage, findImage } from './images.ts'
+import { withLeadImage, rootFolders } from './images.ts'
 import { readMarkdownPost, type MarkdownPost, type ReadPost } from './markdown-post.ts'
 import type { DateConventions } from '../front-matter/post-date.ts'
 import { isNotebook, notebookToMarkdown } from './notebook.ts'
-import { openSite, readSiteLanguage } from '../sites/open-site.ts'
+import { openSite, readSiteLanguage, readSiteUrls } from '../sites/open-site.ts'
 import { skipReasons, type Site } from '../sites/site.ts'
 import type { SourceFolder } from '../source/source-folder.ts'
 import { tryParseJson } from '../../kernel/json.ts'
 import { asObject, asString } from '../text/json-values.ts'
-import { isFoundBySlug } from '../sites/patterns.ts'
+import { readRedirectRules } from '../sites/redirect-rules.ts'
+import { skipStoredMedia } from '../source/fetched-media.ts'
+import { replaceDestinations } from '../text/links.ts'
+import { findLinkedFile, type LinkContext } from './linked-files.ts'
+import { findRoutedSlug, OldUrls, parseOldSiteUrl, toAlias, type PostWithUrls } from './old-urls.ts'
 import { parseTimeZone, inferTimeZone, type OffsetTime } from '../text/dates.ts'
 
 /** How much text is cached between the two passes. The rest of a large blog is read twice. */
@@ -45,8 +47,8 @@ interface ReadFile extends MarkdownPost {
 }
 
 /** The result of the first pass for one post. */
-interface PlannedPost extends Pick<SourcePost, 'kind' | 'title' | 'slug'> {
-  readonly path: string
+interface PlannedPost extends PostWithUrls {
+  readonly title: string
   readonly date: string
   /** The post's path on the old site. */
   readonly oldPath: string | undefined
@@ -64,7 +66,7 @@ interface PlannedPost extends Pick<SourcePost, 'kind' | 'title' | 'slug'> {
   readonly rank: number
 }
 
-interface FolderContext extends TargetBlog {
+interface FolderContext extends TargetBlog, Pick<LinkContext, 'oldSite' | 'fetched'> {
   readonly files: SourceFolder
   /** Undefined if no site generator was recognised. */
   readonly site: Site | undefined
@@ -74,9 +76,14 @@ interface FolderContext extends TargetBlog {
 
 export function markdownSource(
   files: SourceFolder,
-  cachedCharsMax: number = defaultCachedCharsMax,
+  {
+    fetched,
+    oldSite: givenUrl,
+    cachedCharsMax = defaultCachedCharsMax,
+  }: Partial<FormatOptions> & { readonly cachedCharsMax?: number } = {},
 ): ImportSource {
   return {
+    isFetching: fetched !== undefined,
     progressUnit: 'files',
     close: async () => files.close?.(),
     plan: async (listener, { nowMs, timeZone, importedSlug }) => {
@@ -88,9 +95,17 @@ export function markdownSource(
       const inferred = await inferDateConventions(files)
       const zone = parseTimeZone(site?.zone) ?? inferred.zone
       const conventions = { ...inferred, zone: zone ?? timeZone }
-      const folder = { files, site, listener, nowMs, conventions, importedSlug }
+      const oldSite = parseOldSiteUrl([givenUrl ?? '', ...(await readSiteUrls(files, site))])
+      const folder = { files, site, oldSite, fetched, listener, nowMs, conventions, importedSlug }
       const { planned, skipped } = await planPosts(folder, cachedCharsMax)
       reportUnsupportedFiles(folder)
+      const rules = await readRedirectRules(files, listPublishedFolders(site))
+      const oldUrls = new OldUrls(
+        planned.toSorted((a, b) => a.rank - b.rank),
+        rules,
+        oldSite,
+        listener,
+      )
       if (planned.length === 0 && skipped === files.files.length) {
         const origin = site?.detection.origin ?? pluralise(skipped, 'file')
         listener.noted(origin, { kind: 'nothing found', text: explainEmptyImport(files, site) })
@@ -105,10 +120,19 @@ export function markdownSource(
         sample,
         language,
         timeZone: zone,
-        posts: () => readPlannedPosts(folder, planned),
+        posts: () => readPlannedPosts(folder, planned, oldUrls),
       }
     },
   }
+}
+
+/** The site's root, which may be a subfolder, and the folders that were published at `/`. */
+function listPublishedFolders(site: Site | undefined): readonly string[] {
+  const roots = ['', /^[^/]+\//.exec(site?.detection.origin ?? '')?.[0] ?? '']
+  return [
+    ...roots.flatMap((root) => ['', ...rootFolders, 'content/extra/'].map((name) => root + name)),
+    ...(site?.staticFolders ?? []).map(([name]) => name.replace(/(?<=[^/])$/, '/')),
+  ]
 }
 
 /** Reports posts in formats that cannot be imported. */
@@ -210,6 +234,10 @@ async function planPosts(
       path: file.path,
       date: post.publishedAt ?? '9999',
       oldPath: read.oldUrl || post.aliases[0],
+      oldUrl: read.oldUrl,
+      otherUrls: read.otherUrls,
+      aliases: post.aliases,
+      status: post.status,
       kind: post.kind,
       title: post.title,
       slug: titleSlug || post.slug,
@@ -221,7 +249,10 @@ async function planPosts(
     })
   }
   const claimSlug = uniqueSlugs()
-  const ranked = found.sort((a, b) => a.rank - b.rank)
+  // An old URL such as `/posts/a` can only lead to the post with the slug `a`.
+  const needsSlug = ({ oldUrl = '', slug }: PlannedPost): number =>
+    Number(findRoutedSlug(toAlias(oldUrl)) === slug)
+  const ranked = found.sort((a, b) => a.rank - b.rank || needsSlug(b) - needsSlug(a))
   const planned = ranked.map((item) => ({ ...item, slug: claimSlug(item.slug, item.language) }))
   return {
     planned: planned.sort((a, b) => compareText(a.date, b.date) || compareText(a.path, b.path)),
@@ -251,6 +282,7 @@ function linkTranslations(planned: readonly PlannedPost[]): Translations {
 async function* readPlannedPosts(
   folder: FolderContext,
   planned: readonly PlannedPost[],
+  oldUrls: OldUrls,
 ): AsyncGenerator<SourceItem, void, undefined> {
   const urls = indexPostUrls(
     planned.map(({ path, slug, kind, title, oldPath }) => [
@@ -270,10 +302,14 @@ async function* readPlannedPosts(
       )
       continue
     }
-    const { files, site } = folder
+    const { oldSite, fetched } = folder
     const { post, original, image, oldUrl, inline } = read
     const notes = [...post.notes]
-    const body = rewriteFileLinks(rewritePageLinks(post.body, oldPath, urls), path, urls, notes)
+    const local =
+      oldSite.hosts.size === 0
+        ? post.body
+        : replaceDestinations(post.body, (target) => oldUrls.rewriteLink(target))
+    const body = rewriteFileLinks(rewritePageLinks(local, oldPath, urls), path, urls, notes)
     yield {
       post: {
         ...post,
@@ -282,31 +318,27 @@ async function* readPlannedPosts(
         slug,
         body,
         notes,
-        aliases: withOldUrl(post, slug, oldUrl),
+        aliases: oldUrls.listAliases(path),
       },
-      original,
-      resolveFiles: async () => {
-        const rendered = image === undefined ? body : await withLeadImage(files, path, body, image)
+      original: { ...original, hosts: oldSite.hosts },
+      resolveFiles: async (storedBody) => {
+        const context = { ...folder, path, oldUrl, fetched: undefined }
+        const rendered =
+          image === undefined
+            ? body
+            : await withLeadImage(body, image, (target) => findLinkedFile(context, target, []))
+        const fetching = {
+          ...context,
+          fetched: fetched && skipStoredMedia(fetched, storedBody, rendered),
+        }
         return resolveFiles(
           rendered,
-          (target, found) => findImage(files, path, target, found, site?.isVault),
+          (target, found) => findLinkedFile(fetching, target, found),
           inline,
         )
       },
     }
   }
-}
-
-/** Adds a redirect from the old URL, unless the slug fallback already resolves it. */
-function withOldUrl(
-  { aliases }: SourcePost,
-  slug: string,
-  url: string | undefined,
-): readonly string[] {
-  const path = extractPath(url ?? '')
-  const isNeeded = path !== '' && path.length <= limits.aliasCharsMax && !isFoundBySlug(path, slug)
-  if (!isNeeded || aliases.includes(path) || aliases.length >= limits.aliasesMax) return aliases
-  return [...aliases, path].sort()
 }
 
 async function readPost(

@@ -13,8 +13,12 @@ import { SourceError, type ImportSource } from '../source/import-source.ts'
 import { createMemoryFolder } from '../source/source-folder.ts'
 import { readExportText } from '../source/decode-text.ts'
 import { asArray, asObject, asString } from '../text/json-values.ts'
+import type { FormatOptions } from '../source/resolve-files.ts'
 
-export async function openWriteFreely(path: string): Promise<ImportSource> {
+export async function openWriteFreely(
+  path: string,
+  options?: FormatOptions,
+): Promise<ImportSource> {
   const data = asObject(tryParseJson(await readExportText(path)))
   const drafts = asArray(data['posts']).map((post) => toMarkdownFile(asObject(post), 'draft'))
   const posts = asArray(data['collections']).flatMap((item) => {
@@ -27,7 +31,7 @@ export async function openWriteFreely(path: string): Promise<ImportSource> {
   })
   const texts = new Map([...drafts, ...posts])
   if (texts.size === 0) throw new SourceError(`${path} is a write.as export with no posts`)
-  return markdownSource(createMemoryFolder(texts))
+  return markdownSource(createMemoryFolder(texts), options)
 }
 
 function toMarkdownFile(

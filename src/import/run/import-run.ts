@@ -30,6 +30,7 @@ import { checkContent } from '../check/content-check.ts'
 import { LinkCheck, type IsServed } from '../check/link-check.ts'
 import {
   closedPosts,
+  lostUrls,
   missingFiles,
   SourceError,
   type CollisionAction,
@@ -42,8 +43,9 @@ import {
 } from '../source/import-source.ts'
 import { type Note, CountedNotes, findings, isFinding, type CountedKind } from '../text/notes.ts'
 import { pickLanguage } from '../text/translations.ts'
-import { lastImported, isItemError, ImportTarget } from './import-target.ts'
+import { lastImported, isItemError, ImportTarget, reuseStoredMedia } from './import-target.ts'
 import { systemActors } from '../../kernel/reserved-names.ts'
+import { postPath } from '../text/slugs.ts'
 
 export { createLogEntry } from './import-target.ts'
 export { undoImport, type UndoOutcome } from './undo-import.ts'
@@ -133,6 +135,8 @@ const flagNotes: Readonly<Record<FlagName, Note>> = {
   unlisted: { kind: 'unlisted posts', text: 'it does not appear in listings or feeds' },
   math: { kind: 'posts with math enabled', text: 'change this under “Math” in the editor' },
 }
+
+const lossKinds = new Set<string>([...Object.values(missingFiles), ...Object.values(lostUrls)])
 
 /** Builds a run's report and notifies its listener. */
 export class ReportBuilder implements SourceListener {
@@ -331,23 +335,33 @@ class Run {
     const fields = toStoredFields(post, resolved.body)
     const stored = await this.#target.saveFiles(resolved.files)
     this.#tally.counts.files += stored
-    const { id, collidingTitle, outcome, isConflict } = await this.#target.savePost(post, fields)
+    const {
+      id,
+      slug = fields.slug,
+      collidingTitle,
+      outcome,
+      isConflict,
+    } = await this.#target.savePost(post, fields)
     const comments = item.comments?.(id)
     if (comments !== undefined) await this.#importComments({ ...post, id }, comments)
     // Count the post after saving its comments, so that it is not counted twice if they fail.
     this.#tally.counts[outcome] += 1
     const notes = [...post.notes, ...resolved.notes]
-    await this.#checkPost(item, { ...post, body: resolved.body, math: fields.math === true, notes })
+    // Files that an earlier run downloaded are not missing.
+    const body = reuseStoredMedia(existing?.body ?? '', resolved.body)
+    await this.#checkPost(item, { ...post, body, math: fields.math === true, notes })
     const isReported = outcome !== 'unchanged' || this.#isVerbose
     // The link check leaves these to the conversion.
-    const isMissingFile = ({ kind }: Note): boolean =>
-      this.#check !== undefined && Object.values<string>(missingFiles).includes(kind)
-    for (const note of notes)
-      if (isReported || isMissingFile(note)) this.#tally.noted(post.origin, note)
+    const isLoss = ({ kind }: Note): boolean => this.#check !== undefined && lossKinds.has(kind)
+    for (const note of notes) if (isReported || isLoss(note)) this.#tally.noted(post.origin, note)
     if (outcome === 'unchanged') return
     if (collidingTitle !== undefined) {
       const kind = 'imported as separate posts, because a different post has the same path or id'
       this.#tally.noted(post.origin, { kind, text: `"${collidingTitle}" was not changed` })
+    }
+    if (slug !== fields.slug) {
+      const text = `it is now at ${postPath(post.kind, slug)}: check links to ${postPath(post.kind, fields.slug)}`
+      this.#tally.noted(post.origin, { kind: 'slugs that were not available in this blog', text })
     }
     if (post.dateSource === 'path') this.#tally.counts.datesFromPath += 1
     if (post.dateSource === 'mtime') this.#tally.counts.datesFromFile += 1

@@ -46,6 +46,8 @@ export interface SaveOutcome {
 
 export interface SavedPost extends SaveOutcome {
   readonly id: string
+  /** The slug that the store gave a new post. */
+  readonly slug?: string
   /** The title of the unrelated post that already had this new post's key. */
   readonly collidingTitle?: string | undefined
 }
@@ -118,10 +120,16 @@ export class ImportTarget {
     for (let number = 0; number < collisionsMax;) {
       const id = numberedId(post.id, number)
       const existing = this.#isDryRun
-        ? ((await this.storedPost(id)) ?? 'created')
+        ? ((await this.storedPost(id)) ?? { createdSlug: wanted.slug })
         : await this.#create(id, wanted, !post.isSlugExplicit)
-      if (existing === 'created')
-        return { id, collidingTitle, outcome: 'created', isConflict: false }
+      if (existing !== undefined && 'createdSlug' in existing)
+        return {
+          id,
+          slug: existing.createdSlug,
+          collidingTitle,
+          outcome: 'created',
+          isConflict: false,
+        }
       const result = await this.#update(post, wanted, existing, number)
       if ('next' in result) {
         number = result.next
@@ -237,7 +245,7 @@ export class ImportTarget {
     id: string,
     wanted: PostFields,
     isSlugImplicit: boolean,
-  ): Promise<PostView | 'created' | undefined> {
+  ): Promise<PostView | { readonly createdSlug: string } | undefined> {
     try {
       const options = { id, by, isSlugImplicit, isOneOfMany: true, beforeNew: this.#begin }
       const { changed, post } = await this.#withRetry(() =>
@@ -245,7 +253,7 @@ export class ImportTarget {
       )
       // A response can be lost, and an older post may only be found on a retry.
       const isFromThisRun = Date.parse(post.savedAt) >= this.#entry.sinceMs
-      return isFromThisRun && (changed || isSame(wanted, post)) ? 'created' : post
+      return isFromThisRun && (changed || isSame(wanted, post)) ? { createdSlug: post.slug } : post
     } catch (error) {
       if (!(error instanceof StoreError) || error.code !== 'BLOG_KEY_REUSED') throw error
       return this.#withRetry(() => this.#blog.posts.read(id))
@@ -276,7 +284,10 @@ export class ImportTarget {
     if (this.#isDryRun) return { outcome, isConflict: false }
     // Keep the stored feed id: the post may have been imported before feed ids were preserved.
     const { feedId: _feedId, revisedAt: _guessed, ...changes } = input
-    const revisedAt = existing?.revision === last.revisionId ? post.revisedAt : undefined
+    // A new redirect must not make feed readers show the post as updated.
+    const isSameContent = isSame({ ...input, aliases: last.fields.aliases }, last.fields)
+    const sourceDate = post.revisedAt ?? (isSameContent ? last.fields.revisedAt : undefined)
+    const revisedAt = existing?.revision === last.revisionId ? sourceDate : undefined
     // Reset optional fields explicitly, or the store would keep the old tag spellings and flags.
     const reset = { tagNames: [], language: '', relations: [], ...pickFlags({}) }
     const fields = { ...reset, ...changes, ...(revisedAt && { revisedAt }) }
@@ -350,13 +361,17 @@ function keepGuesses(post: SourcePost, wanted: PostFields, existing: PostFields)
 /**
  * Rewrites the links in `wanted` to the media URLs already used in `existing`, matching by content hash or file name.
  */
-function reuseStoredMedia(existing: string, wanted: string): string {
+export function reuseStoredMedia(existing: string, wanted: string): string {
   if (existing === wanted || !existing.includes('/media/')) return wanted
+  const unresolved = new Set<string>()
   const byDigits = new Map<string, string>()
   const byName = new Map<string, string>()
   for (const { target } of findDestinations(existing)) {
     const mark = parseMediaId(target)
-    if (mark === undefined) continue
+    if (mark === undefined) {
+      unresolved.add(target)
+      continue
+    }
     byDigits.set(toShortHash(mark), target)
     const name = fileNameFromUrl(target)
     if (name === undefined) continue
@@ -365,9 +380,9 @@ function reuseStoredMedia(existing: string, wanted: string): string {
     byName.set(name, known === target ? target : '')
   }
   return replaceDestinations(wanted, (target) => {
+    if (unresolved.has(target)) return undefined
     const mark = parseMediaId(target)
-    const isExternal = mark === undefined && /^(?:https?:\/)?\/(?!media\/)/.test(target)
-    const name = isExternal ? fileNameFromUrl(target) : undefined
+    const name = fileNameFromUrl(target)
     const file = mark === undefined ? byName.get(name ?? '') : byDigits.get(toShortHash(mark))
     return file || undefined
   })

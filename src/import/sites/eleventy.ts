@@ -15,7 +15,7 @@ import { readNames, getString, getList } from '../front-matter/accessors.ts'
 import { slugFromImportedName } from '../../../buckets/names.ts'
 import { readFirstFile, normalizeFolder, inferContentType, skipReasons } from './site.ts'
 import type { PermalinkValues, ClassifiedFile, Site, SiteFolder, SiteFile } from './site.ts'
-import { hasOwnText, isTemplate } from './theme-pages.ts'
+import { hasOwnText, isTemplate, toListingDraft } from './theme-pages.ts'
 import { matchesGlob, readListedStrings, replaceAllOrFail, strftime } from './patterns.ts'
 import { markUnpublished } from '../front-matter/publication.ts'
 
@@ -128,12 +128,13 @@ function classifyFile(eleventy: Eleventy, text: SiteFile): ClassifiedFile | stri
   const pattern = eleventy.excluded.find(
     (glob) => glob !== '' && matchesGlob(`${glob.replace(/\/$/, '')}/**`, text.path),
   )
-  return {
+  const file: ClassifiedFile = {
     metadata: markUnpublished(metadata, pattern && `the site excludes ${pattern}`),
     kind: hasPostTag ? 'post' : inferContentType(folders, path, metadata, { hasFolders }),
     path,
     buildUrl: (permalinkValues) => buildOldUrl(path, metadata, permalinkValues),
   }
+  return isTable(metadata.get('pagination')) ? toListingDraft(file) : file
 }
 
 /** Concatenates lists and merges tables recursively. */

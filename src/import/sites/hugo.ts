@@ -17,7 +17,8 @@ import {
 } from '../front-matter/accessors.ts'
 import { markUnpublished } from '../front-matter/publication.ts'
 import { stripExtension } from '../source/file-names.ts'
-import { slugFromImportedName } from '../../../buckets/names.ts'
+import { readHugoConfig } from './hugo-config.ts'
+import { buildHugoUrl, listOtherHugoUrls, type HugoPage } from './hugo-urls.ts'
 import {
   listAncestors,
   readSectionMetadata,
@@ -25,90 +26,155 @@ import {
   type SectionLocation,
   type ContentRoot,
 } from './sections.ts'
-import {
-  readConfig,
-  normalizeFolder,
-  type PermalinkValues,
-  type Site,
-  type SiteFolder,
-} from './site.ts'
-import { datePart, fillPattern, createFeedIds, matchesGlob } from './patterns.ts'
+import { mergeConfig, relativeTo, normalizeFolder, type Site, type SiteFolder } from './site.ts'
+import { createFeedIds, matchesGlob } from './patterns.ts'
 
 /** The timeout for matching all `ignoreFiles` patterns. 10,000 paths take a few milliseconds. */
 const ignoredFilesMs = 1_000
 
-const extensions = ['toml', 'yaml', 'yml', 'json']
-const filesNamed = (name: string): readonly string[] =>
-  extensions.map((extension) => `${name}.${extension}`)
-const configFiles = ['hugo', 'config', 'config/_default/hugo', 'config/_default/config'].flatMap(
-  filesNamed,
-)
-
 export async function openHugo(folder: SiteFolder): Promise<Site | undefined> {
-  const config = await readConfig(folder, configFiles)
+  const config = await readHugoConfig(folder)
   // Zola's configuration has the same name, with `base_url` for `baseURL`.
   if (config === undefined || config.table.has('base_url')) return undefined
   const { table } = config
-  const readSection = async (name: string): Promise<MetadataTable | undefined> =>
-    getTable(table, name) ??
-    (await readConfig(folder, filesNamed(`config/_default/${name}`)))?.table
-  const languages = await readSection('languages')
-  const permalinks = await readSection('permalinks')
-  const first = (getString(table, 'defaultcontentlanguage') ?? 'en').toLowerCase()
-  const known = new Set([...(languages?.keys() ?? []), first])
-  const content = getString(table, 'contentdir') ?? 'content'
-  const languageRoots = [...known].flatMap((language) => {
-    const contentDir = getString(getTable(languages, language), 'contentdir')
-    return contentDir === undefined ? [] : [{ folder: normalizeFolder(contentDir), language }]
-  })
-  const isUgly = table.get('uglyurls')
-  const isDefaultInSubdir = isTrue(table.get('defaultcontentlanguageinsubdir'))
-  const sections = [table, getTable(table, 'params')].flatMap((item) =>
-    getStrings(item, 'mainsections'),
+  const languages = getTable(table, 'languages')
+  const configured = [...(languages ?? [])]
+    .filter(([, value]) => isTable(value))
+    .map(([name]) => name)
+  const fallback = configured.includes('en') ? 'en' : (configured[0] ?? 'en')
+  const first = (getString(table, 'defaultcontentlanguage') ?? fallback).toLowerCase()
+  const known = new Set([first, ...configured])
+  const configs = new Map(
+    [...known].map((name) => {
+      const own: MetadataTable = getTable(languages, name) ?? new Map()
+      // A language's permalinks replace the site's as a whole.
+      const shared = [...table].filter(([key]) => key !== 'permalinks' || !own.has(key))
+      return [name, mergeConfig(new Map(shared), own)]
+    }),
   )
-  const mounted = contentMounts(await readSection('module'))
-  const paths = folder.files.map(({ path }) => path)
-  const ignored = ignoredFiles(paths, table, mounted)
-  const sectionMetadata = await readSectionMetadata(folder, normalizeFolder(content))
-  const disabled = getList(table, 'disablelanguages')
-    .flatMap(readNames)
-    .map((name) => name.toLowerCase())
+  const getConfig = (language = first): MetadataTable => configs.get(language) ?? table
+  const content = normalizeFolder(getString(table, 'contentdir') ?? 'content')
+  const mounted = contentMounts(getTable(table, 'module'))
+  const built = [...known].map((language): ContentRoot => {
+    const own = normalizeFolder(getString(getConfig(language), 'contentdir') ?? content)
+    return { folder: own, language: own === content && language === first ? undefined : language }
+  })
+  // Files that are in the content folder but were not built become drafts.
+  const roots = [...mounted, ...built, { folder: content, language: undefined }]
+  const ignored = ignoredFiles(
+    folder.files.map(({ path }) => path),
+    table,
+    mounted,
+  )
+  const layout = { roots, languages: { known, first } }
+  const getSection = await readSectionMetadata(folder, layout)
+  const disabled = getStrings(table, 'disablelanguages').flatMap((names) =>
+    names.toLowerCase().split(/\s+/),
+  )
+
+  const findReason = (
+    path: string,
+    language: string | undefined,
+    file: string,
+  ): string | undefined => {
+    if (disabled.includes(language ?? first) || isTrue(getConfig(language).get('disabled')))
+      return 'its language is disabled'
+    if (mounted.length === 0 && built.every((root) => relativeTo(root.folder, file) === undefined))
+      return 'it is not in the contentDir of any language'
+    const kind = /(?:^|\/)_index\./.test(path) ? (path.includes('/') ? 'section' : 'home') : 'page'
+    if (getStrings(getConfig(language), 'disablekinds').includes(kind))
+      return `disableKinds includes ${kind}`
+    if (/(?:^|\/)#/.test(path)) return 'Hugo ignores names that start with #'
+    const draft = listAncestors(path)
+      .slice(1)
+      .find((above) => isTrue(getSection(above, language)?.get('draft')))
+    if (draft !== undefined)
+      return `its section ${draft} is a draft, which hides it in older versions of Hugo`
+    return ignored(file)
+  }
+
+  const toPage = (location: SectionLocation): HugoPage => {
+    const { folders, language, languageFolder } = location
+    // Hugo treats a folder that is only named after a language as a section of the default language.
+    const siteLanguage = languageFolder === undefined ? (language ?? first) : first
+    const parents = languageFolder === undefined ? [] : [languageFolder]
+    const hasOwnHost = getTable(languages, siteLanguage)?.has('baseurl') === true
+    const hasPrefix = siteLanguage !== first || isTrue(table.get('defaultcontentlanguageinsubdir'))
+    const depth = folders.findLastIndex(
+      (_, at) => at === 0 || getSection(folders.slice(0, at + 1).join('/'), language) !== undefined,
+    )
+    return {
+      ...location,
+      folders: [...parents, ...folders],
+      sections: [...parents, ...folders.slice(0, depth + 1)],
+      config: getConfig(siteLanguage),
+      prefix: hasPrefix && !hasOwnHost ? siteLanguage : '',
+    }
+  }
+
+  const settings = [getTable(getConfig(), 'params'), getConfig()]
+  const taxonomies = getTable(table, 'taxonomies')
   const site = sectionSite(folder.files, {
+    ...layout,
+    hasOpaqueBundles: true,
     inherited: (path, language, file) => {
-      const isHidden =
-        disabled.includes(language ?? first) ||
-        isTrue(getTable(languages, language ?? first)?.get('disabled'))
-      const reason = ignored(file) ?? (isHidden ? 'its language is disabled' : undefined)
       // `cascade` supplies front matter from the configuration and from every parent section.
-      const cascades = [table, ...listAncestors(path).map((above) => sectionMetadata.get(above))]
+      const cascades = [
+        getConfig(language),
+        ...listAncestors(path).map((above) => getSection(above, language)),
+      ]
       const entries = cascades.flatMap((item) => [...cascadeFor(path, item?.get('cascade'))])
-      return markUnpublished(new Map(entries), reason)
+      return markUnpublished(new Map(entries), findReason(path, language, file))
     },
     detection: {
       origin: config.path,
-      text: `detected a Hugo site; old URLs follow ${permalinks === undefined ? 'its folder structure' : 'its permalink settings'}${config.problem}`,
+      text: `detected a Hugo site; old URLs follow ${getConfig().has('permalinks') ? 'its permalink settings' : 'its folder structure'}${config.problem}`,
     },
-    zone: getString(table, 'timezone'),
+    zone: getString(getConfig(), 'timezone'),
     // Matches Hugo's feed template. Older versions had `author` outside `params`.
-    author: [getTable(table, 'params'), table].flatMap((item) => readNames(item?.get('author')))[0],
-    roots: [
-      { folder: normalizeFolder(content), language: undefined },
-      ...languageRoots,
-      ...mounted,
-    ],
-    languages: { known, first },
-    postFolders: new Set(sections.map((name) => name.toLowerCase())),
-    buildUrl: (location, permalinkValues) => {
-      const path = buildPermalink(location, permalinkValues, permalinks)
-      if (path === undefined) return undefined
-      const isFile = isTrue(
-        isTable(isUgly) ? isUgly.get(location.folders[0]?.toLowerCase() ?? '') : isUgly,
-      )
-      const language = location.language ?? (isDefaultInSubdir ? first : '')
-      return `${language}/${path.replace(/\/$/, '')}${isFile ? '.html' : ''}`
-    },
+    author: settings.flatMap((item) => readNames(item?.get('author')))[0],
+    postFolders: new Set(
+      settings
+        .flatMap((item) => getStrings(item, 'mainsections'))
+        .map((name) => name.toLowerCase()),
+    ),
+    taxonomies:
+      taxonomies === undefined ? ['tags', 'categories'] : readNames([...taxonomies.values()]),
+    buildUrl: (location, values) => buildHugoUrl(toPage(location), values),
+    listOtherUrls: (location, values) => listOtherHugoUrls(toPage(location), values),
   })
-  return { ...site, ...createFeedIds(getString(table, 'baseurl')) }
+  return {
+    ...site,
+    ...createFeedIds(getString(getConfig(), 'baseurl')),
+    readsPermalinks: true,
+    staticFolders: listStaticFolders(getConfig(), roots),
+  }
+}
+
+function listStaticFolders(
+  config: MetadataTable,
+  roots: readonly ContentRoot[],
+): NonNullable<Site['staticFolders']> {
+  const themes = getStrings(config, 'theme').map((name) => `themes/${name}/static`)
+  const mounts = getList(getTable(config, 'module'), 'mounts')
+    .filter(isTable)
+    .flatMap((mount) => {
+      const path = relativeTo('static', `${normalizeFolder(getString(mount, 'target'))}/`)
+      return path === undefined
+        ? []
+        : [[getString(mount, 'source') ?? '', normalizeFolder(path)] as const]
+    })
+  return [
+    ...mounts,
+    ...[...getStrings(config, 'staticdir'), ...themes].map((name) => [name, ''] as const),
+    ...roots.flatMap(
+      ({ folder, language = '', within = '' }) =>
+        [
+          [folder, within],
+          [folder, language],
+        ] as const,
+    ),
+  ]
 }
 
 function cascadeFor(path: string, cascade: MetadataValue | undefined): MetadataTable {
@@ -127,46 +193,6 @@ function cascadeFor(path: string, cascade: MetadataValue | undefined): MetadataT
   }, new Map())
 }
 
-/** Since version 0.131, `permalinks` has one table per page kind. */
-function buildPermalink(
-  location: SectionLocation,
-  permalinkValues: PermalinkValues,
-  permalinks: MetadataTable | undefined,
-): string | undefined {
-  const section = location.folders[0]?.toLowerCase() ?? '/'
-  const pattern = getString(getTable(permalinks, 'page'), section) ?? getString(permalinks, section)
-  const folders = location.folders.map(slugFromImportedName)
-  if (pattern === undefined)
-    return [...folders, permalinkValues.slug || slugFromImportedName(location.name)].join('/')
-  const [title, name] = [
-    slugFromImportedName(permalinkValues.title),
-    slugFromImportedName(location.name),
-  ]
-  const values = new Map([
-    ['section', folders[0] ?? ''],
-    ['title', title],
-    ['slug', permalinkValues.slug || title],
-    ['filename', name],
-    ['slugorfilename', permalinkValues.slug || name],
-  ])
-  return fillPattern(pattern, (token, slice) => {
-    if (token === 'sections') return applySlice(folders, slice).join('/')
-    return (
-      values.get(token.replace('contentbasename', 'filename')) ??
-      datePart(token, permalinkValues.localTime)?.toLowerCase()
-    )
-  })
-}
-
-/** Hugo's slices: `[1:]`, `[:2]`, `[0]`, `[last]`. */
-function applySlice(folders: readonly string[], slice: string | undefined): readonly string[] {
-  if (slice === undefined) return folders
-  const at = (text: string): number => (text === 'last' ? folders.length - 1 : Number(text))
-  const [from = '', to] = slice.split(':')
-  if (to === undefined) return folders.slice(at(from), at(from) + 1)
-  return folders.slice(from === '' ? 0 : at(from), to === '' ? undefined : at(to))
-}
-
 /** A folder that is mounted below `content`. */
 interface Mount extends ContentRoot {
   /** @param path - relative to the mounted folder. */
@@ -180,7 +206,10 @@ function contentMounts(module: MetadataTable | undefined): readonly Mount[] {
     const folder = normalizeFolder(getString(table, 'source'))
     const target = normalizeFolder(getString(table, 'target'))
     if (folder === '' || !/^content(?:\/|$)/.test(target)) return []
-    const language = getString(table, 'lang')?.toLowerCase()
+    const language = (
+      getString(table, 'lang') ??
+      getStrings(getTable(getTable(table, 'sites'), 'matrix'), 'languages')[0]
+    )?.toLowerCase()
     return [
       { folder, language, within: target.slice('content/'.length), isIn: createMountFilter(table) },
     ]

@@ -5,7 +5,6 @@
  * hexo.io/docs/permalinks.
  */
 
-import { slugFromFile } from '../front-matter/post-paths.ts'
 import {
   isTable,
   parseMetadata,
@@ -24,18 +23,19 @@ import {
   getStrings,
 } from '../front-matter/accessors.ts'
 import { markUnpublished } from '../front-matter/publication.ts'
-import { stripExtension } from '../source/file-names.ts'
-import { readConfig, normalizeFolder, inferContentType, skipReasons, relativeTo } from './site.ts'
-import type { PermalinkValues, ClassifiedFile, Site, SiteFolder, SiteFile } from './site.ts'
-import { hasOwnText, isTemplate } from './theme-pages.ts'
+import { listHexoUrls, listJekyllUrls, readCategories, type JekyllLocation } from './jekyll-urls.ts'
 import {
-  datePart,
-  fillPattern,
-  createFeedIds,
-  findExclusion,
-  matchesGlob,
-  matchesWildcard,
-} from './patterns.ts'
+  checkLanguage,
+  mergeConfig,
+  readConfig,
+  normalizeFolder,
+  inferContentType,
+  skipReasons,
+  relativeTo,
+} from './site.ts'
+import type { PermalinkValues, ClassifiedFile, Site, SiteFolder, SiteFile } from './site.ts'
+import { hasOwnText, isTemplate, toListingDraft } from './theme-pages.ts'
+import { createFeedIds, findExclusion, matchesGlob, matchesWildcard } from './patterns.ts'
 
 interface Jekyll {
   readonly config: MetadataTable
@@ -46,22 +46,6 @@ interface Jekyll {
   readonly authors: ReadonlyMap<string, string>
   /** The content folder. Empty for the imported folder itself. */
   readonly source: string
-}
-
-interface JekyllLocation {
-  /** `posts`, `drafts`, `pages`, or a collection's name. */
-  readonly type: string
-  /** Folders above `_posts`, which are categories. */
-  readonly above: readonly string[]
-  /** Relative to `_posts` or the collection's folder; for pages, to the source. */
-  readonly inner: string
-}
-
-const styles: Readonly<Record<string, string>> = {
-  date: '/:categories/:year/:month/:day/:title:output_ext',
-  pretty: '/:categories/:year/:month/:day/:title/',
-  ordinal: '/:categories/:year/:y_day/:title:output_ext',
-  none: '/:categories/:title:output_ext',
 }
 
 /** @param requirement - if set, the folder layout alone is not enough to detect the site. */
@@ -75,7 +59,16 @@ export async function openJekyll(
     found === undefined ? /(?:^|\/)_(?:posts|drafts)\// : /(?:^|\/)_(?:posts|drafts|layouts)\//
   if (!folder.files.some(({ path }) => folders.test(path))) return undefined
   if (requirement !== undefined && found === undefined) return undefined
-  const config: MetadataTable = found?.table ?? new Map()
+  // Only the build command says which further files apply, so go by their names.
+  const others = [...folder.dataFiles]
+    .filter((path) => /^_config[._-][^/]+\.\w+$/.test(path))
+    .sort()
+  const production = await readConfig(
+    folder,
+    others.filter((path) => /[._-](?:prod|production|deploy|live)\./.test(path)),
+  )
+  const unread = others.filter((path) => path !== production?.path)
+  const config = mergeConfig(found?.table ?? new Map(), production?.table ?? new Map())
   const isHexo = await isHexoSite(folder, config)
   const named = getString(config, isHexo ? 'source_dir' : 'source') ?? (isHexo ? 'source' : '')
   const isKnown = found !== undefined
@@ -90,8 +83,14 @@ export async function openJekyll(
       origin: found?.path ?? '_posts',
       text:
         `detected a ${isHexo ? 'Hexo' : 'Jekyll'} site` +
-        (found?.problem ?? ' without _config.yml: default permalinks are assumed'),
+        (found?.problem ?? ' without _config.yml: default permalinks are assumed') +
+        (production === undefined
+          ? ''
+          : `; ${production.path} was applied too${production.problem}`) +
+        (unread.length === 0 ? '' : `; not read: ${unread.join(', ')}`),
     },
+    readsPermalinks: true,
+    staticFolders: [[inSource, '']],
     zone: getString(config, 'timezone'),
     author: readNames(withAuthorNames(config, authors).get('author')).join(', '),
     isLiquid: !isHexo,
@@ -159,22 +158,52 @@ function classifyFile(jekyll: Jekyll, text: SiteFile): ClassifiedFile | string {
   // Jekyll copies files without front matter unchanged (a README). Plain text files such as robots.txt are not pages.
   if (isPage && (text.metadata === undefined || /\.txt$/i.test(path))) return skipReasons.outside
   if (isPage && /^(?:_pages\/)?404\.\w+$/.test(path)) return skipReasons.errors
+  if (isPage && text.metadata?.has('redirect_to') === true && text.body.trim() === '')
+    return skipReasons.redirects
   if (isPage && isList(text.body)) return skipReasons.lists
   if (isPage && isTemplate(path, text.body)) return skipReasons.templates
-  const defaulted = withDefaults(
-    text.metadata ?? new Map(),
-    defaultsFor(path, location.type, config),
-  )
+  const defaults = defaultsFor(path, location.type, config)
+  const defaulted = withDefaults(text.metadata ?? new Map(), defaults)
   const authored = withAuthorNames(defaulted, jekyll.authors)
   const named = withCategories(
     jekyll.isHexo ? authored : withSpacedTags(authored),
     location,
     jekyll,
   )
-  const reason = findExcludingPattern(path, jekyll) ?? getHiddenReason(location, jekyll)
+  const language = readLanguage(path, defaulted, config)
+  const reason =
+    findExcludingPattern(path, jekyll) ?? getHiddenReason(location, jekyll) ?? language.reason
   const metadata = markUnpublished(named, reason)
   const isBlogPost = location.type === 'posts' || location.type === 'drafts'
-  return {
+  const listUrls = (values: PermalinkValues): readonly string[] => {
+    const list = jekyll.isHexo ? listHexoUrls : listJekyllUrls
+    const file = {
+      ...location,
+      above: [...listCategoryFolders(location, jekyll), ...readCategories(defaults)],
+      metadata: defaulted,
+      config,
+    }
+    const { collection } = location
+    const versions =
+      collection === undefined
+        ? [file]
+        : [
+            {
+              ...file,
+              type: collection.slice(1),
+              inner: path.slice(path.indexOf(collection) + collection.length + 1),
+            },
+            file,
+          ]
+    const urls =
+      location.type === 'drafts' ? [] : versions.flatMap((version) => list(version, values))
+    return urls.map((url) =>
+      language.prefix === undefined || url.startsWith(`/${language.prefix}/`)
+        ? url
+        : `/${language.prefix}/${url.replace(/^\//, '')}`,
+    )
+  }
+  const file: ClassifiedFile = {
     metadata: location.type === 'drafts' ? new Map([...metadata, ['draft', 'true']]) : metadata,
     kind: isPage
       ? 'page'
@@ -182,17 +211,64 @@ function classifyFile(jekyll: Jekyll, text: SiteFile): ClassifiedFile | string {
         ? 'post'
         : inferContentType([location.type], location.inner, metadata),
     path: location.inner,
-    buildUrl: (permalinkValues) => buildOldUrl(location, metadata, permalinkValues, jekyll),
+    language: language.prefix?.toLowerCase(),
+    buildUrl: (values) => listUrls(values)[0],
+    listOtherUrls: (values) => listUrls(values).slice(1),
+  }
+  return !isBlogPost && isPaginated(path, defaulted, text.body, config)
+    ? toListingDraft(file)
+    : file
+}
+
+/** jekyll-paginate applies to an `index.html`, and its successor to pages that enable it. The loop may be in a layout. */
+function isPaginated(
+  path: string,
+  metadata: MetadataTable,
+  body: string,
+  config: MetadataTable,
+): boolean {
+  if (isTrue(getTable(metadata, 'pagination')?.get('enabled'))) return true
+  if (!/(?:^|\/)index\.\w+$/.test(path) && !metadata.has('permalink')) return false
+  if (/\{%[^{}]{0,200}\bpaginator\.posts\b/.test(body.replace(/\{%-?\s*raw\b[^]*/, ''))) return true
+  const folder = (getString(config, 'paginate_path') ?? '').replace(/(?:page\/)?[^/]*:num.*/, '')
+  return config.has('paginate') && path === normalizeFolder(`${folder}index.html`)
+}
+
+/**
+ * Polyglot reads `lang`, and jekyll-multiple-languages-plugin the folder in `_i18n`. Both build only the configured
+ * `languages`, and prefix the URLs of all but the default one.
+ */
+function readLanguage(
+  path: string,
+  metadata: MetadataTable,
+  config: MetadataTable,
+): { readonly prefix: string | undefined; readonly reason: string | undefined } {
+  const built = getStrings(config, 'languages')
+  const isPolyglot =
+    getStrings(config, 'plugins').includes('jekyll-polyglot') ||
+    config.has('exclude_from_localization')
+  const language =
+    /^_i18n\/([^/]+)\//.exec(path)?.[1] ?? (isPolyglot ? getString(metadata, 'lang') : undefined)
+  const first = getString(config, 'default_lang') ?? built[0]
+  return {
+    prefix: language === first ? undefined : language,
+    reason: checkLanguage(language, built),
   }
 }
 
 /** @returns undefined if the site published the post. */
 function getHiddenReason(
-  { type, inner }: JekyllLocation,
+  { type, above, inner }: JekyllLocation,
   { config, isKnown, isHexo }: Jekyll,
 ): string | undefined {
   const name = inner.slice(inner.lastIndexOf('/') + 1)
   if (isHexo) return /(?:^|\/)_/.test(inner) ? 'Hexo ignores names that start with _' : undefined
+  // Within a collection, Jekyll checks only the first folder and the file.
+  const parts = inner.split('/')
+  const ignored = [...above, ...(type === 'pages' ? parts : [parts[0] ?? '', name])].find(
+    (part) => /^[_#~]/.test(part) && !listIncludedNames(config).has(part),
+  )
+  if (isKnown && ignored !== undefined) return `Jekyll ignores the name ${ignored}`
   if (type === 'posts') {
     const isPost = !isKnown || /^\d{2,4}-\d{1,2}-\d{1,2}-/.test(name)
     return isPost ? undefined : 'Jekyll ignores posts whose file name does not start with a date'
@@ -212,22 +288,27 @@ function withSpacedTags(metadata: MetadataTable): MetadataTable {
   return split.length === 0 ? metadata : new Map([...metadata, ...split])
 }
 
+const listIncludedNames = (config: MetadataTable): ReadonlySet<string> =>
+  new Set(getStrings(config, 'include').map((item) => item.replace(/^.*\/(?=.)|\/$/g, '')))
+
 /** @returns undefined for templates, data and output. */
 function classifyPath(path: string, config: MetadataTable): JekyllLocation | undefined {
   const parts = path.split('/')
+  const collectionsFolder = normalizeFolder(getString(config, 'collections_dir'))
   const at = parts.findIndex((part) => part === '_posts' || part === '_drafts')
   if (at >= 0) {
     const inner = parts.slice(at + 1).join('/')
-    return { type: (parts[at] ?? '').slice(1), above: parts.slice(0, at), inner }
+    const start = parts[0] === '_i18n' ? 2 : parts[0] === collectionsFolder ? 1 : 0
+    return { type: (parts[at] ?? '').slice(1), above: parts.slice(start, at), inner }
   }
-  const collectionsFolder = getString(config, 'collections_dir') ?? ''
   const [first = '', second = ''] = parts
   const collection = collectionsFolder !== '' && first === collectionsFolder ? second : first
-  const included = new Set(
-    getStrings(config, 'include').map((item) => item.replace(/^.*\/(?=.)|\/$/g, '')),
-  )
+  const included = listIncludedNames(config)
   const isPlain = parts.every((part) => !part.startsWith('_') || included.has(part))
-  if (isPlain) return { type: 'pages', above: [], inner: path }
+  const hasOutput = isTrue(
+    getTable(getTable(config, 'collections'), collection.replace(/^[^_].*|^_/, ''))?.get('output'),
+  )
+  if (isPlain) return { type: 'pages', above: [], inner: path, ...(hasOutput && { collection }) }
   const name = collection.slice(1).toLowerCase()
   const isKnown =
     getTable(config, 'collections')?.has(name) === true ||
@@ -255,7 +336,9 @@ function findExcludingPattern(path: string, { config, isHexo }: Jekyll): string 
   }
   const included = getStrings(config, 'include')
   const matched = getStrings(config, 'exclude').find(
-    (pattern) => !included.includes(pattern) && matchesWildcard(pattern, path),
+    (pattern) =>
+      !included.includes(pattern) &&
+      (matchesWildcard(pattern, path) || (pattern !== '' && path.startsWith(pattern))),
   )
   return matched && `the site excludes ${matched}`
 }
@@ -290,61 +373,22 @@ function compileScope(within: string): RegExp {
   return new RegExp(`^${source.join('[^/]{0,200}')}(?:/|$)`)
 }
 
+/** Without a configuration, the folders above `_posts` may also be folders above the site. */
+function listCategoryFolders({ above }: JekyllLocation, { isKnown }: Jekyll): readonly string[] {
+  return above.filter((name) => isKnown || !/^(?:source|src|docs|site|blog|content)$/i.test(name))
+}
+
 /** Folders above `_posts` are categories, in addition to those of front matter. */
 function withCategories(
   metadata: MetadataTable,
-  { above: folders }: JekyllLocation,
-  { isKnown }: Jekyll,
+  location: JekyllLocation,
+  jekyll: Jekyll,
 ): MetadataTable {
-  // Without a configuration these may be folders above the site.
-  const above = isKnown
-    ? folders
-    : folders.filter((name) => !/^(?:source|src|docs|site|blog|content)$/i.test(name))
+  const above = listCategoryFolders(location, jekyll)
   if (above.length === 0) return metadata
   const declared = [
     ...readNames(metadata.get('categories')),
     ...readNames(metadata.get('category')),
   ]
   return new Map([...metadata, ['categories', [...above, ...declared]]])
-}
-
-function buildOldUrl(
-  { type, inner }: JekyllLocation,
-  metadata: MetadataTable,
-  { slug, localTime }: PermalinkValues,
-  { config, isHexo }: Jekyll,
-): string | undefined {
-  if (type === 'drafts') return undefined
-  const collectionPattern = getString(getTable(getTable(config, 'collections'), type), 'permalink')
-  const sitePattern =
-    getString(config, 'permalink') ?? (isHexo ? ':year/:month/:day/:title/' : 'date')
-  const isPost = type === 'posts'
-  const pattern =
-    getString(metadata, 'permalink') ?? collectionPattern ?? (isPost ? sitePattern : undefined)
-  const isPretty = sitePattern === 'pretty' || sitePattern.endsWith('/')
-  const path = stripExtension(inner)
-  if (pattern === undefined) {
-    const folder = type === 'pages' ? '' : `/${type}`
-    return `${folder}/${path}${isPretty ? '/' : '.html'}`
-  }
-  const name = path.slice(path.lastIndexOf('/') + 1)
-  const undated = isPost && !isHexo ? name.replace(/^\d{4}-\d{1,2}-\d{1,2}-/, '') : name
-  const categories = readNames(metadata.get('categories')).flatMap((item) => item.split(/\s+/))
-  const values = new Map([
-    ['title', isHexo ? path : slug || undated],
-    ['slug', slug || slugFromFile(`${undated}.md`)],
-    ['name', name],
-    ['path', path],
-    ['collection', type],
-    ['output_ext', '.html'],
-  ])
-  return fillPattern(styles[pattern] ?? pattern, (token) => {
-    if (/^(?:category|(?:slugified_)?categories)$/.test(token))
-      return [...new Set(categories)].join('/').toLowerCase()
-    return (
-      values.get(token) ??
-      datePart(token, localTime) ??
-      (isHexo ? getString(metadata, token) : undefined)
-    )
-  })
 }

@@ -16,7 +16,7 @@ import { openMetadataTable } from './metadata-table.ts'
 import { openSubstack } from './substack.ts'
 import { openNotion } from './notion.ts'
 import { openNikola, openPelican } from './pelican.ts'
-import { skipReasons, type Site, type SiteFolder, type OpenSite } from './site.ts'
+import { readFirstFile, skipReasons, type Site, type SiteFolder, type OpenSite } from './site.ts'
 import { openDocusaurus, openCustomSite, simpleGenerators } from './simple-generators.ts'
 import { openZola, inferLanguages, sectionSite } from './sections.ts'
 import { openBludit, openLektor, openGrav, openKirby } from './page-folders.ts'
@@ -48,6 +48,31 @@ export async function readSiteLanguage(
   return (
     site.language ?? languageSetting.exec((await folder.readData(site.detection.origin)) ?? '')?.[1]
   )
+}
+
+/** The setting of Astro, MkDocs, Gatsby and Quarto, or a top-level `url`. Nested ones belong to authors and menus. */
+const urlSetting =
+  /(?:\bsite(?:[-_]?url)?|^(?: {0,2}|\t)["']?url)["']?[ \t]*[:=][ \t]*["'`]?(https?:\/\/[^\s"'`]+)/im
+const urlFiles = ['_data/', 'src/_data/'].flatMap((data) =>
+  ['metadata.json', 'metadata.js', 'site.json', 'site.js'].map((name) => data + name),
+)
+
+/** The URLs at which the site was served, most likely first: the configured one, and a GitHub Pages domain. */
+export async function readSiteUrls(
+  folder: SiteFolder,
+  site: Site | undefined,
+): Promise<readonly string[]> {
+  const urls = [site?.url]
+  if (site !== undefined && !('url' in site))
+    for (const path of [site.detection.origin, ...urlFiles].filter((name) =>
+      /\.(?:[cm]?[jt]s|ya?ml)$|_data\//.test(name),
+    ))
+      urls.push(urlSetting.exec((await folder.readData(path)) ?? '')?.[1])
+  const domain = await readFirstFile(
+    folder,
+    ['', 'static/', 'public/', 'source/', 'docs/'].map((root) => `${root}CNAME`),
+  )
+  return [...urls, domain && `https://${domain.text.trim()}`].flatMap((url) => url || [])
 }
 
 /** The first match wins. */
@@ -82,6 +107,7 @@ async function openInSubfolders(folder: SiteFolder): Promise<Site | undefined> {
   const [name, { detection, ...site }] = first
   return {
     ...site,
+    staticFolders: (site.staticFolders ?? []).map(([from, to]) => [`${name}/${from}`, to]),
     detection: { origin: `${name}/${detection.origin}`, text: detection.text },
     classify: (text) => {
       const [, top = '', path = ''] = /^([^/]+)\/(.+)$/.exec(text.path) ?? []
@@ -124,6 +150,5 @@ function openContentFolder({ files }: SiteFolder): Site | undefined {
     languages: { known, first: '' },
     // The folder's own name, which would distinguish posts from pages, is unknown.
     areAllPosts: true,
-    buildUrl: () => undefined,
   })
 }

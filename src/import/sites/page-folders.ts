@@ -116,7 +116,13 @@ function createClassifier(
     const isPost = above.length > 0 && /^(?:item|post|article|blog)/.test(template)
     const at = [...above, `${name}.md`].join('/')
     const kind = isPost ? 'post' : inferContentType(above, at, metadata)
-    return { metadata, kind, path: at, language, buildUrl: () => [...above, name].join('/') }
+    return {
+      metadata,
+      kind,
+      path: at,
+      language,
+      buildUrl: () => [language ?? '', ...above, name].join('/'),
+    }
   }
 }
 
@@ -207,7 +213,7 @@ export function openLektor(folder: SiteFolder): Site | undefined {
       const folders = url.split('/').slice(0, -1)
       const named = `${url}.md`
       const kind = inferContentType(folders, named, metadata)
-      return { metadata, kind, path: named, language, buildUrl: () => url }
+      return { metadata, kind, path: named, language, buildUrl: () => `${language ?? ''}/${url}` }
     },
   }
 }

@@ -4,7 +4,7 @@
  * Source: gohugo.io/configuration/permalinks, jekyllrb.com/docs/permalinks.
  */
 
-import { monthNames, weekdayNames } from '../../kernel/time-zone.ts'
+import { dayMs, monthNames, weekdayNames } from '../../kernel/time-zone.ts'
 import { parseUrl } from '../../kernel/text.ts'
 import type { Site } from './site.ts'
 import { toEdit, applyEdits } from '../text/fences.ts'
@@ -14,8 +14,10 @@ export function fillPattern(
   pattern: string,
   fill: (token: string, slice: string | undefined) => string | undefined,
 ): string | undefined {
-  const url = replaceAllOrFail(pattern, /:([a-z_]+)(?:\[([^\]]*)\])?/g, ([, token = '', slice]) =>
-    fill(token, slice),
+  const url = replaceAllOrFail(
+    pattern,
+    /:([a-z]+(?:_[a-z]+)*|\d+|Jan(?:uary)?)(?:\[([^\]]*)\])?/g,
+    ([, token = '', slice]) => fill(token, slice),
   )
   return url?.replace(/\/{2,}/g, '/')
 }
@@ -36,9 +38,14 @@ export function datePart(token: string, localTime: string | undefined): string |
     /^(\d{4})-(\d\d)-(\d\d)T(\d\d):(\d\d):(\d\d)/.exec(localTime ?? '') ?? []
   if (year === '') return undefined
   const date = new Date(`${year}-${month}-${day}`)
-  const dayOfYear = (date.getTime() - Date.parse(`${year}-01-01`)) / 86_400_000 + 1
+  const dayOfYear = (date.getTime() - Date.parse(`${year}-01-01`)) / dayMs + 1
   const monthName = monthNames[date.getUTCMonth()] ?? ''
   const weekday = weekdayNames[date.getUTCDay()] ?? ''
+  // An ISO week belongs to the year of its Thursday.
+  const isoDay = date.getUTCDay() || 7
+  const thursday = new Date(date.getTime() + (4 - isoDay) * dayMs)
+  const week =
+    Math.floor((thursday.getTime() - Date.UTC(thursday.getUTCFullYear())) / (7 * dayMs)) + 1
   const parts: Readonly<Record<string, string>> = {
     year,
     month,
@@ -56,22 +63,13 @@ export function datePart(token: string, localTime: string | undefined): string |
     weekdayname: weekday,
     long_day: weekday,
     short_day: weekday.slice(0, 3),
+    w_year: String(thursday.getUTCFullYear()),
+    week: String(week).padStart(2, '0'),
+    w_day: String(isoDay),
     yearday: String(dayOfYear),
     y_day: String(dayOfYear).padStart(3, '0'),
   }
   return parts[token]
-}
-
-/**
- * Whether an old URL works without a redirect, because the blog looks up unknown URLs by their last segment. URLs that
- * look like tag pages still need one, and so does `/posts/name.html`, which is a route of the blog.
- */
-export function isFoundBySlug(url: string, slug: string): boolean {
-  const path = url.replace(/^\/+|\/+$/g, '')
-  const name = path.slice(path.lastIndexOf('/') + 1).replace(/\.html?$/i, '')
-  const isTags = /^(?:blog\/)?(?:tags?|category|categories|topics?|labels?)\/[^/]+$/i.test(path)
-  const isOwnRoute = /^(?:posts|pages)\/[^/]+\.html?$/i.test(path)
-  return name.normalize('NFC').toLowerCase() === slug && !isTags && !isOwnRoute
 }
 
 /** Formats a date by `%Y`, `%m`, `%d` and `%b`. @returns undefined for other directives, and without a date. */
@@ -96,12 +94,13 @@ export function strftime(format: string, localTime: string | undefined): string 
 export function createFeedIds(
   base: string | undefined,
   isBare: boolean = false,
-): Pick<Site, 'buildFeedId'> {
+): Pick<Site, 'url' | 'buildFeedId'> {
   const root = `${base?.replace(/\/+$/, '') ?? ''}/`
   // Ignore the example.com placeholder that themes ship with.
   if (!/^https?:\/\/[^/]+\.[^/]+\//i.test(root) || /\/\/(?:www\.)?example\.\w+\//.test(root))
-    return {}
+    return { url: base }
   return {
+    url: base,
     buildFeedId: (url) => {
       const path = url.replace(/^\/+|\/+$/g, '')
       const feedPath = isBare ? path.replace(/\.html$/, '') : path.replace(/(?<!\.\w+)$/, '/')

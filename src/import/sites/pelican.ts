@@ -17,21 +17,24 @@ import type { PermalinkValues, ClassifiedFile, Site, SiteFolder, SiteFile } from
 import { parseUrl } from '../../kernel/text.ts'
 import { replaceAllOrFail, strftime, createFeedIds } from './patterns.ts'
 import { createPathClassifier, type PelicanPath } from './pelican-paths.ts'
-import { withDefaults } from '../front-matter/accessors.ts'
+import { getString, withDefaults } from '../front-matter/accessors.ts'
 
 export async function openPelican(folder: SiteFolder): Promise<Site | undefined> {
   const found = await readFirstFile(folder, ['pelicanconf.py'])
   if (found === undefined) return undefined
-  const { path: origin, text: config } = found
+  const production = (await folder.readData('publishconf.py')) ?? ''
+  const origin = found.path
+  // The first assignment of a setting is read, and the production file overrides the other.
+  const config = `${production}\n${found.text}`
   const named = normalizeFolder(readSetting(config, 'PATH'))
   const roots = [named, 'content'].filter((item) => item !== '')
   const root = roots.find((item) => folder.files.some(({ path }) => path.startsWith(`${item}/`)))
-  const production = (await folder.readData('publishconf.py')) ?? ''
-  const classifyPath = createPathClassifier(`${config}\n${production}`)
+  const classifyPath = createPathClassifier(`${found.text}\n${production}`)
   const site = readSetting(production, 'SITEURL')
-  const { buildFeedId } = createFeedIds(site || readSetting(config, 'SITEURL'))
+  const { url: siteUrl, buildFeedId } = createFeedIds(site || readSetting(found.text, 'SITEURL'))
   return {
     detection: { origin, text: 'detected a Pelican site' },
+    url: siteUrl,
     buildFeedId: (oldUrl, day) => {
       const url = parseUrl(buildFeedId?.(oldUrl, day) ?? '')
       return url && `tag:${url.hostname},${day}:${url.pathname}`
@@ -104,11 +107,16 @@ function buildOldUrl(
   metadata: MetadataTable,
   { slug, title, localTime }: PermalinkValues,
 ): string | undefined {
+  const defaultLanguage = readSetting(config, 'DEFAULT_LANG') ?? 'en'
+  const language = getString(metadata, 'lang') ?? defaultLanguage
+  const isTranslation = language.toLowerCase() !== defaultLanguage.toLowerCase()
   const pattern =
-    readSetting(config, name) ?? (name === 'PAGE_URL' ? 'pages/{slug}.html' : '{slug}.html')
+    readSetting(config, isTranslation ? name.replace('_', '_LANG_') : name) ??
+    `${name === 'PAGE_URL' ? 'pages/' : ''}{slug}${isTranslation ? '-{lang}' : ''}.html`
   const category = metadata.get('category')
   return replaceAllOrFail(pattern, /\{(\w+)(?::([^{}]*))?\}/g, ([, part = '', format]) => {
     if (part === 'slug') return slug || slugFromImportedName(title)
+    if (part === 'lang') return language
     if (part === 'date' && format !== undefined) return strftime(format, localTime)
     return part === 'category' && typeof category === 'string'
       ? slugFromImportedName(category)
@@ -129,6 +137,7 @@ export async function openNikola(folder: SiteFolder): Promise<Site | undefined> 
   const extension = /^PRETTY_URLS\s*=\s*False/m.test(config) ? '.html' : ''
   return {
     detection: { origin, text: 'detected a Nikola site' },
+    staticFolders: [['files', '']],
     ...createFeedIds(readSetting(config, 'SITE_URL')),
     zone: readSetting(config, 'TIMEZONE'),
     dialect: { hasBalancedHtmlBlocks: true },

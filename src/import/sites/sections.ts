@@ -8,7 +8,7 @@ import { isLanguage } from '../../kernel/languages.ts'
 import { readFrontMatter } from '../front-matter/front-matter.ts'
 import type { MetadataTable } from '../front-matter/parse-metadata.ts'
 import type { SourceFile } from '../source/file-names.ts'
-import { inferContentType, skipReasons, readConfig, relativeTo } from './site.ts'
+import { inferContentType, isBlogFolder, skipReasons, readConfig, relativeTo } from './site.ts'
 import type {
   PermalinkValues,
   ClassifiedFile,
@@ -29,6 +29,7 @@ import {
 import { markUnpublished } from '../front-matter/publication.ts'
 import { slugFromImportedName } from '../../../buckets/names.ts'
 import { createFeedIds, matchesGlob } from './patterns.ts'
+import { toListingDraft } from './theme-pages.ts'
 
 export interface ContentRoot {
   /** Empty for the imported folder itself. */
@@ -45,6 +46,11 @@ export interface SectionLocation {
   /** File name without its extension; for `index.md` that of the folder. */
   readonly name: string
   readonly language: string | undefined
+  /** The top-level folder that named the language, if any. It is not among `folders`. */
+  readonly languageFolder: string | undefined
+  /** Whether the file is the `_index.md` of its folder. */
+  readonly isSection: boolean
+  readonly metadata: MetadataTable
 }
 
 export interface SectionOptions {
@@ -54,6 +60,10 @@ export interface SectionOptions {
   readonly roots: readonly ContentRoot[]
   readonly languages: Languages
   readonly postFolders?: ReadonlySet<string>
+  /** Folders whose sections describe tags. */
+  readonly taxonomies?: readonly string[]
+  /** Whether an `index.md` below another one is only a resource of that page. */
+  readonly hasOpaqueBundles?: boolean
   readonly areAllPosts?: boolean
   /**
    * Front matter that a file inherits from its sections and the configuration.
@@ -62,11 +72,14 @@ export interface SectionOptions {
    */
   readonly inherited?: (path: string, language: string | undefined, file: string) => MetadataTable
   /** The old URL, without a slash at its beginning. */
-  readonly buildUrl: (
+  readonly buildUrl?: (
     location: SectionLocation,
     permalinkValues: PermalinkValues,
   ) => string | undefined
+  readonly listOtherUrls?: (location: SectionLocation, values: PermalinkValues) => readonly string[]
 }
+
+type ContentLayout = Pick<SectionOptions, 'roots' | 'languages'>
 
 export function sectionSite(files: readonly SourceFile[], options: SectionOptions): Site {
   const found = files.flatMap(({ path }) => locateInRoots(path, options) ?? [])
@@ -80,6 +93,17 @@ export function sectionSite(files: readonly SourceFile[], options: SectionOption
     ({ path }) => !/^_?index\.\w+$/i.test(posix.basename(path)) && path.includes('/'),
   )
 
+  /** Whether a section's page is a paginated list of posts. */
+  const isListing = ({ folders, metadata }: SectionLocation): boolean => {
+    const top = folders[0]?.toLowerCase() ?? ''
+    if (metadata.has('paginate_by') || options.taxonomies?.includes(top) === true) return true
+    const hasPosts = isBlogFolder(top) || options.postFolders?.has(top) === true
+    const start = `${folders.join('/')}/`
+    return (
+      hasPosts && found.some(({ path }) => path.startsWith(start) && !path.includes('/_index.'))
+    )
+  }
+
   const classify = (text: SiteFile): ClassifiedFile | string => {
     const at = locateInRoots(text.path, options)
     if (at === undefined) return skipReasons.outside
@@ -87,8 +111,12 @@ export function sectionSite(files: readonly SourceFile[], options: SectionOption
     const isIndex = /^index\.\w+$/i.test(posix.basename(at.path))
     const isSection = /^_index\.\w+$/i.test(posix.basename(at.path))
     if (isSection && text.body.trim() === '') return skipReasons.lists
-    const isPart = listAncestors(at.path).some((folder) => folder !== '' && leaves.has(folder))
-    if (isPart && !isIndex) return skipReasons.parts
+    const ancestors = listAncestors(at.path).slice(1, isIndex ? -1 : undefined)
+    if (
+      ancestors.some((folder) => leaves.has(folder)) &&
+      (!isIndex || options.hasOpaqueBundles === true)
+    )
+      return skipReasons.parts
     const name = isIndex ? (folders.pop() ?? 'home') : posix.basename(at.path).replace(/\.\w+$/, '')
     const { language } = at
     const declared: MetadataTable = text.metadata ?? new Map()
@@ -100,19 +128,23 @@ export function sectionSite(files: readonly SourceFile[], options: SectionOption
       options.areAllPosts === true
         ? 'post'
         : inferContentType(folders, at.path, metadata, { ...options, hasFolders })
-    const kind = isSection ? 'page' : defaultKind
+    const kind =
+      isSection || (/^404\.\w+$/.test(at.path) && options.areAllPosts !== true)
+        ? 'page'
+        : defaultKind
     const hasTemplate = declared.has('layout') || declared.has('template')
     if (kind === 'page' && hasTemplate && text.body.trim() === '') return skipReasons.templates
-    return {
+    const location = { folders, name, language, languageFolder: at.folder, isSection, metadata }
+    const { buildUrl, listOtherUrls } = options
+    const file: ClassifiedFile = {
       metadata,
       kind,
       path: isSection && folders.length === 0 ? 'home.md' : at.path,
       language,
-      buildUrl: (permalinkValues) =>
-        isSection
-          ? folders.join('/')
-          : options.buildUrl({ folders, name, language }, permalinkValues),
+      ...(buildUrl && { buildUrl: (values) => buildUrl(location, values) }),
+      ...(listOtherUrls && { listOtherUrls: (values) => listOtherUrls(location, values) }),
     }
+    return isSection && isListing(location) ? toListingDraft(file) : file
   }
   const { detection, zone, author, languages } = options
   // Generators default to English, whatever language a single-language site is written in.
@@ -129,7 +161,7 @@ export function sectionSite(files: readonly SourceFile[], options: SectionOption
 /** If roots are nested, the innermost one is used. */
 function locateInRoots(
   path: string,
-  { roots, languages }: SectionOptions,
+  { roots, languages }: ContentLayout,
 ): LocalizedPath | undefined {
   const [root] = roots
     .filter(({ folder }) => relativeTo(folder, path) !== undefined)
@@ -137,29 +169,29 @@ function locateInRoots(
   if (root === undefined) return undefined
   const inner = [root.within, relativeTo(root.folder, path)].filter(Boolean).join('/')
   if (root.language === undefined) return splitLanguage(inner, languages)
-  const language = root.language === languages.first ? undefined : root.language
-  return { path: splitLanguage(inner, languages).path, language }
+  // A suffix overrides the language of the root.
+  const named = splitLanguage(posix.basename(inner), languages)
+  if (named.path !== posix.basename(inner))
+    return { ...named, path: posix.join(parentFolder(inner), named.path) }
+  return { path: inner, language: root.language === languages.first ? undefined : root.language }
 }
 
-/** Front matter of each `_index.md`, by the folder's path in `root`. */
+/** @returns a function that gives the front matter of a folder's `_index.md` in one language. */
 export async function readSectionMetadata(
   { files, readData }: SiteFolder,
-  root: string,
-): Promise<ReadonlyMap<string, MetadataTable>> {
-  const sectionMetadata = new Map<string, MetadataTable>()
-  const start = root === '' ? '' : `${root}/`
+  layout: ContentLayout,
+): Promise<(folder: string, language: string | undefined) => MetadataTable | undefined> {
+  const sections = new Map<string, MetadataTable>()
   for (const { path } of files) {
-    if (!path.startsWith(start) || !/^_index(?:\.[\w-]+)?\.\w+$/i.test(posix.basename(path)))
-      continue
+    const at = locateInRoots(path, layout)
+    if (at === undefined || !/^_index\.\w+$/i.test(posix.basename(at.path))) continue
     const read = readFrontMatter((await readData(path)) ?? '')
-    const folder = parentFolder(path.slice(start.length))
-    if (read.kind === 'metadata')
-      sectionMetadata.set(
-        folder,
-        withDefaults(sectionMetadata.get(folder) ?? new Map(), read.metadata),
-      )
+    sections.set(
+      `${at.language ?? ''}:${parentFolder(at.path)}`,
+      read.kind === 'metadata' ? read.metadata : new Map(),
+    )
   }
-  return sectionMetadata
+  return (folder, language = '') => sections.get(`${language}:${folder}`)
 }
 
 /** Lists a file's ancestor folders, starting with the root (`""`). */
@@ -185,7 +217,12 @@ export interface Languages {
 }
 
 /** A path without its language suffix or folder. `language` is undefined for the default language. */
-export type LocalizedPath = { readonly path: string; readonly language: string | undefined }
+export interface LocalizedPath {
+  readonly path: string
+  readonly language: string | undefined
+  /** The folder that was removed. */
+  readonly folder?: string
+}
 
 /** @param path - relative to the content folder. */
 export function splitLanguage(path: string, { known, first }: Languages): LocalizedPath {
@@ -194,7 +231,8 @@ export function splitLanguage(path: string, { known, first }: Languages): Locali
   const isSuffix = known.has(suffix.toLowerCase())
   const code = (isSuffix ? suffix : folder).toLowerCase()
   if (!known.has(code)) return { path, language: undefined }
-  return { path: isSuffix ? name + extension : rest, language: code === first ? undefined : code }
+  const language = code === first ? undefined : code
+  return isSuffix ? { path: name + extension, language } : { path: rest, language, folder }
 }
 
 /** Infers languages from the suffixes of files that also exist without a suffix. */
@@ -219,10 +257,16 @@ export async function openZola(folder: SiteFolder): Promise<Site | undefined> {
   if (config?.table.has('base_url') !== true) return undefined
   const first = (getString(config.table, 'default_language') ?? 'en').toLowerCase()
   const known = new Set([...(getTable(config.table, 'languages')?.keys() ?? []), first])
-  const sections = await readSectionMetadata(folder, 'content')
+  const layout = {
+    roots: [{ folder: 'content', language: undefined }],
+    languages: { known, first },
+  }
+  const getSection = await readSectionMetadata(folder, layout)
   const ignored = getList(config.table, 'ignored_content').flatMap(readNames)
-  const isHidden = (path: string): string | undefined => {
-    const draft = listAncestors(path).find((item) => isTrue(sections.get(item)?.get('draft')))
+  const isHidden = (path: string, language: string | undefined): string | undefined => {
+    const draft = listAncestors(path).find((item) =>
+      isTrue((getSection(item, language) ?? getSection(item, undefined))?.get('draft')),
+    )
     if (draft !== undefined) return `its section ${draft} is a draft`
     const pattern = ignored.find(
       (item) => matchesGlob(item, path) || matchesGlob(`**/${item}`, path),
@@ -230,16 +274,15 @@ export async function openZola(folder: SiteFolder): Promise<Site | undefined> {
     return pattern === undefined ? undefined : `it matches ignored_content: ${pattern}`
   }
   const site = sectionSite(folder.files, {
-    inherited: (path) => markUnpublished(new Map(), isHidden(path)),
+    inherited: (path, language) => markUnpublished(new Map(), isHidden(path, language)),
     detection: { origin: config.path, text: `detected a Zola site${config.problem}` },
     author: parseAuthorName(getString(config.table, 'author') ?? ''),
-    roots: [{ folder: 'content', language: undefined }],
-    languages: { known, first },
-    buildUrl: ({ folders, name, language }, { slug }) =>
+    ...layout,
+    buildUrl: ({ folders, name, language, isSection }, { slug }) =>
       [
         language ?? '',
         ...folders.map(slugFromImportedName),
-        slug || slugFromFile(`${name}.md`),
+        isSection ? '' : slug || slugFromFile(`${name}.md`),
       ].join('/'),
   })
   return { ...site, hasTags: true, ...createFeedIds(getString(config.table, 'base_url')) }

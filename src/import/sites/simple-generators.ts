@@ -9,6 +9,7 @@
 import { slugify } from '../../../buckets/names.ts'
 import { stripExtension } from '../source/file-names.ts'
 import {
+  checkLanguage,
   readFirstFile,
   readConfig,
   normalizeFolder,
@@ -26,7 +27,7 @@ import type {
   SiteFile,
   OpenSite,
 } from './site.ts'
-import { hasOwnText } from './theme-pages.ts'
+import { hasOwnText, toListingDraft } from './theme-pages.ts'
 import { markUnpublished } from '../front-matter/publication.ts'
 import type { MetadataTable } from '../front-matter/parse-metadata.ts'
 import { requirePublishFlag } from './obsidian.ts'
@@ -154,14 +155,16 @@ function classifyFile(
   }
   // If the site has no blog folder, its notes become the posts.
   const isPost = folders.length > 0 && !hasBlog
-  return {
+  const file: ClassifiedFile = {
     metadata,
     kind: isPost ? 'post' : inferContentType(folders, path, metadata),
     path,
     buildUrl: (permalinkValues) =>
       (generator === 'MkDocs' ? buildMkDocsUrl(path, permalinkValues) : undefined) ??
-      stripExtension(path).replace(/(?:^|\/)(?:index|readme)$/i, ''),
+      stripExtension(path).replace(/(?:^|\/)(?:index|readme)$/i, '/'),
   }
+  // Bridgetown's paginated indexes.
+  return getTable(metadata, 'paginate') === undefined ? file : toListingDraft(file)
 }
 
 /** The URLs of the blog in Material for MkDocs: `blog/2024/01/31/hello`. */
@@ -226,6 +229,7 @@ export async function openDocusaurus(folder: SiteFolder): Promise<Site | undefin
   const files = ['yml', 'yaml', 'json'].map((extension) => `blog/authors.${extension}`)
   const authors = authorNames((await readConfig(folder, files))?.table)
   const excluded = readListedStrings(found.text, /\bexclude\s*:\s*\[([^\]]{0,5000})\]/g)
+  const locales = readListedStrings(found.text, /\blocales\s*:\s*\[([^\]]{0,5000})\]/g)
   return {
     detection: { origin: found.path, text: 'detected a Docusaurus site' },
     classify: ({ path, metadata }): ClassifiedFile | string => {
@@ -239,7 +243,7 @@ export async function openDocusaurus(folder: SiteFolder): Promise<Site | undefin
       return {
         metadata: markUnpublished(
           withAuthorNames(metadata ?? new Map(), authors),
-          findExclusion(excluded, contentPath),
+          findExclusion(excluded, contentPath) ?? checkLanguage(language, locales),
         ),
         kind: postPath === undefined ? 'page' : 'post',
         path: contentPath,

@@ -10,6 +10,7 @@
 
 import type { PostKind } from '../../../buckets/post-fields.ts'
 import {
+  isTable,
   parseMetadata,
   type FrontMatter,
   type MetadataTable,
@@ -37,6 +38,8 @@ export interface ClassifiedFile {
   readonly language?: string | undefined
   /** The old URL; absent or undefined if it cannot be derived. */
   buildUrl?(permalinkValues: PermalinkValues): string | undefined
+  /** Further URLs that led to the post, or may have, depending on how the site was built. */
+  listOtherUrls?(permalinkValues: PermalinkValues): readonly string[]
 }
 
 /** The values that permalink patterns can use. */
@@ -81,6 +84,12 @@ export interface Site {
   readonly language?: string | undefined
   /** The default author. */
   readonly author?: string | undefined
+  /** The old site's URL, which may have a path. */
+  readonly url?: string | undefined
+  /** Whether `buildUrl` interprets front matter itself. Otherwise `permalink`, `url` or `path` replaces its result. */
+  readonly readsPermalinks?: boolean
+  /** Configured folders whose files were published unchanged, each with the path at which it was served. */
+  readonly staticFolders?: readonly (readonly [folder: string, path: string])[]
   /** Derives a post's id in the old feeds from its old URL. @param day - the local date, such as `2013-03-11`. */
   readonly buildFeedId?: (url: string, day: string) => string | undefined
   /** @returns a skip reason if the file is neither a post nor a page. */
@@ -131,6 +140,7 @@ export const skipReasons = {
   outside: 'files outside the site content',
   lists: 'listing pages, which Ringpost generates',
   contents: 'tables of contents',
+  redirects: 'pages that only redirect to another URL',
   errors: 'error pages',
   parts: 'partials of other pages',
   templates: 'template-generated pages',
@@ -146,6 +156,16 @@ export function isNavigationFile(path: string, body: string): boolean {
       /\]\([^)]*\.md\b/.test(body) &&
       !/^\s*[^\s#*+[-]/m.test(body))
   )
+}
+
+/** @param built - the site's languages; empty if they are unknown. @returns the reason if the language was not built. */
+export function checkLanguage(
+  language: string | undefined,
+  built: readonly string[],
+): string | undefined {
+  if (language === undefined || built.length === 0) return undefined
+  const isBuilt = built.some((name) => name.toLowerCase() === language.toLowerCase())
+  return isBuilt ? undefined : `the site does not build the language ${language}`
 }
 
 export interface SiteConfig {
@@ -177,6 +197,16 @@ export async function readConfig(
     table: new Map(),
     problem: `; the configuration is unreadable and was ignored (${reason})`,
   }
+}
+
+/** Merges nested tables. Any other value of `override` replaces that of `base`. */
+export function mergeConfig(base: MetadataTable, override: MetadataTable): MetadataTable {
+  const merged = new Map(base)
+  for (const [name, value] of override) {
+    const old = base.get(name)
+    merged.set(name, isTable(old) && isTable(value) ? mergeConfig(old, value) : value)
+  }
+  return merged
 }
 
 export interface DataFile {

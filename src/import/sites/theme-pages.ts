@@ -14,6 +14,8 @@ import {
 import { isHtmlName } from '../source/file-names.ts'
 import { splitWords } from '../text/words.ts'
 import type { ClassifiedFile } from './site.ts'
+import { findDateField } from '../front-matter/post-date.ts'
+import { markListing } from '../front-matter/publication.ts'
 
 /** Leaves room for a link such as "subscribe via RSS". */
 const listingWordsMax = 3
@@ -111,16 +113,28 @@ export function isTemplate(path: string, body: string): boolean {
 const errorPath =
   /^\/?(?:(?:_?pages|errors?|[a-z]{2}(?:-[a-z]{2,4})?)\/){0,2}(?:40[134]|50[023x])(?:\/|(?:\/index)?(?:\.[a-z-]+){1,2})?$/i
 
-/** A post is never one, because its URL may be its number. */
+const errorTitle = /^\W*(?:error )?[45]0\d\W*(?:$|error|page)|\bnot found\b/i
+
 export function isErrorPage(file: ClassifiedFile): boolean {
   const { kind, metadata, path } = file
-  if (kind !== 'page') return false
+  const isNamed = /(?:^|\/)(?:404|not[-_]?found)(?:\/index)?(?:\.[a-z-]+){1,2}$/i.test(path)
+  if (isNamed && errorTitle.test(getString(metadata, 'title') ?? '')) return true
+  // A post may be named after its number.
+  if (kind !== 'page')
+    return isNamed && errorPath.test(path) && findDateField(metadata) === undefined
   const url =
     readPermalink(metadata) ||
     file.buildUrl?.({ title: '', slug: '', localTime: undefined }) ||
     path
   return (
     errorPath.test(getString(metadata, 'save_as') ?? url) ||
+    (errorPath.test(path) && !/\/[45]0\d\b/.test(url)) ||
     /^(?:404|not[-_]?found)(?:\.\w+)?$/.test(getString(metadata, 'layout') ?? '')
   )
+}
+
+/** Keeps the introduction of a listing as a draft. Its URL is left to the blog's own listings. */
+export function toListingDraft({ metadata, kind, path, language }: ClassifiedFile): ClassifiedFile {
+  const fields = [...metadata].filter(([name]) => !/^(?:permalink|url|path)$/.test(name))
+  return { kind, path, language, metadata: markListing(new Map(fields)) }
 }

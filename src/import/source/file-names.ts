@@ -98,6 +98,7 @@ export function classifyFiles(
     if (isTextName(path)) files.push({ path })
     else if (
       isCsvName(path) ||
+      /(?:^|\/)_?config\b.*\.(?:toml|ya?ml)$|(?:^|\/)_config_[^/]*\.ya?ml$/.test(path) ||
       /\.json$|\.11tydata\.[cm]?js$|(?:^|\/)_data\/[^/]+\.ya?ml$/.test(path)
     )
       dataFiles.add(path)

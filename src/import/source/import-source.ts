@@ -135,6 +135,15 @@ export const missingFiles = {
   notFetched: 'failed downloads (original links kept)',
 } as const
 
+/** Kinds of notes about URLs of the old site that stop working. */
+export const lostUrls = {
+  taken: 'old URLs that lead to another post or page',
+  unknown: 'old URLs without a redirect',
+  rules: 'redirect rules that were not imported',
+  unsupported: 'linked files that were not imported because their type is unsupported',
+  remote: 'links that still point to files on the old site',
+} as const
+
 export interface EncodingHint {
   /** Candidate encodings for a file that is not UTF-8, most likely first. */
   readonly encodings?: readonly string[]

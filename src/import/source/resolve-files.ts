@@ -8,13 +8,19 @@
  */
 
 import { sha256 } from '../../kernel/ids.ts'
-import { missingFiles, SourceError, type ImportedFile, type ResolvedBody } from './import-source.ts'
+import {
+  lostUrls,
+  missingFiles,
+  SourceError,
+  type ImportedFile,
+  type ResolvedBody,
+} from './import-source.ts'
 import type { Note } from '../text/notes.ts'
 import { mediaPath, buildShortName } from '../../../buckets/media/urls.ts'
 import { extensionForType, contentTypeFromName } from '../../../buckets/media/file-types.ts'
 import { extractPath } from '../text/slugs.ts'
 import { replaceDestinations, findLinkTargets } from '../text/links.ts'
-import { parseUrl } from '../../kernel/text.ts'
+import { parseUrl, unique } from '../../kernel/text.ts'
 import { skipStoredMedia, type FetchedMedia } from './fetched-media.ts'
 import { limits } from '../../kernel/limits.ts'
 
@@ -36,11 +42,11 @@ export async function resolveFiles(
     const isInline = target.startsWith('data:')
     const file = isInline ? decodeDataUri(inline.resolve(target)) : await find(target, notes)
     if (file === undefined) continue
-    const { oldPaths = [] } = files.get(file.hash) ?? file
+    const oldPaths = [...(files.get(file.hash)?.oldPaths ?? []), ...(file.oldPaths ?? [])]
     const isAbsolute = /^(?:https?:\/)?\/\w/i.test(target)
     files.set(file.hash, {
       ...file,
-      oldPaths: isAbsolute ? [...oldPaths, extractPath(target)] : oldPaths,
+      oldPaths: unique(isAbsolute ? [...oldPaths, extractPath(target)] : oldPaths),
     })
     replacements.set(target, mediaPath({ ...file, shortName: buildShortName(file) }))
   }
@@ -74,7 +80,7 @@ export interface FormatOptions {
   readonly oldSite?: string | undefined
 }
 
-const unknownSite =
+export const unknownSite =
   'files not downloaded because the old site is unknown: pass its URL with --old-site and import again'
 
 export interface OldSite {
@@ -115,7 +121,7 @@ export function createUploadFinder(
       notes.push({ kind: unknownSite, text })
       return undefined
     }
-    notes.push({ kind: 'links that still point to files on the old site', text })
+    notes.push({ kind: lostUrls.remote, text })
     return undefined
   }
 }

@@ -54,13 +54,20 @@ export class CountedNotes {
     { count: number; readonly examples: { origin: string; text: string }[] }
   >()
 
+  readonly #examplesMax: number | undefined
+
+  /** @param limit - replaces the default numbers of examples for every kind. */
+  constructor(limit?: number) {
+    this.#examplesMax = limit
+  }
+
   add(origin: string, { kind, text, isSkipped }: Note): void {
     const name =
       isFinding(kind) || this.#kinds.has(kind) || this.#kinds.size < kindsMax ? kind : otherKinds
     const entry = this.#kinds.get(name) ?? { count: 0, examples: [] }
     entry.count += 1
     const limit = isFinding(kind) ? findingsMax : isSkipped === true ? skippedMax : examplesMax
-    if (entry.examples.length < limit) entry.examples.push({ origin, text })
+    if (entry.examples.length < (this.#examplesMax ?? limit)) entry.examples.push({ origin, text })
     this.#kinds.set(name, entry)
   }
 

@@ -201,7 +201,9 @@ test.each([true, false])(
       'newts.md': post('B', 'date: 2021-03-01\naliases: [/old/n.php]'),
       'toads.md': post('C', 'draft: true'),
     }
-    expect(await check('', files, renderPost, isDryRun)).toBe('a.md: broken links: /posts/toads')
+    expect(await check('', files, renderPost, isDryRun)).toBe(
+      'a.md: broken links: /posts/toads is a draft',
+    )
   },
 )
 

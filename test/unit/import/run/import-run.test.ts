@@ -285,7 +285,7 @@ describe('importAll', () => {
     const readText = vi.spyOn(folder, 'readText')
     const readCount = (path: string): number =>
       readText.mock.calls.filter(([read]) => read === path).length
-    expect(counts(await importFrom(markdownSource(folder, 5_000), blog))).toBe(
+    expect(counts(await importFrom(markdownSource(folder, { cachedCharsMax: 5_000 }), blog))).toBe(
       'created 24, updated 0, unchanged 0, failed 0',
     )
     // The first file stays in memory. The last one exceeds the limit and is read again.

@@ -617,6 +617,7 @@ ${code('a {<br>b()', 'c()<br>}<br>')}<p>Typed by lines:</p>${code('a {', '  b()'
       .replace(/<section data-field="subtitle".*/, '')
       .replace(/<h3.*<\/h3>/, '<p>I agree with you.</p>'),
     'posts/2016-09-06_Lisbon-0a1b2c3d4e61.html': page('Lisbon', time)
+      .replaceAll('porto-', 'lisbon-')
       .replace(/<section data-field="subtitle".*/, '')
       .replace(/<h3.*<\/h3>/, ''),
     'profile/profile.html': '<html></html>',

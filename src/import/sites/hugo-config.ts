@@ -1,0 +1,46 @@
+/**
+ * Reads a Hugo configuration as a production build does: the root file, then `config/_default`, then
+ * `config/production`.
+ * Source: gohugoio/hugo config/configLoader.go.
+ */
+
+import { posix } from 'node:path'
+import type { MetadataTable } from '../front-matter/parse-metadata.ts'
+import { mergeConfig, readConfig, type SiteConfig, type SiteFolder } from './site.ts'
+
+const rootFiles = ['hugo', 'config'].flatMap((name) =>
+  ['toml', 'yaml', 'yml', 'json'].map((extension) => `${name}.${extension}`),
+)
+const splitFile = /^config\/(?:_default|production)\/.+\.(?:toml|ya?ml|json)$/
+
+export async function readHugoConfig(folder: SiteFolder): Promise<SiteConfig | undefined> {
+  const paths = [...folder.dataFiles].filter((path) => splitFile.test(path)).sort()
+  const files: SiteConfig[] = []
+  for (const names of [rootFiles, ...paths.map((path) => [path])]) {
+    const file = await readConfig(folder, names)
+    if (file !== undefined) files.push(file)
+  }
+  const main = files.find(({ path }) => rootFiles.includes(posix.basename(path)))
+  return (
+    main && {
+      path: main.path,
+      table: files.map(nestByFileName).reduce(mergeConfig),
+      problem: files
+        .filter((file) => file === main || !file.problem.includes('no key-value pairs'))
+        .map(({ path, problem }) =>
+          problem === '' || path === main.path ? problem : `${problem} in ${path}`,
+        )
+        .join(''),
+    }
+  )
+}
+
+/** `permalinks.toml` holds that table, `languages.de.toml` a language, and `params.de.toml` its parameters. */
+function nestByFileName({ path, table }: SiteConfig): MetadataTable {
+  const [name = '', language] = posix.parse(path.toLowerCase()).name.split('.')
+  // A file may repeat its name as its only key.
+  const isRoot = name === 'hugo' || name === 'config' || (table.size === 1 && table.has(name))
+  const keys = isRoot || (language !== undefined && !/^(?:menus?|params)$/.test(name)) ? [] : [name]
+  if (language !== undefined) keys.unshift('languages', language)
+  return keys.reduceRight<MetadataTable>((inner, key) => new Map([[key, inner]]), table)
+}
