@@ -135,7 +135,7 @@ async function hasStaticFile(
       (isTextName(inside) || /\.(?:xml|json)$/.test(inside)) && file.byteLength <= textBytesMax
     return (
       !mayBePage ||
-      !/^(?:---|\+\+\+)/.test(new TextDecoder().decode((await file.bytes()).subarray(0, 8)))
+      !/^(?:---|\+\+\+)\s/.test(new TextDecoder().decode((await file.bytes()).subarray(0, 8)))
     )
   }
   return false

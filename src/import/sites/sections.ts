@@ -134,6 +134,11 @@ export function sectionSite(files: readonly SourceFile[], options: SectionOption
         : defaultKind
     const hasTemplate = declared.has('layout') || declared.has('template')
     if (kind === 'page' && hasTemplate && text.body.trim() === '') return skipReasons.templates
+    if (language !== undefined && text.body.trim() === '' && !declared.has('title')) {
+      // Without a stored redirect, its URL leads temporarily to the original.
+      const stub = markUnpublished(metadata, 'it is a translation without a title or body')
+      return { metadata: stub, kind, path: at.path, language }
+    }
     const location = { folders, name, language, languageFolder: at.folder, isSection, metadata }
     const { buildUrl, listOtherUrls } = options
     const file: ClassifiedFile = {

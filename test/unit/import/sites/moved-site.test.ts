@@ -197,7 +197,7 @@ describe('linked files', () => {
       'files/img/comb.png': png,
       'static/logo.png': png,
       'static/yield.ods': 'kg',
-      'static/demo/index.html': '<p>Demo',
+      'static/demo/index.html': '----- Demo -----',
     })
     expect((await anyPostAt(app.blog, 'comb')).body).toMatch(
       /^!\[\]\(\/media\/comb-.*\(\/posts\/log#top\)/,
@@ -276,6 +276,16 @@ describe('content that was not published', () => {
     expect(report).toContain(
       'content/stubs/posts/wax.md: it is not in the contentDir of any language',
     )
+  })
+
+  test('an empty translation stub becomes a draft, and its URL redirects temporarily', async () => {
+    await importSite({
+      ...hugo,
+      'hugo.toml': '[languages.en]\nweight = 1\n[languages.da]\nweight = 2',
+      'content/posts/log.da.md': '---\nslug: log\n---\n',
+    })
+    expect((await anyPostAt(app.blog, 'log-da')).status).toBe('draft')
+    expect(await follow('/da/posts/log/')).toBe('302 /da/posts/log/')
   })
 
   const loop =
