@@ -29,9 +29,8 @@ import { openStore, type StoreRequest } from './store/open-store.ts'
 import { formatImportCounts, showProgress, type Progress } from '../terminal/progress.ts'
 import type { Terminal } from '../terminal/terminal.ts'
 import type { ImportUpdate } from '../server/imports.ts'
-import { formatNote, listNotes, summariseNotes } from '../import/import-report.ts'
+import { CountedNotes, formatNote, listNotes, summariseNotes } from '../import/import-report.ts'
 import { importRingpostExport, type ImportRun, createStoreFailure } from './restore-export.ts'
-import { CountedNotes } from '../import/text/notes.ts'
 import { limits } from '../kernel/limits.ts'
 
 export interface ImportFlags extends Omit<SourceOptions, 'fetchMedia' | 'format'>, SyncOption {

@@ -6,6 +6,8 @@ import { lostUrls, missingFiles } from './source/import-source.ts'
 import { findings, isFinding, templateNotes, type CountedKind, type Note } from './text/notes.ts'
 import { limits } from '../kernel/limits.ts'
 
+export { CountedNotes } from './text/notes.ts'
+
 /** The command adds up to 7 lines of totals. Only the counts of very many kinds exceed this limit. */
 const summaryLinesMax = 23
 const kindsMax = 30

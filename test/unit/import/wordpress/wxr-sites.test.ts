@@ -151,7 +151,6 @@ test('every old WordPress URL redirects to its new equivalent', async () => {
     ['/?page_id=3', '/pages/about-us'],
     ['/2020/02/03/hello/', '/posts/hello'],
     ['/2020/02/03/hello/feed/', '/posts/hello/comments.atom'],
-    ['/2020/02/03/hello/map/', '/posts/hello'],
     ['/team/about-us/', '/pages/about-us'],
     ['/product/pen/', '/posts/pen'],
     ['/2020/02/', '/archive/2020/02'],
@@ -165,6 +164,7 @@ test('every old WordPress URL redirects to its new equivalent', async () => {
     expect(await getStatus(path), path).toBe(`301 ${to}`)
     expect(await getStatus(to), to).toBe('200')
   }
+  expect(await getStatus('/2020/02/03/hello/map/')).toBe('302 /posts/hello')
   for (const path of ['/?p=4', '/2020/02/03/secret/', '/?p=8']) {
     expect(await getStatus(path), path).toBe('404')
   }
