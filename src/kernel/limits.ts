@@ -24,9 +24,9 @@ export const limits = {
   tagCharsMax: 100,
   /** Applies to the byline and to the name of a revision's author. */
   authorCharsMax: 200,
-  /** Redirects from former URLs, per post. */
   /** The notes that the admin page lists for one import. */
   importNotesMax: 50_000,
+  /** Redirects from former URLs, per post. */
   aliasesMax: 100,
   aliasCharsMax: 1_000,
   /** Explicit relations per post. */
