@@ -1,17 +1,18 @@
-/** The package's entry point. See `docs/library.md`. */
+/** The package's entry point. */
 
 import type { Store, StoreOptions } from './library/store.ts'
 
 export type * from './library/store.ts'
 export {
   InvalidInputError,
+  type Issue,
   OperationError,
   type Outcome,
   QuorumUnmetError,
   StoreError,
   type StoreErrorCode,
 } from './kernel/errors.ts'
-export type { Log } from './kernel/ports.ts'
+export type { Log, LogLevel } from './kernel/ports.ts'
 export * from './compat/index.ts'
 
 /**

@@ -67,7 +67,7 @@ export function openBlog({ dice, beside, ...options }: OpenOptions): Promise<Blo
  */
 export function createApp(options: AppOptions): BlogApp {
   // oxlint-disable-next-line typescript/no-unnecessary-condition -- JavaScript callers can pass anything.
-  if (options?.blog?.posts === undefined)
+  if (options?.blog?.events === undefined)
     throw new TypeError('createApp: blog must be the result of `await openBlog({ riak, site })`')
   const { beside, ...deps } = options
   const config = checkConfig(deps.config, deps.log ?? log, random)

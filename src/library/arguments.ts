@@ -8,12 +8,25 @@ import { isReservedName } from '../kernel/reserved-names.ts'
 
 /** @param name - the argument's name, for errors. @throws InvalidInputError */
 export function parseArgument<T>(name: string, schema: z.ZodType<T>, value: unknown): T {
+  if (value instanceof Promise)
+    throw new InvalidInputError([{ field: name, message: 'is a promise; await it first' }])
   const parsed = schema.safeParse(value)
   if (parsed.success) return parsed.data
   throw new InvalidInputError(
-    parsed.error.issues.map(({ path, message }) => ({ field: path.join('.') || name, message })),
+    parsed.error.issues.flatMap((issue) =>
+      issue.code === 'unrecognized_keys'
+        ? issue.keys.map((key) => ({
+            field: [...issue.path, key].join('.'),
+            message: `is not a known name in ${name}`,
+          }))
+        : [{ field: issue.path.join('.') || name, message: issue.message }],
+    ),
   )
 }
+
+/** The store's cursors can contain control characters, which databases and command lines reject. */
+export const encodeCursor = (next: string | null): string | null =>
+  next && Buffer.from(next).toString('base64url')
 
 export const parseId = (name: string, id: unknown): string => parseArgument(name, z.string(), id)
 
@@ -23,9 +36,9 @@ export const pagingShape: {
 } = {
   limit: z.int().min(1).max(limits.apiLimitMax).default(20),
   cursor: z
-    .string()
+    .base64url('must be the `next` of the previous page')
     .nullish()
-    .transform((cursor) => cursor ?? undefined),
+    .transform((cursor) => (cursor ? Buffer.from(cursor, 'base64url').toString() : undefined)),
 }
 
 const writeOptions = z.strictObject({

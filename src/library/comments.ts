@@ -2,11 +2,18 @@
 
 import { z } from 'zod'
 
+import { hashId } from '../../buckets/canonical-json.ts'
 import { OperationError, ignoreProvisionalAbsence } from '../kernel/errors.ts'
 import { isId } from '../kernel/ids.ts'
 import { systemActors } from '../kernel/reserved-names.ts'
 import type { Blog, CommentView } from '../store/blog/blog.ts'
-import { pagingShape, parseArgument, parseId, parseWriteOptions } from './arguments.ts'
+import {
+  encodeCursor,
+  pagingShape,
+  parseArgument,
+  parseId,
+  parseWriteOptions,
+} from './arguments.ts'
 import type { Comment, Store } from './store.ts'
 
 const statusSchema = z.enum(['approved', 'pending', 'spam', 'deleted'])
@@ -28,7 +35,7 @@ const reviewedSchema = z.object(
 const pagingSchema = z.strictObject(pagingShape)
 const queueSchema = pagingSchema.extend({ status: statusSchema.default('pending') })
 
-function toComment(view: CommentView & { readonly seen?: string | undefined }): Comment {
+function toComment(view: CommentView): Comment {
   const { id, postId, parent, author, email, url, body, status, createdAt, seen } = view
   const comment = { id, postId, parent, author, email, url, body, status, createdAt }
   return seen === undefined ? comment : { ...comment, revision: seen }
@@ -43,9 +50,10 @@ export function createCommentMethods({ comments, posts, ring }: Blog): Store['co
       const added = await comments.add(parseId('postId', postId), input, {
         verdict: status,
         returnsSeen: true,
-        idempotencyKey,
+        // The store would take a different body under the same key for a retry.
+        idempotencyKey: hashId([idempotencyKey, input.author, input.body, input.parent]),
       })
-      if (added !== undefined) return toComment({ ...added.comment, seen: added.seen })
+      if (added !== undefined) return toComment(added.comment)
       throw new OperationError('BLOG_NOT_FOUND', `post ${postId} does not exist or is not public`)
     },
 
@@ -62,7 +70,7 @@ export function createCommentMethods({ comments, posts, ring }: Blog): Store['co
       const page = await comments.ofPost(postId, request)
       return {
         comments: page.comments.map(toComment),
-        next: page.next,
+        next: encodeCursor(page.next),
         incomplete: !ring.isSteady(),
       }
     },
@@ -70,14 +78,18 @@ export function createCommentMethods({ comments, posts, ring }: Blog): Store['co
     async queue(query = {}) {
       const page = await comments.queue(parseArgument('query', queueSchema, query))
       const incomplete = page.unread.length > 0 || !ring.isSteady()
-      return { comments: page.comments.map(toComment), next: page.next, incomplete }
+      return { comments: page.comments.map(toComment), next: encodeCursor(page.next), incomplete }
     },
 
     async moderate(comment, status, options) {
       const { id, postId, revision = '' } = parseArgument('comment', reviewedSchema, comment)
       const { by = systemActors.operator } = parseWriteOptions(options)
       parseArgument('status', statusSchema, status)
-      const stored = await comments.moderate(id, status, by, { postId, ifMatch: [revision] })
+      const stored = await comments.moderate(id, status, by, {
+        postId,
+        ifMatch: [revision],
+        returnsSeen: true,
+      })
       if (stored === undefined)
         throw new OperationError('BLOG_NOT_FOUND', `there is no comment ${id} on post ${postId}`)
       if (stored.status === status) return toComment(stored)

@@ -4,6 +4,7 @@ import { z } from 'zod'
 
 import { OperationError } from '../kernel/errors.ts'
 import { limits } from '../kernel/limits.ts'
+import type { Clock } from '../kernel/ports.ts'
 import type { Blog } from '../store/blog/blog.ts'
 import { parseArgument } from './arguments.ts'
 import { createCommentMethods } from './comments.ts'
@@ -11,7 +12,10 @@ import { createPostMethods } from './posts.ts'
 import type { ChangePage, Store } from './store.ts'
 
 const changeQuerySchema = z.strictObject({
-  since: z.string().optional(),
+  since: z
+    .string()
+    .nullish()
+    .transform((since) => since ?? undefined),
   limit: z.int().min(1).max(limits.changesLimitMax).default(limits.apiLimitMax),
 })
 
@@ -32,7 +36,7 @@ async function listChanges({ changeLog }: Blog, query: unknown = {}): Promise<Ch
 type Method = (...args: never[]) => Promise<unknown>
 
 /** @param disconnect - called once, after the last call has ended. */
-export function createStore(blog: Blog, disconnect: () => Promise<void>): Store {
+export function createStore(blog: Blog, clock: Clock, disconnect: () => Promise<void>): Store {
   const calls = new Set<Promise<unknown>>()
   let closing: Promise<void> | undefined
 
@@ -52,9 +56,9 @@ export function createStore(blog: Blog, disconnect: () => Promise<void>): Store 
     ) as Methods
 
   return {
-    posts: trackAll(createPostMethods(blog)),
+    posts: trackAll(createPostMethods(blog, clock)),
     comments: trackAll(createCommentMethods(blog)),
-    tags: trackAll({ list: () => blog.listings.tags() }),
+    tags: trackAll({ list: async () => ({ tags: await blog.listings.tags() }) }),
     changes: trackAll({ list: (query?: unknown) => listChanges(blog, query) }),
     close: () => (closing ??= Promise.allSettled(calls).then(disconnect)),
   }

@@ -6,7 +6,7 @@ import { z } from 'zod'
 import { readEnvironment, type Environment } from '../bootstrap/environment.ts'
 import { systemMachine } from '../bootstrap/machine.ts'
 import { openStore as openForCommand } from '../commands/store/open-store.ts'
-import { OperationError } from '../kernel/errors.ts'
+import { OperationError, ignoreStoreError } from '../kernel/errors.ts'
 import type { Log } from '../kernel/ports.ts'
 import { defaultSiteName, siteNamePattern } from '../kernel/site-names.ts'
 import { CommandError } from '../terminal/command-error.ts'
@@ -18,7 +18,7 @@ const name = z.string().regex(siteNamePattern, 'must be up to 63 letters, digits
 
 const optionsSchema = z
   .strictObject({
-    data: z.string().min(1),
+    data: z.string().regex(/^\P{Cc}+$/u, 'must be the path of a folder'),
     nodes: z.array(z.string()).min(1),
     login: z.strictObject({
       user: z.string(),
@@ -66,6 +66,9 @@ export async function openStore(options: StoreOptions): Promise<Store> {
     const message = cause.message.replace('RINGPOST_DATA', '`data`')
     throw new OperationError('BLOG_UNAVAILABLE', message, 'definite', { cause })
   })
-  opened.blog.sweeper.startRepairs()
-  return createStore(opened.blog, () => opened.close())
+  const { sweeper } = opened.blog
+  // A script may end before the first scheduled sweep, and no server would complete its interrupted writes.
+  if (!opened.isShared) await sweeper.catchUp().catch(ignoreStoreError)
+  sweeper.startRepairs()
+  return createStore(opened.blog, machine.clock, () => opened.close())
 }

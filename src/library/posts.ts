@@ -3,13 +3,27 @@
 import { z } from 'zod'
 
 import { tagDisplayNames } from '../../buckets/names.ts'
-import { mapFlags, pickFlags } from '../../buckets/post-fields.ts'
-import { OperationError, ignoreProvisionalAbsence } from '../kernel/errors.ts'
+import {
+  isListed,
+  isPublic,
+  mapFlags,
+  normaliseFields,
+  pickFlags,
+  type PostFields,
+} from '../../buckets/post-fields.ts'
+import { InvalidInputError, OperationError, ignoreProvisionalAbsence } from '../kernel/errors.ts'
+import type { Clock } from '../kernel/ports.ts'
 import { systemActors } from '../kernel/reserved-names.ts'
-import type { Blog, PostEntry as ListedPost, PostView } from '../store/blog/blog.ts'
+import type { Blog, PostView } from '../store/blog/blog.ts'
 import { withValidatedData } from '../store/blog/post-data.ts'
-import { pagingShape, parseArgument, parseId, parseWriteOptions } from './arguments.ts'
-import type { Post, PostChange, PostEntry, Store } from './store.ts'
+import {
+  encodeCursor,
+  pagingShape,
+  parseArgument,
+  parseId,
+  parseWriteOptions,
+} from './arguments.ts'
+import type { Post, PostChange, Store } from './store.ts'
 
 const anything = z.unknown()
 
@@ -25,6 +39,7 @@ const fieldsSchema = z
     resolves: z.array(z.string()),
     // The store ignores these, so a post can be passed back as it was read.
     ...{ id: anything, revision: anything, updatedAt: anything, conflicts: anything },
+    ...{ isPublic: anything, isPending: anything },
   } satisfies Record<keyof Post | 'resolves', z.ZodType>)
   .partial()
 
@@ -40,7 +55,6 @@ const time = z
 const querySchema = z
   .strictObject({
     status: z.enum(['draft', 'scheduled', 'published', 'deleted', 'conflict']),
-    slug: z.string().min(1),
     tag: z.string().min(1),
     author: z.string().min(1),
     kind: z.enum(['post', 'page']),
@@ -50,52 +64,70 @@ const querySchema = z
     order: z.enum(['newest', 'oldest']),
   })
   .partial()
-  .extend(pagingShape)
+  // An undefined slug would return an unrelated post as the first result.
+  .extend({ ...pagingShape, slug: z.string().min(1).exactOptional() })
 
 /** Includes the saves that readers do not see yet. */
 const authorView = { seen: [] }
 
-function toEntry(post: PostView | ListedPost): PostEntry {
-  const { id, revision, title, slug, summary, tags, kind, author, publishedAt, updatedAt } = post
+function pickFields(fields: PostFields): Required<PostChange> {
+  const { title, slug, summary, body, status, tags, kind, author, publishedAt } = fields
+  const { language = '', relations = [], type = '', data = {}, webOnly = false } = fields
   return {
-    ...{ id, revision, title, slug, summary, kind, author, publishedAt, updatedAt, tags },
-    tagNames: tagDisplayNames(post),
-    status: 'status' in post ? post.status : 'published',
+    ...{ title, slug, summary, body, status, kind, author, publishedAt, tags },
+    tagNames: tagDisplayNames(fields),
+    ...{ language, relations, type, data, webOnly },
+    ...pickFlags(fields),
   }
 }
 
-function toPost(post: PostView): Post {
-  const { body, language = '', relations = [], type = '', data = {}, webOnly = false } = post
-  return {
-    ...toEntry(post),
-    ...{ body, language, relations, type, data, webOnly },
-    ...pickFlags(post),
-    conflicts: post.conflicts.map(({ id, field }) => ({ id, field })),
-  }
-}
+const isWholePost = (value: object): value is Post =>
+  Object.keys(fieldsSchema.shape).every((name) => name === 'resolves' || name in value)
 
-export function createPostMethods(blog: Blog): Store['posts'] {
+export function createPostMethods(blog: Blog, clock: Clock): Store['posts'] {
+  function toPost(post: PostView): Post {
+    const isPending = post.isPending || post.isUnconfirmed === true
+    return {
+      id: post.id,
+      revision: post.revision,
+      ...pickFields(post),
+      updatedAt: post.updatedAt,
+      conflicts: post.conflicts.map(({ id, field }) => ({ id, field })),
+      isPublic: !isPending && isPublic(post, clock.nowMs()),
+      isPending,
+    }
+  }
+
   const validate = (fields: PostChange, id?: string) =>
     withValidatedData({ posts: blog.posts, readSettings: () => blog.settings() }, fields, id)
 
   const update: Store['posts']['update'] = async (base, change, options) => {
     const { id, revision } = parseArgument('base', baseSchema, base)
-    const { resolves = [] } = parseArgument('change', fieldsSchema, change)
+    const { resolves = [], id: changedId = id } = parseArgument('change', fieldsSchema, change)
+    if (changedId !== id)
+      throw new InvalidInputError([{ field: 'id', message: 'differs from the id of the base' }])
     const { by = systemActors.operator, idempotencyKey } = parseWriteOptions(options)
     const saved = await blog.posts.save(id, await validate(change, id), {
       ifMatch: revision.split('.'),
-      mode: 'change',
+      // In a whole post, an unchanged `draft` is not a request to unpublish.
+      mode: isWholePost(change) ? 'replace' : 'change',
       by,
       resolves,
       idempotencyKey,
     })
     if (saved === undefined) throw new OperationError('BLOG_NOT_FOUND', `there is no post ${id}`)
-    return toPost(saved.post)
+    if (saved.merge !== 'pending') return toPost(saved.post)
+    const pending = toPost({ ...saved.post, isPending: true })
+    if (!isWholePost(base)) return pending
+    // The store has placeholders for the fields that it cannot read, and a further edit would build on them.
+    const own = normaliseFields(change, { ...base, aliases: [] })
+    return { ...pending, ...pickFields(own), revision: saved.own.join('.') }
   }
 
   return {
     async create(fields, options) {
-      parseArgument('fields', fieldsSchema, fields)
+      if (parseArgument('fields', fieldsSchema, fields).id !== undefined)
+        throw new InvalidInputError([{ field: 'id', message: 'is chosen by the store; omit it' }])
       const { by, idempotencyKey } = parseWriteOptions(options)
       const input = await validate({ ...fields, author: fields.author ?? by ?? '' })
       const saved = await blog.posts.create(input, {
@@ -115,7 +147,16 @@ export function createPostMethods(blog: Blog): Store['posts'] {
     async list(query = {}) {
       const { from, before, ...filters } = parseArgument('query', querySchema, query)
       const page = await blog.listings.query({ ...filters, fromMs: from, beforeMs: before })
-      return { posts: page.posts.map(toEntry), next: page.next, incomplete: page.isIncomplete }
+      const ids = page.posts.filter((post) => !('body' in post)).map(({ id }) => id)
+      const read = await blog.postScan.readMany(ids, { isBulk: true })
+      const posts = page.posts.flatMap((entry) => {
+        if ('body' in entry) return [entry]
+        const post = read.get(entry.id)?.post
+        // The post may have been retracted since its listing entry was written.
+        return post && isListed(post, clock.nowMs()) ? [post] : []
+      })
+      const incomplete = page.isIncomplete || read.size < ids.length
+      return { posts: posts.map(toPost), next: encodeCursor(page.next), incomplete }
     },
 
     update,

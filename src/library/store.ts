@@ -5,14 +5,18 @@ import type { Log } from '../kernel/ports.ts'
 import type { RiakLogin } from '../riak/riak-kv.ts'
 import type { CommentStatus, CommentView, ConflictView, SiblingView } from '../store/blog/blog.ts'
 
+export type { CommentStatus }
+
 export type StoreOptions = (
   | {
       /** A data folder for the embedded node, like `RINGPOST_DATA`. It is created if it is missing. */
       readonly data: string
+      readonly nodes?: never
     }
   | {
       /** The `host:port` of Riak nodes, like `RIAK_NODES`. */
       readonly nodes: readonly string[]
+      readonly data?: never
       readonly login?: Pick<RiakLogin, 'user' | 'password' | 'ca' | 'certificate'>
       /** Like `RINGPOST_CENTRE`. */
       readonly centre?: string
@@ -73,7 +77,7 @@ export interface Store {
   }
   readonly tags: {
     /** The tags of public posts. */
-    list(): Promise<readonly Tag[]>
+    list(): Promise<{ readonly tags: readonly Tag[] }>
   }
   readonly changes: {
     /** The change feed of all posts and comments, including unpublished ones. */
@@ -90,28 +94,31 @@ export interface WriteOptions {
   readonly idempotencyKey?: string
 }
 
-type SummaryFields = Pick<
-  PostFields,
-  'title' | 'slug' | 'summary' | 'tags' | 'tagNames' | 'status' | 'kind' | 'author' | 'publishedAt'
->
-type ContentFields = Pick<PostFields, 'body' | 'language' | 'relations' | 'type' | 'data'> &
-  Pick<PostFields, 'commentsClosed' | 'pinned' | 'unlisted' | 'math' | 'webOnly'>
-
 /** Omitted fields are unchanged. */
-export type PostChange = Partial<SummaryFields & ContentFields>
+export type PostChange = Partial<
+  Pick<PostFields, 'title' | 'slug' | 'summary' | 'body' | 'tags' | 'tagNames' | 'author'> &
+    Pick<
+      PostFields,
+      'status' | 'publishedAt' | 'kind' | 'language' | 'relations' | 'type' | 'data'
+    > &
+    Pick<PostFields, 'commentsClosed' | 'pinned' | 'unlisted' | 'math' | 'webOnly'>
+>
 
-/** A post without its body. */
-export interface PostEntry extends Required<SummaryFields> {
+export interface Post extends Required<PostChange> {
   readonly id: string
   readonly revision: string
   readonly updatedAt: string
-}
-
-export interface Post extends PostEntry, Required<ContentFields> {
   readonly conflicts: readonly Pick<Conflict, 'id' | 'field'>[]
+  /** Readers may see this version: it is published, due and not pending. It may still be `unlisted`. */
+  readonly isPublic: boolean
+  /** Saves await their merge, because a revision is unreachable. Fields that cannot be read have placeholders. */
+  readonly isPending: boolean
 }
 
-export type Conflict = Pick<ConflictView, 'id' | 'field' | 'part' | 'base' | 'hidden' | 'shown'>
+export type Conflict = Pick<
+  ConflictView,
+  'id' | 'field' | 'part' | 'base' | 'hidden' | 'shown' | 'at'
+>
 
 export interface Siblings {
   /** The vector clock, in Base64. */
@@ -144,19 +151,19 @@ export interface PostQuery extends Paging {
 export interface Page {
   /** Null at the end. A page may be short or empty before that. */
   readonly next: string | null
-  /** Items may be missing, usually because nodes are down or recovering. */
+  /** Items could not be read, usually because nodes are down or recovering. */
   readonly incomplete: boolean
 }
 
 export interface PostPage extends Page {
-  readonly posts: readonly PostEntry[]
+  readonly posts: readonly Post[]
 }
 
 export interface Comment extends Pick<
   CommentView,
   'id' | 'postId' | 'parent' | 'author' | 'email' | 'url' | 'body' | 'status' | 'createdAt'
 > {
-  /** Identifies this text and status for `moderate`. Only `add`, `get` and `queue` return it. */
+  /** Identifies this text and status for `moderate`. `list` omits it, and leaves `email` empty. */
   readonly revision?: string
 }
 
@@ -179,7 +186,7 @@ export interface Tag {
 
 export interface ChangeQuery {
   /** The `next` of the previous page, or `now`. Defaults to the beginning. */
-  readonly since?: string | undefined
+  readonly since?: string | null | undefined
   readonly limit?: number
 }
 

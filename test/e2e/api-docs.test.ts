@@ -22,7 +22,7 @@ test('the low-level example in docs/library.md publishes a post', async () => {
   mkdirSync(join(path(), 'node_modules'))
   symlinkSync(root, join(path(), 'node_modules/ringpost'))
   const program = join(path(), 'hello.mjs')
-  writeFileSync(program, examples('docs/library.md', 'js')[1]!.replace('127.0.0.1:8087', riak))
+  writeFileSync(program, examples('docs/library.md', 'js')[2]!.replace('127.0.0.1:8087', riak))
   const { status, stderr } = spawnSync('node', [program], { encoding: 'utf8' })
   expect(status, stderr).toBe(0)
   await until('the front page has the post', 30_000, async () =>

@@ -10,7 +10,9 @@ import manifest from '../../package.json' with { type: 'json' }
 import { freshFolder, serve, stage, until } from '../support/program.ts'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
-const [, example = ''] = /```js\n([^]*?)```/.exec(readFileSync(`${root}/docs/library.md`, 'utf8'))!
+const [example = '', resolution = ''] = readFileSync(`${root}/docs/library.md`, 'utf8').match(
+  /(?<=```js\n)[^]*?(?=```)/g,
+)!
 const { path: project, remove } = freshFolder('library')
 const { env, remember } = stage('library-server')
 
@@ -71,4 +73,31 @@ test('the example writes to a running server, through its folder or its node', a
       'Blue boats sail at noon.',
     ),
   )
+})
+
+test('the documented resolution of a conflict replaces only its lines', () => {
+  const printed = run(`
+    import { openStore } from 'ringpost'
+    const store = await openStore({ data: 'conflict' })
+    const text = (word) => ['One.', word, 'Three.'].join('\\n\\n')
+    const base = await store.posts.create({ title: 'T', body: text('Two.') })
+    for (const word of ['Hidden.', 'Shown.']) await store.posts.update(base, { body: text(word) })
+    const postId = base.id
+    ${resolution}
+    const { body, conflicts } = await store.posts.get(postId)
+    console.log(body, conflicts.length)
+    await store.close()`)
+  expect(printed).toBe('One.\n\nHidden.\n\nThree. 0\n')
+})
+
+test('posts are listed as soon as the store is reopened after an exit without close', () => {
+  const open = `const store = await (await import('ringpost')).openStore({ data: 'exited' })`
+  run(`${open}
+    const create = (_, n) => store.posts.create({ title: 'Post ' + n, status: 'published' })
+    await Promise.all(Array.from({ length: 90 }, create))
+    process.exit()`)
+  const printed = run(`${open}
+    console.log((await store.posts.list({ limit: 100 })).posts.length)
+    await store.close()`)
+  expect(printed).toBe('90\n')
 })

@@ -4,13 +4,16 @@ import { expect, onTestFinished, test } from 'vitest'
 
 import { createStore } from '../../src/library/create-store.ts'
 import { startCluster } from '../../src/testing/index.ts'
+import { systemClock } from '../../src/runtime/system-clock.ts'
 
 const hello = { author: 'Ana', body: 'Hello' }
 
 async function setUp(nodes: number) {
   const cluster = await startCluster({ nodes })
   onTestFinished(() => cluster.stop())
-  const [a, b] = cluster.servers.map(({ blog }) => createStore(blog, () => Promise.resolve()))
+  const [a, b] = cluster.servers.map(({ blog }) =>
+    createStore(blog, systemClock(), () => Promise.resolve()),
+  )
   const fields = { title: 'Post', body: 'One.\n\nTwo.', type: 'note', status: 'published' } as const
   return { cluster, a: a!, b: b!, post: await a!.posts.create(fields) }
 }
@@ -31,6 +34,24 @@ test('edits and comments are accepted without a replica of the post', async () =
     conflicts: [],
   })
   expect((await a.comments.queue()).comments).toEqual([comment])
+})
+
+test('an edit of a pending save keeps the text and status that the store could not read', async () => {
+  const { cluster, a, b } = await setUp(3)
+  await cluster.partition([cluster.servers[0], 'n0'])
+  const post = await a.posts.create({ title: 'Unseen', body: 'One.', status: 'published' })
+  const pending = await b.posts.update(post, { summary: 'Short' })
+  expect(pending).toMatchObject({ body: 'One.', isPending: true, isPublic: false })
+  await b.posts.update(pending, { ...pending, body: `${pending.body} Two.` })
+  await cluster.heal()
+  await cluster.assertInvariants()
+  expect(await a.posts.get(post.id)).toMatchObject({
+    title: 'Unseen',
+    summary: 'Short',
+    body: 'One. Two.',
+    status: 'published',
+    isPending: false,
+  })
 })
 
 test('retractions survive later writes on the other side of a partition', async () => {

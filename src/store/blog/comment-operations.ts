@@ -32,6 +32,8 @@ export interface CommentView {
   readonly updatedAt: string
   /** Written by a signed-in user. */
   readonly byAccount?: true
+  /** @internal With `returnsSeen`. See `QueuedComment.seen`. */
+  readonly seen?: string
 }
 
 export interface CommentInput {
@@ -96,15 +98,7 @@ export interface Comments {
        */
       readonly listsHeldLater?: boolean
     },
-  ): Promise<
-    | {
-        readonly comment: CommentView
-        readonly changed: boolean
-        /** @internal See `QueuedComment.seen`. */
-        readonly seen?: string
-      }
-    | undefined
-  >
+  ): Promise<{ readonly comment: CommentView; readonly changed: boolean } | undefined>
   /**
    * Applies the commenter's own edit. The comment returns to moderation, unless the spam check approves it and no
    * moderator had removed it.
@@ -271,6 +265,8 @@ export interface CommentSelection {
   readonly was?: CommentStatus
   /** Unless one of these `seen` tokens is current, the decision can only make the comment less public. */
   readonly ifMatch?: readonly string[]
+  /** @internal Adds `seen` to the result. */
+  readonly returnsSeen?: boolean
 }
 
 /**

@@ -23,6 +23,8 @@ export interface Sweeper {
   /** @internal Like `start`, without the other jobs of a server, which need its configuration. */
   startRepairs(): void
   stop(): Promise<void>
+  /** @internal One sweep from the checkpoint. It takes no lease, so no other process may have the store open. */
+  catchUp(): Promise<void>
   /** One pass over what changed since `sinceMs`; for tests and commands. */
   sweepOnce(sinceMs: number): Promise<{ readonly seen: number; readonly healed: number }>
   /** Number of posts and comments whose derived objects this server has repaired since startup. */

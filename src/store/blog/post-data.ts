@@ -23,7 +23,10 @@ export function validateCustomFields(
   const contentType = contentTypes.find(({ name }) => name === type)
   const checked = checkData(issues, data, contentType, fieldPrefix)
   if (type === '' && Object.keys(checked).length > 0) {
-    issues.add('type', 'the content type that defines the fields in `data`, such as recipe')
+    issues.add(
+      'type',
+      'must name the content type that defines the fields in `data`, such as recipe',
+    )
   }
   issues.throwIfAny()
   return checked

@@ -131,12 +131,6 @@ export function openComments(options: CommentsOptions): Comments {
     return { before, value, comment: toCommentView(value), following: updateThread(written) }
   }
 
-  const change = async (...change: Parameters<typeof store>): Promise<CommentView | undefined> => {
-    const stored = await store(...change)
-    await stored?.following
-    return stored?.comment
-  }
-
   const readAs =
     <View>(toView: (value: CommentValue) => View) =>
     async (...[id, postId, tuning]: Parameters<Comments['read']>) => {
@@ -165,26 +159,33 @@ export function openComments(options: CommentsOptions): Comments {
         backgroundWrites.add(following)
         void following.then(() => backgroundWrites.delete(following))
       }
-      return {
-        comment: toCommentView(result.value),
-        changed: result.isWritten,
-        ...(add.returnsSeen === true && { seen: seenToken(result.value) }),
-      }
+      return { comment: withSeen(result.value, add), changed: result.isWritten }
     },
 
     async edit(id, input, checked) {
       const issues = new Issues()
       const body = checkCommentBody(issues, input.body)
       issues.throwIfAny()
-      return change({ id }, (value, nowMs) => decideEdit(value, { ...input, body }, checked, nowMs))
+      const stored = await store({ id }, (value, nowMs) =>
+        decideEdit(value, { ...input, body }, checked, nowMs),
+      )
+      await stored?.following
+      return stored?.comment
     },
 
     importMany: (...comments) => importPostComments(options, ...comments),
 
     discard: () => options.counter.add(1),
 
-    moderate: (id, status, by, selection = {}) =>
-      change({ ...selection, id }, decideAs(status, by, selection, options), selection),
+    async moderate(id, status, by, selection = {}) {
+      const stored = await store(
+        { ...selection, id },
+        decideAs(status, by, selection, options),
+        selection,
+      )
+      await stored?.following
+      return stored && withSeen(stored.value, selection)
+    },
 
     async moderateMany(selections, status, by, { isUndoable = false } = {}) {
       const following: Promise<void>[] = []
@@ -237,6 +238,13 @@ export function openComments(options: CommentsOptions): Comments {
     counts: threads.counts,
     cursorAt: commentCursor,
   }
+}
+
+function withSeen(
+  value: CommentValue,
+  { returnsSeen }: Pick<AddOptions, 'returnsSeen'>,
+): CommentView {
+  return { ...toCommentView(value), ...(returnsSeen === true && { seen: seenToken(value) }) }
 }
 
 /** Leaves the comment as it is if its text or status is not what the moderator saw. */

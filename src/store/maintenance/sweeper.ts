@@ -8,7 +8,7 @@
 
 import type { LRUCache } from 'lru-cache'
 
-import type { Pace } from '../../kernel/background-pace.ts'
+import { unpaced, type Pace } from '../../kernel/background-pace.ts'
 import { logStoreError } from '../../kernel/errors.ts'
 import type { JobRun } from '../../kernel/job-runner.ts'
 import { pageChanges } from '../../riak/index-pages.ts'
@@ -116,6 +116,10 @@ export function openSweeper(options: SweeperOptions): Omit<Sweeper, 'startRepair
     async stop() {
       isStopping = true
       await Promise.all([sweeps.stop(), rebuilds.stop()])
+    },
+
+    async catchUp() {
+      await subscription.catchUp({ pace: unpaced })
     },
 
     async sweepOnce(sinceMs) {

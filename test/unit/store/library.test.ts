@@ -5,16 +5,21 @@ import { afterEach, beforeEach, expect, test } from 'vitest'
 import { createStore } from '../../../src/library/create-store.ts'
 import type { Post, Store } from '../../../src/library/store.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
+import { OperationError } from '../../../src/kernel/errors.ts'
+import { systemClock } from '../../../src/runtime/system-clock.ts'
 
 const hello = { author: 'Ana', body: 'Hello' }
 const unknownId = '01ARZ3NDEKTSV4RRFFQ69G5FAV'
 
+let riak: ReturnType<typeof memoryRiak>
 let store: Store
 let post: Post
 
 beforeEach(async () => {
-  const blog = await blogOn(memoryRiak(), { isSingleNode: true })
-  store = createStore(blog, () => blog.stop())
+  const clock = systemClock()
+  riak = memoryRiak()
+  const blog = await blogOn(riak, { isSingleNode: true, clock })
+  store = createStore(blog, clock, () => blog.stop())
   post = await store.posts.create(
     { title: 'Boats', body: 'Red boats.', tags: ['The Sea'], status: 'published' },
     { by: 'ann' },
@@ -30,12 +35,32 @@ test('a post is read, listed, counted and announced', async () => {
   expect([[post], null]).toMatchObject([posts, next])
   expect([draft]).toMatchObject((await store.posts.list({ status: 'draft' })).posts)
   expect((await store.posts.list({ before: '2001-01-01' })).posts).toEqual([])
-  expect(await store.tags.list()).toEqual([{ tag: 'the-sea', name: 'The Sea', count: 1 }])
+  expect((await store.tags.list()).tags).toEqual([{ tag: 'the-sea', name: 'The Sea', count: 1 }])
   expect((await store.changes.list()).changes.map(({ id }) => id)).toContain(draft.id)
 })
 
 test('passing a post back as it was read changes nothing', async () => {
   expect(await store.posts.update(post, post)).toEqual(post)
+})
+
+test('a stale draft that is passed back whole does not unpublish the post', async () => {
+  const draft = await store.posts.create({ title: 'Trains' })
+  await store.posts.update(draft, { status: 'published' })
+  const saved = await store.posts.update(draft, { ...draft, body: 'Late.' })
+  expect(saved).toMatchObject({ body: 'Late.', isPublic: true, conflicts: [] })
+})
+
+test('a postponed post is neither public nor listed, even if its listing is outdated', async () => {
+  const error = new OperationError('BLOG_REFUSED_BY_RIAK', 'injected')
+  riak.faults.inject({ call: 'put', type: 'indexes', times: Infinity }, { kind: 'fail', error })
+  const saved = await store.posts.update(post, { publishedAt: '2999-01-01T00:00:00Z' })
+  expect(saved).toMatchObject({ status: 'published', isPublic: false })
+  expect((await store.posts.list()).posts).toEqual([])
+})
+
+test('a moderator can undo a decision with its result', async () => {
+  const spam = await store.comments.moderate(await store.comments.add(post.id, hello), 'spam')
+  expect(await store.comments.moderate(spam, 'approved')).toMatchObject({ status: 'approved' })
 })
 
 test('modifying a result does not affect later reads', async () => {
@@ -58,6 +83,14 @@ test('only an idempotency key makes equal comments one', async () => {
   for (const options of [{}, {}, { idempotencyKey: 'k' }, { idempotencyKey: 'k' }])
     await store.comments.add(post.id, hello, options)
   expect((await store.comments.list(post.id)).comments).toHaveLength(3)
+  const other = await store.comments.add(
+    post.id,
+    { ...hello, body: 'Bye' },
+    { idempotencyKey: 'k' },
+  )
+  expect(other.body).toBe('Bye')
+  const { next } = await store.comments.list(post.id, { limit: 3 })
+  expect((await store.comments.list(post.id, { cursor: next })).comments).toHaveLength(1)
 })
 
 test('approving a comment needs its current revision', async () => {
@@ -88,11 +121,14 @@ test.each([
   ['by', () => store.posts.delete(post, { by: 'merge' })],
   ['type', () => store.posts.update(post, { data: { a: 'b' } })],
   ['id', () => store.posts.conflicts(post as never)],
+  ['id', () => store.posts.update(post, { ...post, id: unknownId } as Post)],
+  ['base', () => store.posts.delete(store.posts.get(post.id) as never)],
+  ['slug', () => store.posts.list({ slug: undefined } as never)],
   ['limit', () => store.posts.list({ limit: 0 })],
 ])('an invalid argument is rejected with its name: %s', async (name, call) => {
   await expect(call()).rejects.toMatchObject({
     code: 'BLOG_INVALID_INPUT',
-    message: expect.stringContaining(name),
+    issues: [{ field: name }],
   })
 })
 
