@@ -59,11 +59,6 @@ interface PlannedPost extends PostWithUrls {
   /** The language to store. */
   readonly languageTag: string | undefined
   readonly translationKeys: readonly string[]
-  /**
-   * On a slug collision the lowest rank keeps the plain slug: published before draft, default language before
-   * translation.
-   */
-  readonly rank: number
 }
 
 interface FolderContext extends TargetBlog, Pick<LinkContext, 'oldSite' | 'fetched'> {

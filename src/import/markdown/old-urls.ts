@@ -1,8 +1,8 @@
 /**
  * Decides which post each URL of the old site redirects to.
  *
- * Invariant: an old URL is stored with at most one post of the import. A published post that does not get its URL is
- * reported, and so is a redirect rule that is not applied.
+ * Invariant: an old URL is stored with at most one post of the import, and with none if published posts have equal claims
+ * to it. A published post that does not get its URL is reported, and so is a redirect rule that is not applied.
  */
 
 import { limits } from '../../kernel/limits.ts'
@@ -56,7 +56,20 @@ export interface PostWithUrls extends Pick<SourcePost, 'kind' | 'slug' | 'status
   /** See `MarkdownPost`. */
   readonly oldUrl: string | undefined
   readonly otherUrls: readonly string[]
+  /** The lowest rank gets a shared slug or URL: published before draft, default language before translation. */
+  readonly rank: number
 }
+
+interface Claim {
+  readonly post: PostWithUrls
+  /** Without the base path. */
+  readonly alias: string
+  /** Whether to report it if the path leads elsewhere. */
+  readonly isReported: boolean
+}
+
+const withBasePath = (alias: string, basePath: string): string =>
+  basePath === '' || alias.startsWith('?') ? alias : `${basePath}/${alias}`.replace(/\/$/, '')
 
 /** The blog serves these paths without looking for a redirect. */
 const builtInPath =
@@ -66,11 +79,13 @@ const redirectHopsMax = 10
 export class OldUrls {
   readonly #owners = new Map<string, PostWithUrls>()
   readonly #aliases = new Map<string, string[]>()
+  /** Paths that are stored with no post, each with two posts that have equal claims to it. */
+  readonly #ambiguous = new Map<string, readonly [PostWithUrls, PostWithUrls]>()
   readonly #bySlug: ReadonlyMap<string, PostWithUrls>
   readonly #site: OldSiteUrl
   readonly #listener: SourceListener
 
-  /** @param posts - if two have the same URL, the first gets it. */
+  /** @param posts - sorted by rank. */
   constructor(
     posts: readonly PostWithUrls[],
     rules: readonly RedirectRule[],
@@ -83,6 +98,7 @@ export class OldUrls {
     this.#bySlug = new Map(published.map((post) => [post.slug, post]))
     this.#addPosts(published)
     this.#addRules(rules)
+    this.#reportAmbiguous()
     if (site.basePath !== '') {
       const text =
         'redirect the home page, listings and feeds under this base path in your reverse proxy'
@@ -112,27 +128,72 @@ export class OldUrls {
 
   /** A post's own URL takes precedence over another post's alias, and that over a URL that is only possible. */
   #addPosts(posts: readonly PostWithUrls[]): void {
-    const { basePath } = this.#site
-    const add = (post: PostWithUrls, alias: string, isReported: boolean): void => {
-      const full =
-        basePath === '' || alias.startsWith('?') ? alias : `${basePath}/${alias}`.replace(/\/$/, '')
-      const problem = this.#claim(full, post)
-      // Links in posts often leave the base path to a template.
-      this.#claim(alias, post)
-      if (problem !== undefined && isReported) this.#report(post, problem)
-    }
-    for (const post of posts) {
-      if (post.oldUrl) add(post, toAlias(post.oldUrl), true)
-      else if (post.oldUrl === '')
+    for (const post of posts)
+      if (post.oldUrl === '')
         this.#report(post, {
           kind: lostUrls.unknown,
           text: 'its permalink cannot be evaluated: add it under “Old URLs” in the editor',
         })
+    this.#addClaims(
+      posts.flatMap((post) =>
+        post.oldUrl ? [{ post, alias: toAlias(post.oldUrl), isReported: true }] : [],
+      ),
+    )
+    this.#addClaims(
+      posts.flatMap((post) =>
+        post.aliases.map((alias) => ({
+          post,
+          alias,
+          isReported: !toAlias(post.oldUrl ?? '').endsWith(alias),
+        })),
+      ),
+    )
+    this.#addClaims(
+      posts.flatMap((post) =>
+        post.otherUrls.map((url) => ({ post, alias: toAlias(url), isReported: false })),
+      ),
+    )
+  }
+
+  /** @param claims - of equal precedence, sorted by rank. */
+  #addClaims(claims: readonly Claim[]): void {
+    const { basePath } = this.#site
+    this.#markAmbiguous(claims)
+    for (const { post, alias, isReported } of claims) {
+      if (this.#ambiguous.has(alias)) continue
+      const problem = this.#claim(withBasePath(alias, basePath), post)
+      // Links in posts often leave the base path to a template.
+      this.#claim(alias, post)
+      if (problem !== undefined && isReported) this.#report(post, problem)
     }
-    for (const post of posts)
-      for (const alias of post.aliases)
-        add(post, alias, !toAlias(post.oldUrl ?? '').endsWith(alias))
-    for (const post of posts) for (const url of post.otherUrls) add(post, toAlias(url), false)
+  }
+
+  /** A generator serves whichever of the posts it wrote last, which the source does not tell. */
+  #markAmbiguous(claims: readonly Claim[]): void {
+    const firstPosts = new Map<string, PostWithUrls>()
+    for (const { post, alias } of claims) {
+      const first = firstPosts.get(alias) ?? post
+      firstPosts.set(alias, first)
+      if (first === post || first.rank !== post.rank || post.status !== 'published') continue
+      const path = withBasePath(alias, this.#site.basePath)
+      if (builtInPath.test(path) || this.#findTarget(path) !== undefined) continue
+      if (!this.#ambiguous.has(alias)) this.#ambiguous.set(alias, [first, post])
+    }
+  }
+
+  #reportAmbiguous(): void {
+    for (const [alias, [first, second]] of this.#ambiguous) {
+      const path = withBasePath(alias, this.#site.basePath)
+      // A redirect rule may have decided.
+      if (this.#owners.has(path)) continue
+      const text = `/${path.slice(0, 200)} also belongs to ${second.path}: add it to one post under “Old URLs” in the editor`
+      this.#report(first, { kind: lostUrls.unknown, text })
+    }
+  }
+
+  /** The post that the blog serves for a path, by its slug or else by a redirect. */
+  #findTarget(alias: string): PostWithUrls | undefined {
+    return this.#bySlug.get(findRoutedSlug(alias) ?? '') ?? this.#owners.get(alias)
   }
 
   #report({ path, status }: PostWithUrls, note: Note): void {
@@ -146,8 +207,7 @@ export class OldUrls {
       const text = `${url} is a built-in page; the text is at ${decodeUri(postPath(post.kind, post.slug))}`
       return { kind: lostUrls.taken, text }
     }
-    const routed = this.#bySlug.get(findRoutedSlug(alias) ?? '')
-    const owner = routed ?? this.#owners.get(alias) ?? post
+    const owner = this.#findTarget(alias) ?? post
     if (owner !== post) return { kind: lostUrls.taken, text: `${url} leads to ${owner.path}` }
     const isCurrent = alias === `${post.kind}s/${post.slug}` && !post.aliases.includes(alias)
     const aliases = unique([...(this.#aliases.get(post.path) ?? []), ...(isCurrent ? [] : [alias])])

@@ -146,6 +146,55 @@ describe('old URLs', () => {
     expect((await anyPostAt(app.blog, 'log')).revisedAt).toBe('2015-01-02T00:00:00.000Z')
   })
 
+  test('an alias that moves to another post redirects there after the next import', async () => {
+    await importSite({ ...hugo, 'content/v1.md': page('Old rules', 'aliases: [/rules/]') })
+    await importSite({
+      'content/v1.md': page('Old rules'),
+      'content/v2.md': page('New rules', 'aliases: [/rules/]'),
+    })
+    expect(await follow('/rules/')).toBe('New rules')
+  })
+
+  test('an alias of two posts is reported and redirects to neither', async () => {
+    const report = await importSite({
+      ...hugo,
+      'content/v1.md': page('Old rules', 'aliases: [/rules/]'),
+      'content/v2.md': page('New rules', 'aliases: [/rules/]'),
+    })
+    expect(await follow('/rules/')).toBe('404 /rules/')
+    expect(report).toContain('content/v1.md: /rules also belongs to content/v2.md')
+  })
+
+  test('a permalink of two posts redirects temporarily', async () => {
+    const report = await importSite({
+      ...jekyll,
+      '_config.yml': 'permalink: /diary/:title/',
+      '_posts/2015-05-06-log.md': page('Second'),
+    })
+    expect(await follow('/diary/log/')).toBe('302 /diary/log/')
+    expect(report).toContain('/diary/log also belongs to _posts/2015-05-06-log.md')
+  })
+
+  test.each([
+    ['a translation', { 'content/v2.nb.md': page('Regler', 'aliases: [/rules/]') }],
+    ['a draft', { 'content/v1.md': page('Old rules', 'aliases: [/rules/]\ndraft: true') }],
+    [
+      'a page that a redirect rule overrides',
+      {
+        'content/v1.md': page('Old rules', 'aliases: [/rules/]'),
+        'static/_redirects': '/rules /v2/ 301!',
+      },
+    ],
+  ])('a page keeps an alias that it shares with %s', async (_, files) => {
+    const report = await importSite({
+      ...files,
+      'hugo.toml': '[languages.en]\nweight = 1\n[languages.nb]\nweight = 2',
+      'content/v2.md': page('New rules', 'aliases: [/rules/]'),
+    })
+    expect(await follow('/rules/')).toBe('New rules')
+    expect(report).not.toContain('also belongs to')
+  })
+
   test('reports old URLs that are shared, built in or unknown', async () => {
     const report = await importSite({
       ...jekyll,
@@ -200,7 +249,7 @@ describe('linked files', () => {
       'static/demo/index.html': '----- Demo -----',
     })
     expect((await anyPostAt(app.blog, 'comb')).body).toMatch(
-      /^!\[\]\(\/media\/comb-.*\(\/posts\/log#top\)/,
+      /^!\[\]\(<?\/media\/comb-.*\(\/posts\/log#top\)/,
     )
     for (const path of ['/bees/img/comb.png', '/bees/posts/comb/queen.png'])
       expect(await follow(path)).toContain('200 /media/')
