@@ -147,6 +147,7 @@ export interface LeadImage {
 const coverKeys = [
   ...['heroimage', 'hero_image', 'hero', 'coverimage', 'cover_image', 'cover-img', 'cover'],
   ...['featuredimage', 'featured_image', 'feature_image', 'banner', 'header'],
+  ...['header-img', 'header_img', 'header-image', 'header_image'],
 ]
 const sourceNames = ['src', 'url', 'image', 'path', 'feature', 'overlay_image']
 

@@ -1,5 +1,6 @@
 /** Finds the file behind a link, in the folder or on the old site, or reports why it is not imported. */
 
+import { posix } from 'node:path'
 import { contentTypeFromName } from '../../../buckets/media/file-types.ts'
 import { parseMediaId } from '../../../buckets/media/urls.ts'
 import { parseUrl } from '../../kernel/text.ts'
@@ -96,16 +97,18 @@ function resolveOldPath(
   return parseUrl(local, `http://localhost${page}`)?.pathname
 }
 
-/** The link as written, without the site's base path, in each configured static folder, and beside the post. */
+/** The link as written, without the site's base path, in each static folder, and beside the post or its translations. */
 function listCandidates(
   { site, oldSite, oldUrl, path: file }: LinkContext,
   local: string,
 ): readonly string[] {
-  if (!local.startsWith('/')) return [local]
+  const translations = site?.listTranslationPaths?.(file) ?? []
+  if (!local.startsWith('/'))
+    return [local, ...translations.map((other) => `/${posix.dirname(other)}/${local}`)]
   const path = relativeTo(oldSite.basePath, local.slice(1)) ?? local.slice(1)
   const bundles = oldUrl
-    ? [file.replace(/(?:\/_?index(?:\.[\w-]+)?)?\.\w+$/, '')].map(
-        (folder) => [folder, toAlias(oldUrl)] as const,
+    ? [file, ...translations].map(
+        (page) => [page.replace(/(?:\/_?index(?:\.[\w-]+)?)?\.\w+$/, ''), toAlias(oldUrl)] as const,
       )
     : []
   const mounted = [...(site?.staticFolders ?? []), ...bundles].flatMap(([folder, at]) => {

@@ -4,6 +4,7 @@
  * multilingual, urls), gohugoio/hugo tpl/tplimpl/embedded/templates/_default/rss.xml.
  */
 
+import { posix } from 'node:path'
 import { runInNewContext } from 'node:vm'
 import { isTable, type MetadataTable, type MetadataValue } from '../front-matter/parse-metadata.ts'
 import {
@@ -20,13 +21,21 @@ import { stripExtension } from '../source/file-names.ts'
 import { readHugoConfig } from './hugo-config.ts'
 import { buildHugoUrl, listOtherHugoUrls, type HugoPage } from './hugo-urls.ts'
 import {
+  findRoot,
   listAncestors,
   readSectionMetadata,
   sectionSite,
   type SectionLocation,
   type ContentRoot,
 } from './sections.ts'
-import { mergeConfig, relativeTo, normalizeFolder, type Site, type SiteFolder } from './site.ts'
+import {
+  mergeConfig,
+  relativeTo,
+  normalizeFolder,
+  skipReasons,
+  type Site,
+  type SiteFolder,
+} from './site.ts'
 import { createFeedIds, matchesGlob } from './patterns.ts'
 
 /** The timeout for matching all `ignoreFiles` patterns. 10,000 paths take a few milliseconds. */
@@ -148,7 +157,23 @@ export async function openHugo(folder: SiteFolder): Promise<Site | undefined> {
     ...createFeedIds(getString(getConfig(), 'baseurl')),
     readsPermalinks: true,
     staticFolders: listStaticFolders(getConfig(), roots),
+    listTranslationPaths: (path) => listBundleTranslations(path, roots),
+    classify: (file) => {
+      const classified = site.classify(file)
+      // With `contentDir = "content/en"`, `content/de` must not be counted among the theme's files.
+      const isContent = classified === skipReasons.outside && file.path.startsWith('content/')
+      return isContent ? skipReasons.languages : classified
+    },
   }
+}
+
+/** A page bundle inherits the files that it lacks from the same bundle in the other languages. */
+function listBundleTranslations(path: string, roots: readonly ContentRoot[]): readonly string[] {
+  const own = findRoot(path, roots)
+  if (own === undefined || !/(?:^|\/)_?index\.[^/]+$/.test(path)) return []
+  return roots
+    .filter(({ folder, within }) => folder !== own.folder && within === own.within)
+    .map(({ folder }) => posix.join(folder, relativeTo(own.folder, path) ?? ''))
 }
 
 function listStaticFolders(

@@ -164,13 +164,17 @@ export function sectionSite(files: readonly SourceFile[], options: SectionOption
 }
 
 /** If roots are nested, the innermost one is used. */
+export function findRoot(path: string, roots: readonly ContentRoot[]): ContentRoot | undefined {
+  return roots
+    .filter(({ folder }) => relativeTo(folder, path) !== undefined)
+    .sort((a, b) => b.folder.length - a.folder.length)[0]
+}
+
 function locateInRoots(
   path: string,
   { roots, languages }: ContentLayout,
 ): LocalizedPath | undefined {
-  const [root] = roots
-    .filter(({ folder }) => relativeTo(folder, path) !== undefined)
-    .sort((a, b) => b.folder.length - a.folder.length)
+  const root = findRoot(path, roots)
   if (root === undefined) return undefined
   const inner = [root.within, relativeTo(root.folder, path)].filter(Boolean).join('/')
   if (root.language === undefined) return splitLanguage(inner, languages)

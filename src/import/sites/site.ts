@@ -90,6 +90,8 @@ export interface Site {
   readonly readsPermalinks?: boolean
   /** Configured folders whose files were published unchanged, each with the path at which it was served. */
   readonly staticFolders?: readonly (readonly [folder: string, path: string])[]
+  /** The paths that translations of a file would have, if they share the files beside them with it. */
+  readonly listTranslationPaths?: (path: string) => readonly string[]
   /** Derives a post's id in the old feeds from its old URL. @param day - the local date, such as `2013-03-11`. */
   readonly buildFeedId?: (url: string, day: string) => string | undefined
   /** @returns a skip reason if the file is neither a post nor a page. */
@@ -138,6 +140,7 @@ export const skipReasons = {
   copies: 'duplicates whose names differ only in Unicode normalisation',
   sources: 'source files whose rendered output is imported instead',
   outside: 'files outside the site content',
+  languages: 'files that are not in the contentDir of any language',
   lists: 'listing pages, which Ringpost generates',
   contents: 'tables of contents',
   redirects: 'pages that only redirect to another URL',

@@ -76,6 +76,12 @@ const hugo = {
   'content/posts/log.md': dated('First'),
 }
 
+const bilingualHugo = {
+  'hugo.toml':
+    'contentDir = "content/en"\n[languages.en]\nweight = 1\n[languages.nb]\ncontentDir = "content/nb"',
+  'content/en/posts/log/index.md': dated('First'),
+}
+
 describe('old URLs', () => {
   test.each([
     ['/hive%20checks/2015/05/06/log.html', 'category: Hive checks', ''],
@@ -233,6 +239,28 @@ describe('old URLs', () => {
 })
 
 describe('linked files', () => {
+  test.each(['img/comb.png', '/nb/posts/log/img/comb.png'])(
+    'a translated Hugo bundle gets %s from the original bundle',
+    async (target) => {
+      const report = await importSite({
+        ...bilingualHugo,
+        'content/en/posts/log/img/comb.png': png,
+        'content/nb/posts/log/index.md': dated('Første', '', `![Tavle](${target})`),
+      })
+      expect((await anyPostAt(app.blog, 'log-nb')).body).toContain('![Tavle](/media/')
+      expect(report).not.toContain('missing images')
+    },
+  )
+
+  test('imports the header-img of a Jekyll post as its first image', async () => {
+    await importSite({
+      ...jekyll,
+      '_posts/2015-01-02-log.md': page('First', 'header-img: img/comb.png'),
+      'img/comb.png': png,
+    })
+    expect((await anyPostAt(app.blog, 'log')).body).toMatch(/^!\[\]\(<?\/media\//)
+  })
+
   test('imports files linked by the full URL, and gives the cause of each broken link', async () => {
     const body = `![](http://www.hive.example/bees/img/comb.png) [a](https://hive.example/bees/posts/log/#top)
 [b](/bees/yield.ods) [c](/demo/) [d](/posts/plan/) [e](/nowhere/) ![](https://hive.example/bees/gone.png)
@@ -299,6 +327,12 @@ describe('linked files', () => {
 })
 
 describe('content that was not published', () => {
+  test('reports the folder of an unconfigured Hugo language separately from theme files', async () => {
+    const report = await importSite({ ...bilingualHugo, 'content/de/wachs.md': page('Wachs') })
+    expect(report).toContain('not in the contentDir of any language: content/de/wachs.md')
+    expect(await follow('/de/wachs/')).toBe('404 /de/wachs/')
+  })
+
   test('a split Hugo configuration decides which languages are public', async () => {
     const report = await importSite({
       'hugo.yaml': 'defaultContentLanguage: sv',
