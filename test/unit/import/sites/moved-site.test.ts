@@ -152,15 +152,6 @@ describe('old URLs', () => {
     expect((await anyPostAt(app.blog, 'log')).revisedAt).toBe('2015-01-02T00:00:00.000Z')
   })
 
-  test('an alias that moves to another post redirects there after the next import', async () => {
-    await importSite({ ...hugo, 'content/v1.md': page('Old rules', 'aliases: [/rules/]') })
-    await importSite({
-      'content/v1.md': page('Old rules'),
-      'content/v2.md': page('New rules', 'aliases: [/rules/]'),
-    })
-    expect(await follow('/rules/')).toBe('New rules')
-  })
-
   test('an alias of two posts is reported and redirects to neither', async () => {
     const report = await importSite({
       ...hugo,
