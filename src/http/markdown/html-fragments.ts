@@ -5,7 +5,7 @@
 
 import { parseUrl, unescapeHtml } from '../../kernel/text.ts'
 import { withPlainTextMath } from './math/readable-math.ts'
-import { withPlainTextScripts } from './superscripts.ts'
+import { withPlainTextScripts } from '../../kernel/superscripts.ts'
 
 const voidTags = new Set(['br', 'hr', 'img', 'source', 'wbr', 'col'])
 

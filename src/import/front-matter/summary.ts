@@ -3,6 +3,7 @@
 import { Lexer, type MarkedToken, type Token } from 'marked'
 
 import { textFields, type TextFieldName } from '../../../buckets/post-fields.ts'
+import { withPlainTextScripts } from '../../kernel/superscripts.ts'
 import { findFormulas } from '../../kernel/tex.ts'
 import { escapeText } from '../html/escape-html.ts'
 import { stripInlineHtml } from '../html/html-tree.ts'
@@ -69,7 +70,7 @@ const invisibleMarkup = /<!--.*?-->|\{:[^{}]*\}|(?<=\]\()\{[{%][^{}]*[}%]\}/gs
  */
 function summaryToText(source: string, isMarkdown: boolean): string {
   const text = source.slice(0, sourceCharsMax).trim()
-  if (!isMarkdown && !unambiguousMarkdown.test(text)) return stripInlineHtml(source)
+  if (!isMarkdown && !unambiguousMarkdown.test(text)) return htmlToText(source)
   const escaped = applyEdits(
     text,
     findFormulas(text, true).map(({ start, end }) => [
@@ -79,20 +80,28 @@ function summaryToText(source: string, isMarkdown: boolean): string {
     ]),
   )
   const inline = text.includes('\n') ? escaped.replace(blockMarkers, '') : escaped
-  return stripInlineHtml(flattenTokens(Lexer.lexInline(inline.replace(invisibleMarkup, ''))))
+  return htmlToText(flattenTokens(Lexer.lexInline(inline.replace(invisibleMarkup, ''))))
 }
+
+const struckOut = /<(del|s|strike)(?:\s[^<>]{0,200})?>.{0,500}?<\/\1>/gis
+/** Its definition is in the body. `a[i][j]` and `[1][2]` are not links. */
+const referenceLink = /(?<![\w\]])\[(?!\d+\])([^[\]]+)\]\[[^[\]]*\]/g
+
+const htmlToText = (html: string): string =>
+  stripInlineHtml(withPlainTextScripts(html.replace(struckOut, '')))
 
 /** @returns text with inline HTML. */
 function flattenTokens(tokens: readonly Token[]): string {
   const parts = (tokens as readonly MarkedToken[]).map((token, at) => {
     if (token.type === 'codespan' || token.type === 'escape') return escapeText(token.text)
+    if (token.type === 'text') return token.raw.replace(referenceLink, '$1')
     if (token.type === 'br' || /^<\/?(?:p|br)\b[^<>]*>$/i.test(token.raw)) return ' '
     // Without its line, struck-out text would read as valid.
     if (token.type === 'image' || (token.type === 'del' && token.raw.startsWith('~~'))) return ''
     // `2*3*4` and `5~10 or 20~30`.
     const isLiteral =
       token.type === 'del' || (token.type === 'em' && /\w$/.test(tokens[at - 1]?.raw ?? ''))
-    return 'tokens' in token && !isLiteral ? flattenTokens(token.tokens ?? []) : token.raw
+    return 'tokens' in token && !isLiteral ? flattenTokens(token.tokens) : token.raw
   })
   return parts.join('')
 }

@@ -8,7 +8,7 @@
 import { DomHandler, Parser } from 'htmlparser2'
 
 import { escapeHtml } from '../../../kernel/text.ts'
-import { toScriptCharacters } from '../superscripts.ts'
+import { toScriptCharacters } from '../../../kernel/superscripts.ts'
 
 type Node = DomHandler['root']['children'][number]
 

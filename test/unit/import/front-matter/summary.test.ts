@@ -14,6 +14,8 @@ test.each([
   ['excerpt: See [this]({{ site.url }}/a){:.wide} &amp; <em>that</em>', 'See this & that'],
   ['summary: |\n  ## Rye\n\n  > Bake ~~9~~ 8\n\n  - loaves', 'Rye Bake 8 loaves'],
   ['description: Use `<b>*a*</b>` for List<T>', 'Use <b>*a*</b> for List<T>'],
+  ['description: <del>9</del> 10<sup>6</sup> CO<sub>2</sub> bubbles', '10⁶ CO₂ bubbles'],
+  ['excerpt: See [the mill][m], a[i][j] and `[b][c]`', 'See the mill, a[i][j] and [b][c]'],
   ['description: Why __init__ exists', 'Why __init__ exists'],
   ['summary: 1. a_b_c, 2*3*4, 5~6 or 7~8', '1. a_b_c, 2*3*4, 5~6 or 7~8'],
   ['summary: If $a^*<b^*\\,$ *holds*', 'If $a^*<b^*\\,$ holds'],

@@ -1,4 +1,4 @@
-/** Converts `<sup>` and `<sub>` in sanitised HTML to text with the same meaning: `10³`, `H₂O`, `2^(n+1)`, `1st`. */
+/** Converts `<sup>` and `<sub>` to text with the same meaning: `10³`, `H₂O`, `2^(n+1)`, `1st`. */
 
 const baseline = '0123456789+-−–()'
 const scripts = {
