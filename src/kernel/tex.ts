@@ -82,6 +82,10 @@ function isFormulaFragment(before: string, content: string, after: string): bool
   if (/^(?:[|<>=]|\\[{}|])$/.test(content)) return /\w/.test(before + after.charAt(0))
   if (/\w/.test(before)) return false
   if (/^[a-zA-Z] ?[<>=]$/.test(content)) return /^\d/.test(after)
+  // `$2^{10}=$1024` and `$S = \{$1, 2$\}$`.
+  if (/^\S.*[=<>]$/.test(content) && /^\d/.test(after))
+    return /\^[\w{]|_\{|\\[a-z]{2}/.test(content)
+  if (/^\S.*\\\{$/.test(content)) return after.includes('$\\}')
   if (/^[a-z\d]$/.test(content)) return /^[A-Z]{1,2}s?\b/.test(after)
   return /^\w{1,3}(?:\^\w|[\^_]\{[^{}]+\})$/.test(content)
 }
@@ -93,6 +97,10 @@ function isFormulaFragment(before: string, content: string, after: string): bool
  */
 function isLiteralDollar(before: string, content: string, after: string): boolean {
   if (isSentence(content)) return true
+  // jQuery's `$('a')`, and `$4 (net), R$ 10`.
+  if (/^\((['"])[#.<]?\w[^'"]*\1\)[.;]/.test(content)) return true
+  if (/^\d[^\\=]*[\p{L},;] (?:R|US|AU|CA|NZ|HK|MX|NT)$/u.test(content) && /^ \d/.test(after))
+    return true
   if (isFormulaFragment(before, content, after)) return false
   const isPadded = /^\s|\s$/.test(content)
   // `US$7` and `8$`, but not `CO$_2$`, `5$\mu$m` or `n$)$`.

@@ -66,6 +66,7 @@ test.each([
   [r`Take $y = 1 \text{ if $x_{1}$ is odd}$ or $z$`, [r`y = 1 \text{ if $x_{1}$ is odd}`, 'z']],
   [r`$P($wet$|$rain$)$ on $\{$u, v$\}$`, ['P(', '|', ')', r`\{`, r`\}`]],
   ['A $d$D grid is $3^{d}$x larger if $d>$1, for $4 or $6', ['d', '3^{d}', 'd>']],
+  [r`So $3^2=$9 is in $A = \{$8, 9$\}$`, ['3^2=', r`A = \{`, r`\}`]],
   ['设$x$为$latex y^2&s=2$', ['x', 'y^2']],
 ])('detects %j, and renders it only with the math setting', (source, formulas) => {
   expect(containsTex(source)).toBe(true)
@@ -76,6 +77,8 @@ test.each([
 test.each([
   'From $5 to $10, $5-$10, US$7 or 8$.',
   '$BIGCMS and $OTHER_CMS, $HOME/$USER, $a_1$b, $? and $!',
+  "Call $('p').append($('b'))",
+  'Tickets ($3 each), R$ 15',
   'Either 5 $ or 8 $ here',
   '$$\n\nThe room has 9 m^2.\n\n$$',
   'Either $ 5 or $ 8, and "$" or "$"',
