@@ -4,6 +4,7 @@ import { Tokenizer, type MarkedExtension, type Token, type Tokens } from 'marked
 
 import { upperFirst, escapeHtml } from '../../kernel/text.ts'
 import { renderCode, renderPostCode } from './code-blocks.ts'
+import { knownTags } from './sanitize.ts'
 
 /** The highlighting budget per comment. Highlighting takes quadratic time: 15 ms at this size. */
 export const commentHighlightCharsMax = 2_560
@@ -64,7 +65,12 @@ const componentTags: MarkedExtension = {
       start: (source) => lineStart(source, /\n {0,3}<\/?[A-Z]/),
       tokenizer(source) {
         const match = componentLine.exec(source) ?? moduleLine.exec(source)
-        return match ? { type: 'componentLine', raw: match[0] } : undefined
+        if (match === null) return undefined
+        const [raw] = match
+        // `<TABLE>` is HTML, whereas `<Table>` is a component.
+        const name = /^ *<\/?([A-Z\d]+)[\s/>]/.exec(raw)?.[1]?.toLowerCase() ?? ''
+        if (!knownTags.has(name)) return { type: 'componentLine', raw }
+        return name === 'pre' ? undefined : { type: 'html', raw, text: raw, block: true }
       },
       renderer: () => '',
     },
@@ -133,6 +139,16 @@ const rules: MarkedExtension = {
   },
 }
 
+/** CommonMark allows tabs in a link reference definition, but marked accepts only spaces. */
+const tabsInDefinitions: MarkedExtension = {
+  tokenizer: {
+    def(source) {
+      const [line = ''] = /^ {0,3}\[.*/.exec(source) ?? []
+      return line.includes('\t') && Tokenizer.prototype.def.call(this, line.replaceAll('\t', ' '))
+    },
+  },
+}
+
 const phpTag = /^ {0,3}<\?(?:php\b|=)/i
 
 /** Treats `<?php` as text. As HTML it would hide everything up to `?>`, or the rest of the post. */
@@ -191,6 +207,7 @@ export function postRules(source: string): readonly MarkedExtension[] {
   return [
     ...ifUsed(source, /<pre/i, nestedPre),
     rules,
+    ...ifUsed(source, /\t/, tabsInDefinitions),
     ...ifUsed(source, /~/, strikethrough),
     ...ifUsed(source, /<\/?[A-Z]|import\s/, componentTags),
     ...ifUsed(source, /<\?/, phpCode),
@@ -341,6 +358,7 @@ export const attributeLists: MarkedExtension = {
         return at === -1 ? undefined : at
       },
       tokenizer(source, tokens) {
+        if (this.lexer.state.inRawBlock) return undefined
         const match = (spans.has(tokens.at(-1)?.type ?? '') ? spanAttributes : textAttributes).exec(
           source,
         )

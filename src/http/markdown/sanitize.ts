@@ -63,6 +63,9 @@ const postClasses: Record<string, string[]> = {
   td: ['to-center', 'to-right'],
 }
 
+/** Styles are removed, but without its line, struck-out text would read as valid. */
+const lineThrough = /text-decoration[^;]{0,40}line-through/i
+
 const isHeading = /^h[1-6]$/
 
 /** For highlighted code. */
@@ -183,7 +186,7 @@ function transforms(flavour: Flavour): Record<string, string | sanitizeHtml.Tran
     span: (tagName, attribs) =>
       /(?:^|\s)katex-html(?=\s|$)/.test(attribs['class'] ?? '')
         ? { tagName: 'option', attribs: {} }
-        : { tagName, attribs },
+        : { tagName: lineThrough.test(attribs['style'] ?? '') ? 's' : tagName, attribs },
     img: (tagName, attribs) => ({ tagName, attribs: imageAttributes(attribs, images++ === 0) }),
     a: (tagName, attribs) => {
       // defence: embed-allow-list
@@ -230,7 +233,12 @@ const postAttributes: sanitizeHtml.IOptions['allowedAttributes'] = {
 
 /** Raw-text elements. An unclosed one would swallow the rest of the document. */
 const rawTextTags = new Set('script style title textarea template noscript option xmp'.split(' '))
-const knownTags = new Set([...inline, ...blocks, ...embeds, ...Object.keys(replacementTags)])
+export const knownTags: ReadonlySet<string> = new Set([
+  ...inline,
+  ...blocks,
+  ...embeds,
+  ...Object.keys(replacementTags),
+])
 const openingTag = /<([a-z][\w.-]*)(?=[\s/>])([^<>]*)/gi
 const closingTag = /<\/([a-z][\w.-]*)/gi
 

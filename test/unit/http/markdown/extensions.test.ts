@@ -32,3 +32,22 @@ test.each([
     )
   }
 })
+
+test.each([
+  [
+    'a link definition with tabs',
+    '[a][1]\n\n[1]:\t/b\t"C"\t\n[2]:\t/d',
+    '<a href="/b" title="C">a</a>',
+  ],
+  ['uppercase details', '<DETAILS>\n*a*\n</DETAILS>', '<details><p><em>a</em></p></details>'],
+  ['an uppercase image', '<IMG SRC="/a.png">', '<img src="/a.png"'],
+  ['uppercase preformatted text', '<PRE>\n*a*\n</PRE>', '<pre>*a*</pre>'],
+  ['an attribute list in a code element', 'Use <code>a{: .b}</code>', '<code>a{: .b}</code>'],
+  [
+    'text struck out by a style',
+    '<span style="text-decoration: line-through">a</span> <span>b</span>',
+    '<s>a</s> <span>b</span>',
+  ],
+])('renders %s', (_name, source, html) => {
+  expect(renderPost(source).html.replaceAll('\n', '')).toContain(html)
+})
