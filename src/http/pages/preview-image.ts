@@ -8,6 +8,8 @@ import { portableImagePath, withPortableImages } from '../markdown/image-srcset.
 const convertible = /\.(?:webp|avif)$/i
 /** Diagram and badge services name the format in a path segment. */
 const unsupported = /\.(?:svgz?|avif|bmp|ico|tiff?|hei[cf]|jxl)$|\/svg(?:\/[^.]*)?$/i
+/** These serve SVG at URLs without an extension. */
+const badgeHost = /^(?:img\.shields\.io|(?:flat\.)?badgen\.net)$/
 
 /** @returns the image's absolute URL, or that of a JPEG version, or undefined if social sites cannot display it. */
 export function toPreviewImage(source: string, pageUrl: string): string | undefined {
@@ -16,7 +18,7 @@ export function toPreviewImage(source: string, pageUrl: string): string | undefi
   if (url.searchParams.get('format') === 'jpeg') return url.href
   if (parseMediaId(url.pathname) !== undefined && convertible.test(url.pathname))
     return portableImagePath(url.origin + url.pathname)
-  return unsupported.test(url.pathname) ? undefined : url.href
+  return unsupported.test(url.pathname) || badgeHost.test(url.host) ? undefined : url.href
 }
 
 /** The first image of a post that social sites can display. */

@@ -196,6 +196,7 @@ describe('og:image', () => {
     '![](/chart.SVG?v=2)',
     '![](https://other.example/a.avif)',
     '![](https://other.example/uml/svg/abc)',
+    '![](https://img.shields.io/npm/v/a)',
     '![](data:image/png;base64,AAAA)',
     '<details><summary>Solution</summary><img src="/solved.png"></details>',
   ])('skips %s', async (first) => {
