@@ -84,6 +84,14 @@ const portuguesePlural = /[õã]es$/
 const notALetter = /[^\p{L}\p{M}]/u
 const ascii = /^[a-z]+$/
 
+/** Indonesian `men-` replaces a t (`tulis`, `menulis`), and `meng-` may replace a k. The stemmer restores neither. */
+function withElidedConsonant(stem: string, term: string, language: string): readonly string[] {
+  const [, nasal] = /^[mp]e(ng?)[aeiou]/.exec(term) ?? []
+  if (nasal === undefined || primaryLanguage(language) !== 'id' || !/^[aeiou]/.test(stem))
+    return [stem]
+  return [stem, (nasal === 'n' ? 't' : 'k') + stem]
+}
+
 /**
  * @param term - a folded word, which is stemmed too, because readers often omit accents.
  * @param spellings - the ways in which the term is written with accents.
@@ -99,7 +107,8 @@ export function listStems(
   const isAscii = ascii.test(term)
   if (!isAscii && notALetter.test(term)) return []
   const stemmer = findStemmer(language)
-  if (isAscii && spellings.length === 0) return [tryStem(stemmer, term) || term]
+  if (isAscii && spellings.every((spelling) => spelling === term))
+    return withElidedConsonant(tryStem(stemmer, term) || term, term, language)
   const stem = (word: string): string =>
     tryStem(stemmer, word.replace(koreanParticle, '').replace(portuguesePlural, 'ão')) || term
   return [...new Set([term, ...spellings].map(stem))]
@@ -133,7 +142,12 @@ const formPatterns: ReadonlyMap<string, (prefix: string) => string> = new Map(
     // Initial mutations: `bád`, `bhád`, `mbád`.
     ga: (prefix: string) => prefix.replace(/^./u, '^.{0,2}$&h?'),
     // A prefix may replace the first letter: `sapu`, `menyapu`.
-    id: (prefix: string) => prefix.replace(/^s/, '[sy]').replace(/^p/, '[pm]'),
+    id: (prefix: string) =>
+      prefix
+        .replace(/^s/, '[sy]')
+        .replace(/^p/, '[pm]')
+        .replace(/^t/, '[tn]')
+        .replace(/^k/, '[kg]'),
     sr: toSerbianPattern,
     // After a demonstrative prefix, the first vowel is written as a sign.
     ta: (prefix: string) => prefix.replace(/^[உஊஒஓ]/, '(?:$&|வ.)').replace(/\p{M}+$/u, ''),

@@ -27,6 +27,8 @@ test.each([
   ['hy', 'քաղաք', 'քաղաքներ'],
   ['id', 'buku', 'bukunya'],
   ['id', 'main', 'permainan'],
+  ['id', 'tulis', 'menulis'],
+  ['id', 'kirim', 'pengiriman'],
   ['it', 'libro', 'libri'],
   ['lt', 'namas', 'namuose'],
   ['nb', 'bilen', 'bilene'],
