@@ -16,6 +16,7 @@
 
 import { escapeText } from '../html/escape-html.ts'
 import { type Literals } from '../text/literals.ts'
+import { expandTabs } from '../text/markdown-blocks.ts'
 
 const alerts: readonly (readonly [names: RegExp, alert: string])[] = [
   [/^(?:tip|hint|success|check|done|idea)$/, 'TIP'],
@@ -103,7 +104,8 @@ function convertContainers(text: string, literals: Literals): string {
     }
     const last = open.at(-1)
     const column = last?.column ?? 0
-    const dedented = line.slice(Math.min(measureIndent(line), column))
+    const dedented =
+      column === 0 ? line : expandTabs(line).slice(Math.min(measureIndent(line), column))
     const isEnd = boxEnd.test(dedented)
     if (isEnd && last?.isIndented === false) {
       end()
@@ -143,7 +145,7 @@ function parseOpening(line: string, column: number, hasContent: boolean): OpenCa
   return { ...box, line, indent, column: column + indent.length + 4, isIndented: true, lines: [] }
 }
 
-const measureIndent = (line: string): number => /^ */.exec(line)?.[0].length ?? 0
+const measureIndent = (line: string): number => /^ */.exec(expandTabs(line))?.[0].length ?? 0
 
 function isIndentedBelow(lines: readonly string[], index: number): boolean {
   const next = lines.slice(index + 1, index + 4).find((line) => line.trim() !== '')

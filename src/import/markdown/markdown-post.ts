@@ -45,7 +45,7 @@ import { convertMaskedDialect } from '../text/dialects.ts'
 import { convertCallouts } from './callouts.ts'
 import { withMarkdownInHtml } from '../text/html-blocks.ts'
 import { readLeadImage, type LeadImage } from './images.ts'
-import { hasJsx, convertMdx } from './mdx.ts'
+import { convertCodeComponents, hasJsx, convertMdx } from './mdx.ts'
 import {
   readByline,
   flattenFields,
@@ -297,7 +297,9 @@ function convertBody(
       hasWikiLinks ? undefined : isImagePath,
     )
   }
-  const linked = rewriteProse(body, convertSyntax, isMdx ? 'mdx' : 'markdown')
+  const linked = isMdx
+    ? rewriteProse(convertCodeComponents(body), convertSyntax, 'mdx')
+    : rewriteProse(body, convertSyntax)
   // These steps create code blocks, so they run on the unmasked text.
   const tagless = convertTemplateTags(linked, notes, { ...tags, hasCallouts: true })
   const shown = removeHiddenElements(withCodeLanguages(tagless), 'markdown', notes)

@@ -15,8 +15,8 @@
  */
 
 import type { Note } from '../text/notes.ts'
-import { replaceMatches, toEdit, applyEdits } from '../text/fences.ts'
-import { Literals } from '../text/literals.ts'
+import { replaceMatches, replaceOutside, toEdit, applyEdits } from '../text/fences.ts'
+import { literalRanges, Literals } from '../text/literals.ts'
 import type { Edit } from '../text/fences.ts'
 import { playerTag, markdownLink } from '../text/links.ts'
 
@@ -55,6 +55,30 @@ export function convertMdx(text: string, notes: Note[]): string {
     return ''
   })
   return collapseBlankLines(withoutTags(withoutExpressions(plain), files, notes))
+}
+
+/** Docusaurus's `<CodeBlock>` around a template literal. */
+const codeComponent =
+  /^([ \t]*)<CodeBlock\b([^<>]{0,500})>\s*\{`((?:[^`\\]|\\[^]){1,20000})`\}\s*<\/CodeBlock>[ \t]*$/gm
+
+/** Converts code components to fenced code, which later steps leave unchanged. @param text - not masked. */
+export function convertCodeComponents(text: string): string {
+  if (!text.includes('<CodeBlock')) return text
+  const fenced = literalRanges(text, ['fenced'], 'mdx')
+  return replaceOutside(
+    text,
+    fenced,
+    codeComponent,
+    ([, indent = '', attributes = '', literal = '']) => {
+      const code = literal.replace(/\\([\\`$])/g, '$1').replace(/^\n|\n[ \t]*$/g, '')
+      const [, language = 'text'] = /\blanguage=["']([\w+#-]+)/.exec(attributes) ?? []
+      const title = /\btitle="[^"`\n]*"/.exec(attributes) ?? []
+      const fence = code.includes('```') ? '~~~~' : '```'
+      return [[fence + language, ...title].join(' '), code, fence]
+        .join('\n')
+        .replace(/^(?=.)/gm, indent)
+    },
+  )
 }
 
 /** Reduces several blank lines to one. */

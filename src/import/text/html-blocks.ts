@@ -50,12 +50,16 @@ export function convertHtmlBlocks(text: string, convertsAll: boolean, literals: 
     output += outside(from, found.index)
     output += isMarkdown
       ? `${tag.replace(markdownAttribute, '')}\n\n${asMarkdown(inner)}\n\n`
-      : tag + asHtml(inner, literals)
+      : tag + (isCollapsedMarkdown(inner) ? inner : asHtml(inner, literals))
     from = end
   }
   const converted = output + outside(from)
   return convertsAll ? converted.replace(inlineTagLine, '$&\n') : converted
 }
+
+/** The content of `<details>` as `callouts.ts` writes it. Its indentation marks code and nested lists. */
+const isCollapsedMarkdown = (inner: string): boolean =>
+  /^<summary>.*<\/summary>\n\n+[^\s<]/.test(inner) && !/^[ \t]+</m.test(inner)
 
 const markdownBelowTag = new RegExp(
   String.raw`^([ \t]*(?:<(?!/?(?:pre|script|style|textarea)\b)/?[a-z][^<>\n]*>[ \t]*\n|<(?:figcaption|div|section|aside|center)\b[^<>\n]*>))[ \t]*` +

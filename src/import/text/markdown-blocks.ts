@@ -32,7 +32,7 @@ const containerTag =
 const measureIndent = (line: string): number => line.search(/[^ ]|$/)
 
 /** Expands the tabs among a line's container markers. */
-function expandTabs(line: string): string {
+export function expandTabs(line: string): string {
   if (!line.includes('\t')) return line
   return line.replace(/^[\s>*+:\d.)-]+/, (markers) =>
     markers.split('\t').reduce((left, right) => left + ' '.repeat(4 - (left.length % 4)) + right),

@@ -161,3 +161,25 @@ test('finds no links in formulas or nested code', () => {
   const text = '$\\phi[f](x)$ [a](b)\n\n    [c](d)\n\n> ~~~\n> [e](f)\n> ~~~'
   expect([...findLinkTargets(text)]).toEqual(['b'])
 })
+
+test('converts a tab-indented callout and keeps the tabs in its code', () => {
+  expect(convert('!!! tip\n\n\tRun:\n\n\t```\n\tall:\n\t\tcc\n\t```')).toContain(
+    '> [!TIP]\n> Run:\n>\n> ```\n> all:\n> \tcc\n> ```',
+  )
+})
+
+test('keeps indented code and nested lists in a collapsible callout', () => {
+  const content = 'Run:\n\n    a *b*\n\n- c\n    - d'
+  expect(
+    convert(`??? tip\n${prefixLines(content, '    ')}`, {
+      dialect: { hasBalancedHtmlBlocks: true },
+    }),
+  ).toContain(content)
+})
+
+test('converts an MDX CodeBlock to fenced code, unless it is an example', () => {
+  const source =
+    '<CodeBlock language="jsx" title="a.js">\n{`f(\n  <B c={\\`d\\`} />)`}\n</CodeBlock>'
+  expect(convert(source, {}, 'a.mdx')).toContain('```jsx title="a.js"\nf(\n  <B c={`d`} />)\n```')
+  expect(convert(`~~~\n${source}\n~~~`, {}, 'a.mdx')).toContain(source)
+})
