@@ -89,7 +89,12 @@ export class RenderedPost {
     this.#urls = new Set(urls)
     this.#text = [text, labels, metadata].join('\n')
     this.#letters = new Letters(this.#text)
-    this.#files = new Set(urls.filter((url) => parseMediaId(url) !== undefined).map(fileName))
+    this.#files = new Set(
+      urls
+        .map((url) => url.replace(/#.*/s, ''))
+        .filter((url) => parseMediaId(url) !== undefined)
+        .map(fileName),
+    )
     this.#rewrittenLinks = links.filter(
       (url) => /^\/(?:posts|pages)\//.test(url) || contentTypeFromName(url) !== undefined,
     ).length

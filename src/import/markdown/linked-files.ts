@@ -10,7 +10,8 @@ import { isMarkdownName, isTextName } from '../source/file-names.ts'
 import { lostUrls, missingFiles, type ImportedFile } from '../source/import-source.ts'
 import { unknownSite } from '../source/resolve-files.ts'
 import { textBytesMax, type SourceFolder } from '../source/source-folder.ts'
-import { isImagePath } from '../text/links.ts'
+import { isImagePath, markdownLink } from '../text/links.ts'
+import { rewriteProse } from '../text/literals.ts'
 import type { Note } from '../text/notes.ts'
 import { extractPath } from '../text/slugs.ts'
 import { findImage, locateFile, resolveInFolder } from './images.ts'
@@ -30,6 +31,19 @@ export interface LinkContext {
 /** Where hosted platforms keep the images of their blogs. */
 const platformHost =
   /^(?:(?:cdn-images-\d|miro)\.medium\.com|substackcdn\.com|(?:substack-post-media|dev-to-uploads)\.s3\.amazonaws\.com|cdn\.hashnode\.com|static\.wixstatic\.com|[\w.-]+\.website-files\.com|i\.snap\.as)$/
+
+/** An autolink to a file, but not a link destination in angle brackets. */
+const fileAutolink = /(?<!\][(:]\s{0,9})<(https?:\/\/[^\s<>/]+\/[^\s<>]*\.(?!html?>)\w{2,4})>/g
+
+/** Converts autolinks to the site's own files to inline links, whose destination can become a local path. */
+export function expandFileAutolinks(body: string, oldSite: OldSiteUrl): string {
+  if (!body.includes('<http')) return body
+  return rewriteProse(body, (masked) =>
+    masked.replace(fileAutolink, (autolink, url: string) =>
+      stripOrigin(url, oldSite) === undefined ? autolink : markdownLink(url, url),
+    ),
+  )
+}
 
 export async function findLinkedFile(
   context: LinkContext,

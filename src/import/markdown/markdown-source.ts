@@ -34,7 +34,7 @@ import { asObject, asString } from '../text/json-values.ts'
 import { readRedirectRules } from '../sites/redirect-rules.ts'
 import { skipStoredMedia } from '../source/fetched-media.ts'
 import { replaceDestinations } from '../text/links.ts'
-import { findLinkedFile, type LinkContext } from './linked-files.ts'
+import { expandFileAutolinks, findLinkedFile, type LinkContext } from './linked-files.ts'
 import { findRoutedSlug, OldUrls, parseOldSiteUrl, toAlias, type PostWithUrls } from './old-urls.ts'
 import { parseTimeZone, inferTimeZone, type OffsetTime } from '../text/dates.ts'
 
@@ -303,7 +303,9 @@ async function* readPlannedPosts(
     const local =
       oldSite.hosts.size === 0
         ? post.body
-        : replaceDestinations(post.body, (target) => oldUrls.rewriteLink(target))
+        : replaceDestinations(expandFileAutolinks(post.body, oldSite), (target) =>
+            oldUrls.rewriteLink(target),
+          )
     const body = rewriteFileLinks(rewritePageLinks(local, oldPath, urls), path, urls, notes)
     yield {
       post: {

@@ -25,7 +25,7 @@ import type {
   PostView,
 } from '../../store/blog/blog.ts'
 import { SourceError, type ImportedFile, type SourcePost } from '../source/import-source.ts'
-import { findDestinations, replaceDestinations } from '../text/links.ts'
+import { extractPdfFragment, findDestinations, replaceDestinations } from '../text/links.ts'
 import {
   chooseCandidate,
   matchScore,
@@ -366,10 +366,11 @@ export function reuseStoredMedia(existing: string, wanted: string): string {
   const unresolved = new Set<string>()
   const byDigits = new Map<string, string>()
   const byName = new Map<string, string>()
-  for (const { target } of findDestinations(existing)) {
+  for (const { target: link } of findDestinations(existing)) {
+    const target = link.replace(extractPdfFragment(link), '')
     const mark = parseMediaId(target)
     if (mark === undefined) {
-      unresolved.add(target)
+      unresolved.add(link)
       continue
     }
     byDigits.set(toShortHash(mark), target)
@@ -384,7 +385,7 @@ export function reuseStoredMedia(existing: string, wanted: string): string {
     const mark = parseMediaId(target)
     const name = fileNameFromUrl(target)
     const file = mark === undefined ? byName.get(name ?? '') : byDigits.get(toShortHash(mark))
-    return file || undefined
+    return file ? file + extractPdfFragment(target) : undefined
   })
 }
 

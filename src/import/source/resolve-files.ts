@@ -19,7 +19,7 @@ import type { Note } from '../text/notes.ts'
 import { mediaPath, buildShortName } from '../../../buckets/media/urls.ts'
 import { extensionForType, contentTypeFromName } from '../../../buckets/media/file-types.ts'
 import { extractPath } from '../text/slugs.ts'
-import { replaceDestinations, findLinkTargets } from '../text/links.ts'
+import { extractPdfFragment, replaceDestinations, findLinkTargets } from '../text/links.ts'
 import { parseUrl, unique } from '../../kernel/text.ts'
 import { skipStoredMedia, type FetchedMedia } from './fetched-media.ts'
 import { limits } from '../../kernel/limits.ts'
@@ -48,7 +48,10 @@ export async function resolveFiles(
       ...file,
       oldPaths: unique(isAbsolute ? [...oldPaths, extractPath(target)] : oldPaths),
     })
-    replacements.set(target, mediaPath({ ...file, shortName: buildShortName(file) }))
+    replacements.set(
+      target,
+      mediaPath({ ...file, shortName: buildShortName(file) }) + extractPdfFragment(target),
+    )
   }
   const linked =
     files.size === 0 ? body : replaceDestinations(body, (target) => replacements.get(target))

@@ -63,6 +63,10 @@ export function replaceDestinations(
   )
 }
 
+/** The fragment of a link to a PDF, such as `#page=2`, or an empty string. */
+export const extractPdfFragment = (target: string): string =>
+  /\.pdf(?:\?[^#]{0,200})?(#[\w=&,.%-]+)$/i.exec(target)?.[1] ?? ''
+
 /** Returns the distinct destinations. */
 export const findLinkTargets = (text: string): ReadonlySet<string> =>
   new Set(findDestinations(text).map(({ target }) => target))

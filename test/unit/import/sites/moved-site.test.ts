@@ -6,6 +6,7 @@ import { renderPost } from '../../../../src/http/markdown/markdown.ts'
 import { isServed } from '../../../../src/http/urls/local-links.ts'
 import { formatNote } from '../../../../src/import/import-report.ts'
 import { openImport, type SourceOptions } from '../../../../src/import/open-import.ts'
+import { reuseStoredMedia } from '../../../../src/import/run/import-target.ts'
 import { png } from '../../../support/files.ts'
 import {
   anyPostAt,
@@ -81,6 +82,25 @@ const bilingualHugo = {
     'contentDir = "content/en"\n[languages.en]\nweight = 1\n[languages.nb]\ncontentDir = "content/nb"',
   'content/en/posts/log/index.md': dated('First'),
 }
+
+test('imports an autolinked file, and keeps the page number of a PDF link', async () => {
+  const notes = await importSite({
+    'hugo.toml': 'baseURL = "https://mill.example/"',
+    'static/map.png': png,
+    'static/plan.pdf': '%PDF-1.4',
+    'content/posts/a.md':
+      '---\ntitle: A\ndate: 2001-01-01\n---\n<https://mill.example/map.png> [Plan](/plan.pdf#page=3)',
+  })
+  const html = await (await app.get('/posts/a')).text()
+  expect(html).toMatch(/href="\/media\/map-\w+\.png">https:\/\/mill.example\/map.png</)
+  expect(html).toMatch(/href="\/media\/plan-\w+\.pdf#page=3"/)
+  expect(notes).not.toMatch(/missing|broken/)
+})
+
+test('a repeated import keeps the link to a page of a downloaded PDF', () => {
+  const stored = '[Plan](/media/plan-0123456789ab.pdf#page=3)'
+  expect(reuseStoredMedia(stored, '[Plan](https://mill.example/plan.pdf#page=3)')).toBe(stored)
+})
 
 describe('old URLs', () => {
   test.each([
