@@ -170,13 +170,16 @@ export async function findOwner(
     const nowMs = clock.nowMs()
     // A draft or an undone import may claim the same alias as a public post.
     const isShared = key.startsWith(aliasKey('')) && claims.claims.length > 1
+    let former: Claim | undefined
     let unpublished: Claim | undefined
     for (const claim of isShared ? claims.claims.slice(0, claimantsMax) : []) {
       const post = (await source.read(claim.postId, 'page', tuning))?.merged?.post
       if (post === undefined || post.status === 'deleted') continue
-      if (isPublic(post, nowMs)) return claim
-      unpublished ??= claim
+      if (!isPublic(post, nowMs)) unpublished ??= claim
+      else if (post.aliases.some((alias) => aliasKey(alias) === key)) return claim
+      else former ??= claim
     }
+    if (former !== undefined) return former
     const latest =
       unpublished ?? (await chooseOwner(source, key, claims)) ?? closedClaims(claims)[0]
     return (

@@ -103,6 +103,15 @@ test('a repeated import keeps the link to a page of a downloaded PDF', () => {
 })
 
 describe('old URLs', () => {
+  test('an alias that moves to another post redirects there after the next import', async () => {
+    await importSite({ ...hugo, 'content/v1.md': page('Old rules', 'aliases: [/rules/]') })
+    await importSite({
+      'content/v1.md': page('Old rules'),
+      'content/v2.md': page('New rules', 'aliases: [/rules/]'),
+    })
+    expect(await follow('/rules/')).toBe('New rules')
+  })
+
   test.each([
     ['/hive%20checks/2015/05/06/log.html', 'category: Hive checks', ''],
     ['/hive/checks/2015/05/06/log', 'categories: Hive checks', ''],
