@@ -75,7 +75,9 @@ export async function openJekyll(
   const inSource = normalizeFolder(named)
   const data = ['yml', 'yaml', 'json'].map((extension) => `_data/authors.${extension}`)
   const files = data.map((file) => (inSource === '' ? file : `${inSource}/${file}`))
-  const authors = authorNames((await readConfig(folder, files))?.table)
+  const authors = authorNames(
+    (await readConfig(folder, files))?.table ?? getTable(config, 'authors'),
+  )
   const jekyll = { config, isKnown, authors, isHexo, source: inSource }
   const isKramdown = !isHexo && !/^(?:common|gfm)/i.test(getString(config, 'markdown') ?? '')
   return {

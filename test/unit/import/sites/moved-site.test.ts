@@ -443,3 +443,11 @@ describe('content that was not published', () => {
     )
   })
 })
+
+test("an author key is resolved through the authors in Jekyll's configuration", async () => {
+  await importSite({
+    '_config.yml': 'authors:\n  desk:\n    name: The News Desk\n',
+    '_posts/2020-01-01-flour.md': page('Flour', 'author: desk'),
+  })
+  expect(await (await app.get('/posts/flour')).text()).toContain('The News Desk')
+})
