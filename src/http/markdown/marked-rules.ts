@@ -4,7 +4,7 @@ import { Tokenizer, type MarkedExtension, type Token, type Tokens } from 'marked
 
 import { upperFirst, escapeHtml } from '../../kernel/text.ts'
 import { renderCode, renderPostCode } from './code-blocks.ts'
-import { knownTags } from './sanitize.ts'
+import { knownTags } from './html-elements.ts'
 
 /** The highlighting budget per comment. Highlighting takes quadratic time: 15 ms at this size. */
 export const commentHighlightCharsMax = 2_560

@@ -13,6 +13,7 @@ import { contentTypeFromName } from '../../../buckets/media/file-types.ts'
 import { describeElement } from '../../kernel/rendering.ts'
 import { parseUrl } from '../../kernel/text.ts'
 import { findEmbedCard } from './embeds.ts'
+import { blocks, embeds, inline, knownTags, replacementTags } from './html-elements.ts'
 
 export type Flavour = 'post' | 'comment'
 
@@ -20,32 +21,6 @@ export type Flavour = 'post' | 'comment'
 const pageIds =
   /^(?:main|comments|(?:comments|respond|related|preview)-title|respond|(?:signup-)?fax|(?:author|email|url|body)(?:-(?:hint|error))?|comment-notice|comment-[0-9A-Z]{26}|side-[a-z]+)$/
 
-const inline = [
-  ...['a', 'abbr', 'b', 'bdi', 'bdo', 'br', 'cite', 'code', 'del', 'dfn', 'em', 'i', 'ins', 'kbd'],
-  ...['mark', 'q', 's', 'samp', 'small', 'span', 'strong', 'sub', 'sup', 'time', 'u', 'var', 'wbr'],
-]
-const blocks = [
-  ...['h1', 'h2', 'h3', 'h4', 'h5', 'h6', 'p', 'blockquote', 'pre', 'hr', 'div', 'section'],
-  ...['ul', 'ol', 'li', 'dl', 'dt', 'dd', 'figure', 'figcaption', 'details', 'summary'],
-  ...['table', 'caption', 'colgroup', 'col', 'thead', 'tbody', 'tfoot', 'tr', 'th', 'td'],
-  ...['ruby', 'rt', 'rp', 'img'],
-]
-/** Elements that are replaced by a plainer one. */
-const replacementTags: Readonly<Record<string, string>> = {
-  strike: 's',
-  tt: 'code',
-  big: 'span',
-  center: 'div',
-  article: 'section',
-  aside: 'section',
-  main: 'section',
-  header: 'div',
-  footer: 'div',
-  nav: 'div',
-  address: 'div',
-}
-/** Third-party embeds become links. */
-const embeds = ['iframe', 'video', 'audio', 'embed', 'object']
 const safeImage = /^data:image\/(?:png|jpe?g|gif|webp|avif|bmp|svg\+xml)[;,]/i
 
 const postClasses: Record<string, string[]> = {
@@ -233,12 +208,6 @@ const postAttributes: sanitizeHtml.IOptions['allowedAttributes'] = {
 
 /** Raw-text elements. An unclosed one would swallow the rest of the document. */
 const rawTextTags = new Set('script style title textarea template noscript option xmp'.split(' '))
-export const knownTags: ReadonlySet<string> = new Set([
-  ...inline,
-  ...blocks,
-  ...embeds,
-  ...Object.keys(replacementTags),
-])
 const openingTag = /<([a-z][\w.-]*)(?=[\s/>])([^<>]*)/gi
 const closingTag = /<\/([a-z][\w.-]*)/gi
 

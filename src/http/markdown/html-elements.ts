@@ -1,0 +1,35 @@
+/** The HTML elements that the sanitiser keeps or replaces. */
+
+export const inline: readonly string[] = [
+  ...['a', 'abbr', 'b', 'bdi', 'bdo', 'br', 'cite', 'code', 'del', 'dfn', 'em', 'i', 'ins', 'kbd'],
+  ...['mark', 'q', 's', 'samp', 'small', 'span', 'strong', 'sub', 'sup', 'time', 'u', 'var', 'wbr'],
+]
+export const blocks: readonly string[] = [
+  ...['h1', 'h2', 'h3', 'h4', 'h5', 'h6', 'p', 'blockquote', 'pre', 'hr', 'div', 'section'],
+  ...['ul', 'ol', 'li', 'dl', 'dt', 'dd', 'figure', 'figcaption', 'details', 'summary'],
+  ...['table', 'caption', 'colgroup', 'col', 'thead', 'tbody', 'tfoot', 'tr', 'th', 'td'],
+  ...['ruby', 'rt', 'rp', 'img'],
+]
+/** Elements that are replaced by a plainer one. */
+export const replacementTags: Readonly<Record<string, string>> = {
+  strike: 's',
+  tt: 'code',
+  big: 'span',
+  center: 'div',
+  article: 'section',
+  aside: 'section',
+  main: 'section',
+  header: 'div',
+  footer: 'div',
+  nav: 'div',
+  address: 'div',
+}
+/** Third-party embeds become links. */
+export const embeds: readonly string[] = ['iframe', 'video', 'audio', 'embed', 'object']
+
+export const knownTags: ReadonlySet<string> = new Set([
+  ...inline,
+  ...blocks,
+  ...embeds,
+  ...Object.keys(replacementTags),
+])
