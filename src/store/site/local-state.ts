@@ -102,11 +102,14 @@ export function openLocalState(options: LocalStateOptions): LocalState {
     options.events.emit({ kind: 'many' })
   }
 
+  function forget(stored: readonly SeenSave[]): void {
+    saves = saves.filter((each) => !stored.includes(each))
+  }
+
   /** Keeps the latest save. Unlike a missing save, a stored one is conclusive while nodes are down. */
   async function forgetStoredSaves(): Promise<void> {
     for (const seen of saves.slice(0, -1)) {
-      if (await isStored(options, seen).catch(ignoreStoreError))
-        saves = saves.filter((each) => each !== seen)
+      if (await isStored(options, seen).catch(ignoreStoreError)) forget([seen])
     }
   }
 
@@ -114,10 +117,10 @@ export function openLocalState(options: LocalStateOptions): LocalState {
     const storedAtMs = await resetMark.read('merge')
     resetAtMs ??= storedAtMs
     if (storedAtMs > resetAtMs) discardCaches(storedAtMs)
-    await forgetStoredSaves()
-    if (!options.cluster.isSettled()) return
-    const lostWrite = await findLostWrite(options, snapshot())
-    if (lostWrite === undefined) return
+    if (!options.cluster.isSettled()) return forgetStoredSaves()
+    const seen = snapshot()
+    const lostWrite = await findLostWrite(options, seen)
+    if (lostWrite === undefined) return forget(seen.saves.slice(0, -1))
     log.write('warn', 'the store seems to be restored from a backup: resetting caches and search', {
       site,
       lostWrite,
