@@ -52,7 +52,8 @@ const kinds: Readonly<Record<string, RequestKind>> = {
   'a post': get(200, ({ post }) => `/posts/${post.slug}`, { gets: 7 }),
   'a tag page': get(200, ({ n }) => `/tags/t${n % 10}`, { gets: 1 }),
   'an unknown slug': get(404, ({ n }) => `/posts/unknown-${n}`, { gets: 4, preflists: 4 }),
-  'an unknown path': get(404, ({ n }) => `/2001/unknown-${n}.html`, { gets: 4, preflists: 4 }),
+  // It may be a slug, or an alias with or without `.html`.
+  'an unknown path': get(404, ({ n }) => `/2001/unknown-${n}.html`, { gets: 6, preflists: 6 }),
   'an unknown tag': get(404, ({ n }) => `/tags/unknown-${n}`, { gets: 3, preflists: 2 }),
   'an unknown file': get(404, ({ n }) => `/media/${String(n).padStart(64, '0')}/a.png`, {
     gets: 2,
