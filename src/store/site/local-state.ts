@@ -120,7 +120,10 @@ export function openLocalState(options: LocalStateOptions): LocalState {
     if (!options.cluster.isSettled()) return forgetStoredSaves()
     const seen = snapshot()
     const lostWrite = await findLostWrite(options, seen)
-    if (lostWrite === undefined) return forget(seen.saves.slice(0, -1))
+    if (lostWrite === undefined) {
+      forget(seen.saves.slice(0, -1))
+      return
+    }
     log.write('warn', 'the store seems to be restored from a backup: resetting caches and search', {
       site,
       lostWrite,
