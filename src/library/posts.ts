@@ -82,7 +82,9 @@ function pickFields(fields: PostFields): Required<PostChange> {
 }
 
 const isWholePost = (value: object): value is Post =>
-  Object.keys(fieldsSchema.shape).every((name) => name === 'resolves' || name in value)
+  Object.keys(fieldsSchema.shape).every(
+    (name) => name === 'resolves' || Reflect.get(value, name) !== undefined,
+  )
 
 export function createPostMethods(blog: Blog, clock: Clock): Store['posts'] {
   function toPost(post: PostView): Post {

@@ -63,6 +63,10 @@ test('a moderator can undo a decision with its result', async () => {
   expect(await store.comments.moderate(spam, 'approved')).toMatchObject({ status: 'approved' })
 })
 
+test('an undefined field in a copied post leaves the stored value unchanged', async () => {
+  expect(await store.posts.update(post, { ...post, body: undefined } as never)).toEqual(post)
+})
+
 test('modifying a result does not affect later reads', async () => {
   Object.assign((await store.posts.get(post.id))!.tags, ['modified'])
   expect((await store.posts.get(post.id))!.tags).toEqual(['the-sea'])
